@@ -9,7 +9,7 @@ import Testing
     let bytes: Data
     /// A part of the message.
     let message: String
-    var isForeign: Bool { message.hasPrefix("not a description") }
+    var isForeign: Bool { message.hasPrefix("not a supported") }
     /// Line and column, `nil` where the file has no place to show.
     let place: String?
 
@@ -37,7 +37,7 @@ import Testing
     Case("binary.yaml", Data([0, 1, 2, 0xFF]), says: "binary", at: "1:1"),
     Case(
       "latin.yaml", Data(spec("  x: ".replacing("x", with: "\u{E4}")).utf8) + Data([0xE9, 0x0A]),
-      says: "not UTF-8: byte 0xE9", at: "5:6"),
+      says: "not UTF-8: invalid byte 0xE9", at: "5:6"),
     Case(
       "utf16le.yaml", Data([0xFF, 0xFE]) + Data("kind".utf16.flatMap { [UInt8($0), 0] }) + [0],
       says: "UTF-16", at: "1:"),
@@ -90,10 +90,10 @@ import Testing
       at: nil),
     Case(
       "foreign.yaml", "apiVersion: v1\nkind: Service\nmetadata: {name: x}\n",
-      says: "not a description of a control plane", at: "1:1"),
-    Case("prose.txt", "Nothing of ours.\n", says: "not a description", at: "1:1"),
+      says: "not a supported control-plane config", at: "1:1"),
+    Case("prose.txt", "Nothing of ours.\n", says: "not a supported", at: "1:1"),
     Case(
-      "nginx.conf", "stream {\n  include *.conf;\n}\n", says: "not a description", at: "1:1"),
+      "nginx.conf", "stream {\n  include *.conf;\n}\n", says: "not a supported", at: "1:1"),
   ]
 
   static let templates: [Case] = [
@@ -134,7 +134,7 @@ import Testing
     try folder.write("pair.yaml", Specs.twoMembers)
     let result = try Haplan.run(["check", foreign.name, "pair.yaml"], cwd: folder.url)
     #expect(result.status == 1)
-    #expect(result.stderr.contains("\(foreign.name) left alone"))
+    #expect(result.stderr.contains("ignored \(foreign.name)"))
   }
 
   @Test(arguments: (bytes + schema + hostile + templates).filter { !$0.isForeign })
@@ -218,7 +218,8 @@ import Testing
     for (node, problem) in [
       ("m-2", nil), ("lb", nil), ("events-3", nil),
       (
-        "m-4", "source own.sh is of node `m-4`, which the spec does not name; did you mean `m-1`?"
+        "m-4",
+        "source own.sh is assigned to node `m-4`, which is not in the spec; did you mean `m-1`?"
       ),
     ] {
       try folder.write(
@@ -243,7 +244,7 @@ import Testing
     #expect(result.status == 2)
     #expect(
       try result.problems().compactMap { $0["message"] as? String }
-        == ["source pipe is no regular file"])
+        == ["source pipe is not a regular file"])
   }
 
   @Test func `missing files and unreadable folders`() throws {
@@ -265,7 +266,7 @@ import Testing
     #expect(result.status == 0, "\(result.stdout)")
     let skipped = try #require(try result.json()["skipped"] as? [[String: String]])
     #expect(skipped == [["path": template.name, "reason": "templated"]])
-    #expect(result.stderr.contains("1 templated file skipped; render it first"))
+    #expect(result.stderr.contains("skipped 1 templated file; render it first"))
     #expect(try Haplan.run(["check", "--strict", "."], cwd: folder.url).status == 2)
   }
 

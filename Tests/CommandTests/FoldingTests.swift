@@ -110,7 +110,7 @@ import Testing
     let table = try Haplan.run(["table", "-o", "json", "."], cwd: folder.url).stdout
     #expect(
       table.contains(
-        "holds 2 clusters: name these files in one's spec.sources, or fold all with --merge"))
+        "contains 2 clusters: list these files under spec.sources of the one they belong to"))
   }
 
   @Test func `files of machines given by name are judged one by one, and that is said`() throws {
@@ -120,8 +120,8 @@ import Testing
     #expect(try clusters(words, in: folder).count == 2)
     let said = try Haplan.run(["check"] + words, cwd: folder.url).stderr
     #expect(
-      said == "haplan: 2 files of single machines are judged one by one; give their folder, or "
-        + "--merge, to judge them as one cluster\n")
+      said == "haplan: checking 2 per-node files separately; pass their directory or "
+        + "--merge to check them as one cluster\n")
     let merged = try clusters(["--merge"] + words, in: folder)
     #expect(merged.count == 1)
     #expect(merged.first?.hasSuffix("(as seen: 2 machines)") == true)

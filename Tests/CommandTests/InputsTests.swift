@@ -39,7 +39,7 @@ import Testing
     #expect(unit["machines"] as? [String] == ["m1"])
     #expect(
       try facts(unit) == [
-        "machine told by=10.0.0.1@3:55", "kube-apiserver --advertise-address=10.0.0.1@3:55",
+        "machine identity=10.0.0.1@3:55", "kube-apiserver --advertise-address=10.0.0.1@3:55",
       ])
     let missing = try #require(unit["missing"] as? [[String: Any]])
     #expect(
@@ -50,8 +50,8 @@ import Testing
       text.hasPrefix(
         "m1/kube-apiserver.service: systemd-unit (runs kube-apiserver), machine m1, cluster "))
     #expect(text.contains("  missing: flags of kube-apiserver stand in /etc/kubernetes/apiserver"))
-    #expect(text.contains("  missing for a verdict: the number of etcd members is not stated"))
-    #expect(text.contains("    give `etcdctl member list -w json`"))
+    #expect(text.contains("  unknown: the number of etcd members is not stated"))
+    #expect(text.contains("    provide `etcdctl member list -w json`"))
   }
 
   @Test func `a spec's facts with their places`() throws {
@@ -62,7 +62,7 @@ import Testing
     let file = try input("stdin", report)
     #expect(
       file["formats"] as? [[String: String]]
-        == [["name": "haplan", "reason": "kind Cluster of haplan.dev/v1alpha1"]])
+        == [["name": "haplan", "reason": "kind Cluster in haplan.dev/v1alpha1"]])
     #expect(
       try facts(file) == [
         "name=prod@3:18", "control-plane node=m1@5:33", "address of m1=10.0.0.1@5:46",
@@ -89,7 +89,7 @@ import Testing
     let named = try Haplan.run(["inputs", "deployment.yaml"], cwd: folder.url)
     #expect(named.status == 2)
     #expect(named.stdout.hasPrefix("deployment.yaml: not read\n"))
-    #expect(named.stdout.contains("not a description of a control plane that haplan knows"))
+    #expect(named.stdout.contains("not a supported control-plane config format"))
   }
 
   @Test func `files read with a unit say so`() throws {

@@ -81,7 +81,7 @@ import Testing
   func `templates are counted`(name: String, text: String) throws {
     let result = try check(beside: name, Data(text.utf8))
     #expect(result.status == 0)
-    #expect(result.stderr == "haplan: 1 templated file skipped; render it first\n")
+    #expect(result.stderr == "haplan: skipped 1 templated file; render it first\n")
   }
 
   @Test(arguments: [
@@ -106,7 +106,9 @@ import Testing
 
   @Test func `what is left out by its name is named`() throws {
     let data = Data(Specs.twoMembers.utf8)
-    #expect(try check(beside: "tests/pair.yaml", data).stderr.contains("tests left out"))
+    #expect(
+      try check(beside: "tests/pair.yaml", data).stderr.contains(
+        "tests as backups, examples or test data"))
     #expect(try check(beside: "tests/values.yaml", Data("a: 1\n".utf8)).stderr.isEmpty)
   }
 
@@ -159,15 +161,20 @@ import Testing
   @Test func `a packed description is named`() throws {
     let result = try check(beside: "kubeadm.yaml.gz", Data([0x1F, 0x8B, 8, 0, 0, 0]))
     #expect(result.status == 0)
-    #expect(result.stderr == "haplan: kubeadm.yaml.gz is compressed: unpack it; left out\n")
+    #expect(
+      result.stderr
+        == "haplan: kubeadm.yaml.gz is compressed and must be decompressed first; skipped\n")
   }
 
   @Test(arguments: [
-    ("hosts.yml", "$ANSIBLE_VAULT;1.1;AES256\n6161\n", "is encrypted: decrypt it; left out"),
-    ("haproxy.cfg", "404: Not Found", "is an error that was saved; left out"),
-    ("k0sctl.yaml", "\0GITCRYPT\0\u{1}", "is encrypted: decrypt it; left out"),
+    (
+      "hosts.yml", "$ANSIBLE_VAULT;1.1;AES256\n6161\n",
+      "is encrypted and must be decrypted first; skipped"
+    ),
+    ("haproxy.cfg", "404: Not Found", "contains an HTTP 404 error message; skipped"),
+    ("k0sctl.yaml", "\0GITCRYPT\0\u{1}", "is encrypted and must be decrypted first; skipped"),
     ("group_vars/hosts.yml", "$ANSIBLE_VAULT;1.1;AES256\n6161\n", ""),
-    ("hack/etcd.sh", "#!/bin/sh\nexec etcd --name dev --force-new-cluster\n", "left alone"),
+    ("hack/etcd.sh", "#!/bin/sh\nexec etcd --name dev --force-new-cluster\n", "ignored"),
   ])
   func `what is left out is named`(name: String, text: String, reason: String) throws {
     let result = try check(beside: name, Data(text.utf8))
@@ -188,7 +195,7 @@ import Testing
     try folder.write("d.yaml", "apiVersion: v1\nkind: Pod\nmetadata: {name: x}\n")
     let both = try Haplan.run(["check", "c.yaml", "d.yaml"], cwd: folder.url)
     #expect(both.status == 0)
-    #expect(both.stderr == "haplan: d.yaml left alone: no part of a control plane\n")
+    #expect(both.stderr == "haplan: ignored d.yaml: not control-plane config\n")
     #expect(try Haplan.run(["check", "d.yaml"], cwd: folder.url).status == 2)
   }
 

@@ -66,7 +66,7 @@ import Testing
     try folder.write("y.yaml", Specs.sound)
     let result = try Haplan.run(["check"], cwd: folder.url)
     #expect(result.status == 0)
-    #expect(result.stderr.contains("inventory/own left out, as .gitignore names it"))
+    #expect(result.stderr.contains("inventory/own: listed in .gitignore"))
     #expect(!result.stderr.contains("hosts.csv"))
   }
 
@@ -97,8 +97,9 @@ import Testing
     try large.truncate(atOffset: (16 << 20) + 1)
     let found = try Haplan.run(["check", "."], cwd: folder.url)
     #expect(found.status == 0)
-    #expect(found.stderr.contains("\(deepest.dropLast()) is more than 64 folders deep; left out"))
-    #expect(found.stderr.contains("large.yaml is larger than 16 MiB; left out"))
+    #expect(
+      found.stderr.contains("\(deepest.dropLast()) is more than 64 directories deep; skipped"))
+    #expect(found.stderr.contains("large.yaml is larger than 16 MiB; skipped"))
     let strict = try Haplan.run(["check", "--strict", "-o", "json", "."], cwd: folder.url)
     #expect(strict.status == 2)
     #expect(

@@ -51,8 +51,8 @@ import Testing
     #expect(references.sets == [[0], [1], [2]])
     let message = references.gaps(of: [2]).first?.message
     #expect(
-      message == "n.yaml refers to C, which several files describe: name the right ones alone, "
-        + "or fold all with --merge")
+      message == "n.yaml refers to C, which several files define: pass only the matching files, "
+        + "or combine all files with --merge")
   }
 
   @Test func copiesStayApart() {

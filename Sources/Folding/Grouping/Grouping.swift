@@ -85,12 +85,13 @@ package struct Grouping {
   /// Leaves out what tells of a cluster once more.
   private mutating func dropRepeats() {
     for (index, other) in TwinLists.repeats(in: groups.map(\.documents)) {
-      remarks.append("\(groups[index].path) left alone: \(other) lists the same machines")
+      remarks.append("ignored \(groups[index].path): \(other) lists the same machines")
       groups[index].documents = []
     }
     for (old, new) in Editions.newest(in: groups.map(\.documents)).sorted(by: { $0.key < $1.key }) {
       let paths = (groups[old].path, groups[new].path)
-      remarks.append("\(paths.0) left alone: \(paths.1) is the same for a newer version")
+      remarks.append(
+        "ignored \(paths.0): \(paths.1) is the same setup for a newer Kubernetes version")
       groups[old].documents = []
     }
   }
@@ -157,7 +158,7 @@ package struct Grouping {
     foreign.formUnion(helpers)
     for path in Set(guides.others.filter { helpers.contains($0.file) }.map(\.path)).sorted() {
       remarks.append(
-        "\(path) left alone: what it starts is no part of the control plane that other files describe"
+        "ignored \(path): this script does not start the control plane that the other files describe"
       )
     }
     let references = References(documents)
@@ -218,8 +219,8 @@ package struct Grouping {
     let machines = named.files.count { !$0.contains { $0.part.nodesStatedAt != nil } }
     if machines > 1 {
       remarks.append(
-        "\(machines) files of single machines are judged one by one; give their folder, or "
-          + "--merge, to judge them as one cluster")
+        "checking \(machines) per-node files separately; pass their directory or "
+          + "--merge to check them as one cluster")
     }
   }
 
@@ -273,7 +274,8 @@ package struct Grouping {
       members[0].gaps.append(
         Gap(
           about: "cluster", fact: "controlPlaneEndpoint",
-          message: "each machine names an endpoint of its own: what workers ask is not told",
+          message:
+            "each node sets a different controlPlaneEndpoint, so the one that workers use is unknown",
           span: members[0].part.anchor))
     }
     let owners = groups.indices.filter { index in
@@ -331,7 +333,7 @@ package struct Grouping {
     if let lone = others.first, !isForEvents {
       foreign.formUnion(others.map(\.file))
       let more = others.count == 1 ? "" : " and \(others.count - 1) more"
-      remarks.append("\(lone.path)\(more) left alone: an etcd of which nobody else here speaks")
+      remarks.append("ignored \(lone.path)\(more): no other file refers to this etcd cluster")
     } else if !others.isEmpty {
       let home = Self.home(of: others, in: folder) ?? PathName.common(others.map(\.folder))
       add(others, path: home)
@@ -367,8 +369,9 @@ package struct Grouping {
     parts[0].gaps.append(
       Gap(
         about: "cluster", fact: "cluster",
-        message: "\(name) holds \(count) clusters: name these files in "
-          + "one's spec.sources, or fold all with --merge", span: first.part.anchor))
+        message: "\(name) contains \(count) clusters: list these files under spec.sources "
+          + "of the one they belong to, or combine all files with --merge", span: first.part.anchor)
+    )
     return parts
   }
 }

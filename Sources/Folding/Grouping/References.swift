@@ -67,8 +67,9 @@ package struct References {
         Gap(
           about: "cluster", fact: "cluster",
           message:
-            "\(documents[index].path) refers to \(key), which several files describe: name the "
-            + "right ones alone, or fold all with --merge", span: documents[index].part.anchor)
+            "\(documents[index].path) refers to \(key), which several files define: pass only the "
+            + "matching files, or combine all files with --merge",
+          span: documents[index].part.anchor)
       }
     }
   }

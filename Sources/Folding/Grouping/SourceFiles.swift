@@ -63,7 +63,7 @@ struct SourceFiles {
     guard !known.contains(node.value) else { return nil }
     let guess = Spelling.nearest(to: node.value, among: known)
     return InputProblem(
-      "source \(source.path.value) is of node `\(node.value)`, which the spec does not name"
+      "source \(source.path.value) is assigned to node `\(node.value)`, which is not in the spec"
         + (guess.map { "; did you mean `\($0)`?" } ?? ""), node.span)
   }
 

@@ -31,8 +31,8 @@ extension ClusterSealer {
         Gap(
           about: "cluster", fact: "backends",
           message:
-            "no document says which API server \(first.value) is: each such backend is taken "
-            + "for one", span: first.span))
+            "backend \(first.value) matches no known node, so each unmatched backend is assumed "
+            + "to be one of the API servers", span: first.span))
     }
     let balancers = drafts.all.map { draft in
       var fact = draft.fact

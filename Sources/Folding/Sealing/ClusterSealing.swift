@@ -243,7 +243,7 @@ struct ClusterSealer {
       flagSets.append(
         FlagSet(
           component: component, machines: .named(node.name), flags: [],
-          absence: .isUnknown("no file of \(node.name) is given"), style: .derived,
+          absence: .isUnknown("no config file was found for \(node.name)"), style: .derived,
           anchor: node.span, format: other.format))
     }
   }

@@ -83,7 +83,8 @@ extension ClusterSealer {
     if let (flag, set) = invocation.flag("etcd-servers") {
       guard let endpoints = flag.list(in: file(flag.valueSpan.file)) else {
         return EtcdServers(
-          source: .unknown("--etcd-servers is not known"), span: flag.valueSpan, endpoints: [])
+          source: .unknown("the value of --etcd-servers is unknown"), span: flag.valueSpan,
+          endpoints: [])
       }
       let resolved = endpoints.map { matcher.endpoint($0, from: node) }
       let isHidden =
@@ -91,7 +92,7 @@ extension ClusterSealer {
         && resolved.allSatisfy { $0.member == nil } && !matcher.knows(resolved, from: node)
       let doubt =
         isHidden
-        ? "no document says where the members can be reached"
+        ? "no file gives the etcd members' addresses"
         : matcher.doubt(of: resolved, from: node)
       return EtcdServers(
         source: doubt.map { .unknown($0) } ?? (endpoints.isEmpty ? .missing : .flag(flagSet: set)),
@@ -111,7 +112,7 @@ extension ClusterSealer {
         && etcd.members.allSatisfy { $0.node == nil }
       return EtcdServers(
         source: isOpen
-          ? .unknown("no document says where the members stand") : .policy(policy.value),
+          ? .unknown("no file says where the etcd members run") : .policy(policy.value),
         span: policy.span, endpoints: endpoints)
     }
     let isUnseen = node.map { unseen.contains(nodes[$0].name) } ?? false

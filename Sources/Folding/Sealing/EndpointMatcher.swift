@@ -124,8 +124,8 @@ struct EndpointMatcher {
     let hasOwn = node.flatMap { memberOnNode[$0] }.map(known.contains) ?? false
     if hasOwn || known.count > etcd.tolerance { return nil }
     return EndpointURL.parse(open.text.value)?.isNamed == true
-      ? "\(open.text.value) is a name, which may lead to any member"
-      : "\(open.text.value) may be that of any member which is known by name"
+      ? "\(open.text.value) is a DNS name that may resolve to any etcd member"
+      : "\(open.text.value) may belong to any etcd member that is listed only by name"
   }
 
   /// Whether it is known that nothing answers: loopback addresses of a node, where each member is

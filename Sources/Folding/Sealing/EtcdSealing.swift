@@ -170,8 +170,8 @@ extension ClusterSealer {
       gaps.append(
         Gap(
           about: "etcd-member:\(names[index])", fact: Gap.openPlace,
-          message: "it is not known on which machine \(names[index]) is: "
-            + "`kubectl get nodes -o wide` tells",
+          message: "the machine that runs etcd member \(names[index]) is unknown; "
+            + "add the output of `kubectl get nodes -o wide`",
           span: facts[index].span))
     }
     return facts.enumerated().map { index, fact in

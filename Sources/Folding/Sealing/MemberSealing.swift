@@ -195,8 +195,8 @@ extension ClusterSealer {
         Gap(
           about: "etcd", fact: "members",
           message: separate.isEmpty
-            ? "each of these members starts a cluster of its own: --initial-cluster names all"
-            : "these servers do not come together in one cluster",
+            ? "each etcd member bootstraps its own cluster; list all members in --initial-cluster"
+            : "these servers do not join the same cluster",
           span: place))
     }
     let naming = seen.entries.count < 2 ? lists.filter { isOfAll($0, lists) } : []
@@ -258,8 +258,8 @@ extension ClusterSealer {
         Gap(
           about: "etcd-member:\(name)", fact: Gap.formerMember,
           message:
-            "\(name) was a member once and is on none of the machines: whether etcd still counts "
-            + "it, `etcdctl member list` tells", span: fact.span))
+            "\(name) was an etcd member but runs on none of the machines; run "
+            + "`etcdctl member list` to see if it still counts toward quorum", span: fact.span))
     }
     return facts.filter(isPlaced)
   }

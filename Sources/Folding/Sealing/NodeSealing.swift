@@ -215,7 +215,8 @@ struct NodeGatherer {
   private mutating func identify(_ index: Int, _ fact: NodeFact, isKnown: Bool) {
     let node = nodes[index]
     guard var known = facts[node.name], known.isStandIn || isKnown else {
-      let message = "\(fact.name) is taken for \(node.name): `kubectl get nodes -o wide` tells"
+      let message =
+        "\(fact.name) is assumed to be \(node.name); confirm with `kubectl get nodes -o wide`"
       gaps.append(
         Gap(about: "node:\(node.name)", fact: "address", message: message, span: fact.span))
       return
@@ -302,7 +303,7 @@ struct NodeGatherer {
       gaps.append(
         Gap(
           about: "node:\(node.name)", fact: "address",
-          message: "\(name) is taken for \(node.name), of which no address is given",
+          message: "\(name) is assumed to be \(node.name), whose address is unknown",
           span: node.span))
     }
     return place

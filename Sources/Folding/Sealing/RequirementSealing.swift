@@ -30,8 +30,7 @@ extension Requirements {
     unjudged(levels, hasBalancers: hasBalancers).map { entry in
       Gap(
         about: "cluster", fact: entry.level,
-        message: "\(entry.reason): whether "
-          + "\(entry.failures.described) can be survived is not known",
+        message: "cannot check the requirement \"\(entry.failures.described)\": \(entry.reason)",
         span: entry.span)
     }
   }

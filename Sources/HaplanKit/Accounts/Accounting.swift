@@ -89,19 +89,19 @@ package enum Accounting {
     case .placeholder: what = "`\(mark.text.prefix(60))` looks like a placeholder"
     case .commandBreak(let component, let cause):
       what =
-        "\(cause == .doubledBackslash ? "`\\\\`" : "the line") ends the command of "
-        + "\(component.program): what follows is not given to it"
+        "\(cause == .doubledBackslash ? "`\\\\`" : "this line") ends the \(component.program) "
+        + "command, so the arguments after it are not passed"
     case .configurationVersion, .kubeadmGate, .manifestCopy, .kubeletFlag, .kubeletGate:
       return nil
-    case .refusedValue: what = "kubeadm refuses `\(mark.text.prefix(60))`"
+    case .refusedValue: what = "kubeadm rejects `\(mark.text.prefix(60))`"
     case .misspeltFlag(let program, _):
-      what = "`\(mark.text.prefix(60))` is no flag of \(program)"
+      what = "`\(mark.text.prefix(60))` is not a flag of \(program)"
     case .ignoredSetting(let why, _): what = why
-    case .overruledFlag: what = "--\(mark.text) counts for nothing beside the file"
-    case .ignoredKey, .keyOfOtherVersion: what = "`\(mark.text.prefix(60))` is no key here"
-    case .ignoredPatch: what = "the patch is of another version than the configuration"
+    case .overruledFlag: what = "--\(mark.text) is ignored because a config file is used"
+    case .ignoredKey, .keyOfOtherVersion: what = "`\(mark.text.prefix(60))` is not a valid key here"
+    case .ignoredPatch: what = "the patch and the config use different API versions"
     case .refusedArgument(let component, _):
-      what = "`\(mark.text.prefix(60))` is no flag of \(component.program)"
+      what = "`\(mark.text.prefix(60))` is not a flag of \(component.program)"
     }
     return .init(about: "file", fact: "value", message: what, hint: nil, span: mark.span)
   }
@@ -118,7 +118,7 @@ package enum Accounting {
       gaps.append(
         .init(
           about: set.component.program, fact: "flags",
-          message: "further flags of \(set.component.program): \(reason)", hint: nil,
+          message: "\(set.component.program) may have more flags: \(reason)", hint: nil,
           span: set.anchor))
     }
     return gaps
@@ -130,7 +130,7 @@ package enum Accounting {
   private static func kinds(of file: SourceFile) -> [String] {
     let documents = FormatInput(file).outline.documents.filter { !$0.kind.isEmpty }
     let kinds = documents.map { document in
-      document.apiVersion.isEmpty ? document.kind : "\(document.kind) of \(document.apiVersion)"
+      document.apiVersion.isEmpty ? document.kind : "\(document.kind) in \(document.apiVersion)"
     }
     return Array(kinds.uniqued.prefix(4))
   }
@@ -141,7 +141,7 @@ package enum Accounting {
     if !programs.isEmpty { return "runs \(programs.joined(separator: ", "))" }
     let listed = parts.flatMap(\.balancers).flatMap { $0.backends?.value ?? [] }
     let backends = Set(listed.map(\.text.value)).count
-    if backends > 0 { return "balances \(backends) API servers" }
+    if backends > 0 { return "routes to \(backends) API \(backends == 1 ? "server" : "servers")" }
     let nodes = Set(parts.flatMap(\.nodes).map(\.name)).count
     return nodes > 0 ? "lists \(nodes) control-plane \(nodes == 1 ? "node" : "nodes")" : ""
   }

@@ -17,7 +17,7 @@ struct PartFactList {
       "profile", part.stated.profile.map { profile in profile.map { $0?.rawValue ?? "auto" } }
     )
     add("controlPlaneEndpoint", part.endpoint)
-    add("machine told by", part.machineStated ?? part.machineHint)
+    add("machine identity", part.machineStated ?? part.machineHint)
     for node in part.nodes { add(node, "control-plane node") }
     if let span = part.nodesStatedAt {
       add("all control-plane nodes", "\(part.nodes.count)", span)
@@ -31,7 +31,7 @@ struct PartFactList {
     if let span = part.stated.balancersStatedAt {
       add("all load balancers", "\(part.balancers.count)", span)
     }
-    add("kubelet asks", part.stated.kubeletServer)
+    add("kubelet connects to", part.stated.kubeletServer)
     add("workers", part.stated.workers.map { $0.map(String.init) })
     for group in part.machineGroups {
       add(group.kind, group.name.value, group.name.span)
@@ -49,7 +49,7 @@ struct PartFactList {
 
   private mutating func addEtcd(_ part: ClusterPart) {
     add("etcd topology", part.topology.map { $0.map(\.rawValue) })
-    add("API servers list", part.endpointPolicy.map { $0.map(\.rawValue) })
+    add("etcd endpoint policy", part.endpointPolicy.map { $0.map(\.rawValue) })
     for endpoint in part.endpointList?.value ?? [] { add("etcd endpoint", endpoint) }
     for host in part.etcdHosts { add(host, "etcd host") }
     for member in part.members { add(member) }
@@ -92,7 +92,7 @@ struct PartFactList {
     let name = balancer.name.isEmpty ? machine ?? "this machine" : balancer.name
     add("load balancer", "\(name) (\(balancer.kind.rawValue))", balancer.span)
     add("address of \(name)", balancer.address)
-    add("vip of \(name)", balancer.vip)
+    add("VIP of \(name)", balancer.vip)
     for backend in balancer.backends?.value ?? [] { add("backend of \(name)", backend.text) }
     add(balancer.domains, of: name)
   }

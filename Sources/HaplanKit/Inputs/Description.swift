@@ -23,7 +23,7 @@ enum Description {
   static func reason(_ path: String, _ bytes: [UInt8], isBinary: Bool) -> String? {
     let name = PathName.base(path)
     if isBinary, let packed = Compression.packed(name) {
-      return isName(packed) ? "is compressed: unpack it" : nil
+      return isName(packed) ? "is compressed and must be decompressed first" : nil
     }
     if isName(name) {
       // The installer of k3s leaves such a file of variables.
@@ -34,14 +34,15 @@ enum Description {
     guard isBinary && TextEncoding.utf8(bytes) == nil || isLocked, isName(name),
       !path.split(separator: "/").contains(where: { ["group_vars", "host_vars"].contains($0) })
     else { return nil }
-    return isLocked ? "is encrypted: decrypt it" : "holds no text"
+    return isLocked ? "is encrypted and must be decrypted first" : "is a binary file"
   }
 
   /// What other things begin with that were saved under such a name.
   private static let marks: [(mark: String, reason: String)] = [
-    ("<!DOCTYPE", "is a web page"), ("<!doctype", "is a web page"), ("<html", "is a web page"),
-    ("{\\rtf", "is rich text: save it as plain text"), ("404", "is an error that was saved"),
-    ("<?xml", "is XML"), ("version https://git-lfs", "is a pointer: `git lfs pull` fetches it"),
+    ("<!DOCTYPE", "is an HTML page"), ("<!doctype", "is an HTML page"),
+    ("<html", "is an HTML page"),
+    ("{\\rtf", "is rich text (RTF), not plain text"), ("404", "contains an HTTP 404 error message"),
+    ("<?xml", "is XML"), ("version https://git-lfs", "is a Git LFS pointer (run `git lfs pull`)"),
   ]
 
   /// What files begin with that ansible-vault, git-crypt and age have locked.

@@ -73,9 +73,9 @@ final class FileCache: @unchecked Sendable {
   /// The bytes that stand for a path.
   func bytes(of path: String) throws(System.Failure) -> [UInt8] {
     if let text = texts[path] { return text }
-    if isClosed { throw System.Failure(message: "is not among the files compared") }
+    if isClosed { throw System.Failure(message: "is not one of the files being compared") }
     // Nobody may ever write to a named pipe, and a device may never end.
-    if System.kind(of: path) == .other { throw System.Failure(message: "is no regular file") }
+    if System.kind(of: path) == .other { throw System.Failure(message: "is not a regular file") }
     let bytes = try System.read(path, limit: SyntaxLimits.fileBytes)
     return TextEncoding.utf8(bytes) ?? bytes
   }

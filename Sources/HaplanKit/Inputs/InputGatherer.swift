@@ -84,7 +84,7 @@ package struct InputGatherer {
     guard !seen.contains(path) else { return }
     do throws(System.Failure) {
       if System.Temporary.isName(PathName.base(path)) {
-        throw System.Failure(message: "is what a killed run left, never an input: delete it")
+        throw System.Failure(message: "is a temporary file from an interrupted run: delete it")
       }
       take(path, origin, try System.read(path, limit: SyntaxLimits.fileBytes))
     } catch {
@@ -179,7 +179,7 @@ package struct InputGatherer {
     _ folder: String, root: String, depth: Int, ignores: [Ignores], copy: Copy? = nil
   ) {
     guard depth < Self.deepestFolder else {
-      list.leftOut.append((folder, "is more than \(Self.deepestFolder) folders deep"))
+      list.leftOut.append((folder, "is more than \(Self.deepestFolder) directories deep"))
       return
     }
     let entries: [System.Entry]
@@ -257,7 +257,7 @@ package struct InputGatherer {
       case .link where System.kind(of: path) == .file:
         visit(path, name, root: root, ignores, copy, isLink: true)
       case .link where System.kind(of: path) == nil && copy == nil && Description.isName(name):
-        list.leftOut.append((path, "is a link to nothing"))
+        list.leftOut.append((path, "is a broken symlink"))
       default: continue
       }
     }
@@ -293,7 +293,8 @@ package struct InputGatherer {
     let steps = path.split(separator: "/").suffix(2)
     if steps.contains(where: { $0.hasPrefix("inventor") || $0.hasPrefix("hosts") }), describes(path)
     {
-      list.remarks.append("\(path) left out, as .gitignore names it: name it to have it read")
+      list.remarks.append(
+        "skipped \(path): listed in .gitignore; pass the path explicitly to check it")
     }
     return true
   }

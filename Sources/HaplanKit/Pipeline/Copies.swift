@@ -58,7 +58,7 @@ struct Copies {
       return steps.dropLast().contains { CopyName.isGuide(String($0)) }
     }
     let remark = samples.first.map {
-      "\($0.file.path) is a sample: nothing else here describes a control plane"
+      "\($0.file.path) looks like an example, but is the only control-plane config found"
     }
     return remarks(leftOut) + (isTold ? [] : [remark].compactMap(\.self))
   }
@@ -90,8 +90,8 @@ struct Copies {
     guard !paths.isEmpty else { return [] }
     let more = paths.count > 3 ? " and \(paths.count - 3) more" : ""
     return [
-      "\(paths.prefix(3).joined(separator: ", "))\(more) left out as copies, samples or data of tests: "
-        + "name what is to be read"
+      "ignored \(paths.prefix(3).joined(separator: ", "))\(more) as backups, examples or test data; "
+        + "pass a path explicitly to check it"
     ]
   }
 

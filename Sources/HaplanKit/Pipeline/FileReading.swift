@@ -121,7 +121,7 @@ struct FileReading: Sendable {
         ? input.file.span.head
         : result.problems.lazy.compactMap(\.span).first { Self.isEncrypted($0, in: input.file) }
     if let encrypted {
-      result.template = InputProblem("this is encrypted: decrypt it first", encrypted)
+      result.template = InputProblem("this file is encrypted: decrypt it first", encrypted)
     }
     if result.isRecognised, !isNamed, result.template == nil {
       result.template = template(formatInput, result)
@@ -172,7 +172,7 @@ struct FileReading: Sendable {
       reading.problems.append(
         problem
           ?? InputProblem(
-            "not a description of a control plane that haplan knows", input.file.span.head))
+            "not a supported control-plane config format", input.file.span.head))
     }
     return reading
   }
@@ -245,7 +245,7 @@ struct FileReading: Sendable {
       : result.problems.lazy.compactMap(\.span).compactMap {
         TemplateScan.line(of: $0, in: input.file)
       }.first
-    return place.map { InputProblem("this is a template: render it first", $0) }
+    return place.map { InputProblem("this file is a template: render it first", $0) }
   }
 
   /// Whether it lies in the `templates` of a Helm chart, all of which Helm fills in.
@@ -260,7 +260,7 @@ struct FileReading: Sendable {
   /// Why bytes are no text at all.
   private static func unreadable(_ file: SourceFile) -> InputProblem? {
     if ConfigurationFinder.isName(file.name) {
-      return InputProblem("this is haplan's configuration, never an input", nil)
+      return InputProblem("this is haplan's own config file, not a cluster config", nil)
     }
     if file.bytes.isEmpty || file.bytes.allSatisfy({ $0 == 0x20 || (0x09...0x0D).contains($0) }) {
       return InputProblem("the file is empty", nil)
@@ -270,8 +270,8 @@ struct FileReading: Sendable {
     }
     let what =
       Compression.isCompressed(file.bytes)
-      ? "is compressed: unpack it"
-      : TextEncoding.isMarked(file.bytes) ? "is broken UTF-16: save it as UTF-8" : "is binary"
+      ? "is compressed: decompress it first"
+      : TextEncoding.isMarked(file.bytes) ? "is not valid UTF-16: save it as UTF-8" : "is binary"
     return InputProblem("the file \(what)", Span(file.id, offset, offset + 1))
   }
 
@@ -281,7 +281,7 @@ struct FileReading: Sendable {
     guard let offset = firstInvalidUTF8(file.bytes) else { return nil }
     let byte = String(file.bytes[offset], radix: 16, uppercase: true)
     return InputProblem(
-      "the file is not UTF-8: byte 0x\(byte)", Span(file.id, offset, offset + 1))
+      "the file is not UTF-8: invalid byte 0x\(byte)", Span(file.id, offset, offset + 1))
   }
 
   private static func firstInvalidUTF8(_ bytes: [UInt8]) -> Int? {
@@ -306,17 +306,18 @@ struct FileReading: Sendable {
   private static func foreign(_ input: FormatInput) -> InputProblem? {
     if let problem = wrongByte(in: input.file) { return problem }
     if let place = TemplateScan.firstControlFlow(in: input.file) {
-      return InputProblem("this is a template: render it first", place)
+      return InputProblem("this file is a template: render it first", place)
     }
     if let place = unversioned(input) {
       return InputProblem(
-        "apiVersion is missing: a spec begins with `apiVersion: \(ClusterSchema.apiVersion)`", place
+        "apiVersion is missing: a spec must start with `apiVersion: \(ClusterSchema.apiVersion)`",
+        place
       )
     }
     guard !input.isPage, looksLikeDocument(input), let problem = input.documents.problems.first
     else { return nil }
     return problem.span.flatMap { TemplateScan.expression(in: input.file, before: $0) }.map {
-      InputProblem("this is a template: render it first", $0)
+      InputProblem("this file is a template: render it first", $0)
     } ?? problem
   }
 

@@ -69,7 +69,7 @@ extension Reading {
       ProblemReport.Problem(path: $0.path, problem: InputProblem($0.message, nil))
     }
     if !options.isStrict {
-      reading.remarks = list.leftOut.map { "\($0.path) \($0.message); left out" }
+      reading.remarks = list.leftOut.map { "\($0.path) \($0.message); skipped" }
     }
     reading.remarks += list.remarks
     reading.faults = list.faults
@@ -178,7 +178,7 @@ extension Reading {
     let left = readings.filter { saysNoMore($0) && $0.origin == .named }
     readings.removeAll(where: saysNoMore)
     for index in readings.indices { readings[index].documents.removeAll(where: isOfMachines) }
-    remarks += left.map { "\($0.file.path) left alone: other files tell of the machines" }
+    remarks += left.map { "ignored \($0.file.path): other files list the machines" }
     guard made.count == 1, made[0].part.nodesStatedAt != nil else { return nil }
     var machines = AssumedMachines(count: made[0].part.nodes.count)
     machines.isByTool = true
@@ -218,7 +218,7 @@ extension Reading {
       guard let read = first[UnitPath(path)], read != path else { continue }
       readings[index].documents = []
       readings[index].problems = []
-      readings[index].notes = ["systemd reads \(read) in its place"]
+      readings[index].notes = ["systemd loads \(read) instead of this unit"]
     }
   }
 
@@ -253,8 +253,8 @@ extension Reading {
     guard !others.isEmpty else { return }
     let names = others.prefix(3).map(\.file.name).joined(separator: ", ")
     remarks.append(
-      "\(names)\(others.count > 3 ? " and \(others.count - 3) more" : "") left alone: no part of a "
-        + "control plane")
+      "ignored \(names)\(others.count > 3 ? " and \(others.count - 3) more" : ""): "
+        + "not control-plane config")
     let left = Set(others.map(\.file.id))
     readings.removeAll { left.contains($0.file.id) }
   }
@@ -268,7 +268,7 @@ extension Reading {
     guard let first = agents.first, !clusters.isEmpty else { return }
     let more = agents.count > 1 ? " and \(agents.count - 1) more" : ""
     remarks.append(
-      "\(first.file.path)\(more) left out: a file with `server` and `token` alone may be an agent's"
+      "ignored \(first.file.path)\(more): a config with only `server` and `token` may belong to an agent"
     )
   }
 
@@ -298,7 +298,7 @@ extension Reading {
       guard count > 0 else { continue }
       let files = count == 1 ? "1 \(reason) file" : "\(count) \(reason) files"
       let remedy = reason == "templated" ? "render" : "decrypt"
-      remarks.append("\(files) skipped; \(remedy) \(count == 1 ? "it" : "them") first")
+      remarks.append("skipped \(files); \(remedy) \(count == 1 ? "it" : "them") first")
     }
   }
 
@@ -308,7 +308,7 @@ extension Reading {
       let formats = cluster.formats.map(\.rawValue).joined(separator: ", ")
       let paths = cluster.files.compactMap { file($0)?.path }.joined(separator: ", ")
       return "\(cluster.name): \(formats) from \(paths)"
-    } + skipped.map { "\($0.path): skipped, \($0.reason)" }
+    } + skipped.map { "\($0.path): skipped (\($0.reason))" }
   }
 
   /// Tells each cluster which of its programs end at start-up, so that all answers know it.

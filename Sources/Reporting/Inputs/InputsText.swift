@@ -11,7 +11,7 @@ package enum InputsText {
     if report.foreignCount > 0 {
       let count = report.foreignCount
       text +=
-        "\(count) other \(count == 1 ? "file describes" : "files describe") no control plane\n"
+        "\(count) other \(count == 1 ? "file contains" : "files contain") no control-plane config\n"
     } else if text.hasSuffix("\n\n") {
       text.removeLast()
     }
@@ -45,9 +45,9 @@ package enum InputsText {
     var parts: [String] = []
     switch input.status {
     case .read:
-      if input.formats.isEmpty { parts.append("recognised, states no facts of its own") }
+      if input.formats.isEmpty { parts.append("recognized, but contains no cluster facts") }
     case .readWith: break
-    case .skipped: parts.append("skipped, \(input.reason ?? "")")
+    case .skipped: parts.append("skipped (\(input.reason ?? ""))")
     case .problem:
       if input.formats.isEmpty { parts.append("not read") }
     }
@@ -70,7 +70,7 @@ package enum InputsText {
       "\(theme.paint("cluster \(Visible.text(cluster.name))", .strong)): "
         + "\(count) \(count == 1 ? "file" : "files"), \(Visible.text(cluster.verdict))"
     ]
-    lines += section("missing for a verdict", cluster.missing, files, theme, .note)
+    lines += section("unknown", cluster.missing, files, theme, .note)
     return lines.joined(separator: "\n") + "\n"
   }
 
@@ -82,7 +82,7 @@ package enum InputsText {
       let place = gap.span.map { "  \(theme.paint(files.place($0), .place))" } ?? ""
       let line = "  \(theme.paint(title, role)): \(Visible.text(gap.message))\(place)"
       return [line]
-        + (gap.hint.map { ["    \(theme.paint("give", .help)) \(Visible.text($0))"] } ?? [])
+        + (gap.hint.map { ["    \(theme.paint("provide", .help)) \(Visible.text($0))"] } ?? [])
     }
   }
 
