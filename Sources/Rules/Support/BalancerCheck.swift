@@ -82,7 +82,7 @@ extension ClusterView {
 
 extension Grade {
   /// A check that fails for every API server stops nothing, and tells nothing.
-  static let failsOpen = Grade.flaw.only("the balancer then sends to all backends")
+  static let failsOpen = Grade.flaw.only("if the load balancer then routes to all backends")
 }
 
 extension [BalancerCheck] {
@@ -90,7 +90,7 @@ extension [BalancerCheck] {
   var names: String {
     let names = map(\.name).uniqued
     return Words.listed(
-      names.count > 2 ? names.prefix(2) + ["\(names.count - 2) more"] : names)
+      names.count > 3 ? names.prefix(2) + ["\(names.count - 2) more"] : names)
   }
 
   /// Whether keepalived runs them, as scripts.
@@ -102,23 +102,30 @@ extension [BalancerCheck] {
   /// What becomes of the backends that a check never passes; those that are asked otherwise keep their
   /// connections.
   func loss(in cluster: Cluster) -> String {
-    if areScripts { return "it fails on every machine, and nobody holds the address" }
+    if areScripts { return "the check fails on every machine and none holds the VIP" }
     let asked = reduce(0) { $0 + $1.backends.count }
     let all = Set(map(\.balancer)).reduce(0) { sum, index in
       sum + cluster.balancers[index].listedBackends.filter { !$0.fact.isDisabled }.count
     }
     guard asked < all else {
       return failOpen
-        ? "every check fails, and all backends get connections, also those that are down"
-        : "every check fails, and no backend gets a connection"
+        ? "every check fails and even failed backends get traffic"
+        : "every backend is marked down"
     }
-    return "the \(asked == 1 ? "check" : "checks") of \(asked) of \(all) backends "
-      + "\(asked == 1 ? "fails, and it gets" : "fail, and they get") no connection"
+    return "\(asked) of \(all) backends \(asked == 1 ? "is" : "are") marked down"
+  }
+
+  /// Returns the HAProxy settings in parentheses, or an empty string if a check is not HAProxy's.
+  func haproxyHint(_ settings: String..., in cluster: Cluster) -> String {
+    guard !areScripts, allSatisfy({ cluster.balancers[$0.balancer].format == .haproxy }) else {
+      return ""
+    }
+    return " (\(Words.listed(settings.map { "`\($0)`" })))"
   }
 
   /// A finding on all of them, told at the first; `message` follows their names.
   func violation(
-    _ message: String, also: String = "here too", at place: (HealthCheck) -> Span
+    _ message: String, also: String = "also here", at place: (HealthCheck) -> Span
   ) -> Violation {
     var violation = Violation("\(names) \(message)", at: place(self[0].check))
     violation.related = dropFirst().map { .init(also, at: place($0.check)) }
@@ -127,7 +134,7 @@ extension [BalancerCheck] {
   }
 
   /// Whether the subject of a sentence is one balancer.
-  var isOne: Bool { Set(map(\.balancer)).count == 1 }
+  var isOne: Bool { Set(map(\.name)).count == 1 }
 
   /// One change of each balancer.
   func changes(_ change: BalancerChange) -> [Change] { changes { _ in change } }

@@ -12,12 +12,13 @@ struct DetectionLimit {
     let isGrace: Bool
 
     var comparison: String {
-      let name = isGrace ? "the node monitor's grace period" : "a renew deadline"
-      return "and \(name) is \(DetectionLimit.text(limit))"
+      let name = isGrace ? "--node-monitor-grace-period" : "the leader election renew deadline"
+      return "\(name) is \(DetectionLimit.text(limit))"
     }
 
     var effect: String {
-      isGrace ? "nodes turn NotReady before it does" : "controllers behind it lose their leases"
+      (isGrace ? "nodes turn NotReady" : "controllers lose their leases")
+        + " after \(DetectionLimit.text(limit))"
     }
   }
 

@@ -57,7 +57,9 @@ extension ClusterView {
     }
     return changes.isEmpty
       ? nil
-      : Fix("set \(words.joined(separator: " and ")), as elsewhere", safety: .safe, changes)
+      : Fix(
+        "set \(words.joined(separator: " and ")) to match the other replicas", safety: .safe,
+        changes)
   }
 }
 
@@ -120,6 +122,6 @@ struct Fleet {
     let others = replicas.filter { $0.text != value }
     let changes = others.compactMap { $0.change(to: value) }
     guard let flag = others.first?.flag, changes.count == others.count else { return nil }
-    return Fix("set --\(flag)=\(value) on all", safety: safety, changes.uniqued)
+    return Fix("set --\(flag)=\(value) on all replicas", safety: safety, changes.uniqued)
   }
 }

@@ -1,4 +1,5 @@
 import ClusterModel
+import FaultTolerance
 import Syntax
 
 struct APIServerAdvertiseAddressDuplicate: Rule {
@@ -6,14 +7,14 @@ struct APIServerAdvertiseAddressDuplicate: Rule {
 
   static let about = RuleAbout(
     name: "apiserver-advertise-address-duplicate", category: .apiServer, grades: [.warning],
-    summary: "Several API servers advertise one address.",
+    summary: "Several API servers advertise the same address.",
     rationale: """
-      API servers keep their entries in the kubernetes Service by address. Two that advertise one \
-      address count as one: pods reach only one of them, and while it is down the other keeps its \
-      entry alive, so that connections from pods fail although an API server is up. A balancer's \
-      address there sends traffic from pods on a detour through the balancer.
+      The kubernetes Service has one endpoint per advertised address. If two API servers advertise the \
+      same address, pods reach only one of them. When that one is down, the other keeps renewing the \
+      endpoint, so connections from pods fail even though an API server is up. Advertising a load \
+      balancer's address sends pod traffic on a detour through the load balancer.
       """,
-    remedy: "Let each API server advertise its own node's address, or drop the flag.",
+    remedy: "Set --advertise-address to each node's own address, or remove the flag.",
     sources: ["pkg/controlplane/reconcilers/lease.go"],
     examples: [
       .bad(
@@ -64,9 +65,7 @@ struct APIServerAdvertiseAddressDuplicate: Rule {
   private func violation(_ group: [Advertiser], _ view: ClusterView) -> Violation? {
     guard let first = group.first, let second = group.dropFirst().first else { return nil }
     let names = group.map(\.server.name)
-    let who =
-      names.count == 2
-      ? "\(names[0]) and \(names[1]) both" : "\(names.joined(separator: ", ")) all"
+    let who = "\(Words.listed(names)) \(names.count == 2 ? "both" : "all")"
     let place = group.first { $0.span != first.span } ?? second
     var violation = Violation(
       "\(who) advertise \(first.address), so the kubernetes Service counts them as one",
@@ -76,7 +75,7 @@ struct APIServerAdvertiseAddressDuplicate: Rule {
       let label = "advertised by \(advertiser.server.name)"
       violation.related.append(.init(label, at: advertiser.span))
     }
-    violation.help = "let each API server advertise its own node's address"
+    violation.help = "set --advertise-address to each node's own address"
     violation.fix = fix(group, view)
     return violation
   }

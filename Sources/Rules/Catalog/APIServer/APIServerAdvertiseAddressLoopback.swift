@@ -5,12 +5,12 @@ struct APIServerAdvertiseAddressLoopback: Rule {
   static let about = RuleAbout(
     name: "apiserver-advertise-address-loopback", category: .apiServer,
     grades: [Grade(lab: .warning, standard: .error, prod: .error)],
-    summary: "An API server advertises an address that only its own machine reaches.",
+    summary: "An API server advertises a loopback address.",
     rationale: """
-      The address goes into the endpoints of the Service kubernetes, which take no loopback address: the \
-      API server is never listed there, and pods do not reach the API through it.
+      The advertised address becomes an endpoint of the kubernetes Service, and endpoints cannot be \
+      loopback addresses. The API server is never listed, so pods cannot reach it through the Service.
       """,
-    remedy: "Advertise the node's own address, or drop the flag.",
+    remedy: "Set --advertise-address to the node's own address, or remove the flag.",
     sources: [
       "kubernetes pkg/apis/core/validation ValidateEndpointIP: may not be in the loopback range",
       "kubernetes/kubernetes#138102",
@@ -26,9 +26,9 @@ struct APIServerAdvertiseAddressLoopback: Rule {
         IPAddress.parse(text)?.isLoopback == true
       else { return nil }
       var violation = Violation(
-        "\(text) is its own machine alone: the Service kubernetes never lists it",
+        "\(text) is a loopback address, so the kubernetes Service never lists this API server",
         of: view.title(ofFlagSet: set), at: flag.valueSpan)
-      violation.help = "advertise the node's own address"
+      violation.help = "set --advertise-address to the node's own address"
       return violation
     }
   }

@@ -7,13 +7,13 @@ struct APIServerCountDeprecated: Rule {
 
   static let about = RuleAbout(
     name: "apiserver-count-deprecated", category: .apiServer, grades: [.advice],
-    summary: "The API server is given a count of API servers that it no longer uses.",
+    summary: "kube-apiserver uses the deprecated --apiserver-count flag.",
     rationale: """
-      --apiserver-count is read by the master-count reconciler only, which is deprecated itself. \
-      The lease reconciler, the default since 1.11, finds the servers by their leases. A number \
-      that nobody reads grows stale and misleads whoever reads it.
+      Only the master-count reconciler, which is also deprecated, uses --apiserver-count. The lease \
+      reconciler, the default since 1.11, discovers API servers through their leases. An unused count \
+      goes stale and misleads readers.
       """,
-    remedy: "Drop the flag, and --endpoint-reconciler-type=master-count with it.",
+    remedy: "Remove the flag, along with --endpoint-reconciler-type=master-count.",
     sources: [
       "cmd/kube-apiserver/app/options/options.go MarkDeprecated", "kubernetes/kubernetes#108062",
     ],
@@ -40,10 +40,10 @@ struct APIServerCountDeprecated: Rule {
         let flag = sets[index].flag(APIServerCount.countFlag)
       else { return nil }
       var violation = Violation(
-        "--\(APIServerCount.countFlag) is deprecated since 1.24, and nothing but the master-count "
-          + "reconciler reads it",
+        "--\(APIServerCount.countFlag) has been deprecated since 1.24, and only the master-count "
+          + "reconciler uses it",
         of: view.title(ofFlagSet: index), at: flag.valueSpan)
-      violation.help = "drop the flag"
+      violation.help = "remove --\(APIServerCount.countFlag)"
       violation.subject = APIServerCount.subject(flagSet: index)
       violation.fix = fix(sets[index], index)
       return violation
@@ -55,9 +55,10 @@ struct APIServerCountDeprecated: Rule {
     let count = Change.removeFlag(flagSet: index, name: APIServerCount.countFlag)
     guard let reconciler = set.flag(APIServerCount.reconcilerFlag),
       reconciler.text == APIServerCount.masterCount
-    else { return Fix("drop --\(APIServerCount.countFlag)", safety: .safe, [count]) }
+    else { return Fix("remove --\(APIServerCount.countFlag)", safety: .safe, [count]) }
     return Fix(
-      "drop --\(APIServerCount.countFlag) and the master-count reconciler", safety: .unsafe,
+      "remove --\(APIServerCount.countFlag) and --\(APIServerCount.reconcilerFlag)",
+      safety: .unsafe,
       [count, .removeFlag(flagSet: index, name: APIServerCount.reconcilerFlag)])
   }
 }

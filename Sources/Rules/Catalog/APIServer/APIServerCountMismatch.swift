@@ -4,14 +4,13 @@ import Syntax
 struct APIServerCountMismatch: Rule {
   static let about = RuleAbout(
     name: "apiserver-count-mismatch", category: .apiServer, grades: [.warning],
-    summary: "The master-count reconciler is given the wrong number of API servers.",
+    summary: "--apiserver-count does not match the number of API servers.",
     rationale: """
-      The master-count reconciler keeps as many addresses in the kubernetes Service as \
-      --apiserver-count says. With too few the API servers put one another out for ever, and pods \
-      see their connections break; with too many the address of a dead server stays, and a part of \
-      all connections from pods hangs.
+      The master-count reconciler keeps --apiserver-count addresses in the kubernetes Service. If the \
+      count is too low, the API servers keep removing each other and connections from pods break. If it \
+      is too high, the address of a failed API server stays listed and some connections from pods hang.
       """,
-    remedy: "Use the lease reconciler, the default: it needs no number.",
+    remedy: "Use the default lease reconciler, which does not need a count.",
     sources: [
       "pkg/controlplane/reconcilers/mastercount.go", "kubernetes/kubernetes#22609, #56477",
     ],
@@ -60,19 +59,20 @@ struct APIServerCountMismatch: Rule {
       return counters.filter { $0.count != Int64(total) }.map { counter in
         let effect =
           counter.count < Int64(total)
-          ? "they put one another out of the kubernetes Service"
-          : "the address of a dead one stays in the kubernetes Service"
+          ? "they keep removing each other from the kubernetes Service"
+          : "a failed API server stays in the kubernetes Service"
         let title = view.title(ofFlagSet: counter.flagSet)
         return violation(
-          "counts \(counter.count), but \(servers): \(effect)", of: title, counter, counters)
+          "--apiserver-count is \(counter.count) but \(servers), so \(effect)", of: title, counter,
+          counters)
       }
     }
     guard let other = counters.first(where: { $0.count != first.count }) else { return [] }
     var difference = violation(
-      "counts \(other.count) on \(other.server.name) but \(first.count) on \(first.server.name): "
-        + "they undo each other in the kubernetes Service",
+      "--apiserver-count is \(other.count) on \(other.server.name) but \(first.count) on "
+        + "\(first.server.name), so they overwrite each other's kubernetes Service endpoints",
       of: Component.apiServer.program, other, counters)
-    difference.related = [.init("counts \(first.count)", at: first.span)]
+    difference.related = [.init("\(first.count) on \(first.server.name)", at: first.span)]
     return [difference]
   }
 
@@ -81,7 +81,7 @@ struct APIServerCountMismatch: Rule {
     _ message: String, of speaker: String, _ counter: Counter, _ counters: [Counter]
   ) -> Violation {
     var violation = Violation(message, of: speaker, at: counter.span)
-    violation.help = "use the lease reconciler, which needs no number"
+    violation.help = "set --endpoint-reconciler-type=lease, which does not need a count"
     violation.subject = APIServerCount.subject(flagSet: counter.flagSet)
     violation.furtherSubjects = counters.map { APIServerCount.subject(flagSet: $0.flagSet) }
     let flag = APIServerCount.reconcilerFlag

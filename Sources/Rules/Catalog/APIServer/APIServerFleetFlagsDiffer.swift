@@ -4,13 +4,14 @@ import Syntax
 struct APIServerFleetFlagsDiffer: Rule {
   static let about = RuleAbout(
     name: "apiserver-fleet-flags-differ", category: .apiServer, grades: [.warning],
-    summary: "API servers of one cluster have different policies.",
+    summary: "API servers in the same cluster have different policy flags.",
     rationale: """
-      A balancer sends each connection to another API server. Where these differ in what they \
-      admit, whose tokens they take, which addresses they give to Services or where in etcd they \
-      look, the cluster answers now one way and now the other, and nobody can tell why.
+      A load balancer can route a connection to any API server. If the API servers differ in admission, \
+      accepted tokens, Service IP range or etcd prefix, the same request gets different results at \
+      random, which is hard to diagnose.
       """,
-    remedy: "Give all API servers the same flags; addresses and certificates of their own apart.",
+    remedy:
+      "Use the same flags on all API servers, except for per-node addresses and certificates.",
     sources: ["kube-apiserver: every replica serves the same API from the same etcd"],
     examples: [
       .bad(
@@ -119,10 +120,10 @@ struct APIServerFleetFlagsDiffer: Rule {
     let other = describe(fleet.other.text, flag.kind)
     let usual = describe(fleet.usual.text, flag.kind)
     var violation = Violation(
-      "--\(flag.name) is \(other) on \(fleet.other.name), \(usual) on \(fleet.usual.name): the "
-        + "answer depends on the API server", at: fleet.span)
+      "--\(flag.name) is \(other) on \(fleet.other.name) but \(usual) on \(fleet.usual.name), so "
+        + "the API servers behave differently", at: fleet.span)
     violation.related = fleet.related { "--\(flag.name) is \(describe($0, flag.kind))" }
-    violation.help = "give all API servers the same --\(flag.name)"
+    violation.help = "set the same --\(flag.name) on all API servers"
     if ![.set, .presence, .count].contains(flag.kind) {
       violation.fix = fleet.fix(to: fleet.usual.text)
     }
@@ -145,8 +146,8 @@ struct APIServerFleetFlagsDiffer: Rule {
   }
 
   private func describe(_ text: String, _ kind: Kind) -> String {
-    if text.isEmpty { return "not given" }
-    return kind == .presence ? "given" : kind == .count ? text : "`\(text.prefix(60))`"
+    if text.isEmpty { return "not set" }
+    return kind == .presence ? "set" : kind == .count ? "set to \(text)" : "`\(text.prefix(60))`"
   }
 }
 

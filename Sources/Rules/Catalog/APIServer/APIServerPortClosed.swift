@@ -4,13 +4,13 @@ import Syntax
 struct APIServerPortClosed: Rule {
   static let about = RuleAbout(
     name: "apiserver-port-closed", category: .apiServer, grades: [.refused],
-    summary: "A scheduler or controller manager asks an API server where that does not listen.",
+    summary: "A scheduler or controller manager uses the wrong API server address or port.",
     rationale: """
-      Its kubeconfig, or --master, names the port and the address of an API server. Where nothing \
-      listens there, the program never holds a lease: it stands by for nobody, and where all are led \
-      there nothing is scheduled or reconciled.
+      The component's kubeconfig or --master flag gives the address and port of an API server. If \
+      nothing listens there, the component can never acquire the leader lease or act as a standby. If \
+      every replica is affected, nothing is scheduled or reconciled.
       """,
-    remedy: "Lead it to the API server's --secure-port, at an address that --bind-address has.",
+    remedy: "Point the component at the API server's --bind-address and --secure-port.",
     sources: [
       "kubernetes cmd/kube-apiserver/app/options: --secure-port, --bind-address",
       "kubernetes/kubernetes#95856: no plain HTTP from 1.20 on",
@@ -40,18 +40,17 @@ struct APIServerPortClosed: Rule {
       let program = elector.invocation.component.program
       let cause = [program, door.address == nil ? String(door.port) : nil]
       if let index = causes.firstIndex(of: cause) {
-        found[index].related.append(.init("here too", at: flag.valueSpan))
+        found[index].related.append(.init("also here", at: flag.valueSpan))
         found[index].stops.append(elector.invocation)
         continue
       }
       var violation = Violation(
-        "\(program) on \(elector.name) asks \(text), and the API server there listens "
-          + "\(door.address.map { "at \($0) alone" } ?? "on port \(door.port)"): nothing answers",
+        "\(program) on \(elector.name) cannot connect to \(text): kube-apiserver listens "
+          + (door.address.map { "only on \($0)" } ?? "on port \(door.port)"),
         at: flag.valueSpan)
-      violation.related = door.span.map { [.init("it listens here", at: $0)] } ?? []
+      violation.related = door.span.map { [.init("kube-apiserver listens here", at: $0)] } ?? []
       violation.help =
-        door.address == nil
-        ? "lead it to port \(door.port)" : "lead it to the address at which the API server listens"
+        "point the kubeconfig's `server` or --master at \(door.address ?? "port \(door.port)")"
       violation.stops = [elector.invocation]
       found.append(violation)
       causes.append(cause)

@@ -3,16 +3,17 @@ import ClusterModel
 struct APIServerSingle: Rule {
   private static let declared = Grade(
     "in a haplan spec", lab: .note, standard: .warning, prod: .error)
-  private static let wasted = Grade.error.only("etcd has three voters or more")
+  private static let wasted = Grade.error.only("if etcd has 3 or more voting members")
 
   static let about = RuleAbout(
     name: "apiserver-single", category: .apiServer, grades: [.warning, declared, wasted],
-    summary: "One API server serves everybody.",
+    summary: "The only API server is a single point of failure.",
     rationale: """
-      When the only API server stops, nothing reaches etcd however many members it has: nodes turn \
-      NotReady and nothing is scheduled.
+      When the only API server goes down, nothing can reach etcd, no matter how many members it has. \
+      Nodes turn NotReady and no pods are scheduled.
       """,
-    remedy: "Run two API servers or more behind a balancer; two suffice to survive one.",
+    remedy:
+      "Run at least 2 API servers behind a load balancer. Two are enough to survive 1 failure.",
     sources: ["AWS EKS best practices: at least two API servers and three etcd members"],
     examples: [
       .bad(
@@ -28,10 +29,10 @@ struct APIServerSingle: Rule {
     let voters = view.cluster.etcd.isComplete ? view.cluster.etcd.voters.count : 0
     let isWasted = voters >= 3
     var violation = Violation(
-      "1 API server: losing it stops the control plane"
-        + (isWasted ? ", though etcd's \(voters) voters would survive" : ""), at: place)
-    violation.label = "1 API server, you may lose 0"
-    violation.help = "run two or more behind a balancer"
+      "the only API server is a single point of failure"
+        + (isWasted ? ", even though etcd has \(voters) voting members" : ""), at: place)
+    violation.label = "1 API server tolerates no failures"
+    violation.help = "run at least 2 API servers behind a load balancer"
     // Tools write clusters of one machine by default; a spec says what its team means to run.
     let single = view.cluster.formats.contains(.haplan) ? Self.declared : nil
     violation.grade = isWasted ? Self.wasted : single

@@ -4,14 +4,14 @@ import Syntax
 struct ControllersOnOneAPIServer: Rule {
   static let about = RuleAbout(
     name: "controllers-on-one-api-server", category: .apiServer, grades: [.warning],
-    summary: "Every scheduler or controller manager uses the API server of one machine.",
+    summary: "All schedulers or controller managers connect to the same API server.",
     rationale: """
-      A configuration that was copied from the first master leads all of them there. When that machine \
-      is down, no other scheduler or controller manager can take over: nothing is scheduled, and no \
-      lost pod is replaced.
+      A config copied from the first control-plane node points every replica at that node. When the \
+      node is down, no other scheduler or controller manager can take over, so pods are neither \
+      scheduled nor replaced.
       """,
     remedy:
-      "Let each use the API server of its own machine, or an address in front of all of them.",
+      "Point each replica at its local API server, or at a load balancer for all API servers.",
     sources: ["kubeadm app/phases/kubeconfig: scheduler.conf has the machine's own address"],
     examples: [
       .bad(
@@ -50,11 +50,11 @@ struct ControllersOnOneAPIServer: Rule {
       let name = cluster.apiServers[server].name
       let all = programs.map(\.program).joined(separator: " and ")
       var violation = Violation(
-        "every \(all) uses the API server of \(name): without \(name) none of them works",
+        "every \(all) connects to the API server on \(name), so \(name) is a single point of failure",
         at: places[0])
-      violation.label = "\(name) alone"
-      violation.related = places.uniqued.dropFirst().map { .init("here too", at: $0) }
-      violation.help = "let each use the API server of its own machine"
+      violation.label = "reaches only \(name)"
+      violation.related = places.uniqued.dropFirst().map { .init("also here", at: $0) }
+      violation.help = "point each kubeconfig's `server` or --master at the local API server"
       return violation
     }
   }

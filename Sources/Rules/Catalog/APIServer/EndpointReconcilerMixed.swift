@@ -3,13 +3,13 @@ import ClusterModel
 struct EndpointReconcilerMixed: Rule {
   static let about = RuleAbout(
     name: "endpoint-reconciler-mixed", category: .apiServer, grades: [.warning],
-    summary: "API servers of one cluster keep the Service kubernetes in different ways.",
+    summary: "API servers in the same cluster use different endpoint reconcilers.",
     rationale: """
-      With lease an API server writes the addresses of all that are alive; with master-count it \
-      adds its own and cuts the list to a number. Together they undo each other's lists, and pods \
-      are sent to API servers that are gone, or never to some that are there.
+      The lease reconciler lists every live API server in the kubernetes Service. The master-count \
+      reconciler adds its own address and truncates the list to a fixed count. When mixed, they \
+      overwrite each other, so pods are routed to failed API servers or never reach some healthy ones.
       """,
-    remedy: "Give all API servers the same --endpoint-reconciler-type; lease is the default.",
+    remedy: "Set the same --endpoint-reconciler-type on all API servers (default: lease).",
     sources: ["pkg/controlplane/reconcilers/lease.go, mastercount.go ReconcileEndpoints"],
     standsInFor: ["apiserver-count-deprecated"],
     examples: [
@@ -37,10 +37,10 @@ struct EndpointReconcilerMixed: Rule {
       return []
     }
     var violation = Violation(
-      "endpoint reconciler \(fleet.other.text) on \(fleet.other.name), \(fleet.usual.text) on "
-        + "\(fleet.usual.name): they undo each other's lists", at: fleet.span)
-    violation.related = fleet.related { "reconciler \($0)" }
-    violation.help = "write lease everywhere"
+      "--\(flag) is \(fleet.other.text) on \(fleet.other.name) but \(fleet.usual.text) on "
+        + "\(fleet.usual.name), so they overwrite each other's endpoints", at: fleet.span)
+    violation.related = fleet.related { "\($0) reconciler" }
+    violation.help = "set --\(flag)=lease on all API servers"
     violation.subject = "kube-apiserver"
     violation.furtherSubjects = view.cluster.flagSets.indices.map(APIServerCount.subject)
     violation.fix = fleet.fix(to: APIServerCount.standardReconciler)

@@ -1,17 +1,17 @@
 import ClusterModel
 
 struct EndpointReconcilerTypeUnknown: Rule {
-  private static let none = Grade.warning.only("none, with more than one API server")
+  private static let none = Grade.warning.only("for `none` with more than one API server")
 
   static let about = RuleAbout(
     name: "endpoint-reconciler-type-unknown", category: .apiServer, grades: [.refused, none],
-    summary: "kube-apiserver is given an endpoint reconciler that does not exist, or none.",
+    summary: "--endpoint-reconciler-type is invalid or set to `none`.",
     rationale: """
-      The reconciler keeps the addresses of the Service kubernetes in default, by which pods reach \
-      the API servers. A type that is unknown stops kube-apiserver; with none nobody takes the \
-      address of a dead one out, unless something else keeps the endpoints.
+      The reconciler maintains the endpoints of the default/kubernetes Service, which pods use to reach \
+      the API servers. kube-apiserver fails to start with an unknown type. With `none`, the address of \
+      a failed API server is never removed, unless something else manages the endpoints.
       """,
-    remedy: "Take the flag away: its default, lease, is right.",
+    remedy: "Remove the flag to use the default, lease.",
     sources: [
       "pkg/controlplane/reconcilers/reconcilers.go AllTypes",
       "cmd/kube-apiserver/app/options/validation.go",
@@ -43,26 +43,28 @@ struct EndpointReconcilerTypeUnknown: Rule {
     let title = view.title(ofFlagSet: set)
     if text == "none", view.cluster.apiServers.count > 1 {
       var violation = Violation(
-        "nobody takes a dead API server out of the Service kubernetes", of: title,
+        "the endpoint reconciler is disabled, so a failed API server stays in the kubernetes Service",
+        of: title,
         at: flag.valueSpan)
       violation.grade = Self.none
-      violation.help = "write lease, unless something else keeps these endpoints"
+      violation.help =
+        "set --endpoint-reconciler-type=lease, unless something else manages these endpoints"
       violation.subject = "kube-apiserver"
       return violation
     }
     guard !Self.types.contains(text) else { return nil }
     var violation = Violation(
-      "there is no endpoint reconciler `\(text)`: it refuses to start", of: title,
+      "`\(text)` is not a valid endpoint reconciler, so the API server will not start", of: title,
       at: flag.valueSpan
     )
     violation.stops = [invocation]
-    violation.label = "wanted: lease, master-count or none"
-    violation.help = "write lease"
+    violation.label = "expected lease, master-count or none"
+    violation.help = "set --endpoint-reconciler-type=lease"
     violation.subject = "kube-apiserver"
     let meant = text.lowercased()
     if Self.types.contains(meant) {
       violation.mend(
-        "write \(meant)", safety: .safe,
+        "change it to \(meant)", safety: .safe,
         [.setFlag(flagSet: set, name: APIServerCount.reconcilerFlag, value: meant)])
     }
     return violation

@@ -4,15 +4,15 @@ import Syntax
 struct WorkersOnOneAPIServer: Rule {
   static let about = RuleAbout(
     name: "workers-on-one-api-server", category: .apiServer, grades: [.warning],
-    summary: "Workers reach the API through one of several API servers.",
+    summary: "Worker nodes connect to only one of several API servers.",
     rationale: """
-      Some installers lead each worker to the machine by which it joined. When that one is down, all \
-      workers turn NotReady and their pods are evicted, though the other API servers serve whoever \
-      asks them.
+      Some installers point each worker at the control-plane node that it joined through. When that \
+      node is down, all workers turn NotReady and their pods are evicted, even though the other API \
+      servers are still up.
       """,
     remedy: """
-      Give workers a balancer of their own (nodeLocalLoadBalancing of k0s, internalLoadbalancer of \
-      KubeKey), or an address in front of all API servers.
+      Enable node-local load balancing (nodeLocalLoadBalancing in k0s, internalLoadbalancer in \
+      KubeKey), or point the workers at a load balancer for all API servers.
       """,
     sources: [
       "k0s docs/nllb.md; pkg/token/kubeconfig.go", "k0sproject/k0sctl#771",
@@ -75,12 +75,12 @@ struct WorkersOnOneAPIServer: Rule {
   }
 
   private func violation(_ name: String, at place: Span, of cluster: Cluster) -> Violation {
-    let others = cluster.apiServers.count - 1
     var violation = Violation(
-      "workers reach the API through \(name) alone: without it all of them turn NotReady, though "
-        + "\(others) more API \(others == 1 ? "server is" : "servers are") there", at: place)
-    violation.label = "\(name) alone"
-    violation.help = "let workers balance by themselves, or give them an address of all API servers"
+      "workers reach the API only through \(name), so they all turn NotReady if \(name) goes down",
+      at: place)
+    violation.label = "workers use only 1 of \(cluster.apiServers.count) API servers"
+    violation.help =
+      "use node-local load balancing across all API servers, or point the workers at a load balancer"
     return violation
   }
 }

@@ -2,18 +2,18 @@ import ClusterModel
 import Syntax
 
 struct ControlPlaneEndpointIsANode: Rule {
-  private static let kubeadm = Grade.warning.only("in a kubeadm file alone")
-  private static let nodeLocal = Grade.advice.only("where machines balance by themselves")
+  private static let kubeadm = Grade.warning.only("without a haplan spec")
+  private static let nodeLocal = Grade.advice.only("if nodes use node-local load balancing")
 
   static let about = RuleAbout(
     name: "control-plane-endpoint-is-a-node", category: .loadBalancer,
     grades: [.error.only("in a haplan spec"), kubeadm, nodeLocal],
-    summary: "Everybody connects to one control-plane node.",
+    summary: "The control-plane endpoint is the address of a single node.",
     rationale: """
-      An endpoint that is one node's own address sends every kubelet and client to that node: when \
-      it is down the API is gone for them, however many API servers are left.
+      If the endpoint is one node's own address, every kubelet and client connects to that node. \
+      When it goes down they lose the API, no matter how many API servers are still running.
       """,
-    remedy: "Point the endpoint at a balancer, a virtual address, or a DNS name of one.",
+    remedy: "Point the endpoint at a load balancer or a virtual IP, or at a DNS name for either.",
     sources: [
       "kubespray docs/operations/ha-mode.md", "rancher/rke#381", "kubernetes/kubernetes#75765",
     ],
@@ -44,20 +44,17 @@ struct ControlPlaneEndpointIsANode: Rule {
     let isBesides =
       cluster.balancers.contains { $0.kind == .nodeLocal }
       || cluster.stated.kubeletPath?.value == .everyServer
-    let others =
-      cluster.apiServers.count == 2 ? "API server" : "\(cluster.apiServers.count - 1) API servers"
     var violation = Violation(
-      "the endpoint is \(node.name)'s own address: without \(node.name) "
-        + "\(isBesides ? "clients outside the cluster do not reach" : "nobody reaches") the other "
-        + others, at: endpoint.span)
-    violation.label = "\(node.name) alone"
+      "the control-plane endpoint is \(node.name)'s own address, so \(node.name) is a single point "
+        + "of failure" + (isBesides ? " for external clients" : ""), at: endpoint.span)
+    violation.label = "reaches only 1 of \(cluster.apiServers.count) API servers"
     if let address = node.address, address.span != endpoint.span {
       violation.related = [.init("\(node.name)'s address", at: address.span)]
     }
     if cluster.balancers.contains(where: { $0.kind != .nodeLocal }) {
-      violation.notes = ["the balancers are bypassed"]
+      violation.notes = ["clients that use this endpoint bypass the load balancers"]
     }
-    violation.help = "point it at a balancer or a virtual address"
+    violation.help = "point the endpoint at a load balancer or VIP"
     let own = cluster.formats.contains(.haplan) ? nil : Self.kubeadm
     violation.grade = isBesides ? Self.nodeLocal : own
     return [violation]

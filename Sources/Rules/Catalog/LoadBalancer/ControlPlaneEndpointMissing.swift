@@ -4,10 +4,10 @@ import Syntax
 struct ControlPlaneEndpointMissing: Rule {
   static let about = RuleAbout(
     name: "control-plane-endpoint-missing", category: .loadBalancer, grades: [.error],
-    summary: "kubeadm is given several control planes and no common endpoint.",
+    summary: "A kubeadm cluster has several control-plane nodes but no controlPlaneEndpoint.",
     rationale: """
-      kubeadm refuses to join a further control plane to a cluster without controlPlaneEndpoint, \
-      and it cannot be added later without new certificates and kubeconfig files.
+      kubeadm cannot join another control-plane node to a cluster without controlPlaneEndpoint. \
+      Adding the endpoint later requires new certificates and kubeconfig files.
       """,
     remedy: "Set controlPlaneEndpoint, preferably to a DNS name, before the first kubeadm init.",
     sources: [
@@ -65,10 +65,10 @@ struct ControlPlaneEndpointMissing: Rule {
       !cluster.conflicts.contains(where: { $0.fact == "controlPlaneEndpoint" })
     else { return [] }
     var violation = Violation(
-      "\(cluster.apiServers.count) control planes and no controlPlaneEndpoint: kubeadm refuses to "
-        + "join the second", at: cluster.anchor)
+      "controlPlaneEndpoint is not set, so kubeadm can set up only 1 of "
+        + "\(cluster.apiServers.count) control-plane nodes", at: cluster.anchor)
     violation.basis = cluster.controlPlaneBasis
-    violation.help = "set controlPlaneEndpoint to a name or address that all of them share"
+    violation.help = "set controlPlaneEndpoint to the DNS name or address of a load balancer or VIP"
     return [violation]
   }
 }

@@ -4,14 +4,15 @@ import Syntax
 struct KeepalivedAuthDiffers: Rule {
   static let about = RuleAbout(
     name: "keepalived-auth-differs", category: .loadBalancer, grades: [.warning],
-    summary: "Machines that share a virtual address drop each other's advertisements.",
+    summary: "keepalived peers use different authentication or advertisement intervals.",
     rationale: """
-      Advertisements with another password are dropped, and in version 2 of the protocol those with \
-      another interval: each machine takes the other to be gone, and both hold the address.
+      keepalived drops advertisements with a different password and, in VRRP version 2, those with a \
+      different interval. Each machine then treats its peer as down, and both claim the virtual IP.
       """,
     remedy: """
-      Use one auth_type and one password for all machines of an address; eight bytes count. Or none: \
-      version 3 of the protocol, IPv6 and strict mode know no passwords. Give all one advert_int.
+      Use the same auth_type, auth_pass and advert_int on all machines that share a virtual IP. Only \
+      the first 8 bytes of the password are compared. You can also remove authentication everywhere; \
+      VRRP version 3, IPv6 and strict mode do not support passwords.
       """,
     sources: [
       "keepalived.conf(5), authentication", "acassen/keepalived#166",
@@ -74,11 +75,11 @@ struct KeepalivedAuthDiffers: Rule {
       wanted != interval
     else { return nil }
     var violation = Violation(
-      "\(other.name) sends every \(DetectionLimit.text(interval)) and \(first.name) every "
-        + "\(DetectionLimit.text(wanted)): both hold \(group.address) at the same time",
+      "advert_int is \(DetectionLimit.text(interval)) on \(other.name) but "
+        + "\(DetectionLimit.text(wanted)) on \(first.name), so both claim VIP \(group.address)",
       at: second.advertInterval.span ?? second.name.span)
     violation.related = [.init(first.name, at: own.advertInterval.span ?? own.name.span)]
-    violation.help = "give both one advert_int"
+    violation.help = "set the same advert_int on both machines"
     return violation
   }
 
@@ -100,16 +101,16 @@ struct KeepalivedAuthDiffers: Rule {
       guard let left = one.value, let right = two.value, left != right else { return nil }
       what =
         Self.type(left) == Self.type(right)
-        ? "have different passwords" : "have different auth_types"
+        ? "use different VRRP passwords" : "use different auth_type values"
     case (nil, let one?), (let one?, nil):
       guard let text = one.value else { return nil }
-      what = text == "HMAC" ? "do not both sign" : "do not both ask for a password"
+      what = text == "HMAC" ? "do not both use auth_hmac" : "do not both use a VRRP password"
     }
     var violation = Violation(
-      "\(other.name) and \(first.name) \(what): both hold \(group.address) at the same time",
+      "\(other.name) and \(first.name) \(what), so both claim VIP \(group.address)",
       at: second.authentication?.span ?? second.name.span)
     violation.related = [.init(first.name, at: own.authentication?.span ?? own.name.span)]
-    violation.help = "use one auth_type and one auth_pass"
+    violation.help = "use the same authentication settings (auth_type, auth_pass) on both machines"
     return violation
   }
 }

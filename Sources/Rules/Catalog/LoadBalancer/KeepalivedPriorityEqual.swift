@@ -2,17 +2,18 @@ import ClusterModel
 import Syntax
 
 struct KeepalivedPriorityEqual: Rule {
-  private static let masters = Grade.advice.only("more than one begins as MASTER")
+  private static let masters = Grade.advice.only("if more than one starts as MASTER")
 
   static let about = RuleAbout(
     name: "keepalived-priority-equal", category: .loadBalancer, grades: [.advice, masters],
-    summary: "Machines that share a virtual address have one priority, or all begin as MASTER.",
+    summary: "keepalived peers have the same priority, or several start as MASTER.",
     rationale: """
-      Between equal priorities the higher address decides, which nobody reads in the configuration: \
-      who holds the virtual address after a repair is a surprise. Several that begin as MASTER hold \
-      it at once until they hear of each other, up to keepalived 1.4; later ones listen first.
+      With equal priorities, the machine with the highest IP address wins the election, so the config \
+      does not show which one holds the virtual IP after a recovery. In keepalived 1.4 and earlier, \
+      machines that start as MASTER all claim the virtual IP until they receive each other's \
+      advertisements. Later versions listen first.
       """,
-    remedy: "Give each machine a priority of its own, and let at most one begin as MASTER.",
+    remedy: "Give each machine a different priority, and set `state MASTER` on at most one.",
     sources: ["keepalived.conf(5), priority: all systems should have different priorities"],
     examples: [
       .bad(
@@ -44,13 +45,13 @@ struct KeepalivedPriorityEqual: Rule {
   private func equal(_ group: VRRPGroup) -> Violation? {
     guard let priority = commonPriority(group), let last = group.members.last else { return nil }
     var violation = Violation(
-      "all \(group.members.count) machines of \(group.address) have priority \(priority): the higher "
-        + "address decides who holds it", at: last.instance.priority.span ?? last.instance.name.span
-    )
+      "\(group.members.count == 2 ? "both" : "all \(group.members.count)") machines for VIP "
+        + "\(group.address) have priority \(priority), so the highest IP address wins the election",
+      at: last.instance.priority.span ?? last.instance.name.span)
     violation.related = group.members.dropLast().map {
-      .init("\($0.name)'s", at: $0.instance.priority.span ?? $0.instance.name.span)
+      .init("same priority on \($0.name)", at: $0.instance.priority.span ?? $0.instance.name.span)
     }
-    violation.help = "give each machine a priority of its own"
+    violation.help = "set a different `priority` on each machine"
     return violation
   }
 
@@ -62,19 +63,23 @@ struct KeepalivedPriorityEqual: Rule {
     let names = members.map(\.name)
     var violation = Violation(
       "\(names.dropFirst().joined(separator: ", ")) and \(names[0]) \(names.count == 2 ? "both" : "all") "
-        + "begin as MASTER of \(group.address): up to keepalived 1.4 they hold it at once until they "
-        + "hear of each other", at: places[1])
+        + "start as MASTER for VIP \(group.address)", at: places[1])
+    violation.notes = [
+      "in keepalived 1.4 and earlier, each claims the VIP until it receives a peer's advertisement"
+    ]
     violation.grade = Self.masters
     violation.related =
-      [.init("\(names[0]) too", at: places[0])]
-      + zip(names, places).dropFirst(2).map { .init("\($0) too", at: $1) }
-    violation.help = "let one begin as MASTER"
+      [.init("also MASTER on \(names[0])", at: places[0])]
+      + zip(names, places).dropFirst(2).map { .init("also MASTER on \($0)", at: $1) }
+    violation.help = "set `state BACKUP` on all but one machine"
     if let priority = commonPriority(group) {
-      violation.notes = ["all have priority \(priority): the higher address decides who holds it"]
-      violation.help = "let one begin as MASTER, and give each machine a priority of its own"
+      violation.notes.append(
+        "every machine has priority \(priority), so the highest IP address wins the election")
+      violation.help =
+        "set `state BACKUP` on all but one machine, and give each a different `priority`"
     }
     violation.mend(
-      "begin as BACKUP", safety: .unsafe, places.dropFirst().map { .replaceText($0, "BACKUP") })
+      "set `state BACKUP`", safety: .unsafe, places.dropFirst().map { .replaceText($0, "BACKUP") })
     return violation
   }
 }

@@ -4,14 +4,16 @@ import Syntax
 struct KeepalivedRouterIDMismatch: Rule {
   static let about = RuleAbout(
     name: "keepalived-router-id-mismatch", category: .loadBalancer, grades: [.warning],
-    summary: "Machines that share a virtual address have different virtual_router_ids.",
+    summary: "keepalived peers use different virtual_router_id values, or two groups share one.",
     rationale: """
-      Advertisements of another virtual_router_id are not heard: each machine takes the other to be \
-      gone, both hold the address, and connections go to either by chance. One id used for two \
-      addresses in one network does the opposite: only one of the two is held.
+      keepalived ignores advertisements with a different virtual_router_id. Each machine then treats \
+      its peer as down, both claim the virtual IP, and connections reach either one at random. Reusing \
+      an ID for two virtual IPs on one network has the opposite effect: only one of them is assigned.
       """,
-    remedy:
-      "Give all machines of one address one virtual_router_id, and no other group of the network.",
+    remedy: """
+      Use the same virtual_router_id on all machines that share a virtual IP, and a different one for \
+      every other VRRP group on the network.
+      """,
     sources: [
       "RFC 5798, 5.2.3: virtual router identifier", "keepalived.conf(5), virtual_router_id",
       "acassen/keepalived#2649",
@@ -45,12 +47,13 @@ struct KeepalivedRouterIDMismatch: Rule {
         return nil
       }
       var violation = Violation(
-        "\(member.name) has virtual_router_id \(id) and \(first.name) has \(wanted): both hold "
-          + "\(group.address) at the same time", at: span)
-      violation.label = "not \(wanted)"
-      violation.related = [.init("\(first.name)'s", at: place)]
-      violation.help = "give both the same"
-      violation.mend("set it to \(wanted)", safety: .unsafe, [.replaceText(span, String(wanted))])
+        "virtual_router_id is \(id) on \(member.name) but \(wanted) on \(first.name), so both claim "
+          + "VIP \(group.address)", at: span)
+      violation.label = "expected \(wanted)"
+      violation.related = [.init("\(wanted) on \(first.name)", at: place)]
+      violation.help = "set the same virtual_router_id on both machines"
+      violation.mend(
+        "set virtual_router_id to \(wanted)", safety: .unsafe, [.replaceText(span, String(wanted))])
       return violation
     }
   }
@@ -73,11 +76,11 @@ struct KeepalivedRouterIDMismatch: Rule {
         return nil
       }
       var violation = Violation(
-        "virtual_router_id \(id) of \(group.address) is that of \(other.group.address) too: only one "
-          + "of the two is held", at: span)
-      violation.label = "used twice"
-      violation.related = [.init("for \(other.group.address)", at: other.span)]
-      violation.help = "take an id that no other group has, or correct the address of one group"
+        "VIPs \(group.address) and \(other.group.address) share virtual_router_id \(id), so only one "
+          + "of them is assigned", at: span)
+      violation.label = "already in use"
+      violation.related = [.init("used here for \(other.group.address)", at: other.span)]
+      violation.help = "use a unique virtual_router_id for each VIP, or correct the mistyped VIP"
       return violation
     }
   }

@@ -4,12 +4,12 @@ import Syntax
 struct KeepalivedScriptMissing: Rule {
   static let about = RuleAbout(
     name: "keepalived-script-missing", category: .loadBalancer, grades: [.warning],
-    summary: "keepalived does not watch what serves behind its virtual address.",
+    summary: "keepalived does not monitor the service behind its virtual IP.",
     rationale: """
-      Without a check, keepalived gives the address up only when the whole machine is gone. When just \
-      the proxy ends, the address stays on a machine where nothing answers.
+      Without a health check, keepalived moves the virtual IP only when the whole machine fails. If \
+      just the proxy exits, the virtual IP stays on a machine that cannot serve requests.
       """,
-    remedy: "Watch the proxy with a vrrp_script in track_script, or with track_process.",
+    remedy: "Monitor the proxy with a vrrp_script listed in track_script, or with track_process.",
     sources: ["keepalived.conf(5), track_script", "kubeadm docs/ha-considerations.md"],
     examples: [
       .bad(
@@ -30,23 +30,23 @@ struct KeepalivedScriptMissing: Rule {
       }
     }
     guard let first = found.first else { return [] }
-    let address = first.instance.addresses.first?.value ?? "the address"
+    let address = first.instance.addresses.first.map { "VIP \($0.value)" } ?? "the VIP"
     let names = Set(found.map(\.name))
     let others = names.count > 1 ? " (and \(names.count - 1) more)" : ""
     var violation = Violation(
-      "\(first.name)\(others) holds \(address) whether or not anything answers there",
+      "\(first.name)\(others) keeps \(address) even if the service behind it is down",
       at: first.instance.name.span)
-    violation.label = "watches nothing"
+    violation.label = "no health check"
     if let script = first.instance.ignoredScript {
-      violation.message += ": keepalived ignores scripts with a weight in a vrrp_sync_group"
-      violation.related = [.init("ignored", at: script.span)]
+      violation.notes = ["keepalived ignores weighted scripts in a vrrp_sync_group"]
+      violation.related = [.init("this script is ignored", at: script.span)]
     }
     violation.related += found.dropFirst().map {
-      .init("nor does this", at: $0.instance.name.span)
+      .init("no health check here either", at: $0.instance.name.span)
     }
     violation.help =
       first.instance.ignoredScript == nil
-      ? "add a track_script that asks the proxy" : "leave the weight of the script out"
+      ? "add a track_script that probes the local proxy" : "remove `weight` from the script"
     return [violation]
   }
 }

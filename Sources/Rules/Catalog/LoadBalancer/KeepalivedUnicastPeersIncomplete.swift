@@ -1,15 +1,17 @@
 import ClusterModel
+import FaultTolerance
 import Syntax
 
 struct KeepalivedUnicastPeersIncomplete: Rule {
   static let about = RuleAbout(
     name: "keepalived-unicast-peers-incomplete", category: .loadBalancer, grades: [.warning],
-    summary: "A machine does not advertise to all that share its virtual address.",
+    summary: "A keepalived unicast_peer list does not match the other machines in the group.",
     rationale: """
-      With unicast_peer a machine is heard only by those that it lists and that have peers themselves. \
-      One that does not hear that the address is held holds it too.
+      With unicast_peer, advertisements reach only the listed machines, and only if those use unicast \
+      too. A machine that receives no advertisements claims the virtual IP as well.
       """,
-    remedy: "List every other machine of the address in unicast_peer, and not the machine itself.",
+    remedy:
+      "In unicast_peer, list every other machine that shares the virtual IP, but not this one.",
     sources: ["keepalived.conf(5), unicast_peer", "openshift/machine-config-operator#3342"],
     examples: [
       .bad(
@@ -52,9 +54,9 @@ struct KeepalivedUnicastPeersIncomplete: Rule {
       !deaf.instance.isIncomplete
     {
       var violation = Violation(
-        "\(deaf.name) has no unicast_peer, and drops what \(member.name) sends: both hold "
-          + group.address, at: deaf.instance.name.span)
-      violation.help = "list the other machines there too"
+        "\(deaf.name) has no unicast_peer and drops advertisements from \(member.name), so both "
+          + "claim VIP \(group.address)", at: deaf.instance.name.span)
+      violation.help = "add a unicast_peer block that lists the other machines"
       violation.cause = deaf.name
       return [violation]
     }
@@ -63,9 +65,9 @@ struct KeepalivedUnicastPeersIncomplete: Rule {
     if let own = member.instance.unicastSource,
       let entry = peers.value.first(where: { HostName.key($0.value) == HostName.key(own.value) })
     {
-      var violation = Violation("\(member.name) lists itself as its peer", at: entry.span)
-      violation.related = [.init("its own address", at: own.span)]
-      violation.help = "list the other machines alone"
+      var violation = Violation("\(member.name) lists itself in unicast_peer", at: entry.span)
+      violation.related = [.init("\(member.name)'s own address", at: own.span)]
+      violation.help = "list only the other machines in unicast_peer"
       found.append(violation)
     }
     let missing = group.members.compactMap { other -> (String, Located<String>)? in
@@ -76,13 +78,14 @@ struct KeepalivedUnicastPeersIncomplete: Rule {
       return (other.name, address)
     }
     if !missing.isEmpty {
-      let names = missing.map(\.0).joined(separator: ", ")
+      let names = Words.listed(missing.map(\.0))
+      let addresses = Words.listed(missing.map(\.1.value))
       var violation = Violation(
-        "\(member.name) does not advertise to \(names): both hold \(group.address) when \(member.name) "
-          + "is master", at: peers.span)
-      violation.label = "without \(missing.map(\.1.value).joined(separator: ", "))"
+        "unicast_peer on \(member.name) omits \(names), so VIP \(group.address) is claimed twice "
+          + "while \(member.name) is MASTER", at: peers.span)
+      violation.label = "missing \(addresses)"
       violation.related = missing.map { .init("\($0.0)'s address", at: $0.1.span) }
-      violation.help = "list every other machine"
+      violation.help = "add \(addresses) to unicast_peer"
       found.append(violation)
     }
     return found

@@ -1,20 +1,21 @@
 import ClusterModel
+import FaultTolerance
 import Syntax
 
 struct KeepalivedWeightIneffective: Rule {
   static let about = RuleAbout(
     name: "keepalived-weight-ineffective", category: .loadBalancer, grades: [.warning],
-    summary: "A failed check does not move the virtual address.",
+    summary: "A failed keepalived check does not move the virtual IP.",
     rationale: """
-      A weight changes the priority, and nothing else. Where the machine that holds the address keeps \
-      the highest priority even after its check has failed, where its priority is 255, which stays, or \
-      where the others have `nopreempt` and wait until it is gone, the address stays with a proxy that \
-      no longer serves: nobody reaches the API, though other machines could serve. So it is where a \
-      check asks the virtual address, and fails on all machines together.
+      A script's weight only adjusts the priority. The virtual IP stays on a machine whose proxy has \
+      failed if that machine still has the highest priority, if its priority is 255 (which is never \
+      adjusted), or if its peers use `nopreempt`. Clients then lose the API even though other machines \
+      could serve it. The same happens if the script probes the virtual IP itself, because it then \
+      fails on all machines at once.
       """,
     remedy: """
-      Let the weight be more than the distance to the next priority, or leave it out: weight 0 gives \
-      the address up at once.
+      Make the weight larger than the gap to the next priority, or remove it. With weight 0, a failed \
+      check releases the virtual IP immediately.
       """,
     sources: [
       "keepalived.conf(5), vrrp_script weight, nopreempt", "kubeadm docs/ha-considerations.md",
@@ -68,12 +69,15 @@ struct KeepalivedWeightIneffective: Rule {
       return nil
     }
     var violation = Violation(
-      "\(script.name.value) asks \(group.address), which whoever holds it answers: when that proxy is "
-        + "gone the check fails on every machine, and nobody takes over", at: place)
+      "\(script.name.value) probes VIP \(group.address) instead of the local proxy, so the VIP does "
+        + "not fail over", at: place)
+    violation.notes = [
+      "if the proxy on the machine that holds the VIP fails, the check fails on every machine"
+    ]
     violation.related = scripts.dropFirst().compactMap(\.asked).map {
-      .init("here too", at: $0.span)
+      .init("also here", at: $0.span)
     }
-    violation.help = "ask the machine's own proxy, as https://localhost:6443/readyz"
+    violation.help = "probe the local proxy, for example https://localhost:6443/readyz"
     return violation
   }
 
@@ -85,34 +89,34 @@ struct KeepalivedWeightIneffective: Rule {
     let others = group.members.enumerated().filter { $0.offset != holder }.map(\.element)
     let reason: String
     var wanted = 0
-    var label = "does not move it"
+    var label = "does not trigger a failover"
     switch hindrance {
     case .owner:
-      reason = "\(member.name) keeps its priority 255, which no check changes"
+      reason = "\(member.name) has priority 255, which weights do not change"
     case .nobodyPreempts:
       reason =
-        "\(member.name) only lowers its priority, and \(others.map(\.name).joined(separator: ", ")) "
-        + "with nopreempt \(others.count == 1 ? "waits" : "wait") until it is gone"
+        "\(Words.listed(others.map(\.name))) \(others.count == 1 ? "uses" : "use") nopreempt and "
+        + "will not take over while \(member.name) is up"
     case .priority(let left, let next):
       let top = member.instance.healthyPriority.value ?? left
       reason =
-        "\(member.name) falls from \(top) to \(left), which is not below the \(next) of the next"
-      label = "must be more than \(top - next)"
+        "\(member.name) only drops from priority \(top) to \(left), not below \(next)"
+      label = "must exceed the priority gap of \(top - next)"
       if weight < 0, next > 1, next - 1 - top >= -253 { wanted = next - 1 - top }
     }
     var violation = Violation(
-      "when \(script.name.value) fails, \(reason): \(group.address) stays where it is", at: span)
+      "VIP \(group.address) does not move when \(script.name.value) fails: \(reason)", at: span)
     violation.label = label
     violation.related = group.members.compactMap { other in
       other.instance.priority.span.map { .init("\(other.name)'s priority", at: $0) }
     }
     violation.help =
       wanted == 0
-      ? "leave the weight out: a failure then gives the address up at once"
-      : "let the weight be more than the distance to the next priority, or 0"
+      ? "remove `weight` so that a failed check releases the VIP immediately"
+      : "set `weight \(wanted)` to drop below the next priority, or remove `weight`"
     if weight < 0 {
       violation.mend(
-        "set the weight to \(wanted)", safety: .unsafe, [.replaceText(span, String(wanted))])
+        "set `weight \(wanted)`", safety: .unsafe, [.replaceText(span, String(wanted))])
     }
     return violation
   }

@@ -2,19 +2,22 @@ import ClusterModel
 
 struct KubeVIPLeaseRatio: Rule {
   private static let etcd = Grade.weakness.only(
-    "the renew deadline is not above etcd's election timeout")
-  private static let split = Grade.advice.only("it is not above twice that")
+    "if the renew deadline does not exceed etcd's election timeout")
+  private static let split = Grade.advice.only("if it does not exceed twice the election timeout")
 
   static let about = RuleAbout(
     name: "kube-vip-lease-ratio", category: .leaderElection, grades: [.refused, etcd, split],
-    summary: "kube-vip's lease timings do not fit together, or not with etcd's.",
+    summary: "kube-vip's lease timings are invalid, or too short for etcd's election timeout.",
     rationale: """
-      kube-vip elects the machine that holds the address by client-go: a lease that is not longer \
-      than the renew deadline, or a deadline not longer than 1.2 retry periods, makes it end at \
-      start-up, and nobody holds the address. A deadline within etcd's own election takes the address \
-      away from a machine that is well.
+      kube-vip uses client-go leader election to choose the node that holds the virtual IP. It exits \
+      at startup, leaving the virtual IP unassigned, unless the lease duration exceeds the renew \
+      deadline and the renew deadline exceeds 1.2 times the retry period. If an etcd election outlasts \
+      the renew deadline, a healthy node drops the virtual IP.
       """,
-    remedy: "Keep lease > renew deadline > 1.2 retry periods, in whole seconds: 15, 10 and 2.",
+    remedy: """
+      Keep vip_leaseduration > vip_renewdeadline > 1.2 times vip_retryperiod, for example 15, 10 and \
+      2 (whole seconds).
+      """,
     sources: [
       "client-go tools/leaderelection/leaderelection.go NewLeaderElector",
       "kube-vip cmd/kube-vip.go: 5, 3 and 1 by default up to 1.0, then 15, 10 and 2",
@@ -64,6 +67,7 @@ struct KubeVIPLeaseRatio: Rule {
   }
 
   private static let written = Timings(lease: 5, renewDeadline: 3, retryPeriod: 1)
+  private static let help = "set vip_leaseduration=15, vip_renewdeadline=10 and vip_retryperiod=2"
 
   func violations(in view: ClusterView) -> [Violation] {
     let facts = view.cluster.balancers.compactMap(\.kubeVIP).filter {
@@ -91,25 +95,26 @@ struct KubeVIPLeaseRatio: Rule {
     guard let first = facts.first else { return nil }
     if timings.lease <= timings.renewDeadline {
       return refused(
-        "lease \(timings.lease)s is not greater than renew deadline \(timings.renewDeadline)s",
+        "lease duration (\(timings.lease)s) must exceed the renew deadline (\(timings.renewDeadline)s)",
         [\.lease, \.renewDeadline], facts, fix: fix(timings, facts))
     }
     if timings.renewDeadline * 5 <= timings.retryPeriod * 6 {
       return refused(
-        "renew deadline \(timings.renewDeadline)s is not greater than 1.2 times retry period "
-          + "\(timings.retryPeriod)s", [\.renewDeadline, \.retryPeriod], facts, fix: nil)
+        "renew deadline (\(timings.renewDeadline)s) must exceed 1.2 times the retry period "
+          + "(\(timings.retryPeriod)s)", [\.renewDeadline, \.retryPeriod], facts, fix: nil)
     }
     guard let election, first.renewDeadline.isStated || first.lease.isStated,
       timings.renewDeadline * 1000 <= 2 * election
     else { return nil }
     let isCertain = timings.renewDeadline * 1000 <= election
     var violation = Violation(
-      "kube-vip's renew deadline \(timings.renewDeadline)s is not above "
-        + (isCertain ? "" : "twice ") + "etcd's election timeout \(election) ms: an election "
-        + (isCertain ? "takes" : "may take") + " the address away",
+      "kube-vip's renew deadline (\(timings.renewDeadline)s) "
+        + (isCertain ? "must exceed" : "should exceed twice")
+        + " etcd's election timeout (\(DetectionLimit.text(election))), or an etcd election "
+        + (isCertain ? "drops" : "can drop") + " the VIP",
       at: first.renewDeadline.span ?? first.span)
     violation.grade = isCertain ? Self.etcd : Self.split
-    violation.help = "raise lease and renew deadline: 15, 10 and 2 seconds"
+    violation.help = "raise vip_leaseduration and vip_renewdeadline, for example to 15 and 10"
     return violation
   }
 
@@ -121,9 +126,9 @@ struct KubeVIPLeaseRatio: Rule {
       values.lazy.compactMap { fact[keyPath: $0].span }.first ?? fact.span
     }
     guard let place = places.first else { return nil }
-    var violation = Violation("\(what), so it ends at start-up", of: "kube-vip", at: place)
-    violation.related = places.dropFirst().map { .init("here too", at: $0) }
-    violation.help = "keep lease > renew deadline > 1.2 retry periods: 15, 10 and 2 seconds"
+    var violation = Violation("\(what), or kube-vip exits at startup", of: "kube-vip", at: place)
+    violation.related = places.dropFirst().map { .init("also here", at: $0) }
+    violation.help = Self.help
     violation.fix = fix
     return violation
   }
@@ -137,7 +142,7 @@ struct KubeVIPLeaseRatio: Rule {
         retryPeriod: timings.retryPeriod.saturatingMultiply(second))
     else { return nil }
     return Fix(
-      "raise the lease to \(lease / second)s", safety: .safe,
+      "raise the lease duration to \(lease / second)s", safety: .safe,
       places.map { .replaceText($0, String(lease / second)) })
   }
 }

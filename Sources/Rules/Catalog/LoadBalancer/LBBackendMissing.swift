@@ -3,16 +3,16 @@ import FaultTolerance
 import Syntax
 
 struct LBBackendMissing: Rule {
-  private static let none = Grade.refused.only("no API server is behind any balancer")
+  private static let none = Grade.refused.only("if no load balancer routes to any API server")
 
   static let about = RuleAbout(
     name: "lb-backend-missing", category: .loadBalancer, grades: [.warning, none],
-    summary: "A balancer does not know an API server.",
+    summary: "An API server is missing from a load balancer's backends.",
     rationale: """
-      An API server that no balancer sends to serves nobody: what looks like three may survive no \
-      more than one or two.
+      An API server that no load balancer routes to adds no redundancy for clients. A cluster with \
+      three API servers may then be no more available than one with two, or even one.
       """,
-    remedy: "Add the API server to the balancer's backends.",
+    remedy: "Add the API server to the load balancer's backends.",
     sources: [
       "kubespray docs/operations/nodes.md: node-local lists are not refreshed by themselves"
     ],
@@ -71,7 +71,8 @@ struct LBBackendMissing: Rule {
       violation.fix = fix(index, backends, missing, view)
       let slips = slips(backends, missing, cluster)
       if violation.fix == nil, slips.count == missing.count, let slip = slips.first {
-        violation.help = "\(slip.host) or \(slip.backend.fact.host): correct the wrong one"
+        violation.help =
+          "correct whichever address is wrong, \(slip.host) or \(slip.backend.fact.host)"
         violation.cause = violation.help
       }
       if missing.count == cluster.apiServers.count, view.assessment.status(of: .apiWrite) == .down {
@@ -90,35 +91,41 @@ struct LBBackendMissing: Rule {
     let isSupposed = backends.contains(where: \.isSupposed)
     let names =
       isSupposed
-      ? missing.count == 1 ? "one API server" : "\(missing.count) API servers"
-      : missing.map { cluster.apiServers[$0].name }.joined(separator: ", ")
+      ? Words.counted(missing.count, "API server")
+      : Words.listed(missing.map { cluster.apiServers[$0].name })
+    let total = Words.counted(cluster.apiServers.count, "API server")
     var violation = Violation(
-      "\(balancer.name) does not send to \(names): \(left) of \(cluster.apiServers.count) API servers "
-        + "are behind it", at: list)
-    violation.label = "without \(names)"
+      "\(balancer.name) routes to \(left == 0 ? "0" : "only \(left)") of \(total)"
+        + (isSupposed ? "" : ": \(names) \(missing.count == 1 ? "is" : "are") missing"), at: list)
+    violation.label = "does not route to \(names)"
     violation.subject = balancer.name
     let disabled = backends.filter { backend in
       backend.fact.isDisabled && backend.apiServer.map(missing.contains) == true
     }
     if isSupposed {
-      violation.help = "add the others"
+      violation.help = "add every API server to the backends"
       return violation
     }
     violation.related =
       missing.compactMap { index in
-        cluster.apiServers[index].node.map { .init("not behind it", at: cluster.nodes[$0].span) }
-      } + disabled.map { .init("written down, and given no connections", at: $0.fact.entry) }
+        cluster.apiServers[index].node.map {
+          .init("receives no traffic from \(balancer.name)", at: cluster.nodes[$0].span)
+        }
+      } + disabled.map { .init("listed, but disabled", at: $0.fact.entry) }
     let slips = slips(backends, missing, cluster)
-    violation.related += slips.map { .init("its address is \($0.host)", at: $0.backend.text.span) }
+    violation.related += slips.map {
+      .init("the node's address is \($0.host)", at: $0.backend.text.span)
+    }
     // Of a server whose address is mistyped, both are one mistake.
     let strangers = backends.filter { $0.apiServer == nil && $0.isAddress && !$0.fact.isBootstrap }
     violation.related += strangers.filter { stranger in
       !slips.contains { $0.backend.text.span == stranger.text.span }
-    }.map { .init("no API server", at: $0.text.span) }
+    }.map { .init("not an API server", at: $0.text.span) }
     violation.help =
       disabled.count == missing.count
-      ? "enable \(names), which \(missing.count == 1 ? "is" : "are") there"
-      : slips.count == missing.count ? "correct the address of \(names)" : "add \(names)"
+      ? "enable the \(missing.count == 1 ? "backend" : "backends") for \(names)"
+      : slips.count == missing.count
+        ? "correct the backend address for \(names)" : "add \(names) to the backends"
     return violation
   }
 
@@ -176,7 +183,7 @@ struct LBBackendMissing: Rule {
         let port = HostPort.parse(slip.backend.text.value)?.port
         return .replaceText(slip.backend.text.span, HostPort(host: slip.host, port: port).text)
       }
-      return Fix("correct the address", safety: .safe, changes)
+      return Fix("correct the backend address", safety: .safe, changes)
     }
     let listed = Set(backends.compactMap(\.apiServer))
     let new = missing.compactMap { index -> BalancerChange.NewBackend? in

@@ -4,12 +4,12 @@ import Syntax
 struct LBBackendStale: Rule {
   static let about = RuleAbout(
     name: "lb-backend-stale", category: .loadBalancer, grades: [.warning],
-    summary: "A balancer sends to a machine that is no API server.",
+    summary: "A load balancer routes to a machine that is not an API server.",
     rationale: """
-      A backend that is gone takes a share of the connections until its check fails, and where the \
-      address is used again, it sends credentials to a stranger.
+      A stale backend receives a share of the connections until its health check fails. If its \
+      address is reused, clients send their credentials to an unrelated machine.
       """,
-    remedy: "Take the backend out.",
+    remedy: "Remove the backend.",
     sources: ["k3s-io/k3s#2907", "rancher/rke2#2101", "harvester/harvester#1521"],
     examples: [
       .bad(
@@ -60,10 +60,10 @@ struct LBBackendStale: Rule {
         return nil
       }
       var violation = Violation(
-        "\(balancer.name) sends to \(text.value) twice: is another machine meant?", at: text.span)
-      violation.related = [.init("the first", at: place)]
+        "\(balancer.name) lists backend \(text.value) twice", at: text.span)
+      violation.related = [.init("first listed here", at: place)]
       violation.subject = balancer.name
-      violation.help = "write the address of the machine that is missing, or take the line out"
+      violation.help = "correct the address if you meant another machine, or remove the duplicate"
       return violation
     }
   }
@@ -78,18 +78,19 @@ struct LBBackendStale: Rule {
     .map { position in
       let backend = backends[position]
       var violation = Violation(
-        "\(balancer.name) sends to \(backend.text.value), which is no API server",
+        "\(balancer.name) routes to \(backend.text.value), which is not an API server",
         at: backend.text.span)
-      violation.related = [.init("the nodes", at: place)]
+      violation.related = [.init("the control-plane nodes", at: place)]
       violation.subject = balancer.name
       let isThere =
         place.file != backend.text.span.file && view.names(backend.fact.host, in: place.file)
       let isSeen = view.cluster.controlPlaneBasis == .seen
-      violation.help = isSeen ? "take it out, or let all balancers send to it" : "take it out"
-      if isThere { violation.help = "take it out, or make the machine a control plane" }
+      violation.help =
+        isSeen ? "remove the backend, or add it to every load balancer" : "remove the backend"
+      if isThere { violation.help = "remove the backend, or make the machine a control-plane node" }
       if live > 0, !isThere, !isSeen {
         violation.mend(
-          "take it out", safety: .unsafe, [.changeBalancer(index, .removeBackend(position))])
+          "remove the backend", safety: .unsafe, [.changeBalancer(index, .removeBackend(position))])
       }
       return violation
     }

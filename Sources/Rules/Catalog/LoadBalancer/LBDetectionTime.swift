@@ -2,27 +2,28 @@ import ClusterModel
 import Syntax
 
 struct LBDetectionTime: Rule {
-  private static let grace = Grade.error.only("above the node monitor's grace period")
+  private static let grace = Grade.error.only("if longer than the node monitor grace period")
   private static let lease = Grade.weakness.only(
-    "above the renew deadline of a controller that goes through it")
-  private static let haste = Grade.flaw.only("a time of a few milliseconds")
+    "if longer than the renew deadline of a controller that uses the load balancer")
+  private static let haste = Grade.flaw.only("if a missing unit makes it a few milliseconds")
 
   static let about = RuleAbout(
     name: "lb-detection-time", category: .loadBalancer, grades: [grace, lease, haste],
-    summary: "A balancer takes too long to see that an API server is gone.",
+    summary: "A load balancer takes too long to detect a failed API server.",
     rationale: """
-      Until the balancer has seen that a backend is gone, connections go there and hang. Longer than \
-      the node monitor's grace period, and nodes behind it turn NotReady all at once; longer than a \
-      renew deadline, and controllers behind it lose their leases.
+      Until the load balancer marks a failed backend down, connections routed to that backend hang. If \
+      detection takes longer than the node monitor grace period, the affected nodes all turn NotReady \
+      at once. If it takes longer than the leader election renew deadline, controllers that connect \
+      through the load balancer lose their leases.
       """,
     remedy: """
-      Check every second and give up after 3 failures. nginx checks nothing by itself: lower its \
-      proxy_connect_timeout.
+      Probe every second and mark a backend down after 3 failures. nginx has no active health checks, \
+      so lower proxy_connect_timeout instead.
       """,
     sources: [
       "haproxy configuration manual 4.2, timeout check, and 5.2: inter 2s, fall 3",
-      "haproxy 2.6 in front of API servers that hang: out after 10.4s to 11.6s with inter 2s, fall 3, "
-        + "timeout check 2s",
+      "measured with HAProxy 2.6 (inter 2s, fall 3, timeout check 2s): a hung API server is marked "
+        + "down after 10.4s to 11.6s",
       "kubernetes pkg/controller/nodelifecycle/config/v1alpha1/defaults.go: grace period 50s, "
         + "40s before 1.32",
       "client-go tools/leaderelection: renew deadline 10s",
@@ -70,8 +71,8 @@ struct LBDetectionTime: Rule {
   private func hasty(_ view: ClusterView) -> [Violation] {
     let times = view.balancerChecks.flatMap { item in
       [
-        ("looks at its backends every", item.check.interval),
-        ("waits for an answer for", item.check.timeout),
+        ("probes its backends every", item.check.interval),
+        ("times out health checks after", item.check.timeout),
       ]
       .compactMap { verb, time -> (String, String, Int64, Span)? in
         guard case .stated(let value, let span) = time, value < 50,
@@ -82,9 +83,9 @@ struct LBDetectionTime: Rule {
     }
     var seen: Set<Span> = []
     return times.filter { seen.insert($0.3).inserted }.map { name, verb, value, span in
-      var violation = Violation("\(name) \(verb) \(value) ms", at: span)
-      violation.mend("write \(value)s", safety: .unsafe, [.replaceText(span, "\(value)s")])
-      violation.label = "milliseconds, as no unit is written"
+      var violation = Violation("\(name) \(verb) \(value)ms", at: span)
+      violation.mend("change it to \(value)s", safety: .unsafe, [.replaceText(span, "\(value)s")])
+      violation.label = "a number without a unit means milliseconds"
       violation.grade = Self.haste
       violation.cause = "\(verb) \(value)"
       return violation
@@ -97,17 +98,17 @@ struct LBDetectionTime: Rule {
       let check = first.check
       let seconds = DetectionLimit.text(excess.detection)
       var violation = Violation(
-        "\(checks.names) \(checks.isOne ? "needs" : "need") up to \(seconds) to see that an API server "
-          + "hangs, \(excess.comparison): \(excess.effect)",
+        "\(checks.names) \(checks.isOne ? "takes" : "take") up to \(seconds) to detect a hung API "
+          + "server, so \(excess.effect)",
         at: check.interval.span ?? check.fall.span ?? check.timeout?.span ?? check.span)
-      violation.label = "up to \(seconds) until it is out"
-      violation.notes = [Self.arithmetic(check)]
+      violation.label = "marked down after up to \(seconds)"
+      violation.notes = [Self.arithmetic(check), excess.comparison]
       violation.related = checks.dropFirst().map {
-        .init("here too", at: $0.check.interval.span ?? $0.check.span)
+        .init("also here", at: $0.check.interval.span ?? $0.check.span)
       }
       violation.help =
         check.quickest.isEmpty
-        ? "look more often, and give up earlier" : "set `\(check.quickest)`"
+        ? "lower the health check's interval and failure threshold" : "set `\(check.quickest)`"
       violation.grade = excess.isGrace ? Self.grace : Self.lease
       violation.isAboutDefault = !check.isTimingStated
       violation.subject = first.subject
@@ -116,11 +117,12 @@ struct LBDetectionTime: Rule {
           && item.check.kind.value == check.kind.value && check.kind.value != .passive
       }
       let model = (quick.first { $0.balancer == first.balancer } ?? quick.first)?.check
-      if model != nil { violation.help = "check it as the others are checked" }
+      if model != nil { violation.help = "use the same timings as the faster health checks" }
       let changes = hurry(checks, like: model, view.cluster)
-      let usual = check.kind.value == .passive ? "wait no longer than 2s" : "check every second"
+      let usual = check.kind.value == .passive ? "lower the timeout to 2s" : "probe every second"
       if !changes.isEmpty {
-        violation.mend(model == nil ? usual : "check as elsewhere", safety: .unsafe, changes)
+        violation.mend(
+          model == nil ? usual : "match the faster health checks", safety: .unsafe, changes)
       }
       return violation
     }
@@ -179,11 +181,12 @@ struct LBDetectionTime: Rule {
   ) -> Violation {
     let seconds = DetectionLimit.text(excess.detection)
     var violation = Violation(
-      "\(name) needs \(seconds) to give its address up when \(script.name.value) fails, "
-        + "\(excess.comparison): \(excess.effect)",
+      "\(name) takes \(seconds) to release the VIP when \(script.name.value) fails, so "
+        + excess.effect,
       at: script.interval.span ?? script.fall.span ?? script.name.span)
-    violation.label = "\(seconds) until it moves"
-    violation.help = "run it every 2s and give up after 3 failures"
+    violation.label = "the VIP moves after \(seconds)"
+    violation.notes = [excess.comparison]
+    violation.help = "set `interval 2` and `fall 3` in the vrrp_script"
     violation.grade = excess.isGrace ? Self.grace : Self.lease
     violation.isAboutDefault = !script.interval.isStated && !script.fall.isStated
     violation.cause = "\(excess.detection) \(excess.isGrace)"
@@ -191,7 +194,7 @@ struct LBDetectionTime: Rule {
       Self.lowered(script.interval, to: Self.wantedScriptInterval) { String($0 / 1000) },
       Self.lowered(script.fall, to: Self.wantedFall) { String($0) },
     ].compactMap(\.self)
-    if !changes.isEmpty { violation.mend("run it every 2s", safety: .unsafe, changes) }
+    if !changes.isEmpty { violation.mend("run the script every 2s", safety: .unsafe, changes) }
     return violation
   }
 
@@ -202,19 +205,20 @@ struct LBDetectionTime: Rule {
     return .replaceText(span, text(wanted))
   }
 
-  /// `3 failures in a row, each after up to 20s and 20s of waiting`.
+  /// Explains how the interval, timeout and failure threshold add up to the detection time.
   private static func arithmetic(_ check: HealthCheck) -> String {
     let fall = check.fall.value ?? 0
     let interval = DetectionLimit.text(check.interval.value ?? 0)
-    let failures = fall == 1 ? "1 failure" : "\(fall) failures in a row"
+    let failures = "detection requires \(fall == 1 ? "1 failure" : "\(fall) consecutive failures")"
+    let each = fall == 1 ? "which takes" : "each taking"
     if check.kind.value == .passive {
-      return "\(failures), \(fall == 1 ? "" : "each ")after \(interval) without a connection"
+      return "\(failures), \(each) \(interval) (the connect timeout)"
     }
-    let wait = (check.timeout?.value).map { " and \(DetectionLimit.text($0)) of waiting" } ?? ""
+    let wait = (check.timeout?.value).map { " plus a \(DetectionLimit.text($0)) timeout" } ?? ""
     guard let retry = check.retryInterval?.value else {
-      return "\(failures), each after up to \(interval)\(wait)"
+      return "\(failures), \(each) up to one \(interval) interval\(wait)"
     }
-    return "\(failures): the first after up to \(interval)\(wait), the others "
-      + "\(DetectionLimit.text(retry)) apart\(wait)"
+    return "\(failures); the first takes up to \(interval)\(wait), and each retry takes "
+      + "\(DetectionLimit.text(retry))\(wait)"
   }
 }

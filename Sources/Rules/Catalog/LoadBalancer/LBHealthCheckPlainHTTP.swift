@@ -3,12 +3,15 @@ import ClusterModel
 struct LBHealthCheckPlainHTTP: Rule {
   static let about = RuleAbout(
     name: "lb-health-check-plain-http", category: .loadBalancer, grades: [.refused, .failsOpen],
-    summary: "A balancer asks API servers in plain HTTP, which speak TLS.",
+    summary: "A load balancer probes the API servers over plain HTTP instead of HTTPS.",
     rationale: """
-      An API server answers a plain request on its TLS port with 400: the check fails for every \
-      backend, and the balancer sends to none of them.
+      kube-apiserver returns 400 for a plain HTTP request on its TLS port. The health check fails for \
+      every backend, so the load balancer routes to none of them.
       """,
-    remedy: "Ask over TLS: `check-ssl` or `http-check connect ssl` in haproxy, HTTPS elsewhere.",
+    remedy: """
+      Probe over TLS. Use `check-ssl` or `http-check connect ssl` in HAProxy, and an HTTPS health check \
+      in other load balancers.
+      """,
     sources: [
       "Go net/http server.go: \"Client sent an HTTP request to an HTTPS server\", 400",
       "haproxy configuration manual 5.2, check-ssl",
@@ -61,16 +64,19 @@ struct LBHealthCheckPlainHTTP: Rule {
     }
     return groups.map { span, checks in
       var violation = Violation(
-        "\(checks.names) \(checks.isOne ? "asks" : "ask") in plain HTTP, and API servers speak TLS: "
+        "\(checks.names) \(checks.isOne ? "probes" : "probe") over HTTP but kube-apiserver serves "
+          + "HTTPS, so "
           + checks.loss(in: view.cluster), at: span)
-      violation.label = "without TLS"
+      violation.label = "health check without TLS"
       if checks.failOpen { violation.grade = .failsOpen }
       let changes = checks.map { Self.change($0, view.cluster) }
       let help =
         changes.contains(.askReadyz)
-        ? "ask for /readyz over TLS"
-        : changes.contains(.askNothing) ? "check connections alone" : "ask over TLS"
-      violation.help = help
+        ? "probe /readyz over HTTPS"
+        : changes.contains(.askNothing) ? "use a TCP health check" : "probe over HTTPS"
+      violation.help =
+        changes.contains(.askNothing)
+        ? help : help + checks.haproxyHint("check-ssl", in: view.cluster)
       if checks.areScripts { return violation }
       violation.mend(help, safety: .safe, checks.changes { Self.change($0, view.cluster) })
       return violation

@@ -2,22 +2,19 @@ import ClusterModel
 import Syntax
 
 struct LBHealthCheckRefused: Rule {
-  private static let elsewhere = Grade.flaw.only("where another program may answer")
+  private static let elsewhere = Grade.flaw.only("if another process may serve the probed port")
 
   static let about = RuleAbout(
     name: "lb-health-check-refused", category: .loadBalancer,
     grades: [.refused, .failsOpen, elsewhere],
-    summary: "A balancer's check fails for every API server, however well it is.",
+    summary: "A load balancer's health check fails even for healthy API servers.",
     rationale: """
-      Whoever does not say who they are may GET /readyz, /livez, /healthz and /version, and nothing \
-      else: HEAD, and OPTIONS, which haproxy uses where no method is written, get 403, as do all \
-      other paths. k3s, RKE2, Talos, k0s, kOps and RKE let nobody ask without a name, and answer 401. \
-      The balancer then takes every backend to be down, and sends to none.
+      Anonymous clients can only GET /readyz, /livez, /healthz and /version. Other paths return 403, \
+      as do HEAD and OPTIONS (HAProxy's default method). k3s, RKE2, Talos, k0s, kOps and RKE disable \
+      anonymous auth and return 401. The load balancer then marks every backend down and routes to \
+      none of them.
       """,
-    remedy: """
-      Ask for /readyz by GET. Where API servers let nobody ask without a name, check connections \
-      alone.
-      """,
+    remedy: "Probe with GET /readyz. If anonymous auth is disabled, use a TCP health check.",
     sources: [
       "plugin/pkg/auth/authorizer/rbac/bootstrappolicy/policy.go: system:public-info-viewer",
       "haproxy configuration manual 4.2, option httpchk: OPTIONS unless a method is given",
@@ -73,28 +70,39 @@ struct LBHealthCheckRefused: Rule {
   func violations(in view: ClusterView) -> [Violation] {
     view.balancerChecks(grouped: Self.cause).map { cause, checks in
       let (sentence, label) = Self.described(cause, isOne: checks.isOne)
-      var violation = checks.violation("\(sentence): \(checks.loss(in: view.cluster))") {
+      var violation = checks.violation("\(sentence), so \(checks.loss(in: view.cluster))") {
         Self.place(cause, $0)
       }
       violation.label = label
       if checks.failOpen { violation.grade = .failsOpen }
+      if cause == .silence {
+        violation.notes = [
+          "a section with its own `http-check` lines does not inherit the request from `defaults`"
+        ]
+      }
       if case .name = cause {
         if let place = view.cluster.anonymousRefusal(of: checks[0].backends.first) {
-          violation.related.append(.init("nobody asks without a name", at: place))
+          violation.related.append(.init("anonymous auth is disabled here", at: place))
         } else if let tool = view.cluster.stated.shutBy {
           violation.related.append(
-            .init("\(tool.value) answers nobody without a name by itself", at: tool.span))
+            .init("\(tool.value) disables anonymous auth by default", at: tool.span))
         }
         if checks.areScripts {
-          violation.help = "let the script ask with a client certificate"
+          violation.help = "use a client certificate in the check script"
         } else {
-          violation.mend("check connections alone", safety: .safe, checks.changes(.askNothing))
+          violation.mend("use a TCP health check", safety: .safe, checks.changes(.askNothing))
         }
       } else {
-        violation.help = "ask for /readyz by GET"
-        if case .answer = cause { violation.help = "expect status 200" }
+        violation.help =
+          "probe with GET /readyz"
+          + checks.haproxyHint("option httpchk GET /readyz", in: view.cluster)
+        if case .answer = cause {
+          violation.help =
+            "expect status 200"
+            + checks.haproxyHint("http-check expect status 200", in: view.cluster)
+        }
         if !checks.areScripts, checks.allSatisfy({ $0.mayAskReadyz(view.cluster) }) {
-          violation.mend("ask for /readyz by GET", safety: .safe, checks.changes(.askReadyz))
+          violation.mend("probe with GET /readyz", safety: .safe, checks.changes(.askReadyz))
         }
       }
       return violation
@@ -114,11 +122,11 @@ struct LBHealthCheckRefused: Rule {
       return item.check.port?.value == port && item.check.detection != nil && isApart ? port : nil
     }.map { _, checks in
       var violation = checks.violation(
-        "\(checks.isOne ? "asks" : "ask") port \(port), where API servers answer nobody from 1.20 on: "
-          + "unless another program does, no backend gets a connection"
+        "\(checks.isOne ? "probes" : "probe") port \(port), which kube-apiserver stopped serving in 1.20"
       ) { $0.port?.span ?? $0.span }
+      violation.notes = ["every backend is marked down unless another process serves this port"]
       violation.grade = Self.elsewhere
-      violation.help = "ask the port that backends have, for /readyz and over TLS"
+      violation.help = "probe /readyz over HTTPS on the backend's own port"
       return violation
     }
   }
@@ -149,30 +157,20 @@ struct LBHealthCheckRefused: Rule {
   }
 
   private static func described(_ cause: Cause, isOne: Bool) -> (sentence: String, label: String) {
-    let (waits, asks) = isOne ? ("waits", "asks") : ("wait", "ask")
+    let s = isOne ? "s" : ""
     return switch cause {
-    case .silence:
-      (
-        "\(waits) for an answer and \(asks) nothing, since a section with `http-check` lines of its own "
-          + "takes no request from its defaults", "never sent"
-      )
+    case .silence: ("expect\(s) a health check response without sending a request", "never sent")
     case .greeting:
-      ("\(isOne ? "greets" : "greet") API servers by TLS inside of TLS", "beside check-ssl")
-    case .text: ("\(waits) for a text that API servers never send", "never met")
+      ("send\(s) an SSL hello inside a TLS health check", "conflicts with check-ssl")
+    case .text: ("expect\(s) a string that kube-apiserver never sends", "never matches")
     case .name(let path):
-      (
-        "\(asks) for \(path) without a name, and the API servers answer 401 to everybody who does",
-        "401"
-      )
+      ("probe\(s) \(path) but anonymous auth is disabled", "returns 401")
     case .method(let method):
-      ("\(asks) by \(method), and API servers let a health check do no more than GET", "403")
+      ("probe\(s) with \(method) but kube-apiserver allows only GET", "returns 403")
     case .path(let path):
-      ("\(asks) for \(path), which API servers refuse to a health check", "refused")
+      ("probe\(s) \(path), which kube-apiserver rejects for health checks", "request is rejected")
     case .answer(let status):
-      (
-        "\(isOne ? "does" : "do") not take the \(status) that API servers answer when they are well",
-        "never met"
-      )
+      ("reject\(s) status \(status), which a healthy API server returns", "never matches")
     }
   }
 }

@@ -4,14 +4,14 @@ struct LBHealthCheckTCPOnly: Rule {
   static let about = RuleAbout(
     name: "lb-health-check-tcp-only", category: .loadBalancer,
     grades: [.caution],
-    summary: "A balancer asks API servers for no more than a connection.",
+    summary: "A load balancer only checks that the API servers accept connections.",
     rationale: """
-      An API server that cannot reach etcd, or that is shutting down, still accepts connections: it \
-      keeps its share of the traffic, and answers with errors.
+      An API server that cannot reach etcd, or is shutting down, still accepts connections. It keeps \
+      receiving its share of the traffic and returns errors.
       """,
     remedy: """
-      Ask for /readyz over TLS and expect 200. Where API servers let nobody ask without a name, as \
-      those of k3s, RKE2, Talos, k0s, kOps and RKE do, a connection is all that can be checked.
+      Probe /readyz over HTTPS and expect status 200. If anonymous auth is disabled (k3s, RKE2, Talos, \
+      k0s, kOps, RKE), only a TCP check is possible.
       """,
     sources: [
       "kube-hetzner/terraform-hcloud-kube-hetzner#2176",
@@ -66,15 +66,18 @@ struct LBHealthCheckTCPOnly: Rule {
     }
     return groups.map { _, checks in
       var violation = checks.violation(
-        "\(checks.isOne ? "checks" : "check") no more than that a connection opens: an API server "
-          + "that cannot reach etcd keeps its traffic", also: "nor does this"
+        "only \(checks.isOne ? "checks" : "check") that the port is open, so an API server that "
+          + "cannot reach etcd still gets traffic"
       ) { $0.kind.span ?? $0.span }
-      violation.label = "opens a connection"
+      violation.label = "connection check only"
       violation.help =
-        "ask for /readyz over TLS, and expect 200"
-        + (isTold ? "" : "; k3s, RKE2, Talos and k0s answer 401 to it")
+        "probe /readyz over HTTPS and expect status 200"
+        + checks.haproxyHint("option httpchk GET /readyz", "check-ssl", in: view.cluster)
+      if !isTold {
+        violation.notes = ["keep this check on k3s, RKE2, Talos and k0s, where /readyz returns 401"]
+      }
       violation.isAboutDefault = !checks[0].check.kind.isStated
-      violation.mend("ask for /readyz over TLS", safety: .unsafe, checks.changes(.askReadyz))
+      violation.mend("probe /readyz over HTTPS", safety: .unsafe, checks.changes(.askReadyz))
       return violation
     }
   }

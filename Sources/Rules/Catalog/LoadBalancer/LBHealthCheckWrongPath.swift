@@ -1,19 +1,19 @@
 import ClusterModel
 
 struct LBHealthCheckWrongPath: Rule {
-  private static let healthz = Grade.advice.only("/healthz")
-  private static let livez = Grade.caution.only("/livez")
-  private static let other = Grade.weakness.only("another path")
+  private static let healthz = Grade.advice.only("for /healthz")
+  private static let livez = Grade.caution.only("for /livez")
+  private static let other = Grade.weakness.only("for any other path")
 
   static let about = RuleAbout(
     name: "lb-health-check-wrong-path", category: .loadBalancer, grades: [healthz, livez, other],
-    summary: "A balancer asks API servers for something else than /readyz.",
+    summary: "A load balancer probes a path other than /readyz.",
     rationale: """
-      Only /readyz turns to failure when an API server begins to shut down, so that the balancer can \
-      stop sending to it before connections break. /healthz, deprecated since 1.16, and /livez stay \
-      well until the end; other paths may answer 200, 401 or 403 whatever the server's state.
+      Only /readyz fails as soon as an API server starts shutting down, which lets the load balancer \
+      stop routing to it before connections break. /livez and /healthz (deprecated since 1.16) keep \
+      passing until the server exits. Other paths may return 200, 401 or 403 regardless of its state.
       """,
-    remedy: "Ask for /readyz, and expect 200.",
+    remedy: "Probe /readyz and expect status 200.",
     sources: [
       "kubernetes.io: Kubernetes API health endpoints",
       "apiserver server/genericapiserver.go: readyz fails once the shutdown delay begins",
@@ -49,17 +49,18 @@ struct LBHealthCheckWrongPath: Rule {
   func violations(in view: ClusterView) -> [Violation] {
     view.balancerChecks { Self.wrongPath($0, view.cluster) }.map { path, checks in
       var violation = checks.violation(
-        "\(checks.isOne ? "asks" : "ask") API servers for \(path): \(Self.effect(path))"
+        "\(checks.isOne ? "probes" : "probe") \(path), which \(Self.effect(path))"
       ) { $0.path?.span ?? $0.span }
-      violation.label = "not /readyz"
-      violation.help = "ask for /readyz"
+      violation.label = "expected /readyz"
+      violation.help = "probe /readyz instead"
       violation.grade =
         path == "/healthz" ? Self.healthz : path == "/livez" ? Self.livez : Self.other
       violation.isAboutDefault = checks[0].check.path?.isStated == false
       let places = Set(checks.compactMap { $0.check.path?.span })
       if !places.isEmpty, checks.allSatisfy({ Self.mayAskReadyz($0, view.cluster) }) {
         violation.mend(
-          "ask for /readyz", safety: .safe, places.sorted().map { .replaceText($0, "/readyz") })
+          "probe /readyz instead", safety: .safe,
+          places.sorted().map { .replaceText($0, "/readyz") })
       }
       return violation
     }
@@ -84,8 +85,8 @@ struct LBHealthCheckWrongPath: Rule {
 
   private static func effect(_ path: String) -> String {
     switch path {
-    case "/healthz", "/livez": "it stays well while a server shuts down"
-    default: "its answer does not tell whether a server is ready"
+    case "/healthz", "/livez": "keeps passing while an API server shuts down"
+    default: "does not report whether an API server is ready"
     }
   }
 }

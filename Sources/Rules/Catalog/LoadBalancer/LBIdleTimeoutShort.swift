@@ -3,13 +3,13 @@ import ClusterModel
 struct LBIdleTimeoutShort: Rule {
   static let about = RuleAbout(
     name: "lb-idle-timeout-short", category: .loadBalancer, grades: [.warning],
-    summary: "A balancer cuts connections to API servers that are merely quiet.",
+    summary: "A load balancer closes idle API server connections too early.",
     rationale: """
-      client-go asks whether a connection is alive only after 30 seconds of silence, and waits 15 for \
-      the answer. A balancer that cuts earlier breaks quiet watches again and again, and first of all \
+      client-go pings a connection only after 30 seconds of inactivity, and waits 15 seconds for the \
+      reply. A shorter idle timeout repeatedly breaks quiet watches, and is most noticeable with \
       `kubectl exec` and `kubectl logs -f`.
       """,
-    remedy: "Let quiet connections live for 5 minutes at least; hours do no harm.",
+    remedy: "Set the idle timeout to at least 5 minutes. Several hours is also safe.",
     sources: [
       "apimachinery pkg/util/net/http.go: readIdleTimeout 30s, pingTimeout 15s",
       "kubeadm docs/ha-considerations.md: 35s", "kubespray docs/operations/ha-mode.md",
@@ -38,19 +38,25 @@ struct LBIdleTimeoutShort: Rule {
         (1...Self.shortest).contains(time)
       else { continue }
       if let index = first[time] {
-        found[index].related.append(.init("here too", at: span))
+        found[index].related.append(.init("also here", at: span))
         continue
       }
       first[time] = found.count
       var violation = Violation(
-        "\(balancer.name) cuts connections that are quiet for \(DetectionLimit.text(time)): watches "
-          + "break before anybody asks whether they live", at: span)
-      violation.label = "must be more than 30s"
-      violation.help = "let quiet connections live for 5 minutes at least"
+        "\(balancer.name) closes idle connections after \(DetectionLimit.text(time)), which breaks "
+          + "watches", at: span)
+      violation.label = "must exceed client-go's 30s ping interval"
+      violation.help =
+        switch balancer.format {
+        case .haproxy: "raise this timeout to at least 5m"
+        case .nginx: "raise proxy_timeout to at least 5m"
+        case .envoy: "raise idle_timeout to at least 300s"
+        default: "raise the idle timeout to at least 5 minutes"
+        }
       if !balancer.isShared(span) {
         // Envoy knows seconds alone.
         let time = balancer.format == .envoy ? "300s" : "5m"
-        violation.mend("set it to \(time)", safety: .unsafe, [.replaceText(span, time)])
+        violation.mend("set the timeout to \(time)", safety: .unsafe, [.replaceText(span, time)])
       }
       found.append(violation)
     }

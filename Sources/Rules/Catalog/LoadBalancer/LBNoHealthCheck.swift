@@ -4,13 +4,15 @@ import Syntax
 struct LBNoHealthCheck: Rule {
   static let about = RuleAbout(
     name: "lb-no-health-check", category: .loadBalancer, grades: [.refused],
-    summary: "A balancer sends to API servers without checking that they are up.",
+    summary: "A load balancer routes to API servers without a health check.",
     rationale: """
-      A backend that is never checked is taken to be up for ever. When its machine is down, every \
-      connection that is sent there hangs until it times out: with one of three gone, each third \
-      call of kubelets and clients fails.
+      A backend without a health check is always considered up. When its machine is down, every \
+      connection routed to it hangs until it times out. With one of three API servers down, a third \
+      of the calls from kubelets and clients fail.
       """,
-    remedy: "Let the balancer check each backend: `check` in haproxy, max_fails above 0 in nginx.",
+    remedy: """
+      Enable health checks for every backend. Add `check` in HAProxy, or set max_fails above 0 in nginx.
+      """,
     sources: [
       "haproxy configuration manual 5.2, check: a server without it is always available",
       "nginx ngx_stream_upstream_module: max_fails=0 disables the accounting of attempts",
@@ -51,16 +53,20 @@ struct LBNoHealthCheck: Rule {
         item.backends.isEmpty
         ? "its backends" : count == 1 ? item.backends[0].text.value : "\(count) backends"
       var violation = Violation(
-        "\(item.name) sends to \(backends) without checking that "
-          + "\(count == 1 ? "it is" : "they are") up", at: span)
-      violation.label = "never checked"
+        "\(item.name) has no health check for \(backends), so it keeps routing to "
+          + "\(count == 1 ? "that backend" : "them") after a failure", at: span)
+      violation.label = "no health check"
       violation.related = item.backends.compactMap { backend in
         guard let place = backend.check?.kind.span, place != span else { return nil }
-        return .init("nor this one", at: place)
+        return .init("no health check here either", at: place)
       }
       // nginx itself checks nothing: it counts connections that fail.
       let isNginx = balancer.format == .nginx
-      let help = isNginx ? "let failures count: max_fails above 0" : "check every backend"
+      let help =
+        isNginx
+        ? "set max_fails above 0"
+        : balancer.format == .haproxy
+          ? "add `check` to every `server` line" : "enable a health check for every backend"
       violation.help = help
       violation.subject = item.subject
       if Self.wouldPass(item, view.cluster) {

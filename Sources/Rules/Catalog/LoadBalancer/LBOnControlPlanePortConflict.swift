@@ -4,14 +4,14 @@ import Syntax
 struct LBOnControlPlanePortConflict: Rule {
   static let about = RuleAbout(
     name: "lb-on-control-plane-port-conflict", category: .loadBalancer, grades: [.error],
-    summary: "A balancer on a control-plane node takes the API server's own port.",
+    summary: "A load balancer on a control-plane node uses the same port as kube-apiserver.",
     rationale: """
-      Two programs cannot listen on one port of one address, and one that listens on every address \
-      takes it on all: whichever starts second ends with \"address already in use\", so that after a \
-      restart either the balancer or the API server of the node is gone.
+      Two processes cannot listen on the same address and port, and a wildcard bind takes the port on \
+      every address. Whichever starts second exits with "address already in use", so after a restart \
+      the node is missing either its load balancer or its API server.
       """,
     remedy: """
-      Let the balancer listen on another port, such as 8443, or bind both to addresses of their own.
+      Move the load balancer to another port, such as 8443, or bind the two to different addresses.
       """,
     sources: [
       "kubespray docs/operations/ha-mode.md", "kubeadm docs/ha-considerations.md",
@@ -64,14 +64,15 @@ struct LBOnControlPlanePortConflict: Rule {
       let listen = balancer.listens.first(where: { Self.collides($0.value, wanted, own) })
     else { return nil }
     var violation = Violation(
-      "\(balancer.name) listens on port \(wanted) of \(server.name), as the API server there does: "
-        + "whichever starts second ends", at: listen.span)
-    violation.label = "taken by kube-apiserver"
+      "\(balancer.name) and kube-apiserver on \(server.name) both listen on port \(wanted), so "
+        + "whichever starts second fails", at: listen.span)
+    violation.label = "also used by kube-apiserver"
     violation.related = [
       .init(
         "the API server", at: port.span ?? host.span ?? server.invocation.anchor ?? listen.span)
     ]
-    violation.help = "listen on another port, such as 8443, or bind both to their own addresses"
+    violation.help =
+      "move the load balancer to another port, such as 8443, or bind the two to different addresses"
     violation.fix = otherPort(listen.span, wanted, view)
     return violation
   }

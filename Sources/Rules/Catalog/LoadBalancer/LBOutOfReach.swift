@@ -3,21 +3,19 @@ import Syntax
 
 struct LBOutOfReach: Rule {
   private static let elsewhere = Grade.warning.only(
-    "where nobody is known to hold the endpoint's address")
-  private static let closed = Grade.warning.only("where some backends are right")
-  private static let shut = Grade.refused.only("where no connection is taken, or passed on")
+    "if no known machine holds the endpoint's address")
+  private static let closed = Grade.warning.only("if only some backends are wrong")
+  private static let shut = Grade.refused.only("if no connection is accepted or forwarded")
 
   static let about = RuleAbout(
     name: "lb-out-of-reach", category: .loadBalancer, grades: [.error, elsewhere, closed, shut],
-    summary:
-      "A balancer does not listen where clients connect, or sends where no API server listens.",
+    summary: "A load balancer listens on, or routes to, the wrong address or port.",
     rationale: """
-      Clients come to the port that controlPlaneEndpoint names, at an address of the balancer's machine. \
-      A balancer that has another port there, or listens at another address alone, gets none of them. \
-      Nor does one whose virtual address is another than the endpoint's. A backend's port has to be its \
-      API server's --secure-port, at an address that --bind-address has.
+      Clients connect to the address and port in controlPlaneEndpoint. A load balancer receives none of \
+      that traffic if it listens on another port, binds only another address, or holds a different \
+      virtual IP. Likewise, each backend must match its API server's --secure-port and --bind-address.
       """,
-    remedy: "Let the balancer bind the endpoint's port on all addresses.",
+    remedy: "Bind the load balancer to the endpoint's port on all addresses.",
     sources: ["haproxy configuration manual, bind", "nginx ngx_stream_core_module, listen"],
     examples: [
       .bad(bound(to: "⟦*:8443⟧"), file: "lb-1/haproxy.cfg", beside: ["cluster.yaml": spec]),
@@ -49,8 +47,8 @@ struct LBOutOfReach: Rule {
           let endpoint = view.cluster.endpoint
         else { return nil }
         var violation = Violation(
-          "\(balancer.name) does not listen at \(endpoint.value), where clients connect: nobody gets "
-            + "through", at: mismatch.span)
+          "\(balancer.name) does not listen on the endpoint \(endpoint.value), so clients cannot "
+            + "connect", at: mismatch.span)
         violation.label = "listens here"
         violation.related = [.init("clients connect here", at: endpoint.span)]
         violation.help = "bind the endpoint's port on all addresses"
@@ -66,11 +64,11 @@ struct LBOutOfReach: Rule {
       else { return nil }
       let isDeaf = mismatch.value == .isDeaf
       var violation = Violation(
-        "\(balancer.name) \(isDeaf ? "listens nowhere" : "closes every connection that comes in here")"
-          + ": nobody gets through", at: mismatch.span)
+        "\(balancer.name) \(isDeaf ? "does not listen on any port" : "has no backend for this frontend")"
+          + ", so clients cannot connect", at: mismatch.span)
       violation.label = isDeaf ? "no `bind`" : "no `default_backend`"
       violation.help =
-        isDeaf ? "add `bind *:6443`" : "name the backend of the API servers: `default_backend`"
+        isDeaf ? "add `bind *:6443`" : "add a `default_backend` that names the API server backend"
       violation.grade = Self.shut
       violation.cause = violation.label
       return violation
@@ -92,15 +90,15 @@ struct LBOutOfReach: Rule {
       !backend.fact.isBackup, backend.isAddress, view.cluster.closedDoor(of: backend) == nil
     else { return [] }
     var violation = Violation(
-      "\(balancer.name) sends to \(backend.text.value), and to all others on port \(wanted)",
+      "\(balancer.name) routes to \(backend.text.value), but all other backends use port \(wanted)",
       at: backend.text.span)
     violation.grade = Self.closed
-    violation.help = "send to port \(wanted)"
-    violation.related = odd.dropFirst().map { .init("here too", at: $0.backend.text.span) }
+    violation.help = "change the backend port to \(wanted)"
+    violation.related = odd.dropFirst().map { .init("also here", at: $0.backend.text.span) }
     let places = odd.compactMap { view.place(ofPort: port, at: $0.backend.text.span) }
     if places.count == odd.count {
       violation.mend(
-        "send to port \(wanted)", safety: .unsafe,
+        "change the backend port to \(wanted)", safety: .unsafe,
         places.uniqued.map { .replaceText($0, String(wanted)) })
     }
     return [violation]
@@ -123,27 +121,30 @@ struct LBOutOfReach: Rule {
         return nil
       }
       var violation = Violation(
-        "\(balancer.name) sends to \(backend.text.value), and \(cluster.apiServers[server].name)'s "
-          + "API server listens "
-          + "\(door.address.map { "at \($0) alone" } ?? "on port \(door.port)"): nothing answers",
+        "\(balancer.name) routes to \(backend.text.value), but kube-apiserver on "
+          + "\(cluster.apiServers[server].name) listens "
+          + (door.address.map { "only on \($0)" } ?? "on port \(door.port)"),
         at: backend.text.span)
-      violation.related = same.dropFirst().map { .init("here too", at: $0.1.text.span) }
-      violation.related += door.span.map { [.init("it listens here", at: $0)] } ?? []
+      violation.label = "connection refused"
+      violation.related = same.dropFirst().map { .init("also here", at: $0.1.text.span) }
+      violation.related += door.span.map { [.init("kube-apiserver listens here", at: $0)] } ?? []
       let isSome = shut.count < all.count
       if isSome { violation.grade = Self.closed }
       // Where all are asked on one port, the API server is out of line.
       let isOdd = isSome && Set(all.map { HostPort.parse($0.1.text.value)?.port }).count == 1
       violation.help =
         door.address != nil
-        ? "let the API server listen on all addresses"
-        : isOdd ? "let it listen on the port of the others" : "send to port \(door.port)"
+        ? "set --bind-address=0.0.0.0 on kube-apiserver"
+        : isOdd
+          ? "set --secure-port to the port that the other API servers use"
+          : "change the backend port to \(door.port)"
       let places = same.compactMap { _, backend, _ in
         HostPort.parse(backend.text.value)?.port
           .flatMap { view.place(ofPort: $0, at: backend.text.span) }
       }
       if isSome, !isOdd, door.address == nil, places.count == same.count {
         violation.mend(
-          "send to port \(door.port)", safety: .safe,
+          "change the backend port to \(door.port)", safety: .safe,
           places.uniqued.map { .replaceText($0, String(door.port)) })
       }
       return violation
@@ -185,11 +186,11 @@ struct LBOutOfReach: Rule {
       isHeld || strays.count == cluster.balancers.count
     else { return [] }
     var violation = Violation(
-      "\(first.name) holds \(vip.value), and clients connect to \(endpoint.value)"
-        + (isHeld ? "" : ", which nobody is known to hold"), at: vip.span)
-    violation.label = "not the endpoint's"
+      "\(first.name) holds VIP \(vip.value), but clients connect to \(endpoint.value)"
+        + (isHeld ? "" : ", which no known machine holds"), at: vip.span)
+    violation.label = "does not match the endpoint"
     violation.related = [.init("clients connect here", at: endpoint.span)]
-    violation.help = "give both one address"
+    violation.help = "use the same address for the VIP and the endpoint"
     violation.grade = Self.elsewhere
     return [violation]
   }

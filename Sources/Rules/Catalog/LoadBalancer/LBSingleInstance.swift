@@ -4,12 +4,12 @@ import Syntax
 struct LBSingleInstance: Rule {
   static let about = RuleAbout(
     name: "lb-single-instance", category: .loadBalancer, grades: [.error],
-    summary: "One balancer stands between everybody and the API servers.",
+    summary: "The only load balancer is a single point of failure.",
     rationale: """
-      The balancer is part of the control plane: when the only one is down, kubelets and clients \
-      reach no API server, and nodes turn NotReady.
+      The load balancer is part of the control plane. If there is only one and it goes down, kubelets \
+      and clients cannot reach any API server, and nodes turn NotReady.
       """,
-    remedy: "Add a second balancer with a common virtual address, or use a managed one.",
+    remedy: "Add a second load balancer that shares a virtual IP, or use a managed load balancer.",
     sources: ["kubeadm docs/ha-considerations.md"],
     examples: [
       .bad(
@@ -50,15 +50,17 @@ struct LBSingleInstance: Rule {
     else { return [] }
     if balancer.kind == .kubeVIP, balancer.node == nil, cluster.apiServers.count >= 2 { return [] }
     var violation = Violation(
-      "\(balancer.name) is the only balancer: without it nobody reaches the "
-        + "\(cluster.apiServers.count) API servers", at: balancer.span)
-    violation.label = "1 balancer, you may lose 0"
+      "\(balancer.name) is the only load balancer, so it is a single point of failure",
+      at: balancer.span)
+    violation.label =
+      cluster.apiServers.count >= 2
+      ? "the only route to \(cluster.apiServers.count) API servers" : "the only route to the API"
     violation.help =
       cluster.formats.contains(.kind)
-      ? "kind has no second one: a cluster that is to outlast it needs machines of its own"
-      : "add a second one with a common virtual address, or use a managed balancer"
+      ? "use separate machines if you need HA; kind supports only one load balancer"
+      : "add a second load balancer that shares a VIP, or use a managed load balancer"
     if cluster.loneHolder != nil {
-      violation.help = "let every master hold the address"
+      violation.help = "configure the VIP on every control-plane node"
       violation.basis = .seen
     }
     // Ansible and Terraform need not set up all that there are.

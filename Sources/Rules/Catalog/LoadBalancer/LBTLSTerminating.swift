@@ -2,20 +2,20 @@ import ClusterModel
 import Syntax
 
 struct LBTLSTerminating: Rule {
-  private static let closed = Grade.refused.only("no client gets through")
+  private static let closed = Grade.refused.only("if no client can connect")
 
   static let about = RuleAbout(
     name: "lb-tls-terminating", category: .loadBalancer, grades: [.warning, closed],
-    summary: "A balancer ends TLS in front of API servers instead of passing it on.",
+    summary: "A load balancer terminates TLS instead of passing it through to the API servers.",
     rationale: """
-      Kubelets and the kubeconfig files of kubeadm prove who they are by client certificates, which \
-      only the end of the TLS connection sees. Behind a balancer that ends it they are anonymous, and \
-      refused. Where it speaks TLS on one side alone, or wraps the clients' TLS once more, nobody gets \
-      through at all.
+      Kubelets and kubeadm's kubeconfig files authenticate with client certificates, which are visible \
+      only where TLS terminates. Behind a load balancer that terminates TLS, their requests are \
+      anonymous and get rejected. If the load balancer uses TLS on only one side, or wraps the client's \
+      TLS in a second layer, no client can connect at all.
       """,
     remedy: """
-      Pass connections on as they are: `mode tcp` in haproxy, a `stream` in nginx, a TCP listener in a \
-      cloud.
+      Use TLS passthrough: `mode tcp` in HAProxy, a `stream` block in nginx, or a TCP listener on a \
+      cloud load balancer.
       """,
     sources: [
       "kubernetes.io: creating highly available clusters with kubeadm, TCP forwarding",
@@ -91,14 +91,18 @@ struct LBTLSTerminating: Rule {
       let awaits = balancer.mismatch?.value == .awaitsHeader
       violation.label =
         announces
-        ? "before the client's TLS" : awaits ? "never sent" : "no longer TLS of the client"
-      violation.help = awaits ? "wait for no header" : "pass connections on as they are"
+        ? "sent before the TLS handshake"
+        : awaits ? "requires a PROXY header" : "prevents TLS passthrough"
+      violation.help =
+        awaits || announces
+        ? "disable the PROXY protocol" : "use TLS passthrough" + Self.passthroughHint(balancer)
       if balancer.mismatch != nil { violation.grade = Self.closed }
       let isDoubled = balancer.mismatch?.value == .wrapsTwice
       if isDoubled || announces || balancer.endsTLS?.value == "http" {
         let title =
           isDoubled
-          ? "use TLS for the checks alone" : announces ? "send no header" : "use mode tcp"
+          ? "use TLS only for health checks"
+          : announces ? "disable the PROXY protocol" : "use `mode tcp`"
         violation.mend(
           title, safety: isDoubled || announces ? .safe : .unsafe, [.changeBalancer(index, .passOn)]
         )
@@ -107,25 +111,34 @@ struct LBTLSTerminating: Rule {
     }
   }
 
+  /// Returns the settings that enable TLS passthrough in this load balancer, in parentheses.
+  private static func passthroughHint(_ balancer: LoadBalancer) -> String {
+    switch balancer.format {
+    case .haproxy: " (`mode tcp`, and no `ssl` on `bind` or `server` lines)"
+    case .nginx: " (a `stream` block without `ssl` or `proxy_ssl`)"
+    default: " (a TCP listener)"
+    }
+  }
+
   private static func closed(_ mismatch: TLSMismatch) -> String {
     switch mismatch {
-    case .readsPlain: "expects plain requests, and clients speak TLS: nobody gets through"
+    case .readsPlain: "expects plain HTTP but clients use TLS, so every request fails"
     case .sendsPlain:
-      "ends TLS and speaks plain HTTP to API servers, which take TLS alone: nobody gets through"
+      "terminates TLS and forwards plain HTTP to kube-apiserver, so every request fails"
     case .announces:
-      "sends a header of the PROXY protocol first, which API servers do not know: nobody gets through"
+      "sends a PROXY protocol header that kube-apiserver does not support, so every request fails"
     case .awaitsHeader:
-      "waits for a header of the PROXY protocol, which clients do not send: nobody gets through"
-    case .wrapsTwice: "wraps the TLS of clients once more: nobody gets through"
-    case .listensElsewhere: "does not listen where clients connect: nobody gets through"
-    case .refused, .leadsNowhere, .isDeaf: "lets nobody in"
+      "requires a PROXY protocol header that clients do not send, so every request fails"
+    case .wrapsTwice: "wraps client TLS in a second TLS layer, so every request fails"
+    case .listensElsewhere: "does not listen on the endpoint, so clients cannot connect"
+    case .refused, .leadsNowhere, .isDeaf: "does not accept connections"
     }
   }
 
   private func ends(_ balancer: LoadBalancer) -> String {
     let sign = balancer.endsTLS?.value.lowercased() ?? ""
     let isTLS = ["ssl", "tls", "https", "terminated_https"].contains(sign)
-    return "\(isTLS ? "ends TLS itself" : "reads requests instead of passing TLS on")"
-      + ": API servers see no client certificates behind it"
+    return "\(isTLS ? "terminates TLS" : "proxies HTTP instead of passing TLS through")"
+      + ", so client certificates do not reach the API servers"
   }
 }

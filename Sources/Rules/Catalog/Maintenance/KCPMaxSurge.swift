@@ -3,18 +3,18 @@ import FaultTolerance
 import Syntax
 
 struct KCPMaxSurge: Rule {
-  private static let bare = Grade.weakness.only("three replicas shrink to two during a rollout")
+  private static let bare = Grade.weakness.only("if 3 replicas shrink to 2 during a rollout")
 
   static let about = RuleAbout(
     name: "kcp-max-surge", category: .maintenance, grades: [.refused, bare],
-    summary: "A control plane's rollout makes more machines than it may, or has none to spare.",
+    summary: "A KubeadmControlPlane's maxSurge is invalid or leaves no redundancy in a rollout.",
     rationale: """
-      Cluster API replaces control-plane machines one by one: first a new one (maxSurge 1), or the \
-      old one away first (0). It refuses other numbers, and 0 below three replicas. With three \
-      stacked members and 0 the cluster runs on two for as long as the rollout lasts, and may lose \
-      none.
+      Cluster API replaces control-plane machines one at a time. With maxSurge 1 it creates the new \
+      machine first, and with 0 it deletes the old one first. It rejects any other value, and rejects 0 \
+      with fewer than 3 replicas. With 3 stacked etcd members and maxSurge 0, the cluster runs on 2 \
+      members during the rollout and tolerates no failures.
       """,
-    remedy: "Set maxSurge to 1, which needs room for one machine more.",
+    remedy: "Set maxSurge to 1. This requires capacity for one extra machine.",
     sources: ["Cluster API controlplane/kubeadm/webhooks, validateRolloutStrategy"],
     examples: [
       .bad(example(replicas: 3, surge: "⟦2⟧"), becomes: "1"),
@@ -50,16 +50,17 @@ struct KCPMaxSurge: Rule {
       let isBare = size == 3 && view.cluster.etcd.topology?.value == .stacked
       let fault: String
       if number != 0, number != 1 {
-        fault = ": Cluster API takes 1 or 0"
+        fault = " is invalid: Cluster API accepts only 0 or 1"
       } else if size == 1 || size == 2 {
-        fault = " with \(Words.counted(size, "replica")): Cluster API refuses it below 3"
+        fault =
+          " is invalid with \(Words.counted(size, "replica")): Cluster API requires at least 3"
       } else if isBare {
-        fault = " with 3 replicas: during a rollout etcd has 2 members and may lose none"
+        fault = " leaves 2 of 3 etcd members during a rollout, so one failure loses quorum"
       } else {
         return nil
       }
       var violation = Violation("maxSurge \(surge.value)\(fault)", at: surge.span)
-      violation.help = "set maxSurge to 1, with room for one machine more"
+      violation.help = "set maxSurge to 1, and allow capacity for one extra machine"
       violation.grade = isBare ? Self.bare : nil
       violation.mend(
         "set maxSurge to 1", safety: isBare ? .suggestion : .safe, [.replaceText(surge.span, "1")])

@@ -4,14 +4,14 @@ import Syntax
 struct EncryptionKeysDiffer: Rule {
   static let about = RuleAbout(
     name: "encryption-keys-differ", category: .pki, grades: [.refused],
-    summary: "An API server encrypts with a key that another one lacks.",
+    summary: "An API server encrypts data with a key that another API server does not have.",
     rationale: """
-      A balancer sends each request to another API server. A Secret that one of them has written cannot \
-      be read through one that lacks the key: requests fail now and then, and controllers with them.
+      A load balancer can route a request to any API server. A Secret written through one of them \
+      cannot be read through another that lacks the key, so clients and controllers fail intermittently.
       """,
     remedy: """
-      Give all API servers the same keys. A new key goes to the end of every list first, and to the \
-      front once all have it.
+      Give all API servers the same keys. To rotate, first append the new key to every list, then move \
+      it to the front once all API servers have it.
       """,
     sources: [
       "kubernetes.io/docs/tasks/administer-cluster/encrypt-data: rotating a decryption key"
@@ -59,11 +59,11 @@ struct EncryptionKeysDiffer: Rule {
   func violations(in view: ClusterView) -> [Violation] {
     guard let (own, other) = view.strangers(of: .storage) else { return [] }
     var violation = Violation(
-      "Secrets that this API server writes with \(own.name.value) another cannot read",
+      "this API server encrypts Secrets with \(own.name.value), but another API server lacks that key",
       at: own.name.span)
-    violation.label = "the other one lacks that"
-    violation.help = "give it to all of them, at the end of the list first"
-    violation.related = [Violation.Related("the other one", at: other.name.span)]
+    violation.label = "Secrets written here cannot be read everywhere"
+    violation.help = "add the key to every EncryptionConfiguration, initially at the end of `keys`"
+    violation.related = [Violation.Related("this API server lacks the key", at: other.name.span)]
     return [violation]
   }
 }

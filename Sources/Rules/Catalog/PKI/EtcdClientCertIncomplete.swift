@@ -2,20 +2,23 @@ import ClusterModel
 import Syntax
 
 struct EtcdClientCertIncomplete: Rule {
-  private static let kubeadmWithoutCA = Grade.refused.only("no CA, in kubeadm's fields")
-  private static let withoutCA = Grade.flaw.only("no CA, elsewhere; or none of the three for https")
+  private static let kubeadmWithoutCA = Grade.refused.only("if a kubeadm config has no CA")
+  private static let withoutCA = Grade.flaw.only(
+    "if any other config has no CA, or an https endpoint has none of the three")
 
   static let about = RuleAbout(
     name: "etcd-client-cert-incomplete", category: .pki,
-    grades: [.refused.only("only one of certificate and key"), kubeadmWithoutCA, withoutCA],
-    summary: "An API server has only some of CA, certificate and key for its etcd.",
+    grades: [
+      .refused.only("if only the certificate or only the key is set"), kubeadmWithoutCA, withoutCA,
+    ],
+    summary: "An API server is missing the CA, client certificate or key for etcd.",
     rationale: """
-      A certificate without its key, or a key without its certificate, stops the API server at \
-      start-up. Without a CA it trusts etcd's certificate only if the system does, and kubeadm \
-      refuses the configuration. Without all three it cannot talk to an etcd that asks its \
-      clients for certificates. Each time that machine serves nothing.
+      kube-apiserver fails to start with a certificate but no key, or a key but no certificate. Without \
+      a CA, it trusts etcd's certificate only if the system trust store does, and kubeadm rejects the \
+      config. With none of the three, it cannot connect to an etcd that requires client certificates. \
+      In each case, the API server cannot serve requests.
       """,
-    remedy: "State --etcd-cafile, --etcd-certfile and --etcd-keyfile together.",
+    remedy: "Set --etcd-cafile, --etcd-certfile and --etcd-keyfile together.",
     sources: [
       "etcd client/pkg/transport/listener.go ClientConfig: both certificate and key",
       "cmd/kubeadm/app/apis/kubeadm/validation/validation.go ValidateEtcd",
@@ -79,7 +82,7 @@ struct EtcdClientCertIncomplete: Rule {
       let missing = certificate == nil ? Self.certificate : Self.key
       var violation = lack(
         of: missing, beside: half,
-        "--\(half.flag.name) without --\(missing), so it refuses to start", view)
+        "--\(half.flag.name) is set without --\(missing), so the API server will not start", view)
       violation.stops = [invocation]
       return violation
     }
@@ -88,10 +91,10 @@ struct EtcdClientCertIncomplete: Rule {
       let isKubeadm = view.cluster.flagSets[certificate.flagSet].format == .kubeadm
       let effect =
         isKubeadm
-        ? "kubeadm refuses the configuration" : "it trusts etcd only if the system's CAs do"
+        ? "kubeadm rejects the config" : "only the system CAs can verify etcd"
       var violation = lack(
         of: Self.authority, beside: certificate,
-        "certificate and key for etcd without --\(Self.authority): \(effect)", view)
+        "the etcd client certificate is set without --\(Self.authority), so \(effect)", view)
       violation.grade = isKubeadm ? Self.kubeadmWithoutCA : Self.withoutCA
       return violation
     }
@@ -100,12 +103,12 @@ struct EtcdClientCertIncomplete: Rule {
         .first(where: { $0.value.lowercased().hasPrefix("https://") })
     else { return nil }
     var violation = Violation(
-      "\(endpoint.value) is https, but there is no CA, certificate or key for it: etcd turns it "
-        + "away if it asks for certificates",
+      "\(endpoint.value) uses TLS, but no CA, client certificate or key is set",
       of: view.title(ofFlagSet: invocation.layers.last ?? 0), at: anchor)
-    violation.related = [.init("an https endpoint", at: endpoint.span)]
+    violation.related = [.init("https endpoint", at: endpoint.span)]
+    violation.notes = ["etcd rejects the connection if it requires client certificates"]
     violation.grade = Self.withoutCA
-    violation.help = "state --\(Self.authority), --\(Self.certificate) and --\(Self.key)"
+    violation.help = "set --\(Self.authority), --\(Self.certificate) and --\(Self.key)"
     return violation
   }
 
@@ -118,7 +121,7 @@ struct EtcdClientCertIncomplete: Rule {
       what, of: view.title(ofFlagSet: given.flagSet), at: given.flag.valueSpan)
     violation.help = "add --\(missing)"
     violation.mend(
-      "add --\(missing) with the file's path", safety: .suggestion,
+      "add --\(missing) with the path to the file", safety: .suggestion,
       [.setFlag(flagSet: given.flagSet, name: missing, value: "PATH_TO_FILE")])
     return violation
   }

@@ -4,14 +4,14 @@ import Syntax
 struct ServiceAccountKeysDiffer: Rule {
   static let about = RuleAbout(
     name: "service-account-keys-differ", category: .pki, grades: [.refused],
-    summary: "An API server signs tokens with a key that another one does not know.",
+    summary: "An API server signs service account tokens that another API server cannot verify.",
     rationale: """
-      A balancer sends each request to another API server. The token of a pod that one of them has signed \
-      is refused by one that lacks the key: controllers and pods get 401 now and then.
+      A load balancer can route a request to any API server. A token signed by one of them is rejected \
+      by another that lacks the key, so controllers and pods get intermittent 401 errors.
       """,
     remedy: """
-      Copy sa.key and sa.pub of the first master to all others. A new key is added to every list of \
-      --service-account-key-file before the first server signs with it.
+      Copy sa.key and sa.pub from the first control-plane node to the others. To rotate, add the new \
+      key to --service-account-key-file on every API server before any of them signs with it.
       """,
     sources: [
       "kubernetes.io/docs/reference/command-line-tools-reference/kube-apiserver: "
@@ -39,11 +39,11 @@ struct ServiceAccountKeysDiffer: Rule {
   func violations(in view: ClusterView) -> [Violation] {
     guard let (own, other) = view.strangers(of: .tokens) else { return [] }
     var violation = Violation(
-      "another API server refuses the tokens that this one signs: it does not know the key",
+      "service account tokens signed by this API server are rejected by another that lacks the key",
       at: own.name.span)
-    violation.label = "another key"
-    violation.help = "copy the keys of service accounts from one master to all"
-    violation.related = [Violation.Related("the other one", at: other.name.span)]
+    violation.label = "different key"
+    violation.help = "copy sa.key and sa.pub from one control-plane node to all the others"
+    violation.related = [Violation.Related("this API server lacks the key", at: other.name.span)]
     return [violation]
   }
 }

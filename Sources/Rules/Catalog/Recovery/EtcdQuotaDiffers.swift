@@ -6,12 +6,12 @@ struct EtcdQuotaDiffers: Rule {
 
   static let about = RuleAbout(
     name: "etcd-quota-differs", category: .recovery, grades: [.warning],
-    summary: "Members of etcd have different quotas.",
+    summary: "etcd members have different storage quotas.",
     rationale: """
-      The first member whose database reaches its quota raises an alarm that makes all of them refuse \
-      writes: the smallest quota counts, and the room on the other members is of no use.
+      The first member to reach its quota raises an alarm that makes the whole cluster reject writes. \
+      The smallest quota is therefore the effective limit, and extra space on other members is unused.
       """,
-    remedy: "Give every member the same --quota-backend-bytes.",
+    remedy: "Set the same --quota-backend-bytes on every member.",
     sources: ["etcd server/storage/quota.go", "etcd.io docs, Maintenance: space quota"],
     examples: [
       .bad(
@@ -37,11 +37,11 @@ struct EtcdQuotaDiffers: Rule {
     }
     guard let fleet = Fleet(replicas) else { return [] }
     var violation = Violation(
-      "the quota is \(fleet.other.text) bytes on \(fleet.other.name), \(fleet.usual.text) on "
-        + "\(fleet.usual.name): the smallest stops the writes of all",
+      "the quota is \(fleet.other.text) bytes on \(fleet.other.name) but \(fleet.usual.text) on "
+        + "\(fleet.usual.name), so all writes stop at the smaller limit",
       of: "etcd", at: fleet.span)
     violation.related = fleet.related { "\($0) bytes" }
-    violation.help = "give every member the same --\(Self.flag)"
+    violation.help = "set the same --\(Self.flag) on every member"
     return [violation]
   }
 }

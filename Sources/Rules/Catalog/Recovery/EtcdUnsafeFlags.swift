@@ -4,15 +4,15 @@ import Syntax
 struct EtcdUnsafeFlags: Rule {
   static let about = RuleAbout(
     name: "etcd-unsafe-flags", category: .recovery, grades: [.warning],
-    summary: "etcd is started with a flag that is only for a single recovery or a test.",
+    summary: "etcd runs with a flag that is meant only for one-time recovery or testing.",
     rationale: """
-      --force-new-cluster makes a cluster of one at every start: after the next restart the other \
-      members are no longer its members. --unsafe-no-fsync leaves writes in memory that etcd has \
-      acknowledged: a power cut loses them, on all members at once where they share the power.
+      --force-new-cluster creates a single-member cluster on every start, so the next restart drops all \
+      other members. --unsafe-no-fsync acknowledges writes that are still only in memory. A power \
+      failure loses those writes, on all members at once if they share a power source.
       """,
     remedy: """
-      Take the flag away. For a recovery give --force-new-cluster once, by hand, and restart \
-      without it.
+      Remove the flag. For a recovery, run etcd manually with --force-new-cluster once, then restart it \
+      without the flag.
       """,
     sources: [
       "etcd server/etcdmain/help.go, section unsafe", "etcd.io docs op-guide/recovery",
@@ -32,8 +32,8 @@ struct EtcdUnsafeFlags: Rule {
 
   /// What each flag does, and what may be done about it without asking.
   private static let flags: [(name: String, effect: String, safety: Fix.Safety)] = [
-    ("force-new-cluster", "each start makes it a cluster of one", .unsafe),
-    ("unsafe-no-fsync", "a power cut loses writes that were acknowledged", .safe),
+    ("force-new-cluster", "resets etcd to a single-member cluster on every start", .unsafe),
+    ("unsafe-no-fsync", "loses acknowledged writes in a power failure", .safe),
   ]
 
   func violations(in view: ClusterView) -> [Violation] {
@@ -50,10 +50,9 @@ struct EtcdUnsafeFlags: Rule {
       GoBool.parse(text) == true
     else { return nil }
     var violation = Violation(
-      "--\(unsafe.name) is no setting to keep: "
-        + unsafe.effect, of: view.title(ofFlagSet: set), at: flag.valueSpan)
+      "--\(unsafe.name) \(unsafe.effect)", of: view.title(ofFlagSet: set), at: flag.valueSpan)
     violation.mend(
-      "take --\(unsafe.name) away", safety: unsafe.safety,
+      "remove --\(unsafe.name)", safety: unsafe.safety,
       [.removeFlag(flagSet: set, name: unsafe.name)])
     return violation
   }

@@ -11,13 +11,13 @@ struct NodeMonitorGraceShort: Rule {
   static let about = RuleAbout(
     name: "node-monitor-grace-short", category: .recovery,
     grades: [.caution],
-    summary: "Nodes turn NotReady before a kubelet can give up a dead connection.",
+    summary: "Nodes turn NotReady before the kubelet can detect a dead connection.",
     rationale: """
-      A kubelet notices only after 45 seconds that the API server at the other end of its connection is \
-      gone. With a shorter grace period its node is taken to be dead by then, though it is well: one lost \
-      API server turns a part of all nodes NotReady. For this the default is 50 seconds from 1.32 on.
+      A kubelet takes 45 seconds to detect that its API server is gone. With a shorter grace period, \
+      its healthy node is marked NotReady first, so losing one API server affects every node that was \
+      connected to it. This is why Kubernetes 1.32 raised the default to 50 seconds.
       """,
-    remedy: "Take the flag away, or write 50s or more.",
+    remedy: "Remove --node-monitor-grace-period, or set it to at least 50s.",
     sources: [
       "kubernetes/kubernetes#126287, #121793",
       "apimachinery pkg/util/net/http.go: readIdleTimeout 30s, pingTimeout 15s",
@@ -42,11 +42,11 @@ struct NodeMonitorGraceShort: Rule {
         grace <= Self.deadConnection
       else { return nil }
       var violation = Violation(
-        "nodes turn NotReady after \(GoDuration.format(grace)), and a kubelet needs 45s to leave "
-          + "an API server that is gone",
+        "nodes turn NotReady after \(GoDuration.format(grace)), but a kubelet takes 45s to detect "
+          + "a failed API server",
         of: view.title(ofFlagSet: set), at: flag.valueSpan)
-      violation.label = "must be more than 45s"
-      violation.help = "take it away: the default is 50s"
+      violation.label = "must exceed 45s"
+      violation.help = "remove --\(Self.flag) to use the default of 50s"
       return violation
     }
   }
