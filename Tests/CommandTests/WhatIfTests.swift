@@ -69,7 +69,10 @@ import Testing
     #expect(try services(clusters(drained)[0])["etcd-quorum"] == "down")
     let text = try ask("--maintain", "master-1").stdout
     #expect(text.hasPrefix("prod with master-1 in maintenance\n"))
-    #expect(text.hasSuffix("\nMay still fail: any 1 balancer; no node or zone.\n"))
+    #expect(
+      text.replacing("\n", with: " ").hasSuffix(
+        " Can still lose 1 more load balancer. One more node or zone failure can cause an outage. ")
+    )
   }
 
   @Test func `partitions, by zones and by nodes, with the clients' side`() throws {
@@ -83,9 +86,9 @@ import Testing
     let cut = try #require(clusters(nodes)[0]["sides"] as? [[String: Any]])
     #expect(try cut.map { try services($0)["etcd-quorum"] } == ["works", "down"])
     let text = try ask("--partition", "a|c").stdout
-    #expect(text.contains("\nOn the side of a: clients here can write\n"))
+    #expect(text.contains("\nSide a: clients here can write\n"))
     #expect(
-      text.contains("On several sides, so that more than one may seem to have quorum: etcd-2"))
+      text.contains("etcd-2 is on several sides, so more than one side"))
   }
 
   @Test func `every single failure and every pair`() throws {
@@ -100,15 +103,15 @@ import Testing
     let worst = both.filter { ($0["stopped"] as? [String])?.contains("etcd-quorum") == true }
     // Two of the three places, each by its zone, its node or its member.
     #expect(worst.count == 3 * 9)
-    #expect(try ask("--all-pairs").stdout.hasPrefix("prod: 231 pairs, "))
+    #expect(try ask("--all-pairs").stdout.contains(" of 231 pairs cause an outage"))
   }
 
   @Test(arguments: [
-    ([], "what fails?"), (["--fail", "zone"], "CLASS=NAME"), (["--fail", "zne=a"], "`zone`"),
+    ([], "no failure given"), (["--fail", "zone"], "CLASS=NAME"), (["--fail", "zne=a"], "`zone`"),
     (["--fail", "node=master-9"], "did you mean `master-1`?"),
     (["--maintain", "zone=a"], "a node"),
-    (["--partition", "a"], "two sides"), (["--partition", "a|"], "every side"),
-    (["--partition", "a|q"], "no zone or node `q`"), (["--partition", "a|a,b"], "twice"),
+    (["--partition", "a"], "two sides"), (["--partition", "a|"], "each side"),
+    (["--partition", "a|q"], "no node or zone named `q`"), (["--partition", "a|a,b"], "twice"),
     (["--partition", "a|b", "--all-single"], "--partition"),
     (["--all-single", "--all-pairs"], "not both"), (["-o", "csv", "--all-single"], "csv"),
   ])

@@ -139,40 +139,47 @@ import Testing
     arguments: [
       (
         "controlPlane: {zones: {a: 2, b: 1}}\netcd: stacked",
-        "move one master of zone a to a further zone c"
+        "move master-2 to a third zone"
       ),
-      ("controlPlane: {zones: {a: 2, b: 1, c: 1}}\netcd: stacked", "remove one master of zone a"),
-      ("controlPlane: {count: 3}\netcd: stacked\nloadBalancers: [{name: l}]", "add 1 balancer"),
-      ("controlPlane: {count: 1}\netcd: stacked", "add 2 masters"),
+      ("controlPlane: {zones: {a: 2, b: 1, c: 1}}\netcd: stacked", "remove master-2"),
+      (
+        "controlPlane: {count: 3}\netcd: stacked\nloadBalancers: [{name: l}]",
+        "add another load balancer"
+      ),
+      ("controlPlane: {count: 1}\netcd: stacked", "add 2 control-plane nodes"),
       (
         "controlPlane: {count: 2}\netcd: stacked\nloadBalancers: [{name: l, kind: haproxy}]",
-        "add 1 balancer and add 1 master"
+        "add a third control-plane node and another load balancer"
       ),
       (
         "controlPlane: {zones: {a: 1, b: 1, c: 1}, etcdEndpoints: all}\n"
           + "etcd: {topology: external, zones: {a: 2, b: 1}}",
-        "move one etcd member of zone a to zone c"
+        "move etcd-2 to zone c"
       ),
       (
         "controlPlane: {zones: {a: 1, b: 1, c: 1}}\netcd: stacked\n"
           + "loadBalancers: [{name: l, kind: haproxy, domains: {zone: a}}]",
-        "add 1 balancer in zone b"
+        "add a load balancer in zone b"
       ),
       (
         "controlPlane: {nodes: [{name: m1, address: 10.0.0.1}, {name: m2, address: 10.0.0.2}, "
           + "{name: m3, address: 10.0.0.3}]}\netcd: stacked\n"
           + "loadBalancers: [{name: l, kind: cloud, backends: [\"10.0.0.1:6443\"]}]",
-        "list every API server behind every balancer"
+        "list every API server as a backend of every load balancer"
       ),
       (
         "controlPlane: {endpoint: \"10.0.0.1:6443\", nodes: [{name: m1, address: 10.0.0.1}, "
           + "{name: m2, address: 10.0.0.2}, {name: m3, address: 10.0.0.3}]}\netcd: stacked",
-        "point the endpoint at a balancer or a virtual address instead of one machine"
+        "point the endpoint at a load balancer or VIP instead of one machine"
       ),
       (
         "controlPlane: {count: 3}\netcd: {topology: external, members: [e1, e2, e3, "
           + "{name: e4, started: false}]}",
-        "take e4, which is not there, out of etcd"
+        "remove the missing member e4 from etcd"
+      ),
+      (
+        "controlPlane: {zones: {a: 2, b: 1}}\netcd: stacked\nloadBalancers: {zones: {a: 2}}",
+        "move master-2 to a third zone and lb-2 to zone b"
       ),
       ("controlPlane: {zones: {a: 1, b: 1, c: 1}}\netcd: stacked", nil),
       ("controlPlane: {count: 3}\netcd: stacked", nil),
@@ -187,10 +194,12 @@ import Testing
       advice(
         "controlPlane: {count: 3}\netcd: stacked\nloadBalancers: {count: 2}", surviving: ["zone": 1]
       )
-        == "spread the 3 masters over 3 zones (1-1-1) and the 2 balancers over 2 zones (1-1)")
+        == "spread the 3 control-plane nodes across 3 zones (1-1-1) and the 2 load balancers across 2 zones (1-1)"
+    )
     #expect(
       advice("controlPlane: {count: 2}\netcd: stacked", surviving: ["zone": 1])
-        == "add 1 master in zone c and spread the 2 masters over 2 zones (1-1)")
+        == "add a control-plane node in zone c and spread the 2 control-plane nodes across 2 zones (1-1)"
+    )
   }
 
   @Test func whatIsBesideTheBest() throws {
@@ -218,7 +227,7 @@ import Testing
     #expect(improvement.needsWitnessAlone(best))
     #expect(
       ImprovementWords.limit(of: improvement)
-        == "Two zones cannot do this with any number of members.")
+        == "Two zones are not enough, however many etcd members they have.")
   }
 
   /// An edited cluster is as one that was described so.

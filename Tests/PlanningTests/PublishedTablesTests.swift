@@ -59,7 +59,9 @@ struct PublishedTablesTests {
     let none = Plan(request)
     #expect(none.best == nil)
     #expect(
-      none.reason == "2 zones can never survive the loss of either: whichever holds half of the "
-        + "voters or more stops the quorum; a third zone with one etcd member would do")
+      none.reason
+        == "a cluster in 2 zones cannot survive the loss of either one, because one of them "
+        + "holds at least half of the etcd members; it is possible with a third zone that "
+        + "runs one etcd member")
   }
 }

@@ -40,7 +40,8 @@ struct SearchLimitTests {
       guard let found = plan.best else {
         #expect(!plan.isProven && last == nil)
         #expect(
-          plan.reason == "the search was given up after \(steps) steps without a placement")
+          plan.reason
+            == "the search stopped at its limit of \(steps) steps without finding a placement")
         continue
       }
       #expect(found.cost >= best.cost)

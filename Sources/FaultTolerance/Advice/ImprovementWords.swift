@@ -15,28 +15,33 @@ package struct ImprovementWords {
 
   // MARK: In a sentence
 
-  /// What to do: `move one master of zone a to a further zone c`.
+  /// The changes as one imperative: `move master-2 to a third zone and lb-2 to zone b`.
   package var advice: String {
-    var groups: [(change: TopologyChange, count: Int)] = []
-    for change in option.changes
-    where change.isWork || change.machine == nil || improvement.domains > 0 {
-      if let index = groups.firstIndex(where: { Self.isAlike($0.change, change) }) {
-        groups[index].count += 1
-      } else {
-        groups.append((change, 1))
-      }
+    let changes = option.changes.filter {
+      $0.isWork || $0.machine == nil || improvement.domains > 0
     }
-    let spreads = spreads.isEmpty ? [] : ["spread \(Words.listed(spreads))"]
-    return Words.listed(groups.map { words($0.change, $0.count) } + spreads)
+    var clauses = changes.filter { $0.machine == nil }.map(step)
+    var mentioned: Set<TopologyChange.Target> = []
+    for action in ["move", "add", "remove", "place"] {
+      let objects = Self.groups(changes.filter { $0.action == action }).map { group in
+        object(of: group, mentioned: &mentioned)
+      }
+      if !objects.isEmpty { clauses.append("\(action) \(Self.joined(objects))") }
+    }
+    if !spreads.isEmpty { clauses.append("spread \(Self.joined(spreads))") }
+    return Self.joined(clauses)
   }
 
-  /// `then any 1 zone is survived`.
+  /// The result of the changes: `the cluster then survives the loss of any 1 zone`.
   package var effect: String {
-    let unmet = improvement.goals.unmet.map(\.failures)
-    let goals = unmet.map(Self.spoken).uniqued
-    guard !goals.isEmpty else { return "then the promised availability is kept" }
-    let isOne = goals.count == 1 && unmet[0].count == 1 && unmet[0][0].count == 1
-    return "then \(Words.listed(goals)) \(isOne ? "is" : "are") survived"
+    let goals = improvement.goals.unmet.map { Self.spoken($0.failures) }.uniqued
+    guard !goals.isEmpty else { return "the cluster then meets the required availability" }
+    return "the cluster then survives \(Self.loss(of: goals))"
+  }
+
+  /// Joins failures that are survived one at a time: `the loss of any 1 node or any 1 zone`.
+  package static func loss(of goals: [String]) -> String {
+    "the loss of " + Words.listed(goals.map { $0.replacing(" + ", with: " plus ") }, "or")
   }
 
   /// `any 1 zone`, `1 zone + 1 node`.
@@ -44,70 +49,87 @@ package struct ImprovementWords {
     (failures.count == 1 && failures[0].count == 1 ? "any " : "") + failures.described
   }
 
-  /// `voters 1-1-1`; `nil` where domains do not matter.
+  /// `etcd members per zone: 1-1-1`; `nil` if failure domains do not matter.
   package var spread: String? {
     let isOfDomains = improvement.goals.unmet.flatMap(\.failures).contains {
       $0.className == improvement.level
     }
     guard isOfDomains, option.voters.count > 1 else { return nil }
-    return "voters \(option.voters.map { String($0) }.joined(separator: "-"))"
+    return "etcd members per \(level): \(option.voters.map { String($0) }.joined(separator: "-"))"
   }
 
-  private static func isAlike(_ one: TopologyChange, _ two: TopologyChange) -> Bool {
-    guard let first = one.machine, let second = two.machine, first.kind == second.kind else {
-      return false
+  /// Lists phrases, with a comma before the last one if a phrase is itself a list.
+  private static func joined(_ phrases: [String]) -> String {
+    guard phrases.count > 1, let last = phrases.last,
+      phrases.contains(where: { $0.contains(" and ") })
+    else { return Words.listed(phrases) }
+    return phrases.dropLast().joined(separator: ", ") + ", and \(last)"
+  }
+
+  /// Groups changes of one action by destination, control-plane nodes first.
+  private static func groups(_ changes: [TopologyChange]) -> [[TopologyChange]] {
+    let ordered = TopologyChange.Kind.allCases.flatMap { kind in
+      changes.filter { $0.machine?.kind == kind }
     }
-    return switch (one, two) {
-    case (.move(_, let from, let to), .move(_, let other, let target)):
-      from == other && to == target
-    case (.add(_, let to), .add(_, let target)): to == target
-    case (.remove(_, let from), .remove(_, let other)): from == other
-    default: false
+    return ordered.map(\.target).uniqued.map { target in ordered.filter { $0.target == target } }
+  }
+
+  /// Returns the words after the verb for changes that share an action and a destination.
+  private func object(
+    of group: [TopologyChange], mentioned: inout Set<TopologyChange.Target>
+  ) -> String {
+    let machines = group.compactMap(\.machine)
+    let target = group.first?.target.map {
+      place($0, isFirstMention: mentioned.insert($0).inserted)
+    }
+    let names = Words.listed(machines.map(\.name))
+    switch group.first {
+    case .add:
+      return additions(machines.map(\.kind), isPlaced: target != nil)
+        + (target.map { " in \($0)" } ?? "")
+    case .move: return names + (target.map { " to \($0)" } ?? "")
+    default: return names + (target.map { " in \($0)" } ?? "")
     }
   }
 
-  private func words(_ change: TopologyChange, _ count: Int) -> String {
-    func some(_ machine: TopologyChange.Machine) -> String {
-      count == 1 ? "one \(Self.noun(machine.kind))" : Words.counted(count, Self.noun(machine.kind))
-    }
-    return switch change {
-    case .start(let programs): "correct the settings with which \(programs) cannot start"
-    case .house(let members):
-      "let \(Words.listed(members)) have \(members.count == 1 ? "a machine of its own" : "machines of their own")"
-    case .seat(let masters): "let \(Words.listed(masters)) have a member of etcd too"
-    case .completeBackends: "list every API server behind every balancer"
-    case .mendBalancers(let names, true): "mend \(Words.listed(names)), which lets nobody through"
-    case .mendBalancers(let names, false):
-      "let \(Words.listed(names)) send to every API server listed there"
-    case .holdOnEachMaster: "let every master hold the address that clients use"
-    case .listMembers: "list every etcd member in --etcd-servers"
-    case .askOwnServers:
-      "let each scheduler and controller manager use the API server of its own machine"
-    case .shareEndpoint:
-      "point the endpoint at a balancer or a virtual address instead of one machine"
-    case .promote(let members): "give \(Words.listed(members)) a vote in etcd"
-    case .forget(let member): "take \(member), which is not there, out of etcd"
-    case .place(let machine, let to): "let \(machine.name) stand in \(place(to))"
-    case .move(let machine, let from, let to):
-      "move \(some(machine)) of \(level) \(from) to \(place(to))"
-    case .add(let machine, let to):
-      "add \(Words.counted(count, Self.noun(machine.kind)))" + (to.map { " in \(place($0))" } ?? "")
-    case .remove(let machine, let from):
-      "remove \(some(machine))" + (from.map { " of \(level) \($0)" } ?? "")
-    }
+  /// Counts new machines by kind: `a third control-plane node and 2 load balancers`.
+  private func additions(_ kinds: [TopologyChange.Kind], isPlaced: Bool) -> String {
+    Words.listed(
+      kinds.uniqued.map { kind in
+        let count = kinds.count { $0 == kind }
+        guard count == 1 else { return Words.counted(count, Self.noun(kind)) }
+        guard !isPlaced else { return Self.indefinite(kind) }
+        let ordinal = kind == .master ? Self.ordinal(option.cluster.controlPlaneNodes.count) : nil
+        return "\(ordinal.map { "a \($0)" } ?? "another") \(Self.noun(kind))"
+      })
   }
 
   private static func noun(_ kind: TopologyChange.Kind) -> String {
     switch kind {
-    case .master: "master"
+    case .master: "control-plane node"
     case .etcdMember: "etcd member"
-    case .balancer: "balancer"
+    case .balancer: "load balancer"
     }
   }
 
-  private func place(_ target: TopologyChange.Target) -> String {
+  private static func indefinite(_ kind: TopologyChange.Kind) -> String {
+    "\(kind == .etcdMember ? "an" : "a") \(noun(kind))"
+  }
+
+  private static func ordinal(_ number: Int) -> String? {
+    let words = ["second", "third", "fourth", "fifth", "sixth", "seventh"]
+    return words.indices.contains(number - 2) ? words[number - 2] : nil
+  }
+
+  /// Refers to an existing failure domain by name, and to a new one by position: `a third zone`.
+  private func place(_ target: TopologyChange.Target, isFirstMention: Bool) -> String {
     guard target.isNew, improvement.domains > 0 else { return "\(level) \(target.name)" }
-    return "a further \(level)" + (target.isNamed ? " \(target.name)" : "")
+    let new = option.changes.compactMap(\.target).filter(\.isNew).map(\.name).uniqued
+    let earlier = new.count { Element.precedes($0, target.name) }
+    guard let ordinal = Self.ordinal(improvement.domains + earlier + 1) else {
+      return "new \(level) \(target.name)"
+    }
+    return "\(isFirstMention ? "a" : "the") \(ordinal) \(level)"
   }
 
   /// Where no domain is named: over how many the machines that there are have to stand.
@@ -129,51 +151,47 @@ package struct ImprovementWords {
           $0 == 1 ? "the \(Self.noun(kind))" : "the \(Words.counted($0, Self.noun(kind)))"
         }
       }
-      return "\(Words.listed(some)) over \(Words.counted(counts.count, level))"
+      return "\(Words.listed(some)) across \(Words.counted(counts.count, level))"
         + (counts.count > 1 || spread != "1" ? " (\(spread))" : "")
     }
   }
 
   // MARK: One by one
 
-  /// Each change with its machine: `master-2 moves from zone a to zone c`.
+  /// Each change as an imperative: `move master-2 from zone a to zone c`.
   package var steps: [(text: String, change: TopologyChange)] {
     option.changes.map { (step($0), $0) }
   }
 
   private func step(_ change: TopologyChange) -> String {
     func named(_ target: TopologyChange.Target) -> String {
-      "\(level) \(target.name)" + (target.isNew && improvement.domains > 0 ? ", which is new" : "")
+      "\(target.isNew && improvement.domains > 0 ? "new " : "")\(level) \(target.name)"
     }
     return switch change {
-    case .start(let programs): "\(programs) can start: the findings name the settings"
+    case .start(let programs): "fix the settings that keep \(programs) from starting"
     case .house(let members):
-      members.count == 1
-        ? "\(members[0]) has a machine of its own" : "\(Words.listed(members)) have a machine each"
+      "run \(Words.listed(members)) on \(members.count == 1 ? "its own machine" : "separate machines")"
     case .seat(let masters):
-      masters.count == 1
-        ? "\(masters[0]), a master without a member of etcd, gets one"
-        : "\(Words.listed(masters)), masters without a member of etcd, get one each"
-    case .completeBackends: "every balancer lists every API server"
-    case .mendBalancers(let names, true): "\(Words.listed(names)) let clients through"
+      "run an etcd member on \(masters.count == 1 ? "" : "each of ")\(Words.listed(masters))"
+    case .completeBackends: "list every API server as a backend of every load balancer"
+    case .mendBalancers(let names, true):
+      "fix \(Words.listed(names)), which \(names.count == 1 ? "passes" : "pass") no traffic"
     case .mendBalancers(let names, false):
-      "\(Words.listed(names)) \(names.count == 1 ? "sends" : "send") to every API server listed there"
-    case .holdOnEachMaster: "every master can hold the address that clients use"
-    case .listMembers: "every API server lists every etcd member"
-    case .askOwnServers:
-      "each scheduler and controller manager uses the API server of its own machine"
-    case .shareEndpoint:
-      "the endpoint becomes that of a balancer, or a virtual address, instead of one machine's"
-    case .promote(let members): "\(Words.listed(members)), so far without a vote, get one in etcd"
-    case .forget(let member): "\(member), which is not there, is taken out of etcd"
-    case .place(let machine, let to): "\(machine.name) stands in \(named(to))"
+      "make \(Words.listed(names)) route to every listed API server"
+    case .holdOnEachMaster: "let every control-plane node hold the VIP"
+    case .listMembers: "list every etcd member in --etcd-servers"
+    case .askOwnServers: "point each scheduler and controller manager at its local API server"
+    case .shareEndpoint: "point the endpoint at a load balancer or VIP instead of one machine"
+    case .promote(let members):
+      "promote etcd \(members.count == 1 ? "learner" : "learners") \(Words.listed(members))"
+    case .forget(let member): "remove the missing member \(member) from etcd"
+    case .place(let machine, let to): "place \(machine.name) in \(named(to))"
     case .move(let machine, let from, let to):
-      "\(machine.name) moves from \(level) \(from) to \(named(to))"
+      "move \(machine.name) from \(level) \(from) to \(named(to))"
     case .add(let machine, let to):
-      "\(machine.name), \(machine.kind == .etcdMember ? "an" : "a") \(Self.noun(machine.kind)), "
-        + "is added" + (to.map { " in \(named($0))" } ?? "")
+      "add \(Self.noun(machine.kind)) \(machine.name)" + (to.map { " in \(named($0))" } ?? "")
     case .remove(let machine, let from):
-      "\(machine.name)" + (from.map { " of \(level) \($0)" } ?? "") + " is removed"
+      "remove \(machine.name)" + (from.map { " from \(level) \($0)" } ?? "")
     }
   }
 
@@ -191,8 +209,9 @@ package struct ImprovementWords {
       : count == 2
         ? "Two \(Words.plural(level))"
         : Words.counted(count, level)
-    return fallen == 1
-      ? "\(domains) cannot do this with any number of members."
-      : "\(domains) cannot survive the loss of \(fallen) with any number of members."
+    let claim =
+      fallen == 1
+      ? "\(count == 1 ? "is" : "are") not enough" : "cannot survive the loss of \(fallen)"
+    return "\(domains) \(claim), however many etcd members \(count == 1 ? "it has" : "they have")."
   }
 }

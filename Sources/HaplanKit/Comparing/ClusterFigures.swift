@@ -36,7 +36,7 @@ struct ClusterFigures {
     let outages = cluster.spoken(cluster.stated.outages ?? [])
     figures.append(
       Figure(
-        name: "missing", title: "what is not there",
+        name: "missing", title: "already down",
         text: outages.isEmpty ? "nothing" : outages.joined(separator: ", "),
         value: Double(outages.count), meaning: .lessIsBetter))
     for service in Service.allCases { figures += Self.figures(of: service, assessment) }
@@ -52,8 +52,8 @@ struct ClusterFigures {
         value: value.map { Double($0) }, meaning: meaning)
     }
     return [
-      figure("voters", "etcd voters", facts.voters, .neither),
-      figure("etcdTolerates", "voters that may fail", facts.tolerates, .moreIsBetter),
+      figure("voters", "etcd voting members", facts.voters, .neither),
+      figure("etcdTolerates", "etcd member failures tolerated", facts.tolerates, .moreIsBetter),
     ]
   }
 
@@ -76,7 +76,7 @@ struct ClusterFigures {
       let number = row.figures.map { isAny ? "any" : String($0.guaranteed) }
       return Figure(
         name: "tolerance",
-        title: "\(Wording.plural(of: row.failureClass)) that may fail: \(service.spoken)",
+        title: "\(Wording.plural(of: row.failureClass)) that can be lost: \(service.spoken)",
         service: service, failureClass: row.failureClass,
         text: number.map { row.isUpperBound ? "≤ \($0)" : $0 } ?? "unknown",
         value: row.figures.map { isAny ? .infinity : Double($0.guaranteed) },
@@ -85,7 +85,7 @@ struct ClusterFigures {
     if let points = assessment.singlePointsOfFailure(of: service) {
       figures.append(
         Figure(
-          name: "singlePointsOfFailure", title: "what stops it alone: \(service.spoken)",
+          name: "singlePointsOfFailure", title: "single points of failure: \(service.spoken)",
           service: service,
           text: points.isEmpty ? "none" : points.map(\.label).joined(separator: ", "),
           value: Double(points.count), meaning: .lessIsBetter))
@@ -95,7 +95,7 @@ struct ClusterFigures {
       figures.append(
         Figure(
           name: "downtimeMinutesPerYear",
-          title: "minutes down a year (your assumptions, independent failures)",
+          title: "downtime in minutes per year (your assumptions, independent failures)",
           service: service, text: Self.short(minutes), value: minutes,
           meaning: .lessIsBetter))
     }
@@ -104,9 +104,9 @@ struct ClusterFigures {
 
   private static func times(_ assessment: Assessment) -> [Figure] {
     let names: [(Timing, String)] = [
-      (.controllerManagerTakeover, "takeover of the controller manager, at the latest"),
-      (.schedulerTakeover, "takeover of the scheduler, at the latest"),
-      (.etcdElection, "etcd election, at the latest"),
+      (.controllerManagerTakeover, "worst-case controller manager failover"),
+      (.schedulerTakeover, "worst-case scheduler failover"),
+      (.etcdElection, "worst-case etcd election"),
     ]
     return names.map { timing, title in
       let latest = assessment.timing(timing).latestSeconds

@@ -31,7 +31,7 @@ package enum Revision {
     }
     let hash = try git(
       ["rev-parse", "--verify", "--quiet", "--end-of-options", "\(name)^{commit}"],
-      silence: "there is no commit `\(name)`")
+      silence: "no commit `\(name)` in this repository")
     return String(decoding: hash.prefix { $0 > 0x20 }, as: UTF8.self)
   }
 
@@ -84,12 +84,12 @@ package enum Revision {
       guard let end = answer[offset...].firstIndex(of: UInt8(ascii: "\n")),
         let word = answer[offset..<end].split(separator: UInt8(ascii: " ")).last,
         let size = Int(String(decoding: word, as: UTF8.self)), end + 1 + size <= answer.count
-      else { throw Refusal("git cat-file gave something unexpected") }
+      else { throw Refusal("unexpected output from git cat-file") }
       blobs.append(Array(answer[(end + 1)..<(end + 1 + size)]))
       offset = end + 1 + size + 1
     }
     guard blobs.count == hashes.count else {
-      throw Refusal("git cat-file gave something unexpected")
+      throw Refusal("unexpected output from git cat-file")
     }
     return blobs
   }

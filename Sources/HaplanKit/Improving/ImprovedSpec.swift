@@ -34,7 +34,8 @@ package struct ImprovedSpec {
       let cluster = entry.assessment.cluster
       guard [[.haplan], [.ansibleInventory]].contains(cluster.formats) else {
         refusals.append(
-          "\(name) is neither a haplan spec nor an inventory: -o yaml writes one with the changes")
+          "cannot edit \(name), which is not a haplan spec or an inventory; use -o yaml to print a spec with the changes"
+        )
         continue
       }
       var further = edits
@@ -43,7 +44,8 @@ package struct ImprovedSpec {
         ? self.edits(cluster, improvement, best) : inventoryEdits(cluster, best)
       guard let own = wanted, further.add(own, path: path), keeps(improvement, further, name)
       else {
-        refusals.append("the text of \(name) cannot carry the changes: -o yaml writes a new one")
+        refusals.append(
+          "cannot edit \(name) in place; use -o yaml to print a spec with the changes")
         continue
       }
       edits = further

@@ -17,7 +17,8 @@ package enum Improving {
       else { continue }
       let known = FailureClass.names + levels.sorted()
       throw Refusal(
-        "--survive knows \(known.joined(separator: ", ")): nothing stands in a \(level)")
+        "--survive: unknown component type or failure domain `\(level)`; expected one of "
+          + known.joined(separator: ", "))
     }
     return ImproveReport(
       clusters: reading.clusters.map { entry(Assessment($0), asked) }, files: reading.files)
@@ -43,28 +44,35 @@ package enum Improving {
       }.uniqued
     }
     func entry(_ answer: ImproveReport.Answer, _ goals: ImprovementGoals?) -> ImproveReport.Entry {
-      let limit = goals?.unavailability == nil ? [] : ["the promised availability"]
+      let limit = goals?.unavailability == nil ? [] : ["the required availability"]
       return .init(
         assessment: described, asked: spoken(goals?.unmet ?? asked) + limit, answer: answer)
     }
     switch assessment.status(of: .controlPlane) {
     case .unknown(let reason):
       if let runner = assessment.cluster.stated.controlPlaneRunner {
-        return entry(.unknown("\(runner.value) runs the control plane, out of sight."), nil)
+        return entry(
+          .unknown("\(runner.value) manages the control plane and does not expose its layout."), nil
+        )
       }
       if described.isClosed {
-        return entry(.impossible("others can join it once it is started with --cluster-init."), nil)
+        return entry(
+          .impossible("no other server can join until this one is started with --cluster-init."),
+          nil)
       }
       let isCounted = assessment.cluster.isControlPlaneComplete
-      let way = isCounted ? "" : " --control-planes 3 says how many control planes there are."
+      let way =
+        isCounted ? "" : " Pass --control-planes N to set the number of control-plane nodes."
       return entry(.unknown("\(reason).\(way)\(furtherVoters(assessment.cluster))"), nil)
-    case .down: return entry(.impossible("bring it up first, it is down as described."), nil)
+    case .down:
+      return entry(.impossible("the control plane is down with this config; fix that first."), nil)
     case .works: break
     }
     let goals = asked.isEmpty ? assessment.ownGoals : assessment.goals(asking: asked)
     if assessment.cluster.isOnOneComputer, goals != nil {
       return entry(
-        .impossible("kind runs every machine, and one balancer, as containers of one computer."),
+        .impossible(
+          "kind runs every node and its one load balancer as containers on a single host."),
         goals)
     }
     guard let goals else {
@@ -89,7 +97,7 @@ package enum Improving {
     let etcd = cluster.etcd
     let isAlone = cluster.controlPlaneNodes.isEmpty && cluster.invocations(of: .apiServer).isEmpty
     return isAlone && etcd.isComplete && !etcd.voters.isEmpty && etcd.tolerance == 0
-      ? " With 3 voters etcd survives the loss of any one." : ""
+      ? " With 3 voting members, etcd would survive the loss of any 1." : ""
   }
 
   /// What it takes to survive any one domain, where nobody says whether it is.
@@ -118,8 +126,9 @@ package enum Improving {
     _ assessment: Assessment, _ goals: ImprovementGoals, _ improvement: Improvement?
   ) -> ImproveReport.Answer {
     if let open = unknown(goals.unmet, assessment) { return open }
-    let limit = improvement.flatMap(ImprovementWords.limit).map { "\($0) " } ?? ""
+    let limit = improvement.flatMap(ImprovementWords.limit).map { " \($0)" } ?? ""
     return .impossible(
-      limit + "No few changes of what is there do it; haplan plan finds a new topology.")
+      "no small set of changes meets the requirements.\(limit) Run `haplan plan` to design a new "
+        + "topology.")
   }
 }

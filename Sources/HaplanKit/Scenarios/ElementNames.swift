@@ -23,17 +23,17 @@ struct ElementNames {
         let (className, name) = Self.split(text) ?? (current, text)
         current = className
         guard !name.isEmpty, className?.isEmpty != true else {
-          throw Refusal("\(flag) wants CLASS=NAME, such as node=master-1, not `\(text)`")
+          throw Refusal("\(flag) expects CLASS=NAME, such as node=master-1, not `\(text)`")
         }
         if let wanted, let className, className != wanted.name {
-          throw Refusal("\(flag) wants a \(wanted.name), not a \(className)")
+          throw Refusal("\(flag) expects a \(wanted.name), not `\(className)`")
         }
         let element = try element(className, name, flag)
         if !elements.contains(element) { elements.append(element) }
       }
     }
     guard !elements.isEmpty || words.isEmpty else {
-      throw Refusal("\(flag) wants CLASS=NAME, such as node=master-1")
+      throw Refusal("\(flag) expects CLASS=NAME, such as node=master-1")
     }
     return elements
   }
@@ -49,10 +49,11 @@ struct ElementNames {
     {
       return try element(className, name, flag)
     }
-    let guess = guess(name, places.flatMap(names))
+    let other = classes.first { names(of: FailureClass($0)).contains(name) }
+    let guess = other.map { "; did you mean \($0)=\(name)?" } ?? guess(name, places.flatMap(names))
     throw Refusal(
-      "\(flag): there is no zone or node `\(name)`"
-        + (guess.isEmpty ? "; what else there is, is asked for as CLASS=NAME" : guess))
+      "\(flag): no node or zone named `\(name)`"
+        + (guess.isEmpty ? "; use CLASS=NAME for other components and failure domains" : guess))
   }
 
   private func element(
@@ -62,13 +63,13 @@ struct ElementNames {
     if className == FailureClass.node.name, let machine = machine(at: name) { return machine }
     guard !classes.isEmpty else {
       throw Refusal(
-        "\(flag): no machine is known here; with --control-planes 3 there are some")
+        "\(flag): no machines were found; pass --control-planes N to set the number of nodes")
     }
     guard classes.contains(className) else {
       let known = classes.joined(separator: ", ")
       throw Refusal(
-        "\(flag): nothing here is of the class `\(className)`\(guess(className, classes))"
-          + "; there are \(known)")
+        "\(flag): unknown component type or failure domain `\(className)` (available: \(known))"
+          + guess(className, classes))
     }
     let known = names(of: FailureClass(className))
     let element = Element(FailureClass(className), memberName(name, known) ?? name)
@@ -76,7 +77,7 @@ struct ElementNames {
       let shown = known.prefix(Self.mostShown).joined(separator: ", ")
       let more = known.count > Self.mostShown ? " and \(known.count - Self.mostShown) more" : ""
       throw Refusal(
-        "\(flag): there is no \(className) `\(name)`\(guess(name, known)); there are \(shown)\(more)"
+        "\(flag): no \(className) named `\(name)` (available: \(shown)\(more))\(guess(name, known))"
       )
     }
     return element

@@ -45,11 +45,11 @@ package struct WhatIfQuestion: Sendable {
     }
     guard partition != nil || sweep != nil || !maintained.isEmpty || !failed.isEmpty else {
       throw Refusal(
-        "what fails? --fail CLASS=NAME, --maintain NODE, --partition 'a|b,c', --all-single or "
-          + "--all-pairs")
+        "no failure given; pass --fail CLASS=NAME, --maintain NODE, --partition 'a|b,c', "
+          + "--all-single or --all-pairs")
     }
     guard partition == nil || sweep == nil else {
-      throw Refusal("--partition goes with --fail and --maintain, not with --all-…")
+      throw Refusal("--partition cannot be combined with --all-single or --all-pairs")
     }
     var entries: [WhatIfReport.Entry] = []
     for (assessment, supposed) in zip(assessments, supposed) {
@@ -81,7 +81,7 @@ package struct WhatIfQuestion: Sendable {
     let isCounted =
       assessment.cluster.isControlPlaneComplete
       || assessment.cluster.stated.controlPlaneRunner != nil
-    return reason + (isCounted ? "" : "; --control-planes 3 says how many control planes there are")
+    return reason + (isCounted ? "" : "; pass --control-planes N to set the number of nodes")
   }
 
   private func answer(
@@ -128,18 +128,18 @@ package struct WhatIfQuestion: Sendable {
         let name = piece.filter { $0 != " " }
         let element = try known.place(name)
         guard seen.insert(element).inserted else {
-          throw Refusal("--partition names `\(name)` twice")
+          throw Refusal("--partition lists `\(name)` twice")
         }
         side.names.append(name)
         side.elements.append(element)
       }
       guard !side.names.isEmpty else {
-        throw Refusal("--partition wants names on every side, such as 'a|b,c'")
+        throw Refusal("--partition needs at least one name on each side, such as 'a|b,c'")
       }
       sides.append(side)
     }
     guard sides.count > 1 else {
-      throw Refusal("--partition wants two sides or more, such as 'a|b,c'")
+      throw Refusal("--partition needs at least two sides, such as 'a|b,c'")
     }
     return sides
   }
@@ -153,8 +153,8 @@ package struct WhatIfQuestion: Sendable {
     let count = sweep == .singles ? things.count : things.count * max(0, things.count - 1) / 2
     guard count <= Self.mostScenarios else {
       throw Refusal(
-        "\(assessment.cluster.name): \(count) pairs are more than the \(Self.mostScenarios) that "
-          + "are tried; name some failures with --fail")
+        "\(assessment.cluster.name): \(count) pairs exceed the limit of \(Self.mostScenarios); "
+          + "choose specific failures with --fail")
     }
     let now = Set(Self.down(assessment.outcomes(afterFailing: failed)))
     var singles: [Element: Set<Service>] = [:]

@@ -14,7 +14,7 @@ package enum MigrationMarkdown {
     case .verdict(let text): escapedKeepingBold(text)
     case .text(let text), .intro(let text): escaped(text)
     case .warning(let text): "**\(escaped(text))**"
-    case .resume(let number, let remark): "**Go on with step \(number).** \(escaped(remark))"
+    case .resume(let number, let remark): "**Resume at step \(number).** \(escaped(remark))"
     case .section(let title): "## \(title.prefix { $0 != ":" })"
     case .step(let number, let title, let note):
       "### \(number). \(escaped(title))\n\n- [ ] done. \(escaped(sentence(note)))"
@@ -31,14 +31,14 @@ package enum MigrationMarkdown {
 
   private static func table(_ report: MigrationReport) -> String {
     var lines = [
-      "| Step | Then | Quorum | May fail meanwhile | May fail then | |",
+      "| Step | etcd after | Quorum | Can lose during | Can lose after | |",
       "|---|---|---|---|---|---|",
     ]
     for (index, step) in report.steps.enumerated() {
       let (figures, quorum, then) = step.cells
       let meanwhile = figures.isEmpty ? "" : MigrationReport.margin(step.duringTolerates, [])
       let mark = [
-        step.isWeakest ? "**weakest**" : nil, step.isPointOfNoReturn ? "no way back" : nil,
+        step.isWeakest ? "**highest risk**" : nil, step.isPointOfNoReturn ? "irreversible" : nil,
       ]
       .compactMap(\.self).joined(separator: ", ")
       lines.append(

@@ -24,9 +24,9 @@ extension MigrationReport {
   /// The page in the order of reading.
   var blocks: [Block] {
     var blocks: [Block] = [.title("\(name): from \(from) to \(to)"), .verdict(verdict)]
-    if let leastChange { blocks.append(.text("Least change: \(leastChange).")) }
+    if let leastChange { blocks.append(.text("To proceed: \(leastChange).")) }
     if !steps.isEmpty { blocks += page }
-    for (title, notes) in [("How it was read", remarks), ("Not known", unknowns)]
+    for (title, notes) in [("Notes", remarks), ("Unknown", unknowns)]
     where !notes.isEmpty {
       blocks += [.section(title), .items(notes, isOpen: false)]
     }
@@ -38,31 +38,31 @@ extension MigrationReport {
     if let proof { blocks.append(.text(proof)) }
     if let weakest { blocks.append(.warning(weakest)) }
     if let resumeAt { blocks.append(.resume(resumeAt, liveRemark ?? "")) }
-    if !changes.isEmpty { blocks += [.section("What changes"), .items(changes, isOpen: false)] }
+    if !changes.isEmpty { blocks += [.section("Changes"), .items(changes, isOpen: false)] }
     blocks += [
-      .section("Go or no-go: all of these, or do not begin"), .checks(goNoGo),
-      .section("Freeze: switch off until the end"), .items(freeze, isOpen: true),
+      .section("Go or no-go: start only if every check passes"), .checks(goNoGo),
+      .section("Freeze: disable these until the migration is done"), .items(freeze, isOpen: true),
       .section("Stop rule"), .text(stopRule), .section("Steps"), .table,
-      .section("Commands"), .intro("Once, in the shell of all that follows:"),
+      .section("Commands"), .intro("Run this once, in the shell that you will use for every step:"),
       .code(environment),
     ]
     for (index, step) in steps.enumerated() where !isDone(index) {
       blocks += Self.detail(step, index + 1)
     }
-    return blocks + [.section("Afterwards"), .items(afterwards, isOpen: true)]
+    return blocks + [.section("Follow-up"), .items(afterwards, isOpen: true)]
   }
 
   private static func detail(_ step: Step, _ number: Int) -> [Block] {
-    let typically = step.typically.isEmpty ? "" : " (typically \(step.typically))"
+    let typically = step.typically.isEmpty ? "" : "; typically \(step.typically)"
     var blocks: [Block] = [.step(number, step.headline, note: step.duringNote)]
     if let course = step.course { blocks.append(.note(course)) }
-    if !step.precheck.isEmpty { blocks += [.label("first check"), .checks(step.precheck)] }
+    if !step.precheck.isEmpty { blocks += [.label("check first"), .checks(step.precheck)] }
     if !step.run.isEmpty { blocks += [.label("run"), .code(step.run)] }
-    blocks.append(.note("wait until \(step.waitUntil), \(step.timeout) at most\(typically)"))
+    blocks.append(.note("wait until \(step.waitUntil) (timeout \(step.timeout)\(typically))"))
     if !step.verify.isEmpty { blocks += [.label("verify"), .checks(step.verify)] }
     blocks.append(.note("if it fails: \(step.ifItFails)"))
     if !step.undo.isEmpty { blocks += [.label("undo"), .code(step.undo)] }
-    if step.isPointOfNoReturn { blocks.append(.alarm("no way back from here")) }
+    if step.isPointOfNoReturn { blocks.append(.alarm("this step cannot be undone")) }
     return blocks
   }
 }

@@ -5,32 +5,34 @@ extension MigrationReport {
   /// The first line under the title.
   var verdict: String {
     if let reason { return "Not possible: \(reason)." }
-    if steps.isEmpty { return "Nothing to do: both say the same of etcd and the API servers." }
+    if steps.isEmpty {
+      return "Nothing to do: etcd and the API servers are the same in FROM and TO."
+    }
     let lowest = steps.map(\.duringTolerates).min() ?? 0
     let changes = steps.filter { $0.before != $0.after }.count
     let counted =
       "\(Wording.counted(steps.count, "step")), of which \(changes) change"
-      + "\(changes == 1 ? "s" : "") members or API servers"
+      + "\(changes == 1 ? "s" : "") etcd members or API servers"
     let margin =
       lowest < 0
-      ? "**Quorum is lost for a moment** where the tool adds a voter before it runs"
+      ? "**Quorum is lost briefly** when the tool adds a voting member before starting it"
       : lowest == 0
-        ? "Quorum is kept throughout, but at the weakest no voter may fail"
-        : "Quorum is kept throughout; at the weakest \(Wording.counted(lowest, "voter")) may fail"
+        ? "Quorum is kept throughout, but at the riskiest point etcd cannot lose any member"
+        : "Quorum is kept throughout, and etcd can always lose \(Wording.counted(lowest, "member"))"
     return "\(counted). \(margin)."
   }
 
   /// Whose commands they are.
   var runner: String {
-    tool.map { "The commands are those of \($0), which runs this cluster." }
-      ?? "The commands are etcdctl's, for members that nobody manages. Where kubeadm, kubespray, kOps "
-      + "or Cluster API runs this cluster, say so with --tool: it would undo what is done beside it."
+    tool.map { "These steps use \($0), which manages this cluster." }
+      ?? "These steps assume a manually managed etcd. If kubeadm, kubespray, kOps or Cluster API "
+      + "manages it, pass --tool; otherwise that tool will revert them."
   }
 
   var proof: String? {
     isProven || steps.isEmpty
       ? nil
-      : "The search was given up before its end: there may be an order with less time in weak states."
+      : "The search stopped at its limit, so another order may spend less time at high risk."
   }
 
   /// The states that hold the least, and how long they last.
@@ -40,16 +42,13 @@ extension MigrationReport {
     let figures =
       (step.passes + [step.after]).min { ($0.tolerates, -$0.voters) < ($1.tolerates, -$1.voters) }
       ?? step.after
-    let state =
-      figures.quorum == figures.voters
-      ? "all \(figures.voters) voters must live"
-      : "\(figures.quorum) of \(figures.voters) voters must live"
+    let state = "when quorum is \(figures.quorum) of \(figures.voters)"
     guard step.after.tolerates <= figures.tolerates else {
-      return "Weakest during step \(first + 1): \(state). Have all of it ready before you begin it."
+      return "Highest risk: step \(first + 1), \(state). Prepare the whole step before starting it."
     }
-    let ranges = weakRanges.map { "from step \($0.first) until step \($0.last) is done" }
-    return
-      "Weakest \(Wording.listed(ranges)): \(state). Have all of that ready before you begin it."
+    let ranges = weakRanges.map { $0.first == $0.last ? "\($0.first)" : "\($0.first)–\($0.last)" }
+    return "Highest risk: steps \(Wording.listed(ranges)), \(state). Prepare all of them before "
+      + "starting step \(first + 1)."
   }
 
   /// Where it is as weak as it gets before the first step.
@@ -57,8 +56,10 @@ extension MigrationReport {
     guard let start = steps.first?.before,
       let end = steps.firstIndex(where: { $0.after.tolerates > start.tolerates })
     else { return nil }
-    let may = start.tolerates == 0 ? "no further voter" : Wording.counted(start.tolerates, "voter")
-    return "Weak already: until step \(end + 1) is done \(may) may fail."
+    let loss =
+      start.tolerates == 0
+      ? "cannot lose another member" : "can lose only \(Wording.counted(start.tolerates, "member"))"
+    return "Already at risk: etcd \(loss) until step \(end + 1) is done."
   }
 
   /// Numbers of the step that leads into a weak state, and of the one that leads out.
@@ -75,11 +76,11 @@ extension MigrationReport {
   /// Whether a step is done already, as the running etcd shows.
   func isDone(_ index: Int) -> Bool { resumeAt.map { index + 1 < $0 } ?? false }
 
-  /// What may fail, shortly: `1 voter, 1 zone`.
+  /// Returns the failures tolerated, for a table cell: `1 member, 1 zone`.
   static func margin(_ tolerates: Int, _ survives: [Survived]) -> String {
     guard tolerates >= 0 else { return "no quorum" }
     let levels = survives.map { Wording.counted($0.count, $0.level) }
-    return ([Wording.counted(tolerates, "voter")] + levels).joined(separator: ", ")
+    return ([Wording.counted(tolerates, "member")] + levels).joined(separator: ", ")
   }
 }
 
@@ -98,7 +99,7 @@ extension MigrationReport.Step {
     let isServer = [.addAPIServer, .removeAPIServer].contains(action)
     return "\(action.rawValue) \(target)"
       + (touchesMembers && isServer
-        ? target.contains(", ") ? " with their members" : " with its member" : "")
+        ? target.contains(", ") ? " with their etcd members" : " with its etcd member" : "")
   }
 
   /// For the list: who is there then, the quorum, and what may fail; empty where nothing changes.
@@ -112,14 +113,14 @@ extension MigrationReport.Step {
   var course: String? {
     guard before != after else { return nil }
     func may(_ tolerates: Int, _ survives: [MigrationReport.Survived]) -> String {
-      tolerates < 0 ? "no quorum" : "\(MigrationReport.margin(tolerates, survives)) may fail"
+      tolerates < 0 ? "no quorum" : "can lose \(MigrationReport.margin(tolerates, survives))"
     }
     func state(_ figures: MigrationReport.Figures) -> String {
       "\(figures.members), \(may(figures.tolerates, figures.survives))"
     }
     let (first, last) = (before.apiServers ?? 0, after.apiServers ?? 0)
-    let servers = first == last ? "" : "; API servers that serve: \(first), then \(last)"
-    return "before: \(state(before)); meanwhile: \(may(duringTolerates, [])); "
+    let servers = first == last ? "" : "; serving API servers: \(first), then \(last)"
+    return "before: \(state(before)); during: \(may(duringTolerates, [])); "
       + "after: \(state(after)), quorum \(after.quorum)\(servers)"
   }
 }

@@ -22,7 +22,7 @@ package enum MigrationText {
         prose(text, 2)
       case .warning(let text): prose(text, 0, .warning)
       case .resume(let number, let remark):
-        lines += ["", theme.paint("Go on with step \(number)", .strong)]
+        lines += ["", theme.paint("Resume at step \(number)", .strong)]
         prose(remark, 2)
       case .section(let title):
         isInStep = false
@@ -59,7 +59,7 @@ package enum MigrationText {
 
   private static func table(_ report: MigrationReport, _ terminal: Terminal) -> [String] {
     var grid = TextGrid(on: terminal)
-    grid.add(["", "", "step", "then", "quorum", "may fail then", ""], .strong)
+    grid.add(["", "", "step", "etcd after", "quorum", "can lose", ""], .strong)
     for (index, step) in report.steps.enumerated() {
       let (members, quorum, margin) = step.cells
       grid.add(
@@ -73,13 +73,13 @@ package enum MigrationText {
 
   private static func mark(_ step: MigrationReport.Step) -> String {
     var marks: [String] = []
-    if step.isWeakest { marks.append("weakest") }
+    if step.isWeakest { marks.append("highest risk") }
     if step.duringTolerates < min(step.before.tolerates, step.after.tolerates) {
       marks.append(
         step.duringTolerates < 0
-          ? "no quorum meanwhile" : "\(step.duringTolerates) may fail meanwhile")
+          ? "no quorum during step" : "can lose \(step.duringTolerates) during step")
     }
-    if step.isPointOfNoReturn { marks.append("no way back") }
+    if step.isPointOfNoReturn { marks.append("irreversible") }
     return marks.joined(separator: ", ")
   }
 

@@ -9,28 +9,28 @@ extension MigrationContext {
   func certificates(_ index: Int, _ state: MigrationState) -> Step {
     let member = member(index)
     var step = step(.issueCertificates, member.name, state, state)
-    step.duringNote = "nothing changes"
+    step.duringNote = "the cluster is not affected"
     if member.peerURL.hasPrefix("https") {
       let host = EndpointURL.parse(member.peerURL)?.host ?? member.peerURL
       step.run = [
-        "# issue a server and peer certificate for \(host), signed by the CA of "
-          + "etcd, and put it where the variables say",
+        "# issue a server and peer certificate for \(host), signed by the etcd CA, "
+          + "and install it at the paths below",
         on(member.host, "sudo ls -l \"$ETCD_CA\" \"$ETCD_CERT\" \"$ETCD_KEY\""),
       ]
     }
     step.waitUntil = "the machine is ready to start etcd"
     step.timeout = "30m"
     step.verify = [
-      Check(on(member.host, "etcd --version"), expect: "the version of the other members")
+      Check(on(member.host, "etcd --version"), expect: "the same version as the other members")
     ]
     if !isReplaced(index) {
       step.verify.append(
         Check(
           on(member.host, "'test -z \"$(sudo ls -A /var/lib/etcd 2>/dev/null)\" && echo empty'"),
-          expect: "empty: no data of another cluster"))
+          expect: "empty (no data from another cluster)"))
     }
     step.ifItFails =
-      "stop here: nothing has changed. Data that nobody needs any more is put out of the way by "
+      "stop here; nothing has changed. If the old data is no longer needed, move it aside with "
       + "`\(on(member.host, Self.moveData))`"
     step.typically = "minutes"
     return step
@@ -44,21 +44,22 @@ extension MigrationContext {
   func addMember(_ index: Int, _ before: MigrationState, _ after: MigrationState) -> [Step] {
     let member = member(index)
     var add = step(.addLearner, member.name, before, after)
-    add.duringNote = "a learner has no vote: no member restarts, quorum stays \(add.after.quorum)"
+    add.duringNote =
+      "a learner does not vote, so quorum stays at \(add.after.quorum); no member restarts"
     add.precheck = [health(before), memberList(before)]
     add.run = [
       "again etcdctl member add \(ShellWord.quoted(member.name)) --learner "
         + "--peer-urls=\(ShellWord.quoted(member.peerURL))"
     ]
-    add.waitUntil = "the list has an unstarted learner at \(member.peerURL)"
+    add.waitUntil = "etcd lists an unstarted learner at \(member.peerURL)"
     add.timeout = "1m"
     add.verify = [
-      Check("etcdctl member list", expect: "a line unstarted, …, \(member.peerURL), …, true")
+      Check("etcdctl member list", expect: "a line with unstarted, …, \(member.peerURL), …, true")
     ]
     add.ifItFails =
-      "\"unhealthy cluster\" for more than ten seconds: a member does not answer; mend that first, "
-      + "nothing has changed. "
-      + "\"too many learner members\": remove the learner that is there, or promote it"
+      "nothing has changed. If \"unhealthy cluster\" persists for more than ten seconds, a member is "
+      + "unreachable; fix that first. "
+      + "On \"too many learner members\", remove or promote the existing learner"
     add.undo = ["etcdctl member remove \(id(index))"]
     add.typically = "seconds"
     return [add, start(index, after)]
@@ -67,7 +68,7 @@ extension MigrationContext {
   private func start(_ index: Int, _ state: MigrationState) -> Step {
     let member = member(index)
     var step = step(.startMember, member.name, state, state)
-    step.duringNote = "the learner copies the database; quorum does not count it"
+    step.duringNote = "the learner copies the database and does not count toward quorum"
     if isReplaced(index) {
       step.run = [
         on(member.host, "sudo systemctl disable --now etcd"),
@@ -81,23 +82,23 @@ extension MigrationContext {
       on(member.host, "sudo systemctl restart etcd"),
     ]
     step.waitUntil =
-      "\(member.name) is started, and its RAFT APPLIED INDEX is within 10 % of the leader's"
+      "\(member.name) has started and its RAFT APPLIED INDEX is within 10% of the leader's"
     step.timeout = "10m"
     step.verify = [
-      Check("etcdctl member list", expect: "\(member.name) is started, and still a learner"),
+      Check("etcdctl member list", expect: "\(member.name) is started and still a learner"),
       Check(
         "etcdctl endpoint status --cluster -w table",
         expect: "\(member.name) has a row with IS LEARNER true and no error"),
     ]
     step.ifItFails =
       "read `\(on(member.host, "sudo journalctl -u etcd -n 50"))`. \"member count is "
-      + "unequal\": ETCD_INITIAL_CLUSTER does not name all members. After mending, empty "
-      + "/var/lib/etcd and start it again"
+      + "unequal\" means that ETCD_INITIAL_CLUSTER does not list every member. After fixing the cause, empty "
+      + "/var/lib/etcd on \(member.host) and restart etcd there"
     step.undo = [
       on(member.host, "sudo systemctl disable --now etcd"),
       "etcdctl member remove \(id(index))",
     ]
-    step.typically = "1 to 10 min, by the size of the database"
+    step.typically = "1 to 10 min, depending on database size"
     return step
   }
 
@@ -142,11 +143,11 @@ extension MigrationContext {
     step.duringNote = "no member restarts; \(MigrationWords.vote(step.after))"
     step.precheck = [health(before)]
     step.run = ["again etcdctl member promote \(id(index))"]
-    step.waitUntil = "\(step.after.voters) voters, all started"
+    step.waitUntil = "\(MigrationWords.listed(step.after)), all started"
     step.timeout = "2m"
     step.verify = [health(after), memberList(after)]
     step.ifItFails =
-      "\"can only promote a learner member which is in sync with leader\": run it again, "
+      "on \"can only promote a learner member which is in sync with leader\", run the command again; "
       + "there is nothing to undo"
     step.undo = ["etcdctl member remove \(id(index))"]
     step.typically = "seconds"
@@ -171,20 +172,21 @@ extension MigrationContext {
   private func moveLeader(_ index: Int, to successor: Int, _ state: MigrationState) -> Step {
     let member = member(index)
     var step = step(.moveLeader, member.name, state, state)
-    step.duringNote = "writes wait some milliseconds, where an election would take a second"
+    step.duringNote =
+      "writes pause for a few milliseconds, instead of about a second for an election"
     let key = key(index)
     step.run = [
       "if [ \"$(leads \(key))\" = yes ]; then ETCDCTL_ENDPOINTS="
         + "\(ShellWord.quoted(member.clientURL)) etcdctl move-leader \(id(successor)); fi"
     ]
-    step.waitUntil = "another member leads"
+    step.waitUntil = "another member is the leader"
     step.timeout = "1m"
     step.verify = [
       Check("[ \"$(leads \(key))\" = no ] && echo moved", expect: "moved")
     ]
     step.ifItFails =
-      "do not go on before `etcdctl endpoint status --cluster -w table` shows who leads: to remove the "
-      + "leader costs an election"
+      "do not continue until `etcdctl endpoint status --cluster -w table` shows the leader, because "
+      + "removing the leader forces an election"
     step.typically = "under a second"
     return step
   }
@@ -197,18 +199,18 @@ extension MigrationContext {
     step.duringNote = MigrationWords.vote(step.after)
     step.precheck = [health(before)]
     step.run = ["again etcdctl member remove \(oldID(index))"]
-    step.waitUntil = "the list has \(step.after.voters) voters"
+    step.waitUntil = MigrationWords.listed(step.after)
     step.timeout = "1m"
     step.verify = [health(after), memberList(after)]
     step.ifItFails =
       isAlive
-      ? "\"unhealthy cluster\" for more than ten seconds: another member does not answer; stop, and "
-        + "mend that first"
-      : "without quorum nothing can be removed: bring a member back first"
+      ? "if \"unhealthy cluster\" persists for more than ten seconds, another member is "
+        + "unreachable; stop and fix that first"
+      : "etcd cannot remove a member without quorum, so bring a member back first"
     step.undo =
       isAlive
       ? [
-        "# not by undoing: add it again as a learner, with an empty /var/lib/etcd, and promote it"
+        "# no direct undo: add the member again as a learner with an empty /var/lib/etcd, then promote it"
       ] : []
     step.isPointOfNoReturn = true
     step.typically = "seconds"
@@ -218,7 +220,7 @@ extension MigrationContext {
   private func reset(_ index: Int, _ state: MigrationState) -> Step {
     let member = member(index)
     var step = step(.resetNode, member.name, state, state)
-    step.duringNote = "it is no member any more"
+    step.duringNote = "\(member.name) is no longer an etcd member"
     let isPod = isStackedByKubeadm(index)
     let manifest = "/etc/kubernetes/manifests/etcd.yaml"
     step.run = [
@@ -233,10 +235,10 @@ extension MigrationContext {
     step.timeout = "1m"
     step.verify = [
       isPod
-        ? Check(on(member.host, "sudo crictl ps --name etcd -q"), expect: "nothing")
+        ? Check(on(member.host, "sudo crictl ps --name etcd -q"), expect: "no output")
         : Check(on(member.host, "systemctl is-active etcd"), expect: "inactive")
     ]
-    step.ifItFails = "it does no harm while it runs: its peers refuse it"
+    step.ifItFails = "a removed member that keeps running is harmless, because its peers reject it"
     step.typically = "seconds"
     return step
   }

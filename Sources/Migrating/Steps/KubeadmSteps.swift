@@ -56,8 +56,8 @@ extension MigrationContext {
       isLearner
       ? "kubeadm adds the member as a learner, promotes it when it has caught up, and starts the API "
         + "server; \(MigrationWords.vote(step.after))"
-      : "kubeadm before 1.29 adds the member as a voter that is not started yet: until it is, "
-        + "\(step.after.quorum) of the \(before.voterCount) others must live"
+      : "kubeadm before 1.29 adds a voting member before starting it; until it starts, quorum needs "
+        + "\(step.after.quorum) members and only \(before.voterCount) can be up"
     if !isLearner {
       let live = migration.liveVoters(before).count
       step.duringTolerates = min(
@@ -67,20 +67,20 @@ extension MigrationContext {
       health(before), memberList(before),
       Check(
         on(server.host, "kubeadm version -o short"),
-        expect: version.map { "v\($0.major).\($0.minor), as the cluster has it" }
-          ?? "the version that the cluster has"),
+        expect: version.map { "v\($0.major).\($0.minor), the same as the cluster" }
+          ?? "the same version as the cluster"),
     ]
     if sides.problem.servers[index].before == nil {
       step.precheck.append(
         Check(
           on(server.host, "'sudo ls -A /var/lib/etcd /etc/kubernetes/manifests 2>/dev/null'"),
-          expect: "nothing but the names of the folders"))
+          expect: "only the directory names"))
     } else {
       // What the dead machine left is in the way.
       step.run = [on(server.host, "sudo kubeadm reset -f")]
     }
     step.run += joinCommands(server)
-    step.waitUntil = "\(server.name) is Ready and the list has \(step.after.voters) voters"
+    step.waitUntil = "\(server.name) is Ready and \(MigrationWords.listed(step.after))"
     step.timeout = "10m"
     step.verify = [memberList(after), health(after), readyz(server)]
     let undo = [
@@ -88,8 +88,8 @@ extension MigrationContext {
       "kubectl delete node \(ShellWord.quoted(server.name)) --ignore-not-found",
     ]
     step.ifItFails =
-      "look at `etcdctl member list`. A learner has no vote: undo, and join again. Where it is a "
-      + "voter and not started, start it or remove it at once: it counts in the quorum"
+      "check `etcdctl member list`. If the new member is a learner, undo the step and join again. If it is an "
+      + "unstarted voting member, start or remove it immediately, because it counts toward quorum"
     step.undo = undo
     if let member = sides.problem.servers[index].companion {
       step.undo.append("ID=\(id(member)); [ -z \"$ID\" ] || etcdctl member remove \"$ID\"")
@@ -116,24 +116,24 @@ extension MigrationContext {
     var step = step(.removeAPIServer, server.name, before, after)
     step.includes = [.removeMember, .resetNode]
     step.duringNote =
-      "kubeadm removes the member first, then what it runs; \(MigrationWords.vote(step.after))"
+      "kubeadm removes the etcd member first, then the other components; \(MigrationWords.vote(step.after))"
     step.precheck = [health(before), memberList(before)]
     if let successor = migration.liveVoters(after).first {
       step.includes = [.moveLeader] + step.includes
       step.run += [
         moveLeader(member, to: successor),
-        "[ \"$(leads \(key(member)))\" = no ] && echo 'go on'  # else stop here: it leads, or nobody knows",
+        "[ \"$(leads \(key(member)))\" = no ] && echo 'continue'  # otherwise stop: this member may still be the leader",
       ]
     }
     step.run += leaveCommands(server)
-    step.waitUntil = "the list has \(step.after.voters) voters, none on \(server.name)"
+    step.waitUntil = "\(MigrationWords.listed(step.after)), none on \(server.name)"
     step.timeout = "10m"
     // kubernetes/kubeadm#1300: reset does not always remove the member.
     step.verify = [memberList(after), health(after)]
     step.ifItFails =
-      "where the member is still listed after the reset, it counts and is dead: "
-      + "`etcdctl member remove \(oldID(member))` at once"
-    step.undo = ["# not by undoing: join it again as a new control-plane node"]
+      "if the member is still listed after the reset, it is down but counts toward quorum; run "
+      + "`etcdctl member remove \(oldID(member))` immediately"
+    step.undo = ["# no direct undo: join the machine again as a new control-plane node"]
     step.isPointOfNoReturn = true
     step.typically = "2 to 5 min"
     return step
@@ -153,18 +153,19 @@ extension MigrationContext {
     let server = server(index)
     var step = step(.removeMember, server.name, before, after)
     step.includes = [.removeAPIServer]
-    step.duringNote = "it answers nobody; \(MigrationWords.vote(step.after))"
+    step.duringNote = "\(server.name) is already down; \(MigrationWords.vote(step.after))"
     step.precheck = [health(before)]
     step.run = [
       "again etcdctl member remove \(oldID(member))",
       "kubectl delete node \(ShellWord.quoted(server.name)) --ignore-not-found",
     ]
-    step.waitUntil = "the list has \(step.after.voters) voters"
+    step.waitUntil = MigrationWords.listed(step.after)
     step.timeout = "1m"
     step.verify = [memberList(after), health(after)]
-    step.ifItFails = "without quorum nothing can be removed: bring a member back first"
+    step.ifItFails = "etcd cannot remove a member without quorum, so bring a member back first"
     step.isPointOfNoReturn = true
-    step.typically = "seconds; keep the machine off, or `kubeadm reset -f` it when it is back"
+    step.typically =
+      "seconds; keep the machine off, or run `kubeadm reset -f` on it when it returns"
     return step
   }
 }

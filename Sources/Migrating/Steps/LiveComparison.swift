@@ -18,14 +18,14 @@ struct LiveComparison {
   var answer: Answer {
     guard !live.entries.isEmpty else {
       return .refuse(
-        "the live file has no member list", "give what `etcdctl member list -w json` prints")
+        "the --live file has no member list", "pass the output of `etcdctl member list -w json`")
     }
     var found: [Found] = []
     for entry in live.entries {
       guard let index = index(of: entry) else {
         return .refuse(
-          "the running etcd has a member \(entry.title), of which neither FROM nor TO knows",
-          "plan from what runs: give the member list as FROM")
+          "the running etcd has a member, \(entry.title), that is in neither FROM nor TO",
+          "plan from the live state by passing the member list as FROM")
       }
       found.append((entry, index))
     }
@@ -33,13 +33,13 @@ struct LiveComparison {
       .entry, silent.fact.isStarted
     {
       return .refuse(
-        "\(silent.title) does not answer, and the plan takes it to be alive",
-        "bring it back, or plan anew with --dead \(silent.title), which removes it first")
+        "\(silent.title) is unreachable, but the plan assumes that it is up",
+        "bring it back, or run again with --dead \(silent.title) to remove it first")
     }
     if let back = found.first(where: { $0.entry.answers == true && isOldAndDead($0) })?.entry {
       return .refuse(
-        "\(back.title) answers, and the plan takes it to be dead",
-        "plan anew without --dead \(back.title): it need not be removed")
+        "\(back.title) is up, but the plan assumes that it is dead",
+        "run again without --dead \(back.title); the member does not need to be removed")
     }
     let voters = UInt32.mask(found.filter { !$0.entry.fact.isLearner }.map(\.index))
     let learners = UInt32.mask(found.filter { $0.entry.fact.isLearner }.map(\.index))
@@ -56,7 +56,7 @@ struct LiveComparison {
       return .refuse(
         "the running etcd has \(MigrationWords.members(voters: voters.nonzeroBitCount, learners: learners.nonzeroBitCount)) (\(names(found.map(\.index)))), "
           + "which this migration never passes through",
-        "plan from what runs: give the member list as FROM, with the same TO")
+        "plan from the live state by passing the member list as FROM, with the same TO")
     }
     let present = voters | learners
     if let other = moments.first(where: {
@@ -64,10 +64,10 @@ struct LiveComparison {
     }) {
       let open = ((states[other].removed ^ states[done].removed) & present).bits
       return .refuse(
-        "nothing tells whether \(names(open)) was replaced already: the running etcd has the same "
-          + "members before that and after it",
-        "give as FROM the member list that was taken before, whose IDs tell it; or let --live have what "
-          + "`etcdctl endpoint status --cluster -w json` prints too")
+        "cannot determine whether \(names(open)) \(open.count == 1 ? "was" : "were") already replaced, because the member list looks the same "
+          + "before and after",
+        "pass a member list saved before the migration as FROM, so that IDs can be compared, or add the output of "
+          + "`etcdctl endpoint status --cluster -w json` to --live")
     }
     return resumption(done, found)
   }
@@ -126,7 +126,7 @@ struct LiveComparison {
     let counted = MigrationWords.members(
       voters: state.voterCount, learners: state.learnerCount)
     let seen = "The running etcd has \(counted): \(names(found.map(\.index)))."
-    if done == 0 { return .resume(1, "\(seen) Nothing is done yet.") }
+    if done == 0 { return .resume(1, "\(seen) No membership change has been made yet.") }
     let figures = context.migration.figures(state)
     let reached = steps.lastIndex { step in
       (step.before.voters, step.before.learners) != (figures.voters, figures.learners)
@@ -143,8 +143,8 @@ struct LiveComparison {
     }
     return .resume(
       next + 1,
-      "\(seen) Steps 1 to \(next) are done; what was done of API servers and balancers since, etcd "
-        + "does not tell.")
+      "\(seen) Steps 1 to \(next) are done. etcd does not show later changes to API servers or load "
+        + "balancers, so check those yourself.")
   }
 
   /// Whether the step is the move that led there.

@@ -12,14 +12,14 @@ extension MigrationMatching {
     let moved = old.filter { part in new.contains { $0.name == part.name } }.map(\.name)
     return old.filter { moved.contains($0.name) }.map { part in
       let target = new.first { $0.name == part.name }?.place
-      return "\(part.name) moves" + (part.place.map { " from \($0)" } ?? "")
+      return "move \(part.name)" + (part.place.map { " from \($0)" } ?? "")
         + (target.map { " to \($0)" } ?? " to another machine")
     }
       + new.filter { !moved.contains($0.name) }.map { part in
-        "\(part.name) joins" + (part.place.map { " in \($0)" } ?? "")
+        "add \(part.name)" + (part.place.map { " in \($0)" } ?? "")
       }
       + old.filter { !moved.contains($0.name) }.map { part in
-        "\(part.name) leaves" + (part.place.map { " \($0)" } ?? "")
+        "remove \(part.name)" + (part.place.map { " from \($0)" } ?? "")
       }
   }
 

@@ -72,7 +72,7 @@ struct MigrationContext {
     if state.learnerCount > 0 {
       return Check(
         "etcdctl endpoint status --cluster -w table",
-        expect: "every member has a row and no error; one IS LEADER")
+        expect: "every member has a row and no error; exactly one IS LEADER")
     }
     let dead = present(state).filter { !isAlive($0) }.map { member($0).name }
     let live = Set(migration.liveVoters(state))
@@ -83,13 +83,14 @@ struct MigrationContext {
       "etcdctl endpoint health --cluster",
       expect: left.isEmpty
         ? "every member is healthy"
-        : "every member but \(left.joined(separator: ", ")) is healthy")
+        : "every member except \(left.joined(separator: ", ")) is healthy")
   }
 
   /// What `etcdctl member list` should show.
   func memberList(_ state: MigrationState) -> Check {
-    let voters = Wording.counted(state.voterCount, "voter")
-    let learners = state.learnerCount == 0 ? "no learner" : "\(state.learnerCount) learner"
+    let voters = Wording.counted(state.voterCount, "voting member")
+    let learners =
+      state.learnerCount == 0 ? "no learner" : Wording.counted(state.learnerCount, "learner")
     return Check("etcdctl member list -w table", expect: "\(voters), \(learners), all started")
   }
 

@@ -45,12 +45,12 @@ extension MigrationContext {
     switch etcdAccess {
     case .described:
       return [
-        "# kops and kubectl speak to this cluster",
+        "# kops and kubectl must point to this cluster",
         "NAME=\(quoted(from.name))",
       ]
     case .managed:
       return [
-        "# kubectl speaks to the management cluster",
+        "# kubectl must point to the management cluster",
         "KCP=\(quoted(controlPlaneObject))",
         "WORKLOAD=\(quoted("\(from.name).kubeconfig"))",
         "clusterctl get kubeconfig \(quoted(from.name)) > \"$WORKLOAD\"",
@@ -59,13 +59,13 @@ extension MigrationContext {
       ] + Self.podFunctions("kubectl --kubeconfig \"$WORKLOAD\"", "\"$POD\"") + [snapshot]
     case .pod(let pod):
       return [
-        "# kubectl speaks to this cluster; ssh reaches its machines, as someone who may sudo"
+        "# kubectl must point to this cluster, and you need ssh and sudo on its machines"
       ] + Self.podFunctions("kubectl", pod) + [snapshot] + (addsByHand ? newMachine : [])
     case .ssh(let host, let name):
       let files = "/etc/ssl/etcd/ssl"
       // Words of the other side's shell: quoted for it, and then for this one.
       return [
-        "# in kubespray's folder; ssh reaches the machines, as someone who may sudo",
+        "# run from the kubespray directory; you need ssh and sudo on the machines",
         "INVENTORY=inventory/mycluster/hosts.yaml  # replace: your inventory",
         "etcdctl() { " + on(host, "sudo ")
           + "ETCDCTL_ENDPOINTS=https://127.0.0.1:2379 ETCDCTL_CACERT=\(files)/ca.pem "
@@ -109,10 +109,10 @@ extension MigrationContext {
   private var newMachine: [String] {
     let files = certificateFiles
     return [
-      "ETCD_FILE=/etc/default/etcd  # replace: the environment file of etcd's unit",
+      "ETCD_FILE=/etc/default/etcd  # replace: the etcd unit's environment file",
       "ETCD_CA=\(ShellWord.quoted(files.ca)); ETCD_CERT=\(ShellWord.quoted(files.server)); "
         + "ETCD_KEY=\(ShellWord.quoted(files.serverKey))"
-        + (files.isStated ? "" : "  # replace: where your files are"),
+        + (files.isStated ? "" : "  # replace: your certificate paths"),
     ]
   }
 
@@ -120,11 +120,11 @@ extension MigrationContext {
     let urls = asked.map { member($0).clientURL }
     let files = certificateFiles
     var lines = [
-      "# on a machine that reaches etcd; ssh reaches the others, as someone who may sudo",
+      "# run on a machine that can reach etcd; you need ssh and sudo on the others",
       "export ETCDCTL_ENDPOINTS=\(ShellWord.quoted(urls.joined(separator: ",")))",
     ]
     if sides.members.contains(where: { $0.peerURL.hasPrefix("https") }) {
-      let mark = files.isStated ? "" : "  # replace: where your files are"
+      let mark = files.isStated ? "" : "  # replace: your certificate paths"
       lines += [
         "export ETCDCTL_CACERT=\(ShellWord.quoted(files.ca))\(mark)",
         "export ETCDCTL_CERT=\(ShellWord.quoted(files.client))\(mark)",
@@ -149,7 +149,7 @@ extension MigrationContext {
     "leader_id() { for try in 1 2 3 4 5; do id=$(etcdctl endpoint status --cluster -w simple | "
       + "awk -F', ' '{ for (i = 3; i <= NF; i++) if ($i == \"true\" || $i == \"false\") "
       + "{ if ($i == \"true\") print $2; next } }'); case \"$id\" in '' | *[!0-9a-f]*) sleep 1 ;; "
-      + "*) echo \"$id\"; return ;; esac; done; echo 'no member says that it leads' >&2; return 1; }",
+      + "*) echo \"$id\"; return ;; esac; done; echo 'no leader found' >&2; return 1; }",
     "leads() { leader=$(leader_id) && member=$(member_id \"$1\") || return; "
       + "[ \"$leader\" = \"$member\" ] && echo yes || echo no; }",
   ]

@@ -10,25 +10,26 @@ extension MigrationContext {
     var checks: [Check] = []
     switch etcdAccess {
     case .described:
-      checks = [Check("kops validate cluster", expect: "ready, and nothing else")]
+      checks = [Check("kops validate cluster", expect: "ready, with no validation errors")]
     default:
       checks = [
         health(start), memberList(start),
-        Check("etcdctl alarm list", expect: "nothing"),
+        Check("etcdctl alarm list", expect: "no output"),
         Check(
           "etcdctl endpoint status --cluster -w table",
           expect:
-            "of all that answer: one VERSION, one IS LEADER, no ERRORS, RAFT INDEX about the same"),
+            "reachable members have the same VERSION, a similar RAFT INDEX and no ERRORS; exactly one IS LEADER"
+        ),
         Check(
           "etcdctl endpoint hashkv --cluster -w table",
-          expect: "the same HASH on all that answer (ask again where a write came between)"),
+          expect: "the same HASH on every reachable member (retry if a write happened in between)"),
       ]
     }
     if tool != .clusterAPI, tool != .kops {
       checks += newHosts.map { host in
         Check(
           on(host, "df -h /var/lib"),
-          expect: "free: three times the DB SIZE of the status above, and a fast disk")
+          expect: "free space of three times the DB SIZE above, on a fast disk")
       }
     }
     if tool == .kubeadm, sides.problem.servers.contains(where: { $0.before == nil }) {
@@ -36,12 +37,12 @@ extension MigrationContext {
         Check(
           "kubectl -n kube-system get configmap kubeadm-config -o yaml | grep controlPlaneEndpoint",
           expect:
-            "an address that is no single machine's; without it kubeadm lets no control-plane "
-            + "node join"))
+            "a shared address, not that of one machine; without it, kubeadm cannot join "
+            + "control-plane nodes"))
     }
     return checks + [
-      Check(nil, expect: "the certificates and keys of the cluster are copied to a safe place"),
-      Check(nil, expect: "nobody else changes this cluster meanwhile"),
+      Check(nil, expect: "the cluster's certificates and keys are backed up"),
+      Check(nil, expect: "nobody else will change this cluster during the migration"),
     ]
   }
 
@@ -58,28 +59,28 @@ extension MigrationContext {
   /// Whatever restarts machines, or sets back what the steps change.
   var frozen: [String] {
     var list = [
-      "automatic restarts: unattended-upgrades, kured, maintenance windows of the cloud",
-      "what sets files back by itself: timed runs of Ansible or Puppet, GitOps of the control plane",
-      "upgrades, node replacements, and backups that restore",
+      "automatic restarts: unattended-upgrades, kured, cloud maintenance windows",
+      "automation that reverts files: scheduled Ansible or Puppet runs, GitOps for the control plane",
+      "upgrades, node replacements and restores from backup",
     ]
     if tool == .clusterAPI {
-      list.insert("MachineHealthChecks of the control plane, and autoscalers", at: 0)
+      list.insert("control-plane MachineHealthChecks and autoscalers", at: 0)
     }
     return list
   }
 
   func snapshot(_ state: MigrationState) -> Step {
     var step = step(.snapshot, "etcd", state, state)
-    step.duringNote = "reads alone"
-    step.waitUntil = "the file is checked, and copied to a machine that is none of these"
+    step.duringNote = "this step is read-only"
+    step.waitUntil = "the snapshot is verified and copied to a machine outside the cluster"
     step.timeout = "10m"
-    step.ifItFails = "stop: without a snapshot there is no way back"
-    step.typically = "seconds to minutes, by the size of the database"
+    step.ifItFails = "stop; you cannot recover without a snapshot"
+    step.typically = "seconds to minutes, depending on database size"
     // Without etcdutl, etcdctl up to 3.5 knows; later ones print their help, and call that a success.
     let status = ["etcdutl", "etcdctl"].map {
       "\($0) snapshot status \"$SNAPSHOT\" -w json | grep totalKey"
     }.joined(separator: " || ")
-    let expected = "a hash, and a totalKey that is not 0; nothing at all is a failure"
+    let expected = "a hash and a nonzero totalKey; no output means that the snapshot failed"
     switch etcdAccess {
     case .direct:
       let first = migration.liveVoters(state).first.map { member($0).clientURL }
@@ -92,14 +93,15 @@ extension MigrationContext {
       step.verify = [Check(status, expect: expected)]
       if let host = snapshotHost {
         step.run.append(on(host, "sudo cat \"$SNAPSHOT\"") + " > before-migration.db")
-        step.verify.append(Check("ls -l before-migration.db", expect: "the same size"))
+        step.verify.append(
+          Check("ls -l before-migration.db", expect: "the same size as the snapshot"))
       }
     case .described:
       step.verify = [
         Check(
           nil,
-          expect: "etcd-manager has a backup of main and events of the last 15 minutes "
-            + "below backups/etcd/ of the state store")
+          expect: "etcd-manager backups of main and events from the last 15 minutes exist "
+            + "under backups/etcd/ in the state store")
       ]
     }
     return step
@@ -129,10 +131,10 @@ extension MigrationContext {
       step.run = [each("stop")]
       step.undo = [each("start")]
     }
-    step.waitUntil = "the freeze list is worked off"
+    step.waitUntil = "everything under \"Freeze\" is disabled"
     step.timeout = "10m"
-    step.verify = [Check(nil, expect: "each line of the freeze list is done")]
-    step.ifItFails = "go on only with what restarts machines switched off"
+    step.verify = [Check(nil, expect: "every item under \"Freeze\" is checked off")]
+    step.ifItFails = "do not continue until everything that restarts machines is disabled"
     step.typically = "minutes"
     return step
   }
@@ -150,22 +152,22 @@ extension MigrationContext {
   func closing(_ state: MigrationState) -> [Step] {
     var update = step(.updateInventory, "the descriptions", state, state)
     update.duringNote = "nothing restarts"
-    update.waitUntil = "every description says what runs"
+    update.waitUntil = "every config matches the running cluster"
     update.timeout = "1h"
-    update.verify = [Check(nil, expect: "each line under \"Afterwards\" is done")]
-    update.ifItFails = "the next run of a tool may set back what was changed"
+    update.verify = [Check(nil, expect: "every item under \"Follow-up\" is checked off")]
+    update.ifItFails = "the next run of your provisioning tool may revert the migration"
     update.typically = "minutes"
     var unfreeze = step(.unfreeze, "the cluster", state, state)
-    unfreeze.duringNote = "what was stopped runs again"
+    unfreeze.duringNote = "the disabled automation resumes"
     unfreeze.run = freeze(state).undo
-    unfreeze.waitUntil = "the freeze list is undone"
+    unfreeze.waitUntil = "everything under \"Freeze\" is enabled again"
     unfreeze.timeout = "10m"
     if case .described = etcdAccess {
       unfreeze.verify = [Check("kops validate cluster", expect: "ready")]
     } else {
       unfreeze.verify = [health(state), memberList(state)]
     }
-    unfreeze.ifItFails = "look at what is not healthy before anything restarts"
+    unfreeze.ifItFails = "investigate any unhealthy member before anything restarts"
     unfreeze.typically = "minutes"
     return [update, unfreeze]
   }
@@ -175,41 +177,41 @@ extension MigrationContext {
     switch tool {
     case .none:
       list += [
-        "ETCD_INITIAL_CLUSTER of every member (it is read only by an empty data folder)",
-        "inventory, Terraform, or what else describes the machines",
+        "update ETCD_INITIAL_CLUSTER on every member (etcd reads it only if its data directory is empty)",
+        "update the inventory, Terraform or any other config that describes the machines",
       ]
     case .kubeadm:
       if !sides.members.indices.allSatisfy({ member($0).isStacked }) {
         list.append(
-          "`kubectl -n kube-system edit configmap kubeadm-config`: etcd.external with the members as they "
-            + "are, and no etcd.local, else the next `kubeadm upgrade` brings the old etcd back")
+          "run `kubectl -n kube-system edit configmap kubeadm-config`, list the current members under etcd.external "
+            + "and remove etcd.local; otherwise the next `kubeadm upgrade` brings the old etcd back"
+        )
       }
       list.append(
-        "`kubectl -n kube-system edit configmap kubeadm-config`: etcd, certSANs and "
-          + "controlPlaneEndpoint as they are now")
-    case .kubespray: list.append("the inventory is committed, first hosts first")
-    case .kops, .clusterAPI: list.append("the manifest in the repository says what was applied")
+        "run `kubectl -n kube-system edit configmap kubeadm-config` and update etcd, certSANs and "
+          + "controlPlaneEndpoint")
+    case .kubespray: list.append("commit the inventory, keeping the first host of each group first")
+    case .kops, .clusterAPI:
+      list.append("update the manifest in your repository to match the cluster")
     }
     let dead = sides.members.indices.filter { !isAlive($0) }
     if !dead.isEmpty, tool == .none {
       let names = dead.map { member($0).name }.joined(separator: ", ")
       list.insert(
-        "\(names): when the old machine is back, /var/lib/etcd is emptied before etcd is started",
+        "\(names): if the old machine comes back, empty /var/lib/etcd before starting etcd",
         at: 0)
     }
     return list + [
-      "monitoring and alerts: targets, and the number of members they expect",
-      "the backup job: endpoints; and one restore rehearsed",
-      "`haplan check` on the new description",
+      "update monitoring targets, and the member count that alerts expect",
+      "update the backup job's endpoints, and test a restore",
+      "run `haplan check` on the new config",
     ]
   }
 
   /// When to stop, whatever step it is.
   var stopRule: String {
-    let end = "Say so before anybody goes on."
-    return
-      "When a voter is unhealthy that this page does not expect to be, stop. When two are, remove "
-      + "nothing and add nothing: bring one back first, since quorum is counted over all that are "
-      + "listed. \(end)"
+    "Stop if a voting member becomes unhealthy unexpectedly. If two are unhealthy, do not add or "
+      + "remove any member until one is back, because quorum counts every listed voting member. "
+      + "Tell the team before anyone continues."
   }
 }

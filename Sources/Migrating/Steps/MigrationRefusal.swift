@@ -11,36 +11,36 @@ extension MigrationContext {
     case .noQuorum(let alive, let voters):
       let quorum = EtcdCluster.quorum(of: voters)
       return (
-        "etcd has no quorum: \(alive) of its \(voters) voters answer, and \(quorum) must; nothing can "
+        "etcd has no quorum (\(alive) of \(voters) voting members up, \(quorum) required), so members cannot "
           + "be added or removed",
-        "bring \(Wording.counted(quorum - alive, "more voter")) back; if that cannot be, "
+        "bring back \(Wording.counted(quorum - alive, "more voting member")), or else "
           + "restore a snapshot into a new cluster"
       )
     case .noVoters:
-      return ("TO has no voting member", "let a member of TO vote")
+      return ("TO has no voting member", "add a voting member to TO")
     case .demotion(let member):
       let name = self.member(member).name
       return (
-        "\(name) votes in FROM and is a learner in TO: etcd makes no learner of a voter",
-        "let another member be the learner in TO, or let \(name) vote"
+        "\(name) is a voting member in FROM and a learner in TO, but etcd cannot demote a member",
+        "make another member the learner in TO, or keep \(name) as a voting member"
       )
     case .listsNone(let server):
       let name = self.server(server).name
       return (
-        "the API server of \(name) lists no member that votes in TO: it would not serve",
-        "list a member that votes in its --etcd-servers in TO"
+        "the API server on \(name) lists no voting member in TO, so it could not serve requests",
+        "add a voting member to its --etcd-servers in TO"
       )
     case .stranded(let server):
       let name = self.server(server).name
       return (
-        "no order keeps the API servers served: what that of \(name) lists before and after never "
-          + "vote at the same time, or none other serves meanwhile",
-        "let one member, and one API server, of FROM stay in TO; remove it in a second migration"
+        "no order keeps the API up, because the old and new etcd members of the API server on \(name) never "
+          + "vote at the same time, or no other API server can serve during the switch",
+        "keep one etcd member and one API server from FROM in TO, and remove them in a second migration"
       )
     case .other:
       return (
-        "no order of steps keeps quorum, and a live voter for each API server, throughout",
-        "let a voter of FROM stay in TO; remove it in a second migration"
+        "no order of steps keeps both quorum and a live voting member for each API server",
+        "keep a voting member from FROM in TO, and remove it in a second migration"
       )
     }
   }
@@ -54,14 +54,14 @@ extension MigrationContext {
       let leaves = moves.count { if case .leaveMachine = $0 { true } else { false } }
       guard joins + leaves == moves.count else {
         return (
-          "Cluster API changes the number of control-plane machines, and nothing else of where etcd "
-            + "stands: its webhook refuses a change between local and external etcd",
-          "make a new cluster as TO has it, and move the workloads"
+          "Cluster API can change only the number of control-plane machines; its webhook "
+            + "rejects a switch between local and external etcd",
+          "create a new cluster that matches TO, and move the workloads to it"
         )
       }
       guard joins == 0 || leaves == 0 else {
         return (
-          "Cluster API replaces machines itself: by a rollout, or when a Machine is deleted",
+          "Cluster API replaces machines itself, during a rollout or when a Machine is deleted",
           "keep the number of machines, and use `clusterctl alpha rollout restart`"
         )
       }
@@ -69,23 +69,23 @@ extension MigrationContext {
       return voters % 2 == 1
         ? nil
         : (
-          "Cluster API refuses an even number of control-plane machines where etcd is stacked",
-          "\(voters + 1) machines, or \(max(1, voters - 1))"
+          "Cluster API rejects an even number of control-plane machines with stacked etcd",
+          "use \(max(1, voters - 1)) or \(voters + 1) machines"
         )
     case .kops:
       let isApart = moves.contains { if case .addLearner = $0 { true } else { false } }
       return isApart
         ? (
-          "kOps runs etcd on control-plane machines alone, those of the groups under etcdMembers",
-          "name the groups there, then `kops update cluster` and `kops rolling-update cluster`"
+          "kOps runs etcd only on the control-plane instance groups listed under etcdMembers",
+          "list the groups there, then run `kops update cluster` and `kops rolling-update cluster`"
         ) : nil
     case .kubespray:
       return apart(moves).map { name in
         (
-          "kubespray takes the whole machine away with its member, and makes no member on a machine "
-            + "that is there: it cannot part etcd and the API server of \(name)",
-          "let members and API servers of a machine come and go together; or take --tool none, and the "
-            + "inventory to what is then there"
+          "kubespray adds and removes an etcd member only together with its machine, so "
+            + "it cannot separate etcd from the API server on \(name)",
+          "add or remove each machine's etcd member and API server together, or use --tool none and update the "
+            + "inventory afterward"
         )
       }
     case .kubeadm, .none: return nil
@@ -114,10 +114,10 @@ extension MigrationContext {
   func outage(_ steps: [MigrationReport.Step]) -> (reason: String, change: String?)? {
     guard let step = steps.first(where: { $0.duringTolerates < 0 }) else { return nil }
     return (
-      "\(tool.title) adds a member (\(step.target)) as a voter before it runs: with "
-        + "\(Wording.counted(step.before.voters, "voter")) there is no quorum until "
-        + "it does, and writes stop for seconds to minutes",
-      "accept that, in a maintenance window, with --accept-outage"
+      "\(tool.title) adds \(step.target) as a voting member before starting it. With "
+        + "\(Wording.counted(step.before.voters, "voting member")), etcd has no quorum until "
+        + "the new one starts, so writes stop for seconds to minutes",
+      "schedule a maintenance window and pass --accept-outage"
     )
   }
 }

@@ -56,11 +56,11 @@ extension MigrationContext {
     if case .direct = etcdAccess { return [line] }
     let files = certificateFiles
     return [
-      "# from here on etcdctl and etcdutl of this machine ask the new members",
+      "# from here on, the local etcdctl and etcdutl connect to the new members",
       "unset -f etcdctl etcdutl", line,
       "export ETCDCTL_CACERT=\(ShellWord.quoted(files.ca)) "
         + "ETCDCTL_CERT=\(ShellWord.quoted(files.client)) "
-        + "ETCDCTL_KEY=\(ShellWord.quoted(files.clientKey))  # replace: where your files are",
+        + "ETCDCTL_KEY=\(ShellWord.quoted(files.clientKey))  # replace: your certificate paths",
     ]
   }
 

@@ -30,8 +30,8 @@ struct MigrationSides {
     for (cluster, side) in [(from, "FROM"), (to, "TO")] {
       guard !cluster.etcd.members.isEmpty, cluster.etcd.isComplete else {
         throw Refusal(
-          "\(side) (\(cluster.name)) does not state all members of etcd: give a haplan spec "
-            + "with its nodes, an inventory, or `etcdctl member list -w json` with it")
+          "\(side) (\(cluster.name)) does not list every etcd member; add a haplan spec "
+            + "with its nodes, an inventory, or the output of `etcdctl member list -w json`")
       }
     }
     addMembers(dead)
@@ -41,8 +41,8 @@ struct MigrationSides {
       servers.count <= MigrationProblem.mostElements
     else {
       throw Refusal(
-        "more than \(MigrationProblem.mostElements) members, or API servers, on both sides "
-          + "together: migrate in parts")
+        "FROM and TO together have more than \(MigrationProblem.mostElements) etcd members or API "
+          + "servers; split the migration into parts")
     }
     noteUnknowns()
   }
@@ -61,7 +61,7 @@ struct MigrationSides {
         !element.isStacked
       {
         remarks.append(
-          "\(other.name) of TO is \(member.name) of FROM: it is taken to be that one.")
+          "\(other.name) in TO is assumed to be \(member.name) in FROM.")
       }
       problemMembers.append(
         .init(
@@ -111,8 +111,8 @@ struct MigrationSides {
     while others.contains("\(base)\(number)") { number += 1 }
     let fresh = "\(base)\(number)"
     remarks.append(
-      "\(name) of TO is another \(isMember ? "member" : "machine") than \(name) of FROM: it is called "
-        + "\(fresh) here, since both are there for a while. Name it as you like.")
+      "\(name) in TO is not the same \(isMember ? "member" : "machine") as \(name) in FROM. Both exist for a while, so the new one is called "
+        + "\(fresh) here; you can choose another name.")
     return fresh
   }
 
@@ -122,7 +122,7 @@ struct MigrationSides {
     guard from.isControlPlaneComplete, !from.apiServers.isEmpty else {
       if to.isControlPlaneComplete, !to.apiServers.isEmpty {
         unknowns.append(
-          "FROM does not describe the API servers: their steps are left out. Change their "
+          "FROM does not describe the API servers, so their steps are skipped. Change their "
             + "--etcd-servers after the last promotion and before the first removal")
       }
       return
@@ -130,7 +130,7 @@ struct MigrationSides {
     let isKept = !to.isControlPlaneComplete || to.apiServers.isEmpty
     if isKept {
       unknowns.append(
-        "TO does not describe the API servers: they are taken to stay as they are")
+        "TO does not describe the API servers, so they are assumed to stay unchanged")
     }
     let (old, new) = (from.controlPlaneNodes, isKept ? [] : to.controlPlaneNodes)
     let pairs = isKept ? [:] : matching.nodes()
@@ -210,8 +210,8 @@ struct MigrationSides {
     let unplaced = members.filter { !$0.isPlaced }.map(\.name)
     if !unplaced.isEmpty {
       unknowns.append(
-        "the addresses of \(unplaced.joined(separator: ", ")): the commands use names, with etcd's "
-          + "own ports 2379 and 2380")
+        "the addresses of \(unplaced.joined(separator: ", ")); the commands use their names with etcd's "
+          + "default ports, 2379 and 2380")
     }
     let levels = Set(problemMembers.flatMap(\.places.keys)).sorted()
     for level in levels {
@@ -223,8 +223,8 @@ struct MigrationSides {
     if levels.isEmpty { unknowns.append("the zones of the members") }
     for cluster in [from, to] where cluster.apiServers.contains(where: { $0.servers.isGuessed }) {
       unknowns.append(
-        "what the API servers of \(cluster.name) list as --etcd-servers: taken as their own member "
-          + "where they have one, else all")
+        "the --etcd-servers of the API servers in \(cluster.name); each is assumed to list its local member "
+          + "if it has one, and all members otherwise")
       break
     }
   }

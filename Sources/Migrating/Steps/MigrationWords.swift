@@ -5,16 +5,21 @@ enum MigrationWords {
   /// How many must be up from now on.
   static func vote(_ figures: MigrationReport.Figures) -> String {
     switch figures.voters {
-    case 1: "from then on the one voter must live"
-    case 2: "from then on both voters must live: keep this state short"
+    case 1: "afterward, the only voting member must stay up"
+    case 2: "afterward, both voting members must stay up, so keep this state short"
     default:
-      "from then on \(figures.quorum) of \(figures.voters) voters must live"
+      "afterward, \(figures.quorum) of \(figures.voters) voting members must stay up"
     }
   }
 
-  /// `3 voters, 1 learner`.
+  /// `3 voting members and 1 learner`.
   static func members(voters: Int, learners: Int) -> String {
-    Wording.counted(voters, "voter")
-      + (learners == 0 ? "" : ", \(Wording.counted(learners, "learner"))")
+    Wording.counted(voters, "voting member")
+      + (learners == 0 ? "" : " and \(Wording.counted(learners, "learner"))")
+  }
+
+  /// Returns the condition that ends a membership change.
+  static func listed(_ figures: MigrationReport.Figures) -> String {
+    "etcd lists \(Wording.counted(figures.voters, "voting member"))"
   }
 }

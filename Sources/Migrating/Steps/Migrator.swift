@@ -35,11 +35,11 @@ package struct Migrator {
     of source: MigrationSource, _ side: String
   ) throws(Refusal) -> Cluster {
     guard let cluster = source.clusters.first else {
-      throw Refusal("\(side) describes no cluster")
+      throw Refusal("no cluster found in \(side)")
     }
     guard source.clusters.count == 1 else {
       let names = source.clusters.map(\.name).joined(separator: ", ")
-      throw Refusal("\(side) has several clusters (\(names)); a migration is of one")
+      throw Refusal("\(side) contains several clusters (\(names)); migrate one at a time")
     }
     return cluster
   }
@@ -51,18 +51,18 @@ package struct Migrator {
     let known = from.etcd.members.map(\.name)
     for name in dead where !known.contains(name) {
       throw Refusal(
-        "--dead \(name): FROM has no such member; it has \(known.joined(separator: ", "))")
+        "--dead \(name): no such member in FROM (available: \(known.joined(separator: ", ")))")
     }
     let live = LiveMembers(source)
     if let name = dead.first(where: live.answering.contains) {
       throw Refusal(
-        "--dead \(name): it answers, as FROM says; leave it out of TO to have it removed")
+        "--dead \(name): FROM shows that this member is up; to remove it, omit it from TO")
     }
     let detected = self.tool ?? MigrationTool.detected(in: [from, to])
     if detected == nil, let foreign = MigrationTool.foreign(in: [from, to]) {
       throw Refusal(
-        "\(foreign) runs the members of etcd itself, and haplan does not know its "
-          + "commands; --tool none shows the order with those of etcdctl, which it would undo")
+        "migrate does not support \(foreign), which manages etcd itself. --tool none shows the "
+          + "order of steps, but do not run its commands")
     }
     let tool = detected ?? .none
     let sides = try MigrationSides(

@@ -42,7 +42,7 @@ extension MigrationContext {
       last)
     step.duringTolerates = worst(states)
     step.passes = states.dropFirst().dropLast().map(migration.figures)
-    step.waitUntil = "\(step.after.voters) voters, all started"
+    step.waitUntil = "\(MigrationWords.listed(step.after)), all started"
     step.timeout = "30m"
     step.typically = "5 to 20 min"
     return step
@@ -65,7 +65,7 @@ extension MigrationContext {
   private func kubespray(_ step: inout Step, joining names: [String]) {
     let listed = names.joined(separator: ", ")
     step.duringNote =
-      "kubespray adds the member as a voter before it runs: until it does, it counts and is not there"
+      "kubespray adds a voting member before starting it, so it counts toward quorum while still down"
     step.precheck = [
       health(migration.start),
       Check(
@@ -73,17 +73,17 @@ extension MigrationContext {
         expect: "SUCCESS for \(listed)"),
     ]
     step.run = [
-      "# add \(listed) to \"$INVENTORY\", behind the hosts that are there",
+      "# add \(listed) to \"$INVENTORY\", after the existing hosts",
       "ansible-playbook -i \"$INVENTORY\" -b playbooks/facts.yml",
       "ansible-playbook -i \"$INVENTORY\" -b cluster.yml --limit=etcd,kube_control_plane "
         + "-e ignore_assert_errors=yes -e etcd_retries=10",
     ]
     step.verify = [Check("etcdctl member list -w table", expect: "\(step.after.voters) started")]
     step.ifItFails =
-      "a member that is listed and not started counts in the quorum: run the playbook again, or "
-      + "remove it at once with `etcdctl member remove`"
+      "an unstarted member counts toward quorum, so run the playbook again or "
+      + "remove the member immediately with `etcdctl member remove`"
     step.undo = [
-      removal(names, isAlive: true), "# then take \(listed) out of \"$INVENTORY\" again",
+      removal(names, isAlive: true), "# then remove \(listed) from \"$INVENTORY\"",
     ]
   }
 
@@ -94,11 +94,11 @@ extension MigrationContext {
       Check(
         "ansible -i \"$INVENTORY\" etcd --list-hosts",
         expect:
-          "\(listed) is not the first: kubespray cannot remove the first of a group. Else move "
-          + "it down, here and in kube_control_plane, and run cluster.yml before")
+          "\(listed) is not listed first, because kubespray cannot remove the first host of a group. If it is, move "
+          + "it down in etcd and kube_control_plane, and run cluster.yml before this step")
     ]
     step.run = [
-      removal(names, isAlive: isAlive), "# take \(listed) out of \"$INVENTORY\"",
+      removal(names, isAlive: isAlive), "# remove \(listed) from \"$INVENTORY\"",
       "ansible-playbook -i \"$INVENTORY\" -b cluster.yml -e ignore_assert_errors=yes",
       Self.restartProxies,
     ]
@@ -106,8 +106,8 @@ extension MigrationContext {
       Check("etcdctl member list -w table", expect: "\(step.after.voters) started"),
       self.listed(step.after.voters),
     ]
-    step.ifItFails = "look at `etcdctl member list`: what is listed counts in the quorum"
-    step.undo = ["# not by undoing: add the host again as a new one"]
+    step.ifItFails = "check `etcdctl member list`; every voting member listed counts toward quorum"
+    step.undo = ["# no direct undo: add the host again as a new one"]
   }
 
   private func removal(_ names: [String], isAlive: Bool) -> String {
@@ -128,7 +128,7 @@ extension MigrationContext {
     var step = step(.setEtcdServers, names.joined(separator: ", "), state, state)
     step.includes = [.restartAPIServer]
     step.duringNote =
-      "the API servers restart one after the other, then the nginx by which each worker reaches them"
+      "the API servers restart one at a time, followed by the nginx proxy on each worker"
     step.precheck = [Check("kubectl get --raw=/readyz", expect: "ok")]
     step.run = [
       "ansible-playbook -i \"$INVENTORY\" -b upgrade-cluster.yml --limit=etcd,kube_control_plane "
@@ -136,19 +136,21 @@ extension MigrationContext {
       "ansible-playbook -i \"$INVENTORY\" -b cluster.yml -e ignore_assert_errors=yes",
       Self.restartProxies,
     ]
-    step.waitUntil = "every API server says ok, and every node is Ready"
+    step.waitUntil = "every API server is ready and every node is Ready"
     step.timeout = "30m"
     step.verify = [
       listed(state.voterCount),
       Check(
         "ansible -i \"$INVENTORY\" kube_node -b -m shell -a "
           + "'grep -h server /etc/nginx/nginx.conf || true'",
-        expect: "on every worker each master, also the new ones; nothing where there is no nginx"),
+        expect:
+          "each worker lists every control-plane node, including new ones; no output on workers without nginx"
+      ),
       Check("kubectl get nodes", expect: "every node is Ready"),
     ]
     step.ifItFails =
-      "where a list lacks a member, edit --etcd-servers in "
-      + "/etc/kubernetes/manifests/kube-apiserver.yaml there, one API server at a time"
+      "if an API server does not list every member, edit --etcd-servers in its "
+      + "/etc/kubernetes/manifests/kube-apiserver.yaml, one API server at a time"
     step.typically = "10 to 30 min"
     return step
   }
@@ -156,7 +158,7 @@ extension MigrationContext {
   private func listed(_ voters: Int) -> Check {
     Check(
       "kubectl -n kube-system get pods -l component=kube-apiserver -o yaml | grep -e --etcd-servers=",
-      expect: "each names the \(voters) members that vote, and no other")
+      expect: "each line lists exactly the \(Wording.counted(voters, "voting member"))")
   }
 
   // MARK: kOps
@@ -165,23 +167,25 @@ extension MigrationContext {
   /// brings them together.
   private func kops(_ step: inout Step, joining names: [String]) {
     step.duringNote =
-      "etcd-manager adds each member as a voter and starts it; the API may be away for seconds"
+      "etcd-manager adds each voting member and then starts it; the API may be down for a few seconds"
     step.precheck = [Check("kops validate cluster", expect: "ready")]
     step.run =
       [
         "kops get cluster \"$NAME\" -o yaml > cluster.yaml",
-        "# in cluster.yaml, in every etcd cluster (main and events): a member for each of "
-          + "\(names.joined(separator: ", ")), with the instance group that it will have",
+        "# in cluster.yaml, add a member to every etcd cluster (main and events) for each of "
+          + "\(names.joined(separator: ", ")), with its new instance group",
         "kops replace -f cluster.yaml",
-        "# for each of them an instance group of one machine, in its subnet:",
+        "# create a one-machine instance group for each new member, in its subnet:",
         "kops create instancegroup NEW --name \"$NAME\" --role control-plane --subnet SUBNET "
           + "--edit=false  # replace: NEW and SUBNET",
       ] + Self.update
     step.verify = [Check("kops validate cluster --wait 15m", expect: "ready")]
     step.ifItFails =
-      "read the log of etcd-manager-main on the first machine; do not change members by etcdctl"
+      "read the etcd-manager-main log on the first machine; do not change members with etcdctl"
     step.undo =
-      ["# set cluster.yaml back, `kops replace` it, delete the new instance groups, then:"]
+      [
+        "# revert cluster.yaml, apply it with `kops replace`, delete the new instance groups, then run:"
+      ]
       + Self.update
   }
 
@@ -191,12 +195,12 @@ extension MigrationContext {
     step.run =
       [
         "kops get cluster \"$NAME\" -o yaml > cluster.yaml",
-        "# in cluster.yaml: without the members of \(names.joined(separator: ", ")), in every etcd cluster",
+        "# in cluster.yaml, remove the members on \(names.joined(separator: ", ")) from every etcd cluster",
         "kops replace -f cluster.yaml",
-        "# the instance group of each of them, which kOps refuses to keep without its members:",
+        "# delete their instance groups; kOps rejects a control-plane group without etcd members:",
         "kops delete instancegroup OLD --name \"$NAME\" --yes  # replace: OLD",
       ] + Self.update
-    step.undo = ["# not by undoing: add the machines again as new ones"]
+    step.undo = ["# no direct undo: add the machines again as new ones"]
   }
 
   private static let update = [
@@ -212,13 +216,13 @@ extension MigrationContext {
     let replicas = states.last?.servers.nonzeroBitCount ?? step.after.voters
     let passed = states.map { String($0.voterCount) }.joined(separator: ", ")
     step.duringNote =
-      "it makes and removes one machine after the other, by kubeadm; voters pass through \(passed)"
+      "Cluster API adds or removes one machine at a time with kubeadm; the number of voting members goes through \(passed)"
     // The columns of the table differ by version, the fields do not.
     func ready(_ count: Int) -> Check {
       Check(
         "kubectl get kubeadmcontrolplane \"$KCP\" "
           + "-o jsonpath='{.spec.replicas} {.status.replicas} {.status.readyReplicas}'",
-        expect: "\(count) \(count) \(count): as many as wanted, made and ready")
+        expect: "\(count) \(count) \(count) (desired, current and ready replicas)")
     }
     let present = states.first?.servers.nonzeroBitCount ?? 1
     step.precheck = [ready(present)]
@@ -228,7 +232,7 @@ extension MigrationContext {
     ]
     step.verify = [ready(replicas)]
     step.ifItFails =
-      "read the conditions of the KubeadmControlPlane: it goes on only while every member is healthy"
+      "check the KubeadmControlPlane's conditions; it proceeds only while every member is healthy"
     step.undo = [
       "kubectl patch kubeadmcontrolplane \"$KCP\" --type merge "
         + "-p '{\"spec\":{\"replicas\":\(present)}}'"

@@ -16,18 +16,18 @@ extension MigrationContext {
     step.includes = [.restartAPIServer]
     step.duringNote =
       left == 0
-      ? "the API server restarts: there is no other, the API is away for some seconds"
-      : "this API server restarts; \(left) other\(left == 1 ? " serves" : "s serve")"
+      ? "the only API server restarts, so the API is down for a few seconds"
+      : "this API server restarts while \(left) other\(left == 1 ? " keeps" : "s keep") serving"
     step.precheck = [readyz(server)]
     step.run = [edit(server, urls)]
-    step.waitUntil = "the API server of \(server.name) says ok"
+    step.waitUntil = "the API server on \(server.name) is ready"
     step.timeout = "5m"
     step.verify = [
       Check(
         on(server.host, "'pgrep -af kube-apiserver | grep -o -e --etcd-servers=[^ ]*'"),
         expect: "--etcd-servers=\(urls)"), readyz(server),
     ]
-    step.ifItFails = "set it back as under undo; the members it listed are still there"
+    step.ifItFails = "run the undo command; the members in the old list are still running"
     step.undo = [edit(server, self.urls(of: sides.problem.servers[index].before))]
     step.typically = "1 min"
     // Out of the balancers meanwhile, where there are others.
@@ -68,20 +68,20 @@ extension MigrationContext {
   func addServer(_ index: Int, _ before: MigrationState, _ after: MigrationState) -> [Step] {
     let server = server(index)
     var step = step(.addAPIServer, server.name, before, after)
-    step.duringNote = "the others serve on"
+    step.duringNote = "the other API servers keep serving"
     let components = "kube-apiserver kube-controller-manager kube-scheduler"
     step.run =
       isStaticPod
       ? joinCommands(server)
       : [
-        "# \(server.name): certificates, kubeconfigs and units as on the other control-plane nodes, "
+        "# on \(server.name), install certificates, kubeconfigs and units as on the other control-plane nodes, "
           + "with --etcd-servers=\(urls(of: sides.problem.servers[index].after))",
         on(server.host, "sudo systemctl enable --now \(components)"),
       ]
-    step.waitUntil = "the API server of \(server.name) says ok"
+    step.waitUntil = "the API server on \(server.name) is ready"
     step.timeout = "10m"
     step.verify = [readyz(server)]
-    step.ifItFails = "nothing leads to it yet: mend it, or undo"
+    step.ifItFails = "no traffic reaches this API server yet, so fix it or undo the step"
     step.undo =
       isStaticPod
       ? [on(server.host, "sudo kubeadm reset -f")]
@@ -94,21 +94,24 @@ extension MigrationContext {
     let server = server(index)
     var step = step(.removeAPIServer, server.name, before, after)
     let left = migration.serving(after).count
-    step.duringNote = "\(left) API server\(left == 1 ? " serves" : "s serve") on"
+    step.duringNote = "\(left) API server\(left == 1 ? " keeps" : "s keep") serving"
     let components = "kube-apiserver kube-controller-manager kube-scheduler"
     step.run =
       isStaticPod
       ? leaveCommands(server)
       : [on(server.host, "sudo systemctl disable --now \(components)")]
     step.waitUntil =
-      "the API server of \(server.name) is gone from `kubectl get endpoints kubernetes`"
+      "the API server on \(server.name) is gone from `kubectl get endpoints kubernetes`"
     step.timeout = "1m"
     step.verify = [
-      Check("kubectl get endpoints kubernetes", expect: "\(left) addresses, none of \(server.name)")
+      Check(
+        "kubectl get endpoints kubernetes",
+        expect: "\(left) address\(left == 1 ? "" : "es"), not including \(server.name)")
     ]
-    step.ifItFails = "start it again as under undo"
+    step.ifItFails =
+      isStaticPod ? "join the node again" : "restart the components with the undo command"
     step.undo = isStaticPod ? [] : [on(server.host, "sudo systemctl enable --now \(components)")]
-    step.typically = "seconds; its leases pass on within 24 s"
+    step.typically = "seconds; its leases fail over within 24s"
     return backend(.removeBackend, index, before) + [step]
   }
 
@@ -124,36 +127,36 @@ extension MigrationContext {
     }
     guard !balancers.isEmpty else { return [] }
     var step = step(action, server.name, state, state)
-    let verb = action == .addBackend ? "lead to" : "no longer lead to"
-    step.run = balancers.flatMap { commands(for: $0, "\(verb) \(server.host):6443") }
+    let verb = action == .addBackend ? "add" : "remove"
+    step.run = balancers.flatMap { commands(for: $0, "\(verb) backend \(server.host):6443") }
     step.duringNote =
       action == .addBackend
-      ? "clients reach one API server more" : "clients reach one API server less"
-    step.waitUntil = "no new connection fails"
+      ? "clients start using this API server" : "clients stop using this API server"
+    step.waitUntil = "new connections succeed"
     step.timeout = "1m"
     step.verify = [
       Check(
         "kubectl get --raw=/readyz",
-        expect: "ok, ten times in a row, through the balancer")
+        expect: "ok, ten times in a row, through the load balancer")
     ]
-    step.ifItFails = "set the balancer's file back and reload it"
+    step.ifItFails = "restore the load balancer's config and reload it"
     step.typically = "a minute"
     return [step]
   }
 
   private func commands(for balancer: LoadBalancer, _ change: String) -> [String] {
     let host = balancer.address?.value ?? balancer.name
-    let note = "# \(balancer.name): let it \(change)"
+    let note = "# on \(balancer.name), \(change)"
     switch balancer.kind {
     case .haproxy:
       return [
-        note + ", in /etc/haproxy/haproxy.cfg",
+        note + " in /etc/haproxy/haproxy.cfg",
         on(host, "sudo haproxy -c -f /etc/haproxy/haproxy.cfg"),
         on(host, "sudo systemctl reload haproxy"),
       ]
     case .nginx:
       return [
-        note + ", in its stream upstream", on(host, "sudo nginx -t"),
+        note + " in the stream upstream", on(host, "sudo nginx -t"),
         on(host, "sudo systemctl reload nginx"),
       ]
     default: return [note]

@@ -17,13 +17,13 @@ struct Infeasibility {
 
   var reason: String {
     guard isProven else {
-      return "the search was given up after \(steps) steps without a placement"
+      return "the search stopped at its limit of \(steps) steps without finding a placement"
     }
     let binding = self.binding
-    if let cure { return "\(binding); \(cure) would do" }
+    if let cure { return "\(binding); it is possible with \(cure)" }
     return binding
       + (budget.left > 0
-        ? ", and no small change would help" : "; the search for what would help was given up")
+        ? ", and no small change would help" : "; the search for a fix stopped at its limit")
   }
 
   /// The least change that helps.
@@ -54,23 +54,26 @@ struct Infeasibility {
       var relaxed = request
       relaxed.unavailability = nil
       if let best = leastUnavailable(relaxed) {
-        return "the availability cannot be had: \(percentage(best)) is the most within the limits"
+        return
+          "the required availability is out of reach: the limits allow at most \(percentage(best))"
       }
     }
-    return "no placement within the limits keeps all requirements"
+    return "no placement within the limits meets all requirements"
   }
 
   private func sentence(_ entry: Requirements.Survive) -> String {
     let what = entry.failures.described
     let zones = request.zones.count
     let fallen = entry.failures.first { $0.className == request.level }?.count ?? 0
-    if fallen > 0, zones == 1 { return "1 \(request.level) can never survive its own loss" }
-    if fallen > 0, zones <= 2 * fallen {
-      return "\(zones) \(request.level)s can never survive the loss of "
-        + "\(fallen == 1 ? "either" : "any \(fallen)"): whichever \(fallen == 1 ? "holds" : "hold") "
-        + "half of the voters or more stop\(fallen == 1 ? "s" : "") the quorum"
+    if fallen > 0, zones == 1 {
+      return "a cluster in 1 \(request.level) cannot survive the loss of that \(request.level)"
     }
-    return "\(what) cannot be survived within the limits"
+    if fallen > 0, zones <= 2 * fallen {
+      return "a cluster in \(zones) \(request.level)s cannot survive the loss of "
+        + "\(fallen == 1 ? "either one" : "any \(fallen)"), because \(fallen == 1 ? "one of them holds" : "some \(fallen) hold") "
+        + "at least half of the etcd members"
+    }
+    return "no placement within the limits meets the requirement \"\(what)\""
   }
 
   /// The least unavailability that the limits allow, by halving it until nothing is left.
@@ -94,7 +97,7 @@ struct Infeasibility {
     }
     var text = String(((1 - unavailability) * 100).rounded(digits: digits))
     if text.hasSuffix(".0") { text.removeLast(2) }
-    return "\(text) %"
+    return "\(text)%"
   }
 
   // MARK: What would help
@@ -111,14 +114,14 @@ struct Infeasibility {
     let (most, perZone) = (request.balancers.atMost, request.balancers.perZone)
     let denser = perZone.map { Array($0 + 1..<max($0, most) + 1) } ?? []
     return denser.map { count in
-      change("\(count) balancers in a \(request.level)") { $0.balancers.perZone = count }
+      change("\(count) load balancers per \(request.level)") { $0.balancers.perZone = count }
     }
       + (most + 1...most + 2).flatMap { count in
-        [change("up to \(count) balancers") { $0.balancers.atMost = count }]
+        [change("up to \(count) load balancers") { $0.balancers.atMost = count }]
           + (perZone == nil
             ? []
             : [
-              change("up to \(count) balancers, \(count) in a \(request.level)") {
+              change("up to \(count) load balancers, and \(count) per \(request.level)") {
                 $0.balancers.atMost = count
                 $0.balancers.perZone = count
               }
@@ -128,9 +131,9 @@ struct Infeasibility {
 
   private func zoneChanges() -> [Change] {
     let ordinal =
-      request.zones.count == 2 ? "a third \(request.level)" : "a further \(request.level)"
+      request.zones.count == 2 ? "a third \(request.level)" : "another \(request.level)"
     return [
-      change("\(ordinal) with one etcd member") { request in
+      change("\(ordinal) that runs one etcd member") { request in
         request.zones.append(Self.further(request, isWitness: true, capacity: 1))
       },
       change(ordinal) { $0.zones.append(Self.further($0, isWitness: false, capacity: nil)) },
@@ -141,10 +144,10 @@ struct Infeasibility {
   private func limitChanges() -> [Change] {
     let members = (request.mostMembers + 1...request.mostMembers + 8).filter { $0 % 2 == 1 }
     let machines = request.mostNodes + 1...request.mostNodes + Self.furtherMachines
-    return members.map { count in change("\(count) members") { $0.mostMembers = count } }
+    return members.map { count in change("\(count) etcd members") { $0.mostMembers = count } }
       + machines.map { count in change("\(count) machines") { $0.mostNodes = count } }
       + members.map { count in
-        change("\(count) members on as many machines as they need") {
+        change("\(count) etcd members and enough machines for them") {
           $0.mostMembers = count
           $0.mostNodes = max($0.mostNodes, 2 * count)
         }
@@ -156,13 +159,13 @@ struct Infeasibility {
   private func roomChanges() -> [Change] {
     let full = request.zones.indices.filter { request.zones[$0].capacity != nil }
     var changes = full.map { index in
-      change("more room in \(request.level) \(request.zones[index].name)") {
+      change("more capacity in \(request.level) \(request.zones[index].name)") {
         $0.zones[index].capacity = nil
       }
     }
     if full.count > 1 {
       changes.append(
-        change("more room in the \(request.level)s") { request in
+        change("more capacity in the \(request.level)s") { request in
           for index in full { request.zones[index].capacity = nil }
         })
     }
@@ -180,7 +183,7 @@ struct Infeasibility {
     let needed = min(2 * (lost.max() ?? 0) + 1, PlanRequest.mostZones)
     let most = max(2, min(Self.mostFurtherZones, needed - request.zones.count))
     return (2...most).map { count in
-      change("\(count) further \(request.level)s") { request in
+      change("\(count) more \(request.level)s") { request in
         for _ in 0..<count {
           request.zones.append(Self.further(request, isWitness: false, capacity: nil))
         }

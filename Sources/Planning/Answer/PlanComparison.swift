@@ -17,7 +17,7 @@ struct PlanComparison {
   private static let mostMembers = 7
   /// A line takes this share of the limit at most, so that one cannot starve the others.
   private static let searches = 10
-  private static let unsettled = "not settled before the search was given up"
+  private static let unsettled = "undecided when the search reached its limit"
 
   private let budget: SearchBudget
 
@@ -62,14 +62,14 @@ struct PlanComparison {
         narrowed.fewestMembers = size
         narrowed.mostMembers = size
         narrowed.layout = topology
-        return ("\(Wording.counted(size, "member")), \(topology.rawValue)", narrowed)
+        return ("\(Wording.counted(size, "etcd member")) (\(topology.rawValue))", narrowed)
       }
     }
       + balancers.map { count in
         var narrowed = request
         narrowed.balancers.atLeast = count
         narrowed.balancers.atMost = count
-        return (count == 0 ? "no balancer" : Wording.counted(count, "balancer"), narrowed)
+        return (count == 0 ? "no load balancer" : Wording.counted(count, "load balancer"), narrowed)
       }
   }
 
@@ -78,22 +78,22 @@ struct PlanComparison {
     var bare = request
     bare.survive = []
     bare.unavailability = nil
-    var questions = [(bare, "does not fit")]
+    var questions = [(bare, "does not fit within the limits")]
     for entry in request.survive {
       var alone = bare
       alone.survive = [entry]
-      questions.append((alone, "cannot survive \(entry.failures.described)"))
+      questions.append((alone, "cannot meet the requirement \"\(entry.failures.described)\""))
     }
     if request.unavailability != nil {
       var alone = request
       alone.survive = []
-      questions.append((alone, "cannot have the availability"))
+      questions.append((alone, "cannot reach the required availability"))
     }
     for (question, answer) in questions {
       let search = search(question)
       if search.best == nil { return search.isComplete ? answer : Self.unsettled }
     }
-    return "keeps each requirement, but not all at once"
+    return "can meet each requirement, but not all of them together"
   }
 
   private func prices(_ request: PlanRequest) -> [Price] {
@@ -105,7 +105,7 @@ struct PlanComparison {
     if request.unavailability != nil, request.assumptions != nil {
       var relaxed = request
       relaxed.unavailability = nil
-      questions.append(("the availability", relaxed))
+      questions.append(("availability", relaxed))
     }
     return questions.compactMap { requirement, relaxed in
       let search = search(relaxed)

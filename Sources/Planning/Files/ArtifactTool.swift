@@ -5,8 +5,8 @@ package enum ArtifactTool: String, Sendable, CaseIterable {
   /// What a cluster has one of: two tools of one kind would both run it.
   enum Kind: String {
     case controlPlane = "the control plane"
-    case proxy = "the balancers' port"
-    case address = "the balancers' address"
+    case proxy = "the load balancer port"
+    case address = "the VIP"
   }
 
   var kind: Kind {

@@ -30,7 +30,7 @@ extension EmittedCluster {
           "listen kube-apiserver", "    bind :\(endpointPort)", "    balance leastconn",
           "    option httpchk GET /readyz", "    http-check expect status 200",
           "    timeout check \(RecommendedTimings.checkTimeoutSeconds)s",
-          "    # With the cluster's CA on this machine: verify required ca-file /etc/haproxy/ca.crt",
+          "    # If the cluster CA is on this machine, use: verify required ca-file /etc/haproxy/ca.crt",
           "    default-server check check-ssl verify none \(check) on-marked-down shutdown-sessions",
         ] + servers)
     }
@@ -65,8 +65,8 @@ extension EmittedCluster {
   // MARK: keepalived
 
   private static let note = [
-    "# The address moves only within one network: where zones have networks of their own, let the",
-    "# provider move it, or announce it by BGP.",
+    "# VRRP can move the VIP only within one network. If each zone has its own network, move the",
+    "# VIP through your provider's API or announce it with BGP.",
   ]
 
   /// One address that the first healthy balancer holds. It is given up at once when what the machine

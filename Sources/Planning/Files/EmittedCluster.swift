@@ -60,7 +60,7 @@ struct EmittedCluster {
   ) throws(Refusal) -> Machine {
     guard isHostName(name) else {
       throw Refusal(
-        "`\(name)` is no name for a machine: letters, digits, `-` and `.` make one")
+        "`\(name)` is not a valid machine name; use only letters, digits, `-` and `.`")
     }
     if let address {
       return Machine(
@@ -68,8 +68,8 @@ struct EmittedCluster {
     }
     guard let made = net.next() else {
       throw Refusal(
-        "there are documentation addresses for \(DocumentationNet.most) machines of a kind: give "
-          + "addresses to the others, under spec.zones[].machines")
+        "there are placeholder addresses for only \(DocumentationNet.most) machines per role; set "
+          + "addresses for the rest under spec.zones[].machines")
     }
     return Machine(
       name: name, zone: zone, address: EmittedAddress(text: made, open: "address of \(name)"))
@@ -95,7 +95,7 @@ struct EmittedCluster {
     }
     return EmittedAddress(
       text: DocumentationNet.shared,
-      open: "address that \(Wording.listed(balancers.map(\.name))) share")
+      open: "VIP of \(Wording.listed(balancers.map(\.name)))")
   }
 
   private var endpointHost: String? { request.endpoint.flatMap { HostPort.parse($0)?.host } }
@@ -111,7 +111,7 @@ struct EmittedCluster {
     }
     return (
       "\(Self.openName):\(StandardPort.apiServer)",
-      "  # replace: name that stands for every API server, for kubelets and clients"
+      "  # replace: DNS name that resolves to every API server, for kubelets and clients"
     )
   }
 

@@ -14,11 +14,12 @@ struct KubeadmArtifacts {
   init(_ cluster: EmittedCluster) throws(Refusal) {
     self.cluster = cluster
     guard let version = KubernetesVersion.parse(cluster.version) else {
-      throw Refusal("`\(cluster.version)` is no version of Kubernetes: v1.36.5 is one")
+      throw Refusal("`\(cluster.version)` is not a Kubernetes version, such as v1.36.5")
     }
     guard version >= KubernetesVersion(major: 1, minor: 22, patch: nil) else {
       throw Refusal(
-        "kubeadm's documents are written for Kubernetes 1.22 and later, not for \(cluster.version)")
+        "kubeadm configs can be generated only for Kubernetes 1.22 or later, not \(cluster.version)"
+      )
     }
     listsArguments = version >= KubernetesVersion(major: 1, minor: 31, patch: nil)
     self.version = "kubeadm.k8s.io/\(listsArguments ? "v1beta4" : "v1beta3")"
@@ -128,12 +129,12 @@ struct KubeadmArtifacts {
         + [
           "discovery:", "  bootstrapToken:",
           "    apiServerEndpoint: \(YAMLText.scalar(endpoint.text))\(endpoint.mark)",
-          "    token: abcdef.0123456789abcdef  # replace: what `kubeadm token create` says",
+          "    token: abcdef.0123456789abcdef  # replace: output of `kubeadm token create`",
           "    caCertHashes:",
-          "      # replace: what `kubeadm init` says",
+          "      # replace: hash printed by `kubeadm init`",
           "      - sha256:\(String(repeating: "0", count: 64))",
           "controlPlane:",
-          "  # replace: what `kubeadm init phase upload-certs --upload-certs` says",
+          "  # replace: key printed by `kubeadm init phase upload-certs --upload-certs`",
           "  certificateKey: \"\(String(repeating: "0", count: 64))\"",
         ] + localEndpoint(master, indent: "  "))
   }

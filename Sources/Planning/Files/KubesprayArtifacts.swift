@@ -18,7 +18,7 @@ extension EmittedCluster {
     lines += ["  hosts:"] + (masters + alone).flatMap(host)
     lines += ["  children:"] + group("kube_control_plane", masters)
     lines += group("etcd", members.map(\.machine))
-    lines += ["    kube_node:", "      # The workers' names go here, and their addresses above."]
+    lines += ["    kube_node:", "      # List the workers here, and add their addresses above."]
     lines += ["      hosts: {}", "    k8s_cluster:", "      children:"]
     return lines + ["        kube_control_plane:", "        kube_node:"]
   }
@@ -45,7 +45,7 @@ extension EmittedCluster {
   // MARK: Variables
 
   private var variables: [String] {
-    var lines = ["# Variables of every host."]
+    var lines = ["# Variables for all hosts."]
     if let version = statedVersion {
       // Without the `v` since kubespray 2.28.
       lines.append("kube_version: \(YAMLText.scalar(String(version.dropFirst())))")

@@ -11,7 +11,8 @@ package enum PlanArtifacts {
     let cluster = try EmittedCluster(best, plan.request, tools)
     if cluster.balancers.isEmpty, let tool = tools.first(where: { $0.kind != .controlPlane }) {
       throw Refusal(
-        "the plan has no balancers for \(tool.rawValue): ask for some, --load-balancers 2")
+        "the plan has no load balancers to run \(tool.rawValue) on; add some with --load-balancers 2"
+      )
     }
     var files: [Artifact] = []
     for tool in ArtifactTool.allCases where tools.contains(tool) {
@@ -40,7 +41,8 @@ package enum PlanArtifacts {
     for tool in tools {
       if let other = chosen.updateValue(tool, forKey: tool.kind), other != tool {
         throw Refusal(
-          "\(other.rawValue) and \(tool.rawValue) would both run \(tool.kind.rawValue): choose one")
+          "\(other.rawValue) and \(tool.rawValue) would both manage \(tool.kind.rawValue); choose one"
+        )
       }
     }
   }

@@ -118,7 +118,7 @@ extension EmittedCluster {
     return unit(
       "kube-controller-manager", on: master, flags.map { ($0, $1, []) },
       about: "Kubernetes controller manager",
-      notes: ["\(file) names the API server of this machine."])
+      notes: ["\(file) must point to the API server on this machine."])
   }
 
   private func scheduler(_ master: Machine) -> Artifact {
@@ -126,7 +126,7 @@ extension EmittedCluster {
     let flags = Self.leaderFlags(file)
     return unit(
       "kube-scheduler", on: master, flags.map { ($0, $1, []) }, about: "Kubernetes scheduler",
-      notes: ["\(file) names the API server of this machine."])
+      notes: ["\(file) must point to the API server on this machine."])
   }
 
   // MARK: Units

@@ -6,15 +6,15 @@ internal import Rules
 /// cluster of one zone is one because that was asked for. What follows from how the files are written
 /// is not accepted.
 package enum PlanAcceptance {
-  private static let one = "as planned: nothing asked for needs a second"
-  private static let domain = "as planned: nothing asked for speaks of the loss of a domain"
+  private static let one = "as planned: no requirement calls for a second instance"
+  private static let domain = "as planned: no requirement covers the loss of a failure domain"
 
   /// By rule, the reason.
   private static let reasons = [
     "lb-single-instance": one, "etcd-single-member": one, "apiserver-single": one,
     "two-zone-control-plane": domain, "etcd-domain-loses-quorum": domain,
     "apiserver-domain-concentration": domain,
-    "etcd-too-many-members": "as planned: what is asked for needs as many",
+    "etcd-too-many-members": "as planned: the requirements call for this many members",
   ]
 
   /// The rules that warn of the planned cluster itself.

@@ -8,39 +8,41 @@ package enum PlanJSON {
   package static func form<Way>(
     _ way: JSONForm<Way>
   ) -> JSONForm<(plan: Plan, way: Way?)> {
-    .report("What haplan plan -o json prints.") {
-      $0.key("feasible", .boolean, "Whether a placement keeps the request.") {
+    .report("The output of haplan plan -o json.") {
+      $0.key("feasible", .boolean, "Whether a placement meets the requirements.") {
         $0.plan.isFeasible
       }
-      $0.key("optimal", .boolean, "Whether none is better.") {
+      $0.key("optimal", .boolean, "Whether the placement is proven optimal.") {
         $0.plan.isFeasible && $0.plan.isProven
       }
-      $0.key("cost", cost, "What it costs.") { $0.plan.best?.cost }
+      $0.key("cost", cost, "The cost of the placement.") { $0.plan.best?.cost }
       $0.optional(
-        "leastCost", cost.orNull, "What any costs at least, where the best is not proven."
+        "leastCost", cost.orNull, "A lower bound on the cost, if the search did not finish."
       ) { $0.plan.isProven ? nil : .some($0.plan.leastCost) }
-      $0.key("unavailability", .fraction, "Of API writes, as assumed.") {
+      $0.key(
+        "unavailability", .fraction, "The unavailability of API writes, given the assumptions."
+      ) {
         $0.plan.best?.unavailability
       }
-      $0.key("considered", .count, "How many placements were looked at.") {
+      $0.key("considered", .count, "The number of placements evaluated.") {
         $0.plan.considered
       }
-      $0.key("placement", .list(of: zone), "Every zone of the request, in its order.") {
+      $0.key("placement", .list(of: zone), "Every zone, in the order of the request.") {
         zip($0.plan.request.zones, $0.plan.best?.placement.zones ?? []).map {
           ($0.name, $1)
         }
       }
-      $0.key("reason", .text, "Why there is no placement.") { $0.plan.reason }
+      $0.key("reason", .text, "The reason why there is no placement.") { $0.plan.reason }
       $0.optional("migration", way) { $0.way }
     }
   }
 
   private static var zone: JSONForm<(name: String, load: ZoneLoad)> {
-    .object("What stands in a zone.") {
-      $0.key("zone", .text, "Its name.") { $0.name }
-      $0.key("controlPlane", .count, "Control-plane nodes.") { $0.load.controlPlane }
-      $0.key("etcd", .count, "etcd members.") { $0.load.members }
-      $0.key("loadBalancers", .count, "Balancers.") { $0.load.balancers }
+    .object("The machines in one zone.") {
+      $0.key("zone", .text, "The zone name.") { $0.name }
+      $0.key("controlPlane", .count, "The number of control-plane nodes.") { $0.load.controlPlane }
+      $0.key("etcd", .count, "The number of etcd members.") { $0.load.members }
+      $0.key("loadBalancers", .count, "The number of load balancers.") { $0.load.balancers }
     }
   }
 

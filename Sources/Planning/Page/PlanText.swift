@@ -17,10 +17,10 @@ package enum PlanText {
     guard !plan.request.keepsPresent else { return text(lines) }
     let comparison = PlanComparison(plan, progress: progress)
     let prices = comparison.prices.map { line($0, best) }
-    if !prices.isEmpty { lines += ["", "What each requirement costs:"] + prices }
+    if !prices.isEmpty { lines += ["", "Cost of each requirement:"] + prices }
     let alternatives = comparison.alternatives.map { line($0, best) }
-    if !alternatives.isEmpty { lines += ["", "Why not otherwise:"] + alternatives }
-    return text(lines + ["", "Not looked at:"] + omissions(plan.request))
+    if !alternatives.isEmpty { lines += ["", "Alternatives considered:"] + alternatives }
+    return text(lines + ["", "Not searched:"] + omissions(plan.request))
   }
 
   /// Lines that are too long go on below, a step further in.
@@ -37,11 +37,13 @@ package enum PlanText {
 
   /// What no search goes through, and why.
   private static func omissions(_ request: PlanRequest) -> [String] {
-    var lines = ["  even numbers of members: they survive no more than one member less does"]
+    var lines = [
+      "  even numbers of etcd members, which tolerate no more failures than one member fewer"
+    ]
     if request.layout != .external, request.layout != .any || request.endpoints != .all {
       lines.append(
-        "  masters without a member beside masters with one: --topology any --etcd-endpoints all "
-          + "allows them")
+        "  a mix of control-plane nodes with and without an etcd member (allow it with "
+          + "--topology any --etcd-endpoints all)")
     }
     return lines
   }
@@ -51,7 +53,9 @@ package enum PlanText {
   private static func title(_ plan: Plan) -> [String] {
     let name = plan.request.name
     guard let best = plan.best else {
-      return ["\(name): \(plan.isProven ? "not possible" : "nothing found")", plan.reason ?? ""]
+      return [
+        "\(name): \(plan.isProven ? "not possible" : "no placement found")", plan.reason ?? "",
+      ]
     }
     return [
       "\(name): \(contents(best.placement)), cost \(best.cost.description) (\(unit(of: plan.request)))",
@@ -62,30 +66,30 @@ package enum PlanText {
   /// What a cost is counted in.
   private static func unit(of request: PlanRequest) -> String {
     request.costs.isEmpty && request.zones.allSatisfy { $0.costs.isEmpty }
-      ? "1 for each machine" : "in the unit of your costs"
+      ? "1 per machine" : "in your cost units"
   }
 
   /// Whether the best is proven, and how far it may be from that.
   package static func proof(_ plan: Plan, _ best: Candidate) -> String {
     guard !plan.isProven else {
-      guard plan.request.keepsPresent else { return "proven the best of all within the limits" }
+      guard plan.request.keepsPresent else { return "optimal within the search limits" }
       return best.changes == 0
-        ? "nothing has to change"
-        : "proven the fewest changes: \(Wording.counted(best.changes, "machine")) moved, added or removed"
+        ? "no changes needed"
+        : "fewest possible changes: \(Wording.counted(best.changes, "machine")) moved, added or removed"
     }
-    let found = "the best found in \(plan.steps) steps, after which the search gives up"
+    let found = "best placement found before the search stopped at \(plan.steps) steps"
     guard let least = plan.leastCost, least < best.cost else {
-      return "\(found): nothing cheaper is possible, but something as cheap may be better"
+      return "\(found); none is cheaper, but one of equal cost may be better"
     }
     let gap = PlanCost(millionths: best.cost.millionths - least.millionths)
-    return "\(found): there may be a cheaper one, by \(gap.description) at most"
+    return "\(found); another may be cheaper by up to \(gap.description)"
   }
 
   private static func contents(_ placement: Placement) -> String {
     let nodes = Wording.counted(placement.controlPlane, "control-plane node")
     let members = Wording.counted(placement.members, "etcd member")
     let balancers =
-      placement.balancers > 0 ? ", \(Wording.counted(placement.balancers, "balancer"))" : ""
+      placement.balancers > 0 ? ", \(Wording.counted(placement.balancers, "load balancer"))" : ""
     return "\(nodes), \(members) (\(placement.layout))\(balancers)"
   }
 
@@ -134,45 +138,45 @@ package enum PlanText {
   private static func keeps(_ plan: Plan, _ best: Candidate) -> [String] {
     var lines: [String] = []
     if let verdict = plan.cluster.map({ Assessment($0).verdict }) {
-      lines.append("It \(verdict.hasPrefix("survives") ? verdict : "is such: \(verdict)").")
+      lines.append("Result: \(verdict).")
     }
     let quorum = EtcdCluster.quorum(of: best.placement.members)
     lines.append(
-      "etcd: quorum \(quorum) of \(best.placement.members), may lose "
-        + "\(best.placement.members - quorum).")
+      "etcd: quorum is \(quorum) of \(best.placement.members); it can lose "
+        + "\(Wording.counted(best.placement.members - quorum, "member")).")
     if plan.request.survive.isEmpty, plan.request.unavailability == nil {
       lines.append(
-        "Nothing is asked for, so that this is the least that runs; say what to survive, such as "
+        "No requirements were given, so this is the smallest cluster that runs. Add one, such as "
           + "--survive '1 zone'.")
     }
     if plan.isAvailabilityOpen { lines.append(unassumed) }
     if plan.request.assumptions != nil {
       let minutes = best.unavailability * Requirements.minutesPerYear
       lines.append(
-        "API writes down about \(SignificantDigits.two(minutes)) minutes a year, by your assumptions and "
-          + "independent failures.")
+        "API writes are down about \(SignificantDigits.two(minutes)) minutes per year, given your "
+          + "assumptions and independent failures.")
     }
     if best.placement.balancers == 0 {
-      lines.append("No balancers: how clients find the API servers is not part of the request.")
+      lines.append("No load balancers were requested, so client access to the API is not covered.")
     }
     return lines
   }
 
   /// An availability of things that never fail is no promise.
   package static let unassumed =
-    "Nothing is assumed to fail, so that the availability asked for could not be checked; "
-    + "say how often things are down, such as --assume node=0.004."
+    "The required availability was not checked because no failure rates were given. "
+    + "Add one, such as --assume node=0.004."
 
   // MARK: Why
 
   private static func line(_ price: PlanComparison.Price, _ best: Candidate) -> String {
     let without = price.without
     guard without.cost < best.cost else {
-      return "  \(price.requirement): nothing; it comes with the rest"
+      return "  \(price.requirement): no extra cost"
     }
     let more = PlanCost(millionths: best.cost.millionths - without.cost.millionths)
-    return "  \(price.requirement): \(more.description) more than "
-      + "\(contents(without.placement)) without it"
+    return "  \(price.requirement): adds \(more.description) to the cost; without it, "
+      + "\(contents(without.placement)) would be enough"
   }
 
   private static func line(_ other: PlanComparison.Alternative, _ best: Candidate) -> String {
@@ -186,11 +190,11 @@ package enum PlanText {
       return "costs \(more.description) more\(downtime(other, best))"
     }
     let nodes = other.placement.nodes - best.placement.nodes
-    if nodes > 0 { return "costs as much, with \(Wording.counted(nodes, "machine")) more" }
+    if nodes > 0 { return "same cost, but \(Wording.counted(nodes, "more machine"))" }
     if other.unavailability > best.unavailability {
-      return "costs as much\(downtime(other, best))"
+      return "same cost\(downtime(other, best))"
     }
-    return "as good, with less in earlier zones"
+    return "equally good, but puts fewer machines in the zones listed first"
   }
 
   /// `, down 1.8 minutes a year instead of 54`.
@@ -200,6 +204,6 @@ package enum PlanText {
       SignificantDigits.two(candidate.unavailability * Requirements.minutesPerYear)
     }
     let (one, two) = (minutes(other), minutes(best))
-    return one == two ? "" : ", down \(one) minutes a year instead of \(two)"
+    return one == two ? "" : ", down \(one) minutes per year instead of \(two)"
   }
 }

@@ -31,8 +31,8 @@ package struct PlanYAML {
     var lines: [String] = []
     if emitted != nil {
       lines = [
-        "# What haplan plan chose, and what the files below do not say themselves: zones, promises.",
-        "# Replace what is marked, here and in them, then: haplan check .",
+        "# The topology chosen by `haplan plan`, with the zones and requirements that the other files lack.",
+        "# Fill in the marked placeholders here and in those files, then run: haplan check .",
       ]
     }
     lines += [

@@ -11,7 +11,7 @@ package enum PlanFlag {
       pair(String(term)).map { "\($0.value) \($0.name)" } ?? String(term)
     }
     guard let failures = PromiseReader.parseFailures(spoken.joined(separator: " + ")) else {
-      throw Refusal("write it as '1 zone + 1 node', or zone=1,node=1")
+      throw Refusal("expected failures such as '1 zone + 1 node' or zone=1,node=1")
     }
     return .init(failures: failures, service: .controlPlane, span: Span(FileID(0), 0, 0))
   }
@@ -19,7 +19,7 @@ package enum PlanFlag {
   /// `99.95%`, as the greatest unavailability.
   package static func availability(_ text: String) throws -> Double {
     guard let unavailability = PromiseReader.unavailability(ofPercentage: text) else {
-      throw Refusal("write it as a percentage, such as 99.95%")
+      throw Refusal("expected a percentage, such as 99.95%")
     }
     return unavailability
   }
@@ -29,7 +29,7 @@ package enum PlanFlag {
     let ends = text.split(separator: "..", omittingEmptySubsequences: false).map { Int($0) }
     guard ends.count <= 2, let first = ends.first ?? nil, let last = ends.last ?? nil,
       0 <= first, first <= last, last <= ClusterSchema.mostOfAnything
-    else { throw Refusal("write it as 2, or 1..3") }
+    else { throw Refusal("expected a number or a range, such as 2 or 1..3") }
     return first...last
   }
 
@@ -39,7 +39,7 @@ package enum PlanFlag {
       name == FailureClass.node.name || name == FailureClass.loadBalancer.name
     else {
       throw Refusal(
-        "write it as node=10 or load-balancer=3.5, with at most six decimals")
+        "expected a cost such as node=10 or load-balancer=3.5, with at most six decimal places")
     }
     return (name, cost)
   }
@@ -49,7 +49,7 @@ package enum PlanFlag {
     _ text: String
   ) throws -> (name: String, failing: Assumptions.Failing) {
     guard let (name, value) = pair(text), let share = Double(value), (0...1).contains(share) else {
-      throw Refusal("write it as node=0.004, a fraction of time from 0 to 1")
+      throw Refusal("expected the fraction of time down, from 0 to 1, such as node=0.004")
     }
     return (name, .init(unavailability: share, repairHours: nil))
   }

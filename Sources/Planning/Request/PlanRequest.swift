@@ -109,7 +109,7 @@ package struct PlanRequest: Sendable {
   package func objection(to className: String) -> String? {
     let classes = FailureClass.names
     guard className != level, !classes.contains(className) else { return nil }
-    return "a plan has nothing of class `\(className)`: it knows \(level), "
+    return "unknown component type or failure domain `\(className)`; expected one of \(level), "
       + classes.joined(separator: ", ")
   }
 

@@ -67,8 +67,8 @@ package struct PlanRequestReader {
       if let first = places[name.text] {
         problems.append(
           InputProblem(
-            "a second zone is called `\(name.text)`", name.span,
-            related: [.init("the first", first)]))
+            "duplicate zone name `\(name.text)`", name.span,
+            related: [.init("first defined here", first)]))
         continue
       }
       places[name.text] = name.span
@@ -83,7 +83,7 @@ package struct PlanRequestReader {
     }
     guard request.zones.count > PlanRequest.mostZones else { return }
     problems.append(
-      InputProblem("a plan takes up to \(PlanRequest.mostZones) zones", list.span))
+      InputProblem("a plan can have at most \(PlanRequest.mostZones) zones", list.span))
     request.zones = Array(request.zones.prefix(PlanRequest.mostZones))
   }
 
@@ -95,8 +95,8 @@ package struct PlanRequestReader {
       if let first = machines.updateValue(name.span, forKey: name.value) {
         problems.append(
           InputProblem(
-            "a second machine is called `\(name.value)`", name.span,
-            related: [.init("the first", first)]))
+            "duplicate machine name `\(name.value)`", name.span,
+            related: [.init("first defined here", first)]))
       }
       let role = item["role"].flatMap { PlanRequest.Machine.Role(rawValue: $0.text) }
       return PlanRequest.Machine(
@@ -117,8 +117,8 @@ package struct PlanRequestReader {
     if request.balancers.atLeast > request.balancers.atMost {
       problems.append(
         InputProblem(
-          "loadBalancers: at least \(request.balancers.atLeast) are more than at most "
-            + "\(request.balancers.atMost)", node.span))
+          "loadBalancers: atLeast (\(request.balancers.atLeast)) is greater than atMost "
+            + "(\(request.balancers.atMost))", node.span))
     }
   }
 
@@ -138,7 +138,8 @@ package struct PlanRequestReader {
       } else if entry.key.text != request.level, let events = entry.value["events"] {
         problems.append(
           InputProblem(
-            "only \(request.level)s have names before a plan is made", events.span))
+            "`events` can only refer to \(request.level)s, because nothing else has a name before planning",
+            events.span))
       }
     }
   }
@@ -152,7 +153,7 @@ package struct PlanRequestReader {
         problems.append(
           InputProblem(
             "costs.\(entry.key.text) must be a number from 0 to \(PlanCost.mostUnits) with at most "
-              + "six decimals", entry.value.span))
+              + "six decimal places", entry.value.span))
       }
     }
     return costs

@@ -9,45 +9,46 @@ package enum PlanRequestSchema {
 
   /// The whole document, from which the schema is generated and by which a document is checked.
   package static let document = Shape.object(
-    "What a control plane is to keep, and what it may be made of.",
+    "The requirements for a control plane, and the resources available to build it.",
     [
       .init(
         "apiVersion", .choice([ClusterSchema.apiVersion]), isRequired: true,
-        "The version of this grammar."),
+        "The schema version."),
       .init("kind", .choice([kind]), isRequired: true, "The kind of document."),
       .init(
         "metadata",
         .object(
-          "What the cluster will be called.",
-          [.init("name", .text(example: "prod-eu"), "The cluster's name.")]),
-        "What the cluster will be called."),
-      .init("spec", spec, isRequired: true, "What is asked for."),
+          "Metadata of the planned cluster.",
+          [.init("name", .text(example: "prod-eu"), "The cluster name.")]),
+        "Metadata of the planned cluster."),
+      .init("spec", spec, isRequired: true, "The requirements and limits."),
     ])
 
   static let spec = Shape.object(
-    "What is asked for.",
+    "The requirements and limits.",
     [
       .init(
         "zones", .list(of: .either([.text(example: "eu-1a"), zone]), atLeast: 1), isRequired: true,
         "The zones to build in."),
       .init(
         "topology", .choice(PlanRequest.EtcdLayout.allCases.map(\.rawValue)),
-        "Where etcd members may stand; any where nothing is said."),
+        "The etcd topology (default: any)."),
       .init(
         "etcdEndpoints", .choice(EndpointPolicy.allCases.map(\.rawValue)),
-        "Which members a stacked API server lists: its own, or all."),
-      .init("loadBalancers", balancers, "How many balancers there may be."),
-      .init("limits", limits, "How much there may be."),
-      .init("survive", ClusterSchema.survive, "Failures at the same time to survive."),
-      .init("availability", ClusterSchema.availability, "Of writes through the API."),
-      .init("costs", costs, "What one costs."),
-      .init("assumptions", ClusterSchema.assumptions, "How often things fail."),
-      .init("kubernetesVersion", .scalar, "Version of Kubernetes, such as v1.33.2."),
+        "The etcd members that a stacked API server lists: its local member, or all."),
+      .init("loadBalancers", balancers, "The number of load balancers, or a range."),
+      .init("limits", limits, "Upper limits on the cluster size."),
+      .init("survive", ClusterSchema.survive, "The failures that the cluster must survive."),
+      .init("availability", ClusterSchema.availability, "The required availability of API writes."),
+      .init("costs", costs, "The cost per machine and per load balancer."),
+      .init("assumptions", ClusterSchema.assumptions, "The assumed failure rates."),
+      .init("kubernetesVersion", .scalar, "The Kubernetes version, such as v1.33.2."),
       .init(
         "endpoint", .text(example: "k8s.example:6443"),
-        "Where kubelets and clients will connect."),
+        "The control-plane endpoint that kubelets and clients will use."),
       .init(
-        "virtualAddress", .text(example: "10.240.0.4"), "The address that the balancers share."),
+        "virtualAddress", .text(example: "10.240.0.4"),
+        "The virtual IP (VIP) that the load balancers share."),
     ])
 
   private static let count = Shape.integer(0...ClusterSchema.mostOfAnything)
@@ -55,48 +56,53 @@ package enum PlanRequestSchema {
   private static let zone = Shape.object(
     "A zone.",
     [
-      .init("name", .text(example: "eu-1a"), isRequired: true, "Its name."),
-      .init("capacity", count, "The most machines, balancers apart."),
-      .init("costs", costs, "What one costs here."),
-      .init("role", .choice(["normal", "witness"]), "A witness zone holds voters only."),
+      .init("name", .text(example: "eu-1a"), isRequired: true, "The zone name."),
+      .init("capacity", count, "The maximum number of machines, excluding load balancers."),
+      .init("costs", costs, "The costs in this zone."),
+      .init(
+        "role", .choice(["normal", "witness"]),
+        "The zone's role. A witness zone runs only etcd members."),
       .init(
         "machines", .list(of: machine),
-        "Names and addresses that the machines planned here take, in this order."),
+        "Names and addresses for the machines planned in this zone, assigned in order."),
     ])
 
   private static let machine = Shape.object(
-    "A machine that is there, or is to be called so.",
+    "An existing machine, or the name for a new one.",
     [
-      .init("name", .text(example: "master-1"), isRequired: true, "Its name."),
-      .init("address", .text(example: "10.240.0.10"), "Its address."),
+      .init("name", .text(example: "master-1"), isRequired: true, "The machine name."),
+      .init("address", .text(example: "10.240.0.10"), "The machine's address."),
       .init(
         "role", .choice(PlanRequest.Machine.Role.allCases.map(\.rawValue)),
-        "What runs on it; control-plane where nothing is said."),
+        "The machine's role (default: control-plane)."),
     ])
 
   private static let balancers = Shape.either([
     count,
     .object(
-      "How many balancers there may be.",
+      "The allowed number of load balancers.",
       [
-        .init("atLeast", count, "The fewest."), .init("atMost", count, "The most."),
+        .init("atLeast", count, "The minimum number."),
+        .init("atMost", count, "The maximum number."),
         .init(
           "perZone", count,
-          "The most in a zone; spread as evenly as their number allows where nothing is said."),
+          "The maximum per zone (default: spread as evenly as possible)."),
       ]),
   ])
 
   private static let limits = Shape.object(
-    "How much there may be.",
+    "Upper limits on the cluster size.",
     [
-      .init("members", .integer(1...ClusterSchema.mostOfAnything), "The most etcd members."),
-      .init("nodes", .integer(1...ClusterSchema.mostOfAnything), "The most machines."),
+      .init(
+        "members", .integer(1...ClusterSchema.mostOfAnything), "The maximum number of etcd members."
+      ),
+      .init("nodes", .integer(1...ClusterSchema.mostOfAnything), "The maximum number of machines."),
     ])
 
   private static let costs = Shape.object(
-    "What one costs, in whatever unit.",
+    "Unit costs, in any currency or unit.",
     [
-      .init(FailureClass.node.name, .number, "A machine."),
-      .init(FailureClass.loadBalancer.name, .number, "A balancer."),
+      .init(FailureClass.node.name, .number, "The cost of one machine."),
+      .init(FailureClass.loadBalancer.name, .number, "The cost of one load balancer."),
     ])
 }

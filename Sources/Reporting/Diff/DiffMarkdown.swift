@@ -25,7 +25,7 @@ package enum DiffMarkdown {
       }
       lines.append("")
     }
-    lines += list("New", entry.fresh) + list("Gone", entry.gone)
+    lines += list("New findings", entry.fresh) + list("Resolved findings", entry.gone)
     while lines.last?.isEmpty == true { lines.removeLast() }
     return lines
   }

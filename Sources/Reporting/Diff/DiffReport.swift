@@ -111,8 +111,8 @@ package struct DiffReport {
       change == .same && facts.isEmpty && fresh.isEmpty && gone.isEmpty
     }
 
-    /// ` (new)`, ` (gone)`, or nothing.
-    var mark: String { change == .added ? " (new)" : change == .removed ? " (gone)" : "" }
+    /// ` (new)`, ` (removed)`, or nothing.
+    var mark: String { change == .added ? " (new)" : change == .removed ? " (removed)" : "" }
   }
 
   /// By name.
@@ -123,15 +123,20 @@ package struct DiffReport {
   /// Whether anything got worse.
   package var isWorse: Bool { entries.contains { $0.isWorse } }
 
-  /// `1 cluster got worse, 2 are the same`.
+  /// `1 cluster changed, 2 unchanged, no regressions`.
   var summary: String {
     let worse = entries.filter(\.isWorse).count
     let silent = entries.filter(\.isSilent).count
     let other = entries.count - worse - silent
-    var parts: [String] = []
-    if worse > 0 { parts.append("\(worse) worse") }
-    if other > 0 { parts.append("\(other) changed, nothing worse") }
-    if silent > 0 { parts.append("\(silent) the same") }
-    return parts.isEmpty ? "nothing to compare" : parts.joined(separator: "; ")
+    let counts = [(worse, "got worse"), (other, "changed"), (silent, "unchanged")].filter {
+      $0.0 > 0
+    }
+    guard !counts.isEmpty else { return "nothing to compare" }
+    // Findings about files have an entry too, but it is not a cluster.
+    let isClusters = entries.allSatisfy { $0.verdictBefore != nil || $0.verdictAfter != nil }
+    let parts = counts.enumerated().map { index, part in
+      "\(index == 0 && isClusters ? Wording.counted(part.0, "cluster") : String(part.0)) \(part.1)"
+    }
+    return (parts + (worse == 0 && other > 0 ? ["no regressions"] : [])).joined(separator: ", ")
   }
 }

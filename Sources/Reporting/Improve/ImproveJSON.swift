@@ -5,44 +5,46 @@ internal import FaultTolerance
 package enum ImproveJSON {
   /// What the report says, in the shape of `schema improve-report`; its places are in `files`.
   package static func form(_ files: FileTexts) -> JSONForm<ImproveReport> {
-    .report("What haplan improve -o json prints.") {
+    .report("The output of haplan improve -o json.") {
       $0.key("clusters", .list(of: cluster(files)), "The clusters.") { $0.clusters }
     }
   }
 
   private static func cluster(_ files: FileTexts) -> JSONForm<ImproveReport.Entry> {
-    .object("A cluster, and the fewest changes that keep what is asked for.") {
-      $0.key("name", .text, "Its name.") { $0.assessment.cluster.name }
-      $0.key("verdict", .text, "What it survives now.") { $0.assessment.verdict }
-      $0.key("asked", .texts, "What it shall survive, and does not.") { $0.asked }
-      $0.key("promised", .boolean, "Whether its own description asks for it.") {
+    .object("A cluster and the fewest changes that meet its requirements.") {
+      $0.key("name", .text, "The cluster name.") { $0.assessment.cluster.name }
+      $0.key("verdict", .text, "The current summary headline.") { $0.assessment.verdict }
+      $0.key("asked", .texts, "The requirements that are not met yet.") { $0.asked }
+      $0.key("promised", .boolean, "Whether the requirements come from the cluster's own config.") {
         $0.improvement?.goals.isPromised ?? false
       }
-      $0.key("feasible", .boolean, "Whether something does it; null: not known.") {
+      $0.key("feasible", .boolean, "Whether the requirements can be met; null if unknown.") {
         if case .unknown = $0.answer { nil } else { $0.isFeasible }
       }
-      $0.key("optimal", .boolean, "Whether nothing smaller does it.") {
+      $0.key("optimal", .boolean, "Whether the number of changes is proven minimal.") {
         $0.improvement?.isProven ?? $0.isFeasible
       }
-      $0.key("reason", .text, "Why there is no answer.") {
+      $0.key("reason", .text, "The reason why no changes are proposed.") {
         switch $0.answer {
         case .impossible(let reason), .unknown(let reason): reason
         case .kept, .change: nil
         }
       }
-      $0.key("startsFirst", .boolean, "Whether programs have to be made to start before that.") {
+      $0.key("startsFirst", .boolean, "Whether components that fail to start must be fixed first.")
+      {
         $0.assessment.mended != nil
       }
-      $0.key("changes", .list(of: change(files)), "What to do; empty where nothing has to change.")
+      $0.key("changes", .list(of: change(files)), "The changes to make; empty if none are needed.")
       {
         Self.changes($0, \.best)
       }
-      $0.key("then", .text, "What it survives after that.") { entry in
+      $0.key("then", .text, "The summary headline after the changes.") { entry in
         guard case .change(_, let best, _) = entry.answer else { return nil }
         return Assessment(best.cluster).verdict
       }
       $0.key(
-        "next", .list(of: change(files)), "The best of another kind; null where there is none."
+        "next", .list(of: change(files)),
+        "The best alternative set of changes; null if there is none."
       ) {
         guard case .change(_, _, let next?) = $0.answer else { return nil }
         return Self.changes($0) { _ in next }
@@ -63,19 +65,19 @@ package enum ImproveJSON {
 
   private static func change(_ files: FileTexts) -> JSONForm<Change> {
     .object("A change.") {
-      $0.key("action", .choice(TopologyChange.actions), "What is done.") { $0.change.action }
-      $0.key("message", .text, "The same in words.") { $0.text }
-      $0.key("kind", .word, "What the machine is; null where a setting changes.") {
+      $0.key("action", .choice(TopologyChange.actions), "The type of change.") { $0.change.action }
+      $0.key("message", .text, "The change as an instruction.") { $0.text }
+      $0.key("kind", .word, "The role of the machine; null if a setting changes.") {
         $0.change.machine?.kind
       }
-      $0.key("name", .text, "The machine, or the member.") { $0.change.name }
-      $0.key("level", .text, "The level of failure domains.") { $0.level }
-      $0.key("from", .text, "Where it stands.") { $0.change.source }
-      $0.key("to", .text, "Where it goes.") { $0.change.target?.name }
-      $0.key("newDomain", .boolean, "Whether nothing stands there yet.") {
+      $0.key("name", .text, "The name of the machine or etcd member.") { $0.change.name }
+      $0.key("level", .text, "The failure-domain type, such as zone.") { $0.level }
+      $0.key("from", .text, "The current failure domain.") { $0.change.source }
+      $0.key("to", .text, "The target failure domain.") { $0.change.target?.name }
+      $0.key("newDomain", .boolean, "Whether the target failure domain is new.") {
         $0.change.target?.isNew ?? false
       }
-      $0.key("location", .location(in: files), "The place that has to change.") {
+      $0.key("location", .location(in: files), "The location to edit.") {
         $0.change.machine?.span
       }
     }

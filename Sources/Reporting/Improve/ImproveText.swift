@@ -23,7 +23,7 @@ package enum ImproveText {
   private static func mending(_ entry: ImproveReport.Entry, _ terminal: Terminal) -> [String] {
     guard entry.assessment.mended != nil else { return [] }
     return terminal.paragraph(
-      "First mend what keeps programs from starting: haplan check names the lines.")
+      "First fix the settings that keep components from starting; `haplan check` shows them.")
   }
 
   private static func body(
@@ -32,11 +32,11 @@ package enum ImproveText {
     switch entry.answer {
     case .kept(let open):
       let asked = entry.asked.isEmpty ? "" : " (\(Wording.listed(entry.asked)))"
-      let what = entry.assessment.mended == nil ? "Nothing" : "Nothing else"
-      return terminal.paragraph("\(what) has to change: what is asked for is kept\(asked).")
+      let changes = entry.assessment.mended == nil ? "No changes" : "No other changes"
+      return terminal.paragraph("\(changes) needed: all requirements are met\(asked).")
         + (open.flatMap(Self.open).map { terminal.paragraph($0) } ?? [])
     case .impossible(let reason): return terminal.paragraph("Not possible: \(reason)")
-    case .unknown(let reason): return terminal.paragraph("Not known: \(reason)")
+    case .unknown(let reason): return terminal.paragraph("Cannot suggest changes: \(reason)")
     case .change(let improvement, let best, let next):
       return change(entry, improvement, best, files, terminal)
         + (next.map { self.next($0, improvement, terminal) } ?? [])
@@ -47,8 +47,20 @@ package enum ImproveText {
   private static func open(_ improvement: Improvement) -> String? {
     guard let best = improvement.best, let level = improvement.level else { return nil }
     let advice = ImprovementWords(improvement, best).advice
-    return "Whether any 1 \(level) is survived is not known, since not every machine's \(level) is "
-      + "named. To make sure, \(advice)."
+    return "Some machines have no \(level), so it is unknown whether the cluster survives the loss "
+      + "of any 1 \(level). To make sure that it does, \(advice)."
+  }
+
+  /// Returns the purpose of the changes: `survive the loss of any 1 zone, as required`.
+  private static func purpose(_ entry: ImproveReport.Entry, _ goals: ImprovementGoals) -> String {
+    // The availability requirement, if there is one, is the last entry of `asked`.
+    let failures = goals.unavailability == nil ? entry.asked : Array(entry.asked.dropLast())
+    let survival =
+      "survive \(ImprovementWords.loss(of: failures))"
+      + (goals.isPromised && goals.unavailability == nil ? ", as required" : "")
+    return Wording.listed(
+      (failures.isEmpty ? [] : [survival])
+        + (goals.unavailability == nil ? [] : ["meet the required availability"]))
   }
 
   private static func change(
@@ -56,15 +68,13 @@ package enum ImproveText {
     _ files: FileTexts, _ terminal: Terminal
   ) -> [String] {
     let words = ImprovementWords(improvement, best)
-    let goal = Wording.listed(entry.asked)
-    let promised = improvement.goals.isPromised ? ", as promised" : ""
+    let goal = purpose(entry, improvement.goals)
     let count = Wording.counted(best.count, "change")
     let verb = best.count == 1 ? "is" : "are"
-    let proof = improvement.isProven ? "\(verb) the least" : "\(verb) enough"
     let title =
       best.count == 0
-      ? "To survive \(goal)\(promised), it only matters where machines stand:"
-      : "To survive \(goal)\(promised), \(count) \(proof):"
+      ? "Only the placement of the machines matters to \(goal):"
+      : "\(count) \(verb) \(improvement.isProven ? "needed" : "enough") to \(goal):"
     var lines = [""] + terminal.paragraph(title, .strong)
     for (index, step) in words.steps.enumerated() {
       let place = step.change.machine?.span.map { " (\(files.place($0)))" } ?? ""
@@ -74,11 +84,11 @@ package enum ImproveText {
     }
     let spread = words.spread.map { " (\($0))" } ?? ""
     let notes = [
-      "Then it \(Assessment(best.cluster).verdict)\(spread).",
+      "Result: \(Assessment(best.cluster).verdict)\(spread).",
       ImprovementWords.limit(of: improvement),
       improvement.needsWitnessAlone(best)
-        ? "In the further \(improvement.level ?? "zone") an etcd member alone is enough: a small "
-          + "machine that breaks ties." : nil,
+        ? "The new \(improvement.level ?? "zone") needs only an etcd member, on a small machine, "
+          + "as a tiebreaker." : nil,
     ]
     return lines + [""] + terminal.paragraph(notes.compactMap(\.self).joined(separator: " "))
   }
@@ -89,8 +99,8 @@ package enum ImproveText {
     let words = ImprovementWords(improvement, option)
     let kind =
       improvement.best?.opensDomains == true && !option.opensDomains
-      ? "Without a further \(improvement.level ?? "zone")" : "Next best"
+      ? "Without a new \(improvement.level ?? "zone")" : "Alternative"
     return terminal.paragraph(
-      "\(kind), \(Wording.counted(option.count, "change")): \(words.advice).")
+      "\(kind) (\(Wording.counted(option.count, "change"))): \(words.advice).")
   }
 }

@@ -23,7 +23,7 @@ package enum WhatIfText {
         + remainder(left, terminal)
     case .sides(let sides, let shared):
       let split = sides.map { $0.names.joined(separator: ", ") }.joined(separator: " | ")
-      return strong(heading(entry) + ", split into \(split)")
+      return strong(heading(entry) + ", partitioned into \(split)")
         + sides.flatMap { lines(of: $0, terminal) } + [""]
         + terminal.paragraph(quorumRemark(shared))
     case .scenarios(let scenarios): return sweep(entry, scenarios, terminal)
@@ -51,11 +51,13 @@ package enum WhatIfText {
   private static func rows(_ outcomes: [Outcome], _ terminal: Terminal) -> [String] {
     let names = outcomes.map(\.service.spoken)
     let nameWidth = names.map(\.count).max() ?? 0
-    let statusWidth = outcomes.map(\.status.name.count).max() ?? 0
+    let statuses = outcomes.map { $0.status == .works ? "up" : $0.status.name }
+    let statusWidth = statuses.map(\.count).max() ?? 0
     let rest = String(repeating: " ", count: nameWidth + statusWidth + 6)
-    return zip(names, outcomes).flatMap { name, outcome in
+    return zip(zip(names, statuses), outcomes).flatMap { cells, outcome in
+      let (name, status) = cells
       let isDown = outcome.status == .down
-      let (mark, status) = (isDown ? "x " : "  ", outcome.status.name)
+      let mark = isDown ? "x " : "  "
       let padded = Terminal.padded(status, statusWidth)
       return terminal.paragraph(
         outcome.why,
@@ -67,13 +69,13 @@ package enum WhatIfText {
   private static func remainder(_ left: [WhatIfReport.Left], _ terminal: Terminal) -> [String] {
     guard !left.isEmpty else { return [] }
     let spare = left.filter { $0.count > 0 }.map {
-      Wording.counted($0.count, Wording.noun(of: $0.failureClass))
+      Wording.counted($0.count, "more \(Wording.noun(of: $0.failureClass))")
     }
     let none = left.filter { $0.count == 0 }.map { Wording.noun(of: $0.failureClass) }
-    let parts =
-      (spare.isEmpty ? [] : ["any \(Wording.listed(spare, "or"))"])
-      + (none.isEmpty ? [] : ["no \(Wording.listed(none, "or"))"])
-    return terminal.paragraph("May still fail: \(parts.joined(separator: "; ")).")
+    let outage = "more \(Wording.listed(none, "or")) failure can cause an outage."
+    guard !spare.isEmpty else { return terminal.paragraph("No redundancy left: one \(outage)") }
+    return terminal.paragraph(
+      "Can still lose \(Wording.listed(spare, "or"))." + (none.isEmpty ? "" : " One \(outage)"))
   }
 
   private static func lines(of side: WhatIfReport.Side, _ terminal: Terminal) -> [String] {
@@ -82,19 +84,22 @@ package enum WhatIfText {
       switch write {
       case .works: "clients here can write"
       case .down: "clients here cannot write"
-      default: "whether clients here can write is not known"
+      default: "unknown whether clients here can write"
       }
     return [""]
-      + terminal.paragraph("On the side of \(side.names.joined(separator: ", ")): \(clients)")
+      + terminal.paragraph("Side \(side.names.joined(separator: ", ")): \(clients)")
       + rows(side.services, terminal)
   }
 
   private static func quorumRemark(_ shared: [String]) -> String {
     guard !shared.isEmpty else {
-      return "Every voter is on one side: at most one side can have quorum."
+      return "No voting member is on more than one side, so at most one side can have quorum."
     }
-    return "On several sides, so that more than one may seem to have quorum: "
-      + shared.joined(separator: ", ") + ". Name their zones or nodes on one side."
+    let (verb, their) =
+      shared.count == 1 ? ("is", "its zone or node") : ("are", "their zones or nodes")
+    return
+      "\(Wording.listed(shared)) \(verb) on several sides, so more than one side may appear to "
+      + "have quorum. List \(their) on one side of --partition."
   }
 
   // MARK: Sweeps
@@ -108,29 +113,29 @@ package enum WhatIfText {
     let isKnown = scenarios.contains { $0.services.contains { $0.status.reason == nil } }
     guard entry.gap == nil || isKnown else {
       return terminal.paragraph(
-        "\(heading(entry)): what \(isPairs ? "pairs of failures" : "single failures") stop is not "
-          + "known: \(entry.gap ?? "")", .strong)
+        "\(heading(entry)): the effect of \(isPairs ? "double" : "single") failures is unknown "
+          + "(\(entry.gap ?? ""))", .strong)
     }
-    let stop = bad.count == 1 ? "stops" : "stop"
-    let alone = isPairs ? " that neither of the two stops alone" : ""
+    let cause = bad.count == 1 ? "causes" : "cause"
+    let alone = isPairs ? " that neither failure causes alone" : ""
     let counted =
-      "\(Wording.counted(scenarios.count, kind)), \(bad.count) \(stop) something\(alone)"
-    let open = entry.gap.map { "; more is not known: \($0)" } ?? ""
+      "\(bad.count) of \(Wording.counted(scenarios.count, kind)) \(cause) an outage\(alone)"
+    let open = entry.gap.map { "; there may be more (\($0))" } ?? ""
     var lines = terminal.paragraph("\(heading(entry)): \(counted)\(open)", .strong)
     lines += ground(of: entry, terminal)
     for scenario in bad.prefix(mostScenarios) {
-      let names = Wording.listed(scenario.failed.map(Wording.spokenWithClass))
-      let verb = scenario.failed.count == 1 ? "stops" : "stop"
+      let names = scenario.failed.map(Wording.spokenWithClass).joined(separator: " plus ")
       // The mark is that of the table: one loss is enough.
       lines += terminal.paragraph(
-        "\(names) \(verb) \(listed(scenario.stopped))", first: isPairs ? "  " : "x ", rest: "  ",
+        "losing \(names) takes down \(listed(scenario.stopped))", first: isPairs ? "  " : "x ",
+        rest: "  ",
         isPairs ? nil : .error)
       if let first = scenario.services.first(where: { $0.service == scenario.stopped.first }) {
         lines += terminal.paragraph(first.why, first: "    ", rest: "    ")
       }
     }
     if bad.count > mostScenarios {
-      lines.append("  and \(bad.count - mostScenarios) more; -o json lists all")
+      lines.append("  and \(bad.count - mostScenarios) more (use -o json to list them all)")
     }
     return lines
   }

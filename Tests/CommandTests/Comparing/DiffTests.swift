@@ -36,15 +36,16 @@ import Testing
     #expect(try facts(better)["tolerance/api-write/zone"] == ["0", "1", "better"])
     let text = try Haplan.run(["diff", "old.yaml", "new.yaml"], cwd: folder.url)
     #expect(
-      text.stdout.contains("worse   zones that may fail (every service): 1 → 0\n"))
-    #expect(text.stdout.contains("what stops it alone (every service): none → zone a\n"))
+      text.stdout.contains("worse   zones that can be lost (every service): 1 → 0\n"))
+    #expect(text.stdout.contains("single points of failure (every service): none → zone a\n"))
     #expect(text.stdout.contains("new     warning[two-zone-control-plane] new.yaml:"))
     let markdown = try Haplan.run(
       ["diff", "-o", "markdown", "old.yaml", "new.yaml"], cwd: folder.url)
-    #expect(markdown.stdout.contains("zones that may fail (every service) | 1 | 0 | **worse** |"))
+    #expect(
+      markdown.stdout.contains("zones that can be lost (every service) | 1 | 0 | **worse** |"))
     let same = try Haplan.run(["diff", "old.yaml", "old.yaml"], cwd: folder.url)
     #expect(same.status == 0)
-    #expect(same.stdout == "1 the same\n")
+    #expect(same.stdout == "1 cluster unchanged\n")
   }
 
   @Test func `where nothing tells of etcd, a master less is worse`() throws {
@@ -89,7 +90,7 @@ import Testing
       try folder.write("\(side)/twin/y.yaml", Self.before)
     }
     let same = try Haplan.run(["diff", "old", "new"], cwd: folder.url)
-    #expect(same.stdout == "3 the same\n")
+    #expect(same.stdout == "3 clusters unchanged\n")
     try folder.write("new/twin/y.yaml", Self.after)
     try folder.write("new/b.yaml", Specs.twoMembers)
     try FileManager.default.removeItem(at: folder.file("new/a.yaml"))
@@ -148,7 +149,7 @@ import Testing
     try folder.write("deep/c ü.yaml", Self.after)
     let here = try Haplan.run(["diff", "--rev", "HEAD", "deep"], cwd: folder.url)
     #expect(here.status == 1)
-    #expect(here.stdout.contains("zones that may fail (every service): 1 → 0"))
+    #expect(here.stdout.contains("zones that can be lost (every service): 1 → 0"))
     let commit = "git checkout -q -b change; git commit -q -a -m two; git checkout -q main"
     #expect(try Haplan.shell(commit, [], cwd: folder.url).status == 0)
     for range in ["main..change", "main...change"] {

@@ -58,7 +58,7 @@ import Testing
     let check = "[ \"$(leads https://10.7.0.3:2380)\" = no ] && echo moved"
     let result = try play(status(form, leader: nil), "leader_id || echo unknown; \(check)")
     #expect(result.stdout == "unknown\n" && result.status != 0, "\(result.stdout)")
-    #expect(result.stderr.contains("no member says that it leads"))
+    #expect(result.stderr.contains("no leader found"))
   }
 
   @Test func `the page asks just so`() throws {

@@ -106,7 +106,7 @@ import Testing
         "unfreeze the cluster",
       ])
     let remarks = try #require(try result.json()["remarks"] as? [String])
-    #expect(remarks.contains { $0.hasPrefix("m2 of TO is another machine") })
+    #expect(remarks.contains { $0.hasPrefix("m2 in TO is not the same machine") })
   }
 
   @Test func `nothing to do is no failure`() throws {
@@ -117,10 +117,10 @@ import Testing
 
   @Test(arguments: [
     (
-      ["--dead", "e2,e3"], "etcd has no quorum: 1 of its 3 voters answer, and 2 must",
-      "bring 1 more"
+      ["--dead", "e2,e3"], "etcd has no quorum (1 of 3 voting members up, 2 required)",
+      "bring back 1 more"
     ),
-    ([], "e1 votes in FROM and is a learner in TO", "let another member"),
+    ([], "e1 is a voting member in FROM and a learner in TO", "make another member"),
   ])
   func `what is not possible says why, and what would help`(
     _ words: [String], _ reason: String, _ change: String
@@ -132,7 +132,7 @@ import Testing
     let result = try migrate(MigrationCase.members([1, 2, 3]), to, words)
     #expect(result.status == 1)
     #expect(result.stdout.contains("Not possible: \(reason)"), "\(result.stdout)")
-    #expect(result.stdout.contains("Least change: \(change)"))
+    #expect(result.stdout.contains("To proceed: \(change)"))
     let json = try migrate(MigrationCase.members([1, 2, 3]), to, words + ["-o", "json"]).json()
     #expect(json["feasible"] as? Bool == false)
     #expect((json["steps"] as? [Any])?.isEmpty == true)
@@ -141,8 +141,8 @@ import Testing
   @Test(arguments: [
     (["from.yaml", "no-such-file"], "cannot be opened"),
     (["from.yaml", "empty.txt"], "the file is empty"),
-    (["kubeadm.yaml", "from.yaml"], "FROM (kubeadm) does not state all members"),
-    (["from.yaml", "to.yaml", "--dead", "e9"], "FROM has no such member; it has e1"),
+    (["kubeadm.yaml", "from.yaml"], "FROM (kubeadm) does not list every etcd member"),
+    (["from.yaml", "to.yaml", "--dead", "e9"], "no such member in FROM (available: e1"),
     (["from.yaml", "to.yaml", "--tool", "salt"], "salt"), (["from.yaml"], "to"),
   ])
   func `what cannot be compared ends with 2`(_ words: [String], _ message: String) throws {
@@ -191,12 +191,12 @@ import Testing
     #expect((removal["run"] as? [String]) == ["again etcdctl member remove bb9"])
     let open = try resume(to, after)
     #expect(open.status == 1)
-    #expect(open.stdout.contains("nothing tells whether e3 was replaced already"))
+    #expect(open.stdout.contains("cannot determine whether e3 was already replaced"))
     #expect(try resume(before, MigrationCase.list("1 2 ~3")).json()["resumeAt"] as? Int != 1)
   }
 
   @Test(arguments: [
-    ("1 2 7", "has a member e7, of which neither FROM nor TO knows"),
+    ("1 2 7", "has a member, e7, that is in neither FROM nor TO"),
     ("1 3", "which this migration never passes through"),
   ])
   func `a running etcd that is elsewhere stops it`(_ live: String, _ reason: String) throws {
@@ -217,7 +217,7 @@ import Testing
     let result = try Haplan.run(
       ["migrate", "from.yaml", "to.yaml", "--live", "live"], cwd: folder.url)
     #expect(result.status == 1)
-    #expect(result.stdout.contains("e2 does not answer"))
+    #expect(result.stdout.contains("e2 is unreachable"))
     #expect(result.stdout.contains("--dead e2"))
   }
 }

@@ -129,7 +129,7 @@ import Testing
       ["--tool", tool], MigrationCase.stacked([(1, "a")], version: version),
       MigrationCase.stacked([(1, "a"), (2, "b"), (3, "c")], version: version))
     #expect(result.status == 1)
-    #expect(result.stdout.contains("as a voter before it runs"))
+    #expect(result.stdout.contains("as a voting member before starting it"))
     #expect(result.stdout.contains("--accept-outage"))
   }
 
@@ -198,7 +198,7 @@ import Testing
     let result = try Haplan.run(words)
     #expect(result.status == 2)
     #expect(result.stdout.isEmpty)
-    #expect(result.stderr.contains("runs the members of etcd itself"), "\(result.stderr)")
+    #expect(result.stderr.contains("which manages etcd itself"), "\(result.stderr)")
   }
 
   /// remove-node.yml takes a machine away whole.
@@ -206,7 +206,7 @@ import Testing
     let side = Self.sides[2]
     let result = try text(["--tool", "kubespray"], side.from, side.to)
     #expect(result.status == 1)
-    #expect(result.stdout.contains("takes the whole machine"), "\(result.stdout)")
+    #expect(result.stdout.contains("adds and removes an etcd member only"), "\(result.stdout)")
   }
 
   /// Each worker reaches the masters by a list that is written when kubespray runs on it.
@@ -247,10 +247,12 @@ import Testing
     let even = try text(
       ["--tool", "cluster-api"], Self.sides[0].from, MigrationCase.stacked([(1, "a"), (2, "b")]))
     #expect(even.status == 1)
-    #expect(even.stdout.contains("refuses an even number"))
+    #expect(even.stdout.contains("rejects an even number"))
     let external = try text(["--tool", "cluster-api"], Self.sides[2].from, Self.sides[2].to)
     #expect(external.status == 1)
-    #expect(external.stdout.contains("refuses a change between local\nand external etcd"))
+    #expect(
+      external.stdout.replacing("\n", with: " ").contains(
+        "rejects a switch between local and external etcd"))
   }
 
   @Test func `one machine of Cluster API becomes three by its number of replicas`() throws {

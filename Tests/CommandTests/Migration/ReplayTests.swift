@@ -144,7 +144,7 @@ import Testing
 
   /// Whether the page expects a member not to answer.
   private static func isDegraded(_ check: [String: Any]) -> Bool {
-    (check["expect"] as? String)?.contains("every member but") ?? false
+    (check["expect"] as? String)?.contains("every member except") ?? false
   }
 
   /// What etcdctl checks must succeed, where no member is expected to be dead.

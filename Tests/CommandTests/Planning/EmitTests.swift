@@ -66,9 +66,9 @@ import Testing
       for path in try plan.files {
         let lines = try plan.text(path).split(separator: "\n", omittingEmptySubsequences: false)
         for (index, line) in lines.enumerated() where Self.isOpen(line) {
-          let mark = "# replace: address "
+          let marks = ["# replace: address of ", "# replace: VIP of "]
           #expect(
-            line.contains(mark) || index > 0 && lines[index - 1].hasPrefix(mark),
+            marks.contains { line.contains($0) || index > 0 && lines[index - 1].hasPrefix($0) },
             "\(plan), \(path): \(line)")
           count += 1
         }
@@ -150,14 +150,17 @@ import Testing
     (["--emit", "kubeadm"], "--output-folder"),
     (["--output-folder", "x"], "--emit"),
     (["--emit", "ansible", "--output-folder", "x"], "it knows kubeadm, systemd"),
-    (["--emit", "kubeadm,systemd", "--output-folder", "x"], "both run the control plane"),
+    (["--emit", "kubeadm,systemd", "--output-folder", "x"], "both manage the control plane"),
     (["--emit", "haproxy", "--emit", "nginx", "--output-folder", "x"], "choose one"),
     (["--emit", "keepalived", "--output-folder", "x"], "--load-balancers 2"),
     (
       ["--emit", "kubeadm", "--output-folder", "x", "--kubernetes-version", "v1.21.0"],
-      "1.22 and later"
+      "1.22 or later"
     ),
-    (["--emit", "kubeadm", "--output-folder", "x", "--kubernetes-version", "new"], "no version"),
+    (
+      ["--emit", "kubeadm", "--output-folder", "x", "--kubernetes-version", "new"],
+      "not a Kubernetes version"
+    ),
   ])
   func `what cannot be emitted is said`(_ words: [String], _ message: String) throws {
     let result = try Haplan.run(Self.plan + words)
@@ -180,7 +183,7 @@ import Testing
     let words = ["plan", "-", "--emit", "haproxy", "--output-folder", folder.file("out").path]
     let result = try Haplan.run(words + ["--load-balancers", "1"], text: request)
     #expect(result.status == 2)
-    #expect(result.stderr.contains("documentation addresses for 253 machines"))
+    #expect(result.stderr.contains("placeholder addresses for only 253 machines"))
     #expect(!FileManager.default.fileExists(atPath: folder.file("out").path))
   }
 

@@ -15,9 +15,11 @@ import Testing
     let words = ["improve", "shop.yaml", "--survive", "1 zone"]
     let text = try Haplan.run(words, cwd: folder.url)
     #expect(text.status == 0, "\(text.stderr)")
-    #expect(text.stdout.contains("2 changes are the least:"), "\(text.stdout)")
-    #expect(text.stdout.contains("m2 moves from zone a to zone c, which is new (shop.yaml:8:"))
-    #expect(text.stdout.contains("Two zones cannot\ndo this with any number of members."))
+    #expect(text.stdout.contains("2 changes are needed to survive"), "\(text.stdout)")
+    #expect(text.stdout.contains("move m2 from zone a to new zone c (shop.yaml:8:"))
+    #expect(
+      text.stdout.replacing("\n", with: " ").contains(
+        "Two zones are not enough, however many etcd members they have."))
     let report = try Haplan.run(words + ["-o", "json"], cwd: folder.url).json()
     let cluster = try #require((report["clusters"] as? [[String: Any]])?.first)
     #expect(cluster["feasible"] as? Bool == true && cluster["optimal"] as? Bool == true)
@@ -53,27 +55,27 @@ import Testing
     let yaml = try Haplan.run(words + ["-o", "yaml"], cwd: folder.url)
     #expect(yaml.status == 0, "\(yaml.stderr)")
     let again = try Haplan.run(["improve", "-", "--survive", asked], text: yaml.stdout)
-    #expect(again.stdout.contains("Nothing has to change"), "\(yaml.stdout)\n\(again.stdout)")
+    #expect(again.stdout.contains("No changes needed"), "\(yaml.stdout)\n\(again.stdout)")
     let diff = try Haplan.run(words + ["--diff"], cwd: folder.url)
     #expect(diff.status == 1 && diff.stderr.isEmpty, "\(diff.stderr)")
     try folder.write("change.diff", diff.stdout)
     let patch = try Haplan.shell("patch -p1 < change.diff", ["sh"], cwd: folder.url)
     #expect(patch.status == 0, "\(diff.stdout)\n\(patch.stdout)")
     let edited = try Haplan.run(words, cwd: folder.url)
-    #expect(edited.stdout.contains("Nothing has to change"), "\(diff.stdout)\n\(edited.stdout)")
+    #expect(edited.stdout.contains("No changes needed"), "\(diff.stdout)\n\(edited.stdout)")
   }
 
   @Test func `the table, the finding and the command say the same`() throws {
     let path = "examples/bad/two-zones"
     let advice =
-      "ove one balancer of zone a to zone b and move one master of zone a to a further zone c"
+      "ove master-2 to a third zone and lb-2 to zone b"
     let check = try Haplan.run(["check", path]).stdout
     #expect(check.contains("help: m\(advice)"), "\(check)")
     let table = try Haplan.run(["table", "-o", "markdown", path]).stdout
     #expect(table.contains("M\(advice)"), "\(table)")
     let text = try Haplan.run(["improve", path]).stdout
-    #expect(text.contains("lb-2 moves from zone a to zone b"), "\(text)")
-    #expect(text.contains("master-2 moves from zone a to zone c, which is new"))
+    #expect(text.contains("move lb-2 from zone a to zone b"), "\(text)")
+    #expect(text.contains("move master-2 from zone a to new zone c"))
   }
 
   /// No machine is added where flags keep the standbys from starting.
@@ -83,8 +85,9 @@ import Testing
       named: "n", "controlPlane:", "  nodes:", "    - {name: m1}", "    - {name: m2, \(refused)}",
       "    - {name: m3, \(refused)}", "etcd: stacked")
     let text = try Haplan.run(["check", "-"], text: spec).stdout
-    #expect(text.contains("x n: survives no machine failure: m1 stops it alone\n"), "\(text)")
-    #expect(text.contains("settings with which kube-controller-manager on m2"), "\(text)")
+    #expect(
+      text.contains("x n: not highly available: m1 is a single point of failure\n"), "\(text)")
+    #expect(text.contains("settings that keep kube-controller-manager on m2"), "\(text)")
     #expect(!text.contains("leader-elect-durations-differ"), "\(text)")
   }
 
@@ -100,7 +103,7 @@ import Testing
         "etcd: {topology: external, members: [\(members.joined(separator: ", "))]}"))
     let way = try Haplan.run(["migrate", "ring.yaml", "--survive", "1 zone"], cwd: folder.url)
     #expect(way.status == 0, "\(way.stderr)")
-    #expect(way.stdout.contains("etcd-2 moves from zone a to zone c\n"), "\(way.stdout)")
+    #expect(way.stdout.contains("move etcd-2 from zone a to zone c\n"), "\(way.stdout)")
     #expect(way.stdout.contains("remove-member etcd-2"))
     #expect(try Haplan.run(["migrate", "ring.yaml"], cwd: folder.url).status == 2)
   }
@@ -108,7 +111,7 @@ import Testing
   @Test func `what cannot be asked, or answered`() throws {
     let spec = Specs.spec(named: "n", "controlPlane: {zones: {a: 1, b: 1, c: 1}}", "etcd: stacked")
     let unknown = try Haplan.run(["improve", "-", "--survive", "1 rakc"], text: spec)
-    #expect(unknown.status == 2 && unknown.stderr.contains("nothing stands in a rakc"))
+    #expect(unknown.status == 2 && unknown.stderr.contains("failure domain `rakc`"))
     let partial = try Haplan.run(
       ["improve", "-", "--survive", "1 node"],
       text: "apiVersion: kubeadm.k8s.io/v1beta4\nkind: ClusterConfiguration\n")
@@ -116,10 +119,11 @@ import Testing
     let open = try Haplan.run(
       ["improve", "-"], text: Specs.spec(named: "n", "controlPlane: {count: 3}", "etcd: stacked"))
     #expect(
-      open.stdout.contains("make sure, spread the 3 masters over 3 zones (1-1-1)."),
+      open.stdout.replacing("\n", with: " ").contains(
+        "spread the 3 control-plane nodes across 3 zones (1-1-1)."),
       "\(open.stdout)")
     let kept = try Haplan.run(["improve", "-"], text: spec)
-    #expect(kept.status == 0 && kept.stdout.contains("Nothing has to change"), "\(kept.stdout)")
+    #expect(kept.status == 0 && kept.stdout.contains("No changes needed"), "\(kept.stdout)")
   }
 
   /// Whatever one loss stops has an answer, however it is described.
@@ -128,7 +132,7 @@ import Testing
     let report = try Haplan.run(["improve", "-o", "json", example.path]).json()
     for cluster in try #require(report["clusters"] as? [[String: Any]]) {
       let verdict = cluster["verdict"] as? String ?? ""
-      guard verdict.contains("does not survive") || verdict.contains("survives no") else {
+      guard verdict.contains("but not of") || verdict.contains("single point of failure") else {
         continue
       }
       // One computer runs all of kind: the answer is that nothing helps.
@@ -206,15 +210,15 @@ import Testing
   @Test(arguments: [
     (
       ["etcd:", "  topology: stacked", "  members: [{name: e1, node: m1}, {name: e2, node: m2}]"],
-      "m3, a master without a member of etcd, gets one"
+      "run an etcd member on m3"
     ),
     (
       ["etcd:", "  topology: stacked", "  members: [{name: m1, node: m1}]"],
-      "m2 and m3, masters without a member of etcd, get one each"
+      "run an etcd member on each of m2 and m3"
     ),
     (
       ["etcd: stacked", "sources: [{path: haproxy.cfg}]"],
-      "haproxy sends to every API server listed there"
+      "make haproxy route to every listed API server"
     ),
   ]) func `no machine is added where one stands ready`(_ lines: [String], _ step: String) throws {
     let folder = try Folder()
@@ -229,6 +233,6 @@ import Testing
         + (["controlPlane: {nodes: [\(nodes)]}"] + lines).map { "  \($0)\n" }.joined())
     let result = try Haplan.run(["improve", "n.yaml"], cwd: folder.url)
     #expect(result.stdout.contains(step), "\(result)")
-    #expect(!result.stdout.contains("is added"), "\(result)")
+    #expect(!result.stdout.contains(". add "), "\(result)")
   }
 }

@@ -38,15 +38,15 @@ import Testing
     let words = ["plan", "-", "--search-steps", "4000", "-o"]
     let text = try Haplan.run(words + ["text"], text: Self.long)
     #expect(text.status == 0)
-    #expect(text.stdout.contains("the best found in 4000 steps"))
-    #expect(text.stdout.contains("there may be a\ncheaper one, by "))
+    #expect(text.stdout.contains("the search stopped at 4000 steps"))
+    #expect(text.stdout.replacing("\n", with: " ").contains("another may be cheaper by up to "))
     let json = try Haplan.run(words + ["json"], text: Self.long)
     let report = try json.json()
     #expect(report["optimal"] as? Bool == false)
     let cost = try #require(report["cost"] as? Int)
     let least = try #require(report["leastCost"] as? Int)
     #expect(least > 0 && least < cost)
-    #expect(json.stderr.contains("the best found in 4000 steps"))
+    #expect(json.stderr.contains("the search stopped at 4000 steps"))
   }
 
   @Test func `a search that found nothing in time does not say that there is nothing`() throws {
@@ -59,7 +59,7 @@ import Testing
 
         """)
     let text = try Haplan.run(words + ["-o", "text"], text: Self.long)
-    #expect(text.status == 2 && text.stdout.hasPrefix("long: nothing found\n"))
+    #expect(text.status == 2 && text.stdout.hasPrefix("long: no placement found\n"))
     #expect(try Haplan.run(["plan", "--zones", "a", "--search-steps", "0"]).status == 2)
   }
 
@@ -79,7 +79,7 @@ import Testing
     let shown = try Haplan.shell(
       "script -qec \"$1 \(words) >/dev/null\" /dev/null </dev/null", ["sh", Haplan.binary.path])
     #expect(shown.stdout.contains("searching for "), "\(shown.stdout)")
-    #expect(shown.stdout.contains("% of what it may do"))
+    #expect(shown.stdout.contains("% of the search limit"))
     // The line is gone at the end.
     #expect(shown.stdout.hasSuffix("\r\u{1B}[K") || shown.stdout.contains("\r\u{1B}[Khaplan: "))
   }
@@ -87,25 +87,27 @@ import Testing
   @Test(arguments: [
     (
       ["--zones", "a,b,c", "--survive", "3 zones"],
-      "3 zones can never survive the loss of any 3: whichever hold half of the voters or more stop "
-        + "the quorum; 4 further zones would do"
+      "a cluster in 3 zones cannot survive the loss of any 3, because some 3 hold at least half "
+        + "of the etcd members; it is possible with 4 more zones"
     ),
     (
       ["--zones", "a,b,c", "--survive", "1 zone", "--nodes", "2"],
-      "1 zone cannot be survived within the limits; 3 machines would do"
+      "no placement within the limits meets the requirement \"1 zone\"; it is possible with 3 machines"
     ),
     (
       ["--zones", "a,b,c", "--survive", "1 zone", "--members", "2"],
-      "1 zone cannot be survived within the limits; 3 members would do"
+      "no placement within the limits meets the requirement \"1 zone\"; it is possible with "
+        + "3 etcd members"
     ),
     (
       ["--zones", "a,b,c", "--survive", "1 zone", "--members", "2", "--nodes", "2"],
-      "1 zone cannot be survived within the limits; 3 members on as many machines as they need would "
-        + "do"
+      "no placement within the limits meets the requirement \"1 zone\"; it is possible with "
+        + "3 etcd members and enough machines for them"
     ),
     (
       ["--zones", "a,b", "--load-balancers", "1", "--survive", "1 load-balancer"],
-      "1 load-balancer cannot be survived within the limits; up to 2 balancers would do"
+      "no placement within the limits meets the requirement \"1 load-balancer\"; it is possible "
+        + "with up to 2 load balancers"
     ),
   ])
   func `the least change that helps`(_ words: [String], _ reason: String) throws {
@@ -120,10 +122,12 @@ import Testing
     let result = try Haplan.run(
       ["plan", "-", "-o", "text", "--survive", "1 zone", "--survive", "1 load-balancer"],
       text: PlanTests.request)
-    #expect(result.stdout.contains("  1 member, stacked: cannot survive 1 zone\n"))
-    #expect(result.stdout.contains("  1 balancer: cannot survive 1 zone\n"))
+    #expect(
+      result.stdout.contains("  1 etcd member (stacked): cannot meet the requirement \"1 zone\"\n"))
+    #expect(result.stdout.contains("  1 load balancer: cannot meet the requirement \"1 zone\"\n"))
     // A third balancer is what buys the most: 39 for 36, and 12.1 minutes for 53.8.
-    let third = "3 control-plane nodes, 3 etcd members (stacked), 3 balancers: costs 3 more, down "
+    let third =
+      "3 control-plane nodes, 3 etcd members (stacked), 3 load balancers: costs 3 more, down "
     let words = result.stdout.split(whereSeparator: \.isWhitespace).joined(separator: " ")
     #expect(words.contains(third), "\(result.stdout)")
   }
@@ -132,10 +136,10 @@ import Testing
     let words = ["plan", "--zones", "a,b,c", "--survive", "zone=1", "--availability", "99.99%"]
     for output in ["yaml", "json"] {
       let result = try Haplan.run(words + ["-o", output])
-      #expect(result.status == 0 && result.stderr.contains("Nothing is assumed to fail"))
+      #expect(result.status == 0 && result.stderr.contains("availability was not checked"))
     }
     let text = try Haplan.run(words + ["-o", "text"])
-    #expect(text.stdout.contains("Nothing is assumed to fail") && text.stderr.isEmpty)
-    #expect(!text.stdout.contains("the availability: nothing"))
+    #expect(text.stdout.contains("availability was not checked") && text.stderr.isEmpty)
+    #expect(!text.stdout.contains("availability: no extra cost"))
   }
 }

@@ -63,11 +63,11 @@ import Testing
   @Test func `what cannot be had is said, with the cure, and the status is 1`() throws {
     let result = try Haplan.run(["plan", "--zones", "a,b", "--survive", "zone=1"])
     #expect(result.status == 1 && result.stdout.isEmpty)
-    #expect(result.stderr.contains("2 zones can never survive the loss of either"))
-    #expect(result.stderr.contains("a third zone with one etcd member would do"))
+    #expect(result.stderr.contains("2 zones cannot survive the loss of either"))
+    #expect(result.stderr.contains("possible with a third zone that runs one etcd member"))
     let alone = try Haplan.run(["plan", "--zones", "a", "--survive", "zone=1"])
     #expect(alone.status == 1)
-    #expect(alone.stderr.contains("1 zone can never survive its own loss"))
+    #expect(alone.stderr.contains("1 zone cannot survive the loss of that zone"))
     let report = try Haplan.run(["plan", "--zones", "a,b", "--survive", "zone=1", "-o", "json"])
     #expect(report.status == 1)
     #expect(try report.json()["feasible"] as? Bool == false)
@@ -88,7 +88,7 @@ import Testing
       """
     let result = try Haplan.run(["plan", "-", "-o", "text"], text: spec)
     #expect(result.status == 1)
-    #expect(result.stdout.hasPrefix("two: not possible\n2 zones can never survive"))
+    #expect(result.stdout.hasPrefix("two: not possible\na cluster in 2 zones cannot survive"))
   }
 
   /// Machines that are in the right zones stay, by their own names.
@@ -136,7 +136,7 @@ import Testing
     let text = try Haplan.run(words + ["--fewest-changes", "-o", "text"], cwd: folder.url)
     #expect(text.status == 0, "\(text.stderr)")
     #expect(text.stdout.contains("5 etcd members (external)"))
-    #expect(text.stdout.contains("proven the fewest changes: 1 machine moved"), "\(text.stdout)")
+    #expect(text.stdout.contains("fewest possible changes: 1 machine moved"), "\(text.stdout)")
     let cheapest = try Haplan.run(words + ["-o", "text"], cwd: folder.url).stdout
     #expect(cheapest.contains("3 etcd members"))
     #expect(try Haplan.run(["plan", "--zones", "a", "--fewest-changes"]).status == 2)
@@ -164,9 +164,9 @@ import Testing
 
   @Test func `nothing asked for is said`() throws {
     let text = try Haplan.run(["plan", "--zones", "a", "-o", "text"])
-    #expect(text.stdout.contains("Nothing is asked for"))
+    #expect(text.stdout.contains("No requirements were given"))
     let kept = try Haplan.run(["plan", "--zones", "a", "-o", "text", "--survive", "1 node"])
-    #expect(!kept.stdout.contains("Nothing is asked for"))
+    #expect(!kept.stdout.contains("No requirements were given"))
   }
 
   /// Two balancers in one zone are what most people have.
@@ -190,7 +190,9 @@ import Testing
       """
     let result = try Haplan.run(["plan", "-"], text: request)
     #expect(result.status == 1)
-    #expect(result.stderr.hasSuffix("; 2 balancers in a zone would do\n"), "\(result.stderr)")
+    #expect(
+      result.stderr.hasSuffix("; it is possible with 2 load balancers per zone\n"),
+      "\(result.stderr)")
   }
 
   @Test(arguments: [
@@ -222,7 +224,7 @@ import Testing
   @Test func `without zones it plans for as many as are needed, and says so`() throws {
     let result = try Haplan.run(["plan", "--survive", "1 zone", "-o", "text"])
     #expect(result.status == 0)
-    #expect(result.stdout.contains("It survives any 1 machine and any 1 zone."))
+    #expect(result.stdout.contains("the loss of any 1 machine or any 1 zone"))
     #expect(result.stderr == "haplan: planned for the zones a, b, c: name yours with --zones\n")
   }
 

@@ -1,11 +1,11 @@
-# What haplan plan chose, and what the files below do not say themselves: zones, promises.
-# Replace what is marked, here and in them, then: haplan check .
+# The topology chosen by `haplan plan`, with the zones and requirements that the other files lack.
+# Fill in the marked placeholders here and in those files, then run: haplan check .
 apiVersion: haplan.dev/v1alpha1
 kind: Cluster
 metadata: {name: cluster}
 spec:
   controlPlane:
-    endpoint: kubernetes.example.com:6443  # replace: name that stands for every API server, for kubelets and clients
+    endpoint: kubernetes.example.com:6443  # replace: DNS name that resolves to every API server, for kubelets and clients
     etcdEndpoints: all
     nodes:
       - {name: master-1, address: 192.0.2.1, domains: {zone: a}}  # replace: address of master-1

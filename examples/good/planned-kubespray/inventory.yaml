@@ -60,7 +60,7 @@ all:
         etcd-4:
         etcd-5:
     kube_node:
-      # The workers' names go here, and their addresses above.
+      # List the workers here, and add their addresses above.
       hosts: {}
     k8s_cluster:
       children:

@@ -11,7 +11,7 @@ apiVersion: kubeadm.k8s.io/v1beta4
 kind: ClusterConfiguration
 clusterName: cluster
 kubernetesVersion: v1.36.5
-controlPlaneEndpoint: 203.0.113.254:6443  # replace: address that lb-1 and lb-2 share
+controlPlaneEndpoint: 203.0.113.254:6443  # replace: VIP of lb-1 and lb-2
 certificatesDir: /etc/kubernetes/pki
 controllerManager:
   extraArgs:

@@ -5,13 +5,13 @@ nodeRegistration:
   name: master-3
 discovery:
   bootstrapToken:
-    apiServerEndpoint: 203.0.113.254:6443  # replace: address that lb-1 and lb-2 share
-    token: abcdef.0123456789abcdef  # replace: what `kubeadm token create` says
+    apiServerEndpoint: 203.0.113.254:6443  # replace: VIP of lb-1 and lb-2
+    token: abcdef.0123456789abcdef  # replace: output of `kubeadm token create`
     caCertHashes:
-      # replace: what `kubeadm init` says
+      # replace: hash printed by `kubeadm init`
       - sha256:0000000000000000000000000000000000000000000000000000000000000000
 controlPlane:
-  # replace: what `kubeadm init phase upload-certs --upload-certs` says
+  # replace: key printed by `kubeadm init phase upload-certs --upload-certs`
   certificateKey: "0000000000000000000000000000000000000000000000000000000000000000"
   localAPIEndpoint:
     advertiseAddress: 192.0.2.3  # replace: address of master-3

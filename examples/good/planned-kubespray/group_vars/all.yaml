@@ -1,4 +1,4 @@
-# Variables of every host.
+# Variables for all hosts.
 etcd_deployment_type: host
 etcd_heartbeat_interval: "100"
 etcd_election_timeout: "1000"
