@@ -66,7 +66,7 @@ import Testing
   @Test(arguments: Example.all)
   func `says what was recorded`(_ example: Example) throws {
     for (file, words) in Self.commands(for: example) {
-      let result = try Haplan.run(words)
+      let result = try Haplan.run(words, env: ["COLUMNS": "80"])
       let place = example.url.appendingPathComponent("expected/\(file)")
       if Self.isRecording {
         try FileManager.default.createDirectory(

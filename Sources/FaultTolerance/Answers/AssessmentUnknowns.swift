@@ -13,7 +13,7 @@ extension Assessment {
     if cluster.stated.controlPlaneRunner != nil, cluster.nodes.isEmpty { return gaps }
     var seen = Set(gaps.map { "\($0.about) \($0.fact)" })
     let found =
-      countGaps + [endpointGap, doorGap, releaseGap].compactMap(\.self)
+      countGaps + [endpointGap, clientAccessGap, releaseGap].compactMap(\.self)
       + (machineGap.map { [gap("machines", $0, at: cluster.etcd.anchor)] } ?? []) + levelGaps
     for gap in found where seen.insert("\(gap.about) \(gap.fact)").inserted { gaps.append(gap) }
     return gaps
@@ -28,7 +28,7 @@ extension Assessment {
   private var countGaps: [Gap] {
     var gaps: [Gap] = []
     if !cluster.isControlPlaneComplete {
-      gaps.append(gap("count", "the number of control-plane nodes is not stated"))
+      gaps.append(gap("count", "the number of control-plane nodes is unknown"))
     }
     let counted = cluster.stated.otherDatastore == nil ? cluster.etcdClusters : []
     for etcd in counted where !etcd.isComplete {
@@ -36,7 +36,8 @@ extension Assessment {
       gaps.append(
         gap(
           etcd.name.map { "members of \($0)" } ?? "members",
-          "the number of etcd members\(title) is not stated", at: etcd.anchor))
+          "the number of \(title.isEmpty ? "etcd " : "")members\(title) is unknown", at: etcd.anchor
+        ))
     }
     // Where only etcd is described, its members are what is asked for.
     let isEtcdAlone = cluster.controlPlaneNodes.isEmpty && !cluster.etcd.members.isEmpty
@@ -50,14 +51,14 @@ extension Assessment {
       switch server.servers.source {
       case .unknown(let reason):
         return gap(
-          "etcd-servers", "the etcd endpoints of \(server.name) are not known: \(reason)",
+          "etcd-servers", "the etcd endpoints of \(server.name) are unknown: \(reason)",
           at: server.servers.span)
       case .assumed:
         let isStacked = cluster.etcd.topology?.value == .stacked
-        let members = isStacked ? "its local etcd member" : "every etcd member"
+        let members = isStacked ? "only its local etcd member" : "every etcd member"
         return gap(
           "etcd-servers",
-          "no --etcd-servers are given: each API server is taken to list \(members)",
+          "assumed that each API server uses \(members)",
           at: cluster.etcd.anchor)
       case .flag, .list, .policy, .missing: break
       }
@@ -65,7 +66,18 @@ extension Assessment {
     return nil
   }
 
-  private var doorGap: Gap? {
+  /// Whether the figures include the path from clients to the API servers.
+  package var coversClientAccess: Bool {
+    if case .open = model.frontDoor { false } else { true }
+  }
+
+  /// Returns the machines and load balancers that have no failure domain of this type.
+  package func unplaced(at level: String) -> [Element] {
+    model.unplaced[level]?.map(\.element) ?? []
+  }
+
+  /// The missing fact about how clients reach the API servers, if there is one.
+  package var clientAccessGap: Gap? {
     switch model.frontDoor {
     case .server: return nil
     case .unknown(let reason): return gap("front-door", reason, at: cluster.endpoint?.span)
@@ -73,10 +85,10 @@ extension Assessment {
       return gap(
         "front-door",
         cluster.balancers.isEmpty
-          ? "no load balancer is described: every API server is taken to be reachable"
+          ? "no load balancer or VIP was found, so client access is not covered"
           : known.count < cluster.apiServers.count
-            ? "not every load balancer is known: others are taken to lead to the same API servers"
-            : "not every load balancer is known: every API server is taken to be reachable")
+            ? "there may be more load balancers; assumed that they route to the same API servers"
+            : "there may be more load balancers; assumed that clients reach every API server")
     case .balancers(let balancers):
       let parts = balancers.map { cluster.balancers[$0] }
       let isOneProgram =
@@ -84,11 +96,10 @@ extension Assessment {
       guard parts.count > 1, !isOneProgram,
         Set(parts.map { $0.vip?.value }).count > 1 || parts[0].vip == nil
       else { return nil }
-      let names = parts.map(\.name).sorted(by: Element.precedes).joined(separator: ", ")
+      let names = parts.map(\.name).sorted(by: Element.precedes)
       return gap(
         "vip",
-        "\(names) share no vip: clients are taken to know them all, so that they stand in for "
-          + "each other",
+        "clients are expected to fail over between \(Words.listed(names)), which share no VIP",
         at: parts[0].span)
     }
   }
@@ -98,7 +109,7 @@ extension Assessment {
     let names = cluster.overrides.map(\.title).joined(separator: ", ")
     return gap(
       "kubernetesVersion",
-      "the version of Kubernetes is not known: API servers are taken to need \(names) too",
+      "the Kubernetes version is unknown; assumed that the API servers also need \(names)",
       at: cluster.kubernetesVersion?.span)
   }
 
@@ -114,7 +125,7 @@ extension Assessment {
       return unplaced.map { place in
         gap(
           level,
-          "\(place.element.name) has no \(level): \(level) tolerance is at most "
+          "\(place.element.name) has no \(level), so \(level) tolerance is at most "
             + "\(figures.guaranteed)",
           about: place.element.label, at: place.span)
       }

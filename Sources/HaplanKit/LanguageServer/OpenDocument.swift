@@ -249,11 +249,13 @@ struct OpenDocument {
           : figures.guaranteed == 0
             ? "**none**" : "\(row.isUpperBound ? "≤ " : "")\(figures.guaranteed)"
       }
-      return "| \(Wording.plural(of: row.failureClass)) | \(row.total) | \(number ?? "not known") |"
+      return "| \(Wording.plural(of: row.failureClass)) | \(row.total) | \(number ?? "unknown") |"
     }
+    let summary = assessment.summary
+    let items = summary.markdownItems()
     return
-      (["**\(cluster.name)** \(assessment.verdict)", ""]
-      + (rows.isEmpty ? [] : ["| | there are | may fail |", "|---|---|---|"] + rows))
+      (["**\(cluster.name)**: \(summary.headline)", ""] + (items.isEmpty ? [] : items + [""])
+      + (rows.isEmpty ? [] : ["| | total | failures tolerated |", "|---|---|---|"] + rows))
       .joined(separator: "\n")
   }
 

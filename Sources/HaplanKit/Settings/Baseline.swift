@@ -21,22 +21,22 @@ package struct Baseline: Sendable {
   package static let mostBytes = SyntaxLimits.fileBytes
 
   static let shape = Shape.object(
-    "Findings that are accepted for now.",
+    "Known findings that do not fail a check.",
     [
       .init("formatVersion", .choice(["1"]), isRequired: true, "The version of this format."),
       .init("accepted", .list(of: entry, atMost: .max), isRequired: true, "The findings."),
     ])
 
   private static let entry = Shape.object(
-    "An accepted finding.",
+    "A baselined finding.",
     [
-      .init("rule", .text(example: "etcd-two-members"), isRequired: true, "The rule."),
-      .init("path", .text(example: "cluster.yaml"), isRequired: true, "For people."),
-      .init("message", .text(example: ""), isRequired: true, "For people."),
-      .init("fingerprint", .text(example: ""), isRequired: true, "What tells findings apart."),
-      .init("owner", .nullable(.text(example: "team-x")), "Who answers for it."),
-      .init("expires", .nullable(.text(example: "2027-01-31")), "The last day it is accepted."),
-      .init("reason", .nullable(.text(example: "")), "Why."),
+      .init("rule", .text(example: "etcd-two-members"), isRequired: true, "The rule name."),
+      .init("path", .text(example: "cluster.yaml"), isRequired: true, "The file path."),
+      .init("message", .text(example: ""), isRequired: true, "The message of the finding."),
+      .init("fingerprint", .text(example: ""), isRequired: true, "The ID of the finding."),
+      .init("owner", .nullable(.text(example: "team-x")), "The responsible person or team."),
+      .init("expires", .nullable(.text(example: "2027-01-31")), "The last day the entry applies."),
+      .init("reason", .nullable(.text(example: "")), "Why the finding is not fixed yet."),
     ])
 
   private(set) var entries: [Entry] = []
@@ -84,7 +84,7 @@ package struct Baseline: Sendable {
       }
       if let expires = item["expires"], !expires.isNull, CalendarDay(expires.text) == nil {
         faults.append(
-          InputProblem("`\(expires.text)` is no day such as 2027-01-31", expires.span))
+          InputProblem("`\(expires.text)` is not a date such as 2027-01-31", expires.span))
       }
       baseline.entries.append(
         Entry(
@@ -111,7 +111,8 @@ package struct Baseline: Sendable {
       if let day = entry.expires.flatMap({ CalendarDay($0) }), today > day {
         let owner = entry.owner.map { ", owner \($0)" } ?? ""
         remarks.append(
-          "\(report.files.place(finding.span)): \(finding.rule) was accepted until \(day)\(owner)")
+          "\(report.files.place(finding.span)): the baseline entry for \(finding.rule) expired "
+            + "on \(day)\(owner)")
         fresh.append(finding)
       } else {
         report.suppressed.append((finding, isInSource: false, entry.reason ?? ""))
@@ -122,8 +123,8 @@ package struct Baseline: Sendable {
     let idle = Set(entries.map(\.fingerprint)).subtracting(met).count
     if idle > 0 {
       remarks.append(
-        "\(idle) accepted \(idle == 1 ? "finding is" : "findings are") not there any more; "
-          + "--write-baseline takes \(idle == 1 ? "it" : "them") out")
+        "\(idle) baseline \(idle == 1 ? "entry no longer matches" : "entries no longer match") "
+          + "a finding; run --write-baseline to remove \(idle == 1 ? "it" : "them")")
     }
     return remarks
   }
@@ -142,11 +143,15 @@ package struct Baseline: Sendable {
     var idle = Dictionary(grouping: entries.filter { !met.contains($0.fingerprint) }) {
       [$0.rule, $0.path]
     }
+    let copies = Dictionary(
+      entries.map { ([$0.rule, $0.path, $0.message], 1) }, uniquingKeysWith: +)
     for (index, finding) in report.findings.enumerated() where matches[index].entry == nil {
       let path = report.files.file(finding.span.file)?.path ?? ""
       let own = [finding.rule, root.relative(path) ?? path]
-      let place = idle[own]?.firstIndex {
-        prints.isFormer($0.fingerprint, of: finding, $0.message)
+      let place = idle[own]?.firstIndex { entry in
+        let duplicates = copies[[entry.rule, entry.path, entry.message]] ?? 1
+        return prints.isLegacy(
+          entry.fingerprint, of: finding, message: entry.message, duplicates: duplicates)
       }
       if let place { matches[index].entry = idle[own]?.remove(at: place) }
     }

@@ -5,87 +5,93 @@ internal import Syntax
 package enum CheckJSON {
   /// What the report says, in the shape of `schema check-report`; its places are in `files`.
   package static func form(_ files: FileTexts) -> JSONForm<CheckReport> {
-    .report("What haplan check -o json prints.") {
+    .report("The output of haplan check -o json.") {
       $0.key(
         "tool",
-        .object("The program.") {
-          $0.key("name", .choice(["haplan"]), "Its name.") { _ in "haplan" }
+        .object("The tool that wrote the report.") {
+          $0.key("name", .choice(["haplan"]), "The tool name.") { _ in "haplan" }
           $0.key("version", .text) { $0 }
         }
       ) { $0.version }
-      $0.key("clusters", .list(of: cluster), "The clusters.") { $0.clusters }
+      $0.key("clusters", .list(of: cluster), "The clusters.") { $0.summaries }
       $0.key("findings", .list(of: finding(files)), "The findings, by path, offset and rule.") {
         $0.findings
       }
-      $0.key("problems", .list(of: problem(files)), "Inputs that could not be read whole.") {
+      $0.key("problems", .list(of: problem(files)), "Inputs that could not be read completely.") {
         $0.problems.problems
       }
       $0.key(
         "skipped",
         .list(
-          of: .object("A file left out.") {
-            $0.key("path", .text, "Its path.") { Visible.text($0.path) }
-            $0.key("reason", .text, "Why.") { $0.reason }
-          }), "Files left out of a folder."
+          of: .object("A skipped file.") {
+            $0.key("path", .text, "The file path.") { Visible.text($0.path) }
+            $0.key("reason", .text, "The reason for skipping it.") { $0.reason }
+          }), "Files skipped in a directory scan."
       ) { $0.skipped }
       $0.key("summary", summary) { $0 }
     }
   }
 
-  private static var cluster: JSONForm<ClusterReport> {
+  private static var cluster: JSONForm<(cluster: ClusterReport, summary: Summary)> {
     .object("A cluster.") {
-      $0.key("name", .text, "Its name.") { $0.name }
-      $0.key("sources", .texts, "The files that describe it.") { $0.sources.map(Visible.text) }
-      $0.key("profile", .word, "How strict it was judged.") { $0.profile }
-      $0.key("etcd", .etcd) { $0.etcd }
-      $0.key("verdict", .text, "What it survives, in one line.") { $0.verdict }
-      $0.key("conditions", .conditions) { $0.conditions }
+      $0.key("name", .text, "The cluster name.") { $0.cluster.name }
+      $0.key("sources", .texts, "The files that describe the cluster.") {
+        $0.cluster.sources.map(Visible.text)
+      }
+      $0.key("profile", .word, "The profile that set the severities.") { $0.cluster.profile }
+      $0.key("etcd", .etcd) { $0.cluster.etcd }
+      $0.key("verdict", .text, "The headline of the summary.") { $0.summary.headline }
+      $0.key("summary", Summary.form) { $0.summary }
+      $0.key("conditions", .conditions) { $0.cluster.conditions }
     }
   }
 
   private static func finding(_ files: FileTexts) -> JSONForm<Finding> {
     .object("A finding.") {
-      $0.key("rule", .text, "The rule's name.") { $0.rule }
-      $0.key("category", .word, "The rule's category.") { $0.category }
-      $0.key("severity", .word, "How much it matters.") { $0.severity }
-      $0.key("message", .text, "What is wrong.") { $0.message }
-      $0.key("help", .text, "What to do.") { $0.help }
-      $0.key("cluster", .text, "The cluster's name; null for findings on a file.") { $0.cluster }
+      $0.key("rule", .text, "The rule name.") { $0.rule }
+      $0.key("category", .word, "The rule category.") { $0.category }
+      $0.key("severity", .word, "The severity.") { $0.severity }
+      $0.key("message", .text, "A description of the fault.") { $0.message }
+      $0.key("help", .text, "How to fix the fault.") { $0.help }
+      $0.key("notes", .texts, "Additional context.") { $0.notes }
+      $0.key("cluster", .text, "The cluster name, or null for a finding about a file.") {
+        $0.cluster
+      }
       $0.key("location", .location(in: files)) { $0.span }
       $0.key(
         "related",
         .list(
-          of: .object("A second place.") {
-            $0.key("message", .text, "What is there.") { $0.message }
+          of: .object("A related location.") {
+            $0.key("message", .text, "The label of the location.") { $0.message }
             $0.key("location", .location(in: files)) { $0.span }
-          }), "Further places."
+          }), "Related locations."
       ) { $0.related }
-      $0.key("fixes", .list(of: fix(files)), "Edits that mend it.") { $0.fixes }
+      $0.key("fixes", .list(of: fix(files)), "Automatic fixes.") { $0.fixes }
     }
   }
 
   private static func fix(_ files: FileTexts) -> JSONForm<Finding.FixEdits> {
-    .object("Edits, all or none.") {
-      $0.key("title", .text, "What it does.") { $0.title }
-      $0.key("safety", .word, "Who may apply it.") { $0.safety }
+    .object("A set of edits that must be applied together.") {
+      $0.key("title", .text, "A description of the fix.") { $0.title }
+      $0.key("safety", .word, "Whether the fix is safe to apply automatically.") { $0.safety }
       $0.key(
         "edits",
         .list(
           of: .object("A replacement.") {
-            $0.key("path", .text, "The file.") { files.path($0.span.file) }
-            $0.key("start", .count, "First byte.") { Int($0.span.start) }
-            $0.key("end", .count, "Past the last byte.") { Int($0.span.end) }
+            $0.key("path", .text, "The file path.") { files.path($0.span.file) }
+            $0.key("start", .count, "The offset of the first byte.") { Int($0.span.start) }
+            $0.key("end", .count, "The offset after the last byte.") { Int($0.span.end) }
             $0.key("replacement", .text, "The new text.") { $0.replacement }
-          }), "In order."
+          }), "The edits, in file order."
       ) { $0.edits }
     }
   }
 
   private static func problem(_ files: FileTexts) -> JSONForm<ProblemReport.Problem> {
-    .object("A problem of an input.") {
-      $0.key("path", .text, "The input.") { Visible.text($0.path) }
-      $0.key("message", .text, "What is wrong.") { $0.problem.message }
-      $0.key("location", .location(in: files), "Where; null for the file as a whole.") {
+    .object("An error in an input file.") {
+      $0.key("path", .text, "The file path.") { Visible.text($0.path) }
+      $0.key("message", .text, "A description of the fault.") { $0.problem.message }
+      $0.key("location", .location(in: files), "The location, or null for the whole file.") {
         $0.problem.span
       }
     }
@@ -99,7 +105,7 @@ package enum CheckJSON {
         ("notes", { $0.count(.note) }), ("problems", { $0.problems.problems.count }),
         ("skipped", { $0.skipped.count }),
       ]
-      for (name, count) in counts { keys.key(name, .count, "How many.", count) }
+      for (name, count) in counts { keys.key(name, .count, "The number of \(name).", count) }
     }
   }
 }
@@ -108,9 +114,9 @@ extension JSONForm<[Condition]> {
   /// What no document says and the figures rest on.
   static var conditions: Self {
     .list(
-      of: .object("Something that is taken for granted.") {
-        $0.key("message", .text, "What is taken for granted.") { $0.message }
-        $0.key("settle", .text, "What would settle it.") { $0.settle }
+      of: .object("A count that no file states.") {
+        $0.key("message", .text, "The assumption or missing fact.") { $0.message }
+        $0.key("settle", .text, "The input that would confirm it.") { $0.settle }
       })
   }
 }
@@ -118,14 +124,14 @@ extension JSONForm<[Condition]> {
 extension JSONForm<EtcdFacts> {
   /// The object `etcd` of all reports.
   static var etcd: Self {
-    .object("The main etcd; null where no document states it.") {
-      $0.key("topology", .choice(EtcdFacts.topologies), "Where members stand.") { $0.topology }
-      $0.key("members", .count, "Members, learners too.") { $0.members }
-      $0.key("voters", .count, "Members that vote.") { $0.voters }
-      $0.key("quorum", .count, "Voters that must be up.") { $0.quorum }
-      $0.key("tolerates", .count, "Voters that may fail.") { $0.tolerates }
-      $0.optional("atLeast", .count, "A lower bound of the members.") { $0.atLeast }
-      $0.key("basis", .word, "Whence the numbers come.") { $0.basis }
+    .object("The main etcd cluster. Unknown counts are null.") {
+      $0.key("topology", .choice(EtcdFacts.topologies), "Where the members run.") { $0.topology }
+      $0.key("members", .count, "The number of members, including learners.") { $0.members }
+      $0.key("voters", .count, "The number of voting members.") { $0.voters }
+      $0.key("quorum", .count, "The voting members needed for quorum.") { $0.quorum }
+      $0.key("tolerates", .count, "The number of member failures tolerated.") { $0.tolerates }
+      $0.optional("atLeast", .count, "A lower bound on the number of members.") { $0.atLeast }
+      $0.key("basis", .word, "The source of the counts.") { $0.basis }
     }
   }
 }

@@ -110,45 +110,41 @@ package struct ClusterReport {
   package let sources: [String]
   package let profile: Profile
   package let etcd: EtcdFacts
-  package let verdict: String
+  /// The summary without the fix; see `CheckReport.summaries`.
+  package let summary: Summary
   package let conditions: [Condition]
-  /// What is not there at the moment, and what may still fail; `nil` where all is there.
-  package let present: String?
-  package let standing: Standing
   let cluster: Cluster
-  /// Of more it takes a while to find what would help: the table says it.
-  private static let mostMachines = 16
 
   package init(_ cluster: Cluster, assessment: Assessment, profile: Profile, paths: [String]) {
     name = cluster.name
     sources = paths
     self.profile = profile
     etcd = EtcdFacts(cluster)
-    verdict = assessment.verdict
+    summary = assessment.summaryWithoutFix
     conditions = cluster.conditions
-    present = assessment.presentSentence
-    standing = assessment.standing
     self.cluster = cluster
   }
 
-  /// What would help where the loss of one thing stops it, or what would tell whether one does; worked
-  /// out when somebody asks.
-  var advice: String? {
-    guard cluster.nodes.count <= Self.mostMachines else { return nil }
-    let assessment = Assessment(cluster)
-    switch standing {
-    case .fatal: return ChangeSentence(assessment).map { "\($0.label): \($0.text)" }
-    case .open where assessment.isClosed:
-      return "What would help: start it with --cluster-init, and let further servers join it."
-    case .open:
-      let answers = ReviewTable.conditions(of: assessment, assessment.openFacts)
-        .compactMap(\.settle)
-      // Where machines are judged, what is open are their domains, which come last.
-      let isJudged = assessment.tolerance(of: .controlPlane, against: .machine)?.figures != nil
-      // With the machines known, or seen, it is etcd of which nothing tells.
-      let open = cluster.isControlPlaneComplete ? cluster.conditions.last?.settle : nil
-      return (isJudged ? answers.last : open ?? answers.first).map { "What would tell: \($0)." }
-    case .sound: return nil
+  /// The headline of the summary.
+  package var verdict: String { summary.headline }
+  /// The components that are unavailable right now, if any.
+  package var present: String? { summary.now }
+}
+
+extension CheckReport {
+  /// Each fix needs a search, so a report has at most this many; `improve` gives the others.
+  private static let mostFixes = 20
+
+  /// The clusters with their complete summaries.
+  var summaries: [(cluster: ClusterReport, summary: Summary)] {
+    var fixes = 0
+    return clusters.map { report in
+      var summary = report.summary
+      if summary.standing != .sound, fixes < Self.mostFixes {
+        summary.fix = Assessment(report.cluster).smallestFix
+        if summary.standing == .fatal { fixes += 1 }
+      }
+      return (report, summary)
     }
   }
 }

@@ -19,8 +19,7 @@ package enum CheckText {
   package static func render(
     _ report: CheckReport, on terminal: Terminal, ending: Ending?
   ) -> [UInt8] {
-    let theme = terminal.theme
-    var blocks = report.entries.map { block($0, report.files, theme) }
+    var blocks = report.entries.map { block($0, report.files, terminal) }
     if let ending {
       if !report.clusters.isEmpty { blocks.append(clusters(report, terminal, ending)) }
       blocks.append(last(report, terminal, ending))
@@ -30,21 +29,11 @@ package enum CheckText {
     return Array(blocks.joined(separator: "\n").utf8)
   }
 
-  /// A line for each cluster; for a single one, what would help it.
   private static func clusters(
     _ report: CheckReport, _ terminal: Terminal, _ ending: Ending
   ) -> String {
-    let list = VerdictList(report.clusters.map { ($0.name, $0.standing, $0.verdict) })
-    var lines = list.lines(on: terminal, isWhole: ending.isWhole)
-    for cluster in report.clusters {
-      guard let present = cluster.present else { continue }
-      let name = report.clusters.count == 1 ? "" : "\(cluster.name) "
-      lines += terminal.paragraph("\(name)now: \(present)", rest: "  ", .error)
-    }
-    if report.clusters.count == 1, let advice = report.clusters[0].advice {
-      lines += terminal.paragraph(advice, rest: "  ")
-    }
-    return lines.joined(separator: "\n") + "\n"
+    let list = SummaryList(report.summaries.map { ($0.cluster.name, $0.summary) })
+    return list.lines(on: terminal, isWhole: ending.isWhole).joined(separator: "\n") + "\n"
   }
 
   /// One word that says how it went, then the counts.
@@ -54,50 +43,65 @@ package enum CheckText {
     let theme = terminal.theme
     let counts = summary(report)
     guard report.problems.isEmpty else {
-      return "\(theme.paint("could not judge", .error)): \(counts)\n"
+      return "\(theme.paint("could not check", .error)): \(counts)\n"
     }
-    let accepted = report.suppressed.isEmpty ? "" : ", \(report.suppressed.count) accepted"
+    let accepted = report.suppressed.isEmpty ? "" : ", \(report.suppressed.count) suppressed"
     if let failOn = ending.failOn, report.findings.contains(where: { $0.severity >= failOn }) {
       return "\(theme.paint("failed", .error)): \(counts)\(accepted)\n"
     }
     if report.fileCount > 0, report.skipped.count == report.fileCount {
-      return "\(theme.paint("nothing judged", .warning)): every file is a template\n"
+      return "\(theme.paint("nothing checked", .warning)): every file is a template\n"
     }
     let isClose = ending.failOn == .error && report.count(.warning) > 0
     return "\(theme.paint("passed", .help)): \(counts)\(accepted)"
-      + (isClose ? " (--fail-on warning would fail it)\n" : "\n")
+      + (isClose ? " (--fail-on warning would fail)\n" : "\n")
   }
 
-  /// The problems alone, for commands that have no findings.
-  package static func renderProblems(of report: ProblemReport) -> [UInt8] {
-    Array(report.entries.map { block($0, report.files, .plain) }.joined(separator: "\n").utf8)
+  /// Returns only the problems, for commands that report no findings.
+  package static func renderProblems(
+    of report: ProblemReport, on terminal: Terminal = Terminal(width: .max)
+  ) -> [UInt8] {
+    Array(report.entries.map { block($0, report.files, terminal) }.joined(separator: "\n").utf8)
   }
 
-  private static func block(_ entry: CheckEntry, _ files: FileTexts, _ theme: Theme) -> String {
+  private static func block(
+    _ entry: CheckEntry, _ files: FileTexts, _ terminal: Terminal
+  ) -> String {
+    let theme = terminal.theme
     let role = theme.role(of: entry.severity)
-    let title = theme.paint("\(entry.severity.rawValue)[\(entry.rule)]", role)
-    var lines = ["\(title): \(theme.paint(Visible.text(entry.message), .strong))"]
+    let title = "\(entry.severity.rawValue)[\(entry.rule)]"
+    var lines = labelled(title, role, entry.message, .strong, indent: 2, on: terminal)
     lines +=
       entry.marks.isEmpty
       ? ["  \(theme.paint("-->", .place)) \(Visible.text(entry.path))"]
-      : Snippet.lines(entry.marks, files: files, theme: theme, role: role)
-    lines += entry.notes.map { note in
-      "  \(theme.paint("=", .place)) \(theme.paint("note", .strong)): \(Visible.text(note))"
+      : Snippet.lines(entry.marks, files: files, theme: theme, role: role, width: terminal.width)
+    for note in entry.notes {
+      lines += labelled("  = note", .place, note, indent: 10, on: terminal)
     }
-    if let help = entry.help {
-      lines.append("\(theme.paint("help", .help)): \(Visible.text(help))")
+    if let help = entry.help { lines += labelled("help", .help, help, indent: 6, on: terminal) }
+    for fix in entry.fixes {
+      let safety = fix.safety == .safe ? "" : " (\(fix.safety.rawValue))"
+      lines += labelled("fix", .help, fix.title + safety, indent: 5, on: terminal)
+      lines += FixDiff.lines(fix.edits, files: files, theme: theme, width: terminal.width)
     }
-    for fix in entry.fixes { lines += describe(fix, files, theme) }
     return lines.joined(separator: "\n") + "\n"
   }
 
-  /// `fix: title`, how sure it is where it is not safe, and what it makes of the lines.
-  private static func describe(
-    _ fix: Finding.FixEdits, _ files: FileTexts, _ theme: Theme
+  /// Returns `label: text`, wrapped to the terminal with a hanging indent.
+  private static func labelled(
+    _ label: String, _ labelRole: Theme.Role, _ text: String, _ textRole: Theme.Role? = nil,
+    indent: Int, on terminal: Terminal
   ) -> [String] {
-    let safety = fix.safety == .safe ? "" : " (\(fix.safety.rawValue))"
-    return ["\(theme.paint("fix", .help)): \(Visible.text(fix.title))\(safety)"]
-      + FixDiff.lines(fix.edits, files: files, theme: theme)
+    let theme = terminal.theme
+    let (shown, room) = (Visible.text(text), terminal.width - DisplayWidth.of(label) - 2)
+    // Wrapping collapses runs of spaces, which a message may be quoting.
+    let lines =
+      DisplayWidth.of(shown) <= room
+      ? [shown] : Terminal.wrapped(shown, terminal.width - indent, firstLine: room)
+    return lines.enumerated().map { index, line in
+      let lead = index == 0 ? "\(theme.paint(label, labelRole)): " : Terminal.padded("", indent)
+      return lead + theme.paint(line, textRole)
+    }
   }
 
   /// `1 error, 2 warnings in 3 files`, or `no findings in 1 file`.

@@ -173,11 +173,11 @@ private struct CopiedFinding {
     guard !others.isEmpty else { return first }
     var whole = first
     if !otherNames.isEmpty {
-      whole.message += "; the same holds for " + Wording.few(otherNames)
+      whole.message += " (also \(Wording.few(otherNames)))"
     }
     whole.help = helps.isEmpty ? nil : helps.joined(separator: ", ")
     whole.related += others.map(\.span).filter { $0 != first.span }.map {
-      .init("here too", at: $0)
+      .init("also here", at: $0)
     }
     whole.fixes = fixes
     return whole

@@ -14,11 +14,11 @@ struct ChangeSentence {
       if case .down = assessment.now?.margin, let outages = assessment.cluster.stated.outages {
         let gone = assessment.cluster.spoken(outages)
         text =
-          "First mend what is down (\(Wording.listed(gone))): until then nothing can change. "
-          + "Then: \(text)"
+          "First restore \(Wording.listed(gone)), because the cluster cannot be changed while "
+          + "it is down. \(text)"
       }
       label =
-        assessment.mended == nil ? "Smallest change" : "Smallest change once all programs start"
+        assessment.mended == nil ? "Smallest change" : "Smallest change once every component starts"
       self.text = text
     } else {
       guard let level = assessment.cluster.mainLevel,
@@ -26,9 +26,20 @@ struct ChangeSentence {
       else { return nil }
       label =
         further.machines == 0
-        ? "To survive any \(level)" : "To survive one more machine after any \(level)"
+        ? "To survive the loss of any \(level)"
+        : "To survive the loss of any \(level) plus 1 machine"
       text = Self.sentence(further, level)
     }
+  }
+
+  /// Returns the change as one instruction, for the Fix line of a summary.
+  static func fix(_ assessment: Assessment) -> String? {
+    guard let improvement = assessment.improvement else { return nil }
+    guard let best = improvement.best else { return ImprovementWords.limit(of: improvement) }
+    let advice = ImprovementWords(improvement, best).advice
+    guard case .down = assessment.now?.margin, let outages = assessment.cluster.stated.outages
+    else { return assessment.mended == nil ? advice : "fix the errors, then \(advice)" }
+    return "restore \(Wording.listed(assessment.cluster.spoken(outages))), then \(advice)"
   }
 
   private static func sentence(_ improvement: Improvement) -> String? {
@@ -42,20 +53,21 @@ struct ChangeSentence {
 
   private static func sentence(_ further: FurtherMachine, _ level: String) -> String {
     let options = further.spreads.enumerated().map { place, spread in
-      let noun = place > 0 ? "" : further.isStacked ? " masters" : " etcd members"
+      let noun = place > 0 ? "" : further.isStacked ? " control-plane nodes" : " etcd members"
       let list = spread.map { String($0) }.joined(separator: "-")
-      return "\(spread.reduce(0, +))\(noun) over \(Wording.counted(spread.count, level)) (\(list))"
+      return
+        "\(spread.reduce(0, +))\(noun) across \(Wording.counted(spread.count, level)) (\(list))"
     }
     let nouns = further.others.map { Wording.plural(Wording.noun(of: $0.kind)) }
     let needed = further.machines + 1
     let lacking = further.others.filter { $0.count < needed }
     let others =
       if !lacking.isEmpty {
-        " After any \(level) "
+        " At least "
           + Wording.listed(lacking.map { Wording.counted(needed, Wording.noun(of: $0.kind)) })
-          + " must be left too, not \(Wording.listed(lacking.map { String($0.count) }))."
+          + " must also remain after the loss of any \(level)."
       } else {
-        nouns.isEmpty ? "" : " \(Wording.listed(nouns).capitalizedFirst) are enough as they are."
+        nouns.isEmpty ? "" : " The \(Wording.listed(nouns)) need no change."
       }
     return "\(Wording.listed(options, "or")).\(others)"
   }

@@ -12,27 +12,35 @@ package enum GapHints {
     case "count" where cluster?.gaps.contains { $0.fact == Gap.hiddenControlPlane } == true:
       let isK0s = cluster?.stated.versions.contains { $0.version.value.contains("+k0s") } == true
       return (isK0s ? "`k0s etcd member-list` on a controller, k0sctl.yaml" : "an inventory")
-        + ", or a haplan spec with controlPlane.nodes"
+        + ", or a haplan spec with `controlPlane.nodes`"
     case "count":
-      return "an inventory, `kubectl get nodes -o yaml`, or a haplan spec with controlPlane.nodes"
+      return "an inventory, `kubectl get nodes -o yaml`, or a haplan spec with `controlPlane.nodes`"
     case "members":
-      return "`etcdctl member list -w json`, the unit or manifest of each member, or a haplan spec "
-        + "with etcd.members"
-    case "etcd-servers": return "the unit or manifest of kube-apiserver, or etcdEndpoints in a spec"
+      return "`etcdctl member list -w json`, each member's unit or manifest, or a haplan spec "
+        + "with `etcd.members`"
+    case "etcd-servers":
+      return "the kube-apiserver unit or manifest, or `etcdEndpoints` in a haplan spec"
     case "front-door":
-      return "haproxy.cfg or nginx.conf of each load balancer, or loadBalancers in a haplan spec"
-    case "vip": return "keepalived.conf of each load balancer, or vip in a haplan spec"
-    case "kubernetesVersion": return "kubernetesVersion in a haplan spec, folded in with --merge"
-    case "machines": return "the node of each etcd member, in a haplan spec"
+      return "each load balancer's config, or `loadBalancers` in a haplan spec"
+    case "vip": return "each load balancer's keepalived.conf, or `vip` in a haplan spec"
+    case "kubernetesVersion": return "`kubernetesVersion` in a haplan spec, combined with --merge"
+    case "machines": return "the `node` of each etcd member in a haplan spec"
     default:
       guard let cluster, cluster.levels.contains(gap.fact) else { return nil }
       return domains(gap.fact, of: cluster)
     }
   }
 
-  /// What tells where machines stand at a level.
+  /// Returns the inputs that place machines in failure domains of one type.
   static func domains(_ level: String, of cluster: Cluster) -> String {
-    "\(level) under domains in a haplan spec"
-      + (cluster.stated.showsLabels ? "" : ", or the labels of `kubectl get nodes`")
+    "`domains.\(level)` in a haplan spec"
+      + (cluster.stated.showsLabels ? "" : ", or `kubectl get nodes -o yaml`")
+  }
+
+  /// Returns the same as an instruction.
+  static func step(toSet level: String, in cluster: Cluster) -> String {
+    let isSpec = cluster.formats.contains(.haplan)
+    return "set `domains.\(level)` on each machine" + (isSpec ? "" : " in a haplan spec")
+      + (isSpec || cluster.stated.showsLabels ? "" : ", or add `kubectl get nodes -o yaml`")
   }
 }

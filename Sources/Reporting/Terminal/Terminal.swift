@@ -41,14 +41,24 @@ package struct Terminal: Sendable {
     }
   }
 
-  /// Lines of at most `room` columns, unless a word is longer; never none.
-  package static func wrapped(_ text: String, _ room: Int) -> [String] {
+  /// Returns `text` wrapped like a paragraph, but to the full width of the terminal.
+  package func fitted(
+    _ text: String, first: String, rest: String, _ role: Theme.Role? = nil
+  ) -> [String] {
+    Self.wrapped(shown(text), width - DisplayWidth.of(rest)).enumerated().map { index, line in
+      (index == 0 ? first : rest) + theme.paint(line, role)
+    }
+  }
+
+  /// Returns at least one line, each of at most `room` columns unless a word is longer. The first
+  /// line has `firstLine` columns, if that is given.
+  package static func wrapped(_ text: String, _ room: Int, firstLine: Int? = nil) -> [String] {
     var lines: [String] = []
     var line = ""
     var width = 0
     for word in text.split(separator: " ") {
       let more = DisplayWidth.of(String(word))
-      if width > 0, width + 1 + more > room {
+      if width > 0, width + 1 + more > (lines.isEmpty ? firstLine ?? room : room) {
         lines.append(line)
         (line, width) = ("", 0)
       }

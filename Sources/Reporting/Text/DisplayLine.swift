@@ -16,9 +16,11 @@ struct DisplayLine {
   private let columns: [Int]
 
   /// `line` is the range of the line in `bytes`, `focus` the offset that has to be seen.
-  init(_ bytes: [UInt8], line: Range<Int>, focus: Int) {
+  /// The result is at most `width` columns wide.
+  init(_ bytes: [UInt8], line: Range<Int>, focus: Int, width: Int = .max) {
     let line = line.clamped(to: 0..<bytes.count)
-    if line.count <= Self.widest, bytes[line].allSatisfy({ (0x20..<0x7F).contains($0) }) {
+    if line.count <= min(width, Self.widest), bytes[line].allSatisfy({ (0x20..<0x7F).contains($0) })
+    {
       text = String(decoding: bytes[line], as: UTF8.self)
       (shown, start, columns) = (line, line.lowerBound, [])
       return
@@ -33,13 +35,15 @@ struct DisplayLine {
     let columns = Self.columns(pieces)
     let total = columns.last ?? 0
     let place = columns[min(focus - start, columns.count - 1)]
-    let first = max(0, min(place - Self.widest / 3, total - Self.widest))
+    // A line that is cut needs a column for the ellipsis at each end.
+    let room = min(total <= width ? width : width - 2, Self.widest)
+    let first = max(0, min(place - room / 3, total - room))
     var text = ""
     var from: Int?
     var to = start
     for piece in pieces {
       let column = columns[piece.offset - start]
-      guard column >= first, column + piece.width <= first + Self.widest else { continue }
+      guard column >= first, column + piece.width <= first + room else { continue }
       from = from ?? piece.offset
       to = piece.offset + piece.length
       text += piece.text

@@ -9,23 +9,26 @@ struct FixDiff {
 
   private let files: FileTexts
   private let theme: Theme
+  /// The columns to the right of the sign.
+  private let room: Int
 
   /// Empty where the fix is not the same in each of its files, too long to read, or changes nothing.
   static func lines(
-    _ edits: [TextEdit], files: FileTexts, theme: Theme, indent: String = "  "
+    _ edits: [TextEdit], files: FileTexts, theme: Theme, indent: String = "  ", width: Int = .max
   ) -> [String] {
     guard let id = edits.first?.span.file, let file = files.file(id) else { return [] }
     let others = Dictionary(grouping: edits.filter { $0.span.file != id }, by: \.span.file)
     if !others.isEmpty {
       let own = Self.lines(
-        edits.filter { $0.span.file == id }, files: files, theme: theme, indent: indent)
+        edits.filter { $0.span.file == id }, files: files, theme: theme, indent: indent,
+        width: width)
       let areAlike = others.values.allSatisfy {
-        Self.lines($0, files: files, theme: theme, indent: indent) == own
+        Self.lines($0, files: files, theme: theme, indent: indent, width: width) == own
       }
       let count = Wording.counted(others.count, "more file")
-      return areAlike && !own.isEmpty ? own + ["\(indent)and so in \(count)"] : []
+      return areAlike && !own.isEmpty ? own + ["\(indent)and the same in \(count)"] : []
     }
-    let diff = FixDiff(files: files, theme: theme)
+    let diff = FixDiff(files: files, theme: theme, room: width - indent.count - 2)
     var lines: [String] = []
     for region in diff.regions(edits, in: file) {
       guard let changed = diff.lines(of: region, in: file) else { return [] }
@@ -89,7 +92,7 @@ struct FixDiff {
     lines.enumerated().map { index, line in
       let other = index < others.count ? others[index] : []
       let focus = zip(line, other).prefix { $0 == $1 }.count
-      let text = DisplayLine(line, line: 0..<line.count, focus: focus).text
+      let text = DisplayLine(line, line: 0..<line.count, focus: focus, width: room).text
       return theme.paint("\(sign) \(text)".trimmedEnd, role)
     }
   }

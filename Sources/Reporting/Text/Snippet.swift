@@ -19,16 +19,20 @@ struct Snippet {
   private let role: Theme.Role
   /// Columns of the line numbers.
   private let gutter: Int
+  /// The columns to the right of the gutter.
+  private let room: Int
 
   /// The lines of a finding's places: those near the primary, which is the first, then the others,
   /// each block below its own header.
   static func lines(
-    _ marks: [Mark], files: FileTexts, theme: Theme, role: Theme.Role
+    _ marks: [Mark], files: FileTexts, theme: Theme, role: Theme.Role, width: Int = .max
   ) -> [String] {
     let shown = marks.prefix(mostMarks).map { PlacedMark($0, files) }
     guard let primary = shown.first else { return [] }
     let last = shown.map(\.lastLine).max() ?? 1
-    let snippet = Snippet(files: files, theme: theme, role: role, gutter: String(last).count)
+    let gutter = String(last).count
+    let snippet = Snippet(
+      files: files, theme: theme, role: role, gutter: gutter, room: width - gutter - 3)
     var lines: [String] = []
     for block in blocks(shown) {
       let isFirst = block.contains { $0.mark.span == primary.mark.span && $0.mark.isPrimary }
@@ -107,11 +111,13 @@ struct Snippet {
     repeat {
       let focus = rest.first { $0.isPrimary } ?? rest.first
       let display = DisplayLine(
-        bytes, line: range, focus: focus?.range.lowerBound ?? range.lowerBound)
+        bytes, line: range, focus: focus?.range.lowerBound ?? range.lowerBound, width: room)
       let here = rest.filter { display.shows($0.range.lowerBound) || $0 == focus }
       rest.removeAll { here.contains($0) }
       lines.append("\(numbered(number)) \(display.text)".trimmedEnd)
-      lines += Underline(here, on: display).lines(theme, role).map { "\(pad)\(bar) \($0)" }
+      lines += Underline(here, on: display, width: room).lines(theme, role).map {
+        "\(pad)\(bar) \($0)"
+      }
     } while !rest.isEmpty
     return lines
   }

@@ -14,8 +14,10 @@ struct Underline {
   }
 
   private let marks: [Mark]
+  private let width: Int
 
-  init(_ marks: [Mark], on line: DisplayLine) {
+  init(_ marks: [Mark], on line: DisplayLine, width: Int = .max) {
+    self.width = width
     self.marks = marks.map { mark in
       let columns = line.columns(of: mark.range)
       return Mark(
@@ -26,7 +28,9 @@ struct Underline {
 
   func lines(_ theme: Theme, _ role: Theme.Role) -> [String] {
     guard !marks.isEmpty else { return [] }
-    let inline = inlineIndex
+    let inline = inlineIndex.flatMap { index in
+      marks[index].range.upperBound + DisplayWidth.of(marks[index].label) < width ? index : nil
+    }
     let hanging = marks.indices.filter { $0 != inline && !marks[$0].label.isEmpty }
       .map { marks[$0] }.sorted { $0.range.lowerBound < $1.range.lowerBound }
     var lines = [signs(theme, role)]
@@ -40,8 +44,12 @@ struct Underline {
       let mark = hanging[index]
       let before = hanging[..<index].filter { $0.range.lowerBound < mark.range.lowerBound }
       let (text, column) = bars(Array(before), theme, role)
-      let blanks = String(repeating: " ", count: mark.range.lowerBound - column)
-      lines.append(text + blanks + theme.paint(mark.label, mark.isPrimary ? role : .place))
+      // A label that does not fit moves left as far as the bars allow, and then wraps.
+      let fitting = min(mark.range.lowerBound, width - DisplayWidth.of(mark.label))
+      let start = max(fitting, min(column == 0 ? 0 : column + 1, mark.range.lowerBound))
+      let blanks = String(repeating: " ", count: start - column)
+      let label = start == fitting ? [mark.label] : Terminal.wrapped(mark.label, width - start)
+      lines += label.map { text + blanks + theme.paint($0, mark.isPrimary ? role : .place) }
     }
     return lines
   }

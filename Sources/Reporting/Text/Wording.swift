@@ -27,11 +27,11 @@ package enum Wording {
   static func stopped(_ service: Service) -> String {
     switch service {
     case .etcdQuorum: "etcd has no quorum"
-    case .apiWrite: "no API server serves clients"
-    case .nodeHeartbeats: "no API server serves the workers"
-    case .scheduling: "no scheduler reaches an API server that serves"
-    case .reconciliation: "no controller manager reaches an API server that serves"
-    case .controlPlane: "it does not work"
+    case .apiWrite: "clients cannot reach a working API server"
+    case .nodeHeartbeats: "kubelets cannot reach a working API server"
+    case .scheduling: "no scheduler can reach a working API server"
+    case .reconciliation: "no controller manager can reach a working API server"
+    case .controlPlane: "the control plane does not work"
     }
   }
 
@@ -41,7 +41,7 @@ package enum Wording {
     case .etcdMember: "etcd member"
     case .apiServer: "API server"
     case .controllerManager: "controller manager"
-    case .loadBalancer: "balancer"
+    case .loadBalancer: "load balancer"
     case .node, .scheduler, .machine, .domain: failureClass.name
     }
   }
@@ -54,11 +54,11 @@ package enum Wording {
   /// What one thing of a kind is called.
   static func noun(of kind: ReviewGroup.Kind) -> String {
     switch kind {
-    case .master: "master"
-    case .etcdMachine: "etcd machine"
+    case .master: "control-plane node"
+    case .etcdMachine: "etcd host"
     case .etcdMember: "etcd member"
     case .learner: "learner"
-    case .balancer: "balancer"
+    case .balancer: "load balancer"
     case .machine: "machine"
     case .domain(let level): level
     }
@@ -74,7 +74,7 @@ package enum Wording {
     guard let count = aftermath.count else { return aftermath.why }
     let noun = count.tier.rawValue
     guard count.total > 1 else {
-      return count.left == 0 ? "it was the only \(noun)" : "the only \(noun) stands elsewhere"
+      return count.left == 0 ? "it was the only \(noun)" : "the only \(noun) is unreachable"
     }
     guard count.left > 0 else { return "none of \(count.total) \(plural(noun)) left" }
     return "\(count.left) of \(count.total) \(plural(noun)) left, \(count.needed) needed"

@@ -37,9 +37,11 @@ enum Haplan {
   static func run(
     _ arguments: [String], stdin: Data = Data(), env: [String: String] = [:], cwd: URL = root
   ) throws -> Result {
-    try shell(
+    // Findings wrap to the terminal; a wide one keeps assertions independent of line breaks.
+    let wide = arguments.first == "check" ? ["COLUMNS": "400"] : [:]
+    return try shell(
       "ulimit -t \(longest); ulimit -v 2097152; exec \"$0\" \"$@\"", [binary.path] + arguments,
-      stdin: stdin, env: env, cwd: cwd)
+      stdin: stdin, env: wide.merging(env) { $1 }, cwd: cwd)
   }
 
   /// As `run`, with text on standard input.

@@ -19,7 +19,7 @@ package enum CheckGitHub {
       hidden += entries.dropFirst(mostOfAKind).map(\.line)
     }
     if !hidden.isEmpty {
-      lines.append("\(hidden.count) more, which GitHub would not show as annotations:")
+      lines.append("\(hidden.count) more findings exceed GitHub's limit on annotations:")
       lines += hidden
     }
     return lines.reduce(into: []) { $0 += Array(($1 + "\n").utf8) }

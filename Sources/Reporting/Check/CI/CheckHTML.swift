@@ -8,10 +8,11 @@ package enum CheckHTML {
   package static func render(_ report: CheckReport) -> [UInt8] {
     var body = "<h1>haplan check</h1>\n<p>\(XMLText.escaped(CheckText.summary(report)))</p>\n"
     if !report.clusters.isEmpty {
-      let rows = report.clusters.map { cluster in
-        "<tr class=\"\(cluster.standing.rawValue)\"><td>\(HTMLPage.icon(cluster.standing))"
+      let rows = report.summaries.map { cluster, summary in
+        let lines = [summary.headline] + summary.lines.map { "\($0.label): \($0.text)" }
+        return "<tr class=\"\(summary.standing.rawValue)\"><td>\(HTMLPage.icon(summary.standing))"
           + "</td><th scope=\"row\">\(HTMLPage.text(cluster.name))"
-          + "<small>\(HTMLPage.text(cluster.verdict))</small></th></tr>"
+          + lines.map { "<small>\(HTMLPage.text($0))</small>" }.joined() + "</th></tr>"
       }
       body += "<h2>Clusters</h2>\n<table class=\"list\"><tbody>\n"
       body += rows.joined(separator: "\n") + "\n</tbody></table>\n"

@@ -6,11 +6,14 @@ package enum CheckMarkdown {
   package static func render(_ report: CheckReport) -> [UInt8] {
     let escaped = TableMarkdown.escaped
     var lines = ["## haplan: \(CheckText.summary(report))", ""]
-    lines += report.clusters.map { "- **\(escaped($0.name))**: \(escaped($0.verdict))" }
+    lines += report.summaries.flatMap { cluster, summary in
+      ["- **\(escaped(cluster.name))**: \(escaped(summary.headline))"]
+        + summary.markdownItems(indent: "  ")
+    }
     if !report.clusters.isEmpty { lines.append("") }
     let entries = report.entries
     if !entries.isEmpty {
-      lines += ["| Severity | Rule | Place | Finding |", "|---|---|---|---|"]
+      lines += ["| Severity | Rule | Location | Finding |", "|---|---|---|---|"]
       lines += entries.map { entry in
         let severity = entry.severity == .error ? "**error**" : entry.severity.rawValue
         let help = entry.help.map { "<br>" + escaped($0) } ?? ""

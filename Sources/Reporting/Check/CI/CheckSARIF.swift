@@ -3,7 +3,7 @@ internal import Syntax
 
 /// SARIF 2.1.0 (OASIS), for code scanning and editors.
 package struct CheckSARIF {
-  /// The key of the fingerprints; a change of how they are made changes it.
+  /// The key of the fingerprint in `partialFingerprints`.
   static let fingerprintName = "haplan/v1"
 
   private let report: CheckReport
@@ -23,7 +23,7 @@ package struct CheckSARIF {
         [
           "tool": ["driver": driver],
           "originalUriBaseIds": [
-            "%SRCROOT%": ["description": ["text": "The top of the repository."]]
+            "%SRCROOT%": ["description": ["text": "The repository root."]]
           ],
           "columnKind": "unicodeCodePoints", "invocations": [invocation],
           "results": .list(results),
@@ -41,7 +41,7 @@ package struct CheckSARIF {
       "notifications": [
         [
           "id": "input-problem",
-          "shortDescription": ["text": "An input could not be read whole."],
+          "shortDescription": ["text": "An input file could not be read completely."],
         ]
       ],
     ]
@@ -56,9 +56,9 @@ package struct CheckSARIF {
       "shortDescription": ["text": .text(about.summary)],
       "fullDescription": ["text": .text(about.rationale)],
       "help": [
-        "text": "\(about.rationale)\n\nWhat to do: \(about.remedy)",
+        "text": "\(about.rationale)\n\nHow to fix: \(about.remedy)",
         "markdown":
-          "\(escaped(about.rationale))\n\n**What to do:** \(escaped(about.remedy))\n\n\(sources)",
+          "\(escaped(about.rationale))\n\n**How to fix:** \(escaped(about.remedy))\n\n\(sources)",
       ],
       "defaultConfiguration": ["level": .text((grade?.standard ?? grade?.prod ?? .note).rawValue)],
       "properties": ["tags": [.text(about.category.rawValue)]],

@@ -1,59 +1,64 @@
 package import Rules
 internal import Syntax
 
-/// Names for findings that stay the same when lines above them come and go, and differ between two
-/// findings of one report.
+/// Identifies findings across runs. A fingerprint is unique within a report, and does not change
+/// when lines move or a message is reworded.
 package struct Fingerprints {
   private let files: FileTexts
   private let root: SourceRoot
   private var seen: [String: Int] = [:]
+
+  /// The suffix that earlier releases removed from a message before they hashed it.
+  private static let legacySuffix = ", if these are all"
 
   package init(_ files: FileTexts, root: SourceRoot) {
     self.files = files
     self.root = root
   }
 
-  /// 32 hexadecimal digits from the rule, the file, the message and the text of the line; the
-  /// second such finding of a report, in its order, differs from the first.
+  /// Returns 32 hex digits derived from the rule, the file, the cluster, the flag and the source
+  /// text. Findings that agree in all of these are numbered in report order.
   package mutating func fingerprint(of finding: Finding) -> String {
-    distinct(content(of: finding, finding.message, in: finding.cluster ?? ""))
+    distinct(
+      Self.joined(
+        finding.rule, path(of: finding.span), finding.cluster ?? "", finding.flag ?? "",
+        line(of: finding.span), "v2"))
   }
 
-  /// Whether an earlier release gave a finding this name, which had another message then, or its cluster
-  /// another name.
-  package func isFormer(_ print: String, of finding: Finding, _ message: String) -> Bool {
-    let path = files.file(finding.span.file)?.path ?? ""
-    let clusters = [finding.cluster ?? "", ""] + path.split { "/.".contains($0) }.map(String.init)
-    return clusters.contains { cluster in
-      let content = content(of: finding, message, in: cluster)
-      return (0..<Self.mostAlike).contains { Self.name(of: content, $0) == print }
+  /// Returns the fingerprint of an input problem.
+  mutating func fingerprint(of problem: ProblemReport.Problem) -> String {
+    let path = root.relative(problem.path) ?? problem.path
+    return distinct(Self.joined("input-problem", path, problem.problem.span.map(line) ?? ""))
+  }
+
+  /// Returns whether an earlier release gave `finding` this fingerprint. Those releases hashed the
+  /// message too, so the caller passes the `message` that was stored with the fingerprint, and the
+  /// number of `duplicates` that may have shared it.
+  package func isLegacy(
+    _ print: String, of finding: Finding, message: String, duplicates: Int
+  ) -> Bool {
+    let isSuffixed = message.hasSuffix(Self.legacySuffix)
+    let message = isSuffixed ? String(message.dropLast(Self.legacySuffix.count)) : message
+    let (path, line) = (path(of: finding.span), line(of: finding.span))
+    // A cluster may have been named after a file or directory at the time.
+    let parts = (files.file(finding.span.file)?.path ?? "").split { "/.".contains($0) }
+    return ([finding.cluster ?? "", ""] + parts.map(String.init)).contains { cluster in
+      let content = Self.joined(finding.rule, path, cluster, message, line)
+      return (0..<duplicates + 2).contains { Self.name(of: content, $0) == print }
     }
   }
 
-  /// Findings of one line that are told apart by their number alone.
-  private static let mostAlike = 3
+  private static func joined(_ parts: String...) -> String { parts.joined(separator: "\u{0}") }
 
-  private func content(
-    of finding: Finding, _ message: String, in cluster: String
-  ) -> String {
-    let path = files.file(finding.span.file)?.path ?? ""
-    let line = files.start(of: finding.span).line
-    let range = files.lines(finding.span.file).range(ofLine: line)
-    let text = files.file(finding.span.file)?.text(range) ?? ""
-    let blanks: Set<Character> = [" ", "\t"]
-    // What is accepted stays accepted, whatever its ground is.
-    let message =
-      message.hasSuffix(Judge.ifAll) ? String(message.dropLast(Judge.ifAll.count)) : message
-    return [
-      finding.rule, root.relative(path) ?? path, cluster, message,
-      String(text.filter { !blanks.contains($0) }),
-    ].joined(separator: "\u{0}")
+  private func path(of span: Span) -> String {
+    let path = files.file(span.file)?.path ?? ""
+    return root.relative(path) ?? path
   }
 
-  /// The same for a problem.
-  mutating func fingerprint(of problem: ProblemReport.Problem) -> String {
-    let path = root.relative(problem.path) ?? problem.path
-    return distinct(["input-problem", path, problem.problem.message].joined(separator: "\u{0}"))
+  /// Returns the source line that a span starts on, without whitespace.
+  private func line(of span: Span) -> String {
+    let range = files.lines(span.file).range(ofLine: files.start(of: span).line)
+    return String((files.file(span.file)?.text(range) ?? "").filter { $0 != " " && $0 != "\t" })
   }
 
   private mutating func distinct(_ content: String) -> String {

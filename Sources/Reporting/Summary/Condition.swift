@@ -1,0 +1,97 @@
+internal import ClusterModel
+internal import Syntax
+
+/// A count that no file states and that a cluster's figures depend on.
+package struct Condition: Hashable, Sendable {
+  package let message: String
+  /// The command output, file or flag that would confirm the count.
+  package let settle: String
+  /// The count that was assumed; `nil` if it is simply unknown.
+  let assumption: String?
+  /// `settle` as an instruction.
+  let step: String
+
+  fileprivate init(assuming assumption: String, settle: String, step: String) {
+    (message, self.assumption) = ("assumed that \(assumption)", assumption)
+    (self.settle, self.step) = (settle, step)
+  }
+
+  fileprivate init(unknown message: String, settle: String, step: String) {
+    (self.message, assumption) = (message, nil)
+    (self.settle, self.step) = (settle, step)
+  }
+}
+
+extension Cluster {
+  /// The counts that the cluster's figures depend on and that no file states.
+  package var conditions: [Condition] {
+    [controlPlaneCondition, etcdCondition].compactMap(\.self)
+  }
+
+  private var controlPlaneCondition: Condition? {
+    let count = controlPlaneNodes.count
+    switch controlPlaneBasis {
+    case .stated: return nil
+    case .seen:
+      return Condition(
+        assuming: "the \(count) control-plane nodes that were found are all there are",
+        settle: "\(countingCommand), or --control-planes \(count)",
+        step: "to confirm, pass --control-planes \(count) or add \(countingCommand)")
+    case .assumed:
+      let nodes = Wording.counted(count, "control-plane node")
+      return Condition(
+        assuming:
+          "there \(count == 1 ? "is" : "are") \(nodes) (from --control-planes or Terraform)",
+        settle: countingCommand, step: "to confirm, add \(countingCommand)")
+    case .unknown:
+      guard supposed != nil else { return nil }
+      return Condition(
+        unknown: "no file gives the number of control-plane nodes",
+        settle: "\(countingCommand), or --control-planes 3",
+        step: "pass --control-planes N, or add \(countingCommand)")
+    }
+  }
+
+  private var etcdCondition: Condition? {
+    let count = etcd.members.count
+    if isControlPlaneComplete, supposed != nil {
+      let command = memberCommand(orPods: true)
+      return Condition(
+        unknown: "no file says where etcd runs", settle: command, step: "add \(command)")
+    }
+    guard etcd.basis == .seen, stated.otherDatastore == nil else { return nil }
+    // One member on each node that was found is the same assumption as the node count.
+    let isSame =
+      controlPlaneBasis == .seen
+      && etcd.members.allSatisfy { member in
+        member.node.map { nodes[$0].isControlPlane } == true
+      }
+    guard !isSame else { return nil }
+    let command = memberCommand(orPods: false)
+    return Condition(
+      assuming: count == 1
+        ? "the etcd member that was found is the only one"
+        : "the \(count) etcd members that were found are all there are",
+      settle: command, step: "to confirm, add \(command)")
+  }
+
+  /// The command output that lists all control-plane nodes.
+  private var countingCommand: String {
+    isOfK0s ? memberCommand(orPods: false) : "the output of `kubectl get nodes -o yaml`"
+  }
+
+  /// Its controllers are no nodes where they run no workloads.
+  private var isOfK0s: Bool { stated.shutBy?.value == "k0s" || formats.contains(.k0sctl) }
+
+  /// What prints the members of etcd; its pods tell them too, in whatever namespace they are, where a
+  /// distribution has such pods.
+  private func memberCommand(orPods: Bool) -> String {
+    if isOfK0s { return "the output of `k0s etcd member-list`" }
+    if stated.shutBy?.value == "Talos" || formats.contains(.talos) {
+      return "the output of `talosctl etcd members`"
+    }
+    return "the output of "
+      + (orPods ? "`kubectl get pods --all-namespaces -o yaml` or " : "")
+      + "`etcdctl member list`"
+  }
+}

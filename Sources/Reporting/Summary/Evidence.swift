@@ -1,0 +1,120 @@
+internal import ClusterModel
+internal import FaultTolerance
+internal import Syntax
+
+/// The assumptions and missing facts behind a headline, and the steps that would resolve them.
+struct Evidence {
+  private(set) var assumed: [String] = []
+  private(set) var unknown: [String] = []
+  private var steps: [String] = []
+
+  private let assessment: Assessment
+  private var cluster: Cluster { assessment.cluster }
+
+  /// A summary lists at most this many of the gaps that readers report; `table` lists them all.
+  private static let mostGaps = 3
+  private static let mostSteps = 2
+
+  /// The most useful steps first.
+  var next: [String] { Array(steps.uniqued.prefix(Self.mostSteps)) }
+
+  init(_ assessment: Assessment) {
+    self.assessment = assessment
+    // Only the provider knows the topology of a managed control plane.
+    if cluster.stated.controlPlaneRunner != nil, cluster.nodes.isEmpty { return }
+    if assessment.isClosed {
+      assumed = ["this server keeps its state in SQLite, as no other datastore is configured"]
+      return
+    }
+    addCounts()
+    addInputGaps()
+    // The remaining facts qualify a claim of survival, so they matter only if there is one.
+    let working = assessment.mended ?? assessment
+    guard cluster.isControlPlaneComplete, let tolerance = working.machineTolerance else {
+      if cluster.isControlPlaneComplete, steps.isEmpty { addStep(for: assessment.openFacts.first) }
+      return
+    }
+    guard tolerance > 0 else { return }
+    addDatastore()
+    addClientAccess(working)
+    addDomains(working)
+  }
+
+  private mutating func addStep(for gap: Gap?) {
+    guard let gap, let hint = gap.file ?? GapHints.hint(for: gap, of: cluster) else { return }
+    steps.append("provide \(hint)")
+  }
+
+  private mutating func addCounts() {
+    for condition in cluster.conditions {
+      if let assumption = condition.assumption { assumed.append(assumption) }
+      steps.append(condition.step)
+    }
+    guard !cluster.isControlPlaneComplete else { return }
+    if assessment.isEtcdOnly {
+      unknown.append("the API servers (only etcd's config was found)")
+    } else if !assessment.verdict.contains("control-plane node") {
+      unknown.append("the number of control-plane nodes")
+    }
+    if steps.isEmpty {
+      addStep(for: assessment.openFacts.first { ["count", "members"].contains($0.fact) })
+    }
+  }
+
+  /// Adds the facts that the readers could not resolve, such as templates and missing files.
+  private mutating func addInputGaps() {
+    let headline = assessment.verdict
+    let gaps = cluster.gaps.filter { gap in
+      // The datastore has a line of its own, and the version affects no tolerance by itself.
+      let isCovered = gap.fact == "etcd" && cluster.otherStore != nil
+      return !isCovered && gap.fact != "kubernetesVersion" && !headline.contains(gap.message)
+    }
+    let messages = gaps.map(\.message).uniqued
+    let isLong = messages.count > Self.mostGaps + 1
+    unknown += isLong ? Array(messages.prefix(Self.mostGaps)) : messages
+    if isLong { unknown.append("\(messages.count - Self.mostGaps) more; see `haplan table`") }
+  }
+
+  private mutating func addDatastore() {
+    if let store = cluster.otherStore {
+      assumed.append("\(store) stays available")
+      return
+    }
+    // With stacked etcd, assuming only the local member is the cautious choice.
+    let isAssumed = cluster.apiServers.contains { server in
+      if case .assumed = server.servers.source { true } else { false }
+    }
+    guard isAssumed, cluster.etcd.topology?.value != .stacked else { return }
+    assumed.append("every API server lists all etcd members in --etcd-servers")
+    addStep(for: assessment.openFacts.first { $0.fact == "etcd-servers" })
+  }
+
+  private mutating func addClientAccess(_ working: Assessment) {
+    guard let gap = working.clientAccessGap else { return }
+    if working.coversClientAccess {
+      assumed.append(gap.message)
+    } else if cluster.balancers.isEmpty {
+      unknown.append("how clients reach the API (no load balancer or VIP was found)")
+    } else {
+      unknown.append("how clients reach the API (the number of load balancers is not known)")
+    }
+    addStep(for: gap)
+  }
+
+  private mutating func addDomains(_ working: Assessment) {
+    guard let level = cluster.mainLevel else {
+      unknown.append("which zones the machines are in")
+      steps.append(GapHints.step(toSet: "zone", in: cluster))
+      return
+    }
+    let row = working.tolerance(of: .controlPlane, against: .domain(level))
+    guard row?.figures?.guaranteed != 0, row?.figures == nil || row?.isUpperBound == true
+    else { return }
+    let names = working.unplaced(at: level).map(\.name)
+    let reason =
+      names.isEmpty
+      ? row?.reason : "\(Wording.few(names)) \(names.count == 1 ? "has" : "have") no \(level)"
+    unknown.append("\(level) tolerance" + (reason.map { " (\($0))" } ?? ""))
+    if !names.isEmpty { steps.append(GapHints.step(toSet: level, in: cluster)) }
+  }
+}

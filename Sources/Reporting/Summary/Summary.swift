@@ -1,0 +1,76 @@
+internal import ClusterModel
+package import FaultTolerance
+
+/// The answer for one cluster: a headline with one claim, and the labelled lines that qualify it.
+///
+/// Every command renders this value, so that they all make the same claim on the same evidence.
+package struct Summary: Hashable, Sendable {
+  /// One labelled line below the headline.
+  package struct Line: Hashable, Sendable {
+    package let label: String
+    package let text: String
+  }
+
+  package let standing: Standing
+  package let headline: String
+  /// The origin of the node count, when that is not a declarative format.
+  package var source: String?
+  /// The components that are unavailable right now.
+  package var now: String?
+  /// The fault tolerance once every component starts.
+  package var onceFixed: String?
+  /// The fault tolerance of a typical topology, when the input leaves the real one unknown.
+  package var hypothetical: Line?
+  /// The assumptions that the headline depends on.
+  package var assumed: [String] = []
+  /// The missing facts that limit the headline.
+  package var unknown: [String] = []
+  /// The smallest change that removes the fault named in the headline.
+  package var fix: String?
+  /// The steps that would confirm an assumption or provide a missing fact.
+  package var next: [String] = []
+
+  /// The lines below the headline, in reading order. A label repeats for each of its items.
+  package var lines: [Line] {
+    func labelled(_ label: String, _ texts: [String?]) -> [Line] {
+      texts.compactMap { $0.map { Line(label: label, text: $0) } }
+    }
+    var lines = labelled("Source", [source]) + labelled("Now", [now])
+    lines += labelled("Once fixed", [onceFixed]) + [hypothetical].compactMap(\.self)
+    lines += labelled("Assumed", assumed) + labelled("Unknown", unknown)
+    return lines + labelled("Fix", [fix]) + labelled("Next", next)
+  }
+}
+
+extension Assessment {
+  /// The summary, including the fix.
+  package var summary: Summary {
+    var summary = summaryWithoutFix
+    summary.fix = smallestFix
+    return summary
+  }
+
+  /// The summary without the fix, which needs a search and is by far its most expensive part.
+  package var summaryWithoutFix: Summary {
+    let (claim, evidence) = (Claim(self), Evidence(self))
+    // A cluster whose client path is unknown may still have a single point of failure there.
+    let isUnproven = standing == .sound && !coversClientAccess
+    return Summary(
+      standing: isUnproven ? .open : standing, headline: claim.headline, now: presentSentence,
+      onceFixed: claim.onceFixed, hypothetical: claim.hypothetical, assumed: evidence.assumed,
+      unknown: evidence.unknown, next: standing == .fatal ? [] : evidence.next)
+  }
+
+  /// The headline of the summary.
+  package var verdict: String { Claim(self).headline }
+
+  /// The smallest change that removes a single point of failure or meets the requirements.
+  var smallestFix: String? {
+    if isClosed { return "start the server with --cluster-init and join two more servers to it" }
+    guard standing == .fatal, cluster.nodes.count <= Self.mostMachinesForFix else { return nil }
+    return ChangeSentence.fix(self)
+  }
+
+  /// The search is too slow for a summary above this size; `improve` has no such limit.
+  private static let mostMachinesForFix = 16
+}

@@ -1,0 +1,38 @@
+internal import FaultTolerance
+
+/// The summaries of several clusters, worst first.
+struct SummaryList {
+  typealias Entry = (name: String, summary: Summary)
+
+  private let entries: [Entry]
+
+  /// Healthy clusters are listed one by one up to this number.
+  private static let mostHealthy = 8
+
+  init(_ entries: [Entry]) {
+    self.entries = Standing.allCases.flatMap { standing in
+      entries.filter { $0.summary.standing == standing }
+    }
+  }
+
+  /// Returns the blocks. Unless `isWhole`, many healthy clusters with one summary share a block.
+  func lines(on terminal: Terminal, isWhole: Bool) -> [String] {
+    let healthy = entries.map(\.summary).filter { $0.standing == .sound }
+    let isLong = !isWhole && healthy.count > Self.mostHealthy
+    var groups = Dictionary(grouping: isLong ? healthy : [], by: \.self).filter { $1.count > 2 }
+    let blocks =
+      entries.filter { groups[$0.summary] == nil }.map {
+        $0.summary.text(name: $0.name, on: terminal)
+      }
+      + healthy.compactMap { summary in
+        groups.removeValue(forKey: summary).map {
+          summary.text(name: "each of \($0.count) clusters (-v lists them)", on: terminal)
+        }
+      }
+    // Single lines stay together; a block with labelled lines is set off by blank lines.
+    return blocks.indices.flatMap { index in
+      let isSetOff = index > 0 && (blocks[index].count > 1 || blocks[index - 1].count > 1)
+      return (isSetOff ? [""] : []) + blocks[index]
+    }
+  }
+}

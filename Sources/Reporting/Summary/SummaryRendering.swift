@@ -1,0 +1,55 @@
+internal import FaultTolerance
+
+extension Summary {
+  private static let indent = "    "
+  private static let labelWidth = 12
+
+  /// `x` for an outage or a single point of failure, `?` when that is not ruled out. The mark has
+  /// no color, so that `grep ^x` finds it.
+  package var mark: String {
+    switch standing {
+    case .fatal: "x "
+    case .open: "? "
+    case .sound: "  "
+    }
+  }
+
+  /// Returns the block for a terminal, one string per line.
+  package func text(name: String, on terminal: Terminal) -> [String] {
+    var text = terminal.fitted(
+      "\(name): \(headline)", first: mark, rest: "  ", standing == .fatal ? .error : .strong)
+    let rest = Self.indent + Terminal.padded("", Self.labelWidth)
+    var previous: String?
+    for line in lines {
+      let label = Terminal.padded(line.label == previous ? "" : line.label, Self.labelWidth)
+      text += terminal.fitted(line.text, first: Self.indent + label, rest: rest)
+      previous = line.label
+    }
+    return text
+  }
+
+  /// Returns the labelled lines as the items of a Markdown list.
+  package func markdownItems(indent: String = "") -> [String] {
+    lines.map { "\(indent)- **\($0.label):** \(TableMarkdown.escaped($0.text))" }
+  }
+
+  /// The JSON form that all reports use.
+  package static var form: JSONForm<Summary> {
+    .object("The headline, and the evidence behind it.") {
+      $0.key("mark", .choice(["x", "?", ""]), "The mark in front of the headline.") {
+        $0.mark.trimmedEnd
+      }
+      $0.key("headline", .text, "The main claim about the cluster.") { $0.headline }
+      $0.key("source", .text, "The origin of a node count that is not declared.") { $0.source }
+      $0.key("now", .text, "The components that are unavailable right now.") { $0.now }
+      $0.key("onceFixed", .text, "The tolerance once every component starts.") { $0.onceFixed }
+      $0.key("hypothetical", .text, "The tolerance of a typical topology.") {
+        $0.hypothetical.map { "\($0.label): \($0.text)" }
+      }
+      $0.key("assumed", .texts, "The assumptions that the headline depends on.") { $0.assumed }
+      $0.key("unknown", .texts, "The missing facts that limit the headline.") { $0.unknown }
+      $0.key("fix", .text, "The smallest change that removes the fault.") { $0.fix }
+      $0.key("next", .texts, "Steps that would provide the missing facts.") { $0.next }
+    }
+  }
+}
