@@ -21,7 +21,7 @@ enum ElectionLock {
   /// What findings call it.
   static func title(_ flag: String) -> String {
     switch flag {
-    case kindFlag: "lock"
+    case kindFlag: "lock type"
     case nameFlag: "lock name"
     default: "lock namespace"
     }
@@ -32,7 +32,7 @@ enum ElectionLock {
     if invocation.component == .scheduler, invocation.flag(flag) == nil,
       invocation.flag("config") != nil, !invocation.hasConfigurationFile
     {
-      return .unknown("--\(flag) may stand in the file of --config")
+      return .unknown("--\(flag) may be set in the --config file")
     }
     return invocation.text(flag, default: standard(flag, invocation.component))
   }

@@ -17,8 +17,11 @@ extension EtcdCluster {
   /// Behind a count: where it comes from, if from no list of members.
   var countedBy: String {
     guard case .namedByEndpoints = membership else { return "" }
-    return ", named by --etcd-servers\(name == nil ? "" : "-overrides"),"
+    return " listed in --etcd-servers\(name == nil ? "" : "-overrides")"
   }
+
+  /// The noun for a voter in messages: "voting member" if the cluster has learners, else "member".
+  var memberNoun: String { members.contains(where: \.isLearner) ? "voting member" : "member" }
 }
 
 extension Cluster {
@@ -44,7 +47,7 @@ extension ClusterView {
       {
         for place in places {
           all[place].related.append(
-            .init("\(etcd.title) stands on the same machines", at: etcd.statedAt))
+            .init("\(etcd.title) runs on the same machines", at: etcd.statedAt))
           all[place].furtherSubjects.append(etcd.subject)
         }
         continue
@@ -61,13 +64,18 @@ extension ClusterView {
   /// What stops when a cluster has no quorum.
   func writes(of etcd: EtcdCluster) -> String {
     let isNeeded = etcd.name == nil || cluster.needsOverrides
-    return isNeeded ? "every write" : "writes of \(etcd.resourceNames)"
+    return isNeeded ? "all writes" : "writes to \(etcd.resourceNames)"
   }
 
   /// "kube-apiserver", or "kube-apiserver on m1" where the list is that machine's own.
   func title(of server: APIServer) -> String {
     guard case .flag(let set) = server.servers.source else { return Component.apiServer.program }
     return title(ofFlagSet: set)
+  }
+
+  /// Returns the name of the setting that holds the server's etcd endpoints, for use in help.
+  func endpointsSetting(of server: APIServer) -> String {
+    if case .flag = server.servers.source { "--etcd-servers" } else { "the etcd endpoints" }
   }
 
   /// Whether the list of endpoints is written by kubeadm, which keeps it itself.

@@ -40,8 +40,24 @@ final class JudgedElector {
     safety: Fix.Safety
   ) {
     guard let nanoseconds, let change = change(timing, to: nanoseconds) else { return }
-    let title = "\(timing.title) to \(GoDuration.format(nanoseconds))"
-    violation.mend("\(timing == .lease ? "raise" : "set") the \(title)", safety: safety, [change])
+    let setting = settingName(of: timing)
+    violation.mend(
+      "\(timing == .lease ? "raise" : "set") \(setting) to \(GoDuration.format(nanoseconds))",
+      safety: safety, [change])
+  }
+
+  /// Returns the flag for a duration, or its field if the value comes from a scheduler config file.
+  func settingName(of timing: LeaderElection.Timing) -> String {
+    let set = ([timing] + LeaderElection.Timing.allCases).compactMap { invocation.flag($0.flag) }
+      .first?.flagSet
+    guard let set, view.cluster.flagSets[set].style == .configurationFields else {
+      return "--\(timing.flag)"
+    }
+    return switch timing {
+    case .lease: "leaseDuration"
+    case .renewDeadline: "renewDeadline"
+    case .retryPeriod: "retryPeriod"
+    }
   }
 
   /// The durations of all others of its program, where those agree.
@@ -71,7 +87,7 @@ final class JudgedElector {
   func describe(_ timing: LeaderElection.Timing) -> String {
     guard let value = election.duration(timing).value else { return timing.title }
     let text = "\(timing.title) \(GoDuration.format(value))"
-    return election.duration(timing).isStated ? text : text + " (the default)"
+    return election.duration(timing).isStated ? text : text + " (default)"
   }
 
   /// Sets a duration where it is stated, else beside the first of the others that is.

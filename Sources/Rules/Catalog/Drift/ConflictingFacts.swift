@@ -3,22 +3,22 @@ import Syntax
 
 struct ConflictingFacts: Rule {
   private static let counts = Grade(
-    "a count or a membership changes", lab: .warning, standard: .error, prod: .error)
+    "the conflict affects a count or a member list", lab: .warning, standard: .error, prod: .error)
 
   static let about = RuleAbout(
     name: "conflicting-facts", category: .drift,
     grades: [Grade(lab: .warning, standard: .warning, prod: .error), counts],
-    summary: "Two places state one fact differently.",
+    summary: "Two sources give different values for the same setting.",
     rationale: """
-      One of the two is stale, and whoever plans by it plans for another cluster: a member that is \
-      not there, a version that does not run. Figures that depend on the fact are only as good as \
-      the place that haplan believes, or not known at all.
+      One of the values is out of date, so plans based on it may rely on a member that does not \
+      exist or a version that is not running. Results that depend on the setting are either \
+      unknown or only as reliable as the source that haplan uses.
       """,
     remedy: """
-      Correct the stale place. A file that its program reads counts before a description of the \
-      cluster; between two equals the fact is unknown.
+      Update the outdated value. A component's own config file takes precedence over a cluster \
+      spec. If two sources have the same precedence, haplan treats the value as unknown.
       """,
-    sources: ["haplan: which files make one cluster"],
+    sources: ["haplan: how files are grouped into clusters"],
     examples: [
       .bad(
         spec("⟦members⟧", "e1", "e2", "e3"), beside: ["etcd.service": unit("e1", "e2")]),
@@ -55,14 +55,14 @@ struct ConflictingFacts: Rule {
   func violations(in view: ClusterView) -> [Violation] {
     view.cluster.conflicts.map { conflict in
       var violation = Violation(
-        "\(conflict.second.value) here, \(conflict.first.value) there: "
-          + (conflict.difference ?? "one of the two is stale"), of: conflict.fact,
-        at: conflict.second.span)
+        "\(conflict.second.value) here conflicts with \(conflict.first.value) elsewhere",
+        of: conflict.fact, at: conflict.second.span)
+      violation.label = conflict.difference
       violation.related = [
         .init("\(conflict.fact): \(conflict.first.value)", at: conflict.first.span)
       ]
       violation.grade = conflict.changesCount ? Self.counts : nil
-      violation.help = "correct the place that is stale"
+      violation.help = "update whichever value is out of date"
       violation.subject = conflict.fact
       return violation
     } + moved(in: view)
@@ -86,11 +86,13 @@ struct ConflictingFacts: Rule {
       [address, url.value.host].allSatisfy({ host in known.count { $0 == host } == 1 })
     else { return [] }
     var violation = Violation(
-      "etcd listens at \(url.value.host), and the API server beside it is at \(address): one is "
-        + "stale, as on all others both have one address",
+      "etcd listens on \(url.value.host), but the API server on the same node advertises \(address)",
       at: url.span)
-    violation.related = [.init("the API server's", at: own.valueSpan)]
-    violation.help = "write the address that the machine has now in both"
+    violation.notes = [
+      "the two addresses match on every other node, so one is probably out of date"
+    ]
+    violation.related = [.init("API server address", at: own.valueSpan)]
+    violation.help = "use the node's current address in --listen-peer-urls and --advertise-address"
     return [violation]
   }
 }

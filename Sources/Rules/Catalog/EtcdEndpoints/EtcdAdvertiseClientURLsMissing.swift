@@ -3,19 +3,18 @@ import Syntax
 
 struct EtcdAdvertiseClientURLsMissing: Rule {
   private static let untrue = Grade.flaw.only(
-    "it tells a URL that it does not serve, and no API server asks there")
+    "etcd advertises a URL that it does not serve, but no API server uses it")
 
   static let about = RuleAbout(
     name: "etcd-advertise-client-urls-missing", category: .etcdEndpoints,
     grades: [.refused, untrue],
-    summary: "etcd is told where to listen for clients, and not to tell them that.",
+    summary: "etcd's advertised URLs are missing or do not match its listen URLs.",
     rationale: """
-      Once --listen-client-urls is given, etcd has no default for --advertise-client-urls, and refuses to \
-      start without it. It serves what it listens on, whatever it tells: whoever asks the URL of \
-      another scheme, or an address at which it does not listen, gets no answer. So it is with the URLs \
-      for other members.
+      If --listen-client-urls is set, --advertise-client-urls has no default and etcd will not \
+      start without it. etcd serves only its listen URLs, so connections to an advertised URL with \
+      a different scheme or address fail. The same applies to peer URLs.
       """,
-    remedy: "Give --advertise-client-urls the address at which the member is reached.",
+    remedy: "Set --advertise-client-urls to a URL that the member serves and clients can reach.",
     sources: [
       "etcd server/embed/config.go ErrUnsetAdvertiseClientURLsFlag; seen with 3.4.23"
     ],
@@ -53,9 +52,9 @@ struct EtcdAdvertiseClientURLsMissing: Rule {
     guard let place = found.first?.1 else { return [] }
     let text = view.file(place.file)?.text(place) ?? ""
     var violation = Violation(
-      "etcd tells other members \(text), where it does not listen: none of them reaches it",
+      "etcd advertises peer URL \(text) but does not listen on it, so other members cannot connect",
       at: place)
-    violation.related = found.dropFirst().map { .init("here too", at: $0.1) }
+    violation.related = found.dropFirst().map { .init("also here", at: $0.1) }
     violation.help = "add the address to --listen-peer-urls"
     if found.count == all.count, all.count > 1 {
       violation.stops = found.map(\.0)
@@ -88,23 +87,23 @@ struct EtcdAdvertiseClientURLsMissing: Rule {
     let text = view.file(url.span.file)?.text(url.span) ?? ""
     guard case .scheme(let scheme) = answer, let told = url.value.scheme else {
       var violation = Violation(
-        "etcd tells clients \(text), where it does not listen: nothing answers", at: url.span)
+        "etcd advertises client URL \(text) but does not listen on it", at: url.span)
       violation.help = "add the address to --listen-client-urls"
       violation.grade = isAsked ? nil : Self.untrue
       violation.cause = "address"
       return violation
     }
     var violation = Violation(
-      "etcd tells clients \(text), and serves \(scheme) there", at: url.span)
+      "etcd advertises client URL \(text) but serves \(scheme) on that port", at: url.span)
     violation.cause = "\(isAsked) \(told) \(scheme)"
     guard !isAsked else {
-      violation.help = "let it listen on \(told)://, as API servers ask it"
+      violation.help = "use \(told):// in --listen-client-urls to match the API servers"
       return violation
     }
     violation.grade = Self.untrue
-    violation.help = "write \(scheme)://"
+    violation.help = "use \(scheme):// in --advertise-client-urls"
     if let change = view.change(told, at: url.span, to: scheme) {
-      violation.mend("write \(scheme)://", safety: .safe, [change])
+      violation.mend("change the scheme to \(scheme)://", safety: .safe, [change])
     }
     return violation
   }
@@ -118,7 +117,7 @@ struct EtcdAdvertiseClientURLsMissing: Rule {
         invocation.layers.allSatisfy({ view.cluster.flagSets[$0].isOfCommand })
       else { return nil }
       var violation = Violation(
-        "--listen-client-urls without --advertise-client-urls, so it refuses to start",
+        "--listen-client-urls is set without --advertise-client-urls, so etcd will not start",
         of: view.title(ofFlagSet: set), at: flag.valueSpan)
       violation.help = "add --advertise-client-urls with the member's own address"
       violation.stops = [invocation]

@@ -3,9 +3,9 @@ import ClusterModel
 struct EtcdLocalAndExternal: Rule {
   static let about = RuleAbout(
     name: "etcd-local-and-external", category: .etcdEndpoints, grades: [.refused],
-    summary: "kubeadm is given both a local and an external etcd.",
-    rationale: "kubeadm refuses the file: it has to know which of the two keeps the state.",
-    remedy: "Keep one of etcd.local and etcd.external.",
+    summary: "A kubeadm config sets both etcd.local and etcd.external.",
+    rationale: "The two settings are mutually exclusive, so kubeadm rejects the config.",
+    remedy: "Remove either etcd.local or etcd.external.",
     sources: ["kubernetes cmd/kubeadm/app/apis/kubeadm/validation/validation.go ValidateEtcd"],
     examples: [
       .bad(
@@ -20,9 +20,10 @@ struct EtcdLocalAndExternal: Rule {
   func violations(in view: ClusterView) -> [Violation] {
     guard let places = view.cluster.stated.localAndExternal else { return [] }
     var violation = Violation(
-      "etcd.local and etcd.external are both given: kubeadm refuses the file", at: places.external)
-    violation.related = [.init("the other", at: places.local)]
-    violation.help = "keep one of them"
+      "etcd.local and etcd.external are both set, so kubeadm rejects the config",
+      at: places.external)
+    violation.related = [.init("etcd.local set here", at: places.local)]
+    violation.help = "remove either etcd.local or etcd.external"
     return [violation]
   }
 }

@@ -4,12 +4,12 @@ import Syntax
 struct EtcdServersDiffer: Rule {
   static let about = RuleAbout(
     name: "etcd-servers-differ", category: .etcdEndpoints, grades: [.warning],
-    summary: "API servers list different members of etcd.",
+    summary: "API servers list different etcd members.",
     rationale: """
-      Lists that differ are usually what is left after a member was replaced: some API servers know \
-      fewer live members than others, and stop earlier.
+      The lists usually diverge when a member is replaced. An API server that lists fewer live \
+      members tolerates fewer etcd failures than the others.
       """,
-    remedy: "Give every API server the same list, with every voter.",
+    remedy: "List every voting member in --etcd-servers on every API server.",
     sources: ["kubespray docs/operations/nodes.md: manifests are edited by hand after a change"],
     examples: [
       .bad(
@@ -41,10 +41,10 @@ struct EtcdServersDiffer: Rule {
       let span = other.servers.span
     else { return [] }
     var violation = Violation(
-      "\(other.name) lists other etcd members than \(first.name): "
+      "\(other.name) and \(first.name) list different etcd members: \(other.name) has "
         + difference(keys(other, view), expected), at: span)
-    violation.related = [.init("\(first.name) lists these", at: firstSpan)]
-    violation.help = "give every API server the same list, with every voter"
+    violation.related = [.init("list on \(first.name)", at: firstSpan)]
+    violation.help = "list every voting member in --etcd-servers on every API server"
     violation.subject = EtcdServersUnknownEndpoint.subject(
       of: keys(other, view).isSuperset(of: expected) ? first : other)
     return [violation]
@@ -77,6 +77,6 @@ struct EtcdServersDiffer: Rule {
     let extra = other.subtracting(expected).count
     if extra == 0 { return "\(missing) fewer" }
     if missing == 0 { return "\(extra) more" }
-    return "\(missing) are missing, \(extra) are others"
+    return "\(missing) missing and \(extra) extra"
   }
 }

@@ -1,29 +1,30 @@
 import ClusterModel
+import FaultTolerance
 import Syntax
 
 struct EtcdServersIncomplete: Rule {
   private static let fatal = Grade(
-    "a loss that etcd survives can stop this API server", lab: .warning, standard: .error,
+    "a failure that etcd tolerates can take the API server down", lab: .warning, standard: .error,
     prod: .error)
   private static let fragile = Grade.flaw.only("some members are not listed")
   private static let stacked = Grade(
-    "stacked, only the local member is listed", lab: nil, standard: nil, prod: .note)
+    "stacked etcd with only the local member listed", lab: nil, standard: nil, prod: .note)
 
   static let about = RuleAbout(
     name: "etcd-servers-incomplete", category: .etcdEndpoints, grades: [fatal, fragile, stacked],
-    summary: "An API server knows only some of etcd's members.",
+    summary: "An API server lists only some of the etcd members.",
     rationale: """
-      An API server reaches etcd only through the members in its --etcd-servers: it does not learn \
-      of others. If it lists no more members than etcd may lose, a loss that etcd survives stops \
-      that API server; if all API servers list the same few, it stops the API.
+      An API server connects only to the members in --etcd-servers and does not discover others. \
+      If all the listed members fail, that API server goes down even though etcd may still have \
+      quorum. If every API server lists the same members, the whole API goes down.
       """,
     remedy: """
-      List every voter. With stacked members, listing the local one alone is what kubeadm and kOps \
-      do: the API server then stops with its member.
+      List every voting member in --etcd-servers. With stacked etcd, kubeadm and kOps list only the \
+      local member by design, so each API server goes down with its own member.
       """,
     sources: [
       "kubernetes.io, Options for highly available topology",
-      "k8s.io/apiserver pkg/storage/storagebackend/factory/etcd3.go: no endpoint synchronisation",
+      "k8s.io/apiserver pkg/storage/storagebackend/factory/etcd3.go: no endpoint synchronization",
       "kubernetes/kubeadm#3028, scality/metalk8s#2080",
     ],
     standsInFor: ["etcd-servers-unknown-endpoint", "etcd-servers-differ"],
@@ -110,29 +111,33 @@ struct EtcdServersIncomplete: Rule {
     let names = missing.map { etcd.members[$0].name }.joined(separator: ", ")
     if !isJoint, isLocal(server, listed, view.cluster) {
       var violation = Violation(
-        "only the local etcd member is listed, so it stops with it", of: view.title(of: server),
+        "only the local etcd member is listed, so the API server goes down with it",
+        of: view.title(of: server),
         at: span)
       violation.grade = Self.stacked
       return violation
     }
     let isFatal = isJoint || listed.count <= etcd.tolerance
     let voters = listed.count + missing.count
-    let count = "\(listed.count) of \(voters) voters \(listed.count == 1 ? "is" : "are")"
+    let count = "\(listed.count) of \(voters) etcd members \(listed.count == 1 ? "is" : "are")"
     let effect =
-      isJoint
-      ? "etcd survives the loss of \(etcd.tolerance), the API does not"
-      : isFatal
-        ? "etcd survives the loss of \(etcd.tolerance), this API server does not"
-        : "it depends on fewer members than there are"
-    var violation = Violation("\(count) listed: \(effect)", of: view.title(of: server), at: span)
-    violation.label = "without \(names)"
+      isFatal
+      ? "\(isJoint ? "the whole API" : "this API server") goes down with "
+        + (listed.count == 1 ? "that member" : "those members")
+      : "the API server cannot fail over to the rest"
+    var violation = Violation(
+      "only \(count) listed, so \(effect)", of: view.title(of: server), at: span)
+    violation.label = "missing \(names)"
+    if isFatal {
+      violation.notes = ["etcd itself tolerates \(Words.counted(etcd.tolerance, "failure"))"]
+    }
     violation.related = missing.map { .init("not listed", at: etcd.members[$0].span) }
     // Of a member whose address is mistyped, both are one mistake.
     violation.subject = EtcdServersUnknownEndpoint.subject(of: server)
     violation.related += EtcdServersUnknownEndpoint.endpoints(of: server, view).map {
-      .init("no member", at: $0.text.span)
+      .init("not an etcd member", at: $0.text.span)
     }
-    violation.help = "list every voter"
+    violation.help = "list every voting member in \(view.endpointsSetting(of: server))"
     violation.grade = isFatal ? Self.fatal : Self.fragile
     violation.fix = fix(server, missing.map { etcd.members[$0] }, view)
     return violation
@@ -171,7 +176,7 @@ struct EtcdServersIncomplete: Rule {
     }
     let value = (kept.uniqued + open).joined(separator: ",")
     return Fix(
-      "list every voter", safety: view.isKeptByKubeadm(server) ? .suggestion : .safe,
+      "list every voting member", safety: view.isKeptByKubeadm(server) ? .suggestion : .safe,
       [.setFlag(flagSet: set, name: "etcd-servers", value: value)])
   }
 }

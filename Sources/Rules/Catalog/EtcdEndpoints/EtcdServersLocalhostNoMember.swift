@@ -4,10 +4,10 @@ import Syntax
 struct EtcdServersLocalhostNoMember: Rule {
   static let about = RuleAbout(
     name: "etcd-servers-localhost-no-member", category: .etcdEndpoints, grades: [.refused],
-    summary: "An API server looks for etcd on its own machine, where no member answers.",
+    summary: "An API server connects to etcd on localhost, but no member listens there.",
     rationale:
-      "A loopback address reaches the machine itself: with no member there, nothing answers.",
-    remedy: "List the client URLs of the members, wherever they stand.",
+      "A loopback address reaches only the local machine. Without a local member, the connection fails.",
+    remedy: "List the client URLs of the etcd members in --etcd-servers.",
     sources: [
       "kops nodeup/pkg/model/kube_apiserver.go: rewrites 127.0.0.1 for API servers without a member"
     ],
@@ -26,12 +26,12 @@ struct EtcdServersLocalhostNoMember: Rule {
         guard EndpointURL.parse(endpoint.text.value)?.isLoopback == true,
           view.answer(to: endpoint) == .nobody
         else { return nil }
-        return violation(endpoint, server, "etcd does not listen", view)
+        return violation(endpoint, server, "the local member does not listen there", view)
       }
     }
     if var first = deaf.first {
       first.basis = .stated
-      first.related += deaf.dropFirst().map { .init("here too", at: $0.span) }
+      first.related += deaf.dropFirst().map { .init("also here", at: $0.span) }
       first.stops = deaf.flatMap(\.stops)
       return [first]
     }
@@ -52,7 +52,7 @@ struct EtcdServersLocalhostNoMember: Rule {
           isStated || told.contains(endpoint.text.value),
           spans.insert(endpoint.text.span).inserted
         else { return nil }
-        return violation(endpoint, server, "no etcd member is", view)
+        return violation(endpoint, server, "no member runs on that node", view)
       }
     }
   }
@@ -62,11 +62,11 @@ struct EtcdServersLocalhostNoMember: Rule {
   ) -> Violation {
     let etcd = view.cluster.etcd
     var violation = Violation(
-      "\(Component.apiServer.program) on \(server.name): \(endpoint.text.value) is its own machine, "
-        + "where \(what): nothing answers", at: endpoint.text.span)
-    violation.related = [.init("the members", at: etcd.statedAt)]
+      "\(Component.apiServer.program) on \(server.name) cannot reach etcd at "
+        + "\(endpoint.text.value): \(what)", at: endpoint.text.span)
+    violation.related = [.init("etcd members defined here", at: etcd.statedAt)]
     violation.basis = etcd.basis
-    violation.help = "list the client URLs of the members"
+    violation.help = "list the members' client URLs in \(view.endpointsSetting(of: server))"
     violation.stops = view.unserved([server])
     return violation
   }

@@ -3,9 +3,9 @@ import ClusterModel
 struct EtcdServersMissing: Rule {
   static let about = RuleAbout(
     name: "etcd-servers-missing", category: .etcdEndpoints, grades: [.refused],
-    summary: "An API server is given no etcd endpoint.",
-    rationale: "kube-apiserver has no default for --etcd-servers and refuses to start without it.",
-    remedy: "List the client URLs of etcd's members in --etcd-servers.",
+    summary: "An API server has no etcd endpoints.",
+    rationale: "--etcd-servers has no default, and kube-apiserver will not start without it.",
+    remedy: "List the client URLs of the etcd members in --etcd-servers.",
     sources: ["k8s.io/apiserver pkg/server/options/etcd.go EtcdOptions.Validate"],
     examples: [
       .bad(
@@ -22,9 +22,10 @@ struct EtcdServersMissing: Rule {
     view.cluster.apiServers.compactMap { server in
       guard server.servers.source == .missing else { return nil }
       var violation = Violation(
-        "no --etcd-servers are given, so it refuses to start", of: Component.apiServer.program,
+        "--etcd-servers is not set, so the API server will not start",
+        of: Component.apiServer.program,
         at: server.servers.span ?? server.invocation.anchor ?? view.cluster.anchor)
-      violation.help = "list the client URLs of etcd's members in --etcd-servers"
+      violation.help = "list the client URLs of the etcd members in --etcd-servers"
       return violation
     }
   }

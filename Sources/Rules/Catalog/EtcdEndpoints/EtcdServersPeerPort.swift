@@ -4,13 +4,13 @@ import Syntax
 struct EtcdServersPeerPort: Rule {
   static let about = RuleAbout(
     name: "etcd-servers-peer-port", category: .etcdEndpoints, grades: [.refused],
-    summary: "An API server is given a port on which a member serves no clients.",
+    summary: "An API server's etcd endpoint does not use the member's client port.",
     rationale: """
-      The port on which members talk to one another does not serve clients; from etcd 3.6 on it \
-      answers none of their requests at all. Neither does one on which nothing listens, as 2397 for \
-      2379. The API server does not become ready through that endpoint.
+      The peer port is for traffic between members, and since etcd 3.6 it serves no client \
+      requests at all. A mistyped port, such as 2397 for 2379, fails too. The API server cannot \
+      become ready through such an endpoint.
       """,
-    remedy: "Use the client port, 2379 where nothing else is configured.",
+    remedy: "Use the member's client port (default: 2379).",
     sources: ["etcd CHANGELOG-3.6, breaking changes (etcd-io/etcd#13565)"],
     examples: [
       .bad(
@@ -81,19 +81,20 @@ struct EtcdServersPeerPort: Rule {
     var violation = Violation(
       "port \(url.port) "
         + (isElsewhere
-          ? "is none on which the member there serves clients"
-          : "is for etcd's members among themselves: it serves no client"),
+          ? "is not the client port of this etcd member"
+          : "is etcd's peer port, which does not serve clients"),
       of: view.title(of: server), at: endpoint.text.span)
-    violation.label = isElsewhere ? "nobody answers" : "peer port"
+    violation.label = isElsewhere ? "wrong port" : "peer port"
     let others = view.cluster.etcd.members.filter { !$0.answersElsewhere(than: url) }
     let areAtPort = others.allSatisfy { member in
       member.clientURLs.contains { EndpointURL.parse($0.value)?.port == url.port }
     }
     if isElsewhere, others.count > 1, areAtPort {
-      violation.help = "the other members have \(url.port): is \(port) a slip?"
+      violation.help =
+        "check whether the member's port \(port) is a typo; the other members use \(url.port)"
       return violation
     }
-    violation.help = "use the client port, \(port)"
+    violation.help = "use client port \(port) in \(view.endpointsSetting(of: server))"
     let text = endpoint.text.value
     let old = ":\(url.port)"
     if endpoint.text.span.range.count == text.utf8.count,

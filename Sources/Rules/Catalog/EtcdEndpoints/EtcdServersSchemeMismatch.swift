@@ -4,12 +4,12 @@ import Syntax
 struct EtcdServersSchemeMismatch: Rule {
   static let about = RuleAbout(
     name: "etcd-servers-scheme-mismatch", category: .etcdEndpoints, grades: [.refused],
-    summary: "An endpoint is http where the member serves https, or the other way round.",
+    summary: "An etcd endpoint uses http but the member serves https, or vice versa.",
     rationale: """
-      A member that serves TLS does not answer plain requests, nor the reverse: the endpoint is \
-      listed and of no use. In a list of both, only one kind can be right.
+      A member that serves TLS rejects plaintext connections, and vice versa, so the API server \
+      cannot use the endpoint. If a list mixes http and https, only one of the schemes can work.
       """,
-    remedy: "Write each endpoint with the scheme of its member's client URL.",
+    remedy: "Use the same scheme in each endpoint as in the member's client URL.",
     sources: ["kubernetes cmd/kubeadm/app/apis/kubeadm/validation/validation.go ValidateEtcd"],
     examples: [
       .bad(
@@ -44,10 +44,10 @@ struct EtcdServersSchemeMismatch: Rule {
     }
     guard let first = plain.first else { return nil }
     var violation = Violation(
-      "\(first.text.value) is http beside files for https: kubeadm refuses the configuration",
+      "\(first.text.value) uses http but TLS files are set, so kubeadm rejects the config",
       of: view.title(of: server), at: first.text.span)
-    violation.related = plain.dropFirst().map { .init("http too", at: $0.text.span) }
-    violation.help = "write https://, or drop caFile, certFile and keyFile"
+    violation.related = plain.dropFirst().map { .init("also uses http", at: $0.text.span) }
+    violation.help = "use https://, or remove caFile, certFile and keyFile"
     return violation
   }
 
@@ -117,8 +117,8 @@ struct EtcdServersSchemeMismatch: Rule {
     let actual = EndpointURL.parse(text)?.scheme ?? ""
     let name = endpoint.member.map { view.cluster.etcd.members[$0].name } ?? "the member"
     var violation = Violation(
-      expected.map { "\(text) is \(actual), but \(name) serves \($0)" }
-        ?? "\(text) is http among https endpoints: one kind is wrong",
+      expected.map { "\(text) uses \(actual), but \(name) serves \($0)" }
+        ?? "\(text) uses http but other etcd endpoints use https, and only one scheme can work",
       of: view.title(of: server), at: endpoint.text.span)
     if let member = endpoint.member, expected != nil,
       let url = view.cluster.etcd.members[member].clientURLs.first,
@@ -126,19 +126,21 @@ struct EtcdServersSchemeMismatch: Rule {
     {
       violation.related = [.init("\(name)'s client URL", at: url.span)]
     }
-    violation.related += wrong.dropFirst().map { .init("wrong too", at: $0.0.text.span) }
+    violation.related += wrong.dropFirst().map {
+      .init("also has the wrong scheme", at: $0.0.text.span)
+    }
     violation.stops = view.unserved([server])
-    violation.help = "write \(expected ?? "https")://"
+    violation.help = "use \(expected ?? "https"):// in \(view.endpointsSetting(of: server))"
     if expected != "http", view.isOnCommandLine(server.invocation),
       server.invocation.incompleteness == nil, server.invocation.flag("etcd-cafile") == nil
     {
       // An endpoint of https alone would be refused just so.
       violation.help =
-        "write https://, and give --etcd-cafile, --etcd-certfile and --etcd-keyfile with it"
+        "use https://, and set --etcd-cafile, --etcd-certfile and --etcd-keyfile"
       return violation
     }
     if expected == "http", server.invocation.flag("etcd-certfile") != nil {
-      violation.help = "let \(name) serve https there, or write http://"
+      violation.help = "configure \(name) to serve https, or use http:// in this endpoint"
       return violation
     }
     let changes = wrong.compactMap { endpoint, expected in
@@ -148,7 +150,7 @@ struct EtcdServersSchemeMismatch: Rule {
       }
     }
     if let expected, changes.count == wrong.count {
-      violation.mend("write \(expected)://", safety: .safe, changes)
+      violation.mend("change the scheme to \(expected)://", safety: .safe, changes)
     }
     return violation
   }

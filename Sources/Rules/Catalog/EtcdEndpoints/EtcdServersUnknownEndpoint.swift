@@ -2,16 +2,16 @@ import ClusterModel
 import Syntax
 
 struct EtcdServersUnknownEndpoint: Rule {
-  private static let all = Grade.error.only("no endpoint is a member")
+  private static let all = Grade.error.only("none of the endpoints is a member")
 
   static let about = RuleAbout(
     name: "etcd-servers-unknown-endpoint", category: .etcdEndpoints, grades: [.warning, all],
-    summary: "An API server lists an endpoint that is no member of etcd.",
+    summary: "An API server lists an endpoint that is not an etcd member.",
     rationale: """
-      The endpoint of a member that is gone costs time with every new connection, and its address \
-      may later belong to another machine.
+      The endpoint of a removed member delays new connections, and its address may later be \
+      reassigned to another machine.
       """,
-    remedy: "Take the endpoint out, or put the member's in that replaced it.",
+    remedy: "Remove the endpoint, or replace it with the client URL of the new member.",
     sources: ["etcd documentation, op-guide/runtime-configuration: replace a failed machine"],
     examples: [
       .bad(
@@ -67,18 +67,18 @@ struct EtcdServersUnknownEndpoint: Rule {
   ) -> Violation {
     let isAlone = server.servers.members.isEmpty
     var violation = Violation(
-      "\(endpoint.text.value) is no member of etcd"
-        + (isAlone ? ", and no other endpoint is: it reaches none" : ""),
+      "\(endpoint.text.value) is not an etcd member"
+        + (isAlone ? ", and the API server lists no other member to connect to" : ""),
       of: view.title(of: server), at: endpoint.text.span)
-    violation.related = [.init("the members", at: members)]
-    violation.help = "take it out, or put in the member that replaced it"
+    violation.related = [.init("etcd members defined here", at: members)]
+    violation.help = "remove the endpoint, or replace it with a current member's client URL"
     violation.grade = isAlone ? Self.all : nil
     violation.subject = Self.subject(of: server)
     if !isAlone, case .flag(let set) = server.servers.source,
       let flag = view.cluster.flagSets[set].flag("etcd-servers")
     {
       violation.mend(
-        "take \(endpoint.text.value) out",
+        "remove \(endpoint.text.value)",
         safety: view.isKeptByKubeadm(server) ? .suggestion : .unsafe,
         view.changes(endpoint.text, to: nil, of: flag, in: set))
     }

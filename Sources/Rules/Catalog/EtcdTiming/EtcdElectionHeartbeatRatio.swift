@@ -1,18 +1,19 @@
 import ClusterModel
 
 struct EtcdElectionHeartbeatRatio: Rule {
-  private static let few = Grade.warning.only("5 to 10")
+  private static let few = Grade.warning.only("at least 5 but fewer than 10 heartbeats")
 
   static let about = RuleAbout(
     name: "etcd-election-heartbeat-ratio", category: .etcdTiming,
-    grades: [.refused.only("fewer than 5"), few],
-    summary: "Too few heartbeats fit into etcd's election timeout.",
+    grades: [.refused.only("fewer than 5 heartbeats"), few],
+    summary: "etcd's election timeout is too short for its heartbeat interval.",
     rationale: """
-      Followers start an election when they have heard nothing for the election timeout. etcd \
-      refuses to start with fewer than 5 heartbeats in it; with fewer than 10 a few late ones, \
-      behind a slow disk or a busy network, depose a healthy leader, and all writes wait.
+      A follower starts an election if it receives no heartbeat within the election timeout. etcd \
+      will not start if the timeout is less than 5 heartbeat intervals. Below 10 intervals, a slow \
+      disk or busy network can trigger needless elections, which block all writes.
       """,
-    remedy: "Set the election timeout to ten heartbeat intervals, as 100 and 1000 are.",
+    remedy:
+      "Set the election timeout to 10 times the heartbeat interval (defaults: 1000 and 100 ms).",
     sources: [
       "etcd server/embed/config.go Validate", "etcd.io docs, Tuning: Time parameters",
     ],
@@ -46,10 +47,10 @@ struct EtcdElectionHeartbeatRatio: Rule {
     else { return nil }
     let isRefused = election < heartbeat.saturatingMultiply(EtcdTiming.fewestHeartbeats)
     let effect =
-      isRefused ? "etcd refuses to start below 5" : "a few late ones depose a healthy leader"
+      isRefused ? "etcd will not start" : "late heartbeats can trigger elections"
     var violation = Violation(
-      "election timeout \(election) ms is less than \(isRefused ? 5 : 10) heartbeats of "
-        + "\(heartbeat) ms: \(effect)",
+      "election timeout \(election) ms is less than \(isRefused ? 5 : 10) times the "
+        + "\(heartbeat) ms heartbeat, so \(effect)",
       of: process.title, at: span)
     violation.grade = isRefused ? nil : Self.few
     violation.related = process.related(besides: span)
@@ -60,7 +61,7 @@ struct EtcdElectionHeartbeatRatio: Rule {
       election >= EtcdTiming.standardElection,
       let change = process.change(EtcdTiming.heartbeatFlag, to: election / 10)
     {
-      violation.mend("set the heartbeat interval to \(election / 10) ms", safety: safety, [change])
+      violation.mend("set heartbeat-interval to \(election / 10)", safety: safety, [change])
       return violation
     }
     let repaired = min(
@@ -69,11 +70,11 @@ struct EtcdElectionHeartbeatRatio: Rule {
     guard repaired >= heartbeat.saturatingMultiply(least),
       let change = process.change(EtcdTiming.electionFlag, to: repaired)
     else {
-      violation.help = "lower the heartbeat interval to a tenth of the election timeout"
+      violation.help = "lower heartbeat-interval to a tenth of election-timeout"
       return violation
     }
     violation.mend(
-      "set the election timeout to \(repaired) ms", safety: safety, [change])
+      "set election-timeout to \(repaired)", safety: safety, [change])
     return violation
   }
 }

@@ -4,13 +4,14 @@ import Syntax
 struct EtcdElectionTimeoutRange: Rule {
   static let about = RuleAbout(
     name: "etcd-election-timeout-range", category: .etcdTiming, grades: [.refused],
-    summary: "etcd's heartbeat interval or election timeout is outside of what etcd accepts.",
+    summary: "etcd's heartbeat interval or election timeout is out of range.",
     rationale: """
-      etcd refuses to start with a heartbeat interval or an election timeout of 0, or an election \
-      timeout above 50000 ms. Both are milliseconds, also in the configuration file.
+      etcd will not start if the heartbeat interval or election timeout is 0, or if the election \
+      timeout exceeds 50000 ms. Both values are in milliseconds, in flags and in the config file.
       """,
     remedy: """
-      State milliseconds: 100 and 1000 in one region, more only where members are far apart.
+      Use a heartbeat interval of 100 and an election timeout of 1000 within a region. Raise them \
+      only if latency between members is high.
       """,
     sources: ["etcd server/embed/config.go Validate, maxElectionMs"],
     standsInFor: ["etcd-election-heartbeat-ratio"],
@@ -32,23 +33,23 @@ struct EtcdElectionTimeoutRange: Rule {
   private func violation(of process: EtcdProcess) -> Violation? {
     var faults: [Located<String>] = []
     if case .stated(0, let span) = process.timing.heartbeat {
-      faults.append(Located("heartbeat interval 0", span))
+      faults.append(Located("heartbeat interval is 0", span))
     }
     let longest = EtcdTiming.longestElection
     if case .stated(let election, let span) = process.timing.election,
       election == 0 || election > longest
     {
-      let excess = election == 0 ? "" : " ms is above \(longest)"
-      faults.append(Located("election timeout \(election)\(excess)", span))
+      let fault = election == 0 ? "is 0" : "\(election) ms exceeds the maximum of \(longest) ms"
+      faults.append(Located("election timeout \(fault)", span))
     }
     guard let first = faults.first else { return nil }
     var violation = Violation(
-      "\(faults.map(\.value).joined(separator: ", and ")): etcd refuses to start",
+      "\(faults.map(\.value).joined(separator: " and ")), so etcd will not start",
       of: process.title, at: first.span)
     violation.related = process.related(besides: first.span)
     violation.subject = process.subject
     violation.stops = [process.invocation]
-    violation.help = "state milliseconds, ten heartbeats to an election timeout of at most 50000"
+    violation.help = "set election-timeout to 10 times heartbeat-interval, between 1 and 50000 ms"
     violation.fix = fix(process)
     return violation
   }
@@ -70,6 +71,9 @@ struct EtcdElectionTimeoutRange: Rule {
       newElection == election ? nil : process.change(EtcdTiming.electionFlag, to: newElection),
     ].compactMap(\.self)
     return changes.isEmpty
-      ? nil : Fix("set \(newHeartbeat) and \(newElection) ms", safety: .safe, changes)
+      ? nil
+      : Fix(
+        "set heartbeat-interval to \(newHeartbeat) and election-timeout to \(newElection)",
+        safety: .safe, changes)
   }
 }

@@ -2,23 +2,24 @@ import ClusterModel
 import Syntax
 
 struct EtcdElectionVsLeaderLease: Rule {
-  private static let possible = Grade.advice.only("deadline within two election timeouts")
+  private static let possible = Grade.advice.only("renew deadline within two election timeouts")
 
   static let about = RuleAbout(
     name: "etcd-election-vs-leader-lease", category: .etcdTiming,
-    grades: [.weakness.only("deadline within one election timeout"), possible],
-    summary: "An etcd election may last as long as a controller has to renew its lease.",
+    grades: [.weakness.only("renew deadline within one election timeout"), possible],
+    summary: "An etcd election can outlast a component's lease renew deadline.",
     rationale: """
-      While etcd elects, nothing can be written, so no lease can be renewed. Followers wait one to \
-      two election timeouts before they stand. A renew deadline within that time turns the loss of \
-      one etcd leader into restarts of controller managers and schedulers, all over the cluster.
+      Leases cannot be renewed while etcd has no leader, and followers wait between one and two \
+      election timeouts before starting an election. If the renew deadline expires in that time, \
+      losing the etcd leader also restarts the active controller manager and scheduler.
       """,
     remedy: """
-      Keep the renew deadline above two election timeouts, with a second to spare: lower the \
-      election timeout to ten heartbeats, or lengthen lease, renew deadline and retry period.
+      Keep the renew deadline at least a second longer than two election timeouts. Either lower the \
+      election timeout to 10 heartbeat intervals, or raise the lease duration, renew deadline and \
+      retry period.
       """,
     sources: [
-      "etcd raft: randomised election timeout in [T, 2T)",
+      "etcd raft: randomized election timeout in [T, 2T)",
       "client-go tools/leaderelection/leaderelection.go renew",
       "kube-vip/kube-vip#282, #1377",
     ],
@@ -60,17 +61,18 @@ struct EtcdElectionVsLeaderLease: Rule {
     let isCertain = deadline <= elections.shortest
     let longest = GoDuration.format(elections.longest)
     var violation = Violation(
-      "\(elector.describe(.renewDeadline)) is within "
-        + "\(isCertain ? "one etcd election timeout" : "two etcd election timeouts") of "
-        + "\(isCertain ? GoDuration.format(elections.shortest) : longest): the loss of an etcd leader "
-        + "\(isCertain ? "restarts" : "may restart") it", of: title, at: span)
+      "an etcd election \(isCertain ? "will" : "can") outlast \(elector.describe(.renewDeadline)) "
+        + "and force a restart", of: title, at: span)
     violation.grade = isCertain ? nil : Self.possible
-    violation.notes = ["followers stand for election \(longest) to twice that after the loss"]
+    violation.notes = [
+      "etcd's election timeout is \(longest), and followers wait up to twice that to start an election"
+    ]
     if let place = elections.span, place != span {
       violation.related = [.init("election timeout \(longest)", at: place)]
     }
     violation.subject = elector.subject
-    violation.help = "keep the renew deadline above two election timeouts, and the lease above it"
+    violation.help =
+      "keep --leader-elect-renew-deadline above twice etcd's election timeout, and below the lease duration"
     violation.fixes = [
       elections.fix(renewDeadline: deadline), Self.longerLease(elector, elections),
     ].compactMap { $0 }
@@ -87,7 +89,8 @@ struct EtcdElectionVsLeaderLease: Rule {
     ].compactMap { $0 }
     guard changes.count == 3 else { return nil }
     return Fix(
-      "lengthen lease, renew deadline and retry period to 60s, 40s and 5s", safety: .unsafe,
+      "raise the lease duration to 60s, the renew deadline to 40s and the retry period to 5s",
+      safety: .unsafe,
       changes)
   }
 }
@@ -138,6 +141,6 @@ private struct Elections {
       values.insert(lowered)
     }
     guard let value = values.max() else { return nil }
-    return Fix("lower the election timeout to \(value) ms", safety: .unsafe, changes)
+    return Fix("lower election-timeout to \(value)", safety: .unsafe, changes)
   }
 }

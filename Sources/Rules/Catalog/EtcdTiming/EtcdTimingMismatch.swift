@@ -4,13 +4,13 @@ import Syntax
 struct EtcdTimingMismatch: Rule {
   static let about = RuleAbout(
     name: "etcd-timing-mismatch", category: .etcdTiming, grades: [.warning],
-    summary: "Members of one etcd cluster have different timings.",
+    summary: "etcd members have different heartbeat intervals or election timeouts.",
     rationale: """
-      A member with a shorter election timeout stands for election while the leader is alive, and \
-      one with a longer heartbeat interval makes the others do so once it leads: the cluster \
-      changes its leader again and again, and each time writes stop.
+      A member with a shorter election timeout starts elections while the leader is healthy. A \
+      leader with a longer heartbeat interval causes its followers to do the same. The cluster \
+      changes leader repeatedly, and writes are blocked during each election.
       """,
-    remedy: "Give all members the same heartbeat interval and the same election timeout.",
+    remedy: "Set the same heartbeat interval and election timeout on all members.",
     sources: ["etcd.io docs tuning: the values should be the same for all members"],
     examples: [
       .bad(
@@ -43,7 +43,7 @@ struct EtcdTimingMismatch: Rule {
       span = fact.span
     }
 
-    var name: String { process.invocation.machine ?? "the others" }
+    var name: String { process.invocation.machine ?? "the other members" }
   }
 
   func violations(in view: ClusterView) -> [Violation] {
@@ -62,14 +62,14 @@ struct EtcdTimingMismatch: Rule {
       let usual = values.first(where: { $0.milliseconds != other.milliseconds })
     else { return [] }
     var violation = Violation(
-      "\(title) \(other.milliseconds) ms on \(other.name), \(usual.milliseconds) ms on "
-        + "\(usual.name): leaders change without need",
+      "\(title) is \(other.milliseconds) ms on \(other.name) but \(usual.milliseconds) ms on "
+        + "\(usual.name), which can cause needless elections",
       of: "etcd", at: span)
     violation.related = values.compactMap { value in
       guard let place = value.span, place != span else { return nil }
       return .init("\(title) \(value.milliseconds) ms on \(value.name)", at: place)
     }
-    violation.help = "give all members the same timings"
+    violation.help = "set the same heartbeat-interval and election-timeout on all members"
     violation.fix = fix(heartbeats, elections, processes)
     return [violation]
   }
@@ -98,6 +98,8 @@ struct EtcdTimingMismatch: Rule {
         if !changes.contains(change) { changes.append(change) }
       }
     }
-    return Fix("set \(heartbeat) and \(election) ms on all members", safety: .unsafe, changes)
+    return Fix(
+      "set heartbeat-interval to \(heartbeat) and election-timeout to \(election) on all members",
+      safety: .unsafe, changes)
   }
 }

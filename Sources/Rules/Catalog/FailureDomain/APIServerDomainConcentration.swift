@@ -4,12 +4,12 @@ import FaultTolerance
 struct APIServerDomainConcentration: Rule {
   static let about = RuleAbout(
     name: "apiserver-domain-concentration", category: .failureDomain, grades: [.weakness],
-    summary: "All API servers stand in one failure domain while there are others.",
+    summary: "All API servers are in one failure domain, although the cluster spans several.",
     rationale: """
-      When that domain fails, no API server is left, though etcd may go on in the others. Two \
-      domains suffice for API servers.
+      Losing that failure domain takes down every API server, even if etcd keeps quorum. API \
+      servers need no quorum, so two failure domains are enough.
       """,
-    remedy: "Put at least one API server into another domain.",
+    remedy: "Move at least one API server to another failure domain.",
     sources: ["kubernetes.io, Running in multiple zones"],
     examples: [
       .bad(
@@ -36,9 +36,9 @@ struct APIServerDomainConcentration: Rule {
         Set(cluster.places.filter { $0.level == level }.flatMap(\.names)).count >= 2
       else { return nil }
       var violation = Violation(
-        "all \(cluster.apiServers.count) API servers stand in \(level) \(name): without it none is "
-          + "left", at: first.span)
-      violation.help = "put one into another \(level)"
+        "all \(cluster.apiServers.count) API servers are in \(level) \(name), which is a single "
+          + "point of failure", at: first.span)
+      violation.help = "move an API server to another \(level)"
       violation.basis = cluster.controlPlaneBasis
       return violation
     }

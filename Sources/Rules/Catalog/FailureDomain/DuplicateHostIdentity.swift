@@ -1,20 +1,21 @@
 import ClusterModel
+import FaultTolerance
 import Syntax
 
 struct DuplicateHostIdentity: Rule {
-  private static let folded = Grade.warning.only("the tool takes both for one host")
-  private static let seen = Grade.warning.only("no list of hosts says it")
+  private static let folded = Grade.warning.only("the tool merges the entries into one host")
+  private static let seen = Grade.warning.only("the duplicate is not in an explicit host list")
 
   static let about = RuleAbout(
     name: "duplicate-host-identity", category: .failureDomain, grades: [.refused, folded, seen],
-    summary: "A list of hosts has one name or address twice.",
+    summary: "A host list contains the same name or address twice.",
     rationale: """
-      Two entries are one machine, so the cluster has one host less than its list seems to say: of \
-      "three" etcd members two are left, and losing either stops every write. Some tools refuse such \
-      a list, Ansible takes equal names for one host and says nothing, and where two machines do \
-      have one address, half of what is meant for each reaches the other.
+      If two entries are the same machine, the cluster has one host fewer than the list suggests: \
+      three etcd entries are really two members, which tolerate no failures. Some tools reject \
+      such a list, but Ansible silently merges entries with the same name. If two machines do \
+      share an address, traffic for one can reach the other.
       """,
-    remedy: "Give each machine its own name and address, and list each once.",
+    remedy: "List each machine once, with a unique name and address.",
     sources: [
       "k0sproject/k0sctl phase/validate_hosts.go, validateUniqueHostname and "
         + "validateUniquePrivateAddress",
@@ -137,13 +138,13 @@ struct DuplicateHostIdentity: Rule {
       }
       let effect =
         host.isFolded
-        ? "both are one host, so it has \(count), not \(names.count)"
-        : "two entries are one machine, or one hides the other"
+        ? "the list really has \(Words.counted(count, "host")), not \(names.count)"
+        : "both entries are the same machine, or one overrides the other"
       var violation = Violation(
-        "\(name.value) stands twice in \(host.list): \(effect)", at: name.span)
-      violation.label = "again"
-      violation.related = [.init("the first", at: place.span)]
-      violation.help = "name another host, or take the entry out"
+        "\(name.value) is listed twice in \(host.list), so \(effect)", at: name.span)
+      violation.label = "duplicate"
+      violation.related = [.init("first listed here", at: place.span)]
+      violation.help = "remove the duplicate, or replace it with another host"
       violation.grade = host.isFolded ? Self.folded : .refused
       violation.subject = "host \(name.value)"
       found.append(violation)
@@ -169,12 +170,12 @@ struct DuplicateHostIdentity: Rule {
           (host.list == HostFact.localEndpoints) == (other.host.list == HostFact.localEndpoints)
         guard !isSame, isOneTool, other.place.span != address.span else { continue }
         var violation = Violation(
-          "\(address.value) is the address of two hosts, \(title(other.host, numbers)) and "
-            + "\(title(host, numbers)): they are one machine, or one of them is not reached",
+          "\(title(other.host, numbers)) and \(title(host, numbers)) share the address "
+            + "\(address.value), so they are the same machine or one is unreachable",
           at: address.span)
-        violation.label = "again"
-        violation.related = [.init("the first", at: other.place.span)]
-        violation.help = "give each machine its own address, and list each once"
+        violation.label = "duplicate"
+        violation.related = [.init("first used here", at: other.place.span)]
+        violation.help = "list each machine once, with a unique address"
         violation.grade = grade
         found.append(violation)
       }
@@ -193,6 +194,6 @@ struct DuplicateHostIdentity: Rule {
 
   /// A host's name, else its number in its list.
   private func title(_ host: HostFact, _ numbers: [Span: Int]) -> String {
-    host.name?.value ?? "number \(numbers[host.span] ?? 0) of \(host.list)"
+    host.name?.value ?? "entry \(numbers[host.span] ?? 0) of \(host.list)"
   }
 }

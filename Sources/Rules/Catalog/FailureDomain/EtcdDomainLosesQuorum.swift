@@ -1,19 +1,20 @@
 import ClusterModel
+import FaultTolerance
 
 struct EtcdDomainLosesQuorum: Rule {
   private static let required = Grade(
-    "a requirement speaks of the level", lab: nil, standard: .warning, prod: .error)
+    "a requirement covers this failure-domain type", lab: nil, standard: .warning, prod: .error)
 
   static let about = RuleAbout(
     name: "etcd-domain-loses-quorum", category: .failureDomain, grades: [.weakness, required],
-    summary: "One failure domain holds so many voters that its loss stops etcd.",
+    summary: "One failure domain has so many etcd members that losing it loses quorum.",
     rationale: """
-      When a zone or rack fails, all voters in it fail together. etcd goes on only if the others \
-      still are a majority of all.
+      When a zone or rack fails, all the members in it fail together. etcd stays available only if \
+      the remaining voting members are still a majority.
       """,
     remedy: """
-      Move a member from the fullest domain to the emptiest: add a learner there, promote it, \
-      remove the old one.
+      Move a member from the failure domain with the most members to the one with the fewest: add \
+      a learner there, promote it, then remove the old member.
       """,
     sources: ["kOps documentation on high availability", "AWS EKS: 3 members over 3 zones"],
     examples: [
@@ -31,11 +32,14 @@ struct EtcdDomainLosesQuorum: Rule {
         else { return nil }
         let left = etcd.voters.count - fullest.count
         var violation = Violation(
-          "\(level) \(fullest.domain) holds \(fullest.count) of \(etcd.voters.count) voters: "
-            + "without it \(left) are left, and \(etcd.quorum) are needed",
+          "\(level) \(fullest.domain) has \(fullest.count) of \(etcd.voters.count) "
+            + "\(etcd.memberNoun)s, so losing it loses quorum",
           of: etcd.title, at: fullest.place)
-        violation.notes = ["voters by \(level): \(places.counts)"]
-        violation.help = "let no \(level) hold more than \(etcd.tolerance)"
+        violation.notes = [
+          "members per \(level): \(places.counts); \(left) would remain, but quorum is \(etcd.quorum)"
+        ]
+        violation.help =
+          "run at most \(Words.counted(etcd.tolerance, etcd.memberNoun)) in each \(level)"
         violation.grade = cluster.requires(level) ? Self.required : nil
         return violation
       }

@@ -7,13 +7,15 @@ struct FailureDomainAmbiguous: Rule {
 
   static let about = RuleAbout(
     name: "failure-domain-ambiguous", category: .failureDomain, grades: [.warning],
-    summary: "One name stands for two failure domains of one level.",
+    summary: "Two failure domains of the same type have the same name.",
     rationale: """
-      A domain is its level and its name: rack 1 of one zone and rack 1 of another are taken for one \
-      rack, whose loss takes machines of both zones along. Figures come out too low.
+      haplan identifies a failure domain by its type and name. Rack 1 in one zone and rack 1 in \
+      another are treated as a single rack that spans both zones, so fault tolerance is \
+      underestimated.
       """,
-    remedy: "Give each domain a name of its own, such as zone and rack in one word.",
-    sources: ["kubernetes.io, well-known labels: zones of two regions are to be told apart"],
+    remedy:
+      "Give each failure domain a unique name, for example by prefixing racks with their zone.",
+    sources: ["kubernetes.io, well-known labels: zone names should be unique across regions"],
     examples: [
       .bad(
         ExampleCluster.nodes(in: "zone: a, rack: r1", "zone: b, rack: ⟦r1⟧", "zone: c, rack: r3")),
@@ -61,10 +63,10 @@ struct FailureDomainAmbiguous: Rule {
       }
       guard known.wider != wider, told.insert(name).inserted else { return nil }
       var violation = Violation(
-        "\(narrow) \(name) is in \(wide) \(known.wider) and in \(wide) \(wider): both are taken for "
-          + "one \(narrow)", at: place.span)
+        "\(narrow) \(name) appears in both \(wide) \(known.wider) and \(wide) \(wider), but is "
+          + "treated as one \(narrow)", at: place.span)
       violation.related = [.init("in \(wide) \(known.wider)", at: known.place.span)]
-      violation.help = "name the two apart: \(known.wider)-\(name) and \(wider)-\(name)"
+      violation.help = "use unique names, such as \(known.wider)-\(name) and \(wider)-\(name)"
       violation.subject = "\(narrow):\(name)"
       return violation
     }

@@ -1,15 +1,18 @@
 import ClusterModel
+import FaultTolerance
 
 struct FailureDomainLookalike: Rule {
   static let about = RuleAbout(
     name: "failure-domain-lookalike", category: .failureDomain, grades: [.warning],
-    summary: "Two names of failure domains differ only in letter case, blanks or quotes.",
+    summary: "Two failure-domain names differ only in case, whitespace or punctuation.",
     rationale: """
-      Names are taken as they are written: `eu-1a` and `EU-1a` are two zones. If one is meant, \
-      machines that fall together are counted as if they stood apart, and figures come out too high.
+      Names are compared exactly, so `eu-1a` and `EU-1a` are two zones. If they are really the same \
+      zone, machines that fail together are counted as independent, and fault tolerance is \
+      overestimated.
       """,
-    remedy: "Write each name in one way; give different domains names that nobody takes for one.",
-    sources: ["kubernetes.io, labels: values are compared letter by letter"],
+    remedy:
+      "Spell each name consistently, and give different failure domains clearly distinct names.",
+    sources: ["kubernetes.io, labels: values are compared exactly"],
     examples: [
       .bad(ExampleCluster.nodes(in: "zone: a", "zone: ⟦A⟧", "zone: b")),
       .good(ExampleCluster.nodes(in: "zone: a1", "zone: a2", "zone: a3")),
@@ -37,12 +40,12 @@ struct FailureDomainLookalike: Rule {
         return nil
       }
       guard known.name != name, told.insert(key + [name]).inserted else { return nil }
-      let kind = what == "levels" ? "levels of failure domains" : "\(what) names"
+      let kind = what == "levels" ? "failure-domain types" : Words.plural(what)
       var violation = Violation(
-        "`\(name)` and `\(known.name)` are two \(kind) that look alike: what stands there is "
-          + "counted as standing apart", at: place.span)
-      violation.related = [.init("`\(known.name)`", at: known.place.span)]
-      violation.help = "write both in one way, if one is meant"
+        "`\(name)` and `\(known.name)` look alike, but are counted as separate \(kind)",
+        at: place.span)
+      violation.related = [.init("spelled `\(known.name)` here", at: known.place.span)]
+      violation.help = "if they are the same, use one spelling for both"
       violation.subject = "\(what):\(name)"
       return violation
     }

@@ -6,12 +6,12 @@ struct FailureDomainUnset: Rule {
 
   static let about = RuleAbout(
     name: "failure-domain-unset", category: .failureDomain, grades: [.warning],
-    summary: "Some control-plane nodes have a zone and others have none.",
+    summary: "Only some control-plane nodes have a zone.",
     rationale: """
-      Nobody can say what the loss of a zone takes along, and tools that spread machines over zones \
-      leave those without one out of their count.
+      The effect of a zone outage cannot be determined, and tools that spread machines across \
+      zones ignore machines that have no zone.
       """,
-    remedy: "Name the zone of every control-plane node.",
+    remedy: "Set the zone of every control-plane node.",
     sources: ["Cluster API util/failuredomains: machines without a domain are not counted"],
     examples: [
       .bad(
@@ -34,10 +34,10 @@ struct FailureDomainUnset: Rule {
       !node.domains.contains { $0.level == Self.level } && !mayMove(node, cluster)
     }.map { node in
       var violation = Violation(
-        "\(node.name) has no \(Self.level), \(placed.count) of \(nodes.count) control-plane nodes "
-          + "have one", at: node.span)
-      violation.related = [.init("another node's", at: example.span)]
-      violation.help = "name its \(Self.level)"
+        "\(node.name) has no \(Self.level), but \(placed.count) of \(nodes.count) control-plane "
+          + "nodes \(placed.count == 1 ? "has" : "have") one", at: node.span)
+      violation.related = [.init("another node's \(Self.level)", at: example.span)]
+      violation.help = "set the \(Self.level) of \(node.name)"
       violation.subject = node.name
       return violation
     }

@@ -3,18 +3,19 @@ import FaultTolerance
 import Syntax
 
 struct KopsInstanceGroupMultiZone: Rule {
-  private static let wrong = Grade.refused.only("the group is not there, or no control plane's")
+  private static let wrong = Grade.refused.only(
+    "the group does not exist or is not a control-plane group")
 
   static let about = RuleAbout(
     name: "kops-instance-group-multi-zone", category: .failureDomain,
     grades: [.warning, wrong],
-    summary: "An etcd member's instance group may start in several zones, or is shared, or wrong.",
+    summary: "An etcd member's instance group spans several zones, is shared, or is invalid.",
     rationale: """
-      The volume of a member stays in one zone. When the group's machine is replaced and starts in \
-      another one, it cannot attach the volume, and the member stays away. Of two members with one \
-      group only one ever runs.
+      A member's volume is tied to one zone. If a replacement machine starts in another zone, it \
+      cannot attach the volume and the member stays down. If two members share an instance group, \
+      only one of them runs.
       """,
-    remedy: "One group in one zone for each member, of the control plane's role.",
+    remedy: "Give each etcd member its own control-plane instance group in a single zone.",
     sources: [
       "kOps docs/operations/high_availability.md",
       "kOps pkg/apis/kops/validation, ValidateControlPlaneInstanceGroup, validateEtcdMemberSpec",
@@ -51,10 +52,10 @@ struct KopsInstanceGroupMultiZone: Rule {
     let zones = Set(group.places.filter { $0.level == "zone" }.flatMap(\.names)).sorted()
     guard group.format == .kops, group.role == .controlPlane, zones.count > 1 else { return nil }
     var violation = Violation(
-      "instance group \(group.name.value) may start in \(zones.joined(separator: " or ")): its etcd "
-        + "volume stays in one of them", at: group.name.span)
-    violation.related = group.places.map { .init("one of its zones", at: $0.span) }
-    violation.help = "give it the subnets of one zone, and a group to each of the others"
+      "instance group \(group.name.value) can start in \(zones.joined(separator: " or ")), but its "
+        + "etcd volume is tied to one zone", at: group.name.span)
+    violation.related = group.places.map { .init("one of the group's zones", at: $0.span) }
+    violation.help = "limit `subnets` to one zone, and create an instance group for each other zone"
     violation.subject = group.name.value
     return violation
   }
@@ -71,13 +72,13 @@ struct KopsInstanceGroupMultiZone: Rule {
       if let violation = wrong(name, member, etcd, cluster) { return violation }
       guard own.count > 1, shared.insert(node).inserted else { return nil }
       var violation = Violation(
-        "members \(Words.listed(own.map(\.name))) have one instance group, \(name): only one of "
+        "members \(Words.listed(own.map(\.name))) share instance group \(name), so only one of "
           + "them runs",
         of: etcd.title, at: own[1].placeOfNode)
       violation.related =
-        [.init("the first", at: own[0].placeOfNode)]
-        + own.dropFirst(2).map { .init("here too", at: $0.placeOfNode) }
-      violation.help = "give each member a group of its own"
+        [.init("first used here", at: own[0].placeOfNode)]
+        + own.dropFirst(2).map { .init("also here", at: $0.placeOfNode) }
+      violation.help = "give each member its own `instanceGroup`"
       violation.subject = cluster.etcd.subject
       return violation
     }
@@ -91,12 +92,12 @@ struct KopsInstanceGroupMultiZone: Rule {
     let group = groups.first { $0.name.value == name }
     let areAllHere = groups.contains { $0.span.file == member.span.file }
     guard group.map({ $0.role != .controlPlane }) ?? areAllHere else { return nil }
-    let what = group == nil ? "which is not there" : "which is no control plane's"
+    let what = group == nil ? "which does not exist" : "which is not a control-plane group"
     var violation = Violation(
-      "member \(member.name) is of instance group \(name), \(what)", of: etcd.title,
+      "member \(member.name) is assigned to instance group \(name), \(what)", of: etcd.title,
       at: member.placeOfNode)
-    if let group { violation.related = [.init("the group", at: group.name.span)] }
-    violation.help = "name the instance group of a control plane"
+    if let group { violation.related = [.init("instance group defined here", at: group.name.span)] }
+    violation.help = "set `instanceGroup` to a control-plane instance group"
     violation.grade = Self.wrong
     violation.subject = name
     violation.furtherSubjects = cluster.overrides.map(\.subject)

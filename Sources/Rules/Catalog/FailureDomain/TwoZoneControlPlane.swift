@@ -2,18 +2,18 @@ import ClusterModel
 
 struct TwoZoneControlPlane: Rule {
   private static let required = Grade(
-    "a requirement speaks of the level", lab: nil, standard: .warning, prod: .error)
+    "a requirement covers this failure-domain type", lab: nil, standard: .warning, prod: .error)
 
   static let about = RuleAbout(
     name: "two-zone-control-plane", category: .failureDomain, grades: [.weakness, required],
-    summary: "The voters stand in two failure domains: the loss of one stops etcd.",
+    summary: "etcd spans only two failure domains, so losing one of them can lose quorum.",
     rationale: """
-      One of two zones always holds half of the voters or more, and its loss leaves no majority. No \
-      number of members changes that.
+      With two zones, one always has at least half of the voting members, and losing that zone \
+      loses quorum. Adding members to the same two zones does not help.
       """,
     remedy: """
-      Put one voter into a third zone; etcd has no witness without data, so it is a full member. Or \
-      accept that one zone is fatal, and say which.
+      Run a voting member in a third zone. It must be a full member, because etcd has no witness \
+      role. Otherwise, document which zone is a single point of failure.
       """,
     sources: ["kubernetes/kops#2064, kubernetes/kops#3088, kubernetes/kops#6641"],
     standsInFor: ["etcd-domain-loses-quorum"],
@@ -34,10 +34,11 @@ struct TwoZoneControlPlane: Rule {
         let fatal = places.voters.filter { $0.count > etcd.tolerance }.map(\.domain)
         let name = fatal.count == 2 ? "either \(level)" : "\(level) \(fullest.domain)"
         var violation = Violation(
-          "the voters stand in 2 \(places.title(2)) (\(places.counts)): losing \(name) stops "
-            + "\(view.writes(of: etcd)), and no number of members changes that",
+          "the members span only 2 \(places.title(2)) (\(places.counts)), so losing \(name) "
+            + "blocks \(view.writes(of: etcd))",
           of: etcd.title, at: fullest.place)
-        violation.help = "put one voter into a third \(level)"
+        violation.notes = ["adding members to these \(places.title(2)) will not help"]
+        violation.help = "move one etcd member to a third \(level)"
         violation.grade = cluster.requires(level) ? Self.required : nil
         return violation
       }

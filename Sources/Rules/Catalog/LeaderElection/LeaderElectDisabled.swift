@@ -3,13 +3,13 @@ import ClusterModel
 struct LeaderElectDisabled: Rule {
   static let about = RuleAbout(
     name: "leader-elect-disabled", category: .leaderElection, grades: [.refused],
-    summary: "Leader election is off for a component that runs more than once.",
+    summary: "Leader election is disabled for a component with multiple replicas.",
     rationale: """
-      Without an election every replica acts: controller managers create and delete the same \
-      objects against each other, schedulers bind the same pods. Users see objects that appear \
-      twice, or vanish.
+      Without leader election, every replica is active. Controller managers race to create and \
+      delete the same objects, and schedulers bind the same pods. Users see objects that are \
+      duplicated or disappear.
       """,
-    remedy: "Drop the flag: leader election is on by default.",
+    remedy: "Remove --leader-elect=false. Leader election is enabled by default.",
     sources: [
       "component-base config/v1alpha1/defaults.go RecommendedDefaultLeaderElectionConfiguration",
       "cmd/kube-controller-manager/app/controllermanager.go Run",
@@ -41,13 +41,13 @@ struct LeaderElectDisabled: Rule {
       let program = invocation.component.program
       let effect =
         view.isShared(flagSet: set) || isOffEverywhere
-        ? "all \(electors.count) replicas act at the same time"
-        : "the replica on \(elector.name) acts beside the leader of \(electors.count)"
-      var violation = Violation("leader election is off, so \(effect)", of: program, at: span)
+        ? "all \(electors.count) replicas are active at once"
+        : "the replica on \(elector.name) is active alongside the elected leader"
+      var violation = Violation("leader election is disabled, so \(effect)", of: program, at: span)
       violation.help = "set --\(LeaderElection.electFlag) to true"
       violation.subject = JudgedElector.subject(of: invocation)
       violation.mend(
-        "switch leader election on", safety: .safe,
+        "enable leader election", safety: .safe,
         [.setFlag(flagSet: set, name: LeaderElection.electFlag, value: "true")])
       return violation
     }

@@ -4,13 +4,13 @@ import Syntax
 struct LeaderElectDurationsDiffer: Rule {
   static let about = RuleAbout(
     name: "leader-elect-durations-differ", category: .leaderElection, grades: [.warning],
-    summary: "Replicas of one component state different leases.",
+    summary: "Replicas of a component have different lease durations.",
     rationale: """
-      Up to Kubernetes 1.26 a standby waits for its own lease, not the leader's: one with a \
-      shorter lease may take over from a leader that is alive. From 1.27 on it waits for what the \
-      leader stored, so the time of a takeover depends on who happened to lead.
+      Up to Kubernetes 1.26, a standby waits for its own lease duration, so a standby with a \
+      shorter one can take over from a healthy leader. Since 1.27, it waits for the duration that \
+      the leader stored, so failover time depends on which replica was the leader.
       """,
-    remedy: "Give all replicas of a component the same lease, renew deadline and retry period.",
+    remedy: "Set the same lease duration, renew deadline and retry period on all replicas.",
     sources: ["client-go tools/leaderelection/leaderelection.go v0.26.0 and v0.27.0"],
     examples: [
       .bad(
@@ -54,11 +54,11 @@ struct LeaderElectDurationsDiffer: Rule {
     guard let fleet = Fleet(flags), let program = electors.first?.invocation.component.program
     else { return nil }
     var violation = Violation(
-      "lease \(fleet.other.text) on \(fleet.other.name), \(fleet.usual.text) on "
-        + "\(fleet.usual.name): when a standby takes over depends on who led",
+      "lease duration is \(fleet.other.text) on \(fleet.other.name) but \(fleet.usual.text) on "
+        + "\(fleet.usual.name), so failover time depends on the leader",
       of: program, at: fleet.span)
-    violation.related = fleet.related { "lease \($0)" }
-    violation.help = "give all replicas the same lease"
+    violation.related = fleet.related { "lease duration \($0)" }
+    violation.help = "set the same --\(Self.flag) on all replicas"
     violation.fix = fix(replicas.map { view.election(of: $0.invocation) })
     return violation
   }
@@ -79,6 +79,7 @@ struct LeaderElectDurationsDiffer: Rule {
       else { return nil }
       changes.append(.setFlag(flagSet: set, name: Self.flag, value: text))
     }
-    return Fix("set all leases to \(text)", safety: .unsafe, changes.uniqued)
+    return Fix(
+      "set the lease duration to \(text) on all replicas", safety: .unsafe, changes.uniqued)
   }
 }

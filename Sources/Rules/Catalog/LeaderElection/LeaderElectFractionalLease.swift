@@ -1,18 +1,18 @@
 import ClusterModel
 
 struct LeaderElectFractionalLease: Rule {
-  private static let refused = Grade.refused.only("below a second")
+  private static let refused = Grade.refused.only("the duration is less than 1s")
 
   static let about = RuleAbout(
     name: "leader-elect-fractional-lease", category: .leaderElection,
-    grades: [.warning.only("the rest is cut off"), refused],
-    summary: "A leader's lease is not a whole number of seconds.",
+    grades: [.warning.only("the fraction is truncated"), refused],
+    summary: "The lease duration is not a whole number of seconds.",
     rationale: """
-      A Lease object stores whole seconds, the rest is cut off. Standbys wait for what is stored: \
-      15.9s is 15s to them. Below a second nothing is left, which the API server refuses to store: \
-      no replica ever leads.
+      A Lease object stores its duration in whole seconds, so standbys treat 15.9s as 15s. A \
+      duration below one second is truncated to 0, which the API server rejects, so no replica \
+      ever becomes leader.
       """,
-    remedy: "State the lease in whole seconds, at least one second longer than the renew deadline.",
+    remedy: "Set the lease duration in whole seconds, at least 1s longer than the renew deadline.",
     sources: [
       "client-go tools/leaderelection/leaderelection.go tryAcquireOrRenew",
       "pkg/apis/coordination/validation/validation.go ValidateLeaseSpec",
@@ -42,12 +42,12 @@ struct LeaderElectFractionalLease: Rule {
     let effect =
       stored == 0
       ? isRefused
-        ? "stored as 0 seconds, which the API server refuses: no replica ever leads"
-        : "stored as 0 seconds: standbys take it for expired at once"
-      : "stored as \(stored) seconds: that is all that standbys wait"
+        ? "truncated to 0s, which the API server rejects, so no replica becomes leader"
+        : "truncated to 0s, so standbys treat the lease as already expired"
+      : "truncated to \(stored)s, so standbys can take over early"
     var violation = Violation(
       "\(elector.describe(.lease)) is \(effect)", of: elector.title([.lease]), at: span)
-    violation.label = "not whole seconds"
+    violation.label = "not a whole number of seconds"
     violation.grade = isRefused ? Self.refused : nil
     violation.subject = elector.subject
     violation.stops = isRefused ? [elector.invocation] : []

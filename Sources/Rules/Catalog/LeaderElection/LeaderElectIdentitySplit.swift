@@ -4,14 +4,14 @@ struct LeaderElectIdentitySplit: Rule {
   static let about = RuleAbout(
     name: "leader-elect-identity-split", category: .leaderElection,
     grades: [.refused],
-    summary: "Replicas of one component elect their leader by different locks.",
+    summary: "Replicas of a component use different leader election locks.",
     rationale: """
-      Who holds the lock acts. Two locks have two holders: two controller managers or two \
-      schedulers act at the same time, create and delete each other's objects and bind pods twice.
+      Each lock elects its own leader, so two controller managers or two schedulers are active at \
+      once. They create and delete each other's objects and bind pods twice.
       """,
     remedy: """
-      Give all replicas the same --leader-elect-resource-lock, -name and -namespace; the defaults \
-      are right.
+      Set the same --leader-elect-resource-lock, --leader-elect-resource-name and \
+      --leader-elect-resource-namespace on all replicas, or use the defaults.
       """,
     sources: [
       "client-go tools/leaderelection/resourcelock/interface.go",
@@ -51,11 +51,11 @@ struct LeaderElectIdentitySplit: Rule {
     }
     guard let fleet = Fleet(replicas, preferring: standard) else { return nil }
     var violation = Violation(
-      "\(ElectionLock.title(flag)) \(fleet.other.text) on \(fleet.other.name), \(fleet.usual.text) "
-        + "on \(fleet.usual.name): two leaders act at once",
+      "\(ElectionLock.title(flag)) is \(fleet.other.text) on \(fleet.other.name) but "
+        + "\(fleet.usual.text) on \(fleet.usual.name), so two leaders are active at once",
       of: component.program, at: fleet.span)
     violation.related = fleet.related { "\(ElectionLock.title(flag)) \($0)" }
-    violation.help = "give all replicas the same lock"
+    violation.help = "set the same --\(flag) on all replicas"
     violation.fix = fleet.fix(to: fleet.usual.text)
     return violation
   }

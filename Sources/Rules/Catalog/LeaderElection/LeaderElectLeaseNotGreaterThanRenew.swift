@@ -5,14 +5,15 @@ struct LeaderElectLeaseNotGreaterThanRenew: Rule {
   static let about = RuleAbout(
     name: "leader-elect-lease-not-greater-than-renew", category: .leaderElection,
     grades: [.refused],
-    summary: "A leader's lease is not longer than the time it has to renew it.",
+    summary: "The lease duration is not greater than the renew deadline.",
     rationale: """
-      A leader that may go on trying to renew until its lease has run out could still act while a \
-      standby takes over. client-go therefore refuses such a pair: the controller manager or \
-      scheduler ends at start-up, and nothing is scheduled or reconciled.
+      A leader that keeps retrying until its lease expires could still be active when a standby \
+      takes over, so client-go rejects these values. The controller manager or scheduler exits at \
+      startup, and nothing is reconciled or scheduled.
       """,
     remedy: """
-      Keep the lease about half as long again as the renew deadline, in whole seconds: 15s and 10s.
+      Set the lease duration to about 1.5 times the renew deadline, in whole seconds (defaults: 15s \
+      and 10s).
       """,
     sources: [
       "client-go tools/leaderelection/leaderelection.go NewLeaderElector",
@@ -57,9 +58,9 @@ struct LeaderElectLeaseNotGreaterThanRenew: Rule {
       var violation = elector.violation(
         [.lease, .renewDeadline],
         "\(elector.describe(.lease)) is not greater than \(elector.describe(.renewDeadline)), so it "
-          + "refuses to start")
+          + "will not start")
     else { return nil }
-    violation.label = "must be more than \(GoDuration.format(renewDeadline))"
+    violation.label = "the lease duration must exceed \(GoDuration.format(renewDeadline))"
     violation.stops = [elector.invocation]
     // Nobody means to renew for so long: the slip is there.
     let shorter = LeaseRepair.renewDeadline(lease: lease)
@@ -75,9 +76,11 @@ struct LeaderElectLeaseNotGreaterThanRenew: Rule {
       renewDeadline: renewDeadline, retryPeriod: elector.election.retryPeriod.value ?? 0)
     let changes = longer.map { elector.changes(.lease, to: $0) } ?? []
     if let longer, !changes.isEmpty {
-      violation.mend("raise the lease to \(GoDuration.format(longer))", safety: .safe, changes)
+      violation.mend(
+        "raise \(elector.settingName(of: .lease)) to \(GoDuration.format(longer))", safety: .safe,
+        changes)
     } else {
-      violation.help = "lower the renew deadline below the lease"
+      violation.help = "lower \(elector.settingName(of: .renewDeadline)) below the lease duration"
     }
     violation.mend(by: elector.fixLikeOthers)
     return violation

@@ -2,19 +2,20 @@ import ClusterModel
 import Syntax
 
 struct LeaderElectLockType: Rule {
-  private static let old = Grade.warning.only("the version is not known, or still takes it")
+  private static let old = Grade.warning.only(
+    "the Kubernetes version is unknown or still supports it")
 
   static let about = RuleAbout(
     name: "leader-elect-lock-type", category: .leaderElection, grades: [.refused, old],
-    summary: "A leader is elected by a kind of lock that is gone.",
+    summary: "Leader election uses a lock type that Kubernetes has removed.",
     rationale: """
-      Kubernetes 1.24 no longer makes locks of endpoints or configmaps, and 1.27 none of \
-      endpointsleases or configmapsleases: the component ends at start-up, on every replica that \
-      is upgraded.
+      Kubernetes 1.24 removed the `endpoints` and `configmaps` lock types, and 1.27 removed \
+      `endpointsleases` and `configmapsleases`. Each replica exits at startup once it is upgraded.
       """,
     remedy: """
-      Take the flag away or write leases, the only kind left. From endpoints or configmaps go by \
-      way of the combined kind, so that old and new replicas share a lock.
+      Remove --leader-elect-resource-lock or set it to `leases`, the only supported type. From \
+      `endpoints` or `configmaps`, migrate through `endpointsleases` or `configmapsleases` so that \
+      old and new replicas share a lock.
       """,
     sources: [
       "client-go tools/leaderelection/resourcelock/interface.go v0.24.0",
@@ -51,20 +52,21 @@ struct LeaderElectLockType: Rule {
       isRefused = version >= KubernetesVersion(major: 1, minor: gone, patch: nil)
     }
     let effect =
-      gone.map { "Kubernetes 1.\($0) and later refuse to start with it" } ?? "it refuses to start"
+      gone.map { "prevents startup on Kubernetes 1.\($0) and later" }
+      ?? "is invalid and prevents startup"
     var violation = Violation(
-      "leader election by \(text): \(effect)", of: title, at: flag.valueSpan)
+      "leader election lock type `\(text)` \(effect)", of: title, at: flag.valueSpan)
     violation.grade = isRefused ? nil : Self.old
     // Between two single kinds an old replica and a new one would both lead.
     let isSingle = !isRefused && gone == 24
     let next = isSingle && version != nil ? "\(text)leases" : "leases"
     violation.help =
       isSingle
-      ? "write \(text)leases on all, then leases: else old and new replicas lead at once"
-      : "write leases"
+      ? "switch all replicas to `\(text)leases` first, then to `leases`, to avoid having two leaders"
+      : "set --\(ElectionLock.kindFlag) to `leases`"
     violation.stops = isRefused ? [invocation] : []
     violation.mend(
-      "write \(next)", safety: isRefused ? .safe : .unsafe,
+      "set the lock type to \(next)", safety: isRefused ? .safe : .unsafe,
       [.setFlag(flagSet: set, name: ElectionLock.kindFlag, value: next)])
     return violation
   }

@@ -1,16 +1,17 @@
 import ClusterModel
+import FaultTolerance
 import Syntax
 
 struct LeaderElectNonpositive: Rule {
   static let about = RuleAbout(
     name: "leader-elect-nonpositive", category: .leaderElection, grades: [.refused],
-    summary: "A duration of a leader election is zero or negative.",
+    summary: "A leader election duration is zero or negative.",
     rationale: """
-      client-go refuses a lease, renew deadline or retry period below one nanosecond: the \
-      controller manager or scheduler ends at start-up, and nothing is scheduled or reconciled. \
-      Zero does not mean the default.
+      client-go requires a positive lease duration, renew deadline and retry period; zero does not \
+      select the default. The controller manager or scheduler exits at startup, and nothing is \
+      reconciled or scheduled.
       """,
-    remedy: "Drop the flag, which gives the default, or state a duration: 15s, 10s, 2s.",
+    remedy: "Set a positive duration, or remove the flag to use its default (15s, 10s or 2s).",
     sources: [
       "client-go tools/leaderelection/leaderelection.go NewLeaderElector",
       "component-base config/validation/validation.go ValidateLeaderElectionConfiguration",
@@ -37,13 +38,13 @@ struct LeaderElectNonpositive: Rule {
     let bad = LeaderElection.Timing.allCases.filter { timing in
       elector.election.duration(timing).value.map(LeaseTimings.isTooShort) ?? false
     }
-    let described = bad.map(elector.describe).joined(separator: ", ")
+    let described = Words.listed(bad.map(elector.describe))
     guard
       var violation = elector.violation(
-        bad, "\(described) is not positive, so it refuses to start")
+        bad, "\(described) \(bad.count == 1 ? "is" : "are") not positive, so it will not start")
     else { return nil }
-    violation.label = "must be at least 1ns"
-    violation.help = "state a positive duration, or drop the flag for the default"
+    violation.label = "must be greater than 0"
+    violation.help = "set a positive duration, or remove the flag to use the default"
     violation.fix = fix(elector)
     violation.stops = [elector.invocation]
     return violation
@@ -60,7 +61,7 @@ struct LeaderElectNonpositive: Rule {
     let changed = values.filter { $0.1 != $0.2 }
     let words = changed.map { "the \($0.0.title) to \(GoDuration.format($0.2))" }
     return Fix(
-      "set " + words.joined(separator: ", "), safety: .safe,
+      "set " + Words.listed(words), safety: .safe,
       changed.compactMap { elector.change($0.0, to: $0.2) })
   }
 }

@@ -2,22 +2,22 @@ import ClusterModel
 import Syntax
 
 struct LeaderElectOverlapPossible: Rule {
-  private static let atZero = Grade.caution.only("margin of zero")
+  private static let atZero = Grade.caution.only("the margin is zero")
 
   static let about = RuleAbout(
     name: "leader-elect-overlap-possible", category: .leaderElection,
-    grades: [.warning.only("margin below zero"), atZero],
-    summary: "By its own timings a leader may still act when a standby may take over.",
+    grades: [.warning.only("the margin is negative"), atZero],
+    summary: "The lease timings allow a standby to take over while the old leader is still active.",
     rationale: """
-      A leader notices that it lost its lease up to a renew deadline and a retry period after its \
-      last renewal; a standby takes over a stored lease, whole seconds, after it. Where the first \
-      is not shorter than the second, two controllers may act for a moment. client-go does not \
-      fence: nothing else stops the old leader's writes.
+      After its last renewal, a leader can take up to the renew deadline plus the retry period to \
+      detect that it has lost the lease. A standby can take over after the lease duration, \
+      truncated to whole seconds. Unless the lease duration is longer, two replicas can briefly be \
+      active at once. client-go has no fencing to block the old leader's writes.
       """,
     remedy: """
-      Keep the lease, in whole seconds, greater than renew deadline and retry period together: \
-      15s, 10s and 2s leave 3s. A component that releases its lease when it loses it may use up to \
-      one renew deadline more.
+      Keep the lease duration, in whole seconds, greater than the renew deadline plus the retry \
+      period. The defaults of 15s, 10s and 2s leave a 3s margin. A component that releases its \
+      lease on losing leadership can need up to one more renew deadline.
       """,
     sources: [
       "client-go tools/leaderelection/leaderelection.go renew, tryAcquireOrRenew",
@@ -47,8 +47,8 @@ struct LeaderElectOverlapPossible: Rule {
     let overlap = GoDuration.format(Int64(0).saturatingSubtract(timings.overlapMargin))
     let effect =
       timings.overlapMargin == 0
-      ? "the old leader may act until the moment in which a standby may start"
-      : "by its own timings the old leader may still act \(overlap) after a standby may start"
+      ? "the lease timings leave no margin between the old leader stopping and a standby taking over"
+      : "the old leader can stay active for \(overlap) after a standby takes over"
     guard var violation = elector.violation(LeaderElection.Timing.allCases, effect) else {
       return nil
     }

@@ -5,14 +5,14 @@ struct LeaderElectRenewNotGreaterThanJitteredRetry: Rule {
   static let about = RuleAbout(
     name: "leader-elect-renew-not-greater-than-jittered-retry", category: .leaderElection,
     grades: [.refused],
-    summary: "A leader's renew deadline is not longer than its retry period with jitter.",
+    summary: "The renew deadline is not greater than the retry period plus jitter.",
     rationale: """
-      Tries to renew are up to 1.2 retry periods apart. With a deadline no longer than that, a \
-      single slow answer would lose the lease, so client-go refuses the pair. The check of the \
-      flags does not look at it: the controller manager or scheduler seems to start, then ends as \
-      its election begins.
+      With jitter, renewal attempts can be 1.2 retry periods apart. If the renew deadline is no \
+      longer than that, one slow response loses the lease, so client-go rejects these values. Flag \
+      validation does not catch this: the controller manager or scheduler starts, then exits when \
+      leader election begins.
       """,
-    remedy: "Let five retry periods fit into the renew deadline, as 2s and 10s do.",
+    remedy: "Set the renew deadline to five times the retry period (defaults: 10s and 2s).",
     sources: ["client-go tools/leaderelection/leaderelection.go NewLeaderElector, JitterFactor"],
     standsInFor: [
       "leader-elect-too-few-renew-attempts", "leader-elect-overlap-possible",
@@ -44,10 +44,10 @@ struct LeaderElectRenewNotGreaterThanJitteredRetry: Rule {
       var violation = elector.violation(
         [.retryPeriod, .renewDeadline],
         "\(elector.describe(.renewDeadline)) is not greater than 1.2 times "
-          + "\(elector.describe(.retryPeriod)), so it ends as its election begins")
+          + "\(elector.describe(.retryPeriod)), so it exits when leader election begins")
     else { return nil }
     let least = GoDuration.format(LeaseTimings.jittered(retryPeriod))
-    violation.notes = ["client-go wants a renew deadline of more than \(least) here"]
+    violation.notes = ["with this retry period, client-go requires a renew deadline above \(least)"]
     violation.stops = [elector.invocation]
     // Retries of less than a second would end leaders at every hiccup: the deadline is the slip.
     let longer = elector.election.lease.value.map(LeaseRepair.renewDeadline) ?? 0
@@ -60,7 +60,8 @@ struct LeaderElectRenewNotGreaterThanJitteredRetry: Rule {
         &violation, .retryPeriod, to: LeaseRepair.retryPeriod(renewDeadline: renewDeadline),
         safety: .safe)
     }
-    violation.help = violation.help ?? "raise the renew deadline above \(least)"
+    violation.help =
+      violation.help ?? "raise \(elector.settingName(of: .renewDeadline)) above \(least)"
     violation.mend(by: elector.fixLikeOthers)
     return violation
   }

@@ -2,18 +2,18 @@ import ClusterModel
 import Syntax
 
 struct LeaderElectTooFewRenewAttempts: Rule {
-  private static let belowFive = Grade("3 or 4 tries", lab: nil, standard: nil, prod: .note)
+  private static let belowFive = Grade("3 or 4 attempts", lab: nil, standard: nil, prod: .note)
 
   static let about = RuleAbout(
     name: "leader-elect-too-few-renew-attempts", category: .leaderElection,
-    grades: [.weakness.only("fewer than 3 tries"), belowFive],
-    summary: "Only a few tries to renew the lease fit into the renew deadline.",
+    grades: [.weakness.only("fewer than 3 attempts"), belowFive],
+    summary: "The renew deadline allows too few attempts to renew the lease.",
     rationale: """
-      A leader that cannot renew before its deadline ends itself. With few tries a short stall of \
-      the API server or of etcd is enough: the controller manager or scheduler restarts, and a \
-      standby has to fill its caches anew.
+      A leader exits if it cannot renew its lease before the deadline. With few attempts, a brief \
+      API server or etcd stall restarts the controller manager or scheduler, and the standby that \
+      takes over has to rebuild its caches.
       """,
-    remedy: "Let five retry periods fit into the renew deadline, as upstream's 2s and 10s do.",
+    remedy: "Set the renew deadline to five times the retry period (defaults: 10s and 2s).",
     sources: [
       "client-go tools/leaderelection/leaderelection.go renew",
       "openshift/hypershift#6529: leases lost with 12s and 3s",
@@ -39,13 +39,13 @@ struct LeaderElectTooFewRenewAttempts: Rule {
     guard
       var violation = elector.violation(
         [.retryPeriod, .renewDeadline],
-        "\(elector.describe(.renewDeadline)) has room for \(room) of "
-          + "\(GoDuration.format(retryPeriod)): a short stall loses the lease")
+        "\(elector.describe(.renewDeadline)) allows only \(room) of "
+          + "\(GoDuration.format(retryPeriod)), so a brief stall can lose the lease")
     else { return nil }
     let isBelowThree = renewDeadline < retryPeriod.saturatingMultiply(3)
     violation.grade = isBelowThree ? nil : Self.belowFive
     violation.notes = [
-      "against a server that hangs only two tries fit: each waits half of the renew deadline"
+      "if the API server hangs, only two attempts fit, because each waits half the renew deadline"
     ]
     elector.mend(
       &violation, .retryPeriod, to: LeaseRepair.retryPeriod(renewDeadline: renewDeadline),

@@ -4,12 +4,12 @@ import Syntax
 struct SchedulerConfigFlagConflict: Rule {
   static let about = RuleAbout(
     name: "scheduler-config-flag-conflict", category: .leaderElection, grades: [.warning],
-    summary: "kube-scheduler's flags and its configuration file say different things.",
+    summary: "A kube-scheduler flag conflicts with its config file.",
     rationale: """
-      Flags of leader election count before the file of --config, all other flags that the file \
-      has a field for are ignored. Who reads the file reads a timing that does not hold.
+      Leader election flags override the --config file, whereas other flags that have a field in \
+      the file are ignored. Anyone who reads the file sees a value that is not in effect.
       """,
-    remedy: "Say it in one place, best in the file.",
+    remedy: "Set the value in one place only, preferably the config file.",
     sources: ["cmd/kube-scheduler/app/options/options.go ApplyTo, ApplyLeaderElectionTo"],
     examples: [
       .bad(
@@ -40,12 +40,12 @@ struct SchedulerConfigFlagConflict: Rule {
           let text = flag.text, let other = field.text, !means(field.name, text, other)
         else { return nil }
         var violation = Violation(
-          "--\(field.name) is \(text), its configuration file says \(other): the flag counts",
+          "--\(field.name)=\(text) overrides the value \(other) in the config file",
           of: "kube-scheduler", at: field.valueSpan)
-        violation.related = [.init("the flag says \(text)", at: flag.valueSpan)]
-        violation.help = "say it in one place"
+        violation.related = [.init("flag set to \(text) here", at: flag.valueSpan)]
+        violation.help = "remove either --\(field.name) or this field"
         violation.mend(
-          "write \(text) in the file, which is what holds", safety: .safe,
+          "set the field to \(text) to match the flag", safety: .safe,
           [.setFlag(flagSet: file, name: field.name, value: text)])
         return violation
       }

@@ -3,9 +3,9 @@ import ClusterModel
 struct ControlPlaneEmpty: Rule {
   static let about = RuleAbout(
     name: "control-plane-empty", category: .quorum, grades: [.refused],
-    summary: "No control-plane node is left.",
-    rationale: "Without a control-plane node there is no API server: there is no cluster.",
-    remedy: "Name at least one control-plane node.",
+    summary: "The cluster has no control-plane nodes.",
+    rationale: "Without a control-plane node, no API server runs and the cluster cannot work.",
+    remedy: "Add at least one control-plane node.",
     sources: ["kubespray roles/validate_inventory/tasks/main.yml"],
     examples: [
       .bad(
@@ -18,8 +18,8 @@ struct ControlPlaneEmpty: Rule {
   func violations(in view: ClusterView) -> [Violation] {
     guard let place = view.cluster.controlPlaneStatedAt, view.cluster.controlPlaneNodes.isEmpty
     else { return [] }
-    var violation = Violation("the control plane has no node: there is no API server", at: place)
-    violation.help = "name at least one control-plane node"
+    var violation = Violation("the control plane has no nodes, so no API server runs", at: place)
+    violation.help = "add at least one control-plane node"
     return [violation]
   }
 }

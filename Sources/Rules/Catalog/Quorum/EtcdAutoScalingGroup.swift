@@ -4,13 +4,13 @@ import Syntax
 struct EtcdAutoScalingGroup: Rule {
   static let about = RuleAbout(
     name: "etcd-auto-scaling-group", category: .quorum, grades: [.refused],
-    summary: "A group of machines with etcd members may be scaled.",
+    summary: "An instance group that runs etcd can scale beyond one machine.",
     rationale: """
-      etcd's members are counted, named and keep their disks: a machine that a scaling group adds is \
-      none of them, and one that it takes away still counts for the quorum. kOps refuses such a \
-      group.
+      etcd has a fixed list of members, each with its own name and disk. A machine added by an \
+      autoscaling group does not become a member, and a member that the group terminates still \
+      counts toward quorum. kOps rejects such a group.
       """,
-    remedy: "One group of exactly one machine for each member; more members are more groups.",
+    remedy: "Give each etcd member its own instance group, with minSize and maxSize set to 1.",
     sources: [
       "kOps pkg/apis/kops/validation/instancegroup.go, ValidateInstanceGroup",
       "kubernetes.io, Operating etcd clusters: no auto-scaling of etcd",
@@ -32,11 +32,11 @@ struct EtcdAutoScalingGroup: Rule {
           .first(where: { $0.value > 1 })
       else { return nil }
       var violation = Violation(
-        "instance group \(group.name.value) may have \(size.value) machines, of which one has the "
-          + "member that etcd knows: kOps refuses it", at: size.span)
+        "instance group \(group.name.value) allows \(size.value) machines, but kOps requires "
+          + "exactly 1 per etcd member", at: size.span)
       violation.label = "must be 1"
-      violation.related = [.init("the group", at: group.name.span)]
-      violation.help = "set minSize and maxSize to 1; a further member needs a group of its own"
+      violation.related = [.init("instance group defined here", at: group.name.span)]
+      violation.help = "set minSize and maxSize to 1, and create one instance group per etcd member"
       return violation
     }
   }

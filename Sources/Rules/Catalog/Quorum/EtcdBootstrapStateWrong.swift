@@ -13,15 +13,15 @@ struct EtcdBootstrapStateWrong: Rule {
 
   static let about = RuleAbout(
     name: "etcd-bootstrap-state-wrong", category: .quorum, grades: [.refused],
-    summary: "etcd refuses the way in which it is told to find its first members.",
+    summary: "etcd's bootstrap flags are invalid or conflict with each other.",
     rationale: """
-      etcd ends at start-up when --initial-cluster-state is neither new nor existing, when it is \
-      told of more than one way to find its peers, or when it is to join an existing cluster by a \
-      discovery service. The member stays away, and the others go on with one less.
+      etcd exits at startup if --initial-cluster-state is neither `new` nor `existing`, if more \
+      than one bootstrap method is configured, or if a discovery service is used to join an \
+      existing cluster. The cluster then runs without that member.
       """,
     remedy: """
-      Say new where all members start together, existing where a member was added to a running \
-      cluster, and name the peers either by --initial-cluster or by discovery.
+      Set --initial-cluster-state to `new` when all members start together, or to `existing` when \
+      a member joins a running cluster. Use either --initial-cluster or discovery, not both.
       """,
     sources: [
       "etcd server/embed/config.go Validate", "etcd server/config/config.go VerifyJoinExisting",
@@ -57,16 +57,16 @@ struct EtcdBootstrapStateWrong: Rule {
       !Self.states.contains(text)
     else { return nil }
     var violation = Violation(
-      "--\(Self.stateFlag) cannot be `\(text)`: etcd refuses to start",
+      "invalid value `\(text)` for --\(Self.stateFlag), so etcd will not start",
       of: view.title(ofFlagSet: set), at: flag.valueSpan)
-    violation.label = "wanted: new or existing"
-    violation.help = "write new where all members start together, else existing"
+    violation.label = "expected `new` or `existing`"
+    violation.help = "use `new` to bootstrap a cluster, or `existing` to join a running one"
     violation.subject = JudgedElector.subject(of: invocation)
     violation.furtherSubjects = [FlagKind.subject(flagSet: set, name: Self.stateFlag)]
     let meant = text.lowercased().filter { !$0.isWhitespace }
     if Self.states.contains(meant) {
       violation.mend(
-        "write \(meant)", safety: .safe,
+        "set --\(Self.stateFlag) to \(meant)", safety: .safe,
         [.setFlag(flagSet: set, name: Self.stateFlag, value: meant)])
     }
     return violation
@@ -83,15 +83,15 @@ struct EtcdBootstrapStateWrong: Rule {
     var violation: Violation
     if given.count > 1 {
       violation = Violation(
-        "\(names) are two ways to the first members: etcd refuses to start", of: title,
+        "\(names) are mutually exclusive, so etcd will not start", of: title,
         at: last.valueSpan)
-      violation.related = given.dropLast().map { .init("--\($0.name)", at: $0.valueSpan) }
-      violation.help = "keep one of them"
+      violation.related = given.dropLast().map { .init("--\($0.name) set here", at: $0.valueSpan) }
+      violation.help = "keep only one of these flags"
     } else if joins, Self.services.contains(last.name) {
       violation = Violation(
-        "\(names) cannot find a cluster that exists: etcd refuses to start", of: title,
+        "\(names) cannot be used to join an existing cluster, so etcd will not start", of: title,
         at: last.valueSpan)
-      violation.help = "name the members with --initial-cluster"
+      violation.help = "remove \(names) and list the members in --initial-cluster"
     } else {
       return nil
     }

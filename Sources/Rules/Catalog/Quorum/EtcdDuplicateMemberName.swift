@@ -2,17 +2,17 @@ import ClusterModel
 
 struct EtcdDuplicateMemberName: Rule {
   private static let unnamed = Grade.warning.only(
-    "a member called `default`, as etcd calls one without a name")
+    "a member has etcd's default name, `default`")
 
   static let about = RuleAbout(
     name: "etcd-duplicate-member-name", category: .quorum,
-    grades: [.refused.only("two members of one name"), unnamed],
-    summary: "Two members have one name, or one has none of its own.",
+    grades: [.refused.only("two members have the same name"), unnamed],
+    summary: "Two etcd members have the same name, or a member has the default name.",
     rationale: """
-      etcd finds itself in the list of members by its name: with a name twice the count goes wrong, \
-      and a restart can be refused.
+      An etcd member finds itself in the member list by name. With a duplicate name, the members \
+      are miscounted and one of them can fail to restart.
       """,
-    remedy: "Give each member a name of its own, such as its host's.",
+    remedy: "Give each member a unique name, such as its hostname.",
     sources: ["etcd server/embed/config.go Validate", "etcd-io/etcd#5244", "etcd-io/etcd#13757"],
     standsInFor: ["etcd-even-member-count"],
     examples: [
@@ -45,15 +45,14 @@ struct EtcdDuplicateMemberName: Rule {
 
   private func duplicate(_ etcd: EtcdCluster, _ member: Member, _ other: Member) -> Violation {
     var violation = Violation(
-      "two members are called `\(member.name)`: etcd tells members apart by name, so a restart can "
-        + "be refused",
+      "two members are named `\(member.name)`, so one of them can fail to restart",
       of: etcd.title, at: member.span)
-    violation.related = [.init("the first", at: other.span)]
-    violation.help = "give each member a name of its own"
+    violation.related = [.init("first used here", at: other.span)]
+    violation.help = "give each member a unique name"
     if let first = other.id, let second = member.id {
       violation.help =
-        "if the machine was replaced, remove the member that is gone, which still counts: "
-        + "etcdctl member remove \(first), or \(second)"
+        "if the machine was replaced, remove the old member (\(first) or \(second)) with "
+        + "`etcdctl member remove`; it still counts toward quorum"
       violation.subject = etcd.subject
     }
     return violation
@@ -61,9 +60,9 @@ struct EtcdDuplicateMemberName: Rule {
 
   private func unnamed(_ etcd: EtcdCluster, _ member: Member) -> Violation {
     var violation = Violation(
-      "a member is called `default`, as every member without a name is", of: etcd.title,
+      "a member has the default name `default`, which every unnamed member shares", of: etcd.title,
       at: member.span)
-    violation.help = "give it a name of its own, such as its host's"
+    violation.help = "give the member a unique name, such as its hostname"
     violation.grade = Self.unnamed
     return violation
   }

@@ -4,13 +4,12 @@ import Syntax
 struct EtcdDuplicatePeerURL: Rule {
   static let about = RuleAbout(
     name: "etcd-duplicate-peer-url", category: .quorum, grades: [.refused],
-    summary: "Two members have one peer URL, or listen at one address.",
+    summary: "Two etcd members have the same peer URL or listen address.",
     rationale: """
-      etcd refuses a member whose peer URL another has, and ends where it is to listen at an address \
-      that its machine does not have: the second does not start, and the cluster runs with one voter \
-      fewer than it counts.
+      etcd rejects a member whose peer URL is already in use, and exits if it cannot bind its \
+      listen address. The second member does not start, but it still counts toward quorum.
       """,
-    remedy: "Give each member the peer URL of its own machine.",
+    remedy: "Use each member's own address in its peer URL and listen URLs.",
     sources: ["etcd server/etcdserver/api/membership/cluster.go ErrPeerURLexists"],
     examples: [
       .bad(
@@ -106,15 +105,19 @@ struct EtcdDuplicatePeerURL: Rule {
         stopped.append(listener.invocation)
         var violation = Violation(
           isOther
-            ? "etcd on \(listener.machine) is to listen at \(listener.url.value.host), the address of "
-              + "\(owner.machine): it refuses to start"
-            : "etcd on \(listener.machine) is to listen for clients and peers at port "
-              + "\(listener.url.value.port): it refuses to start", at: listener.url.span)
+            ? "etcd on \(listener.machine) will not start: its listen address "
+              + "\(listener.url.value.host) belongs to \(owner.machine)"
+            : "etcd on \(listener.machine) will not start: it uses port "
+              + "\(listener.url.value.port) for both clients and peers", at: listener.url.span)
         violation.related = [
-          .init(isOther ? "its own" : "for peers", at: (isOther ? owner : twin ?? owner).url.span)
+          .init(
+            isOther ? "\(owner.machine) listens here" : "peer listen URL",
+            at: (isOther ? owner : twin ?? owner).url.span)
         ]
         violation.help =
-          isOther ? "write an address of \(listener.machine)" : "give each a port: 2379 and 2380"
+          isOther
+          ? "listen on an address of \(listener.machine)"
+          : "use port 2379 in --listen-client-urls and 2380 in --listen-peer-urls"
         violation.stops = [listener.invocation]
         return violation
       }
@@ -151,11 +154,11 @@ struct EtcdDuplicatePeerURL: Rule {
       guard let first = copies.first else { return nil }
       let names = copies.map(\.machine).joined(separator: ", ")
       var violation = Violation(
-        "\(names) \(copies.count == 1 ? "has" : "have") name and address of "
-          + "\(owner.machine): only one machine can be that member", of: "etcd", at: first.url.span)
-      violation.related = [.init("the member's own", at: owner.url.span)]
-      violation.related += copies.dropFirst().map { .init("copied too", at: $0.url.span) }
-      violation.help = "give each machine's etcd its own name and addresses"
+        "\(names) \(copies.count == 1 ? "uses" : "use") the same member name and peer URL as "
+          + "\(owner.machine), so only one of them can join", of: "etcd", at: first.url.span)
+      violation.related = [.init("peer URL of \(owner.machine)", at: owner.url.span)]
+      violation.related += copies.dropFirst().map { .init("also used here", at: $0.url.span) }
+      violation.help = "set a unique --name and --initial-advertise-peer-urls on each machine"
       violation.stops = copies.map(\.invocation)
       return violation
     }.sorted { $0.span < $1.span }
@@ -173,10 +176,10 @@ struct EtcdDuplicatePeerURL: Rule {
             return nil
           }
           var violation = Violation(
-            "\(member.name) and \(other.name) have one peer URL: etcd refuses the second",
+            "\(member.name) has the same peer URL as \(other.name), so etcd rejects it",
             of: etcd.title, at: text.span)
-          violation.related = [.init("\(other.name)'s", at: first)]
-          violation.help = "give \(member.name) the peer URL of its own machine"
+          violation.related = [.init("peer URL of \(other.name)", at: first)]
+          violation.help = "use \(member.name)'s own address in its peer URL"
           violation.subject = key
           return violation
         }

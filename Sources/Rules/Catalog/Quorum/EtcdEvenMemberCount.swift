@@ -1,22 +1,25 @@
 import ClusterModel
+import FaultTolerance
 
 struct EtcdEvenMemberCount: Rule {
   private static let fewest = 4
-  private static let supported = Grade.advice.only("OpenShift supports four control planes")
+  private static let supported = Grade.advice.only(
+    "OpenShift, which supports 4 control-plane nodes")
 
   static let about = RuleAbout(
     name: "etcd-even-member-count", category: .quorum, grades: [.warning, supported],
-    summary: "An even number of voters tolerates no more failures than one voter fewer.",
+    summary: "etcd has an even number of voting members, which adds no fault tolerance.",
     rationale: """
-      A quorum is more than half: 4 voters need 3 and survive one loss, as 3 voters do, with one \
-      machine more that can fail. Cut in two halves, neither side goes on.
+      Quorum is a majority of the voting members. Four members need 3 for quorum and tolerate 1 \
+      failure, the same as three members, but have one more machine that can fail. If a network \
+      partition splits them evenly, neither half has quorum.
       """,
-    remedy: "Add one member as a learner and promote it, or remove one.",
+    remedy: "Add a member as a learner and promote it, or remove a member.",
     sources: [
       "etcd documentation, FAQ: why an odd number of members",
       "kubespray roles/validate_inventory, kOps validateEtcdClusterSpec, Cluster API "
-        + "validateKubeadmControlPlaneSpec: refuse even counts",
-      "openshift/installer: 1, 3, 4 or 5 control planes",
+        + "validateKubeadmControlPlaneSpec: even counts are rejected",
+      "openshift/installer: 1, 3, 4 or 5 control-plane nodes",
     ],
     examples: [
       .bad(ExampleCluster.spec("controlPlane: {count: ⟦4⟧}", "etcd: stacked")),
@@ -31,12 +34,12 @@ struct EtcdEvenMemberCount: Rule {
       let count = etcd.voters.count
       guard count >= Self.fewest, count.isMultiple(of: 2) else { return [] }
       var violation = Violation(
-        "\(count) voters\(etcd.countedBy) need \(etcd.quorum); you may lose \(etcd.tolerance), the "
-          + "same as with \(count - 1)",
+        "\(count) \(etcd.memberNoun)s\(etcd.countedBy) tolerate only "
+          + "\(Words.counted(etcd.tolerance, "failure")), the same as \(count - 1) members",
         of: etcd.title, at: etcd.statedAt)
-      violation.label = "\(count) voters"
+      violation.label = "quorum is \(etcd.quorum) of \(count)"
       violation.help =
-        "go to \(count + 1) voters (you may lose \(count / 2)) or back to \(count - 1)"
+        "run \(count + 1) members to tolerate \(count / 2) failures, or scale down to \(count - 1)"
       if count == 4, view.cluster.formats.contains(.openShift) {
         violation.grade = Self.supported
       }

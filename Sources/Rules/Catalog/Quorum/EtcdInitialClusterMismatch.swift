@@ -3,20 +3,20 @@ import Syntax
 
 struct EtcdInitialClusterMismatch: Rule {
   private static let joining = Grade.flaw.only(
-    "a member that joins, which needs the list only as long as it has no data")
+    "a joining member, which uses the list only until it has data")
 
   static let about = RuleAbout(
     name: "etcd-initial-cluster-mismatch", category: .quorum, grades: [.refused, joining],
     summary:
-      "An etcd member's --initial-cluster leaves the member out, or differs from the others'.",
+      "An etcd member is missing from its --initial-cluster, or the members' lists differ.",
     rationale: """
-      A member that does not find its own name in --initial-cluster, or finds it with another peer \
-      URL than it advertises, ends at start-up. Members that start a new cluster with different \
-      lists compute different cluster numbers and refuse each other.
+      A member exits at startup if its name is not in --initial-cluster, or if the peer URL listed \
+      there differs from the one it advertises. Members that bootstrap with different lists compute \
+      different cluster IDs and reject each other.
       """,
     remedy: """
-      Give all members of a new cluster the same list: every member's name with its \
-      --initial-advertise-peer-urls. A member with data ignores the list.
+      Set the same --initial-cluster on all members of a new cluster, listing each member's name \
+      and --initial-advertise-peer-urls. A member that already has data ignores the list.
       """,
     sources: [
       "etcd server/config/config.go VerifyBootstrap, hasLocalMember, advertiseMatchesCluster",
@@ -118,10 +118,12 @@ struct EtcdInitialClusterMismatch: Rule {
     guard let name = told.name.value, told.own == nil else { return nil }
     let names = told.list.entries.map(\.name.value).joined(separator: ", ")
     var violation = Violation(
-      "its name \(name) is not in --initial-cluster (\(names)): it refuses to start",
+      "member name \(name) is not in --initial-cluster (\(names)), so etcd will not start",
       of: told.title, at: told.name.span ?? told.list.span)
-    if told.name.isStated { violation.related = [.init("the first members", at: told.list.span)] }
-    violation.help = "name the member as --initial-cluster does, or put it there"
+    if told.name.isStated {
+      violation.related = [.init("--initial-cluster set here", at: told.list.span)]
+    }
+    violation.help = "set --name to a name in --initial-cluster, or add \(name) to that list"
     violation.furtherSubjects = [view.cluster.etcd.subject]
     return violation
   }
@@ -135,11 +137,10 @@ struct EtcdInitialClusterMismatch: Rule {
       told.list.entries.contains(where: { hosts($0) == 1 })
     else { return nil }
     var violation = Violation(
-      "--initial-cluster gives two machines the name \(copied.name.value): etcd takes them for one "
-        + "member",
+      "--initial-cluster names two machines \(copied.name.value), so etcd treats them as one member",
       of: told.title, at: copied.span)
-    violation.related = copied.urls.dropFirst().map { .init("the same name", at: $0.span) }
-    violation.help = "give each member its own name"
+    violation.related = copied.urls.dropFirst().map { .init("same name used here", at: $0.span) }
+    violation.help = "give each member a unique name in --initial-cluster"
     violation.grade = Self.joining
     violation.furtherSubjects = [view.cluster.etcd.subject]
     return violation
@@ -156,13 +157,12 @@ struct EtcdInitialClusterMismatch: Rule {
         != Set(own.urls.map { InitialCluster.key($0.value) })
     else { return nil }
     var violation = Violation(
-      "it advertises another peer URL than --initial-cluster gives "
-        + "\(own.name.value): it "
-        + (told.isNew ? "refuses to start" : "cannot join, or the others do not reach it"),
+      "\(own.name.value)'s advertised peer URL differs from --initial-cluster, so it "
+        + (told.isNew ? "will not start" : "cannot join or be reached"),
       of: told.title, at: flag.valueSpan)
     violation.grade = told.isNew ? nil : Self.joining
-    violation.related = own.urls.map { .init("the peer URL of \(own.name.value)", at: $0.span) }
-    violation.help = "give both the same URLs"
+    violation.related = own.urls.map { .init("peer URL of \(own.name.value)", at: $0.span) }
+    violation.help = "use the same URLs in --initial-advertise-peer-urls and --initial-cluster"
     violation.furtherSubjects = own.urls.map { InitialCluster.key($0.value) }
     let keys = Set(advertised.map { InitialCluster.key($0.value) })
     guard let right = told.list.members.first(where: { $0.value == keys })?.key,
@@ -173,24 +173,25 @@ struct EtcdInitialClusterMismatch: Rule {
     }
     if isTaken {
       let urls = own.urls.map(\.value).joined(separator: ",")
-      violation.help = "advertise \(urls): the other is the URL of \(right)"
+      violation.help = "set --\(flag.name) to \(urls); the current URL belongs to \(right)"
       if let (_, set) = told.invocation.flag(flag.name), !view.isShared(flagSet: set) {
         violation.mend(
-          "advertise \(urls)", safety: .safe, [.setFlag(flagSet: set, name: flag.name, value: urls)]
-        )
+          "set --\(flag.name) to \(urls)", safety: .safe,
+          [.setFlag(flagSet: set, name: flag.name, value: urls)])
       }
       return violation
     }
     // The addresses are another member's: the name was copied, and not they.
     var named = Violation(
-      "it is called \(own.name.value), and has the address of \(right): it "
-        + (told.isNew ? "refuses to start" : "cannot join"), of: told.title, at: name.valueSpan)
-    named.related = [.init("the address of \(right)", at: flag.valueSpan)]
+      "the member is named \(own.name.value) but has the peer URL of \(right), so it "
+        + (told.isNew ? "will not start" : "cannot join"), of: told.title, at: name.valueSpan)
+    named.related = [.init("peer URL of \(right)", at: flag.valueSpan)]
     named.grade = violation.grade
-    named.help = "call it \(right)"
+    named.help = "set --name to \(right)"
     if told.isNew, !view.isShared(flagSet: set) {
       named.mend(
-        "call it \(right)", safety: .safe, [.setFlag(flagSet: set, name: "name", value: right)])
+        "set --name to \(right)", safety: .safe,
+        [.setFlag(flagSet: set, name: "name", value: right)])
     }
     return named
   }
@@ -211,10 +212,11 @@ struct EtcdInitialClusterMismatch: Rule {
     guard isWaiting, let first = missing.first else { return nil }
     let names = missing.map(\.name).joined(separator: ", ")
     var violation = Violation(
-      "its --initial-cluster leaves out \(names), which etcd counts: it refuses to join",
+      "--initial-cluster omits existing \(missing.count == 1 ? "member" : "members") \(names), so "
+        + "the new member cannot join",
       of: told.title, at: told.list.span)
-    violation.related = [.init("a member", at: first.span)]
-    violation.help = "list every member that `etcdctl member list` shows"
+    violation.related = [.init("existing member", at: first.span)]
+    violation.help = "add every member from `etcdctl member list` to --initial-cluster"
     return violation
   }
 
@@ -232,11 +234,11 @@ struct EtcdInitialClusterMismatch: Rule {
       let other = new.first(where: { $0.list.members != first.list.members })
     else { return otherToken(new) }
     var violation = Violation(
-      "its --initial-cluster is not the one of \(first.invocation.machine ?? "etcd")"
-        + ": members of a new cluster refuse each other", of: other.title, at: other.list.span)
-    violation.related = [.init("the first list", at: first.list.span)]
+      "--initial-cluster differs from the list on \(first.invocation.machine ?? "another member"), "
+        + "so the members reject each other at bootstrap", of: other.title, at: other.list.span)
+    violation.related = [.init("the other list", at: first.list.span)]
     violation.notes = difference(first.list.members, other.list.members)
-    violation.help = "give all members the same list"
+    violation.help = "set the same --initial-cluster on all members"
     violation.fix = fix(new, right, wanted)
     violation.subject = Self.lists
     violation.furtherSubjects = [other.subject]
@@ -253,11 +255,11 @@ struct EtcdInitialClusterMismatch: Rule {
     }
     guard let fleet = Fleet(tokens) else { return nil }
     var violation = Violation(
-      "etcd on \(fleet.other.name): its token is `\(fleet.other.text)`, and that of "
-        + "\(fleet.usual.name) `\(fleet.usual.text)`: members of a new cluster refuse each other",
+      "etcd's cluster token is `\(fleet.other.text)` on \(fleet.other.name) but "
+        + "`\(fleet.usual.text)` on \(fleet.usual.name), so the members reject each other at bootstrap",
       at: fleet.span)
     violation.related = fleet.related { "`\($0)`" }
-    violation.help = "give all members the same --initial-cluster-token"
+    violation.help = "set the same --initial-cluster-token on all members"
     violation.fix = fleet.fix(to: fleet.usual.text)
     return violation
   }
@@ -293,7 +295,8 @@ struct EtcdInitialClusterMismatch: Rule {
       if !changes.contains(change) { changes.append(change) }
     }
     return changes.isEmpty
-      ? nil : Fix("write each member as it names itself", safety: .safe, changes)
+      ? nil
+      : Fix("list each member's own name and peer URL in --initial-cluster", safety: .safe, changes)
   }
 
   private func difference(_ first: [String: Set<String>], _ other: [String: Set<String>])
@@ -302,7 +305,9 @@ struct EtcdInitialClusterMismatch: Rule {
     let missing = first.keys.filter { other[$0] == nil }.sorted()
     let more = other.keys.filter { first[$0] == nil }.sorted()
     let moved = first.keys.filter { other[$0] != nil && other[$0] != first[$0] }.sorted()
-    return [("missing here", missing), ("only here", more), ("with other URLs", moved)]
-      .filter { !$0.1.isEmpty }.map { "\($0): \($1.joined(separator: ", "))" }
+    return [
+      ("missing from this list", missing), ("only in this list", more), ("URLs differ", moved),
+    ]
+    .filter { !$0.1.isEmpty }.map { "\($0): \($1.joined(separator: ", "))" }
   }
 }

@@ -1,23 +1,24 @@
 import ClusterModel
+import FaultTolerance
 import Syntax
 
 struct EtcdLearnerCounted: Rule {
-  private static let useless = Grade.error.only("the voters tolerate no failure")
+  private static let useless = Grade.error.only("the voting members tolerate no failures")
   /// etcd server/etcdserver/api/membership/cluster_opts.go `DefaultMaxLearners`; fixed before 3.6.
   private static let standardLimit = 1
 
   static let about = RuleAbout(
     name: "etcd-learner-counted", category: .quorum, grades: [.warning, useless],
-    summary: "A learner stands where a voter would make the cluster survive more.",
+    summary: "An etcd learner has not been promoted, which reduces fault tolerance.",
     rationale: """
-      A learner copies the data and does not vote: it is there for the minutes between joining and \
-      being promoted. Who counts three members with one learner counts on a failure that the two \
-      voters do not survive. etcd takes one learner at a time, so a forgotten one blocks the next.
+      A learner replicates data but does not vote. It is meant to be promoted within minutes of \
+      joining. Three members that include a learner have only two votes, and tolerate no failures. \
+      etcd allows one learner by default, so a forgotten learner also blocks the next one.
       """,
-    remedy: "Promote the learner once it has caught up: etcdctl member promote ID.",
+    remedy: "Promote the learner with `etcdctl member promote ID` once it has caught up.",
     sources: [
       "etcd server/etcdserver/api/membership/cluster_opts.go DefaultMaxLearners",
-      "etcd server/etcdserver/server.go isLearnerReady: 90 % of the leader's index",
+      "etcd server/etcdserver/server.go isLearnerReady: 90% of the leader's index",
     ],
     standsInFor: ["etcd-two-members", "etcd-even-member-count"],
     examples: [
@@ -46,13 +47,13 @@ struct EtcdLearnerCounted: Rule {
     let after = etcd.members.count(where: \.isThere) - EtcdCluster.quorum(of: etcd.members.count)
     guard after > etcd.tolerance else { return nil }
     var violation = Violation(
-      "\(etcd.members.count) members, and \(voters) vote: you may lose \(etcd.tolerance), not "
-        + "\(after)",
+      "only \(voters) of \(etcd.members.count) members vote, so the cluster tolerates "
+        + "\(Words.counted(etcd.tolerance, "failure")) instead of \(after)",
       of: etcd.title, at: learner.span)
-    violation.label = "a learner, which does not vote"
+    violation.label = "learners do not vote"
     violation.grade = etcd.tolerance == 0 ? Self.useless : nil
     violation.help =
-      "promote it once it has caught up: etcdctl member promote \(learner.id ?? "ID")"
+      "run `etcdctl member promote \(learner.id ?? "ID")` once the learner has caught up"
     violation.subject = etcd.subject
     return violation
   }
@@ -65,9 +66,9 @@ struct EtcdLearnerCounted: Rule {
     let limit = limits.isEmpty ? Self.standardLimit : limits.compactMap(\.value).max()
     guard let limit, learners.count > limit, learners.count > 1 else { return nil }
     var violation = Violation(
-      "\(learners.count) learners, and etcd takes \(limit)", of: etcd.title,
+      "\(learners.count) learners exceed the limit of \(limit)", of: etcd.title,
       at: learners[learners.count - 1].span)
-    violation.help = "add and promote one learner after the other"
+    violation.help = "promote each learner before adding the next"
     violation.subject = "\(etcd.subject) learners"
     return violation
   }

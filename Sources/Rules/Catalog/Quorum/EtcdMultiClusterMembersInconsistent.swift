@@ -3,18 +3,18 @@ import FaultTolerance
 import Syntax
 
 struct EtcdMultiClusterMembersInconsistent: Rule {
-  private static let refused = Grade.refused.only("kOps refuses it")
+  private static let refused = Grade.refused.only("kOps rejects the config")
 
   static let about = RuleAbout(
     name: "etcd-multi-cluster-members-inconsistent", category: .quorum,
     grades: [.warning, refused],
-    summary: "The etcd clusters of one control plane differ in their members.",
+    summary: "The etcd clusters of a control plane have different members.",
     rationale: """
-      From Kubernetes 1.34 on an API server is well only while every etcd cluster that it uses has a \
-      quorum: the weaker one sets what the control plane survives, and the members of the other buy \
-      nothing.
+      Since Kubernetes 1.34, an API server is healthy only while every etcd cluster that it uses \
+      has quorum. The weaker cluster limits the fault tolerance of the control plane, so extra \
+      members in the other cluster do not help.
       """,
-    remedy: "Give both etcd clusters the same number of members, on the same machines.",
+    remedy: "Run both etcd clusters with the same number of members, on the same machines.",
     sources: [
       "kOps pkg/apis/kops/validation, ValidateControlPlaneInstanceGroup",
       "apiserver pkg/server/options/etcd.go, addEtcdHealthEndpoint",
@@ -51,13 +51,17 @@ struct EtcdMultiClusterMembersInconsistent: Rule {
       guard let difference = difference(main, other, cluster) else { return nil }
       let effect =
         cluster.needsOverrides
-        ? "the API servers survive what the weaker of the two survives"
-        : "\(view.writes(of: other)) survive other failures than the rest"
-      var violation = Violation("\(other.title) \(difference): \(effect)", at: other.statedAt)
+        ? "the API servers are only as fault tolerant as the weaker etcd cluster"
+        : "\(view.writes(of: other)) survive different failures than other writes"
+      var violation = Violation("\(other.title) \(difference)", at: other.statedAt)
+      violation.notes = [effect]
       violation.related = [
-        .init("the main one: \(Words.counted(main.voters.count, "voter"))", at: main.statedAt)
+        .init(
+          "main cluster has \(Words.counted(main.voters.count, main.memberNoun))", at: main.statedAt
+        )
       ]
-      violation.help = "give both the same members"
+      violation.help =
+        "run both etcd clusters on the same machines, with the same number of members"
       if isRefused { violation.grade = Self.refused }
       violation.subject = other.subject
       return violation
@@ -67,12 +71,13 @@ struct EtcdMultiClusterMembersInconsistent: Rule {
   private func difference(_ main: EtcdCluster, _ other: EtcdCluster, _ cluster: Cluster) -> String?
   {
     guard main.voters.count == other.voters.count else {
-      return "has \(Words.counted(other.voters.count, "voter")), the main one \(main.voters.count)"
+      return "has \(Words.counted(other.voters.count, other.memberNoun)), but the main cluster has "
+        + "\(main.voters.count)"
     }
     guard main.topology?.value == .stacked, other.topology?.value == .stacked else { return nil }
     let strangers = Set(other.voters.compactMap(\.node))
       .subtracting(main.voters.compactMap(\.node)).map { cluster.nodes[$0].name }.sorted()
     guard !strangers.isEmpty else { return nil }
-    return "stands on \(strangers.joined(separator: ", ")), where the main one has no member"
+    return "runs on \(Words.listed(strangers)), where the main cluster has no member"
   }
 }

@@ -4,12 +4,12 @@ import Syntax
 struct EtcdPeerURLClientPort: Rule {
   static let about = RuleAbout(
     name: "etcd-peer-url-client-port", category: .quorum, grades: [.refused],
-    summary: "A member of etcd gives the others the port on which it serves clients.",
+    summary: "An etcd member advertises its client port as its peer port.",
     rationale: """
-      Members reach one another by --initial-advertise-peer-urls. On the port for clients nobody \
-      answers them, so the member is counted and never takes part.
+      Members connect to each other at their --initial-advertise-peer-urls. The client port does \
+      not accept peer traffic, so the member counts toward quorum but never participates.
       """,
-    remedy: "Advertise the port of --listen-peer-urls, 2380 where nothing else is configured.",
+    remedy: "Advertise the port from --listen-peer-urls (default: 2380).",
     sources: ["etcd-io/etcd#8298", "etcd.io docs op-guide/configuration"],
     standsInFor: ["etcd-initial-cluster-mismatch"],
     examples: [
@@ -43,27 +43,28 @@ struct EtcdPeerURLClientPort: Rule {
     let listed = entries(invocation, view)
     if let peer = peers.first, let wrong = own.first(where: isForClients) {
       var violation = Violation(
-        "port \(wrong.value.port) serves clients: the other members do not reach this one there",
+        "the peer URL uses client port \(wrong.value.port), so other members cannot reach this one",
         of: "etcd", at: wrong.span)
       violation.label = "client port"
-      violation.help = "advertise port \(peer), on which it listens for members"
+      violation.help = "use peer port \(peer) in --initial-advertise-peer-urls"
       return violation
     }
     // A loopback address or a wildcard, at which each of the others finds itself.
     if let wrong = own.first(where: isOwn), listed.contains(where: { !isOwn($0) }) {
       var violation = Violation(
-        "\(wrong.value.host) is each member's own machine: the others do not reach this one there",
+        "the peer URL uses the local address \(wrong.value.host), so other members cannot reach "
+          + "this one",
         of: "etcd", at: wrong.span)
-      violation.help = "advertise the machine's address"
+      violation.help = "use the machine's routable address in --initial-advertise-peer-urls"
       return violation
     }
     let others = listed.filter { isForClients($0) && !$0.value.isLoopback }
     guard let first = others.first, let peer = peers.first else { return nil }
     var violation = Violation(
-      "port \(first.value.port) serves clients: no member is reached there by the others",
+      "--initial-cluster uses client port \(first.value.port), where members cannot reach each other",
       of: "etcd", at: first.span)
-    violation.related = others.dropFirst().map { .init("this too", at: $0.span) }
-    violation.help = "write port \(peer), on which members listen for each other"
+    violation.related = others.dropFirst().map { .init("also here", at: $0.span) }
+    violation.help = "use peer port \(peer) in --initial-cluster"
     return violation
   }
 

@@ -7,14 +7,14 @@ struct EtcdSingleMember: Rule {
 
   static let about = RuleAbout(
     name: "etcd-single-member", category: .quorum, grades: [.warning, declared, shared],
-    summary: "One voter keeps all the state.",
+    summary: "etcd has a single member, which is a single point of failure.",
     rationale: """
-      When the only member stops, nothing can be written and nothing is scheduled; when its disk is \
-      lost, the cluster is lost. More API servers in front of it do not help.
+      If the only member goes down, nothing can be written or scheduled. If its disk is lost, so \
+      is the cluster state. Adding API servers does not help.
       """,
     remedy: """
-      Go to three members, each added as a learner: the step from one to two voters needs both \
-      until the third is there.
+      Run three members, and add each new one as a learner. While there are only two voting \
+      members, both are required for quorum.
       """,
     sources: [
       "kubernetes.io, Operating etcd clusters: a single member is for testing",
@@ -37,7 +37,7 @@ struct EtcdSingleMember: Rule {
     let falls = { (etcd: EtcdCluster) in machine != nil && etcd.voters.first?.node == machine }
     var violation = violation(first, in: view)
     violation.related = alone.dropFirst().filter(falls).map {
-      Violation.Related("\($0.title) has 1 voter too, on the same machine", at: $0.statedAt)
+      Violation.Related("\($0.title) also has its only member on this machine", at: $0.statedAt)
     }
     return [violation]
       + alone.dropFirst().filter { !falls($0) }.map { self.violation($0, in: view) }
@@ -50,15 +50,16 @@ struct EtcdSingleMember: Rule {
 
   private func violation(_ etcd: EtcdCluster, in view: ClusterView) -> Violation {
     let servers = view.cluster.isControlPlaneComplete ? view.cluster.apiServers.count : 0
-    let sharing = servers > 1 ? ", shared by \(servers) API servers" : ""
-    let alone = servers == 1 ? " beside 1 API server" : ""
+    let sharing = servers > 1 ? " for all \(servers) API servers" : ""
     var violation = Violation(
-      "1 voter\(sharing)\(alone): losing it stops "
-        + view.writes(of: etcd), of: etcd.title, at: etcd.statedAt)
-    violation.label = "1 voter, you may lose 0"
+      "the only \(etcd.memberNoun) is a single point of failure\(sharing)", of: etcd.title,
+      at: etcd.statedAt)
+    violation.label = "losing this member blocks \(view.writes(of: etcd))"
+    if servers == 1 { violation.notes = ["the control plane also has only 1 API server"] }
     // Tools add voters in their own way, and leave nobody the choice.
     let isByHand = Set(view.cluster.formats).isSubset(of: Self.writtenByHand)
-    violation.help = "go to 3 voters" + (isByHand ? ", each added as a learner first" : "")
+    violation.help =
+      "run 3 etcd members to tolerate 1 failure" + (isByHand ? "; add each as a learner first" : "")
     // Tools write clusters of one machine by default; a spec says what its team means to run.
     let single = view.cluster.formats.contains(.haplan) ? Self.declared : nil
     violation.grade = servers > 1 ? Self.shared : single

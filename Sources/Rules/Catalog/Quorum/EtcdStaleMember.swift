@@ -2,21 +2,21 @@ import ClusterModel
 import Syntax
 
 struct EtcdStaleMember: Rule {
-  private static let useless = Grade.error.only("those left tolerate no failure")
+  private static let useless = Grade.error.only("the remaining members tolerate no failures")
 
   static let about = RuleAbout(
     name: "etcd-stale-member", category: .quorum, grades: [.warning, useless],
-    summary: "etcd counts a member that is not there.",
+    summary: "An etcd member never started, or its machine no longer exists.",
     rationale: """
-      A member that was added and never started, or whose machine is gone, still counts: quorum \
-      is computed with it, so that the others may lose one less. etcd refuses further members while \
-      too few answer, and kubeadm join and Cluster API stop at the health check.
+      A member that never started, or whose machine is gone, still counts toward quorum, so the \
+      cluster tolerates one failure fewer. etcd rejects new members while too few are healthy, and \
+      `kubeadm join` and Cluster API stop at their etcd health checks.
       """,
     remedy: """
-      Start the member, or remove it by its number while those that are up have quorum without it.
+      Start the member, or remove it by ID while the healthy members still have quorum.
       """,
     sources: [
-      "etcd server/etcdserver/api/membership: a member has no name before it has started",
+      "etcd server/etcdserver/api/membership: a member has no name until it starts",
       "kubernetes/kubernetes#81071, kubernetes/kubeadm#1300, kubernetes-sigs/cluster-api#13221",
     ],
     standsInFor: [
@@ -51,17 +51,22 @@ struct EtcdStaleMember: Rule {
 
   private func violation(_ member: Member, _ staleVoters: Int, _ etcd: EtcdCluster) -> Violation {
     let number = member.id.map { " (\($0))" } ?? ""
-    let who = member.isNameStated ? "\(member.name)\(number)" : "a member\(number)"
+    let role = member.isLearner ? "learner" : "member"
+    let who = member.isNameStated ? "etcd \(role) \(member.name)" : "an etcd \(role)"
     let what =
       member.isStarted
-      ? "is on none of the machines that there are" : "was added and never started"
+      ? "is not on any known machine" : "was added but never started"
     let voters = etcd.voters.count
     let left = voters - staleVoters - etcd.quorum
     var violation = Violation(
       member.isLearner
-        ? "etcd: learner \(who) \(what): no further learner can be added"
-        : "etcd: \(who) \(what), and counts: \(voters) voters need \(etcd.quorum), and "
-          + "\(max(0, voters - staleVoters)) are there", at: member.span)
+        ? "\(who)\(number) \(what), and blocks new learners"
+        : "\(who)\(number) \(what), and still counts toward quorum", at: member.span)
+    if !member.isLearner {
+      violation.notes = [
+        "quorum is \(etcd.quorum) of \(voters), with \(max(0, voters - staleVoters)) present"
+      ]
+    }
     violation.grade = !member.isLearner && left <= 0 ? Self.useless : nil
     // k0s tells no numbers.
     let host = member.peerURLs.first.flatMap { EndpointURL.parse($0.value)?.host } ?? "ADDRESS"
@@ -69,8 +74,8 @@ struct EtcdStaleMember: Rule {
       member.id.map { "etcdctl member remove \($0)" } ?? "k0s etcd leave --peer-address \(host)"
     violation.help =
       member.isStarted
-      ? "remove it if its machine is gone: \(removal)"
-      : "start it, or remove it: \(removal)"
+      ? "if the machine is gone, remove the member with `\(removal)`"
+      : "start the member, or remove it with `\(removal)`"
     violation.subject = "etcd"
     // Other lists of members do not have it.
     if member.isGone { violation.furtherSubjects = ["etcd members"] }

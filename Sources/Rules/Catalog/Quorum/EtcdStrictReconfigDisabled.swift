@@ -6,13 +6,13 @@ struct EtcdStrictReconfigDisabled: Rule {
 
   static let about = RuleAbout(
     name: "etcd-strict-reconfig-disabled", category: .quorum, grades: [.warning],
-    summary: "etcd may change its members where that loses quorum.",
+    summary: "etcd allows membership changes that lose quorum.",
     rationale: """
-      With the check switched off etcd adds a member while too few are up, and removes one of those \
-      that are left: the change is written, quorum is gone, and only a restore brings it back. \
-      etcd's own sample configuration has it switched off; the program's default is on.
+      With --strict-reconfig-check disabled, etcd adds or removes a member even if too few healthy \
+      members remain for quorum. The cluster then has to be restored. The check is enabled by \
+      default, but etcd's sample config file disables it.
       """,
-    remedy: "Take the setting away, or say true.",
+    remedy: "Remove strict-reconfig-check, or set it to true.",
     sources: [
       "etcd server/embed/config.go DefaultStrictReconfigCheck",
       "etcd server/etcdserver/server.go mayAddMember, mayRemoveMember",
@@ -51,11 +51,11 @@ struct EtcdStrictReconfigDisabled: Rule {
         GoBool.parse(text) == false
       else { return nil }
       var violation = Violation(
-        "members may be added and removed where that loses quorum",
+        "\(Self.flag) is disabled, so adding or removing a member can lose quorum",
         of: view.title(ofFlagSet: set), at: flag.valueSpan)
-      violation.help = "take \(Self.flag) away: its default is true"
+      violation.help = "remove \(Self.flag) (default: true)"
       violation.mend(
-        "take \(Self.flag) away", safety: .safe, [.removeFlag(flagSet: set, name: Self.flag)])
+        "remove \(Self.flag)", safety: .safe, [.removeFlag(flagSet: set, name: Self.flag)])
       return violation
     }
   }

@@ -3,17 +3,17 @@ import ClusterModel
 struct EtcdTooManyMembers: Rule {
   /// etcd documentation, FAQ, "maximum cluster size".
   private static let most = 7
-  private static let seven = Grade.advice.only("exactly 7")
+  private static let seven = Grade.advice.only("exactly 7 voting members")
 
   static let about = RuleAbout(
     name: "etcd-too-many-members", category: .quorum,
-    grades: [.warning.only("more than 7"), seven],
-    summary: "More members than etcd is meant for.",
+    grades: [.warning.only("more than 7 voting members"), seven],
+    summary: "etcd has more voting members than recommended.",
     rationale: """
-      Every write waits for a majority, so each further pair of voters makes writes slower. Seven is \
-      the most that etcd's documentation advises; five tolerate two failures.
+      Every write waits for a majority of the members, so larger clusters have slower writes. The \
+      etcd documentation recommends at most seven members. Five members tolerate two failures.
       """,
-    remedy: "Remove voters one at a time, or make them learners.",
+    remedy: "Remove voting members one at a time, or replace them with learners.",
     sources: [
       "etcd documentation, FAQ: maximum cluster size", "kubernetes.io, Operating etcd clusters",
     ],
@@ -33,12 +33,12 @@ struct EtcdTooManyMembers: Rule {
       let isSeven = count == Self.most
       var violation = Violation(
         isSeven
-          ? "7 voters tolerate 3 failures; 5, which tolerate 2, are normally enough"
-          : "\(count) voters are more than the \(Self.most) that etcd is meant for: every write "
-            + "waits for \(etcd.quorum) of them",
+          ? "7 \(etcd.memberNoun)s tolerate 3 failures, but 5 are usually enough"
+          : "\(count) \(etcd.memberNoun)s exceed the recommended maximum of \(Self.most), which "
+            + "slows writes",
         of: etcd.title, at: etcd.statedAt)
-      violation.label = "\(count) voters"
-      violation.help = "5 voters tolerate 2 failures, 7 tolerate 3"
+      violation.label = "every write waits for \(etcd.quorum) of \(count) members"
+      violation.help = "run 5 members to tolerate 2 failures, or 7 if you need to tolerate 3"
       violation.grade = isSeven ? Self.seven : nil
       return [violation]
     }

@@ -3,13 +3,13 @@ import ClusterModel
 struct EtcdTwoMembers: Rule {
   static let about = RuleAbout(
     name: "etcd-two-members", category: .quorum, grades: [.error],
-    summary: "Two voters need both: either loss stops every write.",
+    summary: "etcd has two voting members, so losing either one loses quorum.",
     rationale: """
-      The majority of 2 is 2, so two voters survive nothing, and there are two machines whose loss \
-      stops the cluster: it is down about twice as often as with one. A member that is lost cannot \
-      be removed either, since that needs the majority.
+      Quorum for two members is 2, so each is a single point of failure and the cluster is down \
+      about twice as often as with one member. A failed member cannot be removed either, because \
+      removal requires quorum.
       """,
-    remedy: "Go to three voters, or to one and claim no high availability.",
+    remedy: "Run three members, or one if you do not need high availability.",
     sources: [
       "etcd documentation, op-guide/runtime-configuration: removing from two members is unsafe",
       "kubernetes/kubeadm#2188, kubernetes/kubeadm#2275, k3s-io/k3s#10942",
@@ -40,10 +40,10 @@ struct EtcdTwoMembers: Rule {
     return view.ofEachEtcdCluster { etcd in
       guard etcd.voters.count == 2 else { return [] }
       var violation = Violation(
-        "2 voters\(etcd.countedBy) need both: losing either stops "
-          + view.writes(of: etcd), of: etcd.title, at: etcd.statedAt)
-      violation.label = "2 voters, quorum 2, you may lose 0"
-      violation.help = "go to 3 voters (you may lose 1), or to 1 and claim no high availability"
+        "each of the 2 \(etcd.memberNoun)s\(etcd.countedBy) is a single point of failure",
+        of: etcd.title, at: etcd.statedAt)
+      violation.label = "quorum is 2 of 2, so losing either blocks \(view.writes(of: etcd))"
+      violation.help = "run 3 etcd members to tolerate 1 failure, or 1 if you do not need HA"
       return [violation]
     }
   }

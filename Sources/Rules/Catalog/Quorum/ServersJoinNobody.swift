@@ -2,20 +2,20 @@ import ClusterModel
 import Syntax
 
 struct ServersJoinNobody: Rule {
-  private static let ofEtcd = Grade.flaw.only("members of etcd")
-  private static let vain = Grade.refused.only("a server that asks where nobody answers")
+  private static let ofEtcd = Grade.flaw.only("etcd members that each bootstrap alone")
+  private static let vain = Grade.refused.only("a server has a wrong join address")
 
   static let about = RuleAbout(
     name: "servers-join-nobody", category: .quorum, grades: [.warning, ofEtcd, vain],
-    summary: "Servers, or members of etcd, do not come together in one cluster.",
+    summary: "Servers or etcd members do not form a single cluster.",
     rationale: """
-      The first server starts a cluster, each further one joins it. One that starts its own, or cannot \
-      join, keeps a state of its own: what is written there is unknown to the others, and it stands in \
-      for none of them. So it is with etcd that is given no list of members when it first starts.
+      The first server initializes the cluster and the others join it. A server that initializes \
+      its own cluster, or cannot join, shares no state with the others and provides no redundancy. \
+      The same applies to an etcd member that first starts without a member list.
       """,
     remedy: """
-      Let all but the first join: by `server` or K3S_URL in RKE2 and k3s, --token-file in k0s, `kubeadm \
-      join --control-plane`. Give each member of etcd all of them in --initial-cluster.
+      Join every other server to the first: use `server` or K3S_URL in RKE2 and k3s, --token-file \
+      in k0s, or `kubeadm join --control-plane`. For etcd, list all members in --initial-cluster.
       """,
     sources: [
       "docs.k3s.io, High availability embedded etcd", "docs.rke2.io, High availability",
@@ -47,35 +47,38 @@ struct ServersJoinNobody: Rule {
       var violation = founding(
         members.compactMap { member in
           member.machine.flatMap { machine in member.anchor.map { (machine, $0) } }
-        }, "no list names other members")
+        }, "no --initial-cluster lists the other members")
       violation?.grade = Self.ofEtcd
       violation?.help =
-        "give each the same --initial-cluster, with every member; those that have data need none"
+        "list all members in --initial-cluster on each member that has no data yet"
       return [violation].compactMap(\.self)
     }
     if view.cluster.stated.otherDatastore?.value == "SQLite" {
       let nodes = view.cluster.controlPlaneNodes.map { ($0.name, $0.span) }
-      return [founding(nodes, "SQLite is a file of one machine")].compactMap(\.self)
+      return [founding(nodes, "SQLite cannot be shared between machines")].compactMap(\.self)
     }
     let servers = view.cluster.stated.separate
     let founders = servers.filter { $0.start == .founds }.map { ($0.machine, $0.place) }
-    var together = founding(founders, "all but one have to join another")
+    var together = founding(founders, "none is configured to join another")
     together?.help =
       view.cluster.formats.contains(.k3s)
-      ? "let all but the first name a server to join: `server: https://…`"
-      : "start the cluster on the first alone, and let the others join it"
+      ? "set `server: https://…` on every server except the first"
+      : "initialize the cluster on the first server only, and join the others to it"
     return [together].compactMap(\.self) + servers.compactMap(violation)
   }
 
   /// Several that each start a cluster.
   private func founding(_ all: [(machine: String, place: Span)], _ why: String) -> Violation? {
     guard all.count > 1 else { return nil }
-    let rest = all.count > 2 ? " and \(all.count - 2) more" : ""
+    let names =
+      all.count > 2
+      ? "\(all[0].machine), \(all[1].machine) and \(all.count - 2) more"
+      : "\(all[0].machine) and \(all[1].machine)"
     var violation = Violation(
-      "\(all[0].machine) and \(all[1].machine)\(rest) each start a cluster of their own: \(why)",
+      "\(names) each start a separate cluster: \(why)",
       at: all[0].place)
     violation.related = all.dropFirst().filter { $0.place != all[0].place }.prefix(4)
-      .map { .init("so does this", at: $0.place) }
+      .map { .init("also starts a cluster", at: $0.place) }
     return violation
   }
 
@@ -86,27 +89,30 @@ struct ServersJoinNobody: Rule {
     case .founds, .joins: return nil
     case .lacks(let option, _):
       violation = Violation(
-        "no server can join \(server.machine), which is started without \(option)",
+        "no server can join \(server.machine) because it starts without \(option)",
         at: server.place)
-      violation.help = "start it with \(option); what others have joined already needs none"
+      violation.help =
+        "start \(server.machine) with \(option), unless other servers have already joined it"
     case .isSingle(let option):
       violation = Violation(
-        "no server can join \(server.machine), as \(option) says", at: server.place)
-      violation.help = "leave \(option) out"
+        "no server can join \(server.machine) because it starts with \(option)", at: server.place)
+      violation.help = "remove \(option)"
     case .differs(let key):
       violation = Violation(
-        "\(server.machine) cannot join the others: they have another \(key)", at: server.place)
-      violation.help = "give all servers the same \(key)"
+        "\(server.machine) cannot join the cluster: its \(key) differs from the other servers",
+        at: server.place)
+      violation.help = "set the same \(key) on all servers"
     case .asksInVain(let right):
       violation = Violation(
-        "\(server.machine) joins nobody: "
+        "\(server.machine) cannot join the cluster: "
           + (right == nil
-            ? "this is its own address" : "no server lets others join at this address"),
+            ? "the join address is its own address" : "no server accepts joins at this address"),
         at: server.place)
       violation.grade = Self.vain
-      violation.help = "name the first server"
+      violation.help = "set the join address to \(right ?? "the address of the first server")"
       if let right {
-        violation.mend("write \(right)", safety: .unsafe, [.replaceText(server.place, right)])
+        violation.mend(
+          "replace with \(right)", safety: .unsafe, [.replaceText(server.place, right)])
       }
     }
     return violation

@@ -5,18 +5,18 @@ import Syntax
 struct RequirementLevelUnknown: Rule {
   static let about = RuleAbout(
     name: "requirement-level-unknown", category: .requirements, grades: [.warning],
-    summary: "A requirement cannot be judged: its failure domain or its assumptions are missing.",
+    summary: "A requirement cannot be checked because failure domains or assumptions are missing.",
     rationale: """
-      Whether a promise holds against the loss of a zone can only be told where it is known what \
-      stands in which zone. A level that no node, member or balancer names, or that is written \
-      otherwise there, leaves the promise unjudged, and nobody would notice. So does an availability \
-      where nothing is assumed to fail.
+      A zone requirement can be checked only if the zone of each machine is known. If no node, etcd \
+      member or load balancer uses the failure-domain type, or it is spelled differently there, \
+      the requirement would go unchecked. The same applies to an availability requirement without \
+      failure rates.
       """,
     remedy: """
-      Name the domain of each node at that level, or correct the level's name. For an availability, \
-      say under assumptions how often things fail.
+      Set the failure domain under `domains` on each node, or correct its name in the requirement. \
+      For an availability requirement, set failure rates under `assumptions`.
       """,
-    sources: ["the requirements of the cluster's own description"],
+    sources: ["the requirements in the cluster spec"],
     examples: [
       .bad(
         ExampleCluster.spec(
@@ -41,14 +41,15 @@ struct RequirementLevelUnknown: Rule {
     let hasBalancers = !view.cluster.balancers.isEmpty
     return requirements.unjudged(view.cluster.levels, hasBalancers: hasBalancers).map { entry in
       var violation = Violation(
-        "\(entry.failures.described) cannot be judged: \(entry.reason)", at: entry.span)
-      violation.label = "no \(entry.level) is named anywhere"
+        "requirement \"\(entry.failures.described)\" cannot be checked: \(entry.reason)",
+        at: entry.span)
+      violation.label = "no \(entry.level) is defined"
       let known = view.cluster.levels
       violation.help =
         entry.level == FailureClass.loadBalancer.name
-        ? "name them under loadBalancers"
-        : "name each node's \(entry.level) under domains"
-          + (known.isEmpty ? "" : ", or write \(known.joined(separator: " or "))")
+        ? "add the load balancers under `loadBalancers`"
+        : "set `domains.\(entry.level)` on each node"
+          + (known.isEmpty ? "" : ", or require \(known.joined(separator: " or ")) instead")
       violation.subject = RequirementUnmet.subject(at: entry.span)
       return violation
     } + [availability(requirements, view)].compactMap(\.self)
@@ -65,10 +66,10 @@ struct RequirementLevelUnknown: Rule {
     let reason =
       assessment.status(of: .apiWrite).reason
       ?? (assumptions == nil
-        ? "nothing is assumed to fail" : "nothing is there of what is assumed to fail")
+        ? "no failure rates are set" : "the failure rates apply to nothing in this cluster")
     var violation = Violation(
-      "the availability of api-write cannot be judged: \(reason)", at: limit.span)
-    violation.help = "say under assumptions how often nodes, balancers or zones fail"
+      "the availability requirement for api-write cannot be checked: \(reason)", at: limit.span)
+    violation.help = "set failure rates for nodes, load balancers or zones under `assumptions`"
     return violation
   }
 }

@@ -5,13 +5,13 @@ import Syntax
 struct RequirementUnmet: Rule {
   static let about = RuleAbout(
     name: "requirement-unmet", category: .requirements, grades: [.refused],
-    summary: "The cluster does not keep what its description promises.",
+    summary: "The cluster does not meet one of its requirements.",
     rationale: """
-      The requirements are what the team promised its users. The finding names the failures that \
-      break the promise.
+      Requirements record the fault tolerance and availability that the cluster's users rely on. \
+      The finding lists the failures that violate the requirement.
       """,
-    remedy: "Change the topology until the promise holds, or change the promise.",
-    sources: ["the requirements of the cluster's own description"],
+    remedy: "Change the topology to meet the requirement, or relax the requirement.",
+    sources: ["the requirements in the cluster spec"],
     standsInFor: ["requirement-level-unknown"],
     examples: [
       .bad(
@@ -44,9 +44,10 @@ struct RequirementUnmet: Rule {
     guard
       case .fails(let witness) = view.assessment.survives(entry.failures, service: entry.service)
     else { return nil }
-    let (service, what) = (entry.service.rawValue, entry.failures.described)
+    let service = entry.service == .controlPlane ? "the control plane" : entry.service.rawValue
     return violation(
-      "\(service) is to survive \(what), but \(reason(witness))", at: entry.span, witness, view)
+      "requirement \"\(entry.failures.described)\" is not met: \(reason(witness, service))",
+      at: entry.span, witness, view)
   }
 
   private func maintenance(_ requirements: Requirements, _ view: ClusterView) -> Violation? {
@@ -55,8 +56,8 @@ struct RequirementUnmet: Rule {
         entry.value, service: .controlPlane)
     else { return nil }
     return violation(
-      "control-plane is to survive \(entry.value.described) with any one node drained, but "
-        + reason(witness), at: entry.span, witness, view)
+      "requirement \"\(entry.value.described)\" is not met with a node drained: "
+        + reason(witness, "the control plane"), at: entry.span, witness, view)
   }
 
   private func availability(_ requirements: Requirements, _ view: ClusterView) -> Violation? {
@@ -64,8 +65,9 @@ struct RequirementUnmet: Rule {
       let actual = view.assessment.unavailability(of: .apiWrite), actual > limit.value
     else { return nil }
     return violation(
-      "api-write may be down \(minutes(limit.value * Requirements.minutesPerYear)) minutes a year, but is "
-        + "\(minutes(actual * Requirements.minutesPerYear)) by your assumptions", at: limit.span,
+      "availability requirement is not met: estimated api-write downtime is "
+        + "\(minutes(actual * Requirements.minutesPerYear)) min/year "
+        + "(limit: \(minutes(limit.value * Requirements.minutesPerYear)))", at: limit.span,
       [], view)
   }
 
@@ -76,8 +78,8 @@ struct RequirementUnmet: Rule {
         latest > Double(limit.value) / 1e9
       else { continue }
       var violation = Violation(
-        "a \(component.program) is to take over within \(GoDuration.format(limit.value)), but may "
-          + "take \(seconds(latest)) by its lease", at: limit.span)
+        "takeover requirement of \(GoDuration.format(limit.value)) is not met: \(component.program) "
+          + "can take \(seconds(latest)) to fail over", at: limit.span)
       violation.subject = Self.subject(at: limit.span)
       violation.help = "shorten --leader-elect-lease-duration on every \(component.program)"
       return violation
@@ -95,7 +97,7 @@ struct RequirementUnmet: Rule {
     if !witness.isEmpty, isSeen { violation.basis = .seen }
     guard let improvement = view.assessment.improvement, let best = improvement.best else {
       let limit = view.assessment.improvement.flatMap(ImprovementWords.limit)
-      violation.help = limit ?? "haplan plan finds a topology that keeps it"
+      violation.help = limit ?? "run `haplan plan` to find a topology that meets the requirement"
       return violation
     }
     let words = ImprovementWords(improvement, best)
@@ -132,12 +134,12 @@ struct RequirementUnmet: Rule {
   }
 
   private func spoken(_ witness: [Element]) -> String {
-    witness.map { "\($0.failureClass.name) \($0.name)" }.joined(separator: " + ")
+    witness.map { "\($0.failureClass.name) \($0.name)" }.joined(separator: " plus ")
   }
 
-  private func reason(_ witness: [Element]) -> String {
-    if witness.isEmpty { return "it is down as described" }
-    return "\(spoken(witness)) \(witness.count == 1 ? "stops" : "stop") it"
+  private func reason(_ witness: [Element], _ service: String) -> String {
+    if witness.isEmpty { return "\(service) is already down with this config" }
+    return "losing \(spoken(witness)) takes \(service) down"
   }
 
   /// At most two decimals.
