@@ -68,8 +68,8 @@ import Testing
         "  members: [\(Self.four.joined(separator: ", "))]"))
     #expect(
       try conflicts(folder) == [
-        "error: cluster.yaml:8: etcd members: 4 (e1, e2, e3, e4) here, 3 (e1, e2, e3) there: "
-          + "e4 is only here | m1/etcd.service:5"
+        "error: cluster.yaml:8: etcd members: 4 (e1, e2, e3, e4) here conflicts with "
+          + "3 (e1, e2, e3) elsewhere; e4 is only here | m1/etcd.service:5"
       ])
     #expect(try etcd(folder)["members"] as? Int == 3)
   }
@@ -80,8 +80,9 @@ import Testing
     try folder.write("m2/etcd.service", member(2, [1, 2, 4], state: "new"))
     #expect(
       try conflicts(folder) == [
-        "warning: m2/etcd.service:5: etcd members: 3 (e1, e2, e4) here, 3 (e1, e2, e3) there: "
-          + "e4 is only here, e3 is only there | m1/etcd.service:5"
+        "warning: m2/etcd.service:5: etcd members: 3 (e1, e2, e4) here conflicts with "
+          + "3 (e1, e2, e3) elsewhere; e4 is only here; e3 is only in the other list "
+          + "| m1/etcd.service:5"
       ])
     let found = try etcd(folder)
     #expect(found["members"] is NSNull)
@@ -140,8 +141,8 @@ import Testing
     )
     let found = try conflicts(folder)
     #expect(
-      found.first == "error: cluster.yaml:5: control-plane nodes: 2 (m1, m2) here, 3 (m1, m2, m3) "
-        + "there: m3 is only there | m3/kube-apiserver.service:5")
+      found.first == "error: cluster.yaml:5: control-plane nodes: 2 (m1, m2) here conflicts with "
+        + "3 (m1, m2, m3) elsewhere; m3 is only in the other list | m3/kube-apiserver.service:5")
   }
 
   @Test func `a description gives way to the file that a program reads`() throws {
@@ -153,7 +154,7 @@ import Testing
     #expect(
       try conflicts(folder, ["--merge", "."])
         == [
-          "error: b.yaml:5: kubernetesVersion: v1.33.0 here, v1.32.0 there: one of the two is stale "
+          "error: b.yaml:5: kubernetesVersion: v1.33.0 here conflicts with v1.32.0 elsewhere "
             + "| a.yaml:5"
         ].map { $0.replacing("error", with: "warning") })
   }

@@ -67,6 +67,12 @@ extension ClusterView {
     return isNeeded ? "all writes" : "writes to \(etcd.resourceNames)"
   }
 
+  /// Returns a qualifier such as " for writes to events" if an outage of the cluster affects only
+  /// some resources, or `nil` if it affects all writes.
+  func outageScope(of etcd: EtcdCluster) -> String? {
+    etcd.name == nil || cluster.needsOverrides ? nil : " for \(writes(of: etcd))"
+  }
+
   /// "kube-apiserver", or "kube-apiserver on m1" where the list is that machine's own.
   func title(of server: APIServer) -> String {
     guard case .flag(let set) = server.servers.source else { return Component.apiServer.program }

@@ -55,9 +55,9 @@ struct ConflictingFacts: Rule {
   func violations(in view: ClusterView) -> [Violation] {
     view.cluster.conflicts.map { conflict in
       var violation = Violation(
-        "\(conflict.second.value) here conflicts with \(conflict.first.value) elsewhere",
+        "\(conflict.second.value) here conflicts with \(conflict.first.value) elsewhere"
+          + (conflict.difference.map { "; \($0)" } ?? ""),
         of: conflict.fact, at: conflict.second.span)
-      violation.label = conflict.difference
       violation.related = [
         .init("\(conflict.fact): \(conflict.first.value)", at: conflict.first.span)
       ]

@@ -52,7 +52,8 @@ struct EtcdSingleMember: Rule {
     let servers = view.cluster.isControlPlaneComplete ? view.cluster.apiServers.count : 0
     let sharing = servers > 1 ? " for all \(servers) API servers" : ""
     var violation = Violation(
-      "the only \(etcd.memberNoun) is a single point of failure\(sharing)", of: etcd.title,
+      "the only \(etcd.memberNoun) is a single point of failure\(view.outageScope(of: etcd) ?? sharing)",
+      of: etcd.title,
       at: etcd.statedAt)
     violation.label = "losing this member blocks \(view.writes(of: etcd))"
     if servers == 1 { violation.notes = ["the control plane also has only 1 API server"] }

@@ -40,7 +40,8 @@ struct EtcdTwoMembers: Rule {
     return view.ofEachEtcdCluster { etcd in
       guard etcd.voters.count == 2 else { return [] }
       var violation = Violation(
-        "each of the 2 \(etcd.memberNoun)s\(etcd.countedBy) is a single point of failure",
+        "each of the 2 \(etcd.memberNoun)s\(etcd.countedBy) is a single point of failure"
+          + (view.outageScope(of: etcd) ?? ""),
         of: etcd.title, at: etcd.statedAt)
       violation.label = "quorum is 2 of 2, so losing either blocks \(view.writes(of: etcd))"
       violation.help = "run 3 etcd members to tolerate 1 failure, or 1 if you do not need HA"
