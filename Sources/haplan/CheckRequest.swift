@@ -97,7 +97,7 @@ struct CheckRequest {
         if (try? input.expectSomething(reading)) != nil {
           _ = try tell(Checking.report(of: reading, options: input.options), isWhole: true)
         }
-        Output.remark("watching; end it with Ctrl-C")
+        Output.remark("watching for changes; press Ctrl-C to stop")
       }
       System.sleep(milliseconds: Self.pauseMilliseconds)
     }
@@ -114,11 +114,11 @@ struct CheckRequest {
     let count = "\(report.findings.count) \(report.findings.count == 1 ? "finding" : "findings")"
     let text = known.updated(with: report).write()
     guard text.count <= Baseline.mostBytes else {
-      Output.remark("\(path) is not written: \(count) are more than a baseline can hold")
+      Output.remark("cannot write \(path): \(count) would exceed the size limit for a baseline")
       throw .impossible
     }
     try Output.deliver(text, to: path, from: known.text)
-    Output.remark("\(count) accepted in \(path)")
+    Output.remark("wrote \(count) to the baseline \(path)")
     report.suppressed += report.findings.map { ($0, isInSource: false, reason: "") }
     report.findings = []
   }

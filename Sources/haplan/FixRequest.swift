@@ -60,8 +60,8 @@ struct FixRequest {
   /// What was applied, and what was not and why, on standard error.
   private func tell(_ result: FixResult, _ input: InputRequest) {
     guard !input.isQuiet else { return }
-    var (done, one, many) = (isDiff ? "would mend" : "mended", "fix", "fixes")
-    if case .accept = way { (done, one, many) = ("accepted", "finding", "findings") }
+    var (done, one, many) = (isDiff ? "would fix" : "fixed", "fix", "fixes")
+    if case .accept = way { (done, one, many) = ("suppressed", "finding", "findings") }
     for entry in result.applied {
       Output.remark("\(done) \(entry.place): \(entry.title) [\(entry.rule)]")
     }

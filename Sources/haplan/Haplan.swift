@@ -8,27 +8,27 @@ import Syntax
 struct Haplan: ParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: Plugin.title,
-    abstract: "Says what a Kubernetes control plane survives, where it says so, and what to edit.",
+    abstract: "Check which failures a Kubernetes control plane survives, and how to improve it.",
     discussion: """
       EXAMPLES
-        haplan check cluster.yaml        findings, then what it survives
-        haplan check .                   every description below this folder
-        haplan table cluster.yaml        the fault-tolerance table, for a review
-        haplan improve cluster.yaml      the fewest changes that make it better
-        haplan what-if --fail zone=a .   what still works then, and why
-        haplan status                    the running cluster: what may still fail
-        haplan can-drain m1              may this machine go down now?
-        kubectl … | haplan check -       standard input
+        haplan check cluster.yaml        show findings and fault tolerance
+        haplan check .                   check every cluster in this directory
+        haplan table cluster.yaml        print a table for a design review
+        haplan improve cluster.yaml      find the fewest changes that help
+        haplan what-if --fail zone=a .   simulate the loss of zone a
+        haplan status                    show the health of the running cluster
+        haplan can-drain m1              check whether m1 can be taken down now
+        kubectl … | haplan check -       read from standard input
 
       EXIT STATUS
-        0  done, nothing at or above --fail-on
-        1  findings at or above it
-        2  the job could not be done, or an input has a problem
+        0  no findings at or above --fail-on
+        1  findings at or above --fail-on
+        2  the command failed, or an input is invalid
       """,
     version: HaplanVersion.text,
     groupedSubcommands: [
       CommandGroup(
-        name: "Judging",
+        name: "Analysis",
         subcommands: [Check.self, Table.self, WhatIf.self, Report.self, Diagram.self]),
       CommandGroup(name: "Live", subcommands: [Status.self, CanDrain.self]),
       CommandGroup(
@@ -36,7 +36,7 @@ struct Haplan: ParsableCommand {
       CommandGroup(name: "Reference", subcommands: [Explain.self, Rules.self, SchemaCommand.self]),
       CommandGroup(name: "Input", subcommands: [Inputs.self, Convert.self]),
       CommandGroup(
-        name: "Set-up",
+        name: "Setup",
         subcommands: [Init.self, Config.self, LSP.self, Completions.self, Man.self]),
     ])
 

@@ -31,14 +31,14 @@ extension NameSpecification {
 struct InputOptions: ParsableArguments {
   @Argument(
     help: """
-      Files, folders (walked), - for standard input, live: or live:CONTEXT for a running cluster. \
-      Without one: the running cluster\
-      \(Plugin.isOn ? "" : " for status and can-drain, else this folder").
+      Files, directories (scanned recursively), - for standard input, or live: or live:CONTEXT for \
+      a running cluster. (default: \
+      \(Plugin.isOn ? "live:" : "the current directory, or live: for status and can-drain"))
       """, completion: .file())
   var paths: [String] = []
 
   @Option(
-    name: .customLong("stdin-filename"), help: "The name that standard input is shown by.")
+    name: .customLong("stdin-filename"), help: "File name to display for standard input.")
   var standardInputName: String?
 
   @Option(
@@ -46,55 +46,56 @@ struct InputOptions: ParsableArguments {
     completion: .file())
   var outputFile: String?
 
-  @Option(help: "When to colour; auto: on a terminal.")
+  @Option(help: "When to use color; auto uses it on a terminal.")
   var color = ColorChoice.auto
 
-  @Option(help: "How strict.")
+  @Option(help: "Strictness profile, which sets the severity of findings.")
   var profile: ProfileChoice?
 
   @Option(
     help: """
-      This configuration, in place of the nearest .haplan.yaml (or HAPLAN_CONFIG).
+      Use this config file instead of HAPLAN_CONFIG or the nearest .haplan.yaml.
       """, completion: .file())
   var config: String?
 
-  @ArgumentParser.Flag(help: "No configuration.")
+  @ArgumentParser.Flag(help: "Ignore all haplan config files.")
   var isolated = false
 
-  @ArgumentParser.Flag(help: "Templated and foreign files met in a folder are problems too.")
+  @ArgumentParser.Flag(help: "Treat templates and unsupported files in a directory as errors.")
   var strict = false
 
-  @ArgumentParser.Flag(help: "Nothing to read is no error.")
+  @ArgumentParser.Flag(help: "Do not fail if no control-plane config is found.")
   var allowEmpty = false
 
-  @ArgumentParser.Flag(help: "Everything given is one cluster.")
+  @ArgumentParser.Flag(help: "Treat all inputs as a single cluster.")
   var merge = false
 
   @Option(
     help: """
-      How many control planes there are, where no file says it: 3, or by zone a=1,b=1,c=1.
+      Number of control-plane nodes, if no file gives it: a total (3), or per zone (a=1,b=1,c=1).
       """)
   var controlPlanes: String?
 
   @Option(
     name: [.customShort("j", allowingJoined: true), .customLong("jobs")],
-    help: "How many files to read at the same time; the output does not depend on it.")
+    help: "Number of files to read in parallel. Does not affect the output.")
   var jobs: Int?
 
-  @ArgumentParser.Flag(name: .shortAndLong, help: "Only findings at or above --fail-on.")
+  @ArgumentParser.Flag(name: .shortAndLong, help: "Show only findings at or above --fail-on.")
   var quiet = false
 
   @ArgumentParser.Flag(
-    name: .shortAndLong, help: "Say on standard error what was read, and as what.")
+    name: .shortAndLong, help: "List each input and its detected format on standard error.")
   var verbose = false
 
   mutating func validate() throws {
-    if let jobs, jobs < 1 { throw ValidationError("-j must be 1 or more") }
+    if let jobs, jobs < 1 { throw ValidationError("-j must be at least 1") }
     if let controlPlanes, AssumedMachines.parse(controlPlanes) == nil {
-      throw ValidationError("--control-planes wants a number such as 3, or a=1,b=1,c=1")
+      throw ValidationError(
+        "--control-planes must be a number such as 3, or counts per zone such as a=1,b=1,c=1")
     }
     if isolated, config != nil {
-      throw ValidationError("--isolated and --config exclude each other")
+      throw ValidationError("--isolated and --config cannot be used together")
     }
     if profile == nil, let name = System.environment("HAPLAN_PROFILE"), !name.isEmpty {
       guard let choice = ProfileChoice(rawValue: name) else {

@@ -48,18 +48,19 @@ struct InputRequest {
     }
     let kubectl = "  kubectl get nodes,pods -n kube-system -o yaml | haplan check -\n"
     if reading.isForeign {
-      Output.remark("of a running cluster kubectl tells:")
+      Output.remark("to check a running cluster, run:")
       Output.say(kubectl)
     }
     if reading.fileCount == 0, !options.allowsEmpty {
       if options.paths.isEmpty, System.isPipe(0) {
-        Output.remark("what is piped in is read where a `-` stands: … | haplan check -")
+        Output.remark("to read standard input, pass `-` as the path: … | haplan check -")
       }
       let folders = options.paths.isEmpty ? ["."] : options.paths
       if folders.contains(where: { System.kind(of: "\($0)/flake.nix") == .file }) {
-        Output.remark("what NixOS is told in .nix files is not read")
+        Output.remark("NixOS configuration (.nix files) is not supported")
       }
-      Output.remark("nothing here describes a control plane; of a running one kubectl tells:")
+      Output.remark(
+        "no control-plane config found. Run `haplan init`, or check a running cluster with:")
       Output.say(kubectl)
       throw .impossible
     }

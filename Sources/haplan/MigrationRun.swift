@@ -25,7 +25,8 @@ struct MigrationRun {
   ) throws -> MigrationReport {
     let source = try read(from)
     guard let cluster = source.clusters.first, source.clusters.count == 1 else {
-      throw Refusal("FROM has \(source.clusters.count) clusters; a migration is of one")
+      throw Refusal(
+        "FROM contains \(source.clusters.count) clusters, but migrate takes exactly one")
     }
     let answer = Improving.answer(for: cluster, surviving: asked)
     switch answer {
@@ -40,7 +41,8 @@ struct MigrationRun {
       page.changes = ImprovementWords(improvement, best).steps.map(\.text)
       if best.changes.contains(where: { $0.machine?.kind == .balancer }) {
         page.remarks.append(
-          "Balancers are changed first, by hand: the steps are of etcd and masters.")
+          "Change the load balancers manually first. The steps cover only etcd and the "
+            + "control-plane nodes.")
       }
       return page
     }

@@ -7,15 +7,15 @@ import Reporting
 struct PlanEmission: ParsableArguments {
   @Option(
     help: """
-      Write the files of these tools: kubeadm, systemd or kubespray; haproxy or nginx; keepalived. \
-      Comma-separated, repeatable.
+      Generate config files for these tools: kubeadm, systemd or kubespray; haproxy or nginx; \
+      keepalived. Comma-separated or repeated.
       """)
   var emit: [String] = []
 
-  @Option(help: "The folder for --emit; created if it does not exist.", completion: .directory)
+  @Option(help: "Output directory for --emit, created if necessary.", completion: .directory)
   var outputFolder: String?
 
-  @ArgumentParser.Flag(help: "Replace files in that folder whose contents differ.")
+  @ArgumentParser.Flag(help: "Overwrite files in the output directory that have different content.")
   var overwrite = false
 
   /// Writes a folder, and lists what it wrote.
@@ -31,7 +31,7 @@ struct PlanEmission: ParsableArguments {
     }
     if !folder.others.isEmpty {
       Output.remark(
-        "\(folder.path) holds further files, which are left alone: "
+        "\(folder.path) also contains files that were not generated or changed: "
           + FolderWriting.named(folder.others))
     }
   }
@@ -40,12 +40,12 @@ struct PlanEmission: ParsableArguments {
   func folder(for plan: Plan) throws(Refusal) -> FolderWriting? {
     guard let tools = try tools() else {
       if outputFolder != nil || overwrite {
-        throw Refusal("--output-folder and --overwrite need --emit, which names the tools")
+        throw Refusal("--output-folder and --overwrite require --emit")
       }
       return nil
     }
     guard let path = outputFolder, !path.isEmpty else {
-      throw Refusal("--emit needs --output-folder, the folder for the files")
+      throw Refusal("--emit requires --output-folder")
     }
     guard plan.isFeasible else { return nil }
     let bare = path.reversed().drop { $0 == "/" }.reversed()
@@ -64,7 +64,7 @@ struct PlanEmission: ParsableArguments {
     for name in emit.flatMap({ $0.split(separator: ",", omittingEmptySubsequences: false) }) {
       guard let tool = ArtifactTool(rawValue: String(name)) else {
         let known = ArtifactTool.allCases.map(\.rawValue).joined(separator: ", ")
-        throw Refusal("--emit does not know `\(name)`: it knows \(known)")
+        throw Refusal("--emit: unknown tool `\(name)`; expected one of \(known)")
       }
       if !tools.contains(tool) { tools.append(tool) }
     }

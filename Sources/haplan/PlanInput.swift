@@ -25,11 +25,11 @@ enum PlanInput {
     let reading = Reading.read(list, options: Options())
     try Output.endOnProblems(of: reading)
     guard let cluster = reading.clusters.first else {
-      throw Refusal("\(name) describes neither a plan request nor a cluster")
+      throw Refusal("\(name) contains neither a plan request nor a cluster")
     }
     guard reading.clusters.count == 1 else {
       let names = reading.clusters.map(\.name).joined(separator: ", ")
-      throw Refusal("\(name) has several clusters (\(names)); a plan is for one")
+      throw Refusal("\(name) contains several clusters (\(names)), but plan takes only one")
     }
     return ClusterPlanRequest.request(for: cluster)
   }

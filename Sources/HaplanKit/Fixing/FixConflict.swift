@@ -62,7 +62,7 @@ struct FixConflict {
     var conflicts = after.problems.problems.filter {
       !known.contains(Key(path: $0.path, message: $0.problem.message))
     }.map {
-      FixConflict(path: $0.path, reason: "it would break the file: \($0.problem.message)")
+      FixConflict(path: $0.path, reason: "the fix would break the file: \($0.problem.message)")
     }
     let old = places(before)
     let new = places(after)
@@ -70,7 +70,7 @@ struct FixConflict {
       let (key, place) = place(finding, before)
       let range = edits.moved(place.range, path: key.path)
       if new[key]?.contains(where: { place.isAgain($0, movedTo: range) }) == true {
-        conflicts.append(.init(path: key.path, reason: "the finding would stay"))
+        conflicts.append(.init(path: key.path, reason: "the fix would not resolve the finding"))
       }
     }
     for finding in after.findings where finding.severity == .error {
@@ -81,7 +81,7 @@ struct FixConflict {
       }
       if isOld != true {
         conflicts.append(
-          .init(path: key.path, reason: "it would bring error[\(key.rule)] \(place.message)"))
+          .init(path: key.path, reason: "the fix would cause error[\(key.rule)] \(place.message)"))
       }
     }
     return conflicts

@@ -9,12 +9,12 @@ package enum FixedFiles {
   /// Why a file may not be changed; `nil` where it may.
   package static func refusal(of path: String) -> String? {
     if PathName.liveContext(of: path) != nil {
-      return "a running cluster is only read: edit the files that it was made from"
+      return "haplan never modifies a running cluster; edit the cluster's source files"
     }
     let real = System.realPath(path) ?? path
     if isLive(real) {
-      return "the file is in a folder that a kubelet watches, and would be started from at once: "
-        + "see --diff"
+      return "the kubelet watches this directory and would apply the change immediately; "
+        + "use --diff instead"
     }
     return System.reasonNotToWrite(real).map { "the file \($0)" }
   }

@@ -87,7 +87,7 @@ package struct Fixer {
       guard !kept.isEmpty else { return true }
       trial = attempt(kept)
       guard trial.conflicts.isEmpty else {
-        for proposal in kept { rejected[identity(proposal)] = "fixes together would do harm" }
+        for proposal in kept { rejected[identity(proposal)] = "conflicts with other fixes" }
         return true
       }
     }
@@ -165,7 +165,7 @@ package struct Fixer {
         || ByteSearch.contains("\"nodeName\":", in: bytes),
       ByteSearch.contains("kube-system", in: bytes)
     else { return nil }
-    return "a running cluster printed this: edit the manifests on its machines"
+    return "this file is a dump of a running cluster; edit the manifests on its nodes"
   }
 
   private func path(_ proposal: Proposal) -> String { path(proposal.findings[0].span.file) }
@@ -225,7 +225,7 @@ package struct Fixer {
       }
     }
     for proposal in suspects.values.flatMap({ $0.dropFirst(Self.mostTrials) }) {
-      rejected[identity(proposal)] = "fixes together would do harm"
+      rejected[identity(proposal)] = "conflicts with other fixes"
     }
     return kept
   }
@@ -247,21 +247,21 @@ package struct Fixer {
       guard finding.category != .suppression else { return nil }
       let refusal = refusal(path(finding.span.file))
       return entry(
-        finding, IgnoreComments.fix([]), reason: refusal ?? "no comment can be written there",
+        finding, IgnoreComments.fix([]), reason: refusal ?? "a comment cannot be added here",
         isRefused: refusal != nil)
     }
     if let fix = fix(of: finding) {
       let refusal = reasonToRefuse(fix)
       let reason =
         rejected[identity(finding, fix)] ?? refusal
-        ?? "there was more to mend after \(Self.mostRounds) rounds"
+        ?? "stopped after \(Self.mostRounds) rounds of fixes"
       return entry(finding, fix, reason: reason, isRefused: refusal != nil)
     }
     return finding.fixes.first.map { fix in
       entry(
         finding, fix,
         reason: fix.safety == .unsafe
-          ? "not safe; --unsafe-fixes applies it" : "a suggestion: the decision is yours")
+          ? "unsafe fix; pass --unsafe-fixes to apply it" : "only a suggestion; apply it manually")
     }
   }
 }

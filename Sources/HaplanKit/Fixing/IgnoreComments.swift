@@ -36,6 +36,6 @@ enum IgnoreComments {
   }
 
   static func fix(_ edits: [TextEdit]) -> Finding.FixEdits {
-    Finding.FixEdits(title: "accept", safety: .safe, edits: edits)
+    Finding.FixEdits(title: "add a suppression comment", safety: .safe, edits: edits)
   }
 }

@@ -26,7 +26,7 @@ struct ConfigurationReader {
       return configuration
     }
     if parsed.documents.count > 1 {
-      problems.append(InputProblem("there is one document too many", parsed.documents[1].span))
+      problems.append(InputProblem("expected a single YAML document", parsed.documents[1].span))
     }
     problems += ShapeCheck.problems(of: root, shape: ConfigurationShape.document, name: "")
     guard problems.isEmpty else { return configuration }

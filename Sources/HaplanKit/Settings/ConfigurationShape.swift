@@ -7,28 +7,28 @@ enum ConfigurationShape {
   private static let names = Shape.list(of: .text(example: "etcd-two-members"))
 
   static let document = Shape.object(
-    "The configuration of haplan, for the inputs below its folder.",
+    "haplan settings for the inputs in this file's directory and its subdirectories.",
     [
-      .init("select", names, "Only these rules or categories."),
-      .init("ignore", names, "Without these rules or categories."),
+      .init("select", names, "Run only these rules or categories."),
+      .init("ignore", names, "Skip these rules or categories."),
       .init(
         "severity",
         .map(of: .choice(Severity.allCases.map(\.rawValue)), keys: "rule or category"),
-        "Severities in place of the rules' own."),
+        "Severity overrides, by rule or category."),
       .init(
-        "per-file-ignores", .map(of: names, keys: "pattern of .gitignore"),
-        "Rules or categories that are not judged for some files."),
+        "per-file-ignores", .map(of: names, keys: ".gitignore pattern"),
+        "Rules or categories to skip in files that match a pattern."),
       .init(
         "exclude", .list(of: .text(example: "lab/")),
-        "What a walk leaves out: patterns as in .gitignore."),
+        "Paths to skip when scanning a directory, as .gitignore patterns."),
       .init(
         "fail-on", .choice(Severity.allCases.map(\.rawValue) + ["never"]),
-        "The severity from which on the exit status of check is 1; error where nothing is said."),
+        "Make `check` exit 1 on findings of this severity or higher (default: error)."),
       .init(
         "baseline", .text(example: "haplan-baseline.json"),
-        "A file of accepted findings, from this folder; check --write-baseline makes it."),
+        "Baseline file, relative to this directory. Create it with `check --write-baseline`."),
       .init(
         "profile", .choice(["auto"] + Profile.allCases.map(\.rawValue)),
-        "How strict, for clusters whose documents do not say."),
+        "Strictness profile for clusters that do not set their own."),
     ])
 }

@@ -15,7 +15,7 @@ package enum ConfigurationText {
     let configuration = finder.configuration(inFolder: folder)
     guard finder.faults.isEmpty else { return ("", finder.faults) }
     guard let configuration else {
-      return ("# no configuration: every rule as the catalogue has it\n", [])
+      return ("# no configuration file found; all rules use their defaults\n", [])
     }
     let ignored =
       isFolder ? configuration.ignored : configuration.ignored(for: finder.absolute(path))

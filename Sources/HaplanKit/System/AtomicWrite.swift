@@ -52,12 +52,12 @@ extension System {
   package static func reasonNotToWrite(_ path: String) -> String? {
     var status = stat()
     guard stat(path, &status) == 0 else { return "cannot be found" }
-    guard status.st_mode & S_IFMT == S_IFREG else { return "is no regular file" }
+    guard status.st_mode & S_IFMT == S_IFREG else { return "is not a regular file" }
     // The superuser may write what nobody may; a file without any write bit says no to everybody.
     guard status.st_mode & 0o222 != 0, access(path, W_OK) == 0 else { return "is read-only" }
-    guard access(folder(of: path), W_OK) == 0 else { return "is in a folder that is read-only" }
+    guard access(folder(of: path), W_OK) == 0 else { return "is in a read-only directory" }
     guard status.st_nlink == 1 else {
-      return "has \(status.st_nlink) names (hard links), which would part: write a copy"
+      return "has \(status.st_nlink) hard links, which replacing it would break; use a copy"
     }
     return nil
   }
@@ -197,7 +197,7 @@ extension System {
     if own.st_uid != status.st_uid || own.st_gid != status.st_gid,
       fchown(new.descriptor, status.st_uid, status.st_gid) != 0
     {
-      throw Failure(message: "belongs to somebody else, and would not any more", code: EPERM)
+      throw Failure(message: "cannot be replaced without changing its owner", code: EPERM)
     }
     guard fchmod(new.descriptor, status.st_mode & 0o7777) == 0 else { throw .ofWriting }
     #if canImport(Darwin)
@@ -215,7 +215,7 @@ extension System {
       }
     #endif
     guard isWhole else {
-      throw Failure(message: "has attributes that would be lost", code: EPERM)
+      throw Failure(message: "has extended attributes that cannot be preserved", code: EPERM)
     }
   }
 
@@ -248,9 +248,9 @@ extension System.Failure {
     let code = errno
     let reason =
       code == EBUSY
-      ? "it is mounted alone, and cannot be replaced" : String(cString: strerror(code))
+      ? "it is a mount point and cannot be replaced" : String(cString: strerror(code))
     return Self(message: "cannot be written: \(reason)", code: code)
   }
 
-  static var changed: Self { Self(message: "was changed meanwhile; run again") }
+  static var changed: Self { Self(message: "changed while haplan was running; try again") }
 }

@@ -26,13 +26,13 @@ package struct FolderWriting {
   package mutating func write(overwriting: Bool) throws(Refusal) {
     do throws(System.Failure) {
       guard let kind = System.kind(of: path) else { return try makeNew() }
-      guard kind == .folder else { throw System.Failure(message: "is no folder") }
+      guard kind == .folder else { throw System.Failure(message: "is not a directory") }
       let present = try Self.list(path, below: "")
       let changed = changed()
       if !changed.isEmpty, !overwriting {
         throw System.Failure(
-          message: "holds \(Self.named(changed)) already, and they say something else: choose "
-            + "another folder, or --overwrite")
+          message: "already contains \(Self.named(changed)) with different content; choose "
+            + "another directory, or pass --overwrite")
       }
       let own = Set(files.map(\.path))
       others = present.filter { !own.contains($0) }

@@ -53,7 +53,7 @@ package enum System {
     guard fstat(descriptor, &status) == 0 else {
       throw Failure(message: "cannot be read: \(errorText())")
     }
-    if status.st_mode & S_IFMT == S_IFDIR { throw Failure(message: "is a folder") }
+    if status.st_mode & S_IFMT == S_IFDIR { throw Failure(message: "is a directory") }
     let expected = status.st_mode & S_IFMT == S_IFREG ? Int(status.st_size) : 0
     return try read(descriptor: descriptor, expected: expected, limit: limit)
   }
@@ -226,7 +226,7 @@ package enum System {
     guard kind(of: path) != .folder else { return }
     if let above = PathName.folder(of: path), above != path { try makeFolder(above) }
     guard mkdir(path, 0o777) == 0 || errno == EEXIST else {
-      throw Failure(message: "cannot be made: \(String(cString: strerror(errno)))")
+      throw Failure(message: "cannot be created: \(String(cString: strerror(errno)))")
     }
   }
 

@@ -8,7 +8,7 @@ package enum Judge {
   package typealias Loudness = (RuleAbout, FileID, _ graded: Severity?) -> Severity?
 
   /// What a finding says at its end that rests on what was only seen.
-  package static let ifAll = ", if these are all"
+  package static let ifAll = " (unless the input is incomplete)"
 
   /// Findings sorted by place, then rule. `loudness` is asked for each violation before any rule stands
   /// in for another; a default that nobody wrote stays a note at most. `edits` are the exact edits of

@@ -17,7 +17,7 @@ extension Rule {
     for violation in Self().violations(in: view) where !violation.isDisproved {
       if let cause = violation.cause {
         if let place = places[cause] {
-          mistakes[place].take(violation, "here too")
+          mistakes[place].take(violation, "also here")
           continue
         }
         places[cause] = mistakes.count

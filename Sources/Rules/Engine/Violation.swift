@@ -98,7 +98,7 @@ package struct Violation: Sendable {
       else { return nil }
     }
     var whole = self
-    whole.take(other, "this too")
+    whole.take(other, "also here")
     return whole
   }
 }

@@ -25,7 +25,7 @@ extension ClusterView {
     let (component, marks) = command
     let end = marks[0].span
     var violation = Violation(
-      "systemd ends the command \(place), and ignores the flags that follow", of: component.program,
+      "systemd ends the command \(place), so later flags are ignored", of: component.program,
       at: end)
     violation.related = marks.dropFirst().map { .init(others, at: $0.span) }
     violation.stops = invocations(around: end, of: component).filter { invocation in

@@ -25,7 +25,7 @@ struct FlagKind: Sendable {
   }
 
   /// What comes of a text that is not accepted.
-  var effect: String { skipsWrong ? "no etcd can be reached by it" : "it refuses to start" }
+  var effect: String { skipsWrong ? "it cannot reach that etcd endpoint" : "it will not start" }
 
   /// The value that a refused text certainly means.
   func repaired(_ text: String) -> String? {
@@ -51,19 +51,21 @@ struct FlagKind: Sendable {
         $0 == "new" || $0 == "existing"
       }
     case (.etcd, "listen-client-urls"), (.etcd, "listen-peer-urls"), (.etcd, "listen-metrics-urls"):
-      list("URLs of addresses, as https://0.0.0.0:2379") { isEtcdURL($0, isBound: true) }
+      list("URLs with an IP address and a port, such as https://0.0.0.0:2379") {
+        isEtcdURL($0, isBound: true)
+      }
     case (.etcd, "advertise-client-urls"), (.etcd, "initial-advertise-peer-urls"):
-      list("URLs with a port and no path, as https://10.0.0.1:2379") { isEtcdURL($0) }
+      list("URLs with a port and no path, such as https://10.0.0.1:2379") { isEtcdURL($0) }
     case (.etcd, "initial-cluster"):
-      list("name=url, as e1=https://10.0.0.1:2380", accepts: isMember)
+      list("name=URL pairs, such as e1=https://10.0.0.1:2380", accepts: isMember)
     case (.etcd, "auth-token"):
       FlagKind(
-        wanted: "simple, or jwt with its keys, as jwt,pub-key=a,priv-key=b,sign-method=RS256"
+        wanted: "simple, or jwt with options, such as jwt,pub-key=a,priv-key=b,sign-method=RS256"
       ) {
         $0.isEmpty || $0.hasPrefix("simple") || $0.contains("sign-method=")
       }
     case (.etcd, "auto-compaction-retention"):
-      FlagKind(wanted: "hours or a duration, such as 8h") {
+      FlagKind(wanted: "a number of hours or a duration, such as 8h") {
         $0.isEmpty || GoInt.parse($0) != nil || duration($0) != nil
       }
     case (.etcd, "log-level"):
@@ -74,7 +76,7 @@ struct FlagKind: Sendable {
         ["", "debug", "info", "warn", "error", "dpanic", "panic", "fatal"].contains($0.lowercased())
       }
     case (.apiServer, APIServerCount.countFlag):
-      FlagKind(wanted: "a whole number above 0") { GoInt.parse($0).map { $0 > 0 } ?? false }
+      FlagKind(wanted: "a positive integer") { GoInt.parse($0).map { $0 > 0 } ?? false }
     case (.apiServer, "advertise-address"), (.apiServer, "bind-address"),
       (.controllerManager, "bind-address"), (.scheduler, "bind-address"):
       FlagKind(wanted: "an IP address", guesses: { _ in [] }, accepts: isAddress)
@@ -87,36 +89,37 @@ struct FlagKind: Sendable {
         "group/resource#url;url, such as /events#https://10.0.0.1:2379", guesses: { ["/" + $0] },
         accepts: isOverride)
     case (.apiServer, "service-account-issuer"):
-      FlagKind(wanted: "one issuer; the flag is given once for each") {
+      FlagKind(wanted: "a single issuer (repeat the flag for more)") {
         !$0.isEmpty && !($0.contains(":") && $0.contains(" "))
       }
     case (.apiServer, "service-node-port-range"):
       FlagKind(
-        wanted: "two ports with a dash, such as 30000-32767",
+        wanted: "a port range, such as 30000-32767",
         guesses: { [$0, $0.replacing(":", with: "-").filter { $0 != " " }] }, accepts: isPortRange)
     case (.apiServer, "service-account-max-token-expiration"):
-      FlagKind(wanted: "an hour or more, such as 24h") {
+      FlagKind(wanted: "a duration of at least 1h, such as 24h") {
         duration($0).map { $0 == 0 || $0 >= 3_600_000_000_000 } ?? false
       }
-    case (.apiServer, "watch-cache-sizes"): list("resource#size, as pods#1000", accepts: isSize)
+    case (.apiServer, "watch-cache-sizes"):
+      list("resource#size, such as pods#1000", accepts: isSize)
     case (.apiServer, "oidc-issuer-url"), (.apiServer, "service-account-jwks-uri"):
       FlagKind(wanted: "a URL that begins with https://") {
         $0.isEmpty || $0.lowercased().hasPrefix("https://")
       }
     case (.apiServer, "oidc-required-claim"):
       FlagKind(
-        wanted: "a claim and its value, such as groups=admins",
+        wanted: "a claim=value pair, such as groups=admins",
         guesses: { [$0.replacing(":", with: "=", maxReplacements: 1)] }
       ) { $0.isEmpty || $0.contains("=") }
     case (.apiServer, "service-cluster-ip-range"):
-      list("a network of 8 addresses or more, such as 10.96.0.0/12") {
+      list("a CIDR with at least 8 addresses, such as 10.96.0.0/12") {
         IPAddress.hostBits(ofNetwork: $0).map { $0 >= 3 } ?? false
       }
     case (.apiServer, "secure-port"): within(1...65535)
     case (.apiServer, "kubernetes-service-node-port"): within(0...65535)
     case (_, "vmodule"):
       // k8s.io/klog klog.go, moduleSpec.Set
-      list("a file and a level, such as proxy=4") { text in
+      list("pattern=level pairs, such as proxy=4") { text in
         let halves = text.fields(at: "=", keepsEmpty: true)
         return text.isEmpty || halves.count == 2 && !halves[0].isEmpty && Int32(halves[1]) != nil
       }
@@ -153,7 +156,7 @@ struct FlagKind: Sendable {
       FlagKind(
         wanted: "a duration with a unit, such as 15s", guesses: { [$0, repairedDuration($0)] }
       ) { duration($0) != nil }
-    case .int: FlagKind(wanted: "a whole number") { GoInt.parse($0) != nil }
+    case .int: FlagKind(wanted: "an integer") { GoInt.parse($0) != nil }
     case .float: FlagKind(wanted: "a number, such as 0.1") { Double($0) != nil }
     case .string, .list, .map: nil
     }
@@ -161,8 +164,10 @@ struct FlagKind: Sendable {
 
   /// pflag IntVar, and the check that it is within these.
   private static func within(_ range: ClosedRange<Int>) -> FlagKind {
-    let end = range.upperBound == .max ? "on" : "to \(range.upperBound)"
-    return FlagKind(wanted: "a whole number from \(range.lowerBound) \(end)") {
+    let bounds =
+      range.upperBound == .max
+      ? "of at least \(range.lowerBound)" : "from \(range.lowerBound) to \(range.upperBound)"
+    return FlagKind(wanted: "an integer \(bounds)") {
       GoInt.parse($0).map { range.contains($0) } ?? false
     }
   }
@@ -170,7 +175,7 @@ struct FlagKind: Sendable {
   /// pflag DurationVar, and the check that it is at least so many nanoseconds.
   private static func lasting(_ least: Int64) -> FlagKind {
     FlagKind(
-      wanted: "a duration with a unit, from \(GoDuration.format(least)) on, such as 15s",
+      wanted: "a duration of at least \(GoDuration.format(least)) with a unit, such as 15s",
       guesses: { [$0, repairedDuration($0)] }
     ) { duration($0).map { $0 >= least } ?? false }
   }
@@ -187,10 +192,11 @@ struct FlagKind: Sendable {
         Double($0).map { (0...0.02).contains($0) } ?? false
       }, "1.31-", "goaway-chance")
     add(
-      list("an expression for a whole host, as //console\\.example(:|$)", accepts: isPinned),
+      list(
+        "a regex that matches a whole host, such as //console\\.example(:|$)", accepts: isPinned),
       "1.31-", "cors-allowed-origins")
     add(
-      list("max-age=31536000, includeSubDomains or preload, without blanks") {
+      list("max-age=31536000, includeSubDomains or preload, without spaces") {
         ["includeSubDomains", "preload"].contains($0)
           || $0.hasPrefix("max-age=") && Int($0.dropFirst(8)) != nil
       }, "1.31-", "strict-transport-security-directives")
@@ -201,7 +207,7 @@ struct FlagKind: Sendable {
       lasting(0), "1.31-", "request-timeout", "livez-grace-period", "shutdown-delay-duration",
       "shutdown-watch-termination-grace-period")
     add(
-      list("a network of at most 1,048,576 addresses, such as 10.96.0.0/12") {
+      list("a CIDR with at most 1,048,576 addresses, such as 10.96.0.0/12") {
         IPAddress.hostBits(ofNetwork: $0).map { $0 <= 20 } ?? true
       }, "-1.34", "service-cluster-ip-range")
     add(

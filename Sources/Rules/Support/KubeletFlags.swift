@@ -15,7 +15,7 @@ extension ClusterView {
       guard case .kubeletFlag(let value) = mark.kind,
         let (text, help) = fault(mark.text, value, release)
       else { return nil }
-      var violation = Violation("\(text), so it refuses to start", at: mark.span)
+      var violation = Violation("\(text), so it will not start", at: mark.span)
       (violation.help, violation.cause) = (help, text)
       return violation
     }

@@ -10,7 +10,7 @@ struct ValueFault {
   /// From which release on, as it follows the value; empty where none takes it.
   var since = ""
   /// What comes of it.
-  var effect = "so it refuses to start"
+  var effect = "so it will not start"
   let wanted: String
   /// The text that is certainly meant.
   var repaired: String?
@@ -80,10 +80,10 @@ struct ValueFault {
       else { return nil }
     }
     var fault = ValueFault(
-      text: text, span: flag.valueSpan, wanted: "no blanks behind commas",
+      text: text, span: flag.valueSpan, wanted: "a list without spaces after commas",
       repaired: bare.joined(separator: ","))
     if flag.name == "etcd-servers" {
-      fault.effect = "so it asks the first alone"
+      fault.effect = "so it connects only to the first endpoint"
       fault.isRefused = false
     }
     return fault
@@ -109,7 +109,7 @@ struct ValueFault {
         ?? isOfWords(flag, set)
     else { return nil }
     return ValueFault(
-      text: text, span: flag.valueSpan, wanted: "no comma without a value behind it",
+      text: text, span: flag.valueSpan, wanted: "a list without empty items",
       repaired: filled.isEmpty ? nil : filled.joined(separator: ","))
   }
 
@@ -131,9 +131,10 @@ struct ValueFault {
     guard !taken.contains(stated.minor) else { return nil }
     let wanted =
       taken.count == 1
-      ? "1.\(last), the release before its own" : "1.\(taken.lowerBound) to 1.\(last + 1)"
+      ? "1.\(last), the previous minor version"
+      : "a version from 1.\(taken.lowerBound) to 1.\(last + 1)"
     var fault = ValueFault(text: text, span: flag.valueSpan, wanted: wanted)
-    fault.help = "take it out, or write \(wanted)"
+    fault.help = "remove the flag, or use \(wanted)"
     return fault
   }
 
@@ -152,11 +153,11 @@ struct ValueFault {
     }
     return faults.map { part in
       var fault = ValueFault(text: part.value, span: part.span, wanted: limit.kind.wanted)
-      fault.help = "write \(limit.kind.wanted)"
+      fault.help = "use \(limit.kind.wanted)"
       if release == nil, let bound = limit.lifetime.first ?? limit.lifetime.gone {
         let isNew = limit.lifetime.first != nil
-        fault.since = isNew ? " from \(bound) on" : " before \(bound)"
-        fault.effect = "and programs that are \(isNew ? "newer" : "older") refuse to start"
+        fault.since = isNew ? " in \(bound) and later" : " before \(bound)"
+        fault.effect = "so those versions will not start"
         fault.isRefused = false
       }
       return fault
@@ -194,7 +195,7 @@ struct ValueFault {
     let key = halves[0].fields(at: "/", keepsEmpty: true)
     var fault = ValueFault(
       text: part.value, span: part.span,
-      wanted: "a group and a version that it has, as apps/v1=true")
+      wanted: "a supported API group and version, such as apps/v1=true")
     guard key.count == 2 || key.count == 3 else { return halves[0] == "v1" ? nil : fault }
     if key[0] == "api" {
       // Up to 1.16 any other word changed nothing.
@@ -221,9 +222,9 @@ struct ValueFault {
     case .taken, .unknown: break
     case .since(let first): since = " before \(first)"
     case .until(let gone):
-      since = " from \(gone) on"
+      since = " in \(gone) and later"
       guard release == nil else { return }
-      effect = "and programs that are newer refuse to start"
+      effect = "so those versions will not start"
       isRefused = false
     }
   }
@@ -233,6 +234,7 @@ extension ValueTable {
   /// What to write, as far as it fits a line.
   fileprivate var wanted: String {
     let words = words
-    return words.count <= 6 ? Words.listed(words, "or") : "one of the \(words.count) that it has"
+    return words.count <= 6
+      ? Words.listed(words, "or") : "one of the \(words.count) known values"
   }
 }

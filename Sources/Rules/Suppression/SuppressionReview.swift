@@ -80,12 +80,13 @@ package struct SuppressionReview {
           let severity = profileGrade(about, id)
         else { return nil }
         let edits = suppression.removal(of: idle, in: reviewed.file, reviewed.lines)
+        let title = "remove the \(entry.isExpired ? "expired" : "unused") suppression"
         return Finding(
           rule: about.name, category: about.category, severity: severity,
           message: entry.isExpired ? suppression.expiryMessage : suppression.idleMessage(idle),
-          label: nil, notes: [], help: "take it out", cluster: nil, span: suppression.span,
-          related: [],
-          fixes: edits.isEmpty ? [] : [.init(title: "take it out", safety: .safe, edits: edits)])
+          label: nil, notes: [], help: entry.isExpired ? suppression.expiryHelp : title,
+          cluster: nil, span: suppression.span, related: [],
+          fixes: edits.isEmpty ? [] : [.init(title: title, safety: .safe, edits: edits)])
       }
     }
   }
@@ -111,18 +112,23 @@ extension Suppression {
 
   fileprivate var expiryMessage: String {
     switch limit {
-    case .unreadable(let text): "until=\(text) is no day such as 2027-01-31, so nothing is accepted"
-    case .until(let day): "this was accepted until \(day), and is no more"
+    case .unreadable(let text): "until=\(text) is not a valid date, so this suppression is ignored"
+    case .until(let day): "this suppression expired on \(day)"
     case .never: ""
     }
   }
 
+  fileprivate var expiryHelp: String {
+    if case .unreadable = limit { return "use the format YYYY-MM-DD, such as until=2027-01-31" }
+    return "fix the finding and remove the suppression, or extend `until=`"
+  }
+
   fileprivate func idleMessage(_ idle: [Int]) -> String {
-    guard !names.isEmpty else { return "this names no rule, so nothing is accepted" }
+    guard !names.isEmpty else { return "this suppression names no rule, so it has no effect" }
     let unknown = idle.map { names[$0].rule }.filter { Catalog.rule(named: $0) == nil }
-    if let first = unknown.first { return "there is no rule `\(first)` to accept" }
+    if let first = unknown.first { return "this suppression names the unknown rule `\(first)`" }
     let list = idle.map { names[$0].rule }.joined(separator: ", ")
-    return "\(list) finds nothing here"
+    return "unused suppression: no finding here for \(list)"
   }
 
   /// Edits that take names out of it, or all of it with its line where nothing is left there.

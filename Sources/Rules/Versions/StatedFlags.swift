@@ -17,7 +17,7 @@ struct StatedFlag {
 
   /// The places after the first, as second places of a finding.
   var related: [Violation.Related] {
-    places.dropFirst().map { .init("here too", at: $0.flag.nameSpan) }
+    places.dropFirst().map { .init("also here", at: $0.flag.nameSpan) }
   }
 }
 

@@ -19,74 +19,75 @@ enum FailOn: String, ExpressibleByArgument, CaseIterable {
 struct Check: ParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "check",
-    abstract: "Find what is wrong, where, and how to mend it.",
+    abstract: "Find high-availability problems and show how to fix them.",
     discussion: """
       EXAMPLES
         haplan check cluster.yaml
         haplan check /etc/systemd/system/kube-apiserver.service
         haplan check --profile prod --fail-on warning .
-        haplan check --kubernetes-version 1.37 .   what the next upgrade stops
+        haplan check --kubernetes-version 1.37 .   check before an upgrade
         haplan check --diff . | git apply
         haplan check -o json kubeadm.yaml | jq '.findings[].rule'
       """)
 
-  @Option(name: .output, help: "The format.")
+  @Option(name: .output, help: "Output format.")
   var output = CheckFormat.text
 
-  @Option(help: "The severity from which on the status is 1; error where nothing else is said.")
+  @Option(help: "Exit 1 on findings of this severity or higher (default: error).")
   var failOn: FailOn?
 
   @Option(
-    help: "Only these rules or categories, comma-separated.",
+    help: "Run only these rules or categories (comma-separated).",
     completion: .list(Catalogue.names.sorted()))
   var select: String?
 
   @Option(
-    help: "Without these rules or categories, comma-separated.",
+    help: "Skip these rules or categories (comma-separated).",
     completion: .list(Catalogue.names.sorted()))
   var ignore: String?
 
-  @Option(help: "RULE=LEVEL, repeatable: the severity of a rule, in place of its own.")
+  @Option(help: "Override the severity of a rule, as RULE=LEVEL. Repeatable.")
   var severity: [String] = []
 
   @Option(
     help: """
-      FORMAT=FILE, repeatable: a further report. For the summary of a GitHub job: \
+      Also write a report to a file, as FORMAT=FILE. Repeatable. For a GitHub job summary, use \
       --report markdown="$GITHUB_STEP_SUMMARY".
       """,
     completion: .list(CheckFormat.allCases.map { "\($0.rawValue)=" }))
   var report: [String] = []
 
-  @Option(help: "Judge as if Kubernetes had this version: what an upgrade would stop.")
+  @Option(help: "Check against this Kubernetes version to see what an upgrade would break.")
   var kubernetesVersion: String?
 
-  @Option(help: "Findings that this file accepts are not reported.", completion: .file())
+  @Option(help: "Do not report findings listed in this baseline file.", completion: .file())
   var baseline: String?
 
   @Option(
-    help: "Write all findings to this file as accepted; owners and days in it are kept.",
+    help: "Write all findings to this baseline file, keeping existing owners and expiry dates.",
     completion: .file())
   var writeBaseline: String?
 
-  @ArgumentParser.Flag(help: "How often each rule speaks, in place of the findings.")
+  @ArgumentParser.Flag(help: "Show the number of findings per rule instead of the findings.")
   var statistics = false
 
-  @ArgumentParser.Flag(help: "Accept every finding by a comment above its line.")
+  @ArgumentParser.Flag(help: "Suppress every finding by adding a comment above its line.")
   var addIgnore = false
 
-  @Option(help: "With --add-ignore: why.")
+  @Option(help: "Reason to include in the comments written by --add-ignore.")
   var reason: String?
 
-  @ArgumentParser.Flag(help: "Check again whenever a file changes, until Ctrl-C.")
+  @ArgumentParser.Flag(help: "Check again whenever a file changes, until interrupted.")
   var watch = false
 
-  @ArgumentParser.Flag(help: "Mend what can be mended safely, then report what is left.")
+  @ArgumentParser.Flag(help: "Apply safe fixes, then report the remaining findings.")
   var fix = false
 
-  @ArgumentParser.Flag(help: "With --fix or --diff: fixes that change accepted timings, too.")
+  @ArgumentParser.Flag(
+    help: "With --fix or --diff, include fixes that change behavior, such as valid timeouts.")
   var unsafeFixes = false
 
-  @ArgumentParser.Flag(help: "Print what --fix would change as a diff, and write nothing.")
+  @ArgumentParser.Flag(help: "Print the changes that --fix would make, without writing files.")
   var diff = false
 
   @OptionGroup var input: InputOptions
@@ -94,25 +95,27 @@ struct Check: ParsableCommand {
 
   func validate() throws {
     if let kubernetesVersion, KubernetesVersion.parse(kubernetesVersion) == nil {
-      throw ValidationError("--kubernetes-version wants a version such as 1.37")
+      throw ValidationError("--kubernetes-version must be a version such as 1.37")
     }
     if unsafeFixes, !fix, !diff {
-      throw ValidationError("--unsafe-fixes goes with --fix or --diff")
+      throw ValidationError("--unsafe-fixes requires --fix or --diff")
     }
     // `--fix --diff` is `--diff`, as with other linters.
     if [fix || diff, addIgnore, writeBaseline != nil].filter({ $0 }).count > 1 {
       throw ValidationError(
-        "--fix, --add-ignore and --write-baseline exclude each other")
+        "only one of --fix, --add-ignore and --write-baseline can be used at a time")
     }
     if watch, fix || diff || addIgnore || writeBaseline != nil || input.paths.contains("-") {
-      throw ValidationError("--watch only checks files")
+      throw ValidationError(
+        "--watch cannot be used with standard input, --fix, --diff, --add-ignore or --write-baseline"
+      )
     }
-    if reason != nil, !addIgnore { throw ValidationError("--reason goes with --add-ignore") }
+    if reason != nil, !addIgnore { throw ValidationError("--reason requires --add-ignore") }
     if reason?.unicodeScalars.contains(where: { $0.value < 0x20 }) == true {
       throw ValidationError("--reason must be one line")
     }
     if statistics, output != .text, output != .json {
-      throw ValidationError("--statistics is there as text and json")
+      throw ValidationError("--statistics supports only -o text and -o json")
     }
   }
 
@@ -151,7 +154,8 @@ struct Check: ParsableCommand {
     for item in items {
       let pair = item.split(separator: "=", maxSplits: 1).map(\.trimmingBlanks)
       guard pair.count == 2, let level = Severity(rawValue: pair[1]) else {
-        throw ValidationError("--severity wants RULE=error, warning or note, not `\(item)`")
+        throw ValidationError(
+          "invalid --severity `\(item)`; expected RULE=error, RULE=warning or RULE=note")
       }
       try expectKnown(pair[0])
       severities[pair[0]] = level
@@ -163,7 +167,8 @@ struct Check: ParsableCommand {
     let pair = item.split(separator: "=", maxSplits: 1)
     guard pair.count == 2, let format = CheckFormat(rawValue: String(pair[0])) else {
       let formats = CheckFormat.allValueStrings.joined(separator: ", ")
-      throw ValidationError("--report wants FORMAT=FILE with one of \(formats), not `\(item)`")
+      throw ValidationError(
+        "invalid --report `\(item)`; expected FORMAT=FILE, where FORMAT is one of \(formats)")
     }
     return (format, String(pair[1]))
   }

@@ -8,13 +8,13 @@ enum Shell: String, ExpressibleByArgument, CaseIterable {
 struct Completions: ParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "completions",
-    abstract: "The completion script of a shell.",
+    abstract: "Print a shell completion script.",
     discussion: """
       EXAMPLES
         haplan completions bash > /etc/bash_completion.d/haplan
       """)
 
-  @Argument(help: "bash, zsh or fish.")
+  @Argument(help: "Shell to generate completions for.")
   var shell: Shell
 
   func run() throws {

@@ -4,24 +4,24 @@ import HaplanKit
 struct Config: ParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "config",
-    abstract: "What .haplan.yaml says.", subcommands: [ConfigShow.self])
+    abstract: "Inspect the settings in .haplan.yaml.", subcommands: [ConfigShow.self])
 }
 
 struct ConfigShow: ParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "show",
-    abstract: "The configuration that holds for a file or a folder, and where it is from.",
+    abstract: "Show the settings that apply to a path, and the file they come from.",
     discussion: """
       EXAMPLES
         haplan config show
         haplan config show clusters/prod.yaml
       """)
 
-  @Argument(help: "A file or a folder; without one: this folder.", completion: .file())
+  @Argument(help: "File or directory to show the settings for.", completion: .file())
   var path = "."
 
   @Option(
-    help: "This configuration, in place of the nearest .haplan.yaml (or HAPLAN_CONFIG).",
+    help: "Use this config file instead of HAPLAN_CONFIG or the nearest .haplan.yaml.",
     completion: .file())
   var config: String?
 

@@ -10,17 +10,17 @@ enum ConvertFormat: String, ExpressibleByArgument, CaseIterable {
 struct Convert: ParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "convert",
-    abstract: "Any input as one haplan Cluster spec that gives the same table.",
+    abstract: "Convert any supported input to an equivalent haplan Cluster spec.",
     discussion: """
       EXAMPLES
         haplan convert inventory/ > cluster.yaml
         haplan convert --merge kops.yaml haproxy.cfg --output-file cluster.yaml
         haplan convert -o json kubeadm.yaml
 
-      Several clusters give several YAML documents; --merge folds everything into one.
+      Each cluster becomes one YAML document. Use --merge to combine all inputs into one cluster.
       """)
 
-  @Option(name: .output, help: "The format.")
+  @Option(name: .output, help: "Output format.")
   var output = ConvertFormat.yaml
 
   @OptionGroup var input: InputOptions
@@ -37,7 +37,7 @@ struct Convert: ParsableCommand {
         let names = reading.clusters.prefix(3).map(\.name).joined(separator: ", ")
         Output.remark(
           "\(reading.clusters.count) clusters (\(names)\(reading.clusters.count > 3 ? ", …" : "")) "
-            + "do not fit into one JSON document: name the files of one, fold all with --merge, or use -o yaml"
+            + "do not fit into one JSON document; pass the files of one cluster, or use --merge or -o yaml"
         )
         throw ExitStatus.impossible
       }

@@ -10,7 +10,7 @@ enum DiagramFormat: String, ExpressibleByArgument, CaseIterable {
 struct Diagram: ParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "diagram",
-    abstract: "A picture of the topology: failure domains, machines, who reaches whom.",
+    abstract: "Draw the topology: failure domains, machines and connections.",
     discussion: """
       EXAMPLES
         haplan diagram cluster.yaml                      Mermaid, for a Markdown page
@@ -18,17 +18,17 @@ struct Diagram: ParsableCommand {
         haplan diagram -o dot cluster.yaml | dot -Tpng >topology.png
       """)
 
-  @Option(name: .output, help: "The format.")
+  @Option(name: .output, help: "Output format.")
   var output = DiagramFormat.mermaid
 
-  @ArgumentParser.Flag(help: "With -o svg: 390 pixels wide, for a phone, in place of 830.")
+  @ArgumentParser.Flag(help: "Make the SVG 390 pixels wide instead of 830, for mobile screens.")
   var narrow = false
 
   @OptionGroup var input: InputOptions
   @OptionGroup(title: "Running clusters") var live: LiveFlags
 
   func validate() throws {
-    if narrow, output != .svg { throw ValidationError("--narrow goes with -o svg") }
+    if narrow, output != .svg { throw ValidationError("--narrow requires -o svg") }
   }
 
   func run() throws {

@@ -5,26 +5,26 @@ import Reporting
 struct Diff: ParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "diff",
-    abstract: "What got better and what got worse between two descriptions.",
+    abstract: "Compare two versions of a cluster's config and report regressions.",
     discussion: """
       EXAMPLES
         haplan diff before.yaml after.yaml
         haplan diff --rev main...HEAD -- clusters/
-        haplan diff --rev HEAD -o markdown      the last commit and the work tree
+        haplan diff --rev HEAD -o markdown      compare HEAD with the working tree
 
       EXIT STATUS
-        0  nothing got worse
-        1  a figure got worse, or there is a new error or warning
-        2  the job could not be done, or an input has a problem
+        0  no regressions
+        1  fault tolerance regressed, or there is a new error or warning
+        2  the command failed, or an input is invalid
       """)
 
-  @Option(name: .output, help: "The format.")
+  @Option(name: .output, help: "Output format.")
   var output = PageFormat.text
 
   @Option(
     help: """
-      Two git revisions, A..B or A...B (from where they parted), or one, which is compared with the \
-      work tree; the paths are then what is compared.
+      Compare the given paths between git revisions: A..B, A...B (from their merge base), or a \
+      single revision against the working tree.
       """)
   var rev: String?
 
@@ -33,10 +33,10 @@ struct Diff: ParsableCommand {
 
   func validate() throws {
     if rev == nil, input.paths.count != 2 {
-      throw ValidationError("diff wants two paths, BASE and HEAD, or --rev A..B")
+      throw ValidationError("diff requires two paths, BASE and HEAD, or --rev A..B")
     }
     if input.paths.contains("-") {
-      throw ValidationError("diff reads files and folders, not standard input")
+      throw ValidationError("diff cannot read standard input; pass files or directories")
     }
   }
 
@@ -45,7 +45,7 @@ struct Diff: ParsableCommand {
     let (base, head) = try rev.map { try sides(of: $0, request) } ?? sides(request)
     // What one side has not is new or gone; what neither has is no comparison.
     if base.reading.fileCount + head.reading.fileCount == 0, !request.options.allowsEmpty {
-      throw Refusal("nothing here describes a control plane, on either side")
+      throw Refusal("no control-plane config found on either side")
     }
     let report = Comparison.report(from: base, to: head)
     let bytes =

@@ -6,7 +6,7 @@ import Syntax
 struct Explain: ParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "explain",
-    abstract: "What a rule or a topic means: why it hurts, examples, the fix, the sources.",
+    abstract: "Explain a rule, a topic or a key of the cluster spec.",
     discussion: """
       TOPICS
         \(Topics.all.map(\.name).joined(separator: ", "))
@@ -23,10 +23,10 @@ struct Explain: ParsableCommand {
   }
 
   @Argument(
-    help: "A rule, a topic, or a key of the cluster spec.", completion: .list(Explanation.names))
+    help: "Rule name, topic or spec key.", completion: .list(Explanation.names))
   var name: String
 
-  @Option(name: .output, help: "The format; Markdown is there for rules and pages of the manual.")
+  @Option(name: .output, help: "Output format. Markdown is available for rules and manual pages.")
   var output = Format.text
 
   func run() throws {
@@ -34,7 +34,7 @@ struct Explain: ParsableCommand {
     guard let text else {
       let near = Spelling.nearest(to: name, among: Explanation.names)
       let guess = near.map { "; did you mean `\($0)`?" } ?? ""
-      throw Refusal("there is no rule or topic `\(name)`\(guess)")
+      throw Refusal("unknown rule or topic `\(name)`\(guess)")
     }
     try Output.print(text)
   }

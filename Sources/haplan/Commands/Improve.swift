@@ -12,22 +12,22 @@ enum ImproveFormat: String, ExpressibleByArgument, CaseIterable {
 struct Improve: ParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "improve",
-    abstract: "The fewest changes after which a cluster survives what it should.",
+    abstract: "Find the fewest changes that make a cluster meet its requirements.",
     discussion: """
       EXAMPLES
         haplan improve cluster.yaml --survive '1 zone'
-        haplan improve .                       what the descriptions promise
+        haplan improve .                       use each cluster's requirements
         haplan improve --diff cluster.yaml | git apply
         haplan improve inventory/ -o yaml > better.yaml
-        haplan migrate cluster.yaml --survive '1 zone'    the safe steps there
+        haplan migrate cluster.yaml --survive '1 zone'    list the migration steps
 
-      Without --survive: the requirements of each description; where it has none, or keeps them, any \
-      one machine and any one zone.
+      Without --survive, the goal is each cluster's own requirements. If a cluster has none or \
+      already meets them, the goal is to survive the loss of any 1 machine or any 1 zone.
 
       EXIT STATUS
-        0  the changes are printed, or nothing has to change
-        1  not possible; with --diff: there are changes
-        2  not enough is known, or an input has a problem
+        0  changes were printed, or none are needed
+        1  the goal cannot be met; with --diff, changes are needed
+        2  information is missing, or an input is invalid
       """)
 
   @Option(
@@ -35,10 +35,10 @@ struct Improve: ParsableCommand {
     transform: PlanFlag.survive)
   var survive: [Requirements.Survive] = []
 
-  @Option(name: .output, help: "text, json, or yaml: the haplan spec as it should be.")
+  @Option(name: .output, help: "Output format; yaml prints the improved cluster spec.")
   var output = ImproveFormat.text
 
-  @ArgumentParser.Flag(help: "Show what changes in the text of haplan specs; nothing is written.")
+  @ArgumentParser.Flag(help: "Print the changes to haplan specs as a diff, without writing files.")
   var diff = false
 
   @OptionGroup var input: InputOptions
@@ -72,7 +72,7 @@ struct Improve: ParsableCommand {
   private func end(_ report: ImproveReport) throws(ExitStatus) {
     for entry in report.clusters {
       if case .unknown(let reason) = entry.answer {
-        if output == .yaml { Output.remark("\(entry.name): not known: \(reason)") }
+        if output == .yaml { Output.remark("\(entry.name): not enough information: \(reason)") }
         throw .impossible
       }
       guard case .impossible(let reason) = entry.answer else { continue }

@@ -6,21 +6,21 @@ extension Starter: ExpressibleByArgument {}
 struct Init: ParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "init",
-    abstract: "Write a spec to fill in, or what a CI needs to run haplan.",
+    abstract: "Create a starter cluster spec or CI config.",
     discussion: """
       EXAMPLES
-        haplan init                    cluster.yaml, and its schema for editors
+        haplan init                    cluster.yaml and its schema for editors
         haplan init --ci pre-commit    .pre-commit-config.yaml
         haplan init --ci github --print
 
-      What describes one cluster here already becomes the spec's sources. Nothing that is there \
-      is written over.
+      If the current directory already has config for one cluster, the spec lists those files as \
+      its sources. Existing files are never overwritten.
       """)
 
-  @Option(help: "For this CI: \(Starter.allValueStrings.joined(separator: ", ")).")
+  @Option(help: "Create the config for this CI system instead of a spec.")
   var ci: Starter?
 
-  @ArgumentParser.Flag(help: "Print it, and write nothing.")
+  @ArgumentParser.Flag(help: "Print the file instead of writing it.")
   var print = false
 
   func run() throws {
@@ -34,7 +34,8 @@ struct Init: ParsableCommand {
     var isWhole = true
     for (path, text) in files {
       if System.kind(of: path) != nil {
-        Output.remark("\(path) is there already, and left alone; --print shows what it would be")
+        Output.remark(
+          "\(path) already exists and was not changed; use --print to see the new content")
         isWhole = false
         continue
       }
@@ -46,7 +47,7 @@ struct Init: ParsableCommand {
 
   private func spec() throws -> [(path: String, text: [UInt8])] {
     guard let spec = Starter.spec(in: ".") ?? (print ? Starter.blank : nil) else {
-      Output.remark("several clusters are described here already: haplan check .")
+      Output.remark("this directory already has config for several clusters; run `haplan check .`")
       throw ExitStatus.done
     }
     return [

@@ -5,7 +5,7 @@ import Reporting
 struct Inputs: ParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "inputs",
-    abstract: "What each file was taken for and why, the facts taken, and the facts missing.",
+    abstract: "Show how each file was detected, and which facts were found or missing.",
     discussion: """
       EXAMPLES
         haplan inputs .
@@ -13,7 +13,7 @@ struct Inputs: ParsableCommand {
         haplan inputs -o json . | jq '.clusters[].missing[].hint'
       """)
 
-  @Option(name: .output, help: "The format.")
+  @Option(name: .output, help: "Output format.")
   var output = AnswerFormat.text
 
   @OptionGroup var input: InputOptions

@@ -4,11 +4,11 @@ import HaplanKit
 struct LSP: ParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "lsp",
-    abstract: "The language server for editors, on standard input and output.",
+    abstract: "Run the language server on standard input and output.",
     discussion: """
-      Diagnostics while you type, fixes as code actions, what a cluster survives as a code lens and \
-      under the pointer. Point your editor's generic client at `haplan lsp` for YAML, JSON, unit \
-      files and load balancer configurations; files that are not haplan's are left alone.
+      The server provides diagnostics as you type, fixes as code actions, and the cluster's fault \
+      tolerance as a code lens and on hover. Configure your editor's LSP client to run `haplan lsp` \
+      for YAML, JSON, systemd units and load balancer configs. Unrelated files are ignored.
       """)
 
   func run() throws {

@@ -5,17 +5,17 @@ import Reporting
 struct Man: ParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "man",
-    abstract: "The manual pages, generated from the program.",
+    abstract: "Generate man pages.",
     discussion: """
       EXAMPLES
         haplan man haplan-check | man -l -
         haplan man --folder /usr/local/share/man
       """)
 
-  @Argument(help: "A page: haplan, haplan-check, …, haplan.yaml.")
+  @Argument(help: "Page to print: haplan, haplan-check, …, haplan.yaml.")
   var page = "haplan"
 
-  @Option(help: "Write all pages below this folder, into man1 and man5.", completion: .directory)
+  @Option(help: "Write all pages to man1 and man5 in this directory.", completion: .directory)
   var folder: String?
 
   func run() throws {
@@ -29,7 +29,7 @@ struct Man: ParsableCommand {
     }
     guard let page = pages.first(where: { $0.name == page }) else {
       throw Refusal(
-        "there is no page `\(self.page)`; there are "
+        "unknown man page `\(self.page)`; expected one of "
           + pages.map(\.name).joined(separator: ", "))
     }
     try Output.print(page.text)

@@ -9,7 +9,7 @@ extension MigrationTool: ExpressibleByArgument {}
 struct Migrate: ParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "migrate",
-    abstract: "List the safe steps from one topology to another.",
+    abstract: "List the steps to migrate safely from one topology to another.",
     discussion: """
       EXAMPLES
         haplan migrate one.yaml three.yaml
@@ -18,50 +18,50 @@ struct Migrate: ParsableCommand {
         haplan migrate cluster.yaml --survive '1 zone'           the fewest changes
         haplan migrate one.yaml three.yaml --live members.json   where to resume
 
-      FROM and TO are files or folders that list the etcd members: a haplan spec, an inventory, or the \
-      output of `etcdctl member list -w json`. Add the output of `etcdctl endpoint status --cluster \
-      -w json` to the same folder, and members that do not answer are treated as dead.
+      FROM and TO are files or directories that list the etcd members: a haplan spec, an inventory, \
+      or the output of `etcdctl member list -w json`. If the same directory has the output of \
+      `etcdctl endpoint status --cluster -w json`, members that did not respond are treated as dead.
 
       EXIT STATUS
-        0  steps printed, or nothing to do
-        1  not possible, or --live matches no step
-        2  the job could not be done, or an input has a problem
+        0  steps were printed, or none are needed
+        1  the migration is not possible, or --live matches no step
+        2  the command failed, or an input is invalid
       """)
 
-  @Argument(help: "The current cluster: a file or a folder.", completion: .file())
+  @Argument(help: "File or directory with the current cluster.", completion: .file())
   var from: String
 
   @Argument(
-    help: "The target: a file or a folder. Not with --survive.", completion: .file())
+    help: "File or directory with the target cluster. Omit it with --survive.", completion: .file())
   var to: String?
 
   @Option(
     help: """
-      Instead of a target: go to the fewest changes that survive these failures, as haplan improve \
-      finds them: '1 zone + 1 node'. Repeatable.
+      Instead of a target, use the fewest changes that survive these failures, as found by haplan \
+      improve: '1 zone + 1 node'. Repeatable.
       """, transform: PlanFlag.survive)
   var survive: [Requirements.Survive] = []
 
-  @Option(name: .output, help: "The format.")
+  @Option(name: .output, help: "Output format.")
   var output = PageFormat.text
 
-  @Option(help: "A member of FROM that is down. Repeatable, or comma-separated.")
+  @Option(help: "etcd member in FROM that is down. Comma-separated or repeated.")
   var dead: [String] = []
 
   @Option(
     help: """
-      The tool that manages the cluster, whose commands are printed. Detected from the files if not \
-      given; none means etcdctl.
+      Tool that manages the cluster, which determines the commands; none uses etcdctl. (default: \
+      detected from the files)
       """)
   var tool: MigrationTool?
 
   @Option(
-    help: "Current output of etcdctl member list: prints the step to resume at.",
+    help: "File with the current output of `etcdctl member list`, to find the step to resume at.",
     completion: .file())
   var live: [String] = []
 
   @ArgumentParser.Flag(
-    help: "Accept steps in which the tool itself loses quorum for a moment.")
+    help: "Allow steps in which the tool briefly loses etcd quorum.")
   var acceptOutage = false
 
   @Option(
@@ -69,12 +69,12 @@ struct Migrate: ParsableCommand {
     completion: .file())
   var outputFile: String?
 
-  @Option(help: "When to colour; auto: on a terminal.")
+  @Option(help: "When to use color; auto uses it on a terminal.")
   var color = ColorChoice.auto
 
   func validate() throws {
     guard (to == nil) != survive.isEmpty else {
-      throw ValidationError("give a target, or --survive and what it is to survive")
+      throw ValidationError("pass either a target cluster or --survive")
     }
   }
 

@@ -10,16 +10,16 @@ enum ReportFormat: String, ExpressibleByArgument, CaseIterable {
 struct Report: ParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "report",
-    abstract: "One page for a review: verdict, picture, tables, findings, what is not known.",
+    abstract: "Generate an HTML report with a summary, diagram, tables and findings.",
     discussion: """
       EXAMPLES
         haplan report cluster.yaml >report.html
         haplan report --output-file report.html .
 
-      The page stands alone: no scripts, no fonts, nothing that is fetched.
+      The report is a single self-contained page with no scripts, fonts or external resources.
       """)
 
-  @Option(name: .output, help: "The format.")
+  @Option(name: .output, help: "Output format.")
   var output = ReportFormat.html
 
   @OptionGroup var input: InputOptions

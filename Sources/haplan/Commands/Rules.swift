@@ -9,14 +9,14 @@ enum RulesFormat: String, ExpressibleByArgument, CaseIterable {
 struct Rules: ParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "rules",
-    abstract: "The catalogue of rules.",
+    abstract: "List all rules.",
     discussion: """
       EXAMPLES
         haplan rules
         haplan rules -o json | jq '.rules[].name'
       """)
 
-  @Option(name: .output, help: "The format.")
+  @Option(name: .output, help: "Output format.")
   var output = RulesFormat.text
 
   func run() throws {

@@ -5,14 +5,14 @@ import Reporting
 struct SchemaCommand: ParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "schema",
-    abstract: "The JSON Schema of the cluster spec, or of a JSON report.",
+    abstract: "Print the JSON Schema for the cluster spec or a JSON report.",
     discussion: """
       EXAMPLES
         haplan schema cluster > cluster.schema.json
       """)
 
   @Argument(
-    help: "One of: \(Schemas.names.joined(separator: ", ")). Without one: these names.",
+    help: "Schema name: \(Schemas.names.joined(separator: ", ")). Omit it to list the names.",
     completion: .list(Schemas.names))
   var name: String?
 
@@ -22,7 +22,7 @@ struct SchemaCommand: ParsableCommand {
     }
     guard let bytes = Schemas.bytes(of: name) else {
       throw Refusal(
-        "there is no schema `\(name)`; there are \(Schemas.names.joined(separator: ", "))")
+        "unknown schema `\(name)`; expected one of \(Schemas.names.joined(separator: ", "))")
     }
     try Output.print(bytes)
   }

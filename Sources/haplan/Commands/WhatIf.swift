@@ -5,43 +5,49 @@ import Reporting
 struct WhatIf: ParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "what-if",
-    abstract: "What still works after these failures, or on each side of a cut, and why.",
+    abstract: "Simulate failures or a network partition, and show what stays up.",
     discussion: """
       EXAMPLES
-        haplan what-if cluster.yaml --fail a,m3           zone a and master m3
+        haplan what-if cluster.yaml --fail a,m3           zone a plus node m3
         haplan what-if cluster.yaml --maintain m1 --all-single
         haplan what-if cluster.yaml --partition 'a|b,c'
         haplan what-if -o json cluster.yaml --all-pairs
 
-      Classes are node, etcd-member, api-server, controller-manager, scheduler, load-balancer, \
-      machine, and the failure domains that the input names, such as zone.
+      In --fail TYPE=NAME, TYPE is node, etcd-member, api-server, controller-manager, scheduler, \
+      load-balancer, machine, or a failure-domain type from the input, such as zone.
       """)
 
-  @Option(name: .output, help: "The format.")
+  @Option(name: .output, help: "Output format.")
   var output = AnswerFormat.text
 
   @Option(
-    help: "What has failed: a zone or a node, or CLASS=NAME; repeatable, or comma-separated.",
+    help: "Zone, node or TYPE=NAME to fail. Comma-separated or repeated.",
     completion: .custom { words, _, _ in WhatIfQuestion.failures(in: words) })
   var fail: [String] = []
 
-  @Option(help: "A node that is drained; repeatable, or comma-separated.")
+  @Option(help: "Node that is down for maintenance. Comma-separated or repeated.")
   var maintain: [String] = []
 
-  @Option(help: "Sides between |, zones or nodes between commas; the rest is on all sides.")
+  @Option(
+    help: """
+      Network partition to simulate, such as 'a|b,c'. Each side lists zones or nodes; anything not \
+      listed is reachable from all sides.
+      """)
   var partition: String?
 
-  @ArgumentParser.Flag(help: "Every single failure, one after the other.")
+  @ArgumentParser.Flag(help: "Simulate every single failure in turn.")
   var allSingle = false
 
-  @ArgumentParser.Flag(help: "Every pair of failures.")
+  @ArgumentParser.Flag(help: "Simulate every pair of failures.")
   var allPairs = false
 
   @OptionGroup var input: InputOptions
   @OptionGroup(title: "Running clusters") var live: LiveFlags
 
   func validate() throws {
-    if allSingle, allPairs { throw ValidationError("--all-single or --all-pairs, not both") }
+    if allSingle, allPairs {
+      throw ValidationError("--all-single and --all-pairs cannot be used together")
+    }
   }
 
   func run() throws {

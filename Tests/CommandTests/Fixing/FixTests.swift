@@ -18,7 +18,7 @@ import Testing
     #expect(result.status == 0)
     #expect(
       result.stderr == """
-        haplan: mended c.yaml:8:45: raise the lease to 15s [leader-elect-lease-not-greater-than-renew]
+        haplan: fixed c.yaml:8:45: raise the lease to 15s [leader-elect-lease-not-greater-than-renew]
         haplan: 1 fix in 1 file, 0 skipped
 
         """)
@@ -114,10 +114,10 @@ import Testing
     ).replacingOccurrences(of: "deadline: 10s", with: "deadline: 12s")
     try folder.write("c.yaml", text)
     let safe = try Haplan.run(["check", "--fix", "c.yaml"], cwd: folder.url)
-    #expect(safe.stderr.contains("--unsafe-fixes applies it"))
+    #expect(safe.stderr.contains("pass --unsafe-fixes to apply it"))
     #expect(try folder.read("c.yaml") == text)
     let unsafe = try Haplan.run(["check", "--fix", "--unsafe-fixes", "c.yaml"], cwd: folder.url)
-    #expect(unsafe.stderr.contains("haplan: mended c.yaml:8:"))
+    #expect(unsafe.stderr.contains("haplan: fixed c.yaml:8:"))
     #expect(try folder.read("c.yaml") != text)
     #expect(try Haplan.run(["check", "--unsafe-fixes", "c.yaml"], cwd: folder.url).status == 2)
   }
@@ -132,7 +132,7 @@ import Testing
     try folder.write("c.yaml", text)
     let result = try Haplan.run(["check", "--fix", "c.yaml"], cwd: folder.url)
     #expect(result.status == 1)
-    #expect(result.stderr.contains("it would bring error[leader-elect-lease-not-greater"))
+    #expect(result.stderr.contains("the fix would cause error[leader-elect-lease-not-greater"))
     #expect(
       try folder.read("c.yaml")
         == text.replacingOccurrences(of: "elect: false", with: "elect: true"))
@@ -205,7 +205,7 @@ import Testing
       """
     try folder.write("pod.yaml", text)
     let result = try Haplan.run(["check", "--fix", "pod.yaml"], cwd: folder.url)
-    #expect(result.stderr.contains("a running cluster printed this"), "\(result)")
+    #expect(result.stderr.contains("this file is a dump of a running cluster"), "\(result)")
     #expect(try folder.read("pod.yaml") == text)
   }
 }

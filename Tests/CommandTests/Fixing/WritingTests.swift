@@ -27,7 +27,7 @@ import Testing
     for way in ["--fix", "--add-ignore"] {
       let result = try Haplan.run(["check", way, "c.yaml"], cwd: folder.url)
       #expect(result.status == 2)
-      #expect(result.stderr.contains("the file has 2 names (hard links)"))
+      #expect(result.stderr.contains("the file has 2 hard links"))
       #expect(!result.stderr.contains("accepted") && !result.stderr.contains("mended"))
     }
     #expect(try folder.read("c.yaml") == FixTests.faulty)
@@ -58,7 +58,7 @@ import Testing
     let texts = (0..<1001).map { Specs.twoMembers.replacingOccurrences(of: "pair", with: "c\($0)") }
     try folder.write("c.yaml", texts.joined(separator: "---\n"))
     let written = try Haplan.run(["check", "--write-baseline", "b.json", "."], cwd: folder.url)
-    #expect(written.stderr == "haplan: 1001 findings accepted in b.json\n")
+    #expect(written.stderr == "haplan: wrote 1001 findings to the baseline b.json\n")
     #expect(try Haplan.run(["check", "--baseline", "b.json", "."], cwd: folder.url).status == 0)
   }
 

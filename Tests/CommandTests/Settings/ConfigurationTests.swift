@@ -98,7 +98,7 @@ import Testing
     ("select: quorum", "1:9", "must be a list"),
     ("profile: hard", "1:10", "must be auto, lab"),
     ("ignore: [", "2:1", "a value is expected here"),
-    ("ignore: []\n---\nignore: []", "3:1", "one document too many"),
+    ("ignore: []\n---\nignore: []", "3:1", "expected a single YAML document"),
   ])
   func `what it must not say is located, and the run ends`(
     text: String, place: String, message: String

@@ -153,7 +153,7 @@ import Testing
     let words = ["check", "--add-ignore", "--reason", "agreed in May", "."]
     let result = try Haplan.run(words, cwd: folder.url)
     #expect(result.status == 1)
-    #expect(result.stderr.contains("accepted a.yaml:6:12"))
+    #expect(result.stderr.contains("suppressed a.yaml:6:12"))
     #expect(result.stderr.contains("skipped b.json:1:") == true)
     #expect(
       try folder.read("a.yaml")

@@ -18,7 +18,7 @@ struct RewriteTests {
     let failure = #expect(throws: System.Failure.self) {
       try System.rewriteFile(file.path, from: Array("older".utf8), to: Array("new".utf8))
     }
-    #expect(failure?.message == "was changed meanwhile; run again")
+    #expect(failure?.message == "changed while haplan was running; try again")
     #expect(try Data(contentsOf: file) == Data("old".utf8))
   }
 

@@ -4,10 +4,11 @@ import Syntax
 struct ArgumentRefused: Rule {
   static let about = RuleAbout(
     name: "argument-refused", category: .input, grades: [.refused],
-    summary: "A program refuses to start with one of its arguments.",
+    summary: "A component will not start because of a malformed argument.",
     rationale: """
-      The programs of the control plane take flags and nothing else. A value behind a boolean flag, \
-      the long dash of a word processor, or flag and value in one item of a list end them at start-up.
+      Control-plane components accept only flags, and exit at startup on any other argument. Common \
+      causes are a space between a boolean flag and its value, a typographic dash pasted from a \
+      document, and a flag and its value separated by a space in a single list item.
       """,
     remedy: "Write each argument as `--flag=value`.",
     sources: [
@@ -43,9 +44,9 @@ struct ArgumentRefused: Rule {
         !breaks.contains(where: { Self.areNeighbours(marks[marks.count - 1], $0, view) })
       else { return nil }
       let text = marks[0].text.prefix(60)
-      let more = marks.count > 1 ? ", and \(marks.count - 1) more behind it" : ""
+      let more = marks.count > 1 ? " (and \(marks.count - 1) more after it)" : ""
       var violation = Violation(
-        "\(Self.reason(fault, text))\(more), so it refuses to start", of: component.program,
+        "\(Self.reason(fault, text))\(more), so it will not start", of: component.program,
         at: marks[0].span)
       violation.stops = view.invocations(around: marks[0].span, of: component)
       violation.help = Self.help(fault, marks[0].text)
@@ -57,17 +58,19 @@ struct ArgumentRefused: Rule {
         violation.subject = FlagKind.subject(flagSet: set, name: flag.name)
       }
       if let (set, flag) = own, case .settled = fault {
-        violation.mend("take it out", safety: .safe, [.removeFlag(flagSet: set, name: flag.name)])
+        violation.mend(
+          "remove --\(flag.name)", safety: .safe, [.removeFlag(flagSet: set, name: flag.name)])
       }
       if fault == .noFlag, let (set, flag) = Self.cutFlag(before: marks[0], component, view) {
         violation.subject = FlagKind.subject(flagSet: set, name: flag.name)
-        violation.help = "take away the blank: it ends the value of --\(flag.name)"
+        violation.help = "remove the space that cuts off the value of --\(flag.name)"
         violation.fix = Self.joining(flag, marks, view)
       }
       if marks.count == 1, let right = Self.rightText(fault, marks[0].text),
         view.file(marks[0].span.file)?.text(marks[0].span) == marks[0].text
       {
-        violation.fix = Fix("write \(right)", safety: .safe, [.replaceText(marks[0].span, right)])
+        violation.fix = Fix(
+          "change to \(right)", safety: .safe, [.replaceText(marks[0].span, right)])
       }
       return violation
     }
@@ -142,34 +145,36 @@ struct ArgumentRefused: Rule {
     guard marks.dropLast().allSatisfy({ $0.text.hasSuffix(",") || $0.text == "=" }),
       gaps.allSatisfy({ bytes[$0.range].allSatisfy { $0 == 0x20 } })
     else { return nil }
-    return Fix("take the blanks out", safety: .safe, gaps.map { .replaceText($0, "") })
+    return Fix("remove the spaces", safety: .safe, gaps.map { .replaceText($0, "") })
   }
 
   private static func reason(_ fault: RefusedArgument, _ text: Substring) -> String {
     switch fault {
     case .noFlag where text.hasPrefix("\u{A0}"):
-      "a no-break space belongs to the argument `\(text.drop { $0 == "\u{A0}" })`"
-    case .noFlag: "`\(text)` is no flag"
-    case .oneDash: "one dash makes `\(text)` flags of one letter"
-    case .blankForEquals: "`\(text)` is one argument, with a blank in the flag's name"
-    case .underscores: "`\(text)` has underscores, and its flags have dashes"
-    case .settled(let tool): "`\(text)` is for \(tool) alone to set"
+      "argument `\(text.drop { $0 == "\u{A0}" })` begins with a non-breaking space"
+    case .noFlag: "argument `\(text)` is not a flag"
+    case .oneDash: "`\(text)` has a single dash and is parsed as one-letter flags"
+    case .blankForEquals: "`\(text)` is a single argument with a space in place of `=`"
+    case .underscores: "`\(text)` has underscores in place of dashes"
+    case .settled(let tool): "`\(text)` can only be set by \(tool)"
     }
   }
 
   private static func help(_ fault: RefusedArgument, _ text: String) -> String? {
     guard fault == .noFlag else { return nil }
-    if text.hasPrefix("\u{A0}") { return "type a plain one" }
+    if text.hasPrefix("\u{A0}") { return "replace the non-breaking space with a regular space" }
     if [">", ">>", "<", "|", "&", "&&", "||", ";", "#"].contains(text) {
-      return "take it out: no shell reads this line"
+      return "remove the shell syntax; this command is not run by a shell"
     }
     if ["true", "false"].contains(text) {
-      return "write --flag=\(text): it is no value without `=`"
+      return "use --flag=\(text); a boolean flag takes a value only after `=`"
     }
-    if text.hasSuffix(")") { return "write what the command prints: no shell reads this line" }
+    if text.hasSuffix(")") {
+      return "replace the command substitution with its output; this command is not run by a shell"
+    }
     let isSetting =
       text.hasPrefix("[") || text.contains("=") && text.first?.isUppercase == true
-    return isSetting ? "take away the backslash at the end of the line above" : nil
+    return isSetting ? "remove the backslash at the end of the previous line" : nil
   }
 
   /// The argument as it was meant, where that is certain.

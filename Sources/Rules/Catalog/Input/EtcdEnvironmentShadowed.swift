@@ -2,18 +2,18 @@ import ClusterModel
 import Syntax
 
 struct EtcdEnvironmentShadowed: Rule {
-  private static let unread = Grade.flaw.only("beside a configuration file, which counts alone")
+  private static let unread = Grade.flaw.only("if a config file overrides flags and variables")
 
   static let about = RuleAbout(
     name: "etcd-environment-shadowed", category: .input, grades: [.refused, unread],
-    summary: "etcd is given the same setting by a flag and by a variable.",
+    summary: "An etcd setting is given both as a flag and as an environment variable.",
     rationale: """
-      etcd reads a variable for each of its flags. From 3.4 on it ends at start-up where both are \
-      given, also where they say the same or the variable is empty: a unit that was right for 3.3 no \
-      longer starts after the upgrade, on every member that is upgraded.
+      Every etcd flag has a matching ETCD_* environment variable. etcd 3.4 and later exit at startup \
+      if both are set, even if the values are equal or the variable is empty. A unit that worked \
+      with 3.3 therefore fails on every member that is upgraded.
       """,
     remedy: """
-      Say it once: take the flag away, or give the variable another name than ETCD_ and the flag's.
+      Set it only once. Remove the flag, or rename the variable so that it does not match the flag.
       """,
     sources: [
       "etcd pkg/flags/flag.go verifyEnv; pkg/flags: fatal on conflicting environment variable (3.4)"
@@ -58,11 +58,12 @@ struct EtcdEnvironmentShadowed: Rule {
     let names = marks.map(\.text).uniqued
     let rest = names.count > 3 ? " and \(names.count - 3) more" : ""
     var violation = Violation(
-      "etcd ignores \(names.prefix(3).map { "--\($0)" }.joined(separator: ", "))\(rest): it is "
-        + "given a configuration file, and takes that alone",
+      "etcd ignores \(names.prefix(3).map { "--\($0)" }.joined(separator: ", "))\(rest) because "
+        + "a config file overrides all flags and environment variables",
       at: first.span)
-    violation.related = marks.dropFirst().prefix(8).map { .init("ignored too", at: $0.span) }
-    violation.help = "put them into the file"
+    violation.related = marks.dropFirst().prefix(8).map { .init("also ignored", at: $0.span) }
+    violation.help =
+      "move \(names.count == 1 ? "the setting" : "these settings") to the config file"
     violation.grade = Self.unread
     return [violation]
   }
@@ -99,14 +100,18 @@ struct EtcdEnvironmentShadowed: Rule {
     guard let first = doubles.first else { return [] }
     let names = doubles.prefix(3).map { "--\($0.flag.name)" }.joined(separator: ", ")
     let rest = doubles.count > 3 ? " and \(doubles.count - 3) more" : ""
+    let isSingle = doubles.count == 1
+    let clash =
+      isSingle ? "is also set by an environment variable" : "are also set in the environment"
     var violation = Violation(
-      "\(names)\(rest) "
-        + "\(doubles.count == 1 ? "is given by a variable" : "are given by variables") too: etcd 3.4 "
-        + "and later refuse to start", of: view.title(ofFlagSet: first.set), at: first.place)
+      "\(names)\(rest) \(clash), so etcd 3.4 and later will not start",
+      of: view.title(ofFlagSet: first.set), at: first.place)
     violation.related = doubles.prefix(8).map {
-      .init(doubles.count == 1 ? "the variable" : "--\($0.flag.name)", at: $0.variable.valueSpan)
+      .init(
+        isSingle ? "the environment variable" : "also sets --\($0.flag.name)",
+        at: $0.variable.valueSpan)
     }
-    violation.help = doubles.count == 1 ? "give it once" : "give each once"
+    violation.help = "remove either the flag or the variable\(isSingle ? "" : " for each setting")"
     violation.stops = [invocation]
     violation.fix = fix(doubles)
     return [violation]
@@ -125,10 +130,10 @@ struct EtcdEnvironmentShadowed: Rule {
     guard changes.count == doubles.count, let first = doubles.first else { return nil }
     let title =
       doubles.count > 1
-      ? "give each once, by its variable"
+      ? "remove the duplicate settings"
       : first.variable.text?.isEmpty == true
-        ? "take the empty variable away"
-        : "take --\(first.flag.name) away, the variable says the same"
+        ? "remove the empty variable"
+        : "remove --\(first.flag.name), which has the same value as the variable"
     return Fix(title, safety: .safe, changes)
   }
 }

@@ -4,12 +4,12 @@ import Syntax
 struct FlagPartnerRefused: Rule {
   static let about = RuleAbout(
     name: "flag-partner-refused", category: .input, grades: [.refused],
-    summary: "A program refuses a flag without another one, or beside it.",
+    summary: "A flag is missing a flag that it requires, or conflicts with another flag.",
     rationale: """
-      Some flags mean something only together, and some say the same in two ways. The programs \
-      check that before they do anything else, and end where it is not so.
+      Some flags must be set together, and others are mutually exclusive. Control-plane components \
+      validate these combinations at startup and exit if one is invalid.
       """,
-    remedy: "Give the flag that is missing, or take out one of the two.",
+    remedy: "Add the missing flag, or remove one of the two conflicting flags.",
     sources: [
       "pkg/kubeapiserver/options authentication.go, authorization.go: Validate; 1.20 to 1.34",
       "apiserver pkg/server/options admission.go: overlapped, serving.go: missing filename",
@@ -119,7 +119,7 @@ struct FlagPartnerRefused: Rule {
     _ text: String, help: String, at span: Span, _ invocation: Invocation
   ) -> Violation {
     var violation = Violation(
-      "\(text), so it refuses to start", of: invocation.component.program, at: span)
+      "\(text), so it will not start", of: invocation.component.program, at: span)
     violation.help = help
     violation.stops = [invocation]
     violation.cause = violation.message
@@ -138,11 +138,11 @@ struct FlagPartnerRefused: Rule {
       else { return nil }
       return bond.excludes
         ? fault(
-          "--\(bond.first) beside --\(bond.second)", help: "take one of the two out", at: place,
-          invocation)
+          "--\(bond.first) conflicts with --\(bond.second)",
+          help: "remove either --\(bond.first) or --\(bond.second)", at: place, invocation)
         : fault(
-          "--\(bond.first) without --\(bond.second)",
-          help: "add --\(bond.second), or take --\(bond.first) out", at: place, invocation)
+          "--\(bond.first) is set without --\(bond.second)",
+          help: "add --\(bond.second), or remove --\(bond.first)", at: place, invocation)
     }
     return invocation.component == .apiServer ? broken + doubled(in: invocation, view) : broken
   }
@@ -169,24 +169,31 @@ struct FlagPartnerRefused: Rule {
     let closed = limits.count == 2 && isFair ? limits[0].valueSpan : nil
     let faults: [(Located<String>, String, String)] =
       both.map {
-        ($0, "admission plugin \($0.value) is both enabled and disabled", "take it out of one list")
-      } + again.map { ($0, "--authorization-mode names \($0.value) twice", "name it once") }
+        (
+          $0, "admission plugin \($0.value) is both enabled and disabled",
+          "remove the plugin from --enable-admission-plugins or --disable-admission-plugins"
+        )
+      }
+      + again.map { ($0, "--authorization-mode lists \($0.value) twice", "remove the duplicate") }
       + alike.map {
-        ($0, "--service-cluster-ip-range names two networks of one IP version", "name one of each")
+        (
+          $0, "--service-cluster-ip-range has two CIDRs of the same IP family",
+          "list at most one IPv4 CIDR and one IPv6 CIDR"
+        )
       }
       + foreign.map {
         (
           $0,
-          "the first network of --service-cluster-ip-range is of another IP version than "
+          "the first CIDR in --service-cluster-ip-range is not in the IP family of "
             + "--advertise-address",
-          networks.count > 1 ? "name the other network first" : "take both of one version"
+          networks.count > 1 ? "list the other CIDR first" : "use the same IP family in both flags"
         )
       }
     return faults.map { fault($1, help: $2, at: $0.span, invocation) }
       + [closed].compactMap(\.self).map { place in
         fault(
           "--max-requests-inflight and --max-mutating-requests-inflight are both 0",
-          help: "take both out: 400 and 200 are the defaults", at: place, invocation)
+          help: "remove both flags to use the defaults, 400 and 200", at: place, invocation)
       }
   }
 

@@ -3,16 +3,16 @@ import Syntax
 
 struct FlagUnknown: Rule {
   private static let strange = Grade.warning.only(
-    "it resembles no flag: a changed program may have it")
+    "if etcd ignores the setting, or a custom build may have the flag")
 
   static let about = RuleAbout(
     name: "flag-unknown", category: .input, grades: [.refused, strange],
-    summary: "No release of a program has this flag.",
+    summary: "A flag does not exist in any known version of the component.",
     rationale: """
-      The programs of the control plane end at start-up when they meet a flag that they do not \
-      know. One wrong letter in a template stops the component on every machine.
+      Control-plane components exit at startup on an unknown flag. A single typo in a shared \
+      template takes the component down on every node.
       """,
-    remedy: "Write the flag as `--help` of the program lists it.",
+    remedy: "Check the flag's spelling against the component's `--help`.",
     sources: [
       "spf13/pflag flag.go: unknown flag", "etcd server/etcdmain/config.go",
       "kubernetes cmd/*/app/options, 1.24 to 1.37; etcd server/embed, 3.4 to 3.7",
@@ -34,9 +34,9 @@ struct FlagUnknown: Rule {
     let commands = view.marks.compactMap { mark -> Violation? in
       guard case .misspeltFlag(let program, let meant) = mark.kind else { return nil }
       var violation = Violation(
-        "there is no flag --\(mark.text), so it refuses to start", of: program, at: mark.span)
+        "unknown flag --\(mark.text), so it will not start", of: program, at: mark.span)
       violation.help = "did you mean --\(meant)?"
-      violation.mend("write --\(meant)", safety: .safe, [.replaceText(mark.span, meant)])
+      violation.mend("rename to --\(meant)", safety: .safe, [.replaceText(mark.span, meant)])
       return violation
     }
     let ofKubelets = view.ofKubelets { name, _, _ in
@@ -44,7 +44,7 @@ struct FlagUnknown: Rule {
       guard table[name[...]] == nil,
         let guess = Spelling.meant(by: name, among: table.keys)
       else { return nil }
-      return ("kubelet: there is no flag --\(name)", "did you mean --\(guess)?")
+      return ("kubelet: unknown flag --\(name)", "did you mean --\(guess)?")
     }
     return commands + unknownFlags(in: view) + ignoredVariables(in: view) + ofKubelets
   }
@@ -77,12 +77,10 @@ struct FlagUnknown: Rule {
   }
 
   private func ignored(_ flag: Flag, _ help: String, _ changes: [Change]) -> Violation {
-    var violation = Violation(
-      "etcd ignores this setting, which it does not know, and goes on without it",
-      at: flag.nameSpan)
+    var violation = Violation("etcd ignores this unknown setting", at: flag.nameSpan)
     violation.grade = Self.strange
     violation.help = help
-    violation.mend("write it as etcd has it", safety: .unsafe, changes)
+    violation.mend("correct the setting's name", safety: .unsafe, changes)
     return violation
   }
 
@@ -114,7 +112,7 @@ struct FlagUnknown: Rule {
   /// Those of which the tables have every flag.
   private static func releases(of component: Component) -> String {
     let newest = FlagTable.newest(of: component)
-    return component == .etcd ? "up to \(newest)" : "from \(FlagTable.complete) to \(newest)"
+    return component == .etcd ? "\(newest) or earlier" : "\(FlagTable.complete) to \(newest)"
   }
 
   private func unknownFlags(in view: ClusterView) -> [Violation] {
@@ -132,9 +130,9 @@ struct FlagUnknown: Rule {
     }
     var violation = Violation(
       guess == nil
-        ? "no release \(Self.releases(of: stated.component)) has a flag --\(stated.name), and one that "
-          + "does not know it refuses to start"
-        : "there is no flag --\(stated.name), so it refuses to start",
+        ? "flag --\(stated.name) does not exist in \(Self.releases(of: stated.component)), "
+          + "so those versions will not start"
+        : "unknown flag --\(stated.name), so it will not start",
       of: stated.component.program, at: stated.first.nameSpan)
     violation.related = stated.related
     guard let guess else {
@@ -159,13 +157,13 @@ struct FlagUnknown: Rule {
       if !others.isEmpty, let moves = Self.moves(of: stated, view.cluster) {
         violation.help =
           moves.isEmpty
-          ? "move it below `\(others[0])-arg:`: it is a flag of \(owners)"
-          : "move it there: it is a flag of \(owners)"
-        if !moves.isEmpty { violation.mend("move it to \(owners)", safety: .safe, moves) }
+          ? "move the flag to `\(others[0])-arg:`; it belongs to \(owners)"
+          : "move the flag to \(owners), where it belongs"
+        if !moves.isEmpty { violation.mend("move the flag to \(owners)", safety: .safe, moves) }
       } else if !others.isEmpty {
-        violation.help = "take it out: it is a flag of \(owners)"
+        violation.help = "remove the flag; it belongs to \(owners)"
         violation.mend(
-          "take out --\(stated.name)", safety: .safe,
+          "remove --\(stated.name)", safety: .safe,
           stated.places.map { .removeFlag(flagSet: $0.flagSet, name: stated.name) })
       }
       return violation
@@ -190,6 +188,6 @@ extension ClusterView {
       guard written.hasSuffix(flag.name) else { return nil }
       changes.append(.replaceText(flag.nameSpan, written.dropLast(flag.name.count) + name))
     }
-    return Fix("write --\(name)", safety: .safe, changes)
+    return Fix("rename to --\(name)", safety: .safe, changes)
   }
 }

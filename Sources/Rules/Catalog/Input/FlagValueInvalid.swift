@@ -3,20 +3,20 @@ import Syntax
 
 struct FlagValueInvalid: Rule {
   private static let later = Grade.caution.only(
-    "the version is not known: it may still take the value")
+    "if the version is unknown and may still accept the value")
 
   static let about = RuleAbout(
     name: "flag-value-invalid", category: .input, grades: [.refused, later],
-    summary: "A program refuses the value of one of its flags.",
+    summary: "A component rejects the value of one of its flags.",
     rationale: """
-      A program that cannot read a flag ends at start-up: a duration without a unit, a number with \
-      one, a word where true or false is wanted, an admission plugin or a controller that its release \
-      does not have. The machine's part of the control plane stays down, and what depends on the value \
-      cannot be judged.
+      A component exits at startup if a flag has an invalid value, such as a duration without a \
+      unit, a number with a unit, a boolean other than true or false, or an admission plugin or \
+      controller that its version does not have. The component stays down on that node, and checks \
+      that depend on the value are skipped.
       """,
     remedy: """
-      Durations of Kubernetes components need a unit, 15s or 1m30s; etcd's timings are bare \
-      milliseconds; booleans are true or false; lists of URLs have no blanks.
+      Give Kubernetes durations a unit (15s, 1m30s), and etcd timeouts in milliseconds without a \
+      unit. Use true or false for booleans, and no spaces in URL lists.
       """,
     sources: [
       "Go time.ParseDuration, strconv.ParseBool, strconv.ParseInt with base 0, net/url.Parse",
@@ -80,39 +80,40 @@ struct FlagValueInvalid: Rule {
     guard let value, !value.isEmpty, value.first != "\"" else { return nil }
     if name == "node-labels", let label = KubeletLabels.refused(in: value) {
       return (
-        "kubelet: --node-labels cannot be `\(label)`",
-        "put it on with `kubectl label node`: a kubelet may not give its machine this one"
+        "kubelet: --node-labels sets the restricted label `\(label)`",
+        "set the label with `kubectl label node` instead"
       )
     }
     let kind = FlagTable.kubelet.entries[name[...]].flatMap { FlagKind.of($0.kind) }
     if let kind, !kind.accepts(value) {
-      return ("kubelet: --\(name) cannot be `\(value)`", "write \(kind.wanted)")
+      return ("kubelet: invalid value `\(value)` for --\(name)", "use \(kind.wanted)")
     }
     guard name == "cloud-provider", let release,
       let table = ValueTable.of(name[...], of: "kubelet"),
       table.verdict(on: value[...], in: release) != .taken
     else { return nil }
-    return ("kubelet \(release): --\(name) cannot be `\(value)`", "write external")
+    return ("kubelet \(release): invalid value `\(value)` for --\(name)", "use `external`")
   }
 
   private func violation(
     _ fault: ValueFault, _ flag: Flag, _ index: Int, _ view: ClusterView
   ) -> Violation {
-    let value = fault.text.isEmpty ? "an empty value" : "`\(fault.text)`"
+    let value = fault.text.isEmpty ? "empty value" : "value `\(fault.text)`"
     var violation = Violation(
-      "--\(flag.name) cannot be \(value)\(fault.since), \(fault.effect)",
+      "invalid \(value) for --\(flag.name)\(fault.since), \(fault.effect)",
       of: view.title(ofFlagSet: index), at: fault.span)
-    violation.label = "wanted: \(fault.wanted)"
+    violation.label = "expected \(fault.wanted)"
     violation.flag = flag.name
     violation.help =
       fault.help
       ?? (fault.since.isEmpty
-        ? "write \(fault.wanted)" : FlagTable.advice[flag.name] ?? "take it out")
+        ? "use \(fault.wanted)"
+        : FlagTable.advice[flag.name] ?? "remove the value from --\(flag.name)")
     violation.subject = FlagKind.subject(flagSet: index, name: flag.name)
     violation.grade = fault.isRefused || fault.since.isEmpty ? nil : Self.later
     violation.stops = fault.isRefused ? view.invocations(with: flag.name, of: index) : []
     if let repaired = fault.repaired {
-      violation.help = "write `\(repaired)`"
+      violation.help = "change to `\(repaired)`"
       violation.fix = fix(fault, repaired, flag, index, view)
     }
     return violation
@@ -122,7 +123,7 @@ struct FlagValueInvalid: Rule {
   private func fix(
     _ fault: ValueFault, _ repaired: String, _ flag: Flag, _ index: Int, _ view: ClusterView
   ) -> Fix? {
-    let title = "write `\(repaired)`"
+    let title = "change to `\(repaired)`"
     if fault.text == flag.text {
       return Fix(title, safety: .safe, [.setFlag(flagSet: index, name: flag.name, value: repaired)])
     }

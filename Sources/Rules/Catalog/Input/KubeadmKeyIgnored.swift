@@ -5,13 +5,14 @@ struct KubeadmKeyIgnored: Rule {
   static let about = RuleAbout(
     name: "kubeadm-key-ignored", category: .input,
     grades: [.flaw],
-    summary: "kubeadm does not know a key, and goes on without it.",
+    summary: "kubeadm ignores an unknown key in its configuration.",
     rationale: """
-      kubeadm warns of a key that is misspelt or stands in another place than its own, and installs \
-      the cluster without what it says.
+      kubeadm only warns about a misspelled or misplaced key, and then installs the cluster without \
+      that setting.
       """,
-    remedy:
-      "Write the key as `kubeadm config print init-defaults` has it, or run `kubeadm config validate`.",
+    remedy: """
+      Compare the key with `kubeadm config print init-defaults`, or run `kubeadm config validate`.
+      """,
     sources: [
       "kubernetes cmd/kubeadm/app/util/config/strict", "kubeadm config API, v1beta1 to v1beta4",
     ],
@@ -36,7 +37,7 @@ struct KubeadmKeyIgnored: Rule {
       if let last = all.last, last.help == violation.help, violation.fixes.isEmpty,
         last.span.file == violation.span.file
       {
-        all[all.count - 1].related.append(.init("nor this", at: mark.span))
+        all[all.count - 1].related.append(.init("also ignored", at: mark.span))
       } else {
         all.append(violation)
       }
@@ -46,42 +47,43 @@ struct KubeadmKeyIgnored: Rule {
 
   /// Where kubeadm has what some of the keys say that it never had.
   private static let instead = [
-    "labels": "write it as `node-labels` in kubeletExtraArgs",
-    "replicas": "run `kubeadm join --control-plane` on each further machine",
-    "controlPlaneReplicas": "run `kubeadm join --control-plane` on each further machine",
-    "uploadCerts": "run `kubeadm init --upload-certs`: it is a flag alone",
-    "cgroupDriver": "it belongs to a KubeletConfiguration",
-    "loadBalancer": "name its address in controlPlaneEndpoint",
+    "labels": "set `node-labels` in kubeletExtraArgs instead",
+    "replicas": "run `kubeadm join --control-plane` on each additional node instead",
+    "controlPlaneReplicas": "run `kubeadm join --control-plane` on each additional node instead",
+    "uploadCerts": "run `kubeadm init --upload-certs` instead; there is no config key for it",
+    "cgroupDriver": "move the key to a KubeletConfiguration",
+    "loadBalancer": "set controlPlaneEndpoint to the load balancer's address instead",
   ]
 
   private func violation(_ mark: TextMark) -> Violation? {
     var violation = Violation(
-      "kubeadm ignores `\(mark.text)`, which it does not know here", at: mark.span)
+      "kubeadm ignores the unknown key `\(mark.text)`", at: mark.span)
     switch mark.kind {
     case .ignoredPatch(let version):
       violation = Violation(
-        "kind leaves this patch out: it makes a configuration of \(version)", at: mark.span)
-      violation.help = "write \(version), or no version"
+        "kind skips this patch because it generates a \(version) config", at: mark.span)
+      violation.help = "change the patch's version to \(version), or omit the version"
     case .keyOfOtherVersion(let since):
       violation.help =
-        since.map { "it came with \($0)" } ?? "take it out: it went with this version"
+        since.map { "use config version \($0) or later, which added this key" }
+        ?? "remove the key; this config version no longer has it"
     case .ignoredKey(let meant, let isThere):
       guard let first = meant.first else {
         violation.help =
           Self.instead[mark.text]
-          ?? "take it out: `kubeadm config print init-defaults` shows what it knows"
+          ?? "remove the key; `kubeadm config print init-defaults` shows valid keys"
         return violation
       }
       if first.hasSuffix(".\(mark.text)") {
         let places = meant.map { $0.dropLast(mark.text.count + 1) }
-        violation.help = "it belongs to \(places.joined(separator: " or "))"
+        violation.help = "move the key to \(places.joined(separator: " or "))"
       } else if first.contains(".") {
-        violation.help = "it is \(first) now"
+        violation.help = "use \(first), which replaced this key"
       } else if isThere {
-        violation.help = "\(first) stands beside it already: take this out"
+        violation.help = "remove the key; \(first) is already set"
       } else {
         violation.help = "did you mean \(first)?"
-        violation.mend("write \(first)", safety: .safe, [.replaceText(mark.span, first)])
+        violation.mend("rename to \(first)", safety: .safe, [.replaceText(mark.span, first)])
       }
     default: return nil
     }

@@ -4,12 +4,14 @@ import Syntax
 struct KubeadmValueRefused: Rule {
   static let about = RuleAbout(
     name: "kubeadm-value-refused", category: .input, grades: [.refused],
-    summary: "kubeadm refuses a value of its configuration.",
+    summary: "kubeadm rejects a value in its configuration.",
     rationale: """
-      kubeadm looks at endpoints and addresses before it does anything, and ends where one is of \
-      another form: no machine is installed, joined or upgraded with this file.
+      kubeadm validates endpoints, addresses and other values first, and exits if one is malformed. \
+      The file cannot be used to initialize, join or upgrade a node.
       """,
-    remedy: "Write it in the form that the finding names; `kubeadm config validate` looks at all.",
+    remedy: """
+      Use the format given in the finding, then run `kubeadm config validate` to check the whole file.
+      """,
     sources: ["kubernetes cmd/kubeadm/app/apis/kubeadm/validation/validation.go"],
     examples: [
       .bad(
@@ -53,7 +55,7 @@ struct KubeadmValueRefused: Rule {
       if let (help, text) = Self.repair(fault, mark.text) {
         violation.help = help
         violation.fix = text.map {
-          Fix("write \($0)", safety: .safe, [.replaceText(mark.span, $0)])
+          Fix("change to \($0)", safety: .safe, [.replaceText(mark.span, $0)])
         }
       }
       return violation
@@ -65,7 +67,7 @@ struct KubeadmValueRefused: Rule {
     guard let table = ValueTable.of("featureGates", of: "kubeadm") else { return nil }
     func refused(_ release: String, _ when: String) -> Violation {
       Violation(
-        "kubeadm\(release) has no feature gate `\(mark.text)`\(when), so it refuses the file",
+        "kubeadm\(release) rejects the unknown feature gate `\(mark.text)`\(when)",
         at: mark.span)
     }
     switch table.verdict(on: mark.text[...], in: release) {
@@ -73,31 +75,31 @@ struct KubeadmValueRefused: Rule {
     case .unknown:
       var violation = refused("", "")
       if let name = table.nearest(to: mark.text) {
-        violation.mend("write \(name)", safety: .safe, [.replaceText(mark.span, name)])
+        violation.mend("rename to \(name)", safety: .safe, [.replaceText(mark.span, name)])
       } else {
-        violation.help = "gates of the cluster's programs stand in their extraArgs: feature-gates"
+        violation.help = "set Kubernetes feature gates with `feature-gates` in extraArgs"
       }
       return violation
     case .since(let first):
       guard let release, release.minor + 1 < first.minor else { return nil }
-      return refused(" \(release)", " yet (there from \(first) on)")
+      return refused(" \(release)", " (added in \(first))")
     case .until(let gone):
       guard let release else { return nil }
-      var violation = refused(" \(release)", " any more (gone since \(gone))")
-      violation.help = "take it out"
+      var violation = refused(" \(release)", " (removed in \(gone))")
+      violation.help = "remove the gate from featureGates"
       return violation
     }
   }
 
   private static func message(_ fault: RefusedValue, _ text: String) -> String {
     switch fault {
-    case .endpoint: "kubeadm refuses `\(text)`: an endpoint is a host and a port"
-    case .noAddress: "kubeadm refuses `\(text)`: only an address will do here, and no name"
-    case .noScheme: "kubeadm refuses `\(text)`: an endpoint of etcd is a URL"
-    case .noPort: "no API server reaches `\(text)`: it has no port"
-    case .noEndpoints: "no endpoint of the external etcd is named: no API server starts"
-    case .form(.shorterPeriod): "the kubelet refuses `\(text)`: \(wanted(.shorterPeriod))"
-    case .form(let form): "kubeadm refuses `\(text)`: \(wanted(form))"
+    case .endpoint: "kubeadm rejects `\(text)`: expected host or host:port"
+    case .noAddress: "kubeadm rejects `\(text)`: expected an IP address, not a hostname"
+    case .noScheme: "kubeadm rejects `\(text)`: an etcd endpoint must be a URL"
+    case .noPort: "etcd endpoint `\(text)` has no port, so API servers cannot connect to it"
+    case .noEndpoints: "external etcd has no endpoints, so kube-apiserver will not start"
+    case .form(.shorterPeriod): "the kubelet rejects `\(text)`: \(wanted(.shorterPeriod))"
+    case .form(let form): "kubeadm rejects `\(text)`: \(wanted(form))"
     }
   }
 
@@ -105,53 +107,54 @@ struct KubeadmValueRefused: Rule {
     switch fault {
     case .endpoint(hasScheme: true):
       let parts = text.split(separator: "/", omittingEmptySubsequences: true)
-      return ("leave the scheme out", parts.count == 2 ? String(parts[1]) : nil)
-    case .endpoint(hasScheme: false): return ("write it in lower case, with a port from 1 on", nil)
-    case .noAddress: return ("write the machine's address", nil)
-    case .noScheme: return ("put https:// in front", "https://\(text)")
-    case .noPort: return ("put the port behind it, as :2379", nil)
-    case .noEndpoints: return ("list the client URL of every member", nil)
-    case .form(.version): return ("name a release, or a label such as stable-1.34", nil)
-    case .form(.number): return ("leave the quotes out", nil)
+      return ("remove the URL scheme", parts.count == 2 ? String(parts[1]) : nil)
+    case .endpoint(hasScheme: false):
+      return ("use a lowercase hostname and a port from 1 to 65535", nil)
+    case .noAddress: return ("use the node's IP address", nil)
+    case .noScheme: return ("add the https:// prefix", "https://\(text)")
+    case .noPort: return ("add the client port, usually :2379", nil)
+    case .noEndpoints: return ("list every member's client URL in etcd.external.endpoints", nil)
+    case .form(.version): return ("use a full version, or a label such as stable-1.34", nil)
+    case .form(.number): return ("remove the quotes", nil)
     case .form: return nil
     }
   }
 
   private static func wanted(_ form: RefusedValue.Form) -> String {
     switch form {
-    case .version: "a version has three numbers, as v1.34.3"
-    case .number: "a number is wanted, without quotes"
-    case .list: "a list is wanted"
-    case .mapping: "a mapping of names and values is wanted"
-    case .truth: "true or false is wanted, without quotes"
-    case .text: "a text is wanted"
-    case .pullPolicy: "it knows Always, IfNotPresent and Never"
-    case .trust: "it wants caCertHashes, or unsafeSkipCAVerification: true"
-    case .oneDiscovery: "it takes one way of discovery, and another stands beside it"
-    case .shorterPeriod: "critical pods get a part of shutdownGracePeriod, and no more"
-    case .domain: "a name has only a-z, 0-9, - and ., and begins and ends with one of the first two"
-    case .algorithm: "it knows RSA-2048, RSA-3072, RSA-4096, ECDSA-P256 and ECDSA-P384"
-    case .reachable: "it is the machine's own, and the others have to reach it"
-    case .argumentMap: "up to v1beta3 these are a mapping of names and values"
-    case .argumentList: "from v1beta4 on these are a list of name and value"
-    case .token: "a token has six and sixteen of a-z and 0-9, as abcdef.0123456789abcdef"
-    case .key: "it has 64 hexadecimal digits, as `kubeadm certs certificate-key` prints them"
-    case .taint: "a taint has keys of its own: key, value and effect"
-    case .duration: "a duration has a unit, as 5m0s"
-    case .absolutePath: "a path begins with a slash here"
-    case .network:
-      "a network is an address and its length, as 10.244.0.0/16; two are of IPv4 and IPv6"
-    case .serviceNetwork: "Services want a network of 16 to 1,048,576 addresses, as 10.96.0.0/12"
+    case .version: "expected a three-part version, such as v1.34.3"
+    case .number: "expected an unquoted number"
+    case .list: "expected a list"
+    case .mapping: "expected a mapping"
+    case .truth: "expected true or false, unquoted"
+    case .text: "expected a string"
+    case .pullPolicy: "expected Always, IfNotPresent or Never"
+    case .trust: "set caCertHashes, or set unsafeSkipCAVerification to true"
+    case .oneDiscovery: "only one discovery method can be set"
+    case .shorterPeriod: "the period for critical pods cannot exceed shutdownGracePeriod"
+    case .domain: "expected a DNS name (a-z, 0-9, `-` and `.`) that starts and ends with a-z or 0-9"
+    case .algorithm: "expected RSA-2048, RSA-3072, RSA-4096, ECDSA-P256 or ECDSA-P384"
+    case .reachable: "expected an address of this node that other nodes can reach"
+    case .argumentMap: "v1beta3 and earlier expect a mapping of flag names to values"
+    case .argumentList: "v1beta4 and later expect a list of `name` and `value` pairs"
+    case .token: "expected a token of the form [a-z0-9]{6}.[a-z0-9]{16}"
+    case .key: "expected 64 hexadecimal digits, as printed by `kubeadm certs certificate-key`"
+    case .taint: "a taint must be a mapping with `key`, `value` and `effect`"
+    case .duration: "expected a duration with a unit, such as 5m0s"
+    case .absolutePath: "expected an absolute path"
+    case .network: "expected a CIDR such as 10.244.0.0/16, or one IPv4 and one IPv6 CIDR"
+    case .serviceNetwork:
+      "the Service subnet must have 16 to 1,048,576 addresses, such as 10.96.0.0/12"
     case .subjectName:
-      "a name in a certificate has neither scheme nor port, and only a-z, 0-9, - and ."
-    case .port: "a port is a number up to 65535"
+      "a certificate SAN allows only a-z, 0-9, `-` and `.`, with no scheme or port"
+    case .port: "expected a port number no higher than 65535"
     case .repository:
-      "a repository of images has no scheme, and neither capitals nor a tag, as registry.lan/k8s"
+      "expected a lowercase image repository with no scheme or tag, such as registry.lan/k8s"
     case .podNetwork:
-      "pods want a network of IPv4 from /8 to /24, or of IPv6 from /48 to /64: each node gets a part"
-    case .usage: "a token is for signing and authentication"
-    case .tokenGroup: "a token's groups begin with system:bootstrappers:"
-    case .oneURL: "these are two URLs in one: a dash is missing before the second"
+      "the pod subnet must be /8 to /24 (IPv4) or /48 to /64 (IPv6) so that each node gets a range"
+    case .usage: "the valid token usages are signing and authentication"
+    case .tokenGroup: "token groups must begin with `system:bootstrappers:`"
+    case .oneURL: "this list item holds two URLs because the dash before the second is missing"
     }
   }
 }

@@ -4,13 +4,13 @@ struct ManifestCopyRead: Rule {
   static let about = RuleAbout(
     name: "manifest-copy-read", category: .input,
     grades: [.flaw],
-    summary: "A copy of a static pod's manifest stands in the folder that the kubelet reads.",
+    summary: "The kubelet's manifest directory contains a copy of a static pod manifest.",
     rationale: """
-      The kubelet runs every file of its manifest folder that does not begin with a dot, whatever \
-      its ending. Of two pods with one name it keeps one: after the next change the old copy may be \
-      what runs, and nothing says so.
+      The kubelet loads every file in its manifest directory whose name does not begin with a dot, \
+      regardless of the extension. If two files define the same pod, it runs only one of them, so \
+      after your next edit it may silently run the old copy.
       """,
-    remedy: "Keep copies elsewhere, as in /etc/kubernetes/backup.",
+    remedy: "Keep backups in another directory, such as /etc/kubernetes/backup.",
     sources: [
       "kubernetes.io: Create static Pods", "kubernetes/kubernetes#136962",
       "kubernetes/kubeadm#2823",
@@ -42,8 +42,9 @@ struct ManifestCopyRead: Rule {
   func violations(in view: ClusterView) -> [Violation] {
     view.marks.filter { $0.kind == .manifestCopy }.map {
       var violation = Violation(
-        "the kubelet reads \($0.text) beside this file too, and may run it instead", at: $0.span)
-      violation.help = "move \($0.text) out of the folder"
+        "the kubelet also loads \($0.text), and may run that copy instead of this manifest",
+        at: $0.span)
+      violation.help = "move \($0.text) out of the manifest directory"
       return violation
     }
   }

@@ -2,18 +2,19 @@ import ClusterModel
 import Syntax
 
 struct PlaceholderLeft: Rule {
-  private static let runnable = Grade.warning.only("in a unit or manifest named one by one")
+  private static let runnable = Grade.warning.only(
+    "in a unit or manifest named on the command line")
 
   static let about = RuleAbout(
     name: "placeholder-left", category: .input,
     grades: [Grade(lab: .note, standard: .note, prod: .warning), runnable],
-    summary: "A value is still to be filled in.",
+    summary: "A placeholder has not been replaced with a real value.",
     rationale: """
-      A value such as $(ADDRESS), <address> or one from the documentation networks says nothing of \
-      the cluster: what depends on it is not judged. A unit or manifest that reaches a machine so \
-      fails there.
+      A value such as $(ADDRESS), <address> or an IP address reserved for documentation does not \
+      describe a real cluster. Checks that need the missing value are skipped, and a unit or \
+      manifest fails if it is deployed with the placeholder.
       """,
-    remedy: "Fill the value in, or render the template first and check the result.",
+    remedy: "Replace the placeholder, or render the template and check the result.",
     sources: ["RFC 5737 and RFC 3849: addresses for documentation"],
     examples: [
       .bad(
@@ -43,20 +44,21 @@ struct PlaceholderLeft: Rule {
     return Dictionary(grouping: marks, by: \.span.file).values.compactMap { marks in
       guard let first = marks.first else { return nil }
       let others = Set(marks.map(\.span)).count - 1
-      let more = others == 0 ? "" : ", and \(others) more"
+      let more = others == 0 ? "" : " (and \(others) more)"
       // A documentation address is a value, and is judged as one.
       let isAddress = marks.allSatisfy { Self.isAddress($0.text) }
       var violation = Violation(
         isAddress
-          ? "an address is left to be filled in\(more): this one is kept for documentation"
-          : "a value is left to be filled in\(more): what depends on it is not judged",
+          ? "this address\(more) is reserved for documentation and looks like a placeholder"
+          : "unresolved placeholder\(more), so checks that need the real value are skipped",
         at: first.span)
-      violation.label = "still a placeholder"
+      violation.label = "placeholder"
       violation.related = marks.map(\.span).uniqued.dropFirst().map {
         .init("another placeholder", at: $0)
       }
       violation.help =
-        isAddress ? "put the real one in" : "fill it in, or render the template first"
+        isAddress
+        ? "use the real address" : "replace the placeholder, or render the template first"
       violation.grade =
         first.isInRunnable && view.namedFiles.contains(first.span.file)
         ? Self.runnable : nil

@@ -6,11 +6,14 @@ struct UnitCommandEndsEarly: Rule {
     name: "unit-command-ends-early", category: .input, grades: [.refused],
     summary: "A command in a systemd unit ends before its last line.",
     rationale: """
-      systemd continues a line that ends in a backslash. Where a blank stands behind it, or where it \
-      is forgotten, the line ends there: the flags below are taken for unknown settings and ignored. \
-      The program starts without its certificates, endpoints or timings, or not at all.
+      systemd continues a line only if it ends in a backslash. If the backslash is missing or is \
+      followed by whitespace, the command ends there, and the flags below it are ignored as unknown \
+      unit settings. The component starts without its certificates, endpoints or timeouts, or fails \
+      to start.
       """,
-    remedy: "End each continued line with a backslash; `systemd-analyze verify` shows the rest.",
+    remedy: """
+      End each continued line with a backslash, then run `systemd-analyze verify` to check the unit.
+      """,
     sources: ["systemd.syntax(7): line continuation"],
     examples: [
       .bad(unit(#"⟦\ ⟧"#), file: "kube-scheduler.service", fixed: unit(#"\"#)),
@@ -43,9 +46,9 @@ struct UnitCommandEndsEarly: Rule {
       var violation = view.violation(
         command,
         isForgotten
-          ? "with this line, which has no backslash" : "at this blank behind the backslash",
-        others: "here too")
-      violation.label = isForgotten ? "no backslash follows" : "nothing may stand behind it"
+          ? "at this line, which has no backslash" : "at the space after this backslash",
+        others: "also here")
+      violation.label = isForgotten ? "missing backslash" : "trailing whitespace"
       violation.help = "end each continued line with a backslash"
       let changes = marks.map { mark in
         if let remark = Self.remark(before: mark, view) {
@@ -54,7 +57,7 @@ struct UnitCommandEndsEarly: Rule {
         return Change.replaceText(
           mark.span, Self.isForgotten(mark) ? mark.text + #" \"# : #"\"#)
       }
-      violation.mend("continue the lines", safety: .safe, changes)
+      violation.mend("fix the line continuations", safety: .safe, changes)
       return violation
     }
   }

@@ -4,14 +4,17 @@ import Syntax
 struct UnitDoubledBackslash: Rule {
   static let about = RuleAbout(
     name: "unit-doubled-backslash", category: .input, grades: [.refused],
-    summary: "A command in a systemd unit is cut off by doubled backslashes.",
+    summary: "A double backslash cuts off a command in a systemd unit.",
     rationale: """
-      systemd continues a line that ends in one backslash; two are a backslash, and the line ends. \
-      The flags on the lines that follow are taken for unknown settings and ignored: the program \
-      starts without its certificates, endpoints or timings, or not at all. They are often left \
-      behind by a here-document that was quoted.
+      systemd continues a line that ends in a single backslash. A double backslash is a literal \
+      backslash, so the command ends there, and the flags below it are ignored as unknown unit \
+      settings. The component starts without its certificates, endpoints or timeouts, or fails to \
+      start. A common cause is writing the unit from a quoted here-document.
       """,
-    remedy: "End each continued line with one backslash; `systemd-analyze verify` shows the rest.",
+    remedy: """
+      End each continued line with a single backslash, then run `systemd-analyze verify` to check \
+      the unit.
+      """,
     sources: ["systemd.syntax(7): line continuation"],
     examples: [
       .bad(
@@ -28,11 +31,11 @@ struct UnitDoubledBackslash: Rule {
 
   func violations(in view: ClusterView) -> [Violation] {
     view.commandBreaks([.doubledBackslash]).map { command in
-      var violation = view.violation(command, "at this doubled backslash", others: "another one")
-      violation.label = "one backslash continues a line"
-      violation.help = "end each continued line with one backslash"
+      var violation = view.violation(command, "at this double backslash", others: "also here")
+      violation.label = "does not continue the line"
+      violation.help = "end each continued line with a single backslash"
       violation.mend(
-        "make them single backslashes", safety: .safe,
+        "use single backslashes", safety: .safe,
         command.marks.map { .replaceText($0.span, #"\"#) })
       return violation
     }

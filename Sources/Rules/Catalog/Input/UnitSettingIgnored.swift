@@ -2,18 +2,17 @@ import ClusterModel
 import Syntax
 
 struct UnitSettingIgnored: Rule {
-  private static let loss = Grade.refused.only("variables for its program go with it")
+  private static let loss = Grade.refused.only("if the component loses environment variables")
 
   static let about = RuleAbout(
     name: "unit-setting-ignored", category: .input, grades: [.flaw, loss],
-    summary:
-      "systemd, keepalived, haproxy or kOps leaves out a line that the control plane is run with.",
+    summary: "systemd, keepalived, HAProxy or kOps ignores or rejects a line of its config.",
     rationale: """
-      systemd notes in its journal what it does not know, and goes on without it. The program runs, and \
-      nobody sees that it is not started again after its first end, not started at all after a reboot, or \
-      that its variables are not set.
+      systemd logs an unknown setting to the journal and continues without it. The component runs, \
+      so it is easy to miss that it will not restart after a crash, will not start after a reboot, \
+      or lacks its environment variables.
       """,
-    remedy: "Write it as systemd has it; `systemd-analyze verify` names each such line.",
+    remedy: "Correct the line. For a systemd unit, `systemd-analyze verify` lists all such lines.",
     sources: ["systemd src/shared/conf-parser.c: Unknown key, Missing '='"],
     examples: [
       .bad(unit("⟦Restart: always⟧"), file: "kube-scheduler.service"),
@@ -41,7 +40,9 @@ struct UnitSettingIgnored: Rule {
       var violation = Violation(why, at: mark.span)
       violation.grade = losesFlags ? Self.loss : nil
       if view.file(mark.span.file)?.bytes.count == Int(mark.span.end), mark.text.count == 1 {
-        violation.mend("end the line", safety: .safe, [.replaceText(mark.span, mark.text + "\n")])
+        violation.mend(
+          "add a newline at the end of the file", safety: .safe,
+          [.replaceText(mark.span, mark.text + "\n")])
       }
       return violation
     }

@@ -5,13 +5,13 @@ struct ExpiredSuppression: Rule {
   static let about = RuleAbout(
     name: "expired-suppression", category: .suppression,
     grades: [.flaw],
-    summary: "A finding was accepted until a day that has passed.",
+    summary: "A suppression is past its `until=` date.",
     rationale: """
-      Whoever wrote the day meant the weakness to be gone by then. The finding is reported again; \
-      until somebody decides anew, the comment says something that is no longer true.
+      The date was a deadline for fixing the problem. After that date the finding is reported again, \
+      and the comment no longer has any effect.
       """,
-    remedy: "Mend the finding and take the comment out, or agree on another day.",
-    sources: ["haplan's own: `# haplan: ignore[rule] until=2027-01-31 reason`"],
+    remedy: "Fix the finding and remove the comment, or extend `until=`.",
+    sources: ["haplan suppression syntax: `# haplan: ignore[rule] until=2027-01-31 reason`"],
     examples: [
       .bad(
         ExampleCluster.spec(

@@ -5,22 +5,23 @@ struct UnusedSuppression: Rule {
   static let about = RuleAbout(
     name: "unused-suppression", category: .suppression,
     grades: [Grade(lab: .note, standard: .note, prod: .note)],
-    summary: "A comment accepts findings that are not there.",
+    summary: "A suppression does not match any finding.",
     rationale: """
-      A comment that outlives its finding hides the next one of the same rule at the same place, and \
-      tells readers of a weakness that is mended. One that misspells a rule accepts nothing.
+      A leftover suppression hides the next finding of the same rule in the same place, and points \
+      readers to a problem that is already fixed. A suppression with a misspelled rule name has no \
+      effect.
       """,
-    remedy: "Take the comment out, or correct the rule's name.",
+    remedy: "Remove the comment, or correct the rule name.",
     sources: ["ruff, rule RUF100; ESLint, --report-unused-disable-directives"],
     examples: [
       .bad(
         ExampleCluster.spec(
-          "controlPlane:", "  ⟦# haplan: ignore[etcd-two-members] the third comes in May⟧",
+          "controlPlane:", "  ⟦# haplan: ignore[etcd-two-members] third node due in May⟧",
           "  count: 3", "etcd: stacked"),
         fixed: ExampleCluster.spec("controlPlane:", "  count: 3", "etcd: stacked")),
       .good(
         ExampleCluster.spec(
-          "controlPlane:", "  # haplan: ignore[etcd-two-members] the third comes in May",
+          "controlPlane:", "  # haplan: ignore[etcd-two-members] third node due in May",
           "  count: 2", "etcd: stacked")),
     ])
 

@@ -2,19 +2,19 @@ import ClusterModel
 import Syntax
 
 struct ConfigurationVersionRefused: Rule {
-  private static let system = Grade.flaw.only("a release of Talos, which may be another by now")
+  private static let system = Grade.flaw.only("for Talos, which may have been upgraded since")
 
   static let about = RuleAbout(
     name: "configuration-version-refused", category: .version, grades: [.refused, system],
-    summary: "The stated version of a program does not read this version of its configuration.",
+    summary: "A config file has an API version that the component's version does not support.",
     rationale: """
-      Programs read a few versions of their configuration files, and drop the oldest with a release. \
-      They refuse the file then: kubeadm installs and upgrades nothing, an API server or a scheduler \
-      does not start.
+      Each component supports only a few API versions of its config files, and new releases drop the \
+      oldest. With an unsupported version, kubeadm cannot install or upgrade the cluster, and \
+      kube-apiserver or kube-scheduler will not start.
       """,
     remedy: """
-      Write the file in a version that the release reads. For kubeadm's own, `kubeadm config migrate` \
-      does it, of a release that still reads the old one.
+      Convert the file to a supported API version. For a kubeadm config, run `kubeadm config \
+      migrate` with a kubeadm release that still supports the old version.
       """,
     sources: [
       "kubernetes/kubernetes#114540, #136016 (kubeadm v1beta2, v1beta3)",
@@ -108,9 +108,9 @@ struct ConfigurationVersionRefused: Rule {
       guard let reader = Self.readers[isOfKind ? words[1] : parts[0]],
         let (when, help) = Self.refusal(of: name, by: reader, in: release)
       else { return nil }
-      let title = isOfKind ? "\(name) of \(words[1])" : words[0]
+      let title = isOfKind ? "\(words[1]) \(name)" : words[0]
       let program = reader.program + (when.isEmpty ? "" : release.map { " \($0)" } ?? "")
-      var violation = Violation("\(program) does not read \(title)\(when)", at: mark.span)
+      var violation = Violation("\(program) does not support \(title)\(when)", at: mark.span)
       (violation.help, violation.cause) = (help, title)
       violation.stops = view.invocations(reading: mark.span.file)
       return violation
@@ -127,7 +127,7 @@ struct ConfigurationVersionRefused: Rule {
     else { return nil }
     let isNew = lifetime.state(in: release) == .gone
     var violation = Violation(
-      "Talos \(version) refuses Kubernetes \(release), which is too \(isNew ? "new" : "old") for it",
+      "Kubernetes \(release) is too \(isNew ? "new" : "old") for Talos \(version)",
       at: place)
     violation.help = "upgrade \(isNew ? "Talos" : "Kubernetes") first"
     violation.grade = system
@@ -139,7 +139,7 @@ struct ConfigurationVersionRefused: Rule {
     of name: String, by reader: Reader, in release: Release?
   ) -> (when: String, help: String)? {
     let newest = reader.newest(in: release ?? FlagTable.newest(of: .apiServer))
-    let writeAnew = "write it as \(newest ?? "another version")"
+    let writeAnew = "convert the config to \(newest ?? "a supported version")"
     guard let lifetime = reader.versions.first(where: { $0.name == name })?.lifetime else {
       return ("", writeAnew)
     }
@@ -153,10 +153,10 @@ struct ConfigurationVersionRefused: Rule {
       return (" yet", writeAnew)
     case .gone:
       if name == "v1", reader.newest(in: release) == "v2" {
-        return (" any more", "use a plugin of v2, or add KMSv1=true to --feature-gates")
+        return (" anymore", "use a KMS v2 plugin, or add KMSv1=true to --feature-gates")
       }
       return (
-        " any more", reader.program == "kubeadm" ? migration(of: name, reader, release) : writeAnew
+        " anymore", reader.program == "kubeadm" ? migration(of: name, reader, release) : writeAnew
       )
     }
   }
@@ -173,6 +173,6 @@ struct ConfigurationVersionRefused: Rule {
       guard let newest = reader.newest(in: last), newest != name else { break }
       name = newest
     }
-    return "`kubeadm config migrate` of \(programs.joined(separator: ", then of ")) writes it anew"
+    return "run `kubeadm config migrate` with kubeadm \(programs.joined(separator: ", then with "))"
   }
 }

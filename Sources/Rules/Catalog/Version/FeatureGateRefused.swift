@@ -2,17 +2,17 @@ import ClusterModel
 import Syntax
 
 struct FeatureGateRefused: Rule {
-  private static let later = Grade.caution.only("the version is not known")
+  private static let later = Grade.caution.only("if the Kubernetes version is unknown")
 
   static let about = RuleAbout(
     name: "feature-gate-refused", category: .version, grades: [.refused, later],
-    summary: "The stated version refuses a feature gate, or the value of one.",
+    summary: "The cluster's Kubernetes version rejects a feature gate or its value.",
     rationale: """
-      A feature that has become part of Kubernetes keeps its gate for some releases, locked to one \
-      value, and then loses it. The programs end at start-up when they are given a gate that they \
-      do not know, or another value for a locked one: on every master that is upgraded.
+      After a feature graduates, its gate is locked to one value for a few releases and then \
+      removed. Components exit at startup if a gate is unknown or if a locked gate is set to another \
+      value, so they fail on every control-plane node that is upgraded.
       """,
-    remedy: "Take the gate out of --feature-gates.",
+    remedy: "Remove the gate from --feature-gates.",
     sources: [
       "component-base featuregate: unrecognized feature gate, cannot set feature gate",
       "kubernetes pkg/features, 1.24 to 1.37",
@@ -61,12 +61,12 @@ struct FeatureGateRefused: Rule {
     if fault.isCertain { violation.stops = view.invocations(with: flag.name, of: index) }
     if fault.isCertain, fault.help == nil {
       violation.mend(
-        "take out \(item.value)", safety: .safe, view.changes(item, to: nil, of: flag, in: index))
+        "remove \(item.value)", safety: .safe, view.changes(item, to: nil, of: flag, in: index))
     }
     return violation
   }
 
-  private static let takeOut = "take it out"
+  private static let takeOut = "remove the feature gate"
 
   /// What is wrong with a gate, as it follows the program's name, and what helps if not to take it out.
   private func fault(
@@ -78,8 +78,8 @@ struct FeatureGateRefused: Rule {
     if GoBool.parse(value.filter { $0 != " " }) == nil {
       let isLong = value.contains("=")
       return (
-        "takes \(name) as true or false, not `\(value)`, and refuses to start",
-        isLong ? "separate gates with commas" : "write \(name)=true", true
+        "will not start: feature gate \(name) must be true or false, not `\(value)`",
+        isLong ? "separate feature gates with commas" : "use \(name)=true or \(name)=false", true
       )
     }
     guard let lifetime = GateTable.known[name] else {
@@ -87,24 +87,25 @@ struct FeatureGateRefused: Rule {
       // Gates that went before the table begins are not all in it.
       guard release.map({ $0 >= GateTable.oldest }) ?? false || guess != nil else { return nil }
       let help = guess.map { "did you mean \($0)?" }
-      return ("knows no feature gate \(name) and refuses to start", help, release != nil)
+      return ("will not start: unknown feature gate \(name)", help, release != nil)
     }
     guard let release else {
       return lifetime.gone.map {
-        ("\($0) and later know no feature gate \(name) and refuse to start", nil, false)
+        ("\($0) and later will not start: feature gate \(name) was removed", nil, false)
       }
     }
     switch lifetime.state(in: release) {
     case .gone:
-      return ("has no feature gate \(name) any more and refuses to start", nil, true)
+      return ("will not start: feature gate \(name) was removed", nil, true)
     case .notYet:
-      return ("does not know the feature gate \(name) yet and refuses to start", nil, true)
+      return ("will not start: feature gate \(name) requires a later version", nil, true)
     case .known:
       guard let only = GateTable.onlyValue[name], only.lifetime.state(in: release) == .known,
         GoBool.parse(String(value)) != GoBool.parse(String(only.value))
       else { return nil }
       return (
-        "takes \(name) as \(only.value) alone and refuses to start with \(value)", nil, true
+        "will not start: feature gate \(name) is locked to \(only.value) but set to \(value)", nil,
+        true
       )
     }
   }

@@ -3,17 +3,17 @@ import Syntax
 
 struct FlagNotInVersion: Rule {
   private static let later = Grade.caution.only(
-    "the version is not known: it may still have the flag")
+    "if the version is unknown and may still have the flag")
 
   static let about = RuleAbout(
     name: "flag-not-in-version", category: .version, grades: [.refused, later],
-    summary: "The stated version of a program does not have this flag.",
+    summary: "A flag does not exist in the component's version.",
     rationale: """
-      A program ends at start-up when it meets a flag that its release no longer has, or does not \
-      have yet. The same template goes to all masters, so that an upgrade stops the component on \
-      every one of them.
+      A component exits at startup on a flag that was removed from its version or was added in a \
+      later one. Control-plane nodes usually share a template, so an upgrade takes the component \
+      down on all of them.
       """,
-    remedy: "Take the flag out before the upgrade, or write what has taken its place.",
+    remedy: "Remove the flag before upgrading, or switch to its replacement.",
     sources: [
       "kubernetes cmd/*/app/options, 1.24 to 1.37; CHANGELOG of each release",
       "kubernetes/kubernetes#130162 (--cloud-provider), #115840 (--pod-eviction-timeout)",
@@ -51,7 +51,7 @@ struct FlagNotInVersion: Rule {
       guard let release, let gone = FlagTable.kubelet.entries[name[...]]?.lifetime.gone,
         gone <= release
       else { return nil }
-      return ("kubelet \(release) has no --\(name) any more", "take it out")
+      return ("kubelet \(release) no longer supports --\(name)", "remove --\(name)")
     }
     return doomed.isEmpty ? violations : violations + [Self.forecast(doomed)]
   }
@@ -59,18 +59,19 @@ struct FlagNotInVersion: Rule {
   /// What an upgrade would bring where the version is not known: one finding, since one upgrade
   /// brings it all.
   private static func forecast(_ flags: [(stated: StatedFlag, gone: Release)]) -> Violation {
-    let names = flags.map { "--\($0.stated.name) since \($0.gone)" }.uniqued
+    let names = flags.map { "--\($0.stated.name) (\($0.gone))" }.uniqued
     let more = names.count > 5 ? " and \(names.count - 5) more" : ""
+    let noun = names.count == 1 ? "flag" : "flags"
     var violation = Violation(
-      "an upgrade stops programs whose flags are gone: "
+      "an upgrade will fail on the removed \(noun) "
         + names.prefix(5).joined(separator: ", ") + more, at: flags[0].stated.first.nameSpan)
     var seen: Set<Span> = [violation.span]
     violation.related = flags.filter { seen.insert($0.stated.first.nameSpan).inserted }.map {
       .init(
-        "\($0.stated.component.program) lacks it since \($0.gone)", at: $0.stated.first.nameSpan)
+        "removed in \($0.stated.component.program) \($0.gone)", at: $0.stated.first.nameSpan)
     }
     violation.grade = later
-    violation.help = "take them out before the upgrade"
+    violation.help = "remove the \(noun) before upgrading"
     return violation
   }
 
@@ -81,16 +82,16 @@ struct FlagNotInVersion: Rule {
     guard state != .known else { return nil }
     let text =
       state == .notYet
-      ? "does not have --\(stated.name) yet"
-        + (lifetime.first.map { " (it came with \($0))" } ?? "")
-      : "has no --\(stated.name) any more"
-        + (lifetime.gone.map { $0 == release ? "" : " (gone since \($0))" } ?? "")
+      ? "does not support --\(stated.name) yet"
+        + (lifetime.first.map { " (added in \($0))" } ?? "")
+      : "no longer supports --\(stated.name)"
+        + (lifetime.gone.map { $0 == release ? "" : " (removed in \($0))" } ?? "")
     var violation = Violation(
-      "\(stated.program) \(text), so it refuses to start", at: stated.first.nameSpan)
+      "\(stated.program) \(text), so it will not start", at: stated.first.nameSpan)
     violation.related = stated.related
     violation.stops = view.invocations(with: stated)
     if state == .notYet {
-      violation.help = "take it out until the upgrade"
+      violation.help = "remove --\(stated.name) until you upgrade"
     } else {
       mend(&violation, stated, in: view)
     }
@@ -100,12 +101,12 @@ struct FlagNotInVersion: Rule {
   /// A new name is written where the meaning is the same; what did nothing any more is taken out.
   private func mend(_ violation: inout Violation, _ stated: StatedFlag, in view: ClusterView) {
     if let name = FlagTable.newName(of: stated.name, stated.component) {
-      violation.help = "write --\(name)"
+      violation.help = "rename to --\(name)"
       violation.fix = view.renaming(stated, to: name)
     } else if let advice = FlagTable.advice[stated.name] {
       violation.help = advice
     } else {
-      violation.help = "take it out"
+      violation.help = "remove --\(stated.name)"
     }
     // Port 0 only said that there is to be no plain HTTP.
     let isOff =
@@ -113,7 +114,7 @@ struct FlagNotInVersion: Rule {
       && stated.places.allSatisfy { $0.flag.text == "0" }
     guard violation.fixes.isEmpty, isOff || FlagTable.idle.contains(stated.name) else { return }
     violation.mend(
-      "take out --\(stated.name)", safety: .safe,
+      "remove --\(stated.name)", safety: .safe,
       stated.places.map { .removeFlag(flagSet: $0.flagSet, name: stated.name) })
   }
 }

@@ -2,20 +2,20 @@ import ClusterModel
 import Syntax
 
 struct VersionSkew: Rule {
-  private static let unready = Grade.refused.only("where kubeadm waits for etcd in vain")
+  private static let unready = Grade.refused.only("if etcd is too old for kubeadm's probes")
 
   static let about = RuleAbout(
     name: "version-skew", category: .version, grades: [.flaw, unready],
-    summary: "Programs of one control plane are further apart in version than is supported.",
+    summary: "Component versions differ by more than the version skew policy allows.",
     rationale: """
-      API servers may be one minor release apart, while an upgrade goes on. Controller managers and \
-      schedulers may be as old as the API servers they reach, or one release older, kubelets three, and \
-      none may be newer: else they ask for what an API server does not know, and leave objects as they \
-      are.
+      API servers may differ by one minor version during an upgrade. kube-controller-manager and \
+      kube-scheduler may be one minor version older than the API servers they connect to, and \
+      kubelets three. None of them may be newer, because they would request APIs that the server \
+      does not have and stop reconciling objects.
       """,
     remedy: """
-      Upgrade all API servers by one minor release, then the controller managers and schedulers, then \
-      kubelets, and begin the next release when all are there.
+      Upgrade one minor version at a time: first all API servers, then the controller managers and \
+      schedulers, then the kubelets.
       """,
     sources: ["kubernetes.io: version skew policy"],
     examples: [
@@ -101,11 +101,11 @@ struct VersionSkew: Rule {
     let members = programs(.etcd) + running(.etcd) { _ in "etcd" }
     let etcd =
       Self.apart(
-        members, "members of etcd",
-        help: "upgrade all members by one minor release, then begin the next")
+        members, "etcd members",
+        help: "upgrade all members to each minor version before starting on the next")
       ?? Self.haunted(members)
-    let kubelets = running(.kubelet) { "the kubelet of \($0)" }
-    let servers = programs(.apiServer) + running(.apiServer) { "the API server of \($0)" }
+    let kubelets = running(.kubelet) { "kubelet on \($0)" }
+    let servers = programs(.apiServer) + running(.apiServer) { "kube-apiserver on \($0)" }
     let differing = Self.apart(servers, "API servers", help: Self.help)
     let found = [etcd, differing, Self.unready(in: view)].compactMap(\.self)
     let isSupposed = servers.isEmpty
@@ -145,9 +145,11 @@ struct VersionSkew: Rule {
       })
     else { return nil }
     let text = old.version.patch.map { "3.5.\($0)" } ?? "3.5"
-    return violation(
-      "a member of etcd \(text) beside one of 3.6: removed members may vote again", old, new,
-      help: "bring all members to 3.5.24 or later first")
+    var found = violation(
+      "etcd members run \(text) and 3.6", old, new,
+      help: "upgrade all members to 3.5.24 or later before upgrading to 3.6")
+    found.notes = ["with these versions, removed members can reappear as voting members"]
+    return found
   }
 
   /// kubeadm 1.31 and later asks etcd for /livez and /readyz, which 3.5.11 brought
@@ -163,10 +165,10 @@ struct VersionSkew: Rule {
       version.patch != nil, version < first
     else { return nil }
     var violation = Violation(
-      "kubeadm \(Release(kubernetes)) asks etcd for /readyz, which it has from 3.5.11 on: this one never "
-        + "gets ready", at: text.span)
+      "etcd will never become ready: kubeadm \(Release(kubernetes)) probes /readyz, which "
+        + "requires etcd 3.5.11 or later", at: text.span)
     violation.grade = unready
-    violation.help = "take it out, so that kubeadm brings the etcd of its release"
+    violation.help = "remove the etcd image tag to use kubeadm's default etcd version"
     return violation
   }
 
@@ -179,8 +181,7 @@ struct VersionSkew: Rule {
       newest.release.minor - oldest.release.minor > 1
     else { return nil }
     return violation(
-      "\(title) of \(oldest.release) and \(newest.release) side by side", oldest, newest, help: help
-    )
+      "\(title) run \(oldest.release) and \(newest.release)", oldest, newest, help: help)
   }
 
   /// The API servers that programs reach.
@@ -202,25 +203,29 @@ struct VersionSkew: Rule {
       let old = pairs.filter { $0.newest.release.minor - $0.0.release.minor > mostBehind }
         .map { ($0.0, $0.newest) }
       return [
-        (new, "newer than", help), (old, "too old for", "upgrade it before the API servers go on"),
-      ].compactMap { wrong, relation, help in
+        (new, "is newer than", help),
+        (old, "is too old for", "upgrade this component before upgrading the API servers again"),
+      ].compactMap { wrong, relation, help -> Violation? in
         guard let (first, server) = wrong.first else { return nil }
-        let others = wrong.count > 1 ? ", and \(wrong.count - 1) more" : ""
-        return violation(
-          "\(first.title), \(first.release), is \(relation) an API server of \(server.release)\(others)"
-            + (isSupposed ? " (which the control planes' kubelets tell)" : ""), first, server,
-          help: help)
+        let others = wrong.count > 1 ? " (and \(wrong.count - 1) more)" : ""
+        var found = violation(
+          "\(first.title) at \(first.release) \(relation) an API server at \(server.release)\(others)",
+          first, server, help: help)
+        if isSupposed {
+          found.notes = ["the API server version is inferred from the control-plane kubelets"]
+        }
+        return found
       }
     }
   }
 
-  private static let help = "bring all API servers to one release first, then the others"
+  private static let help = "upgrade all API servers to the same version before other components"
 
   private static func violation(
     _ text: String, _ program: Program, _ other: Program, help: String
   ) -> Violation {
-    var violation = Violation("this is not supported", of: text, at: program.place)
-    violation.related = [.init("\(other.title) \(other.release)", at: other.place)]
+    var violation = Violation("unsupported version skew", of: text, at: program.place)
+    violation.related = [.init("\(other.title) runs \(other.release)", at: other.place)]
     violation.help = help
     return violation
   }
