@@ -8,7 +8,7 @@ import Testing
     try folder.write("c.yaml", Specs.twoMembers)
     let written = try Haplan.run(["check", "--write-baseline", "b.json", "."], cwd: folder.url)
     #expect(written.status == 0)
-    #expect(written.stderr == "haplan: 1 finding accepted in b.json\n")
+    #expect(written.stderr == "haplan: wrote 1 finding to the baseline b.json\n")
     try folder.write("c.yaml", "# one line more\n" + Specs.twoMembers)
     #expect(try Haplan.run(["check", "--baseline", "b.json", "."], cwd: folder.url).status == 0)
     try folder.write("d.yaml", Specs.twoMembers.replacingOccurrences(of: "pair", with: "other"))
@@ -18,21 +18,20 @@ import Testing
     #expect(try report.findings().map { $0["cluster"] as? String } == ["other"])
   }
 
-  /// The fingerprint that the first release gave to this finding, which now names its ground too.
-  @Test func `what was accepted before stays accepted`() throws {
+  /// Each fixture was written by the commit that it is named after, with the wording of that time.
+  @Test(arguments: ["78f6d2c", "18fc2673"])
+  func `a baseline from an earlier release still matches`(_ commit: String) throws {
     let folder = try Folder()
-    try folder.write(
-      "kube-apiserver.service",
-      """
-      [Service]
-      ExecStart=/usr/bin/kube-apiserver --etcd-servers=http://10.0.0.1:2379,http://10.0.0.2:2379
-
-      """)
-    _ = try Haplan.run(
-      ["check", "--write-baseline", "b.json", "kube-apiserver.service"], cwd: folder.url)
-    let text = try folder.read("b.json")
-    #expect(text.contains("dd5f69c9096db81aa0a1f98085691218"), "\(text)")
-    #expect(text.contains("if these are all"))
+    let copy = folder.file("baselines")
+    try FileManager.default.copyItem(
+      at: Haplan.root.appending(path: "Tests/CommandTests/Fixtures/baselines"), to: copy)
+    let inputs = try FileManager.default.contentsOfDirectory(atPath: copy.path + "/input")
+    let result = try Haplan.run(
+      ["check", "--profile", "prod", "--baseline", "\(commit).json"] + inputs.map { "input/\($0)" },
+      cwd: copy)
+    let entries = try folder.read("baselines/\(commit).json").ranges(of: "fingerprint").count
+    #expect(entries > 15)
+    #expect(result.stdout.contains(", \(entries) suppressed"), "\(result.stderr)")
   }
 
   /// As version 0.1.0 wrote it: the message has other words now.
@@ -84,7 +83,7 @@ import Testing
     try folder.write("b.json", with("2020-01-31"))
     let result = try Haplan.run(["check", "--baseline", "b.json", "."], cwd: folder.url)
     #expect(result.status == 1)
-    #expect(result.stderr.contains("was accepted until 2020-01-31, owner team-x"))
+    #expect(result.stderr.contains("expired on 2020-01-31, owner team-x"))
     try folder.write("b.json", with("2020-02-31"))
     #expect(try Haplan.run(["check", "--baseline", "b.json", "."], cwd: folder.url).status == 2)
   }
@@ -96,7 +95,7 @@ import Testing
     try folder.write("c.yaml", Specs.sound)
     let result = try Haplan.run(["check", "--baseline", "b.json", "c.yaml"], cwd: folder.url)
     #expect(result.status == 0)
-    #expect(result.stderr.contains("1 accepted finding is not there any more"))
+    #expect(result.stderr.contains("1 baseline entry no longer matches"))
   }
 
   @Test func `a baseline that cannot be read ends the run`() throws {
