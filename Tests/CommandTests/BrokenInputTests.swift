@@ -48,11 +48,11 @@ import Testing
 
   static let schema: [Case] = [
     Case(
-      "unclosed.yaml", spec("  controlPlane: {count: 3\n"), says: "a ',' or '}' is expected here",
+      "unclosed.yaml", spec("  controlPlane: {count: 3\n"), says: "expected ',' or '}'",
       at: "6:1"),
     Case(
       "duplicate.yaml", spec("  controlPlane: {count: 3}\n  controlPlane: {count: 2}\n"),
-      says: "'controlPlane' stands twice", at: "6:3"),
+      says: "duplicate key 'controlPlane'", at: "6:3"),
     Case(
       "unknown.yaml", spec("  controlPlain: {count: 3}\n"),
       says: "did you mean `controlPlane`?", at: "5:3"),
@@ -81,9 +81,10 @@ import Testing
       "{\"apiVersion\":\"haplan.dev/v1alpha1\",\"kind\":\"Cluster\",\"spec\":"
         + String(repeating: "[", count: 100_000),
       says: "levels deep", at: "1:"),
-    Case("laughs.yaml", spec(laughs(depth: 12)), says: "repeat more than", at: nil),
+    Case("laughs.yaml", spec(laughs(depth: 12)), says: "expand to more than", at: nil),
     Case(
-      "cycle.yaml", spec("  controlPlane: &a {nodes: [*a]}\n"), says: "stands inside what it names",
+      "cycle.yaml", spec("  controlPlane: &a {nodes: [*a]}\n"),
+      says: "is used inside its own anchor",
       at: "5:29"),
     Case(
       "large.yaml", Data(repeating: UInt8(ascii: "#"), count: 17 << 20), says: "larger than 16 MiB",
@@ -193,7 +194,7 @@ import Testing
     ] {
       let result = try Haplan.run(["check", "-o", "json", name], cwd: folder.url)
       let messages = try result.problems().compactMap { $0["message"] as? String }
-      let expected = "--\(flag) has more than 1000 items: none are read"
+      let expected = "--\(flag) has more than 1000 items and was skipped"
       #expect(messages == (isTooMany ? [expected] : []), "\(name)")
     }
   }

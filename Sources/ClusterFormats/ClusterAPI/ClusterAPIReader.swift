@@ -21,7 +21,7 @@ struct ClusterAPIReader {
       zip(objects.clusters, planes).map { part(of: $0, $1) }
       + objects.controlPlanes.filter { !used.contains($0.place) }.map(part(ofControlPlane:))
     if result.parts.isEmpty, result.isRecognised {
-      result.notes.append("these objects of Cluster API describe no control plane")
+      result.notes.append("these Cluster API objects do not define a control plane")
     }
     if objects.clusters.isEmpty { result.parts += objects.classes.compactMap(part(ofClass:)) }
     result.problems = facts.problems
@@ -128,8 +128,8 @@ struct ClusterAPIReader {
     } else {
       facts.addGap(
         "ClusterClass/\(name?.text ?? "")",
-        "the class `\(name?.text.prefix(60) ?? "")` is in no file given: what runs "
-          + "on the control plane's machines is not known", name?.valueSpan ?? reader.place)
+        "ClusterClass `\(name?.text.prefix(60) ?? "")` is not in the input, so the "
+          + "control plane's configuration is unknown", name?.valueSpan ?? reader.place)
     }
     part.kubernetesVersion = facts.fact(topology["version"], "topology.version")
     reader.readReplicas(plane?["replicas"], into: &part)

@@ -31,8 +31,8 @@ struct ControlPlaneReader {
       part.kubernetesVersion = facts.fact(object.spec?["version"], "version")
       facts.addGap(
         "machines",
-        "\(object.kind): the control plane runs elsewhere, on machines that are not "
-          + "described", object.place)
+        "\(object.kind) is a hosted control plane, and the machines that run it are not "
+          + "in the input", object.place)
       return
     }
     let spec = facts.mapping(object.node["spec"], "spec")
@@ -83,7 +83,7 @@ struct ControlPlaneReader {
         into: &part)
     default:
       facts.addGap(
-        "etcd", "what keeps the state of a \(kind.isEmpty ? "control plane" : kind) is not known",
+        "etcd", "the datastore of this \(kind.isEmpty ? "control plane" : kind) is unknown",
         place)
     }
   }
@@ -136,7 +136,7 @@ struct ControlPlaneReader {
       of: .etcd, facts)
     if let secret = config?.entry("externalDatastoreSecret"), !secret.value.isNull {
       return facts.addGap(
-        "etcd", "the datastore is another one, kept in a secret: it is not described",
+        "etcd", "an external datastore is configured in a Secret; its fault tolerance is unknown",
         secret.key.span)
     }
     setStacked(at: config?.entry("etcd")?.key.span ?? place, &part)
@@ -186,7 +186,7 @@ extension ControlPlaneReader {
     if let type, type.value != "etcd" {
       part.stated.otherDatastore = type
       return facts.addGap(
-        "etcd", "\(type.value) keeps the state: what it survives is not described", type.span)
+        "etcd", "the datastore is \(type.value); its fault tolerance is unknown", type.span)
     }
     let etcd = facts.mapping(storage?["etcd"], "k0s.spec.storage.etcd")
     if let external = etcd?.entry("externalCluster"), !external.value.isNull {

@@ -93,7 +93,7 @@ struct InstallCommand {
 
   /// The cluster of a script's commands; `nil` where they tell of no control plane.
   static func part(of commands: [InstallCommand], in input: FormatInput) -> ClusterPart? {
-    var list = HostList(field: "the commands")
+    var list = HostList(field: "the script")
     for command in commands { command.add(to: &list) }
     guard let first = list.entries.first(where: \.isControlPlane) else {
       return commands.lazy.compactMap(\.sign).first

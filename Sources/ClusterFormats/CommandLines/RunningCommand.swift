@@ -96,7 +96,7 @@ enum RunningCommand {
     return program.map { program in
       let set = FlagSet.derived(
         program, format: .commandLine, at: file.span(line), known: [],
-        absence: .isUnknown("a list shows no flags"))
+        absence: .isUnknown("the listing does not show flags"))
       var part = ComponentFacts.part(of: [set.running], file: file)
       // As installers have it, where nothing says otherwise.
       part.endpointPolicy = Located(.local, file.span(line))
@@ -141,7 +141,7 @@ enum RunningCommand {
       set.component == .apiServer && set.flag("etcd-servers") == nil
       || set.component == .etcd && set.flag("initial-cluster") != nil && set.flag("name") == nil
     guard isPart || lacks else { return nil }
-    return (isPart ? set.withoutLast : set).withAbsence(.isUnknown("the line is cut off"))
+    return (isPart ? set.withoutLast : set).withAbsence(.isUnknown("the command line is truncated"))
   }
 
   /// Whether a flag is only the beginning of one, since no program runs with it: `ps` cuts lines at the

@@ -357,10 +357,10 @@ struct ScriptReader {
     let facts = FactReader(input, isRunnable: false)
     var set = found.flagSet(style: .commandLine, format: .commandLine, facts: facts)
     if found.arguments.contains(where: \.isEllipsis) {
-      set = set.withAbsence(.isUnknown("further options are left out"))
+      set = set.withAbsence(.isUnknown("some flags are omitted"))
     }
     if isShown, set.component == .apiServer, set.flag("etcd-servers") == nil {
-      set = set.withAbsence(.isUnknown("the page shows some of its options"))
+      set = set.withAbsence(.isUnknown("the document shows only some of the flags"))
     }
     if mentionsVariables, found.variables.isEmpty {
       set = EtcdEnvironment.leavingOpen(set, "which the script may set")

@@ -88,7 +88,9 @@ package enum ServiceLogFormat: Format {
     let parts = known.compactMap { host, words -> ClusterPart? in
       guard var part = RunningCommand.part(of: words, in: file) else { return nil }
       part.machineStated = host
-      part.flagSets = part.flagSets.map { $0.withAbsence(.isUnknown("a log tells some of them")) }
+      part.flagSets = part.flagSets.map {
+        $0.withAbsence(.isUnknown("the log shows only some of the flags"))
+      }
       return part
     }
     return ReadResult(parts: parts + [EtcdPeers(file).part].compactMap(\.self))

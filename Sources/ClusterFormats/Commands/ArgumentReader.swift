@@ -43,7 +43,7 @@ struct ArgumentReader {
     if let unknown = word.unknown {
       incompleteness = incompleteness ?? unknown
     } else if facts.isUnknown(Located(word.text, word.span)) {
-      incompleteness = incompleteness ?? "`\(word.text.prefix(60))` still has to be filled in"
+      incompleteness = incompleteness ?? "`\(word.text.prefix(60))` is an unresolved placeholder"
     } else if !word.text.isEmpty, !word.isEllipsis || word.isHeading {
       refuse(word, .noFlag)
     }
@@ -81,7 +81,8 @@ struct ArgumentReader {
     Flag(
       name: word.name,
       // `--name = value`: what was meant stands behind it.
-      value: next.text == "=" ? .unknown("a blank parts it") : value(next, next.text, next.span),
+      value: next.text == "="
+        ? .unknown("the flag has spaces around `=`") : value(next, next.text, next.span),
       nameSpan: word.span, valueSpan: next.span, entrySpan: word.entrySpan.union(next.entrySpan))
   }
 

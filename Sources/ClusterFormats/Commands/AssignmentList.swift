@@ -13,7 +13,7 @@ extension ClusterPart {
     let items = node.kind == .scalar ? [node] : facts.items(node, name) ?? []
     let flags = items.compactMap { item -> Flag? in
       if item.kind == .scalar { return facts.assignment(item, of: component) }
-      facts.report("\(name) must be a list of texts, name=value", item.span)
+      facts.report("\(name) must be a list of name=value strings", item.span)
       return nil
     }
     add(flags, of: component, .assignmentList, at: entry.key.span, absence: absence)

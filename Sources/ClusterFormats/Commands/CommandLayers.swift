@@ -28,7 +28,7 @@ struct CommandLayers {
     case .apiServer, .controllerManager:
       // OpenShift's operators put most settings into a file, the endpoints of etcd too.
       if let path = set.flag("openshift-config")?.text {
-        sets = [set.withAbsence(.isUnknown("further flags stand in \(path)"))]
+        sets = [set.withAbsence(.isUnknown("more flags are set in \(path)"))]
       }
     }
     if set.component == .apiServer {
@@ -86,10 +86,10 @@ struct CommandLayers {
     }
     let only = FlagSet(
       component: .etcd, machines: own.machines, flags: [flag],
-      absence: .isUnknown("etcd takes its configuration from \(path) alone"), style: own.style,
+      absence: .isUnknown("etcd reads its configuration only from \(path)"), style: own.style,
       anchor: own.anchor, format: own.format)
     sets = [only]
-    addGap("etcd takes its configuration from \(path) alone", file: path)
+    addGap("etcd reads its configuration only from \(path)", file: path)
   }
 
   /// Flags of leader election count before the file (cmd/kube-scheduler/app/options
@@ -112,14 +112,14 @@ struct CommandLayers {
       facts.takeOver(reader.facts)
       files = [file]
     } else {
-      addGap("kube-scheduler's leader election may stand in \(path)", file: path)
+      addGap("kube-scheduler's leader election may be configured in \(path)", file: path)
     }
   }
 
   private mutating func addGap(_ message: String, file: String) {
     gaps.append(
       Gap(
-        about: "cluster", fact: "flags", message: "\(message): give that file too",
+        about: "cluster", fact: "flags", message: "\(message); add that file to the input",
         span: own.anchor, file: file))
   }
 }

@@ -22,7 +22,7 @@ struct CommandWord {
       let text = word.text.string(part.range).prefix(60)
       // The kubelet writes variables so; to a shell it is a command's output.
       guard case .variable = part.kind, text.hasPrefix("$(") else {
-        return "`\(PlaceholderWords.written(String(text)))` is not known here"
+        return "`\(PlaceholderWords.written(String(text)))` has no value in the input"
       }
       return "`\(text)` is set when the pod starts"
     }

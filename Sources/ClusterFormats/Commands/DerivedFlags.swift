@@ -36,7 +36,7 @@ extension FlagSet {
   ) -> FlagSet {
     let values =
       known.map { ($0.0, Flag.Value.text($0.1)) }
-      + perMachine.map { ($0, .unknown("\(tool) sets --\($0) on each machine")) }
+      + perMachine.map { ($0, .unknown("\(tool) sets --\($0) separately for each machine")) }
     return FlagSet(
       component: component, flags: values.map { Flag($0, $1, at: span) }, absence: absence,
       style: .derived, anchor: span, format: format)

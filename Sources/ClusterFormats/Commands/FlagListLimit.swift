@@ -4,7 +4,7 @@ internal import Syntax
 /// Keeps flags whose values are lists within what a cluster may have of anything.
 enum FlagListLimit {
   /// Why the value of such a flag is not known.
-  private static let reason = "more than \(ClusterSchema.mostOfAnything) items are not read"
+  private static let reason = "the list exceeds the limit of \(ClusterSchema.mostOfAnything) items"
 
   /// What stands for a text that lists more than is read; `nil` where it does not.
   static func value(for text: String) -> Flag.Value? {
@@ -17,7 +17,7 @@ enum FlagListLimit {
   static func problems(in parts: [ClusterPart]) -> [InputProblem] {
     parts.flatMap(\.flagSets).flatMap(\.flags).filter { $0.value == .unknown(reason) }.map {
       InputProblem(
-        "--\($0.name) has more than \(ClusterSchema.mostOfAnything) items: none are read",
+        "--\($0.name) has more than \(ClusterSchema.mostOfAnything) items and was skipped",
         $0.valueSpan)
     }
   }

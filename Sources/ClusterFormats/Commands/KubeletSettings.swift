@@ -45,7 +45,8 @@ extension FactReader {
         let name = item.text.prefix { $0 != "=" }
         if let blank = name.firstIndex(of: " "), !ValueForm.isOpen(item.text) {
           report(
-            "the kubelet refuses this one argument: `\(name[..<blank])=\(name[blank...].dropFirst())`",
+            "the kubelet rejects a flag and value separated by a space; write "
+              + "`\(name[..<blank])=\(name[blank...].dropFirst())`",
             item.valueSpan)
           continue
         }

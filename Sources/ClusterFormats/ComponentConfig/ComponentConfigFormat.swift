@@ -21,10 +21,10 @@ package enum ComponentConfigFormat: Format {
         return nil
       }
       guard kind == ComponentConfigReader.scheduler else {
-        return facts.leaveOut("kube-controller-manager reads no configuration file")
+        return facts.leaveOut("kube-controller-manager does not read a configuration file")
       }
       guard ComponentConfigReader.isOfCluster(root) else {
-        return facts.leaveOut("this is another scheduler's configuration than the cluster's own")
+        return facts.leaveOut("this configures an additional scheduler, not the default one")
       }
       let set = ComponentConfigReader(facts: facts).read(root)
       return [ComponentFacts.part(of: [set], file: input.file)]
@@ -92,7 +92,7 @@ struct ComponentConfigReader {
       for entry in ["healthzBindAddress", "metricsBindAddress"].compactMap(root.entry)
       where version.hasSuffix("/v1") {
         facts.report(
-          "kube-scheduler has no field `\(entry.key.text)` in v1: take it out", entry.key.valueSpan)
+          "kube-scheduler has no field `\(entry.key.text)` in v1; remove it", entry.key.valueSpan)
       }
     }
     // In another case the program refuses it; what was meant is plain.

@@ -25,7 +25,7 @@ package enum ArgumentFileFormat: Format {
     }
     let set = FlagSet(
       component: component, flags: reader.flags.filter { $0.entrySpan != socket?.entrySpan },
-      absence: socket == nil ? .isDefault : .isUnknown("dqlite stands in etcd's place"),
+      absence: socket == nil ? .isDefault : .isUnknown("the datastore is dqlite, not etcd"),
       style: .commandLine, anchor: words.first?.span ?? place, format: .environmentFile)
     var part = ComponentFacts.part(of: [set], file: input.file)
     facts.give(to: &part)

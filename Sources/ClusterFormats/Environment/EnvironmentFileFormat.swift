@@ -58,7 +58,7 @@ struct EnvironmentVariables {
 
   /// The flags of each component. What else the unit gives is not known.
   func flagSets(facts: FactReader) -> [FlagSet] {
-    let absence = FlagSet.Absence.isUnknown("further flags may stand in the unit that reads it")
+    let absence = FlagSet.Absence.isUnknown("the unit that reads this file may set more flags")
     var sets: [FlagSet] = []
     if assignments.contains(where: { Self.telling.contains($0.name) }),
       let set = EtcdEnvironment.flagSet(of: assignments, facts: facts)

@@ -28,7 +28,7 @@ enum EtcdEnvironment {
   /// The flags of an etcd some of whose variables are not known: what no flag gives may stand there.
   static func leavingOpen(_ set: FlagSet, _ reason: String) -> FlagSet {
     guard set.component == .etcd, set.absence == .isDefault else { return set }
-    return set.withAbsence(.isUnknown("etcd reads variables, \(reason)"))
+    return set.withAbsence(.isUnknown("etcd also reads environment variables, \(reason)"))
   }
 
   /// A number below zero is a value like others.

@@ -119,7 +119,9 @@ struct EnvoyReader {
         if let config = item["endpoint"]?["health_check_config"], config.kind == .mapping {
           var own = check
           own.port = config["port_value"].map(port) ?? own.port
-          if config["address"] != nil { own.port = .unknown("another address is asked") }
+          if config["address"] != nil {
+            own.port = .unknown("the health check probes a different address")
+          }
           backend.check = own
         }
         found.append(backend)
@@ -137,8 +139,10 @@ struct EnvoyReader {
     guard let item = cluster["health_checks"]?.children.first, item.kind == .mapping else {
       let isWatched = cluster["outlier_detection"] != nil
       return HealthCheck(
-        kind: .stated(isWatched ? .passive : .none, name), interval: .unknown("not checked"),
-        fall: .unknown("not checked"), rise: .unknown("not checked"), span: name)
+        kind: .stated(isWatched ? .passive : .none, name),
+        interval: .unknown("no health check is configured"),
+        fall: .unknown("no health check is configured"),
+        rise: .unknown("no health check is configured"), span: name)
     }
     let isTLS = ["transport_socket", "transport_socket_matches", "tls_context"].contains {
       cluster[$0] != nil
@@ -156,11 +160,11 @@ struct EnvoyReader {
     if let http = item["http_health_check"] {
       check.path =
         facts.fact(http["path"], "path").map { .stated($0.value, $0.span) }
-        ?? .unknown("no path")
+        ?? .unknown("the health check has no path")
       if let method = http["method"] {
         check.method =
           facts.fact(method, "method").map { .stated($0.value, $0.span) }
-          ?? .unknown("no method")
+          ?? .unknown("the health check has no method")
       }
       check.expectation = Self.expectation(of: http)
       // What is added to a request, and a certificate, may tell who asks.
@@ -205,14 +209,14 @@ struct EnvoyReader {
     if let tcp = item.entry("tcp_health_check") {
       let isTalking = tcp.value.kind == .mapping && tcp.value["send"] != nil
       return isTalking
-        ? .unknown("it sends something of its own")
+        ? .unknown("the health check sends a custom payload")
         : .stated(isTLS ? .tls : .tcp, tcp.key.span)
     }
-    return .unknown("a check of its own")
+    return .unknown("a custom health check is used")
   }
 
   private func duration(_ node: DataNode?) -> Fact<Int64> {
-    guard let node, node.kind == .scalar else { return .unknown("not given") }
+    guard let node, node.kind == .scalar else { return .unknown("the value is not set") }
     guard let value = try? GoDuration.parse(node.text).get() else {
       return .unknown("`\(node.text.prefix(60))`")
     }
@@ -220,11 +224,11 @@ struct EnvoyReader {
   }
 
   private func port(_ node: DataNode) -> Fact<Int> {
-    node.int().map { .stated($0, node.valueSpan) } ?? .unknown("no number")
+    node.int().map { .stated($0, node.valueSpan) } ?? .unknown("the value is not a number")
   }
 
   private func count(_ node: DataNode?) -> Fact<Int> {
-    guard let node, let value = node.int() else { return .unknown("not given") }
+    guard let node, let value = node.int() else { return .unknown("the value is not set") }
     return .stated(value, node.valueSpan)
   }
 }

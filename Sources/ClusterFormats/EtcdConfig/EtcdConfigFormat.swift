@@ -82,7 +82,8 @@ struct EtcdConfigReader {
     guard !value.isNull, !value.text.isEmpty else { return nil }
     if let form = Self.types.fault(in: value, of: name) {
       facts.report(
-        "etcd wants \(form == .list ? "a list" : "quotes") here, and refuses this", value.span)
+        "etcd rejects this value; it must be \(form == .list ? "a list" : "a quoted string")",
+        value.span)
     }
     let text =
       value.bool().map { $0 ? "true" : "false" } ?? number(name, value)
@@ -93,7 +94,7 @@ struct EtcdConfigReader {
       ? "a number" : EtcdConfigKeys.booleans.contains(name) ? "true or false" : nil
     if value.style != .plain, case .text = known, let wanted {
       facts.report(
-        "\(name) is a text in quotes; etcd wants \(wanted) and refuses it", value.span)
+        "etcd rejects a quoted string for \(name); it must be \(wanted)", value.span)
     }
     return Flag(name, known, in: (key, value))
   }

@@ -36,7 +36,8 @@ package enum HAProxyFormat: Format {
     let pools = result.limited(all) { $0.name.span }
     result.problems += layers.repeats.prefix(SyntaxLimits.problems).map { header in
       InputProblem(
-        "\(header.words.prefix(2).map(\.text).joined(separator: " ")) stands twice: haproxy refuses it",
+        "\(header.words.prefix(2).map(\.text).joined(separator: " ")) is defined twice, which "
+          + "HAProxy rejects",
         header.span)
     }
     let own = pools.flatMap(\.sections) + config.sections.filter(\.isOfProxies)
@@ -49,7 +50,7 @@ package enum HAProxyFormat: Format {
       let modes = layers.isBare ? [] : pools.compactMap(\.refusedMode).uniqued(by: \.span)
       for mode in modes {
         result.problems.report(
-          "haproxy refuses `mode http` in front of a backend with `mode tcp`", mode.span)
+          "HAProxy rejects a `mode http` frontend that routes to a `mode tcp` backend", mode.span)
       }
     }
     let isVerifying = !config.sections.contains { section in
@@ -63,8 +64,8 @@ package enum HAProxyFormat: Format {
     for pool in pools {
       guard let place = pool.firstUnread else { continue }
       result.problems.report(
-        "\(pool.name.value) has more than \(ClusterSchema.mostOfAnything) servers; the rest is not "
-          + "read", place)
+        "\(pool.name.value) has more than \(ClusterSchema.mostOfAnything) servers; the rest were "
+          + "skipped", place)
     }
     let reader = HAProxyReader(input, beside: everything)
     let shared = HAProxySharing(layers, besides: pools).places.sorted()
@@ -90,11 +91,11 @@ package enum HAProxyFormat: Format {
     let bytes = input.file.bytes
     if input.isFile, input.ending == "cfg", let last = bytes.last, last != 0x0A {
       let place = input.file.located(bytes.count - 1..<bytes.count)
-      places.append(("a file whose last line has no end, from 2.3 on", place))
+      places.append(("2.3 and later reject a file that does not end with a newline", place))
     }
     return places.map { what, place in
       TextMark(
-        kind: .ignoredSetting("haproxy refuses \(what)", losesFlags: false), span: place.span,
+        kind: .ignoredSetting("HAProxy \(what)", losesFlags: false), span: place.span,
         text: place.value, isInRunnable: true)
     }
   }
@@ -165,7 +166,7 @@ struct HAProxyReader {
       backends.append(backend)
     }
     if let step = pool.settings.idleStep {
-      let why = "haproxy ignores this without `option httpchk`"
+      let why = "HAProxy ignores this line without `option httpchk`"
       facts.mark(Located("", step), .ignoredSetting(why, losesFlags: false))
     }
     let entries = pool.servers.map(\.line.span)
@@ -178,7 +179,7 @@ struct HAProxyReader {
   private func isUnknown(_ server: HAProxyServer, _ address: HAProxyAddress) -> Bool {
     guard facts.isUnknown(Located(address.text, address.span)) else { return false }
     facts.addGap(
-      "backends", "the address of server \(server.label.value) still has to be filled in",
+      "backends", "the address of server \(server.label.value) is an unresolved placeholder",
       address.span)
     return true
   }

@@ -4,7 +4,7 @@ internal import Syntax
 /// enough that it does not start.
 enum HAProxyKeywords {
   private static let global = Keywords(
-    "haproxy",
+    "HAProxy",
     usual: """
       daemon maxconn user group chroot pidfile log stats nbthread nbproc ulimit-n ca-base crt-base \
       ssl-default-bind-ciphers ssl-default-bind-ciphersuites ssl-default-bind-options \
@@ -24,7 +24,7 @@ enum HAProxyKeywords {
     """
   /// Those of 1.5 to 3.5 (src/cfgparse-listen.c `common_kw_list`, and what is registered for CFG_LISTEN).
   private static let lines = Keywords(
-    "haproxy",
+    "HAProxy",
     usual: """
       server bind option timeout default_backend use_backend default-server mode balance http-check \
       tcp-check log maxconn retries stats acl tcp-request http-request
@@ -46,13 +46,13 @@ enum HAProxyKeywords {
       "retry": "retries", "algorithm": "balance", "protocol": "mode", "connect": "timeout connect",
     ], areAll: true)
   private static let timeouts = Keywords(
-    "haproxy",
+    "HAProxy",
     usual: """
       connect client server check queue tunnel http-request http-keep-alive client-fin server-fin \
       tarpit
       """, further: "client-hs", instead: ["idle": "client", "health": "check"])
   private static let options = Keywords(
-    "haproxy",
+    "HAProxy",
     usual: """
       httpchk tcp-check tcplog httplog dontlognull redispatch ssl-hello-chk forwardfor \
       http-server-close log-health-checks tcpka clitcpka srvtcpka
@@ -71,7 +71,7 @@ enum HAProxyKeywords {
       assume-rfc6587-ntf dont-parse-log
       """, instead: ["health-check": "httpchk"], areAll: true)
   private static let ofServers = Keywords(
-    "haproxy",
+    "HAProxy",
     usual: """
       check check-ssl verify inter fall rise backup weight ssl ca-file crt port maxconn disabled \
       fastinter downinter on-marked-down on-marked-up send-proxy init-addr resolvers slowstart sni \
@@ -113,8 +113,9 @@ enum HAProxyKeywords {
     }
     return words.prefix(1).map { word in
       InputProblem(
-        "haproxy refuses `\(word.text)` from 2.1 on: write `timeout connect`, `timeout client` and "
-          + "`timeout server`", word.span, related: words.dropFirst().map { .init("too", $0.span) })
+        "HAProxy 2.1 and later reject `\(word.text)`; use `timeout connect`, `timeout client` and "
+          + "`timeout server`", word.span,
+        related: words.dropFirst().map { .init("also rejected", $0.span) })
     }
   }
 
@@ -132,7 +133,7 @@ enum HAProxyKeywords {
     }
     return ["2.1", "2.5"].compactMap { since in
       words.first { $0.since == since }.map {
-        ("`\($0.word.text)`, from \(since) on", $0.word.located)
+        ("\(since) and later reject `\($0.word.text)`", $0.word.located)
       }
     }
   }
@@ -140,7 +141,7 @@ enum HAProxyKeywords {
   private static func header(of section: HAProxyConfig.Section) -> InputProblem? {
     guard ["frontend", "backend", "listen"].contains(section.keyword) else { return nil }
     if section.name.isEmpty {
-      return InputProblem("haproxy wants a name behind `\(section.keyword)`", section.header.span)
+      return InputProblem("HAProxy requires a name after `\(section.keyword)`", section.header.span)
     }
     if let problem = name(section.header.words[1]) { return problem }
     guard let further = section.header.arguments.dropFirst().first, further.text != "from" else {
@@ -148,37 +149,40 @@ enum HAProxyKeywords {
     }
     return InputProblem(
       further.text == "{"
-        ? "haproxy has no braces: a section goes up to the next"
-        : "haproxy takes one name here, and addresses in lines of their own: "
+        ? "HAProxy does not use braces; a section ends where the next one starts"
+        : "HAProxy accepts only a name here; put the address on its own line as "
           + "`bind \(further.text.prefix(60))`", further.span)
   }
 
   private static func name(_ word: ConfigWord) -> InputProblem? {
     HAProxyEdits.isName(word.text) || ValueForm.isOpen(word.text)
-      ? nil : InputProblem("haproxy takes no `\(word.text.prefix(60))` as a name", word.span)
+      ? nil : InputProblem("`\(word.text.prefix(60))` is not a valid name in HAProxy", word.span)
   }
 
   private static func problem(_ line: HAProxyConfig.Line, in section: String) -> InputProblem? {
     guard let word = line.words.first else { return nil }
     if section == "global" {
-      return misplaced(word, from: lines, beside: global, "in proxies and `defaults`")
+      return misplaced(word, from: lines, beside: global, "a proxy or `defaults` section")
         ?? global.problem(word) ?? underscored(word)
         ?? (line.keyword == "log" ? HAProxyValues.problem(line) : HAProxyValues.surplus(line))
     }
-    if let problem = misplaced(word, from: global, beside: lines, "in `global`") { return problem }
+    if let problem = misplaced(word, from: global, beside: lines, "the `global` section") {
+      return problem
+    }
     if section == "defaults", word.text == "bind" {
       return InputProblem(
-        "haproxy takes no `bind` in `defaults`: a line `frontend NAME` is missing above", word.span)
+        "HAProxy does not allow `bind` in `defaults`; add a `frontend NAME` line above it",
+        word.span)
     }
     let isPlaced = ["backend", "listen"].contains(section)
     if !isPlaced, ["server", "server-template"].contains(word.text) {
       return InputProblem(
-        "haproxy takes no `\(word.text)` in `\(section)`: servers stand in a backend", word.span)
+        "HAProxy does not allow `\(word.text)` in `\(section)`; move it to a backend", word.span)
     }
     // `httpchk` where `option httpchk` is meant.
     if !lines.has(word.text), options.has(word.text) {
       return InputProblem(
-        "haproxy knows no `\(word.text)`: did you mean `option \(word.text)`?", word.span)
+        "HAProxy does not recognize `\(word.text)`; did you mean `option \(word.text)`?", word.span)
     }
     if let problem = lines.problem(word) { return problem }
     let arguments = line.arguments
@@ -202,7 +206,9 @@ enum HAProxyKeywords {
       ["on", "off", "yes", "no", "true", "false"].contains(word.text),
       !["httpchk", "smtpchk", "redispatch", "httpslog"].contains(words.first?.text)
     else { return nil }
-    return InputProblem("haproxy takes no `\(word.text)` here: `no option` switches off", word.span)
+    return InputProblem(
+      "HAProxy does not accept `\(word.text)` here; use `option NAME` or `no option NAME`",
+      word.span)
   }
 
   /// A word that is known, and known elsewhere alone; proxies had `grace` until 2.5.
@@ -210,7 +216,7 @@ enum HAProxyKeywords {
     _ word: ConfigWord, from other: Keywords, beside own: Keywords, _ place: String
   ) -> InputProblem? {
     guard other.has(word.text), !own.has(word.text), word.text != "grace" else { return nil }
-    return InputProblem("haproxy takes `\(word.text)` \(place) alone", word.span)
+    return InputProblem("HAProxy allows `\(word.text)` only in \(place)", word.span)
   }
 
   /// Its words have dashes, but for those that are usual.
@@ -218,13 +224,13 @@ enum HAProxyKeywords {
     guard word.text.contains("_"), !lines.has(word.text), !ValueForm.isOpen(word.text) else {
       return nil
     }
-    return InputProblem("haproxy knows no `\(word.text.prefix(60))`", word.span)
+    return InputProblem("HAProxy does not recognize `\(word.text.prefix(60))`", word.span)
   }
 
   /// Those of 1.5 to 3.5 (what is registered by `bind_register_keywords`): words of their own, and
   /// words with a value.
   private static let ofBinds = Keywords(
-    "haproxy",
+    "HAProxy",
     usual: "accept-proxy ssl v4v6 v6only transparent",
     further: """
       allow-0rtt defer-accept force-sslv3 force-tlsv10 force-tlsv11 force-tlsv12 force-tlsv13 \

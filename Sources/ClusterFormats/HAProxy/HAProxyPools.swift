@@ -79,7 +79,8 @@ struct HAProxyPool {
     guard section.keyword == "backend", sections.count == 1 else { return nil }
     return section.lines.first { $0.keyword == "bind" }.map {
       InputProblem(
-        "haproxy ignores `bind` in a backend, and nobody gets in: did you mean `listen`?", $0.span)
+        "HAProxy ignores `bind` in a backend, so clients cannot connect; did you mean `listen`?",
+        $0.span)
     }
   }
 
@@ -94,7 +95,7 @@ struct HAProxyPool {
     let resolvers = lines.filter { $0.keyword.contains("server") }
       .compactMap { $0.words.word(behind: "resolvers") }.uniqued(by: \.text)
     return missing(targets, "backend", among: names("backend", "listen"))
-      + missing(resolvers, "section of resolvers", among: names("resolvers") + ["default"])
+      + missing(resolvers, "resolvers section", among: names("resolvers") + ["default"])
       + config.sections.filter(\.isOfProxies).flatMap(HAProxyConditions.problems)
   }
 
@@ -106,8 +107,8 @@ struct HAProxyPool {
       .prefix(SyntaxLimits.problems).map { word in
         let meant = Spelling.nearest(to: word.text, among: names)
         return InputProblem(
-          "no \(what) is called `\(word.text.prefix(60))`: haproxy refuses it"
-            + (meant.map { ", did you mean `\($0)`?" } ?? ""), word.span)
+          "HAProxy rejects the undefined \(what) `\(word.text.prefix(60))`"
+            + (meant.map { "; did you mean `\($0)`?" } ?? ""), word.span)
       }
   }
 
@@ -196,7 +197,7 @@ struct HAProxyPool {
       let label = server.label
       if !names.insert(label.value).inserted {
         return InputProblem(
-          "another server is called \(label.value): haproxy refuses it", label.span)
+          "HAProxy rejects the duplicate server name \(label.value)", label.span)
       }
       let isRefused = places.contains { $0.range.overlaps(server.line.span.range) }
       guard isWhole, !isRefused else { return nil }
@@ -206,7 +207,8 @@ struct HAProxyPool {
         !ValueForm.isOpen(server.line.words[2].text)
       {
         return InputProblem(
-          "haproxy does not know which port to check: `\(address.host):6443`", address.span)
+          "HAProxy has no port for this health check; add one, such as `\(address.host):6443`",
+          address.span)
       }
       guard isVerifying,
         options.isTLS || options.isChecked && (options.checkTLS == true || settings.checksByTLS),
@@ -215,7 +217,7 @@ struct HAProxyPool {
       else { return nil }
       let word = server.line.words.last { ["ssl", "check-ssl"].contains($0.text) }
       return InputProblem(
-        "haproxy is not told whose certificates to trust, and refuses this: `verify none` or "
+        "HAProxy requires a CA to verify this server's certificate; add `verify none` or "
           + "`ca-file FILE`", word?.span ?? server.line.span)
     }
     return Array(found.uniqued(by: \.message).prefix(SyntaxLimits.problems))
@@ -286,11 +288,11 @@ enum HAProxyConditions {
     return missing.prefix(SyntaxLimits.problems).map { name, place in
       let meant = Spelling.nearest(to: name, among: names)
       return InputProblem(
-        "no acl is called `\(name.prefix(60))` here: haproxy refuses it"
-          + (meant.map { ", did you mean `\($0)`?" } ?? ""), place)
+        "HAProxy rejects the ACL `\(name.prefix(60))`, which is not defined in this section"
+          + (meant.map { "; did you mean `\($0)`?" } ?? ""), place)
     }
       + sticking.prefix(1).map {
-        InputProblem("haproxy wants a `stick-table` in this section for `stick`", $0.span)
+        InputProblem("HAProxy requires a `stick-table` in a section that uses `stick`", $0.span)
       }
   }
 

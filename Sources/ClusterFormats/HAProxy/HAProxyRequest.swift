@@ -40,7 +40,7 @@ struct HAProxyRequest {
   var path: Fact<String> {
     if let word = send?.words.word(behind: "uri") { return .stated(word.text, word.located.span) }
     if send?.words.contains(where: { $0.text == "uri-lf" }) == true {
-      return .unknown("uri-lf is computed")
+      return .unknown("uri-lf is evaluated at run time")
     }
     let words = option?.words.dropFirst(2) ?? []
     let uri = words.count == 1 ? words.first : words.dropFirst().first

@@ -166,7 +166,7 @@ struct HAProxySettings {
     }
   }
 
-  private static let elsewhere = "its defaults stand in another file"
+  private static let elsewhere = "the `defaults` section is in another file"
 
   /// haproxy's own value is not known to count where defaults may stand elsewhere.
   private func known<Value>(_ fact: Fact<Value>) -> Fact<Value> {
@@ -176,7 +176,7 @@ struct HAProxySettings {
 
   private func kind(of server: HAProxyServer) -> Fact<HealthCheck.Kind> {
     let options = server.options
-    if options.isTracking { return .unknown("another server's check decides") }
+    if options.isTracking { return .unknown("the server tracks another server's health check") }
     guard options.isChecked else {
       return isIncomplete && options.checkSpan == nil
         ? .unknown(Self.elsewhere) : .stated(.none, server.line.words[2].span)
@@ -189,7 +189,7 @@ struct HAProxySettings {
     case .http(let line): return .stated(isTLS(options) ? .https : .http, line.span)
     case .tls(let span): return .stated(.tls, span)
     case .rules(let line): return kindOfRules(options, line)
-    case .other(let name, _): return .unknown("\(name) is a check of its own")
+    case .other(let name, _): return .unknown("\(name) is a custom health check")
     }
   }
 
@@ -198,7 +198,7 @@ struct HAProxySettings {
     _ options: HAProxyServerOptions, _ line: HAProxyConfig.Line
   ) -> Fact<HealthCheck.Kind> {
     guard rules.allSatisfy({ !$0.words.dropFirst().prefix(1).contains { $0.text != "connect" } })
-    else { return .unknown("tcp-check sends something of its own") }
+    else { return .unknown("tcp-check sends a custom payload") }
     return .stated(isTLS(options) ? .tls : .tcp, line.span)
   }
 
@@ -215,7 +215,9 @@ struct HAProxySettings {
       .filter { ["connect", "send", "expect"].contains($0.0) }
     return zip(steps, steps.dropFirst()).first { before, step in
       step.0 == "connect" && steps[0].0 != "connect" || (before.0, step.0) == ("expect", "send")
-    }.map { InputProblem("haproxy refuses this step behind the others: it comes first", $1.1) }
+    }.map {
+      InputProblem("HAProxy rejects this step order; the order must be connect, send, expect", $1.1)
+    }
   }
 
   /// The first step of a check that no option asks for.

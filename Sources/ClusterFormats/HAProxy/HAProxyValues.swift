@@ -3,8 +3,8 @@ internal import Syntax
 /// Values that haproxy refuses where it knows the word before them (haproxy configuration manual, and
 /// src/cfgparse-listen.c, src/server.c). One is enough that it does not start.
 enum HAProxyValues {
-  private static let time = ValueForm("a time such as 5s") { number(of: $0) != nil }
-  private static let someTime = ValueForm("a time above 0 such as 2s") {
+  private static let time = ValueForm("a duration such as 5s") { number(of: $0) != nil }
+  private static let someTime = ValueForm("a positive duration such as 2s") {
     number(of: $0).map { $0 > 0 } ?? false
   }
 
@@ -77,11 +77,11 @@ enum HAProxyValues {
   private static let levels = ValueForm.choice("emerg alert crit err warning notice info debug")
   private static let expectations = ValueForm.choice(
     "status string rstatus rstring string-lf hdr fhdr")
-  private static let statuses = ValueForm("statuses such as 200") { text in
+  private static let statuses = ValueForm("status codes such as 200") { text in
     !text.isEmpty && text.allSatisfy { $0.isNumber || $0 == "," || $0 == "-" }
   }
   private static let methods = Keywords(
-    "haproxy", usual: "src dst dst_port path path_beg hdr method nbsrv ssl_fc req.ssl_sni",
+    "HAProxy", usual: "src dst dst_port path path_beg hdr method nbsrv ssl_fc req.ssl_sni",
     further: """
       bc_dst_port fc_dst_port path_len path_reg pathq req.ssl_alpn req.ssl_ver req_ssl_sni \
       req_ssl_ver shdr ssl_bc
@@ -100,7 +100,7 @@ enum HAProxyValues {
       !line.arguments.contains(where: { ValueForm.isOpen($0.text) })
     else { return nil }
     return InputProblem(
-      "haproxy refuses this line for `\(word.text.prefix(60))`, which is a word too many", word.span
+      "HAProxy rejects the extra argument `\(word.text.prefix(60))`", word.span
     )
   }
 
@@ -112,38 +112,38 @@ enum HAProxyValues {
     switch line.keyword {
     case "balance" where arguments.isEmpty: return nil
     case "mode", "balance", "hash-type", "tcp-request", "stats":
-      return lines[line.keyword]?.problem(of: "haproxy", word, arguments.first)
+      return lines[line.keyword]?.problem(of: "HAProxy", word, arguments.first)
     case "use_backend" where arguments.count > 1:
-      return ValueForm.choice("if unless").problem(of: "haproxy", arguments[0], arguments[1])
+      return ValueForm.choice("if unless").problem(of: "HAProxy", arguments[0], arguments[1])
     case "acl" where arguments.count > 1:
       let method = arguments[1]
       return methods.problem(method, String(method.text.prefix { $0 != "(" && $0 != "," }))
     case "timeout":
       guard let name = arguments.first else { return nil }
-      return time.problem(of: "haproxy", name, arguments.dropFirst().first)
+      return time.problem(of: "HAProxy", name, arguments.dropFirst().first)
     case "bind" where arguments.isEmpty:
-      return InputProblem("haproxy wants a port behind `bind`: `bind *:6443`", word.span)
+      return InputProblem("HAProxy requires a port after `bind`, such as `bind *:6443`", word.span)
     case "bind":
       return arguments.first.flatMap { HAProxyPlaces.problem(listening: $0) }
         ?? certificate(arguments)
     case "log" where arguments.count < 2:
       return ValueForm("global, or an address and a facility") { $0 == "global" }
-        .problem(of: "haproxy", word, arguments.first)
+        .problem(of: "HAProxy", word, arguments.first)
     case "log" where arguments.count == 2:
       return ValueForm("a facility such as local0") { facilities.contains($0) }
-        .problem(of: "haproxy", word, arguments[1])
+        .problem(of: "HAProxy", word, arguments[1])
     case "log":
       // What follows the facility, whatever stands before it.
       return arguments.firstIndex { facilities.contains($0.text) }.flatMap { place in
         arguments[(place + 1)...].lazy.compactMap {
-          levels.problem(of: "haproxy", arguments[place], $0)
+          levels.problem(of: "HAProxy", arguments[place], $0)
         }.first
       }
     case "http-check":
-      return checks.problem(of: "haproxy", word, arguments.first) ?? step(arguments)
+      return checks.problem(of: "HAProxy", word, arguments.first) ?? step(arguments)
         ?? expectation(arguments)
     case "server" where arguments.count < 2:
-      return InputProblem("haproxy wants a name and an address behind `server`", line.span)
+      return InputProblem("HAProxy requires a name and an address after `server`", line.span)
     case "server":
       return HAProxyPlaces.problem(server: arguments[1], named: arguments[0])
     default: return nil
@@ -152,7 +152,7 @@ enum HAProxyValues {
 
   /// The problem with the value of a server's option.
   static func problem(option word: ConfigWord, _ value: ConfigWord?) -> InputProblem? {
-    ofServers[word.text]?.problem(of: "haproxy", word, value)
+    ofServers[word.text]?.problem(of: "HAProxy", word, value)
   }
 
   private static func certificate(_ words: [ConfigWord]) -> InputProblem? {
@@ -162,7 +162,7 @@ enum HAProxyValues {
     guard let tls = words.first(where: { $0.text == "ssl" }),
       !words.contains(where: { sources.contains($0.text) || ValueForm.isOpen($0.text) })
     else { return nil }
-    return InputProblem("haproxy wants a certificate for this `ssl`: `crt FILE`", tls.span)
+    return InputProblem("HAProxy requires a certificate for `ssl`; add `crt FILE`", tls.span)
   }
 
   private static func step(_ arguments: [ConfigWord]) -> InputProblem? {
@@ -173,7 +173,8 @@ enum HAProxyValues {
         return ValueForm.isOpen(word.text)
           ? nil
           : InputProblem(
-            "haproxy knows no `\(word.text.prefix(60))` here: `http-check \(name) \(step.usual)`",
+            "HAProxy does not recognize `\(word.text.prefix(60))` here; the syntax is "
+              + "`http-check \(name) \(step.usual)`",
             word.span)
       }
       rest = rest.dropFirst(count)
@@ -189,14 +190,15 @@ enum HAProxyValues {
     }
     if rest.first?.text == "!" { rest.removeFirst() }
     guard let kind = rest.first, kind.text.hasPrefix("!") else {
-      return expectations.problem(of: "haproxy", word, rest.first)
+      return expectations.problem(of: "HAProxy", word, rest.first)
         ?? (rest.first?.text == "status"
-          ? statuses.problem(of: "haproxy", rest[rest.startIndex], rest.dropFirst().first) : nil)
+          ? statuses.problem(of: "HAProxy", rest[rest.startIndex], rest.dropFirst().first) : nil)
         ?? (rest.first?.text.hasSuffix("hdr") == true
           ? nil
           : rest.dropFirst(2).first.map {
             InputProblem(
-              "haproxy takes one word here, and `\($0.text.prefix(60))` is a second", $0.span)
+              "HAProxy expects one value here; `\($0.text.prefix(60))` is an extra argument",
+              $0.span)
           })
     }
     return nil
@@ -213,8 +215,8 @@ enum HAProxyPlaces {
       guard port(of: address) == nil else { return nil }
       let isPort = address.allSatisfy(\.isNumber)
       return InputProblem(
-        "haproxy wants a port here"
-          + (isPort ? ": did you mean `*:\(address)`?" : ": `\(address):6443`"),
+        "HAProxy requires a port here"
+          + (isPort ? "; did you mean `*:\(address)`?" : ", such as `\(address):6443`"),
         word.span)
     }.first
   }
@@ -222,7 +224,7 @@ enum HAProxyPlaces {
   static func problem(server word: ConfigWord, named name: ConfigWord) -> InputProblem? {
     if ["check", "check-ssl", "ssl", "backup"].contains(word.text) {
       return InputProblem(
-        "a name is missing before `\(name.text)`: `server m1 \(name.text)`", name.span)
+        "missing server name before `\(name.text)`; write `server NAME \(name.text)`", name.span)
     }
     return bare(word.text[...]).flatMap { problem($0, word) }
   }
@@ -244,16 +246,18 @@ enum HAProxyPlaces {
   private static func problem(_ address: Substring, _ word: ConfigWord) -> InputProblem? {
     if let scheme = address.firstRange(of: "://") {
       return InputProblem(
-        "haproxy takes an address without `\(address[..<scheme.upperBound])`", word.span)
+        "HAProxy expects an address, not a URL; remove `\(address[..<scheme.upperBound])`",
+        word.span)
     }
     if address.last == ":" {
-      return InputProblem("a port is missing behind `\(address)`", word.span)
+      return InputProblem("missing port after `\(address)`", word.span)
     }
     if let port = port(of: address), !address.hasPrefix("::"),
       port.allSatisfy(\.isNumber) && !(1...65535).contains(Int(port) ?? 0)
         || port.allSatisfy(\.isLetter) && address.count(where: { $0 == ":" }) == 1
     {
-      return InputProblem("`\(port.prefix(20))` is no port: those go up to 65535", word.span)
+      return InputProblem(
+        "`\(port.prefix(20))` is not a valid port (the maximum is 65535)", word.span)
     }
     return InputProblem(noAddress: address.prefix { $0 != ":" }, word.span)
   }

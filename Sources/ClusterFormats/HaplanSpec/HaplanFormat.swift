@@ -84,7 +84,7 @@ struct ClusterSpecReader {
     for entry in node.entries where !known.contains(entry.key.text) {
       guard let guess = Spelling.nearest(to: entry.key.text, among: known) else { continue }
       facts.report(
-        "assumptions: there is no class `\(entry.key.text)`; did you mean `\(guess)`?",
+        "unknown component type `\(entry.key.text)` in assumptions; did you mean `\(guess)`?",
         entry.key.span)
     }
   }
@@ -208,7 +208,8 @@ struct ClusterSpecReader {
     }
     if let node = fact.node, !part.nodes.contains(where: { $0.name == node.value }) {
       facts.report(
-        "load balancer \(fact.name) is on node `\(node.value)`, which controlPlane does not name",
+        "load balancer \(fact.name) is on node `\(node.value)`, which is not listed in "
+          + "controlPlane",
         node.span)
     }
     part.balancers.append(fact)

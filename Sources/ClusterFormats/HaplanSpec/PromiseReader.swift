@@ -28,7 +28,9 @@ package struct PromiseReader {
     if node.kind == .scalar {
       guard let failures = Self.parseFailures(node.text) else {
         problems.report(
-          "`\(node.text.prefix(60))` is no requirement: write it as `1 zone + 1 node`", node.span)
+          "`\(node.text.prefix(60))` is not a valid requirement; use a form such as "
+            + "`1 zone + 1 node`",
+          node.span)
         return nil
       }
       return survive(failures, service: nil, node)
@@ -45,7 +47,7 @@ package struct PromiseReader {
     if let service, known == nil {
       let guess = Spelling.nearest(to: service.value, among: Service.allCases.map(\.rawValue))
       let hint = guess.map { "; did you mean `\($0)`?" } ?? ""
-      problems.append(InputProblem("there is no service `\(service.value)`\(hint)", service.span))
+      problems.append(InputProblem("unknown service `\(service.value)`\(hint)", service.span))
       return nil
     }
     return known.map { Requirements.Survive(failures: failures, service: $0, span: node.span) }
@@ -55,7 +57,7 @@ package struct PromiseReader {
     guard key.text != "of" else { return nil }
     guard let count = value.int(), (0...ClusterSchema.mostOfAnything).contains(count) else {
       problems.report(
-        "\(key.text) must be a whole number from 0 to \(ClusterSchema.mostOfAnything)", value.span)
+        "\(key.text) must be an integer from 0 to \(ClusterSchema.mostOfAnything)", value.span)
       return nil
     }
     return Requirements.Failures(className: key.text, count: count)

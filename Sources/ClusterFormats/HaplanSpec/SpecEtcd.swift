@@ -86,7 +86,7 @@ extension ClusterSpecReader {
       !part.nodes.isEmpty, !part.nodes.contains(where: { $0.name == node.value })
     {
       facts.report(
-        "the stacked member is on node `\(node.value)`, which controlPlane does not name",
+        "the stacked member is on node `\(node.value)`, which is not listed in controlPlane",
         node.span)
     }
     return fact
@@ -98,8 +98,8 @@ extension ClusterSpecReader {
     let nodes =
       part.nodes.count == 1 ? "1 control-plane node" : "\(part.nodes.count) control-plane nodes"
     facts.report(
-      "\(count) stacked members do not fit on \(nodes)", span,
-      related: part.nodesStatedAt.map { [.init("the nodes", $0)] } ?? [])
+      "\(count) stacked etcd members do not fit on \(nodes)", span,
+      related: part.nodesStatedAt.map { [.init("the nodes are defined here", $0)] } ?? [])
   }
 
   /// An external member named like a control-plane node leaves open which of the two it stands on.
@@ -111,9 +111,9 @@ extension ClusterSpecReader {
       guard let name = member.name, let node = part.nodes.first(where: { $0.name == name.value })
       else { continue }
       facts.report(
-        "external member `\(name.value)` is named like a control-plane node: say with `node` "
-          + "where it stands", name.span,
-        related: [.init("the node", node.span)])
+        "external etcd member `\(name.value)` has the same name as a control-plane node; "
+          + "set `node` to the machine it runs on", name.span,
+        related: [.init("the node is defined here", node.span)])
     }
   }
 }

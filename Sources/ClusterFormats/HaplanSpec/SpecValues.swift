@@ -31,14 +31,14 @@ extension ClusterSpecReader {
   private static func value(_ text: String) -> Flag.Value {
     if let limited = FlagListLimit.value(for: text) { return limited }
     return Placeholder.isUnknown(text)
-      ? .unknown("`\(text)` still has to be filled in") : .text(text)
+      ? .unknown("`\(text)` is an unresolved placeholder") : .text(text)
   }
 
   /// `--name=value` or `--name` as one item of a list.
   private mutating func argument(_ item: DataNode) -> Flag? {
     let text = item.text
     guard text.hasPrefix("--"), text.utf8.count > 2 else {
-      facts.report("flags must be written `--flag=value`, not `\(text.prefix(60))`", item.span)
+      facts.report("flags must be written as `--flag=value`, not `\(text.prefix(60))`", item.span)
       return nil
     }
     let start = Int(item.valueSpan.start)
@@ -79,7 +79,7 @@ extension ClusterSpecReader {
   mutating func checkLevel(_ level: Located<String>) {
     guard FailureClass.names.contains(level.value) else { return }
     facts.report(
-      "a level of failure domains may not be called `\(level.value)`: that is a class of its own",
+      "`\(level.value)` is a reserved name and cannot be used as a failure-domain type",
       level.span)
   }
 
@@ -103,7 +103,8 @@ extension ClusterSpecReader {
     let total = zones.entries.reduce(0) { $0 + (boundedCount($1.value) ?? 0) }
     if total > ClusterSchema.mostOfAnything {
       facts.report(
-        "\(total) by zones are too many: at most \(ClusterSchema.mostOfAnything) are read",
+        "the zone counts add up to \(total), which exceeds the limit of "
+          + "\(ClusterSchema.mostOfAnything)",
         zones.span)
     }
     var places: [DomainPlace] = []
@@ -125,7 +126,7 @@ extension ClusterSpecReader {
     guard let number = boundedCount(count), number != actual else { return }
     facts.report(
       "count is \(number), but \(key) has \(actual)", count.span,
-      related: [.init("\(actual) here", span)])
+      related: [.init("\(actual) listed here", span)])
   }
 
   /// What a mapping says of how many there are, where it has a list of them too.
@@ -136,8 +137,8 @@ extension ClusterSpecReader {
     if let count = node["count"] { compareCount(count, list.count, name, list.span) }
     guard let zones = node["zones"] else { return }
     facts.report(
-      "\(name) and \(key).zones both say what there is: keep one", zones.span,
-      related: [.init("the other", list.span)])
+      "\(name) and \(key).zones cannot be used together; remove one", zones.span,
+      related: [.init("\(name) is set here", list.span)])
   }
 
   mutating func checkUnique(_ names: [Located<String>], _ what: String) {
@@ -145,8 +146,8 @@ extension ClusterSpecReader {
     for name in names {
       if let first = seen[name.value] {
         facts.report(
-          "a second \(what) is called `\(name.value)`", name.span,
-          related: [.init("the first", first)])
+          "duplicate \(what) name `\(name.value)`", name.span,
+          related: [.init("first defined here", first)])
       } else {
         seen[name.value] = name.span
       }
@@ -162,7 +163,7 @@ extension ClusterSpecReader {
     }
     let urls = members.flatMap { $0.clientURLs + $0.peerURLs }
     for url in urls where !["http", "https", nil].contains(EndpointURL.parse(url.value)?.scheme) {
-      facts.report("`\(url.value.prefix(60))` must begin with https:// or http://", url.span)
+      facts.report("`\(url.value.prefix(60))` must start with https:// or http://", url.span)
     }
     let texts = [part.endpoint].compactMap(\.self) + nodes + balancers + urls
     let open = texts.uniqued(by: \.span).filter { text in

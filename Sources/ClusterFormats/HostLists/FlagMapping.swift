@@ -13,7 +13,7 @@ extension ClusterPart {
     add(
       mapping.mergedEntries.compactMap { facts.flag($0.key, $0.value, name) }, of: component,
       .mapping(stringsOnly: true), at: entry.key.span,
-      absence: component.electsLeader ? .isDefault : .isUnknown("\(tool) sets further flags"))
+      absence: component.electsLeader ? .isDefault : .isUnknown("\(tool) sets additional flags"))
   }
 }
 
@@ -48,7 +48,9 @@ extension FactReader {
   /// `----leader-elect` is bad flag syntax (spf13/pflag flag.go, parseLongArg).
   func reportDashes(_ key: DataNode, _ name: String) {
     guard key.text.hasPrefix("-") else { return }
-    report("\(name) has names without dashes: those are put before them", key.valueSpan)
+    report(
+      "flag names in \(name) must not start with dashes, which are added automatically",
+      key.valueSpan)
   }
 }
 

@@ -46,8 +46,8 @@ struct HostList {
   func addNodes(to part: inout ClusterPart, facts: FactReader, statedAt: Span?) {
     if let surplus {
       facts.report(
-        "\(field) has more than \(Self.mostMasters) hosts of the control plane, or more than "
-          + "\(Self.mostHosts) in all", surplus)
+        "\(field) has more than \(Self.mostMasters) control-plane hosts, or more than "
+          + "\(Self.mostHosts) hosts in total", surplus)
     }
     let statedAt = surplus == nil ? statedAt : nil
     var names: Set<String> = []

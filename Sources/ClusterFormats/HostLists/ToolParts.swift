@@ -17,7 +17,7 @@ extension ClusterPart {
   ) -> Bool {
     let most = ClusterSchema.mostOfAnything
     guard (0...most).contains(count.value) else {
-      facts.report("\(field) must be a number from 0 to \(most)", count.span)
+      facts.report("\(field) must be an integer from 0 to \(most)", count.span)
       return false
     }
     nodesStatedAt = count.span

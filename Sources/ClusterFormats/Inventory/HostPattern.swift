@@ -18,7 +18,7 @@ struct HostPattern {
     if Placeholder.isUnknown(text) { return HostPattern(names: [text], port: nil) }
     let (pattern, port) = splitPort(text)
     if port == nil, text.hasSuffix(":") {
-      throw Refusal(message: "`\(text.prefix(60))` ends with a colon and no port")
+      throw Refusal(message: "`\(text.prefix(60))` has no port after the colon")
     }
     return HostPattern(names: try expand(pattern, limit: limit), port: port)
   }
@@ -69,7 +69,7 @@ struct HostPattern {
   private static func expand(_ text: String, limit: Int) throws(Refusal) -> [String] {
     guard let open = text.firstIndex(of: "[") else { return [text] }
     guard let close = text.firstIndex(of: "]"), close > open else {
-      throw Refusal(message: "the range in `\(text.prefix(60))` has no end")
+      throw Refusal(message: "the range in `\(text.prefix(60))` has no closing `]`")
     }
     let values = try values(of: text[text.index(after: open)..<close], limit: limit)
     let head = text[..<open]
@@ -78,7 +78,7 @@ struct HostPattern {
     let (count, isTooMany) = values.count.multipliedReportingOverflow(by: tails.count)
     guard !isTooMany, count <= limit else {
       throw Refusal(
-        message: "the range in `\(text.prefix(60))` stands for more than \(limit) hosts")
+        message: "the range in `\(text.prefix(60))` expands to more than \(limit) hosts")
     }
     return values.flatMap { value in tails.map { "\(head)\(value)\($0)" } }
   }
@@ -88,14 +88,16 @@ struct HostPattern {
     let bounds = range.split(separator: ":", omittingEmptySubsequences: false)
     guard bounds.count == 2 || bounds.count == 3 else {
       throw Refusal(
-        message: "a range is [begin:end] or [begin:end:step], not [\(range.prefix(60))]")
+        message: "a range must be [begin:end] or [begin:end:step], not [\(range.prefix(60))]")
     }
     let begin = bounds[0].isEmpty ? "0" : bounds[0]
     let end = bounds[1]
-    guard !end.isEmpty else { throw Refusal(message: "the range [\(range.prefix(60))] has no end") }
+    guard !end.isEmpty else {
+      throw Refusal(message: "the range [\(range.prefix(60))] has no end value")
+    }
     let step = bounds.count == 3 ? number(bounds[2]) : 1
     guard let step, step > 0 else {
-      throw Refusal(message: "the step of [\(range.prefix(60))] is no number above 0")
+      throw Refusal(message: "the step of [\(range.prefix(60))] must be a positive integer")
     }
     let isPadded = begin.hasPrefix("0") && begin.count > 1
     if isPadded, begin.count != end.count {
@@ -109,10 +111,10 @@ struct HostPattern {
     }
     guard let first = number(begin), let last = number(end) else {
       throw Refusal(
-        message: "the bounds of [\(range.prefix(60))] are neither two numbers nor two letters")
+        message: "the bounds of [\(range.prefix(60))] must be two numbers or two letters")
     }
     guard last < first || (last - first) / step < limit else {
-      throw Refusal(message: "the range [\(range.prefix(60))] stands for more than \(limit) hosts")
+      throw Refusal(message: "the range [\(range.prefix(60))] expands to more than \(limit) hosts")
     }
     return stride(from: first, through: last, by: step).map { value in
       let text = String(value)

@@ -87,7 +87,7 @@ struct INIInventoryReader {
   }
 
   private mutating func refuse(_ reason: String, _ span: Span) {
-    problems.append(InputProblem("Ansible refuses this line: \(reason)", span))
+    problems.append(InputProblem("Ansible rejects this line: \(reason)", span))
   }
 
   // MARK: Sections
@@ -107,7 +107,7 @@ struct INIInventoryReader {
       && (rest.isEmpty || file.bytes[rest.lowerBound] == UInt8(ascii: "#"))
     guard isHeader else {
       guard file.bytes[line.upperBound - 1] == UInt8(ascii: "]") else { return false }
-      refuse("no blanks may stand in a section's name", file.span(line))
+      refuse("a section name cannot contain spaces", file.span(line))
       return true
     }
     let word = file.text(kind)
@@ -116,7 +116,9 @@ struct INIInventoryReader {
     case "children": section = .children
     case "vars": section = .variables
     default:
-      refuse("a section has hosts, children or vars, not `\(word.prefix(60))`", file.span(kind))
+      refuse(
+        "the section type must be hosts, children or vars, not `\(word.prefix(60))`",
+        file.span(kind))
       section = .hosts
     }
     if !own.isEmpty { listed[group, default: []].formUnion(own) }
@@ -136,14 +138,15 @@ struct INIInventoryReader {
     for (_, place) in undeclared.sorted(by: { $0.key < $1.key }) {
       let name = file.text(place)
       guard name != "all" else { continue }
-      problems.report("[\(name):vars] is of no group: Ansible refuses the inventory", place)
+      problems.report(
+        "[\(name):vars] refers to an undefined group, so Ansible rejects the inventory", place)
     }
     for group in inventory.groups {
       for child in group.children where inventory[child.value] == nil {
         guard !Placeholder.isUnknown(child.value) else { continue }
         problems.report(
-          "[\(group.name):children] names `\(child.value.prefix(60))`, which is no group: "
-            + "Ansible refuses the inventory", child.span)
+          "[\(group.name):children] lists the undefined group `\(child.value.prefix(60))`, so "
+            + "Ansible rejects the inventory", child.span)
       }
     }
   }
@@ -156,7 +159,9 @@ struct INIInventoryReader {
     do throws(InventoryWords.Refusal) {
       words = try InventoryWords.split(MappedText(file, line))
     } catch {
-      refuse(error == .openQuote ? "a quote is not closed" : "a backslash ends it", file.span(line))
+      refuse(
+        error == .openQuote ? "a closing quote is missing" : "it ends with a backslash",
+        file.span(line))
       return
     }
     // `...` of an example stands for more of them.
@@ -175,7 +180,7 @@ struct INIInventoryReader {
       return
     }
     if first.string == "---" {
-      return refuse("`---` begins YAML", file.span(line))
+      return refuse("`---` is YAML syntax, but this is an INI inventory", file.span(line))
     }
     let pattern: HostPattern
     do throws(HostPattern.Refusal) {
@@ -202,7 +207,7 @@ struct INIInventoryReader {
   private mutating func readVariable(_ word: MappedText, of hosts: [String]) -> Bool {
     guard let equals = word.bytes.firstIndex(of: UInt8(ascii: "=")) else {
       refuse(
-        "behind the host stand variables, name=value, not `\(word.string.prefix(60))`", word.span)
+        "expected name=value after the host, found `\(word.string.prefix(60))`", word.span)
       return false
     }
     let name = word.string(0..<equals)
@@ -215,7 +220,7 @@ struct INIInventoryReader {
 
   private mutating func readVariable(_ line: Range<Int>) {
     guard let equals = file.bytes[line].firstIndex(of: UInt8(ascii: "=")) else {
-      return refuse("a section of variables has name=value", file.span(line))
+      return refuse("expected name=value in a vars section", file.span(line))
     }
     let name = trimmed(line.lowerBound..<equals)
     let value = MappedText(file, trimmed((equals + 1)..<line.upperBound))
@@ -229,7 +234,7 @@ struct INIInventoryReader {
     let end = file.bytes[line].firstIndex(of: UInt8(ascii: "#")) ?? line.upperBound
     let name = trimmed(line.lowerBound..<end)
     guard !name.isEmpty, !file.bytes[name].contains(where: { isSpace($0) || $0 == 0x3A }) else {
-      return refuse("a section of children has the name of a group", file.span(line))
+      return refuse("expected a group name in a children section", file.span(line))
     }
     inventory.add(child: Located(file.text(name), file.span(name)), to: group)
   }

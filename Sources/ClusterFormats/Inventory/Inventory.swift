@@ -34,7 +34,7 @@ struct Inventory {
   var surplusProblem: InputProblem? {
     surplus.map { place in
       InputProblem(
-        "the inventory has more than \(Self.mostHosts) hosts; the rest is not read", place)
+        "the inventory has more than \(Self.mostHosts) hosts; the rest were skipped", place)
     }
   }
 
@@ -85,7 +85,8 @@ struct Inventory {
       let place = Located(group.name, group.span)
       add(child: place, to: declare(name, at: group.span))
       return InputProblem(
-        "kubespray knows no group `\(group.name)`: did you mean `\(name)`?", group.span)
+        "kubespray does not recognize the group `\(group.name)`; did you mean `\(name)`?",
+        group.span)
     }
   }
 

@@ -63,7 +63,7 @@ struct YAMLInventoryReader {
     do throws(HostPattern.Refusal) {
       pattern = try HostPattern.read(key.text, limit: inventory.room)
     } catch {
-      problems.report("Ansible refuses this host: \(error.message)", key.valueSpan)
+      problems.report("Ansible rejects this host: \(error.message)", key.valueSpan)
       return
     }
     for name in pattern.names {
@@ -86,8 +86,8 @@ struct YAMLInventoryReader {
     if isPrinted, node.kind == .sequence { return node.children.map { ($0, $0) } }
     guard node.kind == .mapping else {
       problems.report(
-        "\(name) of group \(inventory.groups[group].name.prefix(60)) must be a mapping: Ansible "
-          + "refuses the inventory", node.span)
+        "\(name) of group \(inventory.groups[group].name.prefix(60)) must be a mapping, or Ansible "
+          + "rejects the inventory", node.span)
       return []
     }
     return Array(node.entries)

@@ -38,10 +38,10 @@ struct K0sctlReader {
     guard version.hasPrefix(K0sctlFormat.group) else { return nil }
     if root["kind"] != nil, kind.text.lowercased() != "cluster" {
       guard root["spec"]?["hosts"] == nil else {
-        facts.report("k0sctl takes `kind: Cluster` alone", kind.valueSpan)
+        facts.report("k0sctl accepts only `kind: Cluster`", kind.valueSpan)
         return []
       }
-      return facts.leaveOut("k0sctl's \(kind.text.prefix(60)) describes no hosts")
+      return facts.leaveOut("the k0sctl kind \(kind.text.prefix(60)) does not define hosts")
     }
     var reader = K0sctlReader(
       spec: root["spec"], config: root["spec"]?["k0s"]?["config"]?["spec"],
@@ -66,7 +66,7 @@ struct K0sctlReader {
     reader.readStorage(at: place)
     reader.readFlags()
     if !reader.part.flagSets.contains(where: { $0.component == .apiServer }) {
-      reader.part.addDerived(.apiServer, [], absence: .isUnknown("k0s sets further flags"))
+      reader.part.addDerived(.apiServer, [], absence: .isUnknown("k0s sets additional flags"))
     }
     _ = reader.readExternalAddress()
     if config?["network"]?["nodeLocalLoadBalancing"]?["enabled"]?.bool() == true {
@@ -88,7 +88,7 @@ struct K0sctlReader {
     guard let hosts = facts.items(spec["hosts"], "spec.hosts"), let entry = spec.entry("hosts"),
       !hosts.isEmpty
     else {
-      facts.addGap("count", "no hosts are stated", part.anchor)
+      facts.addGap("count", "no hosts are listed", part.anchor)
       return
     }
     // k0sctl takes hosts to be reset out of the cluster (phase/reset_controllers.go).
@@ -162,7 +162,7 @@ struct K0sctlReader {
     }
     if storage == nil, let single = single {
       part.stated.otherDatastore = Located("SQLite", single)
-      facts.addGap("etcd", "a single k0s keeps its data in SQLite: there is no etcd", single)
+      facts.addGap("etcd", "single-node k0s uses SQLite instead of etcd", single)
       return
     }
     part.setStacked(at: part.etcdAnchor ?? hosts)
@@ -174,12 +174,12 @@ struct K0sctlReader {
     let source = facts.fact(kine?["dataSource"], "storage.kine.dataSource")
     let scheme = source.flatMap { $0.value.split(separator: ":").first.map(String.init) }
     if let scheme, scheme.hasPrefix("http") || scheme == "etcd" {
-      facts.addGap("etcd", "k0s keeps its data through kine: there may be no etcd", type.span)
+      facts.addGap("etcd", "k0s uses kine, so the datastore may not be etcd", type.span)
       return
     }
     let name = scheme ?? "SQLite"
     part.stated.otherDatastore = Located(name, source?.span ?? type.span)
-    facts.addGap("etcd", "\(name) keeps the state: what it survives is not described", type.span)
+    facts.addGap("etcd", "the datastore is \(name); its fault tolerance is unknown", type.span)
   }
 
   // MARK: Flags
@@ -187,7 +187,7 @@ struct K0sctlReader {
   /// k0s sets `leader-elect` and no timing of it (pkg/component/controller/controllermanager.go and
   /// scheduler.go); of the other programs it sets more than the document says.
   private mutating func readFlags() {
-    let more = FlagSet.Absence.isUnknown("k0s sets further flags")
+    let more = FlagSet.Absence.isUnknown("k0s sets additional flags")
     for (key, component) in ClusterSpecReader.componentKeys where component.electsLeader {
       part.addDerived(component, [("leader-elect", single == nil ? "true" : "false")])
       part.add(

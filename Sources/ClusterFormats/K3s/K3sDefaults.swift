@@ -11,7 +11,7 @@ enum K3sDefaults {
       set(.controllerManager, span, []), set(.scheduler, span, []),
       // Half a second and five seconds, for slow disks.
       FlagSet.derivedMember(
-        format: .k3s, tool: "the server", at: span,
+        format: .k3s, tool: "k3s/RKE2", at: span,
         known: [("heartbeat-interval", "500"), ("election-timeout", "5000")]
           + (founds ? [("initial-cluster-state", "new")] : [])),
     ]

@@ -5,7 +5,8 @@ internal import Syntax
 package enum K3sFormat: Format {
   /// What is said of a file of which nobody knows whether it is a server's.
   package static let agentNote =
-    "this configuration of RKE2 or k3s may be an agent's: it is left out; `kubectl get nodes` tells"
+    "skipped because this k3s or RKE2 config may belong to an agent; to confirm, add "
+    + "`kubectl get nodes` output"
 
   package static func claim(_ input: FormatInput) -> Claim {
     let keys = input.outline.documents.first?.keys ?? []
@@ -147,8 +148,9 @@ struct K3sReader {
       layers.has("datastore-endpoint") || !layers.has("server") && !mayJoin
     {
       readers[entry.file.id]?.report(
-        "the server refuses `disable-etcd` "
-          + (layers.has("server") ? "beside a datastore" : "without a `server` to join"),
+        "k3s/RKE2 rejects `disable-etcd` "
+          + (layers.has("server")
+            ? "together with `datastore-endpoint`" : "without a `server` to join"),
         entry.key.valueSpan)
     }
     removeDisabled(from: &part, node)
@@ -245,9 +247,9 @@ struct K3sReader {
     } else {
       // One server of k3s alone keeps its state in SQLite (k3s pkg/cluster/storage.go).
       part.flagSets = K3sDefaults.elsewhere(
-        at: place, "k3s keeps its state in SQLite", isTold: false)
+        at: place, "k3s uses SQLite as its datastore", isTold: false)
       part.endpointPolicy = Located(.local, place)
-      addGap("SQLite keeps the state where this is a server of k3s that nobody joins", place)
+      addGap("the datastore is SQLite if this is a k3s server that no other server joins", place)
     }
   }
 
@@ -255,27 +257,28 @@ struct K3sReader {
   private mutating func readEndpoint(into part: inout ClusterPart) {
     guard let text = fact("datastore-endpoint") else {
       part.flagSets = K3sDefaults.elsewhere(
-        at: part.anchor, "the datastore's endpoint is not known")
+        at: part.anchor, "the datastore endpoint is unknown")
       return
     }
     if text.value.hasPrefix("http://") || text.value.hasPrefix("https://") {
       part.topology = Located(.external, text.span)
       part.etcdAnchor = text.span
       part.flagSets = K3sDefaults.elsewhere(
-        at: text.span, "k3s sets what the datastore's settings say", endpoints: text.value)
+        at: text.span, "k3s derives the etcd flags from its datastore settings",
+        endpoints: text.value)
       return
     }
     let place = text.value.split(separator: "@").last?.prefix { $0 != "/" } ?? ""
     if text.value.hasPrefix("mysql://"), place.contains(":"), !place.contains("(") {
       readers[file.id]?.report(
-        "MySQL's driver wants the place as `tcp(\(place.prefix(60)))`: k3s does not start",
+        "k3s will not start: the MySQL driver requires the address as `tcp(\(place.prefix(60)))`",
         text.span)
     }
     let database = text.value.split(separator: ":").first.map(String.init) ?? text.value
     let name = text.value.contains("://") ? database : "a database"
-    part.flagSets = K3sDefaults.elsewhere(at: text.span, "\(name) keeps the state, not etcd")
+    part.flagSets = K3sDefaults.elsewhere(at: text.span, "the datastore is \(name), not etcd")
     part.stated.otherDatastore = Located(name, text.span)
-    addGap("\(name) keeps the state: what it survives is not described", text.span)
+    addGap("the datastore is \(name); its fault tolerance is unknown", text.span)
   }
 
   private mutating func addGap(_ message: String, _ span: Span) {

@@ -48,7 +48,7 @@ enum K3sKeys {
   /// Keys that decide how the control plane stands: no other is called so with two slips, and one that it
   /// does not know is skipped (k3s pkg/configfilearg).
   static let deciding = Keywords(
-    "the server", " and skips it",
+    "k3s/RKE2", " and ignores it",
     usual: """
       server cluster-init tls-san datastore-endpoint disable-etcd disable-apiserver \
       disable-controller-manager disable-scheduler kube-apiserver-arg kube-controller-manager-arg \

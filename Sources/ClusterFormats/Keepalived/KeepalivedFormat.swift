@@ -52,7 +52,8 @@ struct KeepalivedReader {
     misnamed = zip(resolved, meant).compactMap { block, name in
       name.map {
         InputProblem(
-          "keepalived knows no `\(block.name.prefix(60))` and leaves the block out: did you mean "
+          "keepalived does not recognize `\(block.name.prefix(60))` and ignores the block; "
+            + "did you mean "
             + "`\($0)`?", block.nameSpan)
       }
     }
@@ -104,7 +105,7 @@ struct KeepalivedReader {
       return KeepalivedKeywords.problem(directive, in: block) ?? refusedValue(of: directive)
     }
     return InputProblem(
-      "keepalived knows no `\(name.prefix(60))` and leaves the line out", directive.nameSpan)
+      "keepalived does not recognize `\(name.prefix(60))` and ignores the line", directive.nameSpan)
   }
 
   /// Scripts and processes that no file defines.
@@ -118,8 +119,9 @@ struct KeepalivedReader {
       else { return nil }
       let meant = Spelling.nearest(to: child.name, among: known.keys.sorted())
       return InputProblem(
-        "no \(isProcess ? "vrrp_track_process" : "vrrp_script") is called `\(child.name.prefix(60))`, so nothing is watched"
-          + (meant.map { ": did you mean `\($0)`?" } ?? ""), child.nameSpan)
+        "\(isProcess ? "vrrp_track_process" : "vrrp_script") `\(child.name.prefix(60))` is not "
+          + "defined, so it is not tracked"
+          + (meant.map { "; did you mean `\($0)`?" } ?? ""), child.nameSpan)
     }.first
   }
 
@@ -170,7 +172,7 @@ struct KeepalivedReader {
     for directive in children { read(directive, into: &instance) }
     if let line = block.last("nopreempt"), block.last("state")?.argument?.text == "MASTER" {
       let why =
-        "keepalived ignores this beside `state MASTER`: write `state BACKUP` on all machines"
+        "keepalived ignores `nopreempt` with `state MASTER`; set `state BACKUP` on every machine"
       facts.mark(
         Located(line.name, line.nameSpan), .ignoredSetting(why, losesFlags: false))
     }
@@ -231,7 +233,7 @@ struct KeepalivedReader {
   private static func signature(_ block: BlockConfig.Directive) -> Fact<String> {
     let mode = block.last("mode")?.argument?.text ?? "enforce"
     return mode == "enforce"
-      ? .stated("HMAC", block.nameSpan) : .unknown("\(mode) takes adverts without a signature")
+      ? .stated("HMAC", block.nameSpan) : .unknown("\(mode) accepts unsigned advertisements")
   }
 
   private mutating func read(
@@ -305,7 +307,7 @@ struct KeepalivedReader {
     let place = block.nameSpan
     guard let password = block.last("auth_pass")?.argument else { return .stated(type, place) }
     guard let text = known(password) else {
-      return .unknown("the password still has to be filled in")
+      return .unknown("the password is an unresolved placeholder")
     }
     return .stated("\(type) \(String(decoding: text.value.utf8.prefix(8), as: UTF8.self))", place)
   }
@@ -316,8 +318,8 @@ struct KeepalivedReader {
   ) -> VRRPScript {
     var script = VRRPScript(name: Located(directive.name, directive.nameSpan))
     guard let block = blocks[directive.name] else {
-      script.weight = .unknown("its vrrp_script is not here")
-      script.interval = .unknown("its vrrp_script is not here")
+      script.weight = .unknown("the vrrp_script is not defined in this file")
+      script.interval = .unknown("the vrrp_script is not defined in this file")
       return script
     }
     if let word = block.last("interval")?.argument {
@@ -340,7 +342,9 @@ struct KeepalivedReader {
 
   /// `weight -20`; `reverse` turns success and failure around.
   private mutating func weight(_ words: [ConfigWord]) -> Fact<Int> {
-    if words.contains(where: { $0.text == "reverse" }) { return .unknown("the script is reversed") }
+    if words.contains(where: { $0.text == "reverse" }) {
+      return .unknown("the script is tracked with `reverse`")
+    }
     return value(words.dropFirst().first) { Self.number($0, in: -253...253) }
   }
 
@@ -349,10 +353,10 @@ struct KeepalivedReader {
   mutating func value<Value>(
     _ word: ConfigWord?, _ parse: (String) -> Value?
   ) -> Fact<Value> {
-    guard let word else { return .unknown("no value is given") }
-    guard let text = known(word) else { return .unknown("it still has to be filled in") }
+    guard let word else { return .unknown("the value is missing") }
+    guard let text = known(word) else { return .unknown("the value is an unresolved placeholder") }
     return parse(text.value).map { .stated($0, text.span) }
-      ?? .unknown("`\(text.value.prefix(60))` cannot be read")
+      ?? .unknown("`\(text.value.prefix(60))` is not a valid value")
   }
 
   static func number(_ text: String, in range: ClosedRange<Int>) -> Int? {

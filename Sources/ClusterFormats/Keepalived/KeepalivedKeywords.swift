@@ -4,31 +4,31 @@ internal import Syntax
 /// or its value (keepalived/vrrp/vrrp_parser.c).
 enum KeepalivedKeywords {
   private static let ofFile = Keywords(
-    "keepalived", " and leaves the block out",
+    "keepalived", " and ignores the block",
     usual:
       "global_defs vrrp_instance vrrp_script vrrp_sync_group virtual_server vrrp_track_process",
     further: "vrrp_track_file virtual_server_group vrrp_track_bfd bfd_instance")
   /// What may stand in a `virtual_server`, in its servers, in their checks, and in what those ask.
   private static let ofServers = [
     "virtual_server": Keywords(
-      "keepalived", " and leaves the line out",
+      "keepalived", " and ignores the line",
       usual: "delay_loop lb_algo lb_kind protocol real_server persistence_timeout sorry_server",
       instead: ["lb_algorithm": "lb_algo"]),
     "real_server": Keywords(
-      "keepalived", " and leaves the line out",
+      "keepalived", " and ignores the line",
       usual:
         "weight inhibit_on_failure TCP_CHECK HTTP_GET SSL_GET MISC_CHECK notify_up notify_down",
       further: "SMTP_CHECK DNS_CHECK UDP_CHECK PING_CHECK BFD_CHECK FILE_CHECK"),
     "check": Keywords(
-      "keepalived", " and leaves the line out",
+      "keepalived", " and ignores the line",
       usual: "connect_timeout connect_port retry delay_before_retry url misc_path misc_timeout",
       further: "connect_ip"),
     "url": Keywords(
-      "keepalived", " and leaves the line out", usual: "path status_code digest virtualhost",
+      "keepalived", " and ignores the line", usual: "path status_code digest virtualhost",
       instead: ["status": "status_code"]),
   ]
   private static let ofInstances = Keywords(
-    "keepalived", " and leaves the line out",
+    "keepalived", " and ignores the line",
     usual: """
       state interface virtual_router_id priority advert_int authentication virtual_ipaddress \
       track_script track_interface nopreempt preempt_delay unicast_src_ip unicast_peer \
@@ -46,49 +46,50 @@ enum KeepalivedKeywords {
       "auth_type": "authentication { auth_type … }",
     ])
   private static let ofScripts = Keywords(
-    "keepalived", " and leaves the line out",
+    "keepalived", " and ignores the line",
     usual: "script interval timeout weight rise fall user init_fail")
   private static let ofGlobal = Keywords(
-    "keepalived", " and leaves the line out",
+    "keepalived", " and ignores the line",
     usual: """
       router_id script_user enable_script_security vrrp_strict vrrp_version notification_email \
       notification_email_from smtp_server smtp_connect_timeout
       """,
     further: "script_master sorry_server vrrp_script", instead: ["lvs_id": "router_id"])
   private static let ofAuthentication = Keywords(
-    "keepalived", " and leaves the line out", usual: "auth_type auth_pass")
+    "keepalived", " and ignores the line", usual: "auth_type auth_pass")
 
   private static let above0 = ValueForm.number(1...Int.max)
   /// Names are told from other blocks' words.
   private static let values: [String: (form: ValueForm, consequence: String)] = [
-    "state": (.choice("MASTER BACKUP"), ": it begins as BACKUP"),
-    "virtual_router_id": (.number(1...255), ": the instance has none, and does not start"),
-    "priority": (.number(1...255), ": it has 100"),
+    "state": (.choice("MASTER BACKUP"), ", so the instance starts as BACKUP"),
+    "virtual_router_id": (.number(1...255), ", so the instance will not start"),
+    "priority": (.number(1...255), ", and uses 100 instead"),
     "advert_int": (
-      ValueForm("seconds from 0.01 to 255") {
+      ValueForm("a value from 0.01 to 255 seconds") {
         Double($0).map { (0.01...255).contains($0) } ?? false
       },
-      ": it has 1"
+      ", and uses 1 instead"
     ),
-    "auth_type": (.choice("PASS AH"), ": nobody has to know a password"),
-    "interface": (ValueForm("the name of an interface") { _ in true }, ""),
+    "auth_type": (.choice("PASS AH"), ", so authentication is disabled"),
+    "interface": (ValueForm("an interface name") { _ in true }, ""),
     // A mask behind it does no harm.
     "unicast_src_ip": (
       ValueForm(ValueForm.address.name) { IPAddress.parse(String($0.prefix { $0 != "/" })) != nil },
-      " and leaves the line out"
+      ", and ignores the line"
     ),
-    "garp_master_delay": (.number(0...Int.max), " and leaves the line out"),
-    "garp_master_refresh": (.number(0...Int.max), " and leaves the line out"),
-    "garp_master_repeat": (above0, " and leaves the line out"),
+    "garp_master_delay": (.number(0...Int.max), ", and ignores the line"),
+    "garp_master_refresh": (.number(0...Int.max), ", and ignores the line"),
+    "garp_master_repeat": (above0, ", and ignores the line"),
     "protocol": (
       ValueForm("TCP, UDP or SCTP") { ["TCP", "UDP", "SCTP"].contains($0.uppercased()) },
-      ": it balances UDP"
+      ", and uses UDP instead"
     ),
   ]
   private static let ofChecks: [String: (form: ValueForm, consequence: String)] = [
-    "interval": (above0, ": it has 1"), "fall": (above0, ": it has 1"),
-    "rise": (above0, ": it has 1"), "timeout": (.number(0...4294), " and leaves the line out"),
-    "weight": (.number(-253...253), ": the check changes no priority"),
+    "interval": (above0, ", and uses 1 instead"), "fall": (above0, ", and uses 1 instead"),
+    "rise": (above0, ", and uses 1 instead"),
+    "timeout": (.number(0...4294), ", and ignores the line"),
+    "weight": (.number(-253...253), ", so the check does not affect the priority"),
   ]
 
   /// What a block is meant to be that keepalived does not know, by what only such a block holds.
@@ -132,14 +133,15 @@ enum KeepalivedKeywords {
     else { return nil }
     return [
       InputProblem(
-        "keepalived takes no `\(word.text.prefix(60))`, and leaves the block out: "
+        "keepalived does not accept `\(word.text.prefix(60))` and ignores the block; write "
           + "`\(server.name) \(place.host) \(port)`", word.span)
     ]
   }
 
   static func problem(ofBlock directive: BlockConfig.Directive) -> InputProblem? {
     if ["vrrp_instance", "vrrp_script"].contains(directive.name), directive.argument == nil {
-      return InputProblem("keepalived wants a name behind `\(directive.name)`", directive.nameSpan)
+      return InputProblem(
+        "keepalived requires a name after `\(directive.name)`", directive.nameSpan)
     }
     if let missing = missing(in: directive) { return missing }
     return directive.words.first.flatMap { ofFile.problem($0) }
@@ -158,7 +160,7 @@ enum KeepalivedKeywords {
       }), let name = names.first(where: { block.last($0) == nil })
     else { return nil }
     return InputProblem(
-      "keepalived drops this block: `\(name)` is missing", block.nameSpan)
+      "keepalived ignores this block because `\(name)` is missing", block.nameSpan)
   }
 
   static func problem(_ directive: BlockConfig.Directive, in block: String) -> InputProblem? {
@@ -195,14 +197,14 @@ enum KeepalivedKeywords {
     let isVersion6 = addresses.first?.name.contains(":")
     if let other = addresses.first(where: { $0.name.contains(":") != isVersion6 }) {
       return InputProblem(
-        "keepalived leaves this address out, which is of another IP version than the first: it belongs "
-          + "into `virtual_ipaddress_excluded`", other.nameSpan)
+        "keepalived ignores this address because its IP version differs from the first one; "
+          + "move it to `virtual_ipaddress_excluded`", other.nameSpan)
     }
     if let label = addresses.lazy.compactMap({ $0.words.word(behind: "label") })
       .first(where: { $0.text.count > 15 })
     {
       return InputProblem(
-        "keepalived leaves this address out: a label has at most 15 characters", label.span)
+        "keepalived ignores this address because its label exceeds 15 characters", label.span)
     }
     return addresses.lazy.compactMap(\.argument).first { word in
       word.text.last?.isNumber == true
@@ -210,15 +212,15 @@ enum KeepalivedKeywords {
     }.map { word in
       let isAddress = word.text.first?.isNumber == true
       return InputProblem(
-        "keepalived ignores `\(word.text.prefix(60))` here: "
-          + (isAddress ? "each address has a line of its own" : "`dev` is missing"), word.span)
+        "keepalived ignores `\(word.text.prefix(60))` here; "
+          + (isAddress ? "put each address on its own line" : "add `dev` before it"), word.span)
     }
   }
 
   /// What stands between the braces of a list of addresses.
   private static func addresses(of block: BlockConfig.Directive) -> InputProblem? {
     guard let children = block.children else {
-      return InputProblem("keepalived wants `{` and `}` around the addresses here", block.nameSpan)
+      return InputProblem("keepalived requires `{` and `}` around the addresses", block.nameSpan)
     }
     return children.lazy.compactMap { child -> InputProblem? in
       guard let word = child.words.first, !word.text.hasPrefix("@"),
@@ -231,7 +233,7 @@ enum KeepalivedKeywords {
       let isRight = parts.count == 1 || parts.count == 2 && (0...most).contains(Int(parts[1]) ?? -1)
       guard address == nil || !isRight else { return nil }
       return InputProblem(
-        "keepalived takes no `\(word.text.prefix(60))` as an address, and leaves it out", word.span)
+        "keepalived ignores `\(word.text.prefix(60))`, which is not a valid address", word.span)
     }.first
   }
 }

@@ -62,7 +62,8 @@ extension KeepalivedReader {
     }
     guard let checker = checkers.first, checkers.count == 1 else {
       let kind: Fact<HealthCheck.Kind> =
-        checkers.isEmpty ? .stated(.none, Self.place(of: real)) : .unknown("several checks")
+        checkers.isEmpty
+        ? .stated(.none, Self.place(of: real)) : .unknown("the server has several health checks")
       return HealthCheck(
         kind: kind, interval: .defaulted(60_000), fall: .defaulted(2), rise: .defaulted(1),
         span: Self.place(of: real))
@@ -127,8 +128,10 @@ extension KeepalivedReader {
     else { return nil }
     let path = text.drop { $0 != ":" }.dropFirst(3).drop { $0 != "/" }
     var check = HealthCheck(
-      kind: .stated(scheme == "http" ? .http : .https, place), interval: .unknown("a script's"),
-      fall: .unknown("a script's"), rise: .unknown("a script's"), span: place)
+      kind: .stated(scheme == "http" ? .http : .https, place),
+      interval: .unknown("a script runs the check"),
+      fall: .unknown("a script runs the check"), rise: .unknown("a script runs the check"),
+      span: place)
     check.path = .stated(path.isEmpty ? "/" : String(path), place)
     check.expectation = Expectation(statuses: [100...399])
     return check

@@ -39,7 +39,7 @@ struct KindReader {
     let kind = document["kind"]
     let place = kind?.valueSpan ?? document.span
     guard kind?.text == "Cluster" else {
-      facts.report("kind has no kind `\(kind?.text.prefix(60) ?? "")`", place)
+      facts.report("unknown kind `\(kind?.text.prefix(60) ?? "")` in a kind cluster config", place)
       return nil
     }
     var part = ClusterPart(format: .kind, anchor: place, isWhole: true)
@@ -97,7 +97,8 @@ struct KindReader {
       case "worker": workers.append(role?.span ?? node.span)
       default:
         facts.report(
-          "kind has no role `\(role?.value.prefix(60) ?? "")`", role?.span ?? node.span)
+          "kind does not recognize the role `\(role?.value.prefix(60) ?? "")`",
+          role?.span ?? node.span)
       }
     }
     part.nodesStatedAt = entry.key.span

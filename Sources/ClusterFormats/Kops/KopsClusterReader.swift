@@ -72,7 +72,7 @@ struct KopsClusterReader {
     case let other:
       facts.addGap(
         "etcd \(other ?? "")",
-        "etcd cluster \(other?.prefix(60) ?? "") serves no API server: it is left out", place)
+        "etcd cluster \(other?.prefix(60) ?? "") was skipped because no API server uses it", place)
     }
   }
 
@@ -126,7 +126,7 @@ struct KopsClusterReader {
       facts.mark(
         Located(key, entry.key.valueSpan),
         .ignoredSetting(
-          "etcd-manager ignores `\(key)`: it reads ETCD_HEARTBEAT_INTERVAL and ETCD_ELECTION_TIMEOUT in "
+          "etcd-manager ignores `\(key)`; set ETCD_HEARTBEAT_INTERVAL or ETCD_ELECTION_TIMEOUT in "
             + "`manager.env`", losesFlags: false))
     }
     let entry = manager?.entry("env")

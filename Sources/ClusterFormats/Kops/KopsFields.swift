@@ -82,7 +82,8 @@ enum KopsFields {
           facts.mark(
             Located(election.key.text, election.key.valueSpan),
             .ignoredSetting(
-              "kOps sets the controller manager's leader election itself, and ignores this",
+              "kOps ignores this setting and configures the controller manager's leader "
+                + "election itself",
               losesFlags: false))
         }
       } else {

@@ -38,7 +38,7 @@ enum KopsGroupReader {
     guard let text = facts.fact(spec["role"], "role") else { return nil }
     if let role = roles[text.value] { return role }
     if !others.contains(text.value) {
-      facts.report("kOps has no role `\(text.value.prefix(60))`", text.span)
+      facts.report("kOps does not recognize the role `\(text.value.prefix(60))`", text.span)
     }
     return nil
   }

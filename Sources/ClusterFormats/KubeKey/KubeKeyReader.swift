@@ -20,7 +20,7 @@ struct KubeKeyReader {
     switch kind.text {
     case "Cluster": reader.readCluster()
     case "Inventory": reader.readInventory()
-    default: return facts.leaveOut("KubeKey's \(kind.text.prefix(60)) describes no hosts")
+    default: return facts.leaveOut("the KubeKey kind \(kind.text.prefix(60)) does not define hosts")
     }
     return [reader.part]
   }
@@ -31,7 +31,7 @@ struct KubeKeyReader {
     let items = facts.items(spec["hosts"], "spec.hosts") ?? []
     for (index, item) in items.enumerated() { readHost(item, "spec.hosts[\(index)]") }
     guard let groups = facts.mapping(spec["roleGroups"], "spec.roleGroups"), !items.isEmpty else {
-      facts.addGap("count", "no hosts are stated", part.anchor)
+      facts.addGap("count", "no hosts are listed", part.anchor)
       return
     }
     let masters = ["control-plane", "master", "controlPlane", "control_plane"]
@@ -105,7 +105,8 @@ struct KubeKeyReader {
         var entry = hosts[host] ?? HostEntry(place: text.span)
         if hosts[host] == nil {
           facts.report(
-            "`\(host.prefix(60))` is in group \(group.key.text), but not among the hosts", text.span
+            "`\(host.prefix(60))` is in group \(group.key.text) but is not listed in `hosts`",
+            text.span
           )
           // A range may be too long; one that is named is meant.
           if host != text.value { continue }
@@ -130,7 +131,7 @@ struct KubeKeyReader {
     guard bounds.count == 2, let first = bounds[0], let last = bounds[1], first >= 0, last >= 0,
       last - first < HostList.mostHosts
     else {
-      facts.report("[\(range.prefix(60))] is no range of hosts", text.span)
+      facts.report("[\(range.prefix(60))] is not a valid host range", text.span)
       return []
     }
     return first > last ? [] : (first...last).map { "\(pieces[0])\($0)" }
@@ -157,7 +158,7 @@ extension KubeKeyReader {
       hosts[name.value] = host
     }
     guard let groups = facts.mapping(spec["groups"], "spec.groups") else {
-      facts.addGap("count", "no groups are stated", part.anchor)
+      facts.addGap("count", "no role groups are listed", part.anchor)
       return
     }
     let place = assignGroup(groups, "kube_control_plane") { $0.isControlPlane = true }
@@ -229,7 +230,7 @@ extension KubeKeyReader {
     }
     part.add(
       flags, of: .etcd, .namedFields(Dictionary(uniqueKeysWithValues: fields.map { ($1, $0) })),
-      at: part.etcdAnchor ?? part.anchor, absence: .isUnknown("KubeKey sets further flags"))
+      at: part.etcdAnchor ?? part.anchor, absence: .isUnknown("KubeKey sets additional flags"))
   }
 
   /// haproxy on every worker, kube-vip on the control-plane nodes, or an address of somebody else's
@@ -270,7 +271,7 @@ extension KubeKeyReader {
       if component.electsLeader { part.addDerived(component, [("leader-elect", "true")]) }
       part.add(
         assignments: kubernetes?.entry(key), "kubernetes.\(key)", of: component, facts,
-        absence: component.electsLeader ? .isDefault : .isUnknown("KubeKey sets further flags"))
+        absence: component.electsLeader ? .isDefault : .isUnknown("KubeKey sets additional flags"))
     }
   }
 }

@@ -28,7 +28,7 @@ struct KubeOneReader {
       let kind = root["kind"], kind.kind == .scalar
     else { return nil }
     guard kind.text == "KubeOneCluster" else {
-      return facts.leaveOut("KubeOne's \(kind.text.prefix(60)) describes no hosts")
+      return facts.leaveOut("the KubeOne kind \(kind.text.prefix(60)) does not define hosts")
     }
     var reader = KubeOneReader(
       root: root, part: ClusterPart(format: .kubeone, anchor: kind.valueSpan, isWhole: true),
@@ -53,7 +53,7 @@ struct KubeOneReader {
     else {
       if readNodeSets(controlPlane) { return }
       facts.addGap(
-        "count", "no control-plane hosts are stated: KubeOne takes them from Terraform's output",
+        "count", "no control-plane hosts are listed; KubeOne reads them from the Terraform output",
         part.anchor)
       return
     }
@@ -119,8 +119,8 @@ struct KubeOneReader {
       if let address = first?.known(key) { part.endpoint = address.withPort("6443") }
       facts.addGap(
         "endpoint",
-        "apiEndpoint is not given: KubeOne takes the first host's address, unless Terraform's output "
-          + "has a balancer", part.anchor)
+        "apiEndpoint is not set, so KubeOne uses the first host's address unless the Terraform "
+          + "output defines a load balancer", part.anchor)
       return
     }
     let port = facts.fact(endpoint?["port"], "apiEndpoint.port")?.value ?? "6443"

@@ -54,7 +54,9 @@ struct KubeVIPReader {
       return nil
     }
     if !holds, let address, let off = values["cp_enable"] {
-      facts.report("kube-vip holds \(address.text) for nobody while cp_enable is false", off.span)
+      facts.report(
+        "kube-vip does not serve the control-plane VIP \(address.text) because cp_enable is false",
+        off.span)
     }
     var vip = KubeVIPFact(span: place.valueSpan)
     let standard = Self.standard(of: container)
@@ -112,10 +114,11 @@ struct KubeVIPReader {
     if name.text.contains("_"), let problem = Self.names.problem(word) {
       facts.report(problem.message, name.valueSpan)
     } else if Self.numbers.contains(name.text), Int32(text) == nil {
-      facts.report("kube-vip takes a number as \(name.text), not `\(text.prefix(60))`", value.span)
+      facts.report(
+        "kube-vip expects a number for \(name.text), not `\(text.prefix(60))`", value.span)
     } else if Self.switches.contains(name.text), GoBool.parse(text) == nil {
       facts.report(
-        "kube-vip takes true or false as \(name.text), not `\(text.prefix(60))`", value.span)
+        "kube-vip expects true or false for \(name.text), not `\(text.prefix(60))`", value.span)
     }
   }
 
@@ -127,7 +130,8 @@ struct KubeVIPReader {
       values[name] = value
       if let node = entry["name"] { examine(node, value) }
       if value.kind == .scalar, !value.isNull, !value.isString, !value.isTemplateExpression {
-        facts.report("the kubelet wants texts in env: put `\(value.text)` in quotes", value.span)
+        facts.report(
+          "the kubelet requires strings in env; put `\(value.text)` in quotes", value.span)
       }
     }
     return values
@@ -150,10 +154,10 @@ struct KubeVIPReader {
 
   private func seconds(_ node: DataNode?, default standard: Int64?) -> Fact<Int64> {
     guard let node, !node.isNull else {
-      return standard.map { .defaulted($0) } ?? .unknown("the version of kube-vip is not known")
+      return standard.map { .defaulted($0) } ?? .unknown("the kube-vip version is unknown")
     }
     guard let text = facts.fact(node, "lease timing") else {
-      return .unknown("it still has to be filled in")
+      return .unknown("the value is an unresolved placeholder")
     }
     return Int64(text.value).flatMap { Self.seconds.contains($0) ? $0 : nil }
       .map { .stated($0, text.span) } ?? .unknown("`\(text.value)`")
@@ -162,7 +166,7 @@ struct KubeVIPReader {
   private func flag(_ node: DataNode?) -> Fact<Bool> {
     guard let node, !node.isNull else { return .defaulted(false) }
     guard let text = facts.fact(node, "env") else {
-      return .unknown("it still has to be filled in")
+      return .unknown("the value is an unresolved placeholder")
     }
     return GoBool.parse(text.value).map { .stated($0, text.span) } ?? .unknown("`\(text.value)`")
   }

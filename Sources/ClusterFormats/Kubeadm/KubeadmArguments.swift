@@ -30,7 +30,7 @@ struct KubeadmArguments {
     switch node.kind {
     case .mapping:
       if listsArguments, node.count > 0 {
-        reportShape("must be a list of name and value from v1beta4 on", node)
+        reportShape("must be a list of name/value pairs in v1beta4 and later", node)
       }
       return node.mergedEntries.flatMap(arguments)
     case .sequence:
@@ -41,7 +41,7 @@ struct KubeadmArguments {
       }
       return node.items.compactMap(item)
     case .scalar:
-      let expected = listsArguments ? "a list of name and value" : "a mapping"
+      let expected = listsArguments ? "a list of name/value pairs" : "a mapping"
       facts.report("\(name) must be \(expected), not `\(node.text.prefix(60))`", node.span)
       return []
     }
@@ -70,7 +70,7 @@ struct KubeadmArguments {
       if !takesLists { checkIsText(value, key) }
       text = facts.flagValue(Located(value.text, value.valueSpan))
     } else {
-      facts.report("\(name).\(key.text) must be a text", value.span)
+      facts.report("\(name).\(key.text) must be a string", value.span)
       return nil
     }
     return Flag(FlagName.normalise(key.text), text, in: (key, value))
@@ -79,13 +79,13 @@ struct KubeadmArguments {
   private func item(_ item: DataNode) -> Flag? {
     guard item.kind == .mapping, let key = item["name"], key.kind == .scalar, !key.text.isEmpty
     else {
-      facts.report("\(name) must have a name and a value in each item", item.span)
+      facts.report("each item of \(name) must have a name and a value", item.span)
       return nil
     }
     guard let value = item["value"] else {
       return Flag(
         name: FlagName.normalise(key.text),
-        value: item.count > 1 ? .unknown("its key is misspelt") : .text(""),
+        value: item.count > 1 ? .unknown("the `value` key is misspelled") : .text(""),
         nameSpan: key.valueSpan, valueSpan: key.valueSpan, entrySpan: item.span)
     }
     var flag = flag(key, value)
@@ -97,6 +97,7 @@ struct KubeadmArguments {
   private func checkIsText(_ value: DataNode, _ key: DataNode) {
     guard value.style == .plain, value.bool() != nil || value.int() != nil else { return }
     facts.report(
-      "\(name).\(key.text) must be a text: quote it, \"\(value.text.prefix(60))\"", value.valueSpan)
+      "\(name).\(key.text) must be a string; quote it as \"\(value.text.prefix(60))\"",
+      value.valueSpan)
   }
 }

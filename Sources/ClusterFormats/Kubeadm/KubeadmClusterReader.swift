@@ -48,7 +48,7 @@ struct KubeadmClusterReader {
       part.kubernetesVersion = text.map { _ in "v\(version.major).\(version.minor)" }
     } else {
       facts.addGap(
-        "kubernetesVersion", "kubeadm looks up what version `\(text.value.prefix(60))` is",
+        "kubernetesVersion", "kubeadm resolves the version `\(text.value.prefix(60))` at run time",
         text.span)
     }
   }
@@ -167,7 +167,7 @@ struct KubeadmClusterReader {
       FlagSet(
         component: .apiServer, flags: flags,
         absence: isKnown
-          ? .isDefault : .isUnknown("the endpoints of etcd still have to be filled in"),
+          ? .isDefault : .isUnknown("the etcd endpoints contain unresolved placeholders"),
         style: .namedFields(Dictionary(files.map { ($1, $0) }) { first, _ in first }),
         anchor: external.span, format: .kubeadm), at: 0)
   }

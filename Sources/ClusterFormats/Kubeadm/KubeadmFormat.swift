@@ -98,12 +98,12 @@ struct KubeadmReader {
         $0.readKubeadm(initial: document, $1)
       }
     case .join: readJoin(document)
-    case .node: facts.leaveOut("NodeConfiguration describes a worker")
+    case .node: facts.leaveOut("NodeConfiguration configures a worker node")
     case .status:
       withPart(isWhole: false, anchor: document["kind"]?.valueSpan ?? document.span) {
         $0.readKubeadm(status: document, $1)
       }
-    case .reset, .upgrade: facts.leaveOut("\(kind.rawValue) says nothing of the topology")
+    case .reset, .upgrade: facts.leaveOut("\(kind.rawValue) does not affect the topology")
     }
   }
 
@@ -114,7 +114,8 @@ struct KubeadmReader {
       for mark in facts.takeMarks() {
         guard case .refusedValue = mark.kind else { continue }
         facts.report(
-          "kubeadm refuses `\(mark.text.prefix(60))` here: `kubeadm config validate` says why",
+          "kubeadm rejects `\(mark.text.prefix(60))` here; run "
+            + "`kubeadm config validate` for details",
           mark.span)
       }
       return []
@@ -145,22 +146,22 @@ struct KubeadmReader {
     guard let version = known else {
       let name = apiVersion.text.dropFirst(KubeadmKind.group.count)
       facts.report(
-        "kubeadm has no version `\(name.prefix(60))` that haplan knows: it reads v1alpha1 to v1beta4",
+        "unsupported kubeadm API version `\(name.prefix(60))`; haplan supports v1alpha1 to v1beta4",
         apiVersion.valueSpan)
       return nil
     }
     guard let node = document["kind"], node.kind == .scalar, !node.text.isEmpty else {
-      facts.report("kind is missing: kubeadm cannot tell what this is", apiVersion.valueSpan)
+      facts.report("`kind` is missing, and kubeadm requires it", apiVersion.valueSpan)
       return nil
     }
     guard let kind = KubeadmKind(rawValue: node.text) else {
-      facts.report("kubeadm has no kind `\(node.text.prefix(60))`", node.valueSpan)
+      facts.report("kubeadm does not recognize the kind `\(node.text.prefix(60))`", node.valueSpan)
       return nil
     }
     if !kind.versions.contains(version) {
       facts.report(
-        "kubeadm's \(version.rawValue) has no kind \(kind.rawValue)", node.valueSpan,
-        related: [.init("the version", apiVersion.valueSpan)])
+        "kind \(kind.rawValue) does not exist in kubeadm \(version.rawValue)", node.valueSpan,
+        related: [.init("the API version is set here", apiVersion.valueSpan)])
     }
     return (kind, version)
   }
@@ -191,8 +192,8 @@ extension KubeadmReader {
     let place = document["kind"]?.valueSpan ?? document.span
     if let first = firsts[.cluster] {
       facts.report(
-        "a second \(kind.rawValue): kubeadm reads one in a file", place,
-        related: [.init("the first", first)])
+        "duplicate \(kind.rawValue); kubeadm reads only one per file", place,
+        related: [.init("first defined here", first)])
       return
     }
     firsts[.cluster] = place
@@ -215,7 +216,7 @@ extension KubeadmReader {
         ?? misplaced.map({ (key: $0.key, value: document) }), !entry.value.isNull,
       entry.value.kind != .scalar || entry.value.bool() != false
     else {
-      facts.leaveOut("JoinConfiguration without controlPlane describes a worker")
+      facts.leaveOut("JoinConfiguration without controlPlane configures a worker node")
       return
     }
     withPart(isWhole: false, anchor: place) { part, facts in

@@ -61,7 +61,8 @@ package enum AnsibleInventoryFormat: Format {
     var result = ReadResult()
     if isOfPlugin(input) {
       result.notes = [
-        "a plugin finds the machines: `ansible-inventory -i \(input.file.path) --list` tells them"
+        "this is a dynamic inventory; to list its hosts, run "
+          + "`ansible-inventory -i \(input.file.path) --list`"
       ]
       return result
     }
@@ -88,7 +89,7 @@ package enum AnsibleInventoryFormat: Format {
       for other in others where !other.hasControlPlane { inventory.merge(other) }
     } else if others.contains(where: \.hasControlPlane) {
       result = ReadResult()
-      result.notes = ["read with the inventory beside it"]
+      result.notes = ["read together with its inventory"]
       return result
     }
     let misspelt = inventory.mendGroups()

@@ -46,14 +46,15 @@ extension KubesprayReader {
       clusterVariable($0)?.text
     }
     if let store = settings.first(where: { $0.value.contains("datastore-endpoint") }) {
-      part.flagSets = K3sDefaults.elsewhere(at: store.span, "the datastore's endpoint decides")
+      part.flagSets = K3sDefaults.elsewhere(
+        at: store.span, "the datastore endpoint determines this")
       part.stated.otherDatastore = Located("another datastore", store.span)
     } else if controlPlane.count > 1 || groups.isRKE2 {
       part.topology = Located(.stacked, part.anchor)
       part.memberList = .onEachNode
       part.flagSets = K3sDefaults.embedded(at: part.anchor)
     } else {
-      part.flagSets = K3sDefaults.elsewhere(at: part.anchor, "k3s keeps its state in SQLite")
+      part.flagSets = K3sDefaults.elsewhere(at: part.anchor, "k3s uses SQLite as its datastore")
       part.stated.otherDatastore = Located("SQLite", part.anchor)
     }
   }

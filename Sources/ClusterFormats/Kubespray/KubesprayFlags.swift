@@ -85,7 +85,7 @@ extension KubesprayReader {
       FlagSet(
         component: component, flags: flags,
         absence: component.electsLeader && !files.isEmpty
-          ? .isDefault : .isUnknown("kubespray sets further flags"),
+          ? .isDefault : .isUnknown("kubespray sets additional flags"),
         style: style, anchor: anchor, format: .ansibleInventory))
   }
 
@@ -105,7 +105,7 @@ extension KubesprayReader {
 
   private mutating func value(_ text: Located<String>) -> Flag.Value {
     InventoryVariable.isExpression(text.value)
-      ? .unknown("Ansible works it out when it runs") : facts.flagValue(text)
+      ? .unknown("Ansible evaluates the value at run time") : facts.flagValue(text)
   }
 
   private mutating func argument(_ key: DataNode, _ node: DataNode) -> Flag? {

@@ -114,11 +114,11 @@ struct KubesprayReader {
     let span = place?.span ?? part.anchor
     if let open = all.first(where: isOpen) {
       facts.mark(open)
-      facts.addGap(fact, "a host of \(group) still has to be filled in", open.span)
+      facts.addGap(fact, "a host in \(group) is an unresolved placeholder", open.span)
       return nil
     }
     if all.isEmpty {
-      facts.addGap(fact, "no host is stated in \(group)", span)
+      facts.addGap(fact, "no hosts are listed in \(group)", span)
       return nil
     }
     let most = ClusterSchema.mostOfAnything

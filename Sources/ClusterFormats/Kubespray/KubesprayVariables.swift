@@ -29,11 +29,11 @@ extension KubesprayReader {
 
   mutating func settled(_ text: Located<String>, _ name: String) -> Located<String>? {
     if InventoryVariable.isExpression(text.value) {
-      facts.addGap(name, "Ansible works \(name) out when it runs", text.span)
+      facts.addGap(name, "Ansible evaluates \(name) at run time", text.span)
       return nil
     }
     if facts.isUnknown(text) {
-      facts.addGap(name, "\(name) still has to be filled in", text.span)
+      facts.addGap(name, "\(name) is an unresolved placeholder", text.span)
       return nil
     }
     return text
@@ -83,7 +83,8 @@ extension KubesprayReader {
       part.flagSets.append(
         FlagSet(
           component: set.component, flags: set.flags,
-          absence: .isUnknown("the servers get further flags"), style: .derived, anchor: set.anchor,
+          absence: .isUnknown("the servers may be started with additional flags"), style: .derived,
+          anchor: set.anchor,
           format: .ansibleInventory))
     }
   }

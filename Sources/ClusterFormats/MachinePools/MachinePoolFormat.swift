@@ -42,7 +42,7 @@ struct MachinePoolReader {
       let kind = root["kind"], kind.text == "Cluster"
     {
       guard let settings = facts.mapping(root["spec"]?["rkeConfig"], "spec.rkeConfig") else {
-        return facts.leaveOut("a cluster that Rancher did not make has no machines here")
+        return facts.leaveOut("Rancher did not provision this cluster, so no machines are listed")
       }
       var reader = Self(at: kind.valueSpan, facts)
       reader.part.name = facts.fact(root["metadata"]?["name"], "metadata.name")
@@ -79,7 +79,7 @@ struct MachinePoolReader {
       let items = facts.items(pools.value, "machinePools"), !items.isEmpty
     else {
       return facts.addGap(
-        "count", "no machine pools are stated: machines that register themselves are not seen",
+        "count", "no machine pools are listed, and self-registered machines are not in the input",
         part.anchor)
     }
     var list = HostList(field: "machinePools")

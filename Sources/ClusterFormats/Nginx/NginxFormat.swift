@@ -30,8 +30,9 @@ package enum NginxFormat: Format {
       source.problems
       + pools.compactMap(\.firstUnread).prefix(1).map { place in
         InputProblem(
-          "more than \(ClusterSchema.mostOfAnything) `listen` lines lead to one upstream; the rest is "
-            + "not read", place)
+          "more than \(ClusterSchema.mostOfAnything) `listen` lines route to one "
+            + "upstream; the rest "
+            + "were skipped", place)
       }
     result.problems += refused
     var reader = NginxReader(input)
@@ -109,7 +110,7 @@ struct NginxReader {
 
   private mutating func isUnknown(_ address: Located<String>) -> Bool {
     guard facts.isUnknown(address) else { return false }
-    facts.addGap("backends", "the address of a server still has to be filled in", address.span)
+    facts.addGap("backends", "a server address is an unresolved placeholder", address.span)
     return true
   }
 }

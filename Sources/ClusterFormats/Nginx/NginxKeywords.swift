@@ -78,7 +78,7 @@ enum NginxKeywords {
     guard !isMeant, let place = blocks.first(where: { own.contains($0.name) }) else {
       return nil
     }
-    return InputProblem("nginx wants a block `events { }` here, and does not start", place.nameSpan)
+    return InputProblem("nginx will not start without an `events { }` block", place.nameSpan)
   }
 
   private static func ofMainBlock(_ directive: BlockConfig.Directive) -> InputProblem? {
@@ -120,10 +120,11 @@ enum NginxKeywords {
   static func misspelt(_ directive: BlockConfig.Directive) -> InputProblem? {
     guard let word = directive.words.first else { return nil }
     if word.text.first?.isNumber == true, word.text.contains(":") {
-      return InputProblem("a `server` is missing before `\(word.text.prefix(60))`", word.span)
+      return InputProblem("missing `server` before `\(word.text.prefix(60))`", word.span)
     }
     return foreign.contains(word.text)
-      ? InputProblem("nginx knows no `\(word.text)`: that is a word of haproxy", word.span)
+      ? InputProblem(
+        "nginx does not recognize `\(word.text)`, which is an HAProxy keyword", word.span)
       : directives.problem(word)
   }
 
@@ -132,7 +133,7 @@ enum NginxKeywords {
     guard server.name == "server" else {
       return ofServers.has(server.name)
         ? InputProblem(
-          "nginx takes `\(server.name)` behind a `server` alone: `server m1:6443 "
+          "nginx allows `\(server.name)` only on a `server` line, such as `server m1:6443 "
             + "\(server.words.map(\.text).joined(separator: "="));`", server.nameSpan) : nil
     }
     return server.arguments.dropFirst().lazy.compactMap { word in

@@ -31,7 +31,7 @@ struct NginxSource {
       guard block.children != nil, Self.main.contains(block.name),
         let place = words.lastIndex(where: { ["upstream", "server"].contains($0.text) })
       else { return block }
-      problems.append(InputProblem("a brace is missing behind `\(block.name)`", block.nameSpan))
+      problems.append(InputProblem("missing brace after `\(block.name)`", block.nameSpan))
       return BlockConfig.Directive(
         words: Array(words[place...]), children: block.children, span: block.span)
     }
@@ -44,8 +44,9 @@ struct NginxSource {
       let inner = children.filter { Self.main.contains($0.name) && $0.children != nil }
       if let first = inner.first, Self.main.contains(block.name), problems.isEmpty {
         problems.report(
-          "nginx takes no `\(first.name)` in `\(block.name)`, and does not start: it belongs beside that "
-            + "block, in a file that is included there", first.nameSpan)
+          "nginx will not start with `\(first.name)` inside `\(block.name)`; move it to "
+            + "the top level, "
+            + "or to a file that is included there", first.nameSpan)
       }
       guard inner.isEmpty else {
         let rest = children.filter { !Self.main.contains($0.name) || $0.children == nil }
@@ -59,7 +60,8 @@ struct NginxSource {
       let isHTTP = children.contains { !$0.all("location").isEmpty }
       let name = isHTTP ? "http" : "stream"
       problems.report(
-        "nginx knows no `\(block.name.prefix(60))`: did you mean `\(name)`?", block.nameSpan)
+        "nginx does not recognize `\(block.name.prefix(60))`; did you mean `\(name)`?",
+        block.nameSpan)
       return [block.called(name)]
     }
   }

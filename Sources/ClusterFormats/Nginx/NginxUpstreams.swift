@@ -323,8 +323,12 @@ extension NginxPool {
     if kind == .http || kind == .https { check.path = fact("uri", "/") { $0 } }
     if isModule, let request = settings.values["check_http_send"] {
       let words = request.text.split(separator: " ").map(String.init)
-      check.method = words.first.map { .stated($0, request.located.span) } ?? .unknown("no request")
-      check.path = words.count > 1 ? .stated(words[1], request.located.span) : .unknown("no path")
+      check.method =
+        words.first.map { .stated($0, request.located.span) }
+        ?? .unknown("the health check has no request")
+      check.path =
+        words.count > 1
+        ? .stated(words[1], request.located.span) : .unknown("the health check has no path")
     }
     check.isAnonymous = settings.values["proxy_ssl_certificate"] == nil
     if values["match"] != nil || settings.values["check_http_expect_alive"] != nil {

@@ -3,7 +3,7 @@ internal import Syntax
 /// What nginx refuses of directives that it knows (ngx_stream_core_module, ngx_stream_proxy_module,
 /// ngx_stream_upstream_module, ngx_inet.c). One is enough that it does not start.
 enum NginxValues {
-  private static let time = ValueForm("a time such as 5s") { text in
+  private static let time = ValueForm("a duration such as 5s") { text in
     let units = ["", "ms", "s", "m", "h", "d", "w", "M", "y"]
     let digits = text.prefix { $0.isNumber }
     return !digits.isEmpty && units.contains(String(text.dropFirst(digits.count)))
@@ -63,7 +63,7 @@ enum NginxValues {
   ) -> InputProblem? {
     directive.arguments.first {
       starts.contains($0.text) || parent == "upstream" && $0.text == "server"
-    }.map { InputProblem("a semicolon is missing before this `\($0.text)`", $0.span) }
+    }.map { InputProblem("missing semicolon before `\($0.text)`", $0.span) }
   }
 
   /// What stands around a directive.
@@ -86,23 +86,24 @@ enum NginxValues {
       return problem
     }
     if !isHTTP, ofHTTP.contains(word.text) {
-      return InputProblem("nginx takes `\(word.text)` in `http` alone, not in `stream`", word.span)
+      return InputProblem("nginx allows `\(word.text)` only in `http`, not in `stream`", word.span)
     }
     if let form = ofDirectives[word.text] ?? (isHTTP ? nil : ofStreams[word.text]) {
       return form.problem(of: "nginx", word, arguments.first)
         ?? arguments.dropFirst().first.map {
           InputProblem(
-            "nginx takes one value for `\(word.text)`, and `\($0.text)` is a second", $0.span)
+            "nginx expects one value for `\(word.text)`; `\($0.text)` is an extra argument", $0.span
+          )
         }
     }
     switch (word.text, parent) {
     case ("upstream", _) where arguments.isEmpty:
-      return InputProblem("nginx wants a name behind `upstream`", word.span)
+      return InputProblem("nginx requires a name after `upstream`", word.span)
     case ("upstream", _) where directive.children?.isEmpty == true:
-      return InputProblem("nginx wants a `server` in this upstream", word.span)
+      return InputProblem("nginx requires at least one `server` in an upstream", word.span)
     case ("server", "upstream"): return server(arguments, isHTTP: isHTTP)
     case ("server", _) where directive.children != nil && !arguments.isEmpty:
-      return InputProblem("nginx takes no name here: `server {`", arguments[0].span)
+      return InputProblem("nginx does not allow a name here; write `server {`", arguments[0].span)
     case ("hash", "upstream") where arguments.count > 1:
       return ValueForm("consistent") { $0 == "consistent" }.problem(of: "nginx", word, arguments[1])
     case ("error_log", _): return level(of: directive)
@@ -110,27 +111,29 @@ enum NginxValues {
       return repeated(directive)
         ?? (isHTTP || word.text != "server" ? nil : incomplete(directive, isWhole: place.isWhole))
     case ("least_conn", _) where !arguments.isEmpty:
-      return InputProblem("nginx takes nothing behind `least_conn`", arguments[0].span)
+      return InputProblem("nginx does not allow arguments after `least_conn`", arguments[0].span)
     case ("access_log", _) where !isHTTP && place.isWhole && arguments.first?.text != "off":
       guard arguments.count > 1 else {
-        return InputProblem("nginx wants the name of a `log_format` here", word.span)
+        return InputProblem("nginx requires a `log_format` name here", word.span)
       }
       let format = arguments[1]
       return place.formats.contains(format.text) || ValueForm.isOpen(format.text)
         ? nil
         : InputProblem(
-          "no `log_format` of this `stream` is called `\(format.text.prefix(60))`", format.span)
+          "the log format `\(format.text.prefix(60))` is not defined in this `stream` block",
+          format.span)
     case ("log_format", _) where !isHTTP:
       return arguments.lazy.compactMap { word in
         word.text.split(separator: "$").lazy.map { $0.drop { $0 == "{" }.prefix(while: isName) }
           .first { variables.contains(String($0)) || $0.hasPrefix("http_") }.map {
-            InputProblem("nginx has `$\($0)` in `http` alone, not in `stream`", word.span)
+            InputProblem("nginx defines `$\($0)` only in `http`, not in `stream`", word.span)
           }
       }.first
     case ("listen", "server"): return listen(arguments, isHTTP: isHTTP)
     case ("proxy_pass", "server") where isHTTP:
       return InputProblem(
-        "nginx takes `proxy_pass` in a `location` of `http`: connections are passed on in `stream`",
+        "in `http`, nginx allows `proxy_pass` only in a `location`; use `stream` to proxy "
+          + "TCP connections",
         word.span)
     case ("proxy_pass", _): return isHTTP ? nil : arguments.first.flatMap { target($0, place) }
     default: return nil
@@ -152,17 +155,19 @@ enum NginxValues {
       let name = String(parts[0])
       if ValueForm.isOpen(word.text) || bare.contains(word.text) { return nil }
       guard parts.count == 2 else {
-        return InputProblem("nginx knows no parameter `\(word.text.prefix(60))` here", word.span)
+        return InputProblem(
+          "nginx does not recognize the parameter `\(word.text.prefix(60))` here", word.span)
       }
       let value = String(parts[1])
       guard let form = ofServers[name] else {
         return named.contains(name)
           ? nil
-          : InputProblem("nginx knows no parameter `\(name.prefix(60))` here", word.span)
+          : InputProblem(
+            "nginx does not recognize the parameter `\(name.prefix(60))` here", word.span)
       }
       if form.takes(value) { return nil }
       return InputProblem(
-        "nginx takes \(form.name) for `\(name)`, not `\(value.prefix(60))`", word.span)
+        "nginx expects \(form.name) for `\(name)`, not `\(value.prefix(60))`", word.span)
     }.first
   }
 
@@ -178,10 +183,10 @@ enum NginxValues {
     let isSending = !words.isDisjoint(with: others)
     guard words.contains("listen") else {
       return isWhole && isSending
-        ? InputProblem("this server listens nowhere: `listen` is missing", server.nameSpan) : nil
+        ? InputProblem("this server block has no `listen` directive", server.nameSpan) : nil
     }
     return isSending
-      ? nil : InputProblem("this server sends nowhere: `proxy_pass` is missing", server.nameSpan)
+      ? nil : InputProblem("this server block has no `proxy_pass` directive", server.nameSpan)
   }
 
   /// Directives that a block has once at most.
@@ -203,14 +208,15 @@ enum NginxValues {
     if let twice {
       return InputProblem(
         "`\(twice.words.prefix(twice.children == nil ? 1 : 2).map(\.text).joined(separator: " "))` "
-          + "stands twice in this block: nginx refuses it", twice.nameSpan)
+          + "appears twice in this block, which nginx rejects", twice.nameSpan)
     }
     guard block.name == "stream" else { return nil }
     // From 1.25.5 on names may tell them apart.
     let doors = children.filter { $0.name == "server" && $0.last("server_name") == nil }
       .flatMap { $0.all("listen") }.filter { $0.span.file == block.span.file }
     return doors.first { !seen.insert($0.words.map(\.text)).inserted }.map {
-      InputProblem("another server listens here already: nginx refuses this one", $0.span)
+      InputProblem(
+        "nginx rejects this address because another server already listens on it", $0.span)
     }
   }
 
@@ -221,13 +227,13 @@ enum NginxValues {
     if ValueForm.isOpen(text) || place.upstreams.contains(text) { return nil }
     if place.upstreams.contains(host), !text.contains("://") {
       return InputProblem(
-        "the upstream `\(host)` has its own ports: write `\(host)` alone", word.span)
+        "upstream `\(host)` defines its own ports; write `\(host)` without a port", word.span)
     }
     guard place.isWhole, !text.contains(":") else { return address(word, needsPort: false) }
     let meant = Spelling.nearest(to: text, among: place.upstreams)
     return InputProblem(
-      "no upstream is called `\(text.prefix(60))`"
-        + (meant.map { ": did you mean `\($0)`?" } ?? ""), word.span)
+      "upstream `\(text.prefix(60))` is not defined"
+        + (meant.map { "; did you mean `\($0)`?" } ?? ""), word.span)
   }
 
   private static let ofListen: Set<String> = [
@@ -240,13 +246,17 @@ enum NginxValues {
     guard let place = arguments.first else { return nil }
     let isPort = place.text.allSatisfy(\.isNumber)
     if isPort, !(1...65535).contains(Int(place.text) ?? 0) {
-      return InputProblem("`\(place.text.prefix(20))` is no port: those go up to 65535", place.span)
+      return InputProblem(
+        "`\(place.text.prefix(20))` is not a valid port (the maximum is 65535)", place.span)
     }
     if !isPort, let problem = address(place, needsPort: false) { return problem }
     return arguments.dropFirst().first {
       !ofListen.contains(String($0.text.prefix { $0 != "=" })) && !ValueForm.isOpen($0.text)
         || !isHTTP && ["http2", "quic", "spdy"].contains($0.text)
-    }.map { InputProblem("nginx knows no parameter `\($0.text.prefix(60))` of `listen`", $0.span) }
+    }.map {
+      InputProblem(
+        "nginx does not recognize the `listen` parameter `\($0.text.prefix(60))`", $0.span)
+    }
   }
 
   /// `10.0.0.1:6443`, `api`, `[::1]:6443`, `unix:/run/x`.
@@ -255,25 +265,28 @@ enum NginxValues {
     guard !ValueForm.isOpen(text), !text.hasPrefix("unix:") else { return nil }
     if let scheme = text.firstRange(of: "://") {
       return InputProblem(
-        "nginx takes an address without `\(text[..<scheme.upperBound])`", word.span)
+        "nginx expects an address, not a URL; remove `\(text[..<scheme.upperBound])`", word.span)
     }
     if text.hasPrefix(":") {
-      return InputProblem("nginx wants a host before `\(text)`, or the port alone", word.span)
+      return InputProblem(
+        "nginx requires a host before `\(text)`, or the port without a colon", word.span)
     }
     if let problem = InputProblem(noAddress: text.prefix { $0 != ":" }, word.span) {
       return problem
     }
     let rest = text.hasPrefix("[") ? text.drop { $0 != "]" } : text[...]
     if !text.hasPrefix("["), text.count(where: { $0 == ":" }) > 1 {
-      return InputProblem("nginx wants an IPv6 address in brackets: `[fd00::1]:6443`", word.span)
+      return InputProblem(
+        "nginx requires brackets around an IPv6 address, such as `[fd00::1]:6443`", word.span)
     }
     guard let colon = rest.lastIndex(of: ":") else {
       return needsPort
-        ? InputProblem("nginx wants a port here: `\(text.prefix(80)):6443`", word.span) : nil
+        ? InputProblem("nginx requires a port here, such as `\(text.prefix(80)):6443`", word.span)
+        : nil
     }
     let port = rest[rest.index(after: colon)...]
     guard port.allSatisfy(\.isNumber), (1...65535).contains(Int(port) ?? 0) else {
-      return InputProblem("`\(port.prefix(20))` is no port", word.span)
+      return InputProblem("`\(port.prefix(20))` is not a valid port", word.span)
     }
     return nil
   }

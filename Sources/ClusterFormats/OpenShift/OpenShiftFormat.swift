@@ -34,14 +34,14 @@ package enum OpenShiftFormat: Format {
     let policy = facts.fact(spec?["controllerAvailabilityPolicy"], "controllerAvailabilityPolicy")
     let copies =
       switch policy?.value {
-      case "HighlyAvailable": ", three pods of each program"
-      case "SingleReplica": ", one pod of each program"
+      case "HighlyAvailable": " (3 replicas per component)"
+      case "SingleReplica": " (1 replica per component)"
       default: ""
       }
     facts.addGap(
       "machines",
-      "the control plane runs as pods in a management cluster\(copies): their machines "
-        + "are not described", policy?.span ?? place)
+      "the control plane runs as pods\(copies) in a management cluster whose machines "
+        + "are not in the input", policy?.span ?? place)
     return part
   }
 }
@@ -93,7 +93,7 @@ struct InstallConfigReader {
     if let fencing = pool.entry("fencing"), !fencing.value.isNull {
       part.stated.fencing = fencing.key.span
       facts.addGap(
-        "fencing", "the machine that is left goes on only once it has fenced the other",
+        "fencing", "the surviving node continues only after it has fenced the other node",
         fencing.key.span)
     }
     readArbiter()

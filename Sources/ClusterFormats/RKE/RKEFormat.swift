@@ -67,7 +67,8 @@ struct RKEReader {
     let given = KeyTable.of(.rke)?.value(of: "role", in: node, at: "nodes")
     let roles = (given.map(Self.roles) ?? []).map { role in
       guard !Self.known.contains(role), !Placeholder.isUnknown(role) else { return role }
-      facts.report("RKE knows no role `\(role.prefix(60))`", node["role"]?.span ?? node.span)
+      facts.report(
+        "RKE does not recognize the role `\(role.prefix(60))`", node["role"]?.span ?? node.span)
       return Spelling.nearest(to: role, among: Self.known) ?? role
     }
     let address = facts.known(node["address"], "\(name).address")
@@ -100,7 +101,7 @@ struct RKEReader {
     // cluster/defaults.go.
     part.addDerived(
       .etcd, [("heartbeat-interval", "500"), ("election-timeout", "5000")], at: part.etcdAnchor,
-      absence: .isUnknown("RKE sets further flags"))
+      absence: .isUnknown("RKE sets additional flags"))
   }
 
   private mutating func readFlags() {
@@ -117,7 +118,8 @@ struct RKEReader {
     if let policy = services?["kube-api"]?["pod_security_policy"], policy.bool() == true,
       isNew == true
     {
-      facts.report("RKE refuses this from Kubernetes 1.25 on: take it out", policy.valueSpan)
+      facts.report(
+        "RKE rejects this setting on Kubernetes 1.25 and later; remove it", policy.valueSpan)
     }
     facts.markKubelet(flags: services?["kubelet"]?["extra_args"])
     for (key, component) in components {

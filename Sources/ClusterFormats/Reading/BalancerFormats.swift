@@ -12,7 +12,7 @@ extension ReadResult {
   mutating func limited<Balancer>(_ all: [Balancer], place: (Balancer) -> Span) -> [Balancer] {
     let most = ClusterSchema.mostOfAnything
     if all.count > most {
-      problems.report("more than \(most) balancers; the rest is not read", place(all[most]))
+      problems.report("more than \(most) load balancers; the rest were skipped", place(all[most]))
     }
     return Array(all.prefix(most))
   }
@@ -21,7 +21,7 @@ extension ReadResult {
 extension ConfigWord {
   /// What a program takes the word for; unknown where it is nothing of the kind.
   func fact<Value>(_ parse: (String) -> Value?) -> Fact<Value> {
-    parse(text).map { .stated($0, located.span) } ?? .unknown("`\(text)` cannot be read")
+    parse(text).map { .stated($0, located.span) } ?? .unknown("`\(text)` is not a valid value")
   }
 
   /// `name=value`, where it is that.

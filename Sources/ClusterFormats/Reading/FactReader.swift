@@ -105,7 +105,7 @@ final class FactReader {
     guard let text = scalar(node, name()) else { return nil }
     guard isUnknown(text) else { return text }
     addGap(
-      name(), "\(name()) still has to be filled in: `\(text.value.prefix(60))`", text.span)
+      name(), "\(name()) contains an unresolved placeholder: `\(text.value.prefix(60))`", text.span)
     return nil
   }
 
@@ -137,7 +137,8 @@ final class FactReader {
   func flagValue(_ text: Located<String>) -> Flag.Value {
     if let limited = FlagListLimit.value(for: text.value) { return limited }
     return isUnknown(text)
-      ? .unknown("`\(PlaceholderWords.written(text.value).prefix(60))` still has to be filled in")
+      ? .unknown(
+        "`\(PlaceholderWords.written(text.value).prefix(60))` is an unresolved placeholder")
       : .text(text.value)
   }
 
@@ -163,7 +164,7 @@ final class FactReader {
   private func reportKind(_ node: DataNode, _ name: String, _ expected: String) {
     if node.isTemplateExpression {
       _ = isUnknown(Located(file.text(node.span), node.span))
-      addGap(name, "\(name) still has to be filled in", node.span)
+      addGap(name, "\(name) is an unresolved placeholder", node.span)
       return
     }
     report("\(name) must be \(expected), not \(ShapeCheck.describe(node))", node.span)

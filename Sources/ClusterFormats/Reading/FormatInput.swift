@@ -106,7 +106,7 @@ package final class FormatInput {
   /// That the file is a template whose control flow decides what it says.
   var controlFlow: InputProblem? {
     TemplateScan.firstControlFlow(in: file).map {
-      InputProblem("this is a template: render it first", $0)
+      InputProblem("this file is a template; render it first", $0)
     }
   }
 
@@ -203,8 +203,8 @@ enum TouchingDocuments {
     let ends = starts.dropFirst() + [file.bytes.count]
     let parsed = zip(starts, ends).map { YAMLParser.parse(file, range: $0..<$1) }
     let problem = InputProblem(
-      "a line `---` is missing above this document", first,
-      related: missing.dropFirst().prefix(8).map { .init("and above this one", $0) })
+      "missing `---` separator above this document", first,
+      related: missing.dropFirst().prefix(8).map { .init("also missing above this document", $0) })
     return ParsedDocuments(
       documents: parsed.flatMap(\.documents),
       problems: parsed.flatMap(\.problems) + (isPrinted ? [] : [problem]))

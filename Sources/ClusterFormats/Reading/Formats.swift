@@ -210,7 +210,8 @@ package enum Formats {
     result.problems += misspelt.filter { !result.problems.contains($0) }
     if result.isRecognised, result.problems.isEmpty, input.outline.contains(where: \.isCut) {
       let place = input.documents.documents.first?.root["apiVersion"]?.valueSpan
-      result.problems.append(InputProblem("this list has no kind: its end is missing", place))
+      result.problems.append(
+        InputProblem("this list has no `kind` and appears to be truncated", place))
     }
     result.isRecognised = result.isRecognised || !misspelt.isEmpty
     return result

@@ -1,7 +1,7 @@
 extension KeyTable {
   /// From the types of each tool; where it has further keys, none of them is nearly called so.
   static let text = """
-    Talos, and refuses the file
+    Talos, and rejects the file
     !: version debug persist machine cluster
     machine: type kubelet network install features certSANs=list nodeLabels=map nodeTaints=map
     machine.kubelet: image extraArgs nodeIP clusterDNS=list
@@ -21,7 +21,7 @@ extension KeyTable {
     cluster.controllerManager: image extraArgs extraVolumes
     cluster.scheduler: image extraArgs extraVolumes
     cluster.etcd: extraArgs advertisedSubnets=list listenSubnets=list
-    k0sctl, and refuses the file
+    k0sctl, and rejects the file
     !: apiVersion kind metadata spec
     spec!: hosts k0s options
     spec.hosts!: role ssh openSSH winRM localhost hostname privateAddress privateInterface \
@@ -29,7 +29,7 @@ extension KeyTable {
     k0sDownloadURL kubeletRootDir useExistingK0s k0sInstallPath
     spec.hosts.ssh: address user port keyPath bastion
     spec.k0s!: version versionChannel dynamicConfig config
-    k0s, and refuses the configuration
+    k0s, and rejects the configuration
     spec: api controllerManager scheduler storage network workerProfiles=list featureGates=list
     spec.api: address externalAddress extraArgs port=int sans=list
     spec.storage: etcd kine type=etcd|kine
@@ -37,13 +37,13 @@ extension KeyTable {
     controlPlaneLoadBalancing kubeProxy
     spec.network.nodeLocalLoadBalancing: enabled=bool type=EnvoyProxy|Traefik
     spec.network.controlPlaneLoadBalancing: enabled=bool type keepalived
-    kind, and refuses the file
+    kind, and rejects the file
     !: kind apiVersion name nodes networking featureGates runtimeConfig kubeadmConfigPatches \
     kubeadmConfigPatchesJSON6902 containerdConfigPatches containerdConfigPatchesJSON6902
     nodes!: role image labels extraMounts extraPortMappings kubeadmConfigPatches \
     kubeadmConfigPatchesJSON6902
     nodes.extraPortMappings!: containerPort hostPort listenAddress protocol
-    kube-scheduler, and refuses the file
+    kube-scheduler, and rejects the file
     : apiVersion kind parallelism=int leaderElection clientConnection profiles extenders \
     enableProfiling=bool enableContentionProfiling=bool percentageOfNodesToScore=int \
     podInitialBackoffSeconds=int podMaxBackoffSeconds=int healthzBindAddress metricsBindAddress \
@@ -60,11 +60,11 @@ extension KeyTable {
     OpenShift
     : metadata baseDomain networking controlPlane compute platform pullSecret
     controlPlane: name replicas platform
-    KubeOne, and refuses the file
+    KubeOne, and rejects the file
     : name controlPlane apiEndpoint versions clusterNetwork staticWorkers dynamicWorkers
     KubeKey
     spec: hosts roleGroups controlPlaneEndpoint kubernetes etcd network registry
-    the server
+    k3s/RKE2
     ?: cni=none|canal|calico|cilium|flannel|multus profile=cis|cis-1.23|cis-1.6|cis-1.5|etcd \
     flannel-backend=none|vxlan|host-gw|wireguard-native|wireguard|ipsec etcd-snapshot-retention
     kubespray
@@ -77,7 +77,7 @@ extension KeyTable {
     kube_controller_node_monitor_grace_period kube_apiserver_port \
     container_manager=docker|crio|containerd kube_proxy_mode=iptables|ipvs|nftables
     loadbalancer_apiserver: address port
-    talhelper, and leaves it out
+    talhelper, and ignores it
     nodes: hostname ipAddress controlPlane networkInterfaces
     Cluster API, here
     spec: replicas version machineTemplate kubeadmConfigSpec rolloutStrategy remediationStrategy \

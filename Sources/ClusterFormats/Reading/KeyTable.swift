@@ -13,7 +13,7 @@ struct KeyTable {
     case kubeOne = "KubeOne"
     case kubeKey = "KubeKey"
     /// k3s or RKE2
-    case server = "the server"
+    case server = "k3s/RKE2"
     case clusterAPI = "Cluster API"
   }
 
@@ -84,10 +84,10 @@ struct KeyTable {
     let end = consequence.isEmpty ? "" : "," + consequence
     if let form = types.lazy.compactMap({ $0.fault(in: value, of: path) }).first {
       let wanted: [RefusedValue.Form: String] = [
-        .truth: "true or false", .number: "a number without quotes", .list: "a list",
+        .truth: "true or false", .number: "an unquoted number", .list: "a list",
       ]
       return InputProblem(
-        "\(program) wants \(wanted[form] ?? "a mapping") for `\(key.text)`\(end)",
+        "\(program) expects \(wanted[form] ?? "a mapping") for `\(key.text)`\(end)",
         value.kind == .scalar ? value.valueSpan : key.span)
     }
     return value.oneOrMore.lazy.compactMap { text in

@@ -36,8 +36,9 @@ struct Keywords {
     let meant = correction(of: text)
     guard meant != nil || areAll && !has(text) && !ValueForm.isOpen(text) else { return nil }
     return InputProblem(
-      "\(program) knows no `\(text.prefix(60))`\(meant == nil ? " here" : "")\(consequence)"
-        + (meant.map { ": did you mean `\($0)`?" } ?? ""), word.span)
+      "\(program) does not recognize "
+        + "`\(text.prefix(60))`\(meant == nil ? " here" : "")\(consequence)"
+        + (meant.map { "; did you mean `\($0)`?" } ?? ""), word.span)
   }
 
   /// The keys of a mapping that are nearly one of these.

@@ -38,11 +38,12 @@ enum KindSpelling {
     return input.documents.documents.compactMap { document in
       guard let kind = document.root["kind"] else {
         guard let version = document.root["apiVersion"], isOurs(version.text) else { return nil }
-        return InputProblem("a kind is missing beside this apiVersion", version.valueSpan)
+        return InputProblem(
+          "this document has an `apiVersion`, but `kind` is missing", version.valueSpan)
       }
       guard let version = document.root["apiVersion"] else {
         return isOpen(kind.text)
-          ? InputProblem("kubeadm wants an apiVersion beside this kind", kind.valueSpan) : nil
+          ? InputProblem("`apiVersion` is missing, and kubeadm requires it", kind.valueSpan) : nil
       }
       guard let meant = meant(by: kind.text, version.text) else { return nil }
       return InputProblem(

@@ -26,7 +26,7 @@ struct MergeConflict {
     }
     guard let first else { return nil }
     problem = InputProblem(
-      "a merge conflict is left here: keep one side",
+      "unresolved merge conflict; keep one side and remove the markers",
       Span(file.id, first.lowerBound, min(first.upperBound, first.lowerBound + 7)))
     oneSide = file.blanked(marks)
   }

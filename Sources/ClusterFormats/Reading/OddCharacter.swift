@@ -6,13 +6,13 @@ enum OddCharacter {
   /// What it is called, and what is meant by it.
   private static func meaning(of scalar: Unicode.Scalar) -> (name: String, plain: String)? {
     switch scalar.value {
-    case 0xA0, 0x202F: ("a no-break space", " ")
-    case 0x2000...0x200A, 0x205F, 0x3000: ("a wide or narrow space", " ")
+    case 0xA0, 0x202F: ("a non-breaking space", " ")
+    case 0x2000...0x200A, 0x205F, 0x3000: ("a Unicode space", " ")
     case 0x200B...0x200F, 0x2060, 0xFEFF, 0xAD: ("an invisible character", "")
     case 0x85, 0x2028, 0x2029: ("an invisible line break", "\n")
-    case 0x201C...0x201F, 0xAB, 0xBB: ("a typographic quotation mark", "\"")
-    case 0x2018...0x201B: ("a typographic apostrophe", "'")
-    case 0x2010...0x2015, 0x2212: ("a dash that is no hyphen", "-")
+    case 0x201C...0x201F, 0xAB, 0xBB: ("a curly quote", "\"")
+    case 0x2018...0x201B: ("a curly apostrophe", "'")
+    case 0x2010...0x2015, 0x2212: ("a Unicode dash", "-")
     case 0xFF1A: ("a full-width colon", ": ")
     case 0xFF01...0xFF5E:
       ("a full-width character", String(UnicodeScalar(UInt8(scalar.value - 0xFEE0))))
@@ -99,9 +99,10 @@ enum OddCharacter {
     for scalar in file.text(range).unicodeScalars {
       let width = UTF8.width(scalar)
       if let (name, plain) = meaning(of: scalar) {
-        let remedy = plain.isEmpty || plain == "\n" ? "delete it" : "type a plain one"
+        let remedy =
+          plain.isEmpty || plain == "\n" ? "delete it" : "replace it with the ASCII equivalent"
         return InputProblem(
-          "\(name) stands here (U+\(hexadecimal(scalar))): \(remedy)",
+          "found \(name) (U+\(hexadecimal(scalar))); \(remedy)",
           Span(file.id, place, place + width))
       }
       place += width

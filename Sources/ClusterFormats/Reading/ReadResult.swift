@@ -87,7 +87,7 @@ package struct ReadResult: Sendable {
     }
     let isInside = place.map { place in documents.contains { $0.range.overlaps(place.range) } }
     if let place, !syntax.isEmpty || isInside == true {
-      template = InputProblem("this is a template: render it first", place)
+      template = InputProblem("this file is a template; render it first", place)
     } else {
       problems += syntax
     }

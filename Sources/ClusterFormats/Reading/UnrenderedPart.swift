@@ -17,7 +17,7 @@ extension ClusterPart {
       FlagSet(
         component: set.component, machines: set.machines,
         flags: set.flags.filter { $0.text?.contains("{%") != true },
-        absence: .isUnknown("the template fills in further flags"), style: set.style,
+        absence: .isUnknown("the template may add more flags"), style: set.style,
         anchor: set.anchor, format: set.format, version: set.version)
     }
     for index in part.balancers.indices { part.balancers[index].backends = nil }
@@ -29,7 +29,7 @@ extension ClusterPart {
     var part = self
     // A tool's own settings may be others further down.
     part.flagSets = flagSets.filter { !isWhole || $0.style != .derived }.map {
-      $0.withAbsence(.isUnknown("the file cannot be read to its end"))
+      $0.withAbsence(.isUnknown("the file could only be partly parsed"))
     }
     part.nodesStatedAt = nil
     (part.stated.balancersStatedAt, part.stated.kubeletPath) = (nil, nil)

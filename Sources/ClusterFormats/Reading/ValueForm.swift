@@ -19,8 +19,10 @@ struct ValueForm: Sendable {
   }
 
   static func number(_ range: ClosedRange<Int>) -> ValueForm {
-    let end = range.upperBound == .max ? "on" : "to \(range.upperBound)"
-    return ValueForm("a number from \(range.lowerBound) \(end)") { text in
+    let bounds =
+      range.upperBound == .max
+      ? "of at least \(range.lowerBound)" : "from \(range.lowerBound) to \(range.upperBound)"
+    return ValueForm("an integer \(bounds)") { text in
       Int(text).map(range.contains) ?? false
     }
   }
@@ -33,11 +35,12 @@ struct ValueForm: Sendable {
     of program: String, _ word: ConfigWord, _ value: ConfigWord?, _ consequence: String = ""
   ) -> InputProblem? {
     guard let value else {
-      return InputProblem("\(program) wants \(name) behind `\(word.text)`\(consequence)", word.span)
+      return InputProblem(
+        "\(program) expects \(name) after `\(word.text)`\(consequence)", word.span)
     }
     guard !takes(value.text), !Self.isOpen(value.text) else { return nil }
     return InputProblem(
-      "\(program) takes \(name) for `\(word.text)`, not `\(value.text.prefix(60))`\(consequence)",
+      "\(program) expects \(name) for `\(word.text)`, not `\(value.text.prefix(60))`\(consequence)",
       value.span)
   }
 
@@ -54,6 +57,6 @@ extension InputProblem {
       !host.contains(",") || host.split(whereSeparator: { ".,".contains($0) }).count == 4,
       IPAddress.parse(String(host)) == nil
     else { return nil }
-    self.init("`\(host.prefix(60))` is no IP address", span)
+    self.init("`\(host.prefix(60))` is not a valid IP address", span)
   }
 }

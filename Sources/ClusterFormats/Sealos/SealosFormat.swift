@@ -44,7 +44,7 @@ struct SealosReader {
       let kind = root["kind"], kind.kind == .scalar
     else { return nil }
     guard kind.text == "Cluster" else {
-      return facts.leaveOut("\(kind.text.prefix(60)) describes no hosts")
+      return facts.leaveOut("\(kind.text.prefix(60)) does not define hosts")
     }
     var reader = SealosReader(
       part: ClusterPart(format: .sealos, anchor: kind.valueSpan, isWhole: true), facts: facts)
@@ -80,7 +80,8 @@ struct SealosReader {
         !isMaster && role != "master" && Spelling.isWithin(2, role, "master")
       }
       if let slip {
-        facts.report("sealos knows no role `\(slip)`: master is meant", group.span)
+        facts.report(
+          "sealos does not recognize the role `\(slip)`; did you mean `master`?", group.span)
         isMaster = true
       }
       isKnown = add(group, "ips", name, isMaster: isMaster, to: &list) && isKnown
@@ -101,7 +102,7 @@ struct SealosReader {
 
   private mutating func finish(_ list: HostList, _ place: Span?) {
     guard list.entries.contains(where: \.isControlPlane) else {
-      facts.addGap("count", "no masters are stated", part.anchor)
+      facts.addGap("count", "no control-plane hosts are listed", part.anchor)
       return
     }
     list.addNodes(to: &part, facts: facts, statedAt: place)
@@ -137,7 +138,7 @@ struct SealosReader {
   ) -> Bool {
     guard let text = facts.fact(group["count"], "\(name).count") else { return !isMaster }
     guard let count = Int(text.value), (0...1000).contains(count) else {
-      facts.report("\(name).count must be a number up to 1000", text.span)
+      facts.report("\(name).count must be an integer no greater than 1000", text.span)
       return false
     }
     return list.add(Located(count, text.span), named: isMaster ? "master" : "node") { entry in

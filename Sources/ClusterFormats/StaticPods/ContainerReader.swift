@@ -81,11 +81,12 @@ struct ContainerReader {
         } else if item.kind == .scalar, !item.isNull {
           if !item.isString {
             facts.report(
-              "the kubelet wants texts in \(key): put `\(item.text)` in quotes", item.span)
+              "the kubelet requires strings in \(key); put `\(item.text)` in quotes", item.span)
           }
           if key == "command", Self.isWholeCommand(item.text) {
             facts.report(
-              "the kubelet takes all of this for the program's name: make each argument an item",
+              "the kubelet treats this whole string as the executable name; make each "
+                + "argument a list item",
               item.span)
             let words = ShellScript(item.mappedText).commands.first?.words ?? []
             items += words.map { ($0, false) }
@@ -93,7 +94,7 @@ struct ContainerReader {
           }
           items.append((Word(item.mappedText, span: item.span), item.isVerbatim))
         } else {
-          facts.report("\(key) must hold texts only", item.span)
+          facts.report("\(key) must contain only strings", item.span)
         }
       }
     }

@@ -65,9 +65,9 @@ package enum StaticPodFormat: Format {
 
 /// Reads pods that run components.
 enum StaticPodReader {
-  private static let keys = Keywords("the kubelet", " and leaves it out", usual: "command args")
+  private static let keys = Keywords("the kubelet", " and ignores it", usual: "command args")
   private static let ofPods = Keywords(
-    "the kubelet", " and leaves it out", usual: "containers initContainers ephemeralContainers")
+    "the kubelet", " and ignores it", usual: "containers initContainers ephemeralContainers")
 
   /// The part of the machine that a pod stands on; `nil` where it runs no component. Some tools keep
   /// objects without their kind and version.
@@ -92,7 +92,7 @@ enum StaticPodReader {
         let rest = RunningCommand.cutOff(set)
       {
         set = rest
-        facts.report("the file breaks off here", last)
+        facts.report("the file appears to be truncated here", last)
       }
       let layers = CommandLayers(set, environment: reader.environment(besides: set), facts: own)
       guard layers.isOfCluster else { continue }
@@ -111,7 +111,7 @@ enum StaticPodReader {
     if part.roles == [Component.scheduler.program], name.hasSuffix("-scheduler"),
       !name.contains(Component.scheduler.program)
     {
-      return facts.leaveOut("this scheduler is for some pods alone, beside the cluster's own")
+      return facts.leaveOut("this is an additional scheduler, not the default one")
     }
     // The machine that a live pod stands on. A manifest does not say: its flags do.
     part.machineHint = facts.fact(pod["status"]?["hostIP"], "hostIP") ?? part.machineHint

@@ -39,7 +39,7 @@ enum TalosEndpoint {
       return nil
     }
     if url.scheme == nil {
-      facts.report("Talos wants https:// in front of \(name), and refuses the file", text.span)
+      facts.report("Talos rejects the file because \(name) does not start with https://", text.span)
     }
     return Located(HostPort(host: url.host, port: url.port).text, text.span)
   }

@@ -140,7 +140,7 @@ struct TalosDocument {
     guard let address else { return }
     if IPAddress.parse(address.value) == nil {
       facts.report(
-        "Talos takes an IP address alone here, not `\(address.value.prefix(60))`", address.span)
+        "Talos expects a plain IP address here, not `\(address.value.prefix(60))`", address.span)
     }
     part.balancers.append(TalosEndpoint.virtualAddress(address, node: part.machineHint))
   }
@@ -216,7 +216,8 @@ enum TalosMachineReader {
     // `join` was a worker's until 0.13.
     guard let type, !["worker", "join"].contains(type.value) else { return nil }
     if !types.contains(type.value) {
-      facts.report("Talos has no machine type `\(type.value.prefix(60))`", type.span)
+      facts.report(
+        "Talos does not recognize the machine type `\(type.value.prefix(60))`", type.span)
       let isMeant = ["control", "master"].contains(where: type.value.lowercased().contains)
       guard isMeant else { return nil }
     }

@@ -40,10 +40,10 @@ package enum TalosFormat: Format {
         // A patch lies over the configurations of machines, whatever they are.
         if document["version"] == nil, document["machine"]?["type"] == nil {
           return TemplateScan.isName(input.file.name)
-            ? facts.leaveOut("this is a patch for machine configurations") : nil
+            ? facts.leaveOut("this is a machine config patch") : nil
         }
         return TalosMachineReader.read(document, besides: others, facts: facts).map { [$0] }
-          ?? facts.leaveOut("this is a worker's machine configuration, or one that others complete")
+          ?? facts.leaveOut("this machine config is for a worker node or is incomplete")
       }
       guard document["clusterName"] != nil, document["nodes"] != nil else { return nil }
       return [TalhelperReader(facts: facts).read(document)]

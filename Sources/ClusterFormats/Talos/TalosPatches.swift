@@ -30,7 +30,8 @@ struct TalosPatches {
     let name = path.hasPrefix("./") ? String(path.dropFirst(2)) : path
     guard let file = facts.input.companion(facts.input.folder + name) else {
       return facts.addGap(
-        "flags", "\(path) patches the machines: give that file too", item.valueSpan, file: path)
+        "flags", "\(path) patches the machine configs; add that file to the input", item.valueSpan,
+        file: path)
     }
     let own = FactReader(FormatInput(file), isRunnable: false)
     read(own.input.documents, own, isWritable: true, machines, into: &part)
@@ -53,7 +54,8 @@ struct TalosPatches {
       }
       // RFC 6902, which Talos takes for single-document configurations.
       if root.items.contains(where: { $0["path"]?.text.hasPrefix("/cluster/") == true }) {
-        facts.addGap("flags", "a patch of single values is not read", root.span)
+        facts.addGap(
+          "flags", "JSON patches (RFC 6902) are not supported, so this one was skipped", root.span)
       }
       for item in root.items {
         switch item["path"]?.text {

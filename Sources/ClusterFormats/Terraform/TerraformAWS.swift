@@ -69,7 +69,8 @@ extension TerraformReader {
     guard let block = group.body.all("health_check").first else {
       let isHTTP = group.text("protocol")?.value.uppercased().hasPrefix("HTTP") ?? false
       var check = HealthCheck(
-        kind: isHTTP ? .unknown("it follows the group's protocol") : .defaulted(.tcp),
+        kind: isHTTP
+          ? .unknown("the health check uses the target group's protocol") : .defaulted(.tcp),
         interval: .defaulted(30_000), fall: .defaulted(2), rise: .defaulted(5),
         span: group.name.span)
       check.quickest = Self.quickest
@@ -110,7 +111,7 @@ extension TerraformReader {
       standardRise: 10, quickest: Self.quickest)
     guard let target = block.body["target"]?.text,
       let colon = target.value.firstIndex(of: ":")
-    else { return check.healthCheck(kind: .unknown("its target is computed")) }
+    else { return check.healthCheck(kind: .unknown("Terraform computes the health check target")) }
     let kinds: [String: HealthCheck.Kind] = [
       "TCP": .tcp, "SSL": .tls, "HTTP": .http, "HTTPS": .https,
     ]

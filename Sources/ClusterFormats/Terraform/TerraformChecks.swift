@@ -44,7 +44,7 @@ struct TerraformCheck {
 
   func kind(default standard: HealthCheck.Kind) -> Fact<HealthCheck.Kind> {
     guard let value = body[proto] else { return .defaulted(standard) }
-    guard let text = value.text else { return .unknown("it is computed") }
+    guard let text = value.text else { return .unknown("Terraform computes the value") }
     switch text.value.uppercased() {
     // A machine that answers pings tells nothing of what runs there.
     case "PING": return .stated(.none, text.span)
@@ -59,7 +59,7 @@ struct TerraformCheck {
   private func seconds(_ name: String, default standard: Int64) -> Fact<Int64> {
     guard let value = body[name] else { return .defaulted(standard * 1000) }
     guard let number = value.int, (0...1_000_000).contains(number.value) else {
-      return .unknown("it is computed")
+      return .unknown("Terraform computes the value")
     }
     return .stated(Int64(number.value) * 1000, number.span)
   }
@@ -72,11 +72,11 @@ struct TerraformCheck {
 extension HCLValue {
   /// What a string says, where it is written out.
   var textFact: Fact<String> {
-    text.map { .stated($0.value, $0.span) } ?? .unknown("it is computed")
+    text.map { .stated($0.value, $0.span) } ?? .unknown("Terraform computes the value")
   }
 
   /// What a whole number says, where it is written out.
   var intFact: Fact<Int> {
-    int.map { .stated($0.value, $0.span) } ?? .unknown("it is computed")
+    int.map { .stated($0.value, $0.span) } ?? .unknown("Terraform computes the value")
   }
 }

@@ -43,14 +43,14 @@ package enum TerraformFormat: Format {
     result.problems +=
       parsed.problems
       + resources.repeats.prefix(SyntaxLimits.problems).map {
-        InputProblem("\($0.address) stands twice: Terraform refuses it", $0.name.span)
+        InputProblem("\($0.address) is defined twice, which Terraform rejects", $0.name.span)
       }
     var part = ClusterPart(format: .terraform, anchor: first.span, isWhole: false)
     part.balancers = balancers
     part.gaps = balancers.filter { $0.backends == nil || $0.mayHaveMoreBackends }.map { balancer in
       Gap(
         about: "load-balancer:\(balancer.name)", fact: "backends",
-        message: "which machines stand behind \(balancer.name) is computed by Terraform",
+        message: "the backends of \(balancer.name) are unknown because Terraform computes them",
         span: balancer.span)
     }
     result.parts.append(part)

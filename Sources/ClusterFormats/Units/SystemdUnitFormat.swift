@@ -18,7 +18,8 @@ package enum SystemdUnitFormat: Format {
     if isDropIn(input) {
       let isRead = input.file.path.hasSuffix(".conf")
       result.notes.append(
-        isRead ? "read with the unit beside it" : "systemd reads no drop-in without `.conf`")
+        isRead
+          ? "read together with its unit" : "systemd ignores drop-ins that do not end in `.conf`")
       return result
     }
     var reader = UnitPartReader(input)

@@ -26,7 +26,9 @@ struct UnitFaults {
   private mutating func read() {
     let headings = Self.keys.keys.map { "[\($0)" }
     if let line = unit.orphanLines.first(where: { headings.contains(where: $0.text.hasPrefix) }) {
-      return add("systemd wants a heading alone on its line, and refuses the unit", line.span)
+      return add(
+        "systemd rejects the unit because this section header is not on a line of its own",
+        line.span)
     }
     let own = unit.entries("Service", "ExecStart").filter { Self.runsComponent($0.value.string) }
     guard !own.isEmpty else { return readMisplaced() }
@@ -37,36 +39,47 @@ struct UnitFaults {
       guard let words = commands.first?.words else { continue }
       let program = words[0].text.string
       if let type, Self.waitsForever(type.string, program.split(separator: "/").last ?? "") {
-        add("systemd waits for what this program never does, and ends it", type.span)
+        add(
+          "with this `Type=`, systemd waits for a startup event that never happens, then "
+            + "stops the service",
+          type.span)
       }
       if Self.isVariable(program) {
-        add("no shell reads this line, which would set it: `Environment=` does", words[0].span)
+        add(
+          "systemd does not run `ExecStart=` in a shell; set this variable with `Environment=`",
+          words[0].span)
       } else if Self.ofShells.contains(program) {
-        add("no shell reads this line, and `\(program)` is no program: take it out", words[0].span)
+        add(
+          "systemd does not run `ExecStart=` in a shell, and `\(program)` is not an "
+            + "executable; remove it",
+          words[0].span)
       } else if words.count == 1, program.contains(" ") {
-        add("systemd takes all in these quotation marks for the program's name", words[0].span)
+        add("systemd treats this whole quoted string as the executable name", words[0].span)
       } else if Self.isNoPath(program) {
         add(
-          "systemd wants the program's whole path, and fills nothing in here: it refuses the unit",
+          "systemd rejects the unit because the executable must be a literal, absolute path",
           words[0].span)
       }
       if commands.count > 1, !isOneshot {
-        add("systemd takes one command here, and refuses the unit for this one", commands[1].span)
+        add(
+          "systemd rejects the unit because `ExecStart=` has more than one command",
+          commands[1].span)
       }
       for word in words.dropFirst() where Self.isBare(word) {
         refused.append(
           InputProblem(
-            "systemd leaves this as it is: within a word it fills in `${NAME}` alone", word.span))
+            "systemd does not expand this variable; inside a word, use the `${NAME}` form",
+            word.span))
       }
     }
     for entry in unit.sections.flatMap(\.entries)
     where entry.section == "Service" && entry.key.hasPrefix("Exec") {
       guard let quote = ExecCommand.read(entry).unbalancedQuote else { continue }
-      add("a quotation mark is never closed here: systemd ignores the whole command", quote)
+      add("systemd ignores the whole command because this quote is never closed", quote)
     }
     if let second {
       add(
-        "systemd takes one `ExecStart=` here, and refuses the unit for this second one",
+        "systemd rejects the unit because it has more than one `ExecStart=`",
         second.keySpan)
     }
     readLines(of: unit)
@@ -95,7 +108,7 @@ struct UnitFaults {
       if let known = Self.keys[section.name] {
         for entry in section.entries { read(entry, known) }
       } else if let meant = Spelling.nearest(to: section.name, among: sections) {
-        ignore("ignores this section: did you mean [\(meant)]?", section.span)
+        ignore("ignores this unknown section; did you mean [\(meant)]?", section.span)
       }
     }
     let start = unit.sections.first?.span.start ?? .max
@@ -106,12 +119,12 @@ struct UnitFaults {
         Self.keys.values.contains(where: { $0.has(String(name)) })
       else { continue }
       ignore(
-        "ignores a line without `=`: `\(name)=` is meant", line.span,
+        "ignores a line without `=`; did you mean `\(name)=`?", line.span,
         losesFlags: name.hasPrefix("Environment"))
     }
   }
 
-  private static let time = ValueForm("a time such as 5s") { text in
+  private static let time = ValueForm("a duration such as 5s") { text in
     let units = [
       "", "us", "ms", "s", "sec", "second", "seconds", "m", "min", "minute", "minutes", "h", "hr",
       "hour", "hours", "d", "day", "days", "w", "week", "weeks", "infinity",
@@ -135,7 +148,7 @@ struct UnitFaults {
     return text == "infinity"
       || unit.count < text.count && ["", "K", "M", "G", "T", "%"].contains(String(unit))
   }
-  private static let units = ValueForm("the names of units, as etcd.service") { text in
+  private static let units = ValueForm("unit names such as etcd.service") { text in
     !text.contains(",") && text.split(separator: " ").allSatisfy { $0.contains(".") }
   }
 
@@ -147,7 +160,7 @@ struct UnitFaults {
     "TasksMax": limit, "StartLimitBurst": limit, "Nice": .number(-20...19),
     "OOMScoreAdjust": .number(-1000...1000), "LimitNPROC": limit, "LimitCORE": size,
     "MemoryMax": size, "MemoryHigh": size,
-    "MemoryLimit": size, "CPUQuota": ValueForm("a part such as 50%") { $0.hasSuffix("%") },
+    "MemoryLimit": size, "CPUQuota": ValueForm("a percentage such as 50%") { $0.hasSuffix("%") },
     "Type": .choice("simple exec forking oneshot dbus notify notify-reload idle"),
     "KillMode": .choice("control-group mixed process none"),
   ]
@@ -157,7 +170,7 @@ struct UnitFaults {
     if let form = Self.forms[key], !entry.isReset, !form.takes(value), !ValueForm.isOpen(value),
       entry.section == "Unit" || entry.section == "Service"
     {
-      return ignore("ignores this: `\(key)=` takes \(form.name)", entry.value.span)
+      return ignore("ignores this value because `\(key)=` must be \(form.name)", entry.value.span)
     }
     if !known.has(key) {
       if let place = Self.keys.keys.sorted().first(where: { Self.keys[$0]?.has(key) == true }) {
@@ -167,10 +180,10 @@ struct UnitFaults {
         }) {
           return
         }
-        ignore("ignores this here: `\(key)=` belongs into the section [\(place)]", entry.keySpan)
+        ignore("ignores `\(key)=` in this section; move it to [\(place)]", entry.keySpan)
       } else if let meant = known.correction(of: key) {
         ignore(
-          "ignores `\(key)=`, which it does not know: did you mean `\(meant)=`?", entry.keySpan,
+          "ignores the unknown key `\(key)=`; did you mean `\(meant)=`?", entry.keySpan,
           losesFlags: meant.hasPrefix("Environment"))
       }
       return
@@ -178,12 +191,13 @@ struct UnitFaults {
     switch key {
     case "Restart" where !entry.isReset && !Self.restarts.contains(value):
       ignore(
-        "ignores this: `Restart=` is one of \(Self.restarts.joined(separator: ", "))",
+        "ignores this value because `Restart=` must be one of "
+          + "\(Self.restarts.joined(separator: ", "))",
         entry.value.span)
     case "User" where value.contains(":"), "Group" where value.contains(":"):
-      add("systemd takes one name here, and refuses the unit for this", entry.value.span)
+      add("systemd rejects the unit because `\(key)=` must be a single name", entry.value.span)
     case "WorkingDirectory" where value.first.map { $0.isLetter || $0 == "." } == true:
-      add("systemd wants a path from `/` on here, and refuses the unit", entry.value.span)
+      add("systemd rejects the unit because `\(key)=` must be an absolute path", entry.value.span)
     case "Environment": readVariables(entry)
     default: break
     }
@@ -230,7 +244,7 @@ struct UnitFaults {
     guard !text.contains("\""), !text.contains("'") else {
       if text.count(where: { $0 == "\"" }) == 1 {
         ignore(
-          "ignores this line: its quotation mark is never closed", entry.value.span,
+          "ignores this line because a quote is never closed", entry.value.span,
           losesFlags: true)
       }
       return
@@ -245,8 +259,8 @@ struct UnitFaults {
     let start = text.utf8.distance(from: text.startIndex, to: words[wrong].startIndex)
     ignore(
       wrong == 0
-        ? "takes `NAME=value` here, without blanks and dashes in the name"
-        : "ignores this: a value with blanks wants quotes, as in \"NAME=one two\"",
+        ? "expects `NAME=value` here, with no spaces or dashes in the name"
+        : "ignores this text; quote a value that contains spaces, as in \"NAME=one two\"",
       entry.value.span(of: start..<text.utf8.count), losesFlags: true)
   }
 
@@ -257,13 +271,15 @@ struct UnitFaults {
       where Self.isMeantToStart(entry.key) && Self.runsComponent(entry.value.string) {
         if entry.key != "ExecStart" {
           add(
-            "systemd knows no `\(entry.key.prefix(60))`: did you mean `ExecStart`?", entry.keySpan)
+            "systemd does not recognize `\(entry.key.prefix(60))`; did you mean `ExecStart`?",
+            entry.keySpan)
         } else if section.name != "Service" {
           let isKnown = ["Unit", "Install"].contains(section.name)
           add(
             isKnown
-              ? "systemd takes `ExecStart` in the section [Service] alone"
-              : "systemd knows no section [\(section.name.prefix(60))]: did you mean [Service]?",
+              ? "systemd allows `ExecStart=` only in the [Service] section"
+              : "systemd does not recognize the section [\(section.name.prefix(60))]; did you "
+                + "mean [Service]?",
             isKnown ? entry.keySpan : section.span)
         }
         return
@@ -273,7 +289,7 @@ struct UnitFaults {
       Self.isMeantToStart(String(line.text.prefix { $0.isLetter })) && Self.runsComponent(line.text)
     }
     guard let line else { return }
-    add("systemd ignores this line: `ExecStart=` has to stand in a section [Service]", line.span)
+    add("systemd ignores this line because `ExecStart=` must be in a [Service] section", line.span)
   }
 
   private static func isMeantToStart(_ key: String) -> Bool {

@@ -62,7 +62,7 @@ struct UnitPartReader {
   ) -> ArraySlice<UnitFile.Entry> {
     if entries.count > Self.mostEntries {
       let place = entries[Self.mostEntries].value.span
-      problems.report("more than \(Self.mostEntries) \(key) lines; the rest is not read", place)
+      problems.report("more than \(Self.mostEntries) \(key) lines; the rest were skipped", place)
     }
     return entries.prefix(Self.mostEntries)
   }
@@ -129,7 +129,7 @@ struct UnitPartReader {
       if let first = bare.first, first.isLetter || first.isWhitespace || first == "." {
         ignored.append(
           UnitFaults.mark(
-            "leaves this file out: it wants its whole path, from `/` on", entry.value.span,
+            "ignores this file because its path is not absolute", entry.value.span,
             losesFlags: true))
       }
       if let file = input.environmentFile(bare) {
@@ -142,7 +142,7 @@ struct UnitPartReader {
         }
         for line in file.bytes.split(separator: 0x0A) where line.starts(with: "export ".utf8) {
           let place = Span(file.id, line.startIndex, line.startIndex + 6)
-          problems.report("systemd ignores this line: no shell reads it, take `export` out", place)
+          problems.report("systemd ignores lines that start with `export`; remove that word", place)
           break
         }
       } else {
@@ -150,7 +150,7 @@ struct UnitPartReader {
       }
     }
     if let place = environment.firstUnread {
-      problems.report("more than \(Self.mostVariables) variables; the rest is not read", place)
+      problems.report("more than \(Self.mostVariables) variables; the rest were skipped", place)
     }
     // What is passed on counts least (systemd.exec(5)).
     for name in Self.names(units, "PassEnvironment") where environment.values[name] == nil {
@@ -209,7 +209,7 @@ struct UnitPartReader {
     for word in command.words {
       for unknown in word.unknowns where isLeftToFillIn(unknown, environment) {
         if let meant = Self.other(than: unknown, in: environment, command.words) {
-          let message = "nothing sets this variable, so it is empty: $\(meant) is set"
+          let message = "this variable is not set and expands to nothing; did you mean $\(meant)?"
           problems.append(InputProblem(message, unknown.span))
         } else {
           facts.mark(Located(word.text.string(unknown.range), unknown.span))
@@ -218,24 +218,24 @@ struct UnitPartReader {
     }
     var set = command.flagSet(style: .commandLine, format: .systemdUnit, facts: facts)
     if let first = breaks.first {
-      let end = first.cause == .doubledBackslash ? "\\\\" : "the end of a line"
-      set = set.withAbsence(.isUnknown("the command was cut short by \(end)"))
+      let end = first.cause == .doubledBackslash ? "`\\\\`" : "a line break"
+      set = set.withAbsence(.isUnknown("the command is cut short by \(end)"))
     } else if case .isUnknown(let reason) = set.absence, !environment.missingFiles.isEmpty {
       let files = environment.missingFiles.joined(separator: ", ")
-      set = set.withAbsence(.isUnknown("\(reason), which may stand in \(files)"))
+      set = set.withAbsence(.isUnknown("\(reason); it may be set in \(files)"))
     } else if !environment.missingFiles.isEmpty {
       let files = environment.missingFiles.joined(separator: ", ")
-      set = EtcdEnvironment.leavingOpen(set, "which may stand in \(files)")
+      set = EtcdEnvironment.leavingOpen(set, "which may be set in \(files)")
     } else if environment.unknownNames.contains(where: { EtcdEnvironment.flag(of: $0) != nil })
       || setsVariables
     {
-      set = EtcdEnvironment.leavingOpen(set, "and the unit sets some to what is not known")
+      set = EtcdEnvironment.leavingOpen(set, "and the unit sets some of them to unknown values")
     }
     let isLost = ignored.contains { mark in
       if case .ignoredSetting(_, losesFlags: true) = mark.kind { true } else { false }
     }
     if isLost || !environment.cuts.isEmpty {
-      set = set.withAbsence(.isUnknown("a part of its variables is lost"))
+      set = set.withAbsence(.isUnknown("systemd ignores some of the unit's environment variables"))
     }
     let variables =
       command.variables.isEmpty
@@ -297,7 +297,7 @@ struct UnitPartReader {
     return environment.missingFiles.map { path in
       Gap(
         about: "cluster", fact: "flags",
-        message: "flags of \(set.component.program) stand in \(path): give that file too",
+        message: "\(set.component.program) flags are set in \(path); add that file to the input",
         span: set.anchor, file: path)
     }
   }

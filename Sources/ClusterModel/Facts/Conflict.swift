@@ -27,7 +27,7 @@ public struct Conflict: Sendable, Hashable {
     fact: String, first: Located<[String]>, second: Located<[String]>, onlyHere: [String],
     onlyThere: [String]
   ) {
-    let parts = [(onlyHere, "here"), (onlyThere, "there")].filter { !$0.0.isEmpty }
+    let parts = [(onlyHere, "here"), (onlyThere, "in the other list")].filter { !$0.0.isEmpty }
     let difference = parts.map { names, place in
       let rest = names.count > 3 ? " and \(names.count - 3) more" : ""
       let shown = names.prefix(3).joined(separator: ", ") + rest
@@ -35,7 +35,7 @@ public struct Conflict: Sendable, Hashable {
     }
     self.init(
       fact: fact, first: first.map(Self.list), second: second.map(Self.list), changesCount: true,
-      difference: parts.isEmpty ? nil : difference.joined(separator: ", "))
+      difference: parts.isEmpty ? nil : difference.joined(separator: "; "))
   }
 
   /// "3 (m1, m2, m3)", cut short where there are many.

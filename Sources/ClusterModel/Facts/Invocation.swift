@@ -92,7 +92,7 @@ public final class Invocation: Sendable {
     if flag(name) == nil,
       let other = sets.lazy.flatMap(\.flags).first(where: { Spelling.isWithin(2, $0.name, name) })
     {
-      return .unknown("--\(other.name) may be meant")
+      return .unknown("--\(other.name) may be a misspelling of this flag")
     }
     return value(name, default: standard, parse: parse)
   }
@@ -108,7 +108,7 @@ public final class Invocation: Sendable {
     switch flag.value {
     case .unknown(let reason): return .unknown(reason)
     case .text(let text):
-      guard let value = parse(text) else { return .unknown("--\(name) cannot be read") }
+      guard let value = parse(text) else { return .unknown("--\(name) has an invalid value") }
       return .stated(value, flag.valueSpan)
     }
   }

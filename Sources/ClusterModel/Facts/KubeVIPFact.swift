@@ -4,11 +4,11 @@ public import Syntax
 /// kube-vip's flags (`cmd/kube-vip.go`): 5, 3 and 1 up to 1.0, then 15, 10 and 2.
 public struct KubeVIPFact: Sendable {
   /// `vip_leaseduration`.
-  public var lease: Fact<Int64> = .unknown("not read")
+  public var lease: Fact<Int64> = .unknown("the value was not found")
   /// `vip_renewdeadline`.
-  public var renewDeadline: Fact<Int64> = .unknown("not read")
+  public var renewDeadline: Fact<Int64> = .unknown("the value was not found")
   /// `vip_retryperiod`.
-  public var retryPeriod: Fact<Int64> = .unknown("not read")
+  public var retryPeriod: Fact<Int64> = .unknown("the value was not found")
   /// `vip_leaderelection`: off where nobody asks for it, as with BGP, where all hold the address.
   public var electsLeader: Fact<Bool> = .defaulted(false)
   /// `lb_enable`: the leader spreads connections over all API servers by IPVS.

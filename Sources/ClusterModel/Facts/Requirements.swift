@@ -67,7 +67,7 @@ extension Requirements {
     /// What is missing.
     public var reason: String {
       FailureClass.names.contains(level)
-        ? "no \(level) is described" : "nothing is said to stand in a \(level)"
+        ? "the input has no \(level)" : "no machine has the failure domain `\(level)` set"
     }
     public let failures: [Failures]
     public let span: Span

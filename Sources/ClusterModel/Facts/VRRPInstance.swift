@@ -15,7 +15,7 @@ public struct VRRPInstance: Sendable {
   /// 1 to 255, the highest is master; 100 where nobody says it (`VRRP_PRIO_DFL`).
   public var priority: Fact<Int> = .defaulted(100)
   /// 1 to 255, the same for all machines of a group; keepalived refuses an instance without one.
-  public var routerID: Fact<Int> = .unknown("virtual_router_id is not given")
+  public var routerID: Fact<Int> = .unknown("virtual_router_id is not set")
   public var interface: Located<String>?
   /// The virtual addresses, without prefix lengths. Those that cannot be read are left out.
   public var addresses: [Located<String>] = []
@@ -54,7 +54,9 @@ public struct VRRPInstance: Sendable {
   /// The priority while every script succeeds: those that do add their weights.
   public var healthyPriority: Fact<Int> {
     let weights = scripts.compactMap(\.weight.value)
-    guard weights.count == scripts.count else { return .unknown("a script's weight is not known") }
+    guard weights.count == scripts.count else {
+      return .unknown("the weight of a tracked script is unknown")
+    }
     return priority.map { priority in
       priority == Self.ownersPriority
         ? priority : weights.reduce(priority) { min(Self.ownersPriority - 1, $0 + max(0, $1)) }

@@ -88,7 +88,7 @@ public final class LeaderElection: Sendable {
     if invocation.component == .scheduler, invocation.flag(flag) == nil,
       invocation.flag("config") != nil, !invocation.hasConfigurationFile
     {
-      return .unknown("--\(flag) may stand in the file of --config")
+      return .unknown("--\(flag) may be set in the --config file")
     }
     return invocation.timing(flag, default: standard, parse: parse)
   }

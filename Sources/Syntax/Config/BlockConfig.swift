@@ -88,7 +88,8 @@ private struct BlockReader {
       case .word(let word):
         wordCount += 1
         guard wordCount <= ConfigLimits.words else {
-          problems.report("more than \(ConfigLimits.words) words; the rest is not read", word.span)
+          problems.report(
+            "more than \(ConfigLimits.words) tokens; the rest of the file was skipped", word.span)
           return closeAll(at: word.span)
         }
         words.append(word)
@@ -96,12 +97,12 @@ private struct BlockReader {
         // keepalived takes a brace on the next line too.
         if dialect == .keepalived, tokens.isOpeningNext { continue }
         if dialect == .nginx, words.isEmpty, !isForeign {
-          problems.report("nginx refuses a semicolon here: nothing stands before it", place)
+          problems.report("nginx rejects a semicolon with no directive before it", place)
         }
         finish(at: place)
       case .open(let place):
         guard frames.count < ConfigLimits.depth else {
-          problems.report("blocks are nested more than \(ConfigLimits.depth) deep", place)
+          problems.report("blocks are nested more than \(ConfigLimits.depth) levels deep", place)
           return closeAll(at: place)
         }
         frames.append(Frame(words: words))
@@ -110,10 +111,10 @@ private struct BlockReader {
       }
     }
     if let place = tokens.unclosedQuote {
-      problems.report("the quote that begins here is not closed", place)
+      problems.report("this quote is never closed", place)
     }
     if frames.count > 1, let word = frames.last?.words.first {
-      problems.report("the block that begins here is not closed", word.span)
+      problems.report("this block is never closed", word.span)
     }
     closeAll(at: tokens.end)
   }
@@ -135,11 +136,11 @@ private struct BlockReader {
     if dialect == .nginx, let last = words.last, !isForeign,
       words[0].text.utf8.allSatisfy(\.isNamePart), !Placeholder.isUnknown(words[0].text)
     {
-      problems.report("a semicolon is missing behind `\(last.text.prefix(60))`", last.span)
+      problems.report("missing semicolon after `\(last.text.prefix(60))`", last.span)
     }
     finish(at: words.last?.span ?? place)
     guard frames.count > 1, let frame = frames.popLast() else {
-      problems.report("this brace closes nothing", place)
+      problems.report("unmatched closing brace", place)
       return
     }
     // A brace without a word before it is no block of anything.

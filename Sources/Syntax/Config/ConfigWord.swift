@@ -44,8 +44,8 @@ extension InputProblem {
   init?(byteOrderMarkOf file: SourceFile, _ program: String) {
     guard file.byteOrderMarkLength > 0 else { return nil }
     self.init(
-      "\(program) takes the byte-order mark here for a part of the first word, and does not know it: "
-        + "save the file as UTF-8 without one", Span(file.id, 0, file.byteOrderMarkLength))
+      "\(program) reads the byte order mark (BOM) as part of the first keyword; "
+        + "save the file as UTF-8 without a BOM", Span(file.id, 0, file.byteOrderMarkLength))
   }
 }
 

@@ -54,7 +54,7 @@ public struct HAProxyConfig: Sendable {
   public init(_ file: SourceFile) {
     isNamedWhole =
       file.name == "haproxy.cfg" && PathName.folder(of: file.path)?.hasSuffix(".d") != true
-    problems = [InputProblem(byteOrderMarkOf: file, "haproxy")].compactMap(\.self)
+    problems = [InputProblem(byteOrderMarkOf: file, "HAProxy")].compactMap(\.self)
     var wordCount = 0
     var start = file.byteOrderMarkLength
     while start < file.bytes.count {
@@ -62,13 +62,14 @@ public struct HAProxyConfig: Sendable {
       splitter.read()
       start = splitter.next
       if let place = splitter.unclosedQuote {
-        problems.report("the quote that begins here is not closed", place)
+        problems.report("this quote is never closed", place)
       }
       wordCount += splitter.words.count
       guard wordCount <= ConfigLimits.words else {
         let place = splitter.words.first?.span
         problems.append(
-          InputProblem("more than \(ConfigLimits.words) words; the rest is not read", place))
+          InputProblem(
+            "more than \(ConfigLimits.words) tokens; the rest of the file was skipped", place))
         return
       }
       if let first = splitter.words.first, let last = splitter.words.last {
@@ -112,7 +113,8 @@ public struct HAProxyConfig: Sendable {
     } else if let meant = misspeltSection(line) {
       sections.append(Section(header: line, keyword: meant))
       problems.report(
-        "haproxy knows no section `\(line.keyword.prefix(60))`: did you mean `\(meant)`?",
+        "HAProxy does not recognize the section `\(line.keyword.prefix(60))`; did you "
+          + "mean `\(meant)`?",
         line.words[0].span)
     } else if !sections.isEmpty {
       if line.keyword == "server", sections.last?.keyword == "frontend" { openBackend(above: line) }
@@ -136,7 +138,7 @@ public struct HAProxyConfig: Sendable {
     }
     sections.append(backend)
     problems.report(
-      "haproxy takes no `server` in a frontend: a line `backend \(name)` is missing above",
+      "HAProxy does not allow `server` in a frontend; add a `backend \(name)` line above it",
       line.words[0].span)
   }
 

@@ -29,7 +29,8 @@ private struct HCLParser {
       guard tokens.count < ConfigLimits.words else {
         problems.append(
           InputProblem(
-            "more than \(ConfigLimits.words) words; the rest is not read", span(token.range)))
+            "more than \(ConfigLimits.words) tokens; the rest of the file was skipped",
+            span(token.range)))
         return
       }
       tokens.append(token)
@@ -78,7 +79,7 @@ private struct HCLParser {
       } else if `is`("}") {
         place += 1
         if closes { return body }
-        problems.report("this brace closes nothing", span(token.range))
+        problems.report("unmatched closing brace", span(token.range))
       } else if isName(token) {
         readItem(into: &body, depth: depth)
       } else {
@@ -86,7 +87,8 @@ private struct HCLParser {
       }
     }
     if closes, let last = tokens.last {
-      problems.report("a block is not closed", span(last.range.upperBound..<last.range.upperBound))
+      problems.report(
+        "missing `}` at the end of the file", span(last.range.upperBound..<last.range.upperBound))
     }
     return body
   }
@@ -113,7 +115,8 @@ private struct HCLParser {
     guard `is`("{"), let open = token else { return skipLine() }
     place += 1
     guard depth < ConfigLimits.depth else {
-      problems.report("blocks are nested more than \(ConfigLimits.depth) deep", span(open.range))
+      problems.report(
+        "blocks are nested more than \(ConfigLimits.depth) levels deep", span(open.range))
       return skipBalanced()
     }
     let inner = readBody(depth: depth + 1, closes: true)

@@ -74,7 +74,7 @@ struct JSONReader {
         try readString(&builder)
         skipBlanks()
         guard position < end, bytes[position] == UInt8(ascii: ":") else {
-          throw failure("a ':' is expected here, after the key")
+          throw failure("expected ':' after the key")
         }
         position += 1
         expected = .value
@@ -109,11 +109,13 @@ struct JSONReader {
     let word = UnsafeBufferPointer(rebasing: bytes[start..<position])
     guard !word.isEmpty else {
       position = start
-      throw failure(position < end ? "a value is expected here" : "the text ends inside a value")
+      throw failure(
+        position < end ? "expected a value" : "unexpected end of input; expected a value")
     }
     guard JSONNumber.isValid(word) || Self.names.contains(where: { $0.elementsEqual(word) }) else {
       throw Failure(
-        message: "this is no JSON value: a text needs double quotes", start: start, end: position)
+        message: "invalid JSON value; strings must be in double quotes", start: start, end: position
+      )
     }
     builder.addScalar(start: start, end: position, bodyStart: start, style: .plain, text: word)
   }
@@ -148,15 +150,15 @@ struct JSONReader {
   private func missingSeparator(_ closer: UInt8) -> Failure {
     let bracket = Character(UnicodeScalar(closer))
     return failure(
-      position < end ? "a ',' or '\(bracket)' is expected here" : "a '\(bracket)' is missing")
+      position < end ? "expected ',' or '\(bracket)'" : "missing '\(bracket)'")
   }
 
   private func missingKey(_ byte: UInt8) -> Failure {
     byte == UInt8(ascii: "}")
-      ? failure("JSON allows no ',' before a closing bracket")
+      ? failure("JSON does not allow a trailing comma")
       : failure(
         position < end
-          ? "a key in double quotes is expected here" : "the text ends before the next key")
+          ? "expected a key in double quotes" : "unexpected end of input; expected a key")
   }
 
   private func failure(_ message: String) -> Failure {

@@ -26,8 +26,8 @@ struct JSONStringScan {
       } else if byte < 0x20 {
         let message =
           byte == UInt8(ascii: "\n") || byte == UInt8(ascii: "\r")
-          ? "the quoted text ends with its line: its closing quote is missing"
-          : "a control character must be written as an escape"
+          ? "missing closing quote before the end of the line"
+          : "control characters must be escaped"
         throw failure(message, position, position + 1)
       } else {
         if byte >= 0x80 { isASCII = false }
@@ -50,14 +50,14 @@ struct JSONStringScan {
     case UInt8(ascii: "r"): decoded.append(0x0D)
     case UInt8(ascii: "t"): decoded.append(0x09)
     case UInt8(ascii: "u"): try readUnicodeEscape(start)
-    default: throw failure("JSON has no such escape", start, start + 2)
+    default: throw failure("invalid escape sequence in a JSON string", start, start + 2)
     }
   }
 
   /// A lone surrogate becomes U+FFFD, as in Go's `encoding/json`.
   private mutating func readUnicodeEscape(_ start: Int) throws(JSONReader.Failure) {
     guard let first = hex(at: position) else {
-      throw failure("'\\u' needs four hexadecimal digits", start, min(start + 6, end))
+      throw failure("'\\u' must be followed by four hexadecimal digits", start, min(start + 6, end))
     }
     position += 4
     var value = first
@@ -92,7 +92,7 @@ struct JSONStringScan {
       case .emptyInput: return
       case .error:
         let digits = String(bytes[offset], radix: 16, uppercase: true)
-        throw failure("the byte 0x\(digits) is not UTF-8", offset, offset + 1)
+        throw failure("the byte 0x\(digits) is not valid UTF-8", offset, offset + 1)
       }
     }
   }

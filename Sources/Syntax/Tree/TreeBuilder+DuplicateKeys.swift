@@ -70,10 +70,10 @@ extension TreeBuilder {
   private mutating func reportDuplicate(_ key: Int, first: Int) {
     let text = withKey(key) { String(decoding: $0, as: UTF8.self) }
     if notation == .yaml, records.target(of: key).style == .plain, text == "<<" { return }
-    let note = InputProblem.Note("first stated here", span(first))
+    let note = InputProblem.Note("first defined here", span(first))
     report(
       InputProblem(
-        "the key '\(text)' stands twice in one mapping", span(key), related: [note],
+        "duplicate key '\(text)'", span(key), related: [note],
         misread: span(key).union(span(Int(records[key].subtreeEnd)))))
   }
 

@@ -167,7 +167,7 @@ struct TreeBuilder {
   ) {
     guard frames.count < SyntaxLimits.depth else {
       let limit = SyntaxLimits.depth
-      return stop("lists and mappings nest more than \(limit) levels deep", start, start + 1)
+      return stop("lists and mappings are nested more than \(limit) levels deep", start, start + 1)
     }
     guard admit(at: start) else { return }
     if let anchor { anchors[anchor] = Anchor(index: records.count, size: nil, height: 0) }
@@ -220,23 +220,24 @@ struct TreeBuilder {
   private mutating func resolve(_ name: String, _ span: Span) -> Int? {
     guard let anchor = anchors[name] else {
       report(
-        InputProblem("the alias *\(name) names no anchor: there is no &\(name) before it", span))
+        InputProblem("undefined alias *\(name); no anchor &\(name) precedes it", span))
       return nil
     }
     guard let size = anchor.size else {
-      let note = InputProblem.Note("&\(name) is here", place(of: anchor.index))
-      report(InputProblem("the alias *\(name) stands inside what it names", span, related: [note]))
+      let note = InputProblem.Note("&\(name) is defined here", place(of: anchor.index))
+      report(
+        InputProblem("the alias *\(name) is used inside its own anchor", span, related: [note]))
       return nil
     }
     guard frames.count + anchor.height <= SyntaxLimits.depth else {
       let limit = SyntaxLimits.depth
-      report(InputProblem("with *\(name) the nesting is more than \(limit) levels deep", span))
+      report(InputProblem("expanding *\(name) nests values more than \(limit) levels deep", span))
       return nil
     }
     guard aliased + size <= SyntaxLimits.aliasedNodes else {
       let limit = SyntaxLimits.aliasedNodes
       if !hasToldOfAliases {
-        report(InputProblem("aliases up to *\(name) repeat more than \(limit) nodes", span))
+        report(InputProblem("the aliases up to *\(name) expand to more than \(limit) values", span))
         hasToldOfAliases = true
       }
       return nil

@@ -15,7 +15,7 @@ public enum GoDuration {
     let isNegative = bytes.first == UInt8(ascii: "-")
     var place = isNegative || bytes.first == UInt8(ascii: "+") ? 1 : 0
     if bytes.count == place + 1, bytes[place] == UInt8(ascii: "0") { return .success(0) }
-    guard place < bytes.count else { return .failure(Failure(message: "no duration")) }
+    guard place < bytes.count else { return .failure(Failure(message: "empty duration")) }
     var total: UInt64 = 0
     while place < bytes.count {
       switch segment(bytes, &place) {
@@ -43,7 +43,7 @@ public enum GoDuration {
       fraction = digits(bytes, &place)
     }
     guard !integer.isEmpty || !fraction.isEmpty else {
-      return .failure(Failure(message: "no number before the unit"))
+      return .failure(Failure(message: "missing number before the unit"))
     }
     let start = place
     while place < bytes.count, !bytes[place].isDigit, bytes[place] != UInt8(ascii: ".") {
@@ -52,7 +52,7 @@ public enum GoDuration {
     let unit = UnsafeBufferPointer(rebasing: bytes[start..<place])
     guard let scale = scale(of: unit) else {
       let name = String(decoding: unit, as: UTF8.self)
-      return .failure(Failure(message: unit.isEmpty ? "no unit" : "unknown unit `\(name)`"))
+      return .failure(Failure(message: unit.isEmpty ? "missing unit" : "unknown unit `\(name)`"))
     }
     var value: UInt64 = 0
     for digit in bytes[integer] {

@@ -6,7 +6,7 @@ enum YAMLMessages {
     let hex = "0x" + (digits.count < 2 ? "0" : "") + digits
     return problem.contains("control character")
       ? "a control character (byte \(hex)) is not allowed in YAML"
-      : "the byte \(hex) is not UTF-8"
+      : "the byte \(hex) is not valid UTF-8"
   }
 
   /// A fault of the syntax, and what stands where the broken construct began; `byte` is the one at its
@@ -19,55 +19,56 @@ enum YAMLMessages {
       return (unexpected(byte), nil)
     }
     if problem == "found unexpected end of stream", context.contains("quoted scalar") {
-      return ("the text ends inside a quoted value", "this quote is never closed")
+      return ("unexpected end of input in a quoted string", "this quote is never closed")
     }
     let place = context.isEmpty ? "" : " \(context)"
-    return ("this is not valid YAML: \(problem)\(place)", notes[context])
+    return ("invalid YAML: \(problem)\(place)", notes[context])
   }
 
   private static func unexpected(_ byte: UInt8?) -> String {
     guard let byte, byte > 0x20, byte < 0x7F else {
       return byte == UInt8(ascii: "\t")
-        ? "a tab stands where only spaces may indent" : "no value can begin here"
+        ? "YAML does not allow tabs for indentation" : "a value cannot start here"
     }
-    return "no value can begin with '\(Character(UnicodeScalar(byte)))': quote it"
+    return
+      "an unquoted value cannot start with '\(Character(UnicodeScalar(byte)))'; put it in quotes"
   }
 
-  static let noColon = "this line has no ':' after its key"
+  static let noColon = "missing ':' after the key"
 
   private static let known = [
     "did not find expected key":
-      "a key is expected here: the indentation fits no mapping that is open",
+      "expected a key; check the indentation of this line",
     "did not find expected '-' indicator":
-      "a '-' is expected here, as the items before it began with one",
+      "expected '-' to start the next list item",
     "mapping values are not allowed in this context":
-      "a ':' cannot stand here: quote the value, or mend the indentation of this line",
-    "block sequence entries are not allowed in this context": "a list item cannot begin here",
-    "block mapping entries are not allowed in this context": "a mapping cannot begin here",
-    "mapping keys are not allowed in this context": "a key cannot begin here",
-    "did not find expected ',' or ']'": "a ',' or ']' is expected here",
-    "did not find expected ',' or '}'": "a ',' or '}' is expected here",
-    "did not find expected node content": "a value is expected here",
+      "unexpected ':'; quote the value, or fix the indentation of this line",
+    "block sequence entries are not allowed in this context": "a list item cannot start here",
+    "block mapping entries are not allowed in this context": "a mapping cannot start here",
+    "mapping keys are not allowed in this context": "a key cannot start here",
+    "did not find expected ',' or ']'": "expected ',' or ']'",
+    "did not find expected ',' or '}'": "expected ',' or '}'",
+    "did not find expected node content": "expected a value",
     "did not find expected <document start>":
-      "the document's value has ended: only '---' and another document can follow",
+      "unexpected content after the end of the document; start a new one with '---'",
     "found a tab character that violates indentation":
-      "a tab stands where only spaces may indent",
+      "YAML does not allow tabs for indentation",
     "found a tab character where an indentation space is expected":
-      "a tab stands where only spaces may indent",
-    "found unexpected document indicator": "a document cannot end inside a quoted value",
-    "found unknown escape character": "this escape is unknown in a double-quoted value",
-    "found undefined tag handle": "this tag's prefix is not declared",
+      "YAML does not allow tabs for indentation",
+    "found unexpected document indicator": "unexpected document separator in a quoted string",
+    "found unknown escape character": "invalid escape sequence in a double-quoted string",
+    "found undefined tag handle": "undeclared tag prefix",
     "did not find expected comment or line break":
-      "only a comment can follow the '|' or '>' of a block value",
+      "only a comment can follow the '|' or '>' of a block scalar",
   ]
 
   private static let notes = [
-    "while parsing a block mapping": "the mapping begins here",
-    "while parsing a block collection": "the list begins here",
-    "while parsing a flow mapping": "the '{' stands here",
-    "while parsing a flow sequence": "the '[' stands here",
-    "while scanning a quoted scalar": "the quoted value begins here",
-    "while scanning a double-quoted scalar": "the quoted value begins here",
-    "while scanning a block scalar": "the block value begins here",
+    "while parsing a block mapping": "the mapping starts here",
+    "while parsing a block collection": "the list starts here",
+    "while parsing a flow mapping": "the opening '{' is here",
+    "while parsing a flow sequence": "the opening '[' is here",
+    "while scanning a quoted scalar": "the quoted string starts here",
+    "while scanning a double-quoted scalar": "the quoted string starts here",
+    "while scanning a block scalar": "the block scalar starts here",
   ]
 }

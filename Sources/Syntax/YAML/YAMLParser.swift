@@ -34,7 +34,7 @@ public enum YAMLParser {
     _ range: Range<Int>, into builder: inout TreeBuilder
   ) -> YAMLReader.Fault? {
     guard let reader = YAMLReader(range, of: builder.bytes) else {
-      builder.stop("the YAML library has no memory left", range.lowerBound, range.lowerBound)
+      builder.stop("the YAML parser ran out of memory", range.lowerBound, range.lowerBound)
       return nil
     }
     return reader.read(into: &builder)
@@ -48,7 +48,7 @@ public enum YAMLParser {
     if bytes.count >= 2,
       (bytes[0], bytes[1]) == (0xFF, 0xFE) || (bytes[0], bytes[1]) == (0xFE, 0xFF)
     {
-      return "the file is UTF-16: save it as UTF-8"
+      return "the file is UTF-16; save it as UTF-8"
     }
     return nil
   }

@@ -159,7 +159,7 @@ final class YAMLReader {
     {
       builder.cutLastValue(at: word.lowerBound)
       let isGlued = bytes[word].contains(UInt8(ascii: ":"))
-      let text = isGlued ? "a blank is missing behind the ':' of this key" : YAMLMessages.noColon
+      let text = isGlued ? "missing space after the ':' of this key" : YAMLMessages.noColon
       return builder.stop(text, word.lowerBound, word.upperBound)
     }
     builder.cutLastValue(at: lineStart(start))

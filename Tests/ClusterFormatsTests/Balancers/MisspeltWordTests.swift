@@ -111,7 +111,7 @@ import Testing
 
   private func problems(_ text: String, _ sample: Sample) -> [String] {
     Rendering(text, path: sample.path).result.problems.map(\.message)
-      .filter { $0.contains("knows no") }
+      .filter { $0.contains("does not recognize") }
   }
 
   @Test(arguments: samples) func `typical ones are named with what was meant`(_ sample: Sample) {

@@ -43,8 +43,8 @@ import Testing
         """,
       expected: [
         #"flag kube-scheduler leader-elect=false 3:36 "false""#,
-        "problem 3:3 \"LeaderElection\": kube-scheduler knows no `LeaderElection` and "
-          + "refuses the file: did you mean `leaderElection`?",
+        "problem 3:3 \"LeaderElection\": kube-scheduler does not recognize `LeaderElection` and "
+          + "rejects the file; did you mean `leaderElection`?",
       ]),
     ReadingCase(
       title: "the controller manager's, which no program reads: it has no --config",

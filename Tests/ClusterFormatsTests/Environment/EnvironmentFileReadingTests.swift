@@ -31,7 +31,7 @@ import Testing
         #"flag etcd listen-client-urls=http://10.2.0.1:2379 5:26 "http://10.2.0.1:2379""#,
         #"member e2 | http://10.2.0.2:2380 7:47 "e2=http://10.2.0.2:2380""#,
         #"members stated 7:23 "e1=http://10.2.0.1:2380,e2=http://10.2.0.2:2380""#,
-        "incomplete: further flags may stand in the unit that reads it",
+        "incomplete: the unit that reads this file may set more flags",
       ],
       forbidden: [
         "problem", "flag etcd heartbeat", "flag etcd election", "flag etcd name=other",

@@ -60,10 +60,10 @@ import Testing
         name: e1
         """,
       expected: [
-        "problem 1:21 \"\"200\"\": heartbeat-interval is a text in quotes; etcd wants a number and "
-          + "refuses it",
-        "problem 2:24 \"'false'\": strict-reconfig-check is a text in quotes; etcd wants true or "
-          + "false and refuses it",
+        "problem 1:21 \"\"200\"\": etcd rejects a quoted string for heartbeat-interval; "
+          + "it must be a number",
+        "problem 2:24 \"'false'\": etcd rejects a quoted string for strict-reconfig-check; "
+          + "it must be true or false",
         "problem 3:18 \"[e1=http://10.2.0.1:2380]\": initial-cluster must be a single value, not a "
           + "list",
       ]),
@@ -77,7 +77,7 @@ import Testing
       input: "name: e1\ninitial-cluster-state: 'new\nheartbeat-interval: 100\n",
       expected: [
         #"flag etcd name=e1 1:7 "e1""#,
-        #"problem 4:1 "": the text ends inside a quoted value"#,
+        #"problem 4:1 "": unexpected end of input in a quoted string"#,
       ], forbidden: ["flag etcd initial-cluster-state"]),
     ReadingCase(
       title: "values of a chart are not etcd's",

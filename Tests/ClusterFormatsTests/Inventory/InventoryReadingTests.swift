@@ -119,19 +119,19 @@ import Testing
   ]
 
   static let refused: [(title: String, text: String, message: String)] = [
-    ("an open quote", "a ansible_host=\"10.0.0.1", "a quote is not closed"),
-    ("a word without =", "a ansible_host 10.0.0.1", "behind the host stand variables"),
-    ("a range without end", "a[1:3", "has no end"),
-    ("a range of three and a letter", "a[1:c]", "neither two numbers nor two letters"),
+    ("an open quote", "a ansible_host=\"10.0.0.1", "a closing quote is missing"),
+    ("a word without =", "a ansible_host 10.0.0.1", "expected name=value after the host"),
+    ("a range without end", "a[1:3", "has no closing `]`"),
+    ("a range of three and a letter", "a[1:c]", "must be two numbers or two letters"),
     ("a range of unequal widths", "a[01:100]", "must have the same length"),
-    ("a range without step", "a[1:3:0]", "no number above 0"),
+    ("a range without step", "a[1:3:0]", "must be a positive integer"),
     ("a range that goes back", "a[c:a]", "ends before it begins"),
-    ("too many", "a[1:999999999]", "stands for more than"),
+    ("too many", "a[1:999999999]", "expands to more than"),
     ("a port left out", "a:", "no port"),
     ("an odd section", "[etcd:hostss]", "hosts, children or vars"),
     ("a blank in a section", "[kube node]", "no blanks"),
-    ("a child that is no group", "[k8s_cluster:children]\ncalico_rr", "which is no group"),
-    ("variables of no group", "[nobody:vars]\na=1", "is of no group"),
+    ("a child that is no group", "[k8s_cluster:children]\ncalico_rr", "lists the undefined group"),
+    ("variables of no group", "[nobody:vars]\na=1", "refers to an undefined group"),
   ]
 
   @Test(arguments: refused)

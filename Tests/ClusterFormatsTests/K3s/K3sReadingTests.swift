@@ -84,7 +84,8 @@ import Testing
         cluster-init: true
         kube-apiserver-arg: [{a: b}]
         """,
-      expected: [#"problem 2:22 "{a: b}": kube-apiserver-arg must be a list of texts, name=value"#]),
+      expected: [#"problem 2:22 "{a: b}": kube-apiserver-arg must be a list of name=value strings"#]
+    ),
     ReadingCase(
       title: "another program's file",
       input: """

@@ -78,9 +78,9 @@ import Testing
           - role: worker
         """,
       expected: [
-        #"problem 3:1 "node": kind knows no `node` and refuses the file: did you mean `nodes`?"#,
-        #"problem 5:9 "master": kind has no role `master`"#,
-        #"problem 8:5 "role": kind knows no `role` here and refuses the file"#,
+        #"problem 3:1 "node": kind does not recognize `node` and rejects the file; did you mean `nodes`?"#,
+        #"problem 5:9 "master": kind does not recognize the role `master`"#,
+        #"problem 8:5 "role": kind does not recognize `role` here and rejects the file"#,
       ]),
     ReadingCase(
       title: "no kind of kind's",
@@ -88,6 +88,7 @@ import Testing
         kind: not-valid
         apiVersion: kind.x-k8s.io/v1alpha4
         """,
-      expected: [#"problem 1:7 "not-valid": kind has no kind `not-valid`"#], forbidden: ["part"]),
+      expected: [#"problem 1:7 "not-valid": unknown kind `not-valid` in a kind cluster config"#],
+      forbidden: ["part"]),
   ]
 }

@@ -180,7 +180,7 @@ import Testing
         spec: {etcdClusters: {name: main}}
         """,
       expected: [
-        #"problem 4:14 "Boss": kOps has no role `Boss`"#,
+        #"problem 4:14 "Boss": kOps does not recognize the role `Boss`"#,
         #"problem 8:11 "east": metadata must be a mapping, not `east`"#,
         #"problem 9:22 "{name: main}": etcdClusters must be a list, not a mapping"#,
       ]),

@@ -16,12 +16,14 @@ import Testing
     ReadingCase(
       title: "unknown version",
       input: "apiVersion: kubeadm.k8s.io/v1beta9\nkind: ClusterConfiguration\n",
-      expected: [#"problem 1:13 "kubeadm.k8s.io/v1beta9": kubeadm has no version `v1beta9`"#],
+      expected: [
+        #"problem 1:13 "kubeadm.k8s.io/v1beta9": unsupported kubeadm API version `v1beta9`"#
+      ],
       forbidden: ["part"]),
     ReadingCase(
       title: "kind and version that do not go together",
       input: "apiVersion: kubeadm.k8s.io/v1beta1\nkind: MasterConfiguration\n",
-      expected: [#"problem 2:7 "MasterConfiguration": kubeadm's v1beta1 has no kind"#]),
+      expected: [#"problem 2:7 "MasterConfiguration": kind MasterConfiguration does not exist"#]),
     ReadingCase(
       title: "null where mappings belong is as good as absent",
       input: """
@@ -59,8 +61,8 @@ import Testing
             v: 2
         """,
       expected: [
-        #"problem 5:19 "true": scheduler.extraArgs.leader-elect must be a text"#,
-        #"problem 6:8 "2": scheduler.extraArgs.v must be a text"#,
+        #"problem 5:19 "true": scheduler.extraArgs.leader-elect must be a string"#,
+        #"problem 6:8 "2": scheduler.extraArgs.v must be a string"#,
         #"flag kube-scheduler leader-elect=true 5:19"#,
       ]),
     ReadingCase(
@@ -77,7 +79,7 @@ import Testing
         """,
       expected: [
         #"mark 3:24 "${LB_ADDRESS}:6443""#, #"gap controlPlaneEndpoint 3:24"#,
-        #"mark 8:7 "https://${ETCD_2}:2379""#, "incomplete: the endpoints of etcd",
+        #"mark 8:7 "https://${ETCD_2}:2379""#, "incomplete: the etcd endpoints",
       ], forbidden: ["endpoint", "lists", "problem"]),
     ReadingCase(
       title: "expressions of a template without quotes",

@@ -46,7 +46,8 @@ import Testing
             - --etcd-se
         """,
       expected: [
-        #"machine 10.2.0.1 7:27 "10.2.0.1""#, #"problem 8:7 "--etcd-se": the file breaks off here"#,
+        #"machine 10.2.0.1 7:27 "10.2.0.1""#,
+        #"problem 8:7 "--etcd-se": the file appears to be truncated here"#,
       ],
       forbidden: ["flag kube-apiserver etcd-se"]),
     ReadingCase(
@@ -181,7 +182,7 @@ import Testing
             - --leader-elect={{ ELECT }}
         """,
       expected: [
-        "incomplete: `{{ FLAGS }}` still has to be filled in", #"mark 8:7 "{{ FLAGS }}""#,
+        "incomplete: `{{ FLAGS }}` is an unresolved placeholder", #"mark 8:7 "{{ FLAGS }}""#,
         #"flag kube-scheduler leader-elect=? 9:22 "{{ ELECT }}""#,
       ], forbidden: ["problem"]),
     ReadingCase(
@@ -232,8 +233,8 @@ import Testing
             args: none
         """,
       expected: [
-        #"problem 5:21 "~": command must hold texts only"#,
-        #"problem 5:24 "{a: b}": command must hold texts only"#,
+        #"problem 5:21 "~": command must contain only strings"#,
+        #"problem 5:24 "{a: b}": command must contain only strings"#,
         #"problem 6:11 "none": args must be a list, not `none`"#, #"flag etcd name=e0 5:39 "e0""#,
       ]),
   ]

@@ -15,9 +15,9 @@ import Testing
   }
 
   @Test(arguments: [
-    ("a: *x\n", "the alias *x names no anchor: there is no &x before it"),
-    ("a: &x [*x]\n", "the alias *x stands inside what it names"),
-    ("&x a: 1\nb: &y {c: {d: *y}}\n", "the alias *y stands inside what it names"),
+    ("a: *x\n", "undefined alias *x; no anchor &x precedes it"),
+    ("a: &x [*x]\n", "the alias *x is used inside its own anchor"),
+    ("&x a: 1\nb: &y {c: {d: *y}}\n", "the alias *y is used inside its own anchor"),
   ])
   func undefinedAndCyclicAliasesReadAsNull(_ source: String, _ message: String) throws {
     let parsed = yaml(source)
@@ -33,7 +33,7 @@ import Testing
       text += "a\(level): &a\(level) [\(items)]\n"
     }
     let parsed = yaml(text)
-    #expect(parsed.problems.first?.message.contains("repeat more than 200000 nodes") == true)
+    #expect(parsed.problems.first?.message.contains("expand to more than 200000 values") == true)
     #expect(dump(try #require(parsed.documents.first?.root)).utf8.count < 4_000_000)
   }
 

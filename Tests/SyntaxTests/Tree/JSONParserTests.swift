@@ -50,13 +50,13 @@ import Testing
     let parsed = json("{\"a\": 1}\n{\"b\": {\"c\": 2, \"d\" 3}}\n{\"e\": 1}")
     #expect(
       parsed.documents.map { dump($0.root) } == ["{'a': '1'}", "{'b': {'c': '2', 'd': null}}"])
-    #expect(parsed.problems.map(\.message) == ["a ':' is expected here, after the key"])
+    #expect(parsed.problems.map(\.message) == ["expected ':' after the key"])
   }
 
   @Test func badUTF8IsAProblem() {
     let bytes = Array("{\"a\": \"x".utf8) + [0xFF] + Array("\"}".utf8)
     let parsed = JSONParser.parse(SourceFile(id: FileID(0), path: "x", bytes: bytes))
-    #expect(parsed.problems.map(\.message) == ["the byte 0xFF is not UTF-8"])
+    #expect(parsed.problems.map(\.message) == ["the byte 0xFF is not valid UTF-8"])
     #expect(parsed.problems.first?.span?.range == 8..<9)
   }
 

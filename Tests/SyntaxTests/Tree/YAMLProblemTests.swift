@@ -8,7 +8,7 @@ import Testing
     let file = source(text)
     #expect(
       parsed.problems.map(\.message) == [
-        "the key 'b' stands twice in one mapping", "the key 'é' stands twice in one mapping",
+        "duplicate key 'b'", "duplicate key 'é'",
       ])
     #expect(parsed.problems.map { $0.span.map(file.text) } == ["\"b\"", "'é'"])
     #expect(parsed.problems.map { file.text($0.related[0].span) } == ["b", "é"])
@@ -28,7 +28,8 @@ import Testing
   @Test(arguments: [20_000, 100_000])
   func deepNestingIsOneProblem(_ depth: Int) {
     let parsed = yaml("a: b\n---\nc: " + String(repeating: "[", count: depth))
-    #expect(parsed.problems.map(\.message) == ["lists and mappings nest more than 128 levels deep"])
+    #expect(
+      parsed.problems.map(\.message) == ["lists and mappings are nested more than 128 levels deep"])
     #expect(parsed.problems.first?.span?.range == 139..<140)
     #expect(parsed.documents.count == 2)
     #expect(parsed.documents.first?.root["a"]?.text == "b")
@@ -46,7 +47,7 @@ import Testing
     #expect(parsed.documents.count == 2)
     let problem = try #require(parsed.problems.first)
     #expect(parsed.problems.count == 1)
-    #expect(problem.related.map(\.message) == ["the '[' stands here"])
+    #expect(problem.related.map(\.message) == ["the opening '[' is here"])
     #expect(problem.related.first?.span.start == 24)
   }
 
@@ -58,12 +59,12 @@ import Testing
   }
 
   @Test(arguments: [
-    ("a: b: c\n", "a ':' cannot stand here: quote the value, or mend the indentation of this line"),
-    ("a: 1\nb\nc: 2\n", "this line has no ':' after its key"),
-    ("a: @x\n", "no value can begin with '@': quote it"),
-    ("a:\n\tb: 1\n", "a tab stands where only spaces may indent"),
-    ("a: 'x\n", "the text ends inside a quoted value"),
-    ("a: [1, 2\n", "a ',' or ']' is expected here"),
+    ("a: b: c\n", "unexpected ':'; quote the value, or fix the indentation of this line"),
+    ("a: 1\nb\nc: 2\n", "missing ':' after the key"),
+    ("a: @x\n", "an unquoted value cannot start with '@'; put it in quotes"),
+    ("a:\n\tb: 1\n", "YAML does not allow tabs for indentation"),
+    ("a: 'x\n", "unexpected end of input in a quoted string"),
+    ("a: [1, 2\n", "expected ',' or ']'"),
   ])
   func messagesArePlain(_ text: String, _ message: String) {
     #expect(yaml(text).problems.map(\.message) == [message])
@@ -72,7 +73,7 @@ import Testing
   @Test func badBytesHaveAByteOffsetAndHideNothingBefore() throws {
     let bytes = Array("é: 1\n---\nb: 2\nc: x".utf8) + [0xC3, 0x28] + Array("\nd: 4\n".utf8)
     let parsed = YAMLParser.parse(SourceFile(id: FileID(0), path: "x", bytes: bytes))
-    #expect(parsed.problems.map(\.message) == ["the byte 0xC3 is not UTF-8"])
+    #expect(parsed.problems.map(\.message) == ["the byte 0xC3 is not valid UTF-8"])
     #expect(parsed.problems.first?.span?.range == 19..<20)
     #expect(parsed.documents.map { dump($0.root) } == ["{'é': '1'}", "{'b': '2'}"])
   }
