@@ -33,16 +33,19 @@ package struct ObjectShape: Sendable {
     package let isRequired: Bool
     /// What it means, one sentence for the schema.
     package let about: String
+    /// A value in YAML flow style for the reference; `nil` if the shape's own example fits.
+    package let example: String?
     /// Made for the keys that a document has: it may hold many others.
     private let makeShape: @Sendable () -> Shape
 
     package init(
       _ name: String, _ shape: @autoclosure @escaping @Sendable () -> Shape,
-      isRequired: Bool = false, _ about: String
+      isRequired: Bool = false, _ about: String, example: String? = nil
     ) {
       self.name = name
       self.isRequired = isRequired
       self.about = about
+      self.example = example
       makeShape = shape
     }
 
@@ -71,19 +74,19 @@ extension Shape {
     .object(ObjectShape(about, keys))
   }
 
-  /// What messages call it: "a whole number from 1 to 1000".
+  /// The phrase that error messages use for this shape: "an integer from 1 to 1000".
   package var description: String {
     switch self {
     case .object, .map: "a mapping"
-    case .list(_, let least, _): least > 0 ? "a list that is not empty" : "a list"
-    case .text(let example, _): "a text such as \(example)"
-    case .integer(let range): "a whole number from \(range.lowerBound) to \(range.upperBound)"
+    case .list(_, let least, _): least > 0 ? "a non-empty list" : "a list"
+    case .text(let example, _): example.isEmpty ? "a string" : "a string such as \(example)"
+    case .integer(let range): "an integer from \(range.lowerBound) to \(range.upperBound)"
     case .fraction: "a number from 0 to 1"
     case .number: "a number"
     case .boolean: "true or false"
-    case .nullable(let shape): "\(shape.description) or nothing"
+    case .nullable(let shape): "\(shape.description) or null"
     case .choice(let words): Self.alternatives(words)
-    case .scalar: "a single value"
+    case .scalar: "a string, number or boolean"
     case .either(let shapes): Self.alternatives(shapes.map(\.description))
     }
   }

@@ -57,11 +57,27 @@ import Testing
         #expect(page.stdout.contains(part), "\(name) lacks\(part)")
       }
     }
-    for topic in ["timings", "quorum", "domains", "classes"] {
+    for topic in ["timings", "quorum", "domains", "classes", "profiles", "survive"] {
       let page = try Haplan.run(["explain", topic])
       #expect(page.status == 0)
       #expect(page.stdout.hasPrefix("\(topic): "))
     }
+  }
+
+  @Test(arguments: [["rules"], ["explain", "timings"], ["explain", "spec.controlPlane"]])
+  func `terminal pages fit 80 columns`(_ words: [String]) throws {
+    let page = try Haplan.run(words)
+    #expect(page.status == 0)
+    #expect(page.stdout.split(separator: "\n").filter { $0.count > 80 } == [])
+  }
+
+  @Test func `a spec key is explained with all of its forms`() throws {
+    let page = try Haplan.run(["explain", "spec.loadBalancers"]).stdout
+    #expect(page.contains("Type: list of strings or mappings, or mapping"))
+    #expect(page.contains("\n  backends\n") && page.contains("\n  count\n"))
+    let flags = try Haplan.run(["explain", "spec.etcd.members.flags"]).stdout
+    #expect(flags.contains("Example: {heartbeat-interval: 250}"))
+    #expect(try Haplan.run(["explain", "spec.etcd.nope"]).status == 2)
   }
 
   @Test(arguments: [("bash", "bash"), ("zsh", "zsh"), ("fish", "fish")])

@@ -22,108 +22,142 @@ package enum ClusterSchema {
 
   /// The whole document, from which the schema is generated and by which a document is checked.
   package static let document = Shape.object(
-    "A Kubernetes control plane, as haplan reads it.",
+    "A haplan spec, which describes one Kubernetes control plane.",
     [
-      .init("apiVersion", .choice([apiVersion]), isRequired: true, "The version of this grammar."),
-      .init("kind", .choice([kind]), isRequired: true, "The kind of document."),
+      .init("apiVersion", .choice([apiVersion]), isRequired: true, "Version of the spec format."),
+      .init("kind", .choice([kind]), isRequired: true, "Document type."),
       .init(
         "metadata",
-        .object(
-          "What the cluster is called.",
-          [.init("name", .text(example: "prod-eu"), "The cluster's name.")]),
-        "What the cluster is called."),
-      .init("spec", spec, isRequired: true, "The control plane."),
+        .object("Cluster metadata.", [.init("name", .text(example: "prod-eu"), "Cluster name.")]),
+        "Cluster metadata."),
+      .init(
+        "spec", spec, isRequired: true, "The topology and requirements of the control plane.",
+        example: "{controlPlane: {count: 3}, etcd: stacked}"),
     ])
 
   static let spec = Shape.object(
-    "The control plane.",
+    "The topology and requirements of the control plane.",
     [
-      .init("kubernetesVersion", .scalar, "Version of Kubernetes, such as v1.33.2."),
+      .init("kubernetesVersion", .scalar, "Kubernetes version.", example: "v1.33.2"),
       .init(
         "profile", .choice(["auto"] + Profile.allCases.map(\.rawValue)),
-        "How strict the rules are; auto chooses by whether high availability is claimed."),
+        "Strictness profile (default: auto). See `haplan explain profiles`.", example: "prod"),
       .init(
         "partial", .list(of: .choice(PartialList.allCases.map(\.rawValue))),
-        "What is listed here and is not known to be all that there is."),
+        "Lists in this spec that may be incomplete."),
       .init(
         "seen", .list(of: .choice(SeenList.allCases.map(\.rawValue))),
-        "What was only seen, and is taken for all that there is."),
-      .init("controlPlane", controlPlane, "The machines that run the control plane."),
+        "Lists that were inferred from other files and are assumed to be complete."),
+      .init("controlPlane", controlPlane, "The control-plane nodes.", example: "{count: 3}"),
       .init(
-        "etcd", .either([.choice(topologies), etcd]), "The etcd cluster that keeps the state."),
+        "etcd", .either([.choice(topologies), etcd]),
+        "The main etcd cluster: its topology alone, or a mapping with its members."),
+      .init("datastore", .text(example: "postgres"), "The datastore, if it is not etcd."),
       .init(
-        "datastore", .text(example: "postgres"), "What keeps the state where it is not etcd."),
-      .init("loadBalancers", balancers, "What stands in front of the API servers."),
-      .init("workers", workers, "The machines that run the workloads."),
+        "loadBalancers", balancers,
+        "The load balancers in front of the API servers: a list of names or mappings, or a count.",
+        example: "{count: 2, kind: haproxy, vip: 10.240.0.4}"),
+      .init("workers", workers, "Number of worker nodes.", example: "20"),
       .init(
         "failureDomains", .list(of: .text(example: "zone")),
-        "Levels of failure domains, widest first."),
-      .init("sources", .list(of: source), "Real files of this cluster."),
-      .init("requirements", requirements, "What the team promises."),
-      .init("assumptions", assumptions, "How often things fail; used only for availability."),
+        "Failure-domain types, widest first.", example: "[zone, rack]"),
+      .init("sources", .list(of: source), "Config files that belong to this cluster."),
+      .init(
+        "requirements", requirements, "Requirements that `haplan check` enforces.",
+        example: "{survive: [1 zone]}"),
+      .init(
+        "assumptions", assumptions, "Failure rates, used only to compute availability.",
+        example: "{node: {mtbf: 180d, mttr: 1h}}"),
     ])
 
   private static let topologies = EtcdCluster.Topology.allCases.map(\.rawValue) + ["unknown"]
   private static let count = Shape.integer(1...mostOfAnything)
-  private static let zones = Shape.map(of: count, keys: "zone")
   private static let names = Shape.either([
     .text(example: "a1"), .list(of: .text(example: "a1"), atLeast: 1),
   ])
-  private static let domains = Shape.map(of: names, keys: "level of failure domains")
 
-  static let flags = Shape.either([
-    .map(of: .scalar, keys: "flag without dashes"),
-    .list(of: .text(example: "--leader-elect=true")),
-  ])
+  private static func zones(_ about: String, example: String = "{a: 1, b: 1, c: 1}")
+    -> ObjectShape.Key
+  {
+    .init("zones", .map(of: count, keys: "zone"), about, example: example)
+  }
 
-  private static let component = Shape.object(
-    "A component's settings.", [.init("flags", flags, "Its command-line flags.")])
+  private static func domains(of owner: String) -> ObjectShape.Key {
+    .init(
+      "domains", .map(of: names, keys: "failure-domain type"),
+      "The failure domains that the \(owner) is in. A list names redundant ones, such as power feeds.",
+      example: "{zone: a, rack: a7}")
+  }
+
+  /// Returns a `flags` key whose examples set the flag `name` to `value`.
+  private static func flags(_ about: String, _ name: String, _ value: String) -> ObjectShape.Key {
+    .init(
+      "flags",
+      .either([
+        .map(of: .scalar, keys: "flag name"), .list(of: .text(example: "--\(name)=\(value)")),
+      ]), about, example: "{\(name): \(value)}")
+  }
+
+  private static let flagForms =
+    "Command-line flags: a mapping without the leading dashes, or a list of `--name=value` strings."
+  private static let leaseFlags = flags(flagForms, "leader-elect-lease-duration", "30s")
+
+  private static let apiServer = Shape.object(
+    "kube-apiserver settings.", [flags(flagForms, "shutdown-delay-duration", "15s")])
+
+  private static let nodeElector = Shape.object(
+    "kube-controller-manager or kube-scheduler settings for one node.", [leaseFlags])
 
   private static let elector = Shape.object(
-    "The settings of a component of which one is active.",
+    "kube-controller-manager or kube-scheduler settings for all nodes.",
     [
       .init(
         "connectsTo", .choice(Elector.Path.allCases.map(\.rawValue)),
-        "The API server it talks to: the one on its node, or the endpoint."),
-      .init("flags", flags, "Its command-line flags."),
+        "Whether the component uses its local API server or the control-plane endpoint."),
+      leaseFlags,
     ])
 
   private static let node = Shape.object(
     "A control-plane node.",
     [
-      .init("name", .text(example: "master-1"), isRequired: true, "The node's name."),
-      .init("address", .text(example: "10.240.0.10"), "Its address."),
+      .init("name", .text(example: "cp-1"), isRequired: true, "Node name."),
+      .init("address", .text(example: "10.240.0.10"), "IP address or host name."),
       .init(
         "otherAddresses", .list(of: .text(example: "203.0.113.10")),
-        "Further names and addresses that it answers to."),
-      .init("domains", domains, "The failure domains it stands in, by level."),
+        "Additional IP addresses and host names of the node."),
+      domains(of: "node"),
       .init(
         "runs", .list(of: .choice(Component.allCases.map(\.program))),
-        "The programs that run on it, where these are not all."),
+        "Components that run on the node (default: all).", example: "[etcd]"),
       .init(
         "etcdEndpoints", .choice(EndpointPolicy.allCases.map(\.rawValue)),
-        "Which members its API server lists, where that differs from the others'."),
-      .init("apiServer", component, "Settings of its API server over the common ones."),
-      .init("controllerManager", component, "Settings of its controller manager."),
-      .init("scheduler", component, "Settings of its scheduler."),
+        "Overrides `controlPlane.etcdEndpoints` for this node."),
+      .init("apiServer", apiServer, "kube-apiserver overrides for this node."),
+      .init("controllerManager", nodeElector, "kube-controller-manager overrides for this node."),
+      .init("scheduler", nodeElector, "kube-scheduler overrides for this node."),
     ])
 
   static let controlPlane = Shape.object(
-    "The machines that run the control plane.",
+    "The control-plane nodes.",
     [
-      .init("endpoint", .text(example: "k8s.example:6443"), "Where kubelets and clients connect."),
+      .init(
+        "endpoint", .text(example: "k8s.example:6443"),
+        "The address that kubelets and clients connect to."),
       .init(
         "runBy", .text(example: "EKS"),
-        "Who runs it where its owner does not; nothing else is seen."),
-      .init("count", count, "How many nodes, where they are not listed."),
-      .init("zones", zones, "How many nodes in each zone."),
-      .init("nodes", .list(of: .either([.text(example: "master-1"), node])), "The nodes."),
+        "The provider of a managed control plane, whose topology is not visible."),
+      .init("count", count, "Number of nodes, if `nodes` does not list them."),
+      zones("Number of nodes in each zone."),
+      .init(
+        "nodes", .list(of: .either([.text(example: "cp-1"), node])),
+        "The nodes, each as a name or a mapping.", example: "[cp-1, cp-2, cp-3]"),
       .init(
         "etcdEndpoints", .choice(EndpointPolicy.allCases.map(\.rawValue)),
-        "Which members each API server lists, where no etcd-servers flag says it."),
-      .init("apiServer", component, "Settings of every API server."),
-      .init("controllerManager", elector, "Settings of every controller manager."),
-      .init("scheduler", elector, "Settings of every scheduler."),
+        "The etcd members that each API server uses, unless --etcd-servers is set."),
+      .init("apiServer", apiServer, "kube-apiserver settings for all nodes."),
+      .init(
+        "controllerManager", elector, "kube-controller-manager settings for all nodes."),
+      .init("scheduler", elector, "kube-scheduler settings for all nodes."),
     ])
 
   private static func urls(_ port: Int) -> Shape {
@@ -132,115 +166,144 @@ package enum ClusterSchema {
   }
 
   private static let member = Shape.object(
-    "A member of etcd.",
+    "An etcd member.",
     [
-      .init("name", .text(example: "etcd-1"), "The member's name."),
-      .init("clientURL", urls(2379), "Where clients reach it."),
-      .init("peerURL", urls(2380), "Where members reach it."),
-      .init("node", .text(example: "master-1"), "The node it stands on."),
-      .init("learner", .boolean, "Whether it is a learner, which does not vote."),
-      .init("started", .boolean, "Whether it ever started; one that did not counts all the same."),
-      .init("flags", flags, "Flags of this member over those of every member."),
-      .init("domains", domains, "Failure domains of its own, by level."),
+      .init("name", .text(example: "etcd-1"), "Member name."),
+      .init("clientURL", urls(2379), "Advertised client URLs."),
+      .init("peerURL", urls(2380), "Advertised peer URLs."),
+      .init("node", .text(example: "cp-1"), "The node that the member runs on."),
+      .init("learner", .boolean, "Whether the member is a learner, which does not vote."),
+      .init(
+        "started", .boolean,
+        "Whether the member has ever started. An unstarted member still counts toward quorum size.",
+        example: "false"),
+      flags("Overrides `etcd.flags` for this member.", "heartbeat-interval", "250"),
+      domains(of: "member"),
     ])
 
   private static let membership: [ObjectShape.Key] = [
-    .init("topology", .choice(topologies), isRequired: true, "On the control-plane nodes or not."),
-    .init("count", count, "How many members, where they are not listed."),
-    .init("zones", zones, "How many members in each zone."),
     .init(
-      "members", .list(of: .either([.text(example: "etcd-1"), member]), atLeast: 1), "The members."),
+      "topology", .choice(topologies), isRequired: true,
+      "Whether etcd runs on the control-plane nodes (stacked) or on its own hosts (external)."),
+    .init("count", count, "Number of members, if `members` does not list them."),
+    zones("Number of members in each zone."),
+    .init(
+      "members", .list(of: .either([.text(example: "etcd-1"), member]), atLeast: 1),
+      "The members, each as a name or a mapping.", example: "[etcd-1, etcd-2, etcd-3]"),
   ]
 
   private static let override = Shape.object(
-    "A further etcd cluster, which keeps some resources.",
+    "A separate etcd cluster for some resources, as in --etcd-servers-overrides.",
     [
-      .init("name", .text(example: "events"), isRequired: true, "What it is called."),
-      .init("resources", .list(of: .text(example: "/events")), "What it keeps."),
+      .init("name", .text(example: "events"), isRequired: true, "Name of the etcd cluster."),
+      .init("resources", .list(of: .text(example: "/events")), "The resources that it stores."),
     ] + membership)
 
   static let etcd = Shape.object(
-    "The etcd cluster that keeps the state.",
+    "The main etcd cluster.",
     membership + [
-      .init("flags", flags, "Flags of every member."),
-      .init("overrides", .list(of: override), "Further etcd clusters for some resources."),
+      flags("Command-line flags for all members.", "election-timeout", "2500"),
+      .init("overrides", .list(of: override), "Separate etcd clusters for some resources."),
     ])
 
+  private static let balancerKinds = Shape.choice(LoadBalancer.Kind.allCases.map(\.rawValue))
+
   private static let balancer = Shape.object(
-    "A balancer in front of the API servers.",
+    "A load balancer in front of the API servers.",
     [
-      .init("name", .text(example: "lb-1"), isRequired: true, "Its name."),
-      .init("kind", .choice(LoadBalancer.Kind.allCases.map(\.rawValue)), "What it is."),
-      .init("node", .text(example: "master-1"), "The node it runs on and falls with."),
-      .init("address", .text(example: "10.240.0.5"), "Its address."),
-      .init("vip", .text(example: "10.240.0.4"), "The address that it shares with others."),
-      .init("domains", domains, "The failure domains it stands in, by level."),
+      .init("name", .text(example: "lb-1"), isRequired: true, "Load balancer name."),
+      .init("kind", balancerKinds, "Load balancer type."),
       .init(
-        "backends", .list(of: .text(example: "10.240.0.10:6443")), "The API servers behind it."),
+        "node", .text(example: "cp-1"),
+        "The node that hosts the load balancer. Losing the node also loses the load balancer."),
+      .init("address", .text(example: "10.240.0.5"), "The load balancer's own address."),
+      .init(
+        "vip", .text(example: "10.240.0.4"), "The virtual IP shared with other load balancers."),
+      domains(of: "load balancer"),
+      .init(
+        "backends", .list(of: .text(example: "10.240.0.10:6443")),
+        "The API servers that it routes to."),
     ])
 
   static let balancers = Shape.either([
     .list(of: .either([.text(example: "lb-1"), balancer])),
     .object(
-      "Balancers by number.",
+      "Identical load balancers, given as a count instead of a list.",
       [
-        .init("count", count, "How many."), .init("zones", zones, "How many in each zone."),
-        .init("kind", .choice(LoadBalancer.Kind.allCases.map(\.rawValue)), "What they are."),
-        .init("vip", .text(example: "10.240.0.4"), "The address that they share."),
+        .init("count", count, "Number of load balancers.", example: "2"),
+        zones("Number of load balancers in each zone.", example: "{a: 1, b: 1}"),
+        .init("kind", balancerKinds, "Load balancer type."),
+        .init("vip", .text(example: "10.240.0.4"), "The virtual IP that they share."),
       ]),
   ])
 
   private static let workers = Shape.either([
     .integer(0...1_000_000),
-    .object("The workers.", [.init("count", .integer(0...1_000_000), "How many.")]),
+    .object(
+      "The worker nodes.",
+      [.init("count", .integer(0...1_000_000), "Number of worker nodes.", example: "20")]),
   ])
 
   private static let source = Shape.object(
-    "A real file of the cluster.",
+    "A config file that belongs to this cluster.",
     [
       .init(
-        "path", .text(example: "master-1/kube-apiserver.service"), isRequired: true, "Its path."),
-      .init("node", .text(example: "master-1"), "The machine whose file it is."),
+        "path", .text(example: "cp-1/kube-apiserver.service"), isRequired: true,
+        "Path, relative to the spec."),
+      .init("node", .text(example: "cp-1"), "The machine that the file configures."),
     ])
 
-  private static let failures = Shape.map(of: .integer(0...mostOfAnything), keys: "class or level")
+  private static let failures = Shape.map(of: .integer(0...mostOfAnything), keys: "failure type")
 
   /// Failures that something goes on through.
   package static let survive = Shape.list(
     of: .either([
-      .text(example: "1 zone + 1 node"), .map(of: .scalar, keys: "class, level or `of`"),
+      .text(example: "1 zone + 1 node"), .map(of: .scalar, keys: "failure type or `of`"),
     ]))
 
   /// How much of the time something is up.
   package static let availability = Shape.either([
     .text(example: "99.95%"),
     .object(
-      "Downtime allowed.",
-      [.init("minutesPerYear", .scalar, isRequired: true, "Minutes of 525,960.")]),
+      "Allowed downtime.",
+      [
+        .init(
+          "minutesPerYear", .scalar, isRequired: true,
+          "Minutes of downtime in a year of 365.25 days.", example: "260")
+      ]),
   ])
 
   static let requirements = Shape.object(
-    "What the team promises; check holds the cluster to it.",
+    "Requirements that `haplan check` enforces.",
     [
-      .init("survive", survive, "Failures at the same time that the control plane survives."),
-      .init("duringMaintenance", failures, "Failures to survive with any one node drained."),
-      .init("availability", availability, "Of writes through the API."),
-      .init("controllerTakeover", .text(example: "30s"), "The latest takeover allowed."),
+      .init(
+        "survive", survive,
+        "Failures that the control plane must survive. See `haplan explain survive`."),
+      .init(
+        "duringMaintenance", failures, "Failures to survive while any one node is drained.",
+        example: "{node: 1}"),
+      .init("availability", availability, "Minimum availability of API writes."),
+      .init(
+        "controllerTakeover", .text(example: "30s"), "Maximum time for a leader failover."),
     ])
 
   private static let failing: [ObjectShape.Key] = [
-    .init("unavailability", .fraction, "Fraction of time that it is down."),
-    .init("mtbf", .text(example: "180d"), "Mean time that it is up between failures."),
+    .init("unavailability", .fraction, "Fraction of the time spent down."),
+    .init("mtbf", .text(example: "180d"), "Mean uptime between failures. Requires `mttr`."),
     .init("mttr", .text(example: "1h"), "Mean time to repair."),
   ]
 
   /// How often things fail.
   package static let assumptions = Shape.map(
     of: .object(
-      "How often one of a class fails.",
+      "The failure rate of each machine, component or failure domain of one type.",
       failing + [
         .init(
-          "events", .map(of: .object("How often it fails.", failing), keys: "name"),
-          "Single elements that differ.")
-      ]), keys: "class or level")
+          "events",
+          .map(
+            of: .object("The failure rate of one machine, component or failure domain.", failing),
+            keys: "name"),
+          "Overrides for individual machines, components or failure domains.",
+          example: "{cp-1: {unavailability: 0.01}}")
+      ]), keys: "failure type")
 }

@@ -61,7 +61,7 @@ package struct ShapeCheck {
     }
     if count < range.lowerBound { report(node, shape, name) }
     if count > range.upperBound {
-      problems.report("\(name) has \(count) items; at most \(range.upperBound) are read", node.span)
+      problems.report("\(name) has \(count) items, but the limit is \(range.upperBound)", node.span)
     }
   }
 
@@ -112,7 +112,7 @@ package struct ShapeCheck {
     let subject = name.isEmpty ? "the document" : name
     let isQuoted = node.kind == .scalar && node.style != .plain && Self.isNoText(shape)
     problems.report(
-      "\(subject) must be \(shape.description), not \(isQuoted ? "the text " : "")"
+      "\(subject) must be \(shape.description), not \(isQuoted ? "the string " : "")"
         + Self.describe(node), node.span)
   }
 
@@ -120,8 +120,8 @@ package struct ShapeCheck {
     let place = name.isEmpty ? "the document" : name
     let guess = Spelling.nearest(to: key.text, among: object.keys.map(\.name))
     let known = object.keys.map(\.name).joined(separator: ", ")
-    let hint = guess.map { "; did you mean `\($0)`?" } ?? "; it may have \(known)"
-    problems.append(InputProblem("\(place) has no key `\(key.text)`\(hint)", key.span))
+    let hint = guess.map { "; did you mean `\($0)`?" } ?? "; valid keys: \(known)"
+    problems.append(InputProblem("unknown key `\(key.text)` in \(place)\(hint)", key.span))
   }
 
   /// Whether a quoted value is none of the shape.

@@ -7,29 +7,18 @@ package enum Explanation {
   /// Every rule and topic.
   package static var names: [String] {
     Catalog.rules.map { $0.about.name } + Topics.all.map(\.name) + Manual.names
-      + sections.map(\.path)
+      + specKeys.sections.map { Reference.dotted($0.path) }.filter { !$0.isEmpty }.uniqued
   }
 
-  /// The mappings of a cluster spec: `spec.etcd`.
-  private static var sections: [Reference.Section] {
-    Reference(ClusterSchema.document).sections.filter { !$0.path.isEmpty }
-  }
+  private static var specKeys: Reference { Reference(ClusterSchema.document, repeatsShared: true) }
 
   /// The page of a rule or a topic, as text; `nil` where there is none.
   package static func text(of name: String) -> String? {
-    if let topic = Topics.all.first(where: { $0.name == name }) {
+    if let topic = Topics.all.first(where: { $0.name == name || $0.name == name + "s" }) {
       return "\(topic.name): \(topic.title)\n\n\(topic.text)\n"
     }
-    if let section = sections.first(where: { $0.path == name }) { return Reference.text(section) }
-    // A key that holds a single value is told with its neighbours.
-    if let dot = name.lastIndex(of: "."),
-      let section = sections.first(where: { $0.path == name[..<dot] }),
-      section.entries.contains(where: { $0.name == name[name.index(after: dot)...] })
-    {
-      return Reference.text(section)
-    }
     if Manual.names.contains(name) { return Manual.markdown(of: name) }
-    return Catalog.rules.first { $0.about.name == name }.map { page($0.about) }
+    return Catalog.rule(named: name).map { page($0.about) } ?? specKeys.text(of: name)
   }
 
   private static func page(_ about: RuleAbout) -> String {
@@ -41,27 +30,27 @@ package enum Explanation {
     ]
     if let bad = about.examples.first(where: { $0.verdict == .bad }) {
       for (name, text) in bad.beside.sorted(by: { $0.key < $1.key }) {
-        blocks.append("Beside it, \(name)\n" + indent(plain(text), by: 4))
+        blocks.append("Related file (\(name))\n" + indent(plain(text), by: 4))
       }
-      blocks.append("Found in \(bad.fileName)\n" + indent(plain(bad.text), by: 4))
-      if let fixed = bad.fixed { blocks.append("Mended\n" + indent(plain(fixed), by: 4)) }
+      blocks.append("Example with a finding (\(bad.fileName))\n" + indent(plain(bad.text), by: 4))
+      if let fixed = bad.fixed { blocks.append("After the fix\n" + indent(plain(fixed), by: 4)) }
     }
     if let good = about.examples.first(where: { $0.verdict == .good }) {
-      blocks.append("Fine\n" + indent(plain(good.text), by: 4))
+      blocks.append("Example without a finding\n" + indent(plain(good.text), by: 4))
     }
     if !about.standsInFor.isEmpty {
       blocks.append(
-        "Where it speaks, these stay silent about the same thing\n"
-          + indent(about.standsInFor.joined(separator: ", ")))
+        "Supersedes these rules when they report the same fault\n"
+          + indent(wrap(about.standsInFor.joined(separator: ", "), width: 76)))
     }
     blocks.append("Sources\n" + indent(about.sources.joined(separator: "\n")))
     return blocks.joined(separator: "\n\n") + "\n"
   }
 
   private static func severity(_ grade: Grade) -> String {
-    let levels = [grade.lab, grade.standard, grade.prod].map { $0?.rawValue ?? "silent" }
-    let when = grade.when.isEmpty ? "" : "  \(grade.when)"
-    return "  \(levels.joined(separator: ", "))\(when)"
+    let levels = [grade.lab, grade.standard, grade.prod].map { $0?.rawValue ?? "off" }
+    let when = grade.when.isEmpty ? "" : " (\(grade.when))"
+    return indent(wrap(levels.joined(separator: ", ") + when, width: 76))
   }
 
   /// An example without the marks of what is found.

@@ -44,19 +44,20 @@ package enum Manual {
       "# The cluster spec", "",
       wrapped(
         """
-        A control plane as haplan reads it, written by hand or by `haplan convert`. `haplan init` \
-        begins one, `haplan explain spec.etcd` tells of a key on the terminal, and editors check it by \
-        its [schema](../schemas/cluster.schema.json). Keys that begin with `x-` are free.
-        """), "", "## How to say it",
+        A spec describes one control plane. Write it by hand, start from `haplan init`, or generate \
+        it from existing config with `haplan convert`. `haplan explain spec.etcd` documents a key in \
+        the terminal, and editors can validate a spec against the \
+        [JSON Schema](../schemas/cluster.schema.json). Keys that start with `x-` are ignored.
+        """), "", "## Examples",
     ] + forms + [
-      "", "### The real files of the cluster", "",
+      "", "### Existing config files", "",
     ] + code("yaml", SpecForms.sources) + [
       "",
       wrapped(
         """
-        What a program reads counts before what the spec says of it; `conflicting-facts` names both \
-        places where they differ.
-        """), "", "## All keys",
+        If a config file and the spec disagree, the config file takes precedence and \
+        `conflicting-facts` reports both locations.
+        """), "", "## Reference",
     ] + schema("cluster")
   }
 
@@ -65,9 +66,10 @@ package enum Manual {
       "# Plan requests", "",
       wrapped(
         """
-        What `haplan plan FILE` is to find the cheapest control plane for. Flags say the same without a \
-        file: `haplan plan --zones a,b,c --survive '1 zone'`. Costs are in a unit of your own; without \
-        any each machine costs 1.
+        A plan request lists the requirements and limits for which `haplan plan FILE` finds the \
+        cheapest control plane. Simple requests need no file: `haplan plan --zones a,b,c --survive \
+        '1 zone'`. Costs are in any unit you choose; by default, each machine costs 1. See \
+        [Planning](planning.md) for a walkthrough.
         """), "",
     ]
       + code(
@@ -80,7 +82,7 @@ package enum Manual {
           zones: [{name: a, capacity: 5}, b, {name: c, role: witness}]
           survive: [1 zone, 1 load-balancer]
           costs: {node: 10, load-balancer: 3}
-        """) + ["", "## All keys"] + schema("plan-request")
+        """) + ["", "## Reference"] + schema("plan-request")
   }
 
   private static var configuration: [String] {
@@ -88,9 +90,10 @@ package enum Manual {
       "# Configuration", "",
       wrapped(
         """
-        `.haplan.yaml` (or `.yml`) holds for the inputs below its folder: the nearest one counts, up to \
-        the top of the repository. What the command line says comes first; `haplan config show PATH` \
-        prints what holds for a file. `fail-on` and `baseline` are those of the first input.
+        For each input, haplan uses the nearest `.haplan.yaml` (or `.haplan.yml`) between the input's \
+        directory and the repository root. Command-line options take precedence. `fail-on` and \
+        `baseline` come from the first input's configuration. `haplan config show PATH` prints the \
+        settings that apply to a file.
         """), "",
     ]
       + code(
@@ -103,37 +106,38 @@ package enum Manual {
         exclude: [vendor/]
         fail-on: warning
         baseline: haplan-baseline.json
-        """) + schema("config") + [
-        "", "## Accept a finding", "",
+        """) + ["", "## Reference"] + schema("config") + [
+        "", "## Suppressing a finding", "",
         wrapped(
           """
-          By a comment on its line or the one above, in any format that has comments. `until` is \
-          optional; a comment that accepts nothing any more is a finding itself. \
-          `haplan check --add-ignore --reason 'lab'` writes one for every finding.
+          Add a comment on the finding's line or the line above, in any format that supports \
+          comments. `until=` sets an optional expiry date. A comment that no longer suppresses \
+          anything is itself reported. `haplan check --add-ignore --reason 'lab'` adds a comment for \
+          every current finding.
           """), "",
       ]
       + code(
         "yaml",
         """
-        # haplan: ignore[etcd-even-member-count] a fifth master comes in March until=2027-03-31
-        # haplan: ignore-file[lb-single-instance] the laboratory has one
+        # haplan: ignore[etcd-even-member-count] fifth node arrives in March until=2027-03-31
+        # haplan: ignore-file[lb-single-instance] the lab has only one load balancer
         """) + [
         "",
         wrapped(
           """
-          Kubernetes objects may have the annotation `haplan.dev/ignore.RULE: reason` instead.
-          """), "", "## Begin with what there is", "",
+          Kubernetes objects can use the annotation `haplan.dev/ignore.RULE: reason` instead.
+          """), "", "## Baselines", "",
         wrapped(
           """
-          `haplan check --write-baseline haplan-baseline.json .` accepts all findings of today; with \
-          `baseline` in the configuration only new ones are reported. Owners and days that you write \
-          into the file are kept when it is written again.
-          """), "", "## Environment", "",
-        "| variable | meaning |", "|---|---|",
-        "| `HAPLAN_CONFIG` | a configuration in place of the nearest |",
-        "| `HAPLAN_PROFILE` | how strict: auto, lab, standard or prod |",
-        "| `NO_COLOR`, `FORCE_COLOR` | never, or always, in colour |",
-        "| `COLUMNS` | how wide text is |",
+          `haplan check --write-baseline haplan-baseline.json .` records all current findings. Set \
+          `baseline` in `.haplan.yaml` to report only new ones. Owners and expiry dates that you add \
+          to the file are preserved when it is rewritten.
+          """), "", "## Environment variables", "",
+        "| variable | description |", "|---|---|",
+        "| `HAPLAN_CONFIG` | Configuration file to use instead of the nearest one. |",
+        "| `HAPLAN_PROFILE` | Strictness [profile](profiles.md): auto, lab, standard or prod. |",
+        "| `NO_COLOR`, `FORCE_COLOR` | Disable or force colored output. |",
+        "| `COLUMNS` | Width of text output. |",
       ]
   }
 
@@ -147,23 +151,26 @@ package enum Manual {
       "# Output", "",
       wrapped(
         """
-        Results go to standard output, everything else to standard error. The same input gives the same \
-        bytes, whatever the order of paths and the number of processors.
+        Results go to standard output, and everything else to standard error. The same input always \
+        produces the same bytes, regardless of path order or CPU count. [Stability](stability.md) \
+        lists the parts of the output that scripts can rely on.
         """), "", "## Exit status", "",
-      "| | |", "|---|---|", "| 0 | done, nothing at or above `--fail-on` |",
-      "| 1 | findings at or above it; `diff`: something got worse; `table --check`: the table is stale; "
-        + "`plan`, `improve`, `migrate`: not possible; `can-drain`: no |",
-      "| 2 | the job could not be done, or an input has a problem |", "",
+      "| status | meaning |", "|---|---|",
+      "| 0 | Success, with no findings at or above `--fail-on`. |",
+      "| 1 | `check`: findings at or above `--fail-on`. `diff`: a regression. `table --check`: the "
+        + "table is out of date. `plan`, `improve`, `migrate`: not possible. `can-drain`: no. |",
+      "| 2 | The command could not run, or an input has a problem. |", "",
       wrapped(
         """
-        A problem is an input that was named and cannot be read, is broken or is a template; in a folder \
-        also a file that is plainly of a control plane and broken. One bad input never stops the others.
+        A file named on the command line has a problem if it is unreadable, malformed or an \
+        unrendered template. In a directory scan, a malformed file is a problem only if it is clearly \
+        control-plane config. The remaining inputs are still checked.
         """), "", "## JSON", "",
       wrapped(
         """
-        `-o json` has `formatVersion` \"1\"; keys are added, never renamed. Lines and columns begin at 1, \
-        columns count Unicode scalars, and offsets are bytes from 0. The reports of the other commands are \
-        described by their [schemas](../schemas), which `haplan schema NAME` prints too.
+        `-o json` output has `formatVersion` \"1\". Keys may be added, but are never renamed. Lines and \
+        columns start at 1, columns count Unicode scalars, and offsets count bytes from 0. For \
+        commands not listed here, see the [schemas](../schemas) or run `haplan schema NAME`.
         """),
     ]
       + reports.flatMap { command, name in
@@ -172,7 +179,7 @@ package enum Manual {
   }
 
   private static var topics: [String] {
-    ["# What is computed, and how"]
+    ["# Topics", "", "`haplan explain TOPIC` prints each of these in the terminal."]
       + Topics.all.flatMap { topic in
         ["", "## \(topic.name): \(topic.title)", ""] + code("text", topic.text)
       }
@@ -183,19 +190,23 @@ package enum Manual {
   private static func rule(_ about: RuleAbout) -> [String] {
     var lines = [
       "# \(about.name)", "", about.summary, "", wrapped(about.rationale), "", "## What to do", "",
-      wrapped(about.remedy), "", "| when | lab | standard | prod |", "|---|---|---|---|",
+      wrapped(about.remedy), "", "## Severity", "", "| case | lab | standard | prod |",
+      "|---|---|---|---|",
     ]
     lines += about.grades.map { grade in
       let levels = [grade.lab, grade.standard, grade.prod].map { $0?.rawValue ?? "–" }
       return
         "| \(grade.when.isEmpty ? "always" : grade.when) | \(levels.joined(separator: " | ")) |"
     }
-    for (title, verdict) in [("Found", RuleAbout.Example.Verdict.bad), ("Fine", .good)] {
+    let titles: [(String, RuleAbout.Example.Verdict)] = [
+      ("Example with a finding", .bad), ("Example without a finding", .good),
+    ]
+    for (title, verdict) in titles {
       guard let example = about.examples.first(where: { $0.verdict == verdict }) else { continue }
       lines += ["", "## \(title)", "", "`\(example.fileName)`:", ""]
       lines += code("", Explanation.plain(example.text))
       if verdict == .bad, let fixed = example.fixed {
-        lines += ["", "Mended by `--fix`:", ""] + code("", Explanation.plain(fixed))
+        lines += ["", "After the fix:", ""] + code("", Explanation.plain(fixed))
       }
     }
     lines += ["", "## Sources", ""] + about.sources.map { "- \($0)" }

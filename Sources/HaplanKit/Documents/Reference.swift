@@ -13,20 +13,25 @@ struct Reference {
 
   struct Entry {
     let name: String
-    /// What its value looks like.
+    /// The type of the value: "list of strings".
     let form: String
     let about: String
     let isRequired: Bool
+    /// A value in YAML flow style; `nil` if the shape has none to offer.
+    let example: String?
   }
 
-  /// In the order of the document; a mapping that several keys share is told once.
+  /// The sections in document order.
   private(set) var sections: [Section] = []
   private var told: Set<String> = []
   /// Whether the program writes it: then every key is there.
   private let isReport: Bool
+  /// Whether a mapping that several keys share gets a section for each key, instead of only one.
+  private let repeatsShared: Bool
 
-  init(_ shape: Shape, isReport: Bool = false) {
+  init(_ shape: Shape, isReport: Bool = false, repeatsShared: Bool = false) {
     self.isReport = isReport
+    self.repeatsShared = repeatsShared
     add(shape, at: "")
   }
 
@@ -43,34 +48,17 @@ struct Reference {
 
   private mutating func add(_ object: ObjectShape, at path: String) {
     let signature = object.about + object.keys.map(\.name).joined(separator: " ")
-    guard path.utf8.count < 200, told.insert(signature).inserted else { return }
+    guard path.utf8.count < 200, told.insert(signature).inserted || repeatsShared else { return }
     sections.append(
       Section(
         path: path, about: object.about,
         entries: object.keys.map { key in
           Entry(
-            name: key.name, form: Self.form(key.shape),
+            name: key.name, form: key.shape.typeName,
             about: key.about.isEmpty ? Self.about(key.shape) : key.about,
-            isRequired: key.isRequired && !isReport)
+            isRequired: key.isRequired && !isReport, example: key.example ?? key.shape.example)
         }))
     for key in object.keys { add(key.shape, at: path.isEmpty ? key.name : "\(path).\(key.name)") }
-  }
-
-  /// As `Shape.description`, lists and mappings with what is in them.
-  private static func form(_ shape: Shape) -> String {
-    switch shape {
-    case .list(let item, _, _):
-      if case .object = item { return "a list of mappings" }
-      return "a list: \(form(item))"
-    case .map(let value, let keys):
-      if case .object = value { return "mappings by \(keys)" }
-      return "by \(keys): \(form(value))"
-    case .either(let shapes): return shapes.map(form).joined(separator: "; or ")
-    case .nullable(let inner): return "\(form(inner)), or null"
-    case .text("", _): return "a text"
-    case .integer(let range) where range.upperBound == .max: return "a whole number"
-    default: return shape.description
-    }
   }
 
   /// What a mapping says of itself.
@@ -86,27 +74,60 @@ struct Reference {
 
   /// The sections as Markdown, headings below a page's own.
   var markdown: [String] {
-    sections.flatMap { section -> [String] in
-      let title = section.path.isEmpty ? "The document" : "`\(section.path)`"
-      return [
-        "", "### \(title)", "", section.about, "", "| key | value | meaning |", "|---|---|---|",
-      ]
-        + section.entries.map { entry in
-          "| `\(entry.name)`\(entry.isRequired ? " (needed)" : "") | \(Self.cell(entry.form)) "
-            + "| \(Self.cell(entry.about)) |"
-        }
+    let columns = ["key", "type", "description"] + (isReport ? [] : ["example"])
+    return sections.flatMap { section -> [String] in
+      let title = section.path.isEmpty ? "Top level" : "`\(section.path)`"
+      let rows = section.entries.map { entry -> [String] in
+        let name = "`\(entry.name)`\(entry.isRequired ? " (required)" : "")"
+        let example = entry.example.map { "`\($0)`" } ?? ""
+        return [name, entry.form, entry.about] + (isReport ? [] : [example])
+      }
+      let rule = "|" + String(repeating: "---|", count: columns.count)
+      return ["", "### \(title)", "", section.about, "", Self.row(columns), rule]
+        + rows.map(Self.row)
     }
   }
 
-  private static func cell(_ text: String) -> String { text.replacing("|", with: "\\|") }
+  private static func row(_ cells: [String]) -> String {
+    "| " + cells.map { $0.replacing("|", with: "\\|") }.joined(separator: " | ") + " |"
+  }
 
-  /// One section for a terminal.
-  static func text(_ section: Section) -> String {
-    let entries = section.entries.map { entry in
-      "  \(entry.name)\(entry.isRequired ? " (needed)" : "")\n"
-        + Explanation.indent(Explanation.wrap(entry.about, width: 72), by: 6) + "\n"
-        + Explanation.indent(Explanation.wrap(entry.form, width: 72), by: 6)
+  /// Returns the help for a dotted key such as `spec.etcd.members`: the key itself, then every
+  /// mapping that its value may contain. Returns `nil` for an unknown key.
+  func text(of key: String) -> String? {
+    let key = Self.dotted(key)
+    let own = sections.lazy.compactMap { section in
+      section.entries.first { Self.dotted(section.path, $0.name) == key }
     }
-    return "\(section.path): \(section.about)\n\n" + entries.joined(separator: "\n") + "\n"
+    let mappings = sections.filter { Self.dotted($0.path) == key }
+    guard let entry = own.first else { return nil }
+    let head = "\(key): " + entry.about
+    let blocks =
+      [Explanation.wrap(head) + "\n" + Self.details(entry, indent: 2)] + mappings.map(Self.text)
+    return blocks.joined(separator: "\n\n") + "\n"
+  }
+
+  /// Joins the parts of a path and drops the marks for list items and map values.
+  static func dotted(_ parts: String...) -> String {
+    parts.filter { !$0.isEmpty }.joined(separator: ".").replacing("[]", with: "")
+      .replacing(".*", with: "")
+  }
+
+  private static func text(_ section: Section) -> String {
+    let title =
+      section.path.hasSuffix("[]")
+      ? "Keys of each list item" : section.path.hasSuffix("*") ? "Keys of each value" : "Keys"
+    let entries = section.entries.map { entry in
+      "  \(entry.name)\(entry.isRequired ? " (required)" : "")\n"
+        + Explanation.indent(Explanation.wrap(entry.about, width: 72), by: 6) + "\n"
+        + details(entry, indent: 6)
+    }
+    return ([Explanation.wrap("\(title). \(section.about)")] + entries).joined(separator: "\n")
+  }
+
+  private static func details(_ entry: Entry, indent: Int) -> String {
+    let lines = ["Type: \(entry.form)"] + (entry.example.map { ["Example: \($0)"] } ?? [])
+    return lines.map { Explanation.indent(Explanation.wrap($0, width: 78 - indent), by: indent) }
+      .joined(separator: "\n")
   }
 }

@@ -10,7 +10,10 @@ struct SchemaWriter {
     switch shape {
     case .object(let object): schema(of: object)
     case .map(let value, let keys):
-      ["type": "object", "description": "By \(keys).", "additionalProperties": schema(of: value)]
+      [
+        "type": "object", "description": "Keyed by \(keys).",
+        "additionalProperties": schema(of: value),
+      ]
     case .list(let item, let least, let most):
       [
         "type": "array", "minItems": least > 0 ? .integer(least) : nil,

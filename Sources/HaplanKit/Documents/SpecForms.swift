@@ -15,13 +15,15 @@ enum SpecForms {
 
   static let all = [
     Form(
-      title: "Three masters, each with a member of etcd",
-      text: "By number, or by zone: `zones: {a: 1, b: 1, c: 1}`.",
+      title: "Three nodes with stacked etcd",
+      text: "To place the nodes in zones, replace `count` with `zones: {a: 1, b: 1, c: 1}`.",
       lines: ["controlPlane: {count: 3}", "etcd: stacked"]),
     Form(
-      title: "Machines with names, addresses and places",
-      text:
-        "`domains` may have further levels, such as a rack or a feed; `failureDomains` orders them.",
+      title: "Named nodes with addresses and failure domains",
+      text: """
+        `domains` accepts any failure-domain type, such as a rack or a power feed. `failureDomains` \
+        lists the types, widest first.
+        """,
       lines: [
         "controlPlane:", "  endpoint: k8s.example:6443", "  nodes:",
         "    - {name: m1, address: 10.0.0.1, domains: {zone: a, rack: a7}}",
@@ -30,8 +32,8 @@ enum SpecForms {
         "failureDomains: [zone, rack]", "etcd: stacked",
       ]),
     Form(
-      title: "etcd on machines of its own",
-      text: "A member without `node` stands on a machine that is called like it.",
+      title: "External etcd",
+      text: "A member without `node` runs on its own host, which has the member's name.",
       lines: [
         "controlPlane: {zones: {a: 1, b: 1}}", "etcd:", "  topology: external", "  members:",
         "    - {name: etcd-1, clientURL: \"https://10.0.1.1:2379\", domains: {zone: a}}",
@@ -39,10 +41,10 @@ enum SpecForms {
         "    - {name: etcd-3, clientURL: \"https://10.0.1.3:2379\", domains: {zone: c}}",
       ]),
     Form(
-      title: "Two balancers that share an address",
+      title: "Two load balancers with a virtual IP",
       text: """
-        Balancers with one `vip` stand in for each other. One that runs on a master names it as its \
-        `node`, and falls with it.
+        Load balancers with the same `vip` fail over to each other. If one runs on a control-plane \
+        node, set its `node`, so that losing the node also loses the load balancer.
         """,
       lines: [
         "controlPlane: {endpoint: \"10.0.0.100:6443\", zones: {a: 1, b: 1, c: 1}}", "etcd: stacked",
@@ -50,29 +52,29 @@ enum SpecForms {
         "  - {name: lb-2, kind: haproxy, vip: 10.0.0.100, domains: {zone: b}}",
       ]),
     Form(
-      title: "Flags as they stand on the command lines",
-      text: "Those of a node lie over the common ones, key by key.",
+      title: "Component flags",
+      text: "Flags set on a node override the shared flags of the same name.",
       lines: [
         "controlPlane:", "  count: 3", "  controllerManager:",
         "    flags: {leader-elect-lease-duration: 30s, leader-elect-renew-deadline: 20s}",
         "etcd: {topology: stacked, flags: {heartbeat-interval: 250, election-timeout: 2500}}",
       ]),
     Form(
-      title: "Events in an etcd of their own",
-      text: "From Kubernetes 1.34 on an API server serves only while it has quorum too.",
+      title: "A separate etcd cluster for events",
+      text: "Since Kubernetes 1.34, an API server is ready only if this cluster also has quorum.",
       lines: [
         "controlPlane: {count: 3}", "etcd:", "  topology: stacked", "  overrides:",
         "    - {name: events, resources: [/events], topology: stacked}",
       ]),
     Form(
-      title: "State in a database",
-      text: "k3s and k0s can do without etcd.",
+      title: "An SQL datastore",
+      text: "k3s and k0s can use a database instead of etcd.",
       lines: ["controlPlane: {count: 2}", "datastore: postgres"]),
     Form(
-      title: "What you promise, and how often things fail",
+      title: "Requirements and failure rates",
       text: """
-        `check` holds the cluster to `requirements`. `assumptions` are used for availability alone; a \
-        class without one never fails.
+        `haplan check` enforces `requirements`; see the [`survive` grammar](survive.md). \
+        `assumptions` is used only to compute availability, and a type without an entry never fails.
         """,
       lines: [
         "controlPlane: {zones: {a: 1, b: 1, c: 1}}", "etcd: stacked", "requirements:",

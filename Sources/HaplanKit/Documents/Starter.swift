@@ -29,7 +29,7 @@ package enum Starter: String, CaseIterable, Sendable {
 
   private static var workflow: String {
     """
-    # Checks every change of the control plane, and says in the pull request what got worse.
+    # Checks the control-plane config on every change, and reports regressions in pull requests.
     name: haplan
     on:
       pull_request:
@@ -42,7 +42,7 @@ package enum Starter: String, CaseIterable, Sendable {
       haplan:
         runs-on: ubuntu-latest
         env:
-          # The folder of the release that bin/release made, where your runners can fetch it.
+          # Set this repository variable to the URL of a directory with the files from bin/release.
           HAPLAN_RELEASE: ${{ vars.HAPLAN_RELEASE }}
         steps:
           - uses: actions/checkout@v4
@@ -76,17 +76,17 @@ package enum Starter: String, CaseIterable, Sendable {
 
   private static var pipeline: String {
     """
-    # Checks every change of the control plane; findings show in the merge request.
+    # Checks the control-plane config on every change, and shows findings in merge requests.
     haplan:
       stage: test
       image: debian:stable-slim
       variables:
-        # The folder of the release that bin/release made, where your runners can fetch it.
+        # Set this to the URL of a directory with the files from bin/release.
         HAPLAN_RELEASE: ""
         GIT_DEPTH: "0"
       before_script:
         - apt-get update -q && apt-get install -y -q --no-install-recommends ca-certificates curl git
-        # Beside the repository, so that nothing but the repository is checked.
+        # Unpack outside the repository, so that haplan does not scan its own files.
         - cd "$(mktemp -d)"
         - curl -fsSLO "$HAPLAN_RELEASE/\(archive).tar.gz"
         - curl -fsSLO "$HAPLAN_RELEASE/checksums.txt"
@@ -111,7 +111,7 @@ package enum Starter: String, CaseIterable, Sendable {
 
   private static var hooks: String {
     """
-    # Blocks a commit that brings an error, or that makes the control plane survive less.
+    # Blocks commits that have an error or reduce the control plane's fault tolerance.
     repos:
       - repo: local
         hooks:
@@ -157,8 +157,9 @@ package enum Starter: String, CaseIterable, Sendable {
       let node = machines.count == 1 ? ", node: \(YAMLText.scalar(machines[0]))" : ""
       return "    - {path: \(YAMLText.scalar(relative(path, to: folder)))\(node)}\n"
     }
-    return head(cluster.name) + "  # The files that were found here: what they say counts first.\n"
-      + "  sources:\n" + sources.joined() + "  # What they do not say can be added:\n"
+    return head(cluster.name)
+      + "  # Config files found in this directory. They take precedence over this spec.\n"
+      + "  sources:\n" + sources.joined() + "  # Add any facts that those files do not provide:\n"
       + form.split(separator: "\n").map(commented).joined()
       + promises(held.map { "1 \($0.name)" })
   }
@@ -178,9 +179,9 @@ package enum Starter: String, CaseIterable, Sendable {
   private static func head(_ name: String) -> String {
     """
     # yaml-language-server: $schema=cluster.schema.json
-    # A control plane as haplan reads it. Change what differs, take out what you do not have, then:
-    #   haplan check    what is wrong with it
-    #   haplan table    what it survives
+    # Edit this spec to match your control plane, remove the parts you do not use, then run:
+    #   haplan check    to find misconfigurations
+    #   haplan table    to see which failures it survives
     apiVersion: haplan.dev/v1alpha1
     kind: Cluster
     metadata:
@@ -193,28 +194,28 @@ package enum Starter: String, CaseIterable, Sendable {
   private static let form = """
       kubernetesVersion: v1.33.2
       controlPlane:
-        # Where kubelets and clients connect.
+        # The address that kubelets and clients connect to:
         # endpoint: k8s.example.internal:6443
-        # Control-plane nodes by zone, in the order of their names. Or count: 3, or nodes: with
-        # names, addresses and domains of their own.
+        # Number of control-plane nodes in each zone. Alternatively, use `count: 3`, or list
+        # `nodes` with their names, addresses and failure domains.
         zones: {a: 1, b: 1, c: 1}
-        # Flags as they are on the command lines, where they are not the defaults:
+        # Command-line flags that differ from the defaults:
         # controllerManager:
         #   flags: {leader-elect-lease-duration: 15s, leader-elect-renew-deadline: 10s}
-      # One member on each control-plane node; or topology: external with members of its own.
+      # One etcd member per control-plane node. For external etcd, see `haplan explain spec.etcd`.
       etcd: stacked
-      # Balancers in front of the API servers:
+      # Load balancers in front of the API servers:
       # loadBalancers:
       #   - {name: lb-1, kind: haproxy, vip: 10.240.0.4, domains: {zone: a}}
       #   - {name: lb-2, kind: haproxy, vip: 10.240.0.4, domains: {zone: b}}
-      # The real files of this cluster, relative to this one; what they say counts first:
+      # This cluster's config files, relative to this spec. They take precedence over it:
       # sources:
-      #   - {path: master-1/kube-apiserver.service, node: master-1}
+      #   - {path: cp-1/kube-apiserver.service, node: cp-1}
 
     """
 
   private static func promises(_ survived: [String]) -> String {
-    let hint = "  # What you promise; check holds the cluster to it:\n"
+    let hint = "  # Failures that the cluster must survive. `haplan check` enforces them:\n"
     guard !survived.isEmpty else {
       return hint + "  # requirements: {survive: [1 node]}\n"
     }

@@ -7,92 +7,169 @@ package struct Topics: Sendable {
   package let text: String
 
   /// Every topic.
-  package static let all = [quorum, classes, domains, timings]
+  package static let all = [quorum, classes, domains, timings, profiles, survive]
 
   private static let quorum = Topics(
-    name: "quorum", title: "how many etcd members may fail",
+    name: "quorum", title: "etcd failure tolerance",
     text: """
-      etcd accepts a write when more than half of its configured voters have it. Learners do not
-      vote. Dead members still count: 2 dead of 3 does not become "1 of 1".
+      etcd commits a write once a majority of its configured voting members have it.
+      Learners do not vote. Failed members still count: a 3-member cluster that loses
+      2 members does not become a 1-member cluster.
 
-        voters   quorum   may fail
+        voting members   quorum   failures tolerated
       \(quorumRows)
 
-      An even number needs one more alive than the odd number below it and tolerates no more, while
-      there is one more machine to fail. Two voters are worse than one: either loss stops writes.
-      Without quorum, writes and up-to-date reads stop; running pods go on, nothing is rescheduled.
-      An API server works while etcd has quorum and one voter of its own --etcd-servers list is up.
+      An even member count tolerates no more failures than the odd count below it, and
+      adds a machine that can fail. Two members are worse than one, because losing
+      either of them stops writes.
+
+      Without quorum, writes and linearizable reads fail. Running pods keep running,
+      but nothing is rescheduled. An API server works as long as etcd has quorum and
+      at least one voting member in its own --etcd-servers list is up.
       """)
 
   /// The table of 1 to 9 voters, computed.
   private static var quorumRows: String {
     (1...9).map { voters in
       let quorum = EtcdCluster.quorum(of: voters)
-      return "       \(voters)        \(quorum)          \(voters - quorum)"
+      return "  \(voters)                \(quorum)        \(voters - quorum)"
     }.joined(separator: "\n")
   }
 
   private static let classes = Topics(
-    name: "classes", title: "what is counted as a failure",
+    name: "classes", title: "types of failure",
     text: """
-      node                 a control-plane or etcd machine, with all that runs on it
-      etcd-member          one etcd process, learners too
+      node                 a control-plane or etcd machine, with everything on it
+      etcd-member          one etcd process, including learners
       api-server           one kube-apiserver process
       controller-manager   one kube-controller-manager process
       scheduler            one kube-scheduler process
-      load-balancer        one balancer; cloud, DNS and node-local ones are taken as up
-      machine              nodes and the balancers' own hosts together
-      zone, rack, …        each level of failure domains that the input names
+      load-balancer        one load balancer; cloud, DNS and node-local load
+                           balancers are assumed to stay up
+      machine              any node or load balancer host
+      zone, rack, …        any failure-domain type that the input uses
 
-      "guaranteed" is the greatest number such that every set of so many failures of the class is
-      survived; "bestCase" such that some set is. "weakestCut" is the first in name order among the
-      smallest sets that stop the service, "cuts" the number of minimal sets.
+      JSON reports give these figures for each type:
+
+        guaranteed   the largest N such that any N failures are survived
+        bestCase     the largest N such that some set of N failures is survived
+        weakestCut   the smallest set that causes an outage (the first by name)
+        cuts         the number of minimal sets that cause an outage
       """)
 
   private static let domains = Topics(
-    name: "domains", title: "failures that take several machines along",
+    name: "domains", title: "failure domains",
     text: """
-      A node, member or balancer names the domain it stands in at each level: zone, rack, feed. When
-      the domain fails, everything in it fails. Several names at one level are redundant feeds: what
-      hangs on them falls when all of them have fallen.
+      A failure domain is a group of machines that fail together, such as a zone, a
+      rack or a power feed. Each node, etcd member and load balancer names its domain
+      of each type. Several names of one type are redundant, like dual power feeds:
+      the machine fails only when all of them have failed.
 
-      The loss of a domain is survived when the voters outside it still are a quorum. With two zones
-      one of them always holds half of the voters or more, so no number of members survives the loss
-      of either; a third zone with one voter does. 3 members need 3 zones (1-1-1), 5 members at
-      least 3 (2-2-1). To lose one zone and then one more node takes 9 members in 3 zones, 7 in 4,
-      or 5 in 5.
+      etcd survives the loss of a domain if the voting members outside it still form a
+      quorum. With two zones, one always holds at least half of the members, so no
+      member count survives the loss of either zone. One member in a third zone fixes
+      that. Spread 3 members 1-1-1, and 5 members at least 2-2-1. Surviving one zone
+      plus one more node takes 9 members in 3 zones, 7 in 4 zones, or 5 in 5 zones.
 
-      What has no name at a level is taken to stand in no domain of it; where that could lower a
-      number, it is printed as an upper bound (≤ 1) and the gap is named.
+      A machine without a domain of some type is assumed to be outside all of them. If
+      its real location could lower a figure, the figure is shown as an upper bound
+      (≤ 1) and the missing fact is listed.
       """)
 
   private static let timings = Topics(
-    name: "timings", title: "how long a takeover takes",
+    name: "timings", title: "failover times",
     text: """
-      Controller managers and schedulers elect a leader by a lease (client-go leaderelection):
-      L = lease duration (15s), D = renew deadline (10s), R = retry period (2s). client-go starts
-      only with L > D and D > 1.2 × R.
+      Leader election
 
-        takeover after a crash     later than L - R, at the latest L + 4.4 × R   13 s to 23.8 s
-        leader gives up            D after its last success, at the latest R + D
-        margin                     floor(L) - D - R                              3 s
+      kube-controller-manager and kube-scheduler elect a leader through a Lease, with
+      L = lease duration (15 s), D = renew deadline (10 s) and R = retry period (2 s).
+      client-go requires L > D and D > 1.2 × R.
 
-      A standby looks every R × (1 + 1.2 × random), so every 2 to 4.4 s. The lease is stored in
-      whole seconds. A margin below 0 means that a standby may start while the old leader still
-      acts; a positive margin is no proof of the opposite, since client-go does not fence.
+        failover after a crash   more than L - R, at most L + 4.4 × R   13 to 23.8 s
+        old leader steps down    D to R + D after its last renewal
+        safety margin            floor(L) - D - R                       3 s
 
-      etcd: h = heartbeat interval (100 ms), E = election timeout in heartbeats (10). After a crash
-      of the leader a follower stands E to 2E - 1 heartbeats after the last one.
+      A standby polls every R × (1 + 1.2 × random), or 2 to 4.4 s. The lease duration
+      is stored in whole seconds. With a negative margin, a standby can take over
+      while the old leader is still active. A positive margin does not rule that out,
+      because client-go provides no fencing.
 
-        election              (E - 2) × h to (2E - 1) × h, longer where votes split   0.8 to 1.9 s
-        mean, m survivors     h × (E - 1 + sum of (1 - k/E)^m, k from 1 to E - 1)     1.185 s of 3
-        another member used   at once, or after a ping of 30 s + 10 s without answer  0 to 40 s
+      etcd
 
-      Dead API servers: the kubernetes Service drops one 5 to 25 s after its crash (a lease of 15 s,
-      looked at every 10 s), a balancer within fall × (interval + timeout) of its health check.
+      h = heartbeat interval (100 ms), E = election timeout in heartbeats (10). After
+      the leader crashes, a follower starts an election E to 2E - 1 intervals after
+      the last heartbeat. Split votes add to these times.
 
-      Workers: NotReady later than G - 10 s, at the latest G + P after the crash, evicted a further
-      toleration (300 s) later. G = node-monitor-grace-period (40 s, from 1.32 on 50 s), P =
-      node-monitor-period (5 s): 340 to 355 s.
+        election            (E - 2) × h to (2E - 1) × h                  0.8 to 1.9 s
+        mean, m survivors   h × (E - 1 + sum of (1 - k/E)^m, 0 < k < E)  1.185 s (m=2)
+        client failover     immediate, or after a 30 s + 10 s keepalive  0 to 40 s
+
+      API servers
+
+      The kubernetes Service drops a crashed API server after 5 to 25 s (a 15 s lease,
+      reconciled every 10 s). A load balancer drops it within fall × (interval +
+      timeout) of its health check.
+
+      Worker nodes
+
+      G = node-monitor-grace-period (40 s; 50 s since Kubernetes 1.32) and
+      P = node-monitor-period (5 s). A crashed node becomes NotReady after more than
+      G - 10 s and at most G + P. Its pods are evicted one toleration period (300 s)
+      later: 340 to 355 s after the crash with G = 50 s.
+      """)
+
+  private static let profiles = Topics(
+    name: "profiles", title: "strictness levels",
+    text: """
+      A profile sets the severity of each rule. It does not change the fault-tolerance
+      figures.
+
+        lab        For clusters that are not meant to be highly available. Config that
+                   cannot work is still an error, but most findings about redundancy
+                   are notes or are not reported.
+        standard   For highly available clusters. Weaknesses are warnings or errors.
+        prod       Like standard, but some notes and warnings are more severe.
+        auto       The default: standard if the cluster appears to be designed for
+                   high availability, and lab otherwise.
+
+      auto selects standard if the input has any of these:
+
+        - two or more API servers, or two or more voting etcd members
+        - a load balancer with two or more backends (except for OpenShift)
+        - two or more machines that share a virtual IP
+        - a survive requirement
+
+      For kind clusters, auto always selects lab: all nodes share one machine.
+
+      In order of precedence, the profile comes from --profile, HAPLAN_PROFILE,
+      spec.profile in the cluster's spec, and profile in .haplan.yaml.
+      `haplan explain RULE` shows a rule's severity in each profile.
+      """)
+
+  private static let survive = Topics(
+    name: "survive", title: "the syntax of requirements",
+    text: """
+      A requirement names failures that the control plane must survive. The syntax is
+      the same in a spec (requirements.survive), in a plan request and for --survive.
+
+        requirement = term { "+" term }
+        term        = COUNT TYPE
+        COUNT       = an integer from 0 to 1000
+        TYPE        = node | machine | etcd-member | api-server | controller-manager
+                    | scheduler | load-balancer | a failure-domain type, such as zone
+
+      Terms joined by "+" fail at the same time. Separate requirements are checked one
+      at a time. Each must hold for every possible choice of machines and domains.
+
+        survive: [1 zone, 2 nodes]     any 1 zone, or any 2 nodes
+        survive: [1 zone + 1 node]     any 1 zone plus any 1 node
+
+      By default, the whole control plane must stay up. To require only one service,
+      use the mapping form with `of`:
+
+        survive: [{zone: 1, node: 1, of: etcd-quorum}]
+
+      The services are etcd-quorum, api-write, node-heartbeats, scheduling,
+      reconciliation and control-plane. `haplan explain classes` defines the types.
       """)
 }

@@ -39,7 +39,7 @@ struct KeyHelp {
     guard let found = objects(at: place.path).lazy.compactMap({ $0.key(key) }).first else {
       return nil
     }
-    return "**\(key)**: \(found.about)\n\n\(found.shape.description)"
+    return "**\(key)**: \(found.about)\n\nType: \(found.shape.typeName)"
   }
 
   /// What may be typed at a place.

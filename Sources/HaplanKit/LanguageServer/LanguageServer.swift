@@ -50,7 +50,7 @@ package struct LanguageServer {
     let parsed = JSONParser.parse(file)
     guard parsed.problems.isEmpty, let root = parsed.documents.first?.root,
       root.kind == .mapping
-    else { return fail(nil, .parse, "the message is no JSON object") }
+    else { return fail(nil, .parse, "the message is not a JSON object") }
     let id = root["id"]
     guard let method = root["method"]?.text else {
       if id == nil { fail(nil, .invalidRequest, "the message has no method") }
@@ -75,7 +75,7 @@ package struct LanguageServer {
       return reply(id, Self.capabilities)
     }
     guard isInitialized else {
-      return fail(id, .notInitialized, "initialize comes first")
+      return fail(id, .notInitialized, "the server is not initialized")
     }
     let document = parameters?["textDocument"]?["uri"].flatMap { documents[$0.text] }
     switch method {
@@ -88,7 +88,7 @@ package struct LanguageServer {
       reply(id, .list(parameters.flatMap { document?.completions($0) } ?? []))
     case "textDocument/codeLens": reply(id, .list(document?.codeLenses ?? []))
     case "textDocument/hover": reply(id, parameters.flatMap { document?.hover($0) } ?? .null)
-    default: fail(id, .methodNotFound, "haplan does not know \(method)")
+    default: fail(id, .methodNotFound, "unsupported method \(method)")
     }
   }
 

@@ -163,7 +163,7 @@ struct OpenDocument {
     ]
     return actions + [
       [
-        "title": "mend all that is safe", "kind": "source.fixAll.haplan",
+        "title": "Apply all safe fixes", "kind": "source.fixAll.haplan",
         "edit": ["changes": .object([(uri, .list([edit]))])],
       ]
     ]

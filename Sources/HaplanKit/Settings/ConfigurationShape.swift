@@ -14,21 +14,22 @@ enum ConfigurationShape {
       .init(
         "severity",
         .map(of: .choice(Severity.allCases.map(\.rawValue)), keys: "rule or category"),
-        "Severity overrides, by rule or category."),
+        "Severity overrides, by rule or category.", example: "{lb-single-instance: error}"),
       .init(
         "per-file-ignores", .map(of: names, keys: ".gitignore pattern"),
-        "Rules or categories to skip in files that match a pattern."),
+        "Rules or categories to skip in files that match a pattern.", example: "{lab/: [quorum]}"),
       .init(
         "exclude", .list(of: .text(example: "lab/")),
         "Paths to skip when scanning a directory, as .gitignore patterns."),
       .init(
         "fail-on", .choice(Severity.allCases.map(\.rawValue) + ["never"]),
-        "Make `check` exit 1 on findings of this severity or higher (default: error)."),
+        "Make `check` exit 1 on findings of this severity or higher (default: error).",
+        example: "warning"),
       .init(
         "baseline", .text(example: "haplan-baseline.json"),
         "Baseline file, relative to this directory. Create it with `check --write-baseline`."),
       .init(
         "profile", .choice(["auto"] + Profile.allCases.map(\.rawValue)),
-        "Strictness profile for clusters that do not set their own."),
+        "Strictness profile for clusters that do not set their own.", example: "prod"),
     ])
 }

@@ -29,7 +29,7 @@ package enum PlanRequestSchema {
     [
       .init(
         "zones", .list(of: .either([.text(example: "eu-1a"), zone]), atLeast: 1), isRequired: true,
-        "The zones to build in."),
+        "The zones to build in.", example: "[eu-1a, eu-1b, eu-1c]"),
       .init(
         "topology", .choice(PlanRequest.EtcdLayout.allCases.map(\.rawValue)),
         "The etcd topology (default: any)."),
@@ -41,8 +41,10 @@ package enum PlanRequestSchema {
       .init("survive", ClusterSchema.survive, "The failures that the cluster must survive."),
       .init("availability", ClusterSchema.availability, "The required availability of API writes."),
       .init("costs", costs, "The cost per machine and per load balancer."),
-      .init("assumptions", ClusterSchema.assumptions, "The assumed failure rates."),
-      .init("kubernetesVersion", .scalar, "The Kubernetes version, such as v1.33.2."),
+      .init(
+        "assumptions", ClusterSchema.assumptions, "The assumed failure rates.",
+        example: "{node: {mtbf: 180d, mttr: 1h}}"),
+      .init("kubernetesVersion", .scalar, "The Kubernetes version.", example: "v1.33.2"),
       .init(
         "endpoint", .text(example: "k8s.example:6443"),
         "The control-plane endpoint that kubelets and clients will use."),
@@ -61,7 +63,7 @@ package enum PlanRequestSchema {
       .init("costs", costs, "The costs in this zone."),
       .init(
         "role", .choice(["normal", "witness"]),
-        "The zone's role. A witness zone runs only etcd members."),
+        "The zone's role. A witness zone runs only etcd members.", example: "witness"),
       .init(
         "machines", .list(of: machine),
         "Names and addresses for the machines planned in this zone, assigned in order."),
@@ -82,11 +84,11 @@ package enum PlanRequestSchema {
     .object(
       "The allowed number of load balancers.",
       [
-        .init("atLeast", count, "The minimum number."),
+        .init("atLeast", count, "The minimum number.", example: "2"),
         .init("atMost", count, "The maximum number."),
         .init(
           "perZone", count,
-          "The maximum per zone (default: spread as evenly as possible)."),
+          "The maximum per zone (default: spread as evenly as possible).", example: "1"),
       ]),
   ])
 
@@ -103,6 +105,7 @@ package enum PlanRequestSchema {
     "Unit costs, in any currency or unit.",
     [
       .init(FailureClass.node.name, .number, "The cost of one machine."),
-      .init(FailureClass.loadBalancer.name, .number, "The cost of one load balancer."),
+      .init(
+        FailureClass.loadBalancer.name, .number, "The cost of one load balancer.", example: "3"),
     ])
 }
