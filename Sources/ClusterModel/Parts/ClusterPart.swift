@@ -23,6 +23,8 @@ public struct ClusterPart: Sendable {
   /// Whether a running cluster told it of itself: what members there are, it knows better than
   /// the files that they were started with.
   public var isLive = false
+  /// Where the facts came from. A reader that guesses lowers their authority here.
+  public var provenance = Provenance()
   /// Whether it only says what is different in an object of another file, as patches of kustomize's do.
   public var isPatch = false
   public var name: Located<String>?
