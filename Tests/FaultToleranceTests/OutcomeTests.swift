@@ -63,12 +63,12 @@ import Testing
   private func check(_ outcome: Outcome, _ after: Simulator, _ place: String) {
     guard outcome.status != .unknown(outcome.why) else { return }
     #expect(!outcome.why.isEmpty && !outcome.why.hasSuffix("."), "\(place)")
-    if let match = outcome.why.firstMatch(of: /(\d+) of (\d+) voters up/) {
+    if let match = outcome.why.firstMatch(of: /(\d+) of (\d+) (?:etcd|voting) members? up/) {
       let voters = after.sketch.members.filter { !$0.isLearner }
       #expect(Int(match.1) == voters.count { after.isUp($0) }, "\(place)")
       #expect(Int(match.2) == voters.count, "\(place)")
     }
-    if let match = outcome.why.firstMatch(of: /; (m\d) serves(?: through (lb-\d))?$/) {
+    if let match = outcome.why.firstMatch(of: /; (m\d) is serving(?: through (lb-\d))?$/) {
       let server = after.sketch.machines.firstIndex { $0.name == match.1 }
       #expect(server.map { after.serves($0) } == true, "\(place)")
       if let name = match.2, let balancer = after.sketch.balancers.first(where: { $0.name == name })
@@ -77,7 +77,7 @@ import Testing
         #expect(balancer.backends.map { $0.contains(server ?? -2) } ?? true, "\(place)")
       }
     }
-    if let match = outcome.why.firstMatch(of: /(m\d) lists no etcd voter that is up/) {
+    if let match = outcome.why.firstMatch(of: /(m\d) lists no voting etcd member that is up/) {
       let server = after.sketch.machines.firstIndex { $0.name == match.1 } ?? 0
       #expect(!after.serves(server) && after.isUp(machine: server), "\(place)")
     }

@@ -44,7 +44,7 @@ import Testing
     #expect(row?.figures?.cuts == "3")
     #expect(
       assessment.status(of: .apiWrite)
-        == .unknown("the number of control-plane nodes is not stated"))
+        == .unknown("no file gives the number of control-plane nodes"))
     #expect(assessment.takeover(of: .controllerManager).earliestSeconds == 18)
     #expect(assessment.takeover(of: .controllerManager).meanSeconds == nil)
   }
@@ -67,7 +67,7 @@ import Testing
     #expect(assessment.status(of: .etcdQuorum) == .works)
     #expect(assessment.tolerance(of: .etcdQuorum, against: "etcd-member")?.figures?.guaranteed == 1)
     let machines = assessment.tolerance(of: .etcdQuorum, against: "machine")
-    let reason = "it is not known on which machines the members of etcd stand"
+    let reason = "no file says which machines run etcd"
     #expect(machines?.figures == nil && machines?.reason == reason)
     let loss = [Requirements.Failures(className: "node", count: 1)]
     #expect(assessment.survives(loss, service: .etcdQuorum) == .unknown(reason))

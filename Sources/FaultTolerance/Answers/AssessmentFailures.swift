@@ -90,8 +90,8 @@ extension Assessment {
     if let reason = gap(of: service, against: failureClass) { return reason }
     guard model.elementClass(failureClass) == nil else { return nil }
     switch failureClass {
-    case .loadBalancer: return cluster.balancers.isEmpty ? "no load balancer is described" : nil
-    case .domain(let level): return "nothing has a \(level)"
+    case .loadBalancer: return cluster.balancers.isEmpty ? "no load balancer was found" : nil
+    case .domain(let level): return "no machine has its \(level) set"
     default: return nil
     }
   }
@@ -100,6 +100,6 @@ extension Assessment {
     let level = cluster.levels.first(where: levels.contains) ?? ""
     let names = (model.unplaced[level] ?? []).map(\.element.name)
     return
-      "\(names.first ?? "something")\(names.count > 1 ? " and others have" : " has") no \(level)"
+      "\(names.first ?? "a machine")\(names.count > 1 ? " and others have" : " has") no \(level)"
   }
 }

@@ -5,8 +5,8 @@ extension Assessment {
   /// Elements of one question beyond which no answer is sought: it would take seconds.
   static let mostElements = 256
   static let budgetReason =
-    "the exact answer is beyond the budget: \(BudgetExceeded.standardNodeBudget) diagram nodes, "
-    + "\(mostElements) elements"
+    "the cluster is too large for an exact answer (budget: \(mostElements) components, "
+    + "\(BudgetExceeded.standardNodeBudget) decision diagram nodes)"
 
   /// Why failures of machines are not judged; `nil` where they are.
   package var machineGap: String? { model.machineGaps[.controlPlane] }
@@ -17,7 +17,7 @@ extension Assessment {
     switch failureClass {
     case .node, .machine: return model.machineGaps[service]
     case .loadBalancer where cluster.stated.balancersStatedAt == nil:
-      return service == .etcdQuorum ? nil : "not every load balancer is known"
+      return service == .etcdQuorum ? nil : "the list of load balancers may be incomplete"
     default: return nil
     }
   }

@@ -18,7 +18,7 @@ enum FrontDoor {
       if let server = cluster.apiServers.firstIndex(where: { $0.node == node }) {
         self = .server(server)
       } else {
-        self = .unknown("nothing is known of the API server that controlPlaneEndpoint names")
+        self = .unknown("the API server that controlPlaneEndpoint points to is not in the input")
       }
       return
     }
@@ -78,7 +78,7 @@ enum FrontDoor {
     }
     guard vips.count > 1 else { return .balancers(balancers) }
     let names = vips.sorted(by: Element.precedes).joined(separator: ", ")
-    return .unknown("balancers hold different vips (\(names)), and the endpoint names none of them")
+    return .unknown("the endpoint matches none of the load balancers' VIPs (\(names))")
   }
 
   /// Through what kubelets reach API servers, where that is not the way of all clients.
@@ -93,7 +93,7 @@ enum FrontDoor {
         return server.name == name || node?.addresses.contains { $0.value == name } == true
       }
       return server.map { .server($0) }
-        ?? .unknown("kubelets go by \(name), of which no API server is known")
+        ?? .unknown("kubelets connect to \(name), which is not a known API server")
     case nil: return nil
     }
   }

@@ -212,7 +212,7 @@ final class SystemModel {
     switch failing[service] {
     case .when(let formula): states.holds(formula) ? .down : .works
     case .unknown(let reason): downByPart(of: service, in: states) ?? .unknown(reason)
-    case nil: .unknown("it is not known when it stops")
+    case nil: .unknown("the failure conditions of this service are unknown")
     }
   }
 

@@ -8,7 +8,7 @@ extension SystemModel {
     let store = formulas.any(of: [quorum] + neededOverrides.map { lostQuorum(of: $0 + 1) })
     let ownStore = cluster.otherStore.map { store in
       cluster.stated.otherDatastore == nil
-        ? "no file tells where etcd runs" : "\(store) keeps the state, not etcd"
+        ? "no file says where etcd runs" : "the datastore is \(store), not etcd"
     }
     set(.etcdQuorum, unknown: ownStore ?? etcdGap, quorum)
     let door = closed(frontDoor)
@@ -110,19 +110,19 @@ extension SystemModel {
 
   private var etcdGap: String? {
     cluster.etcd.isComplete || cluster.otherStore != nil
-      ? nil : "the number of etcd members is not stated"
+      ? nil : "no file gives the number of etcd members"
   }
 
   /// What is missing to say when API servers serve.
   private var servingGap: String? {
     if let etcdGap { return etcdGap }
     for index in neededOverrides where !cluster.overrides[index].isComplete {
-      return "the number of members of \(cluster.overrides[index].title) is not stated"
+      return "no file gives the number of members in \(cluster.overrides[index].title)"
     }
-    if !cluster.isControlPlaneComplete { return "the number of control-plane nodes is not stated" }
+    if !cluster.isControlPlaneComplete { return "no file gives the number of control-plane nodes" }
     for server in cluster.apiServers where cluster.otherStore == nil {
       if case .unknown(let reason) = server.servers.source {
-        return "the etcd endpoints of \(server.name) are not known: \(reason)"
+        return "the etcd endpoints of \(server.name) are unknown: \(reason)"
       }
     }
     return nil
@@ -148,7 +148,7 @@ extension SystemModel {
 
   private func machineGap(of etcd: EtcdCluster) -> String? {
     etcd.members.contains(where: \.isUnhoused)
-      ? "it is not known on which machines the members of \(etcd.title) stand" : nil
+      ? "no file says which machines run \(etcd.title)" : nil
   }
 
   /// The events of members that stand on machines that nobody knows, by cluster.

@@ -3,7 +3,9 @@ internal import ClusterModel
 /// What becomes of the control plane after some failures, and what decides it.
 package struct Aftermath: Sendable, Hashable {
   /// Things of which enough have to be left, as people call one.
-  package enum Tier: String, Sendable { case voter, apiServer = "API server", balancer }
+  package enum Tier: String, Sendable {
+    case voter = "voting member", apiServer = "API server", balancer = "load balancer"
+  }
 
   /// How many of them are left.
   package struct Count: Sendable, Hashable {

@@ -25,14 +25,14 @@ extension Remaining {
     case .nodeHeartbeats: quorums + serves(through: model.kubeletDoor)
     case .scheduling: quorums + active(cluster.schedulers, .scheduler)
     case .reconciliation: quorums + active(cluster.controllerManagers, .controllerManager)
-    case .controlPlane: "every service works"
+    case .controlPlane: "all services are up"
     }
   }
 
   private func serves(through door: FrontDoor) -> String {
     guard let way = way(through: door) else { return "" }
     let name = cluster.apiServers[way.server].name
-    return "; \(name) serves"
+    return "; \(name) is serving"
       + (way.balancer.map { " through \(cluster.balancers[$0].name)" } ?? "")
   }
 
@@ -41,7 +41,7 @@ extension Remaining {
     let server = cluster.server(of: elector).map { cluster.apiServers[$0].name }
     let path =
       server.map { $0 == elector.name ? "its own API server" : "the API server on \($0)" }
-      ?? "an API server by the endpoint"
+      ?? "an API server through the endpoint"
     return "; the \(noun(kind)) on \(elector.name) reaches \(path)"
   }
 
@@ -67,47 +67,46 @@ extension Remaining {
   /// Which services are down, and why the first of them is.
   private var downParts: String {
     let parts = Service.allCases.filter { $0 != .controlPlane && status(of: $0) == .down }
-    guard let first = parts.first else { return "it does not work" }
+    guard let first = parts.first else { return "the control plane is down" }
     let list =
       parts.count == Service.allCases.count - 1
-      ? "no service works" : parts.map(\.spoken).joined(separator: ", ") + ": down"
+      ? "all services are down" : "down: " + parts.map(\.spoken).joined(separator: ", ")
     return "\(list); \(stopped(first))"
   }
 
   private func closed(_ door: FrontDoor) -> String {
     guard !serving.isEmpty else { return noServer }
-    let servers = names(serving.map { cluster.apiServers[$0].name })
+    let healthy = serving.map { cluster.apiServers[$0].name }
+    let servers = "\(names(healthy)) \(healthy.count == 1 ? "is" : "are") up but unreachable"
     switch door {
     case .unknown: return noServer
     case .open(let known):
       let list = names(known.map { cluster.apiServers[$0].name })
-      return "every balancer that is known leads to \(list) alone; \(servers) would serve"
+      return "the known load balancers route only to \(list); \(servers)"
     case .server(let server):
       let name = cluster.apiServers[server].name
-      let subject = cluster.endpointNode == nil ? "kubelets use" : "the endpoint is"
-      return
-        "\(subject) \(name) alone, which \(trouble(ofServer: server) ?? "serves")"
-        + "; \(servers) would serve"
+      let subject = cluster.endpointNode == nil ? "kubelets connect" : "the endpoint points"
+      return "\(subject) only to \(name), which \(trouble(ofServer: server) ?? "is up"); \(servers)"
     case .balancers(let balancers):
       if way(through: door) != nil, let stuck = stuck(balancers) {
-        return "\(stuck.address) stays on \(stuck.name), where nothing answers; "
-          + "\(servers) would serve"
+        return
+          "VIP \(stuck.address) stays on \(stuck.name), where no proxy is listening; \(servers)"
       }
       let up = balancers.filter(isUp(balancer:))
       if up.isEmpty {
         let down = names(balancers.map { cluster.balancers[$0].name })
-        return "no balancer is up (\(down) down); \(servers) would serve"
+        return "no load balancer is up (\(down) down); \(servers)"
       }
       let list = names(up.map { cluster.balancers[$0].name })
       if up.allSatisfy({ cluster.balancers[$0].mismatch != nil }) {
-        return "no connection gets through \(list); \(servers) would serve"
+        return "connections through \(list) fail; \(servers)"
       }
       let isChecked = up.contains { index in
         model.backends[index].isEmpty && cluster.balancers[index].leadsSomewhere
       }
       return isChecked
-        ? "the health checks of \(list) let no API server through; \(servers) would serve"
-        : "no backend of \(list) serves; \(servers) would serve"
+        ? "the health checks on \(list) mark every API server down; \(servers)"
+        : "no backend of \(list) is serving; \(servers)"
     }
   }
 
@@ -124,32 +123,34 @@ extension Remaining {
   private var noServer: String {
     guard !cluster.apiServers.isEmpty else { return "there is no API server" }
     let reasons = cluster.apiServers.indices.map { index in
-      "\(cluster.apiServers[index].name) \(trouble(ofServer: index) ?? "serves")"
+      "\(cluster.apiServers[index].name) \(trouble(ofServer: index) ?? "is up")"
     }
-    return "no API server serves: \(names(reasons))"
+    return "no API server is serving: \(names(reasons))"
   }
 
   private func idle(_ electors: [Elector], _ kind: FailureClass) -> String {
     guard !electors.isEmpty else { return "there is no \(noun(kind))" }
     guard electors.contains(where: { cluster.starts($0.invocation) }) else {
-      return "no \(noun(kind)) starts with its flags"
+      return "the \(noun(kind)) rejects its flags on every node"
     }
     let up = electors.filter { isUp($0, kind) }
     guard !up.isEmpty else { return "no \(noun(kind)) is up" }
-    return "the \(noun(kind)) on \(names(up.map(\.name))) reaches no API server that serves"
+    return "the \(noun(kind)) on \(names(up.map(\.name))) cannot reach a working API server"
   }
 
   // MARK: Words
 
-  /// `2 of 3 voters up (e1, e2), quorum 2`.
+  /// Describes the state of an etcd cluster: `2 of 3 etcd members up (e1, e2), quorum 2`.
   private func quorum(of position: Int, isNamed: Bool) -> String {
-    if position == 0, let store = cluster.otherStore { return "\(store) is taken to answer" }
+    if position == 0, let store = cluster.otherStore { return "\(store) is assumed to be up" }
     let etcd = cluster.etcdClusters[position]
     let up = votersUp(of: position)
     let voters = etcd.voters.count
+    let members = Words.counted(
+      voters, voters < etcd.members.count ? "voting member" : "etcd member")
     let title = etcd.name.map { " of \($0)" } ?? ""
     let list = isNamed && !up.isEmpty ? " (\(names(up)))" : ""
-    return "\(up.count) of \(voters) voters\(title) up\(list), quorum \(etcd.quorum)"
+    return "\(up.count) of \(members)\(title) up\(list), quorum \(etcd.quorum)"
   }
 
   private func names(_ list: [String]) -> String {

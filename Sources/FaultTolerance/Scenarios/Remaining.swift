@@ -24,7 +24,7 @@ struct Remaining {
     guard status == .works, states.holds(model.knownDoorClosed), needsDoor(service) else {
       return status
     }
-    return .unknown("no balancer that is known leads to an API server, and there may be others")
+    return .unknown("no known load balancer routes to an API server, but others may exist")
   }
 
   /// Whether it goes by the way of all clients.
@@ -88,9 +88,9 @@ struct Remaining {
     let server = cluster.apiServers[index]
     guard states.holds(model.serversDown[index]) else { return nil }
     if isDown(node: server.node) { return "is down" }
-    if !cluster.starts(server.invocation) { return "does not start with its flags" }
+    if !cluster.starts(server.invocation) { return "rejects its flags" }
     if hasFailed(.apiServer, server.name) { return "has failed" }
-    return "lists no etcd voter that is up"
+    return "lists no voting etcd member that is up"
   }
 
   func isUp(_ elector: Elector, _ kind: FailureClass) -> Bool {

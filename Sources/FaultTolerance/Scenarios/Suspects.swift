@@ -8,9 +8,9 @@ package struct Doubt: Sendable, Hashable {
   /// The first service that would be down then, and why.
   package let outcome: Outcome
 
-  /// `m3 may stand there too; then API writes are down: 1 of 3 voters up, quorum 2`.
+  /// The doubt as a sentence, such as `m3 may be there too, which would take down API writes: …`.
   package var sentence: String {
-    "\(subject) may stand there too; then \(outcome.service.spoken) would be down: \(outcome.why)"
+    "\(subject) may be there too, which would take down \(outcome.service.spoken): \(outcome.why)"
   }
 }
 
