@@ -43,15 +43,15 @@ import Testing
     }
     #expect(lines.first == "flowchart LR")
     for line in [
-      #"clients(["clients and kubelets<br>by k8s.mixed.internal:6443"])"#,
-      #"subgraph domain1["zone a"]"#, #"subgraph domain4["zone not known"]"#,
-      #"machine1["m1<br>API server<br>etcd voter e1"]"#,
-      #"machine2["m2<br>keepalived<br>API server<br>etcd voter e2"]"#,
+      #"clients(["clients and kubelets<br>via k8s.mixed.internal:6443"])"#,
+      #"subgraph domain1["zone a"]"#, #"subgraph domain4["zone unknown"]"#,
+      #"machine1["m1<br>API server<br>etcd member e1"]"#,
+      #"machine2["m2<br>keepalived<br>API server<br>etcd member e2"]"#,
       #"machine4["m4<br>API server<br>learner"]"#, #"balancer5{{"l1, haproxy, zone a"}}"#,
       "clients --> balancer5", "class notes note",
     ] { #expect(lines.contains(line), "\(line)") }
     let notes = lines.first { $0.hasPrefix("notes[") }
-    #expect(notes?.contains("<br>l1 does not lead to m2, m3 and m4.<br>") == true)
+    #expect(notes?.contains("<br>l1 does not connect to m2, m3 and m4.<br>") == true)
     let arrows = lines.filter { $0.hasPrefix("balancer5 -->") }
     #expect(arrows == (1...4).map { "balancer5 --> domain\($0)" })
   }
@@ -63,7 +63,8 @@ import Testing
     // Mermaid wraps the title of a box and draws over its second line.
     #expect(text.contains("subgraph domain1[\"zone a\"]"))
     #expect(text.contains("class domain1 fatal\n"))
-    #expect(text.contains("notes[\"survives any 1 machine<br>does not survive zone a<br>"))
+    let notes = text.replacing("<br>", with: " ")
+    #expect(notes.contains("the loss of any 1 machine, but not of zone a "))
     #expect(try diagram("dot", of: spec).contains("<TABLE COLOR=\"#b92d12\""))
   }
 
@@ -114,8 +115,9 @@ import Testing
       let text = try Haplan.run(["diagram", "-o"] + format + ["-"], text: Self.mixed).stdout
       for word in [
         "m1", "learner", "k8s.mixed.internal:6443", "quorum 2; 1 learner", "haproxy",
-        "l1 does not lead to m2, m3 and m4.", "l1 lists 10.9.0.9:6443, which is no API server.",
-        "m1, m2, m3 and m4 do not lead to e3.",
+        "l1 does not connect to m2, m3 and m4.",
+        "l1 lists 10.9.0.9:6443, which matches no API server.",
+        "m1, m2, m3 and m4 do not connect to e3.",
       ] where format.count == 1 || word.count < 30 {
         #expect(text.contains(">\(word)<"), "\(format): \(word)")
       }

@@ -23,7 +23,7 @@ import Testing
     let stale = try table("--check", file, of: Self.other)
     #expect(stale.status == 1 && stale.stdout.isEmpty)
     #expect(stale.stderr.contains("is stale: "))
-    #expect(stale.stderr.contains("\nhaplan: renew it: haplan table "))
+    #expect(stale.stderr.contains("\nhaplan: to update it, run: haplan table "))
   }
 
   @Test func `wording may change, figures and names may not`() throws {
@@ -35,10 +35,10 @@ import Testing
       return try table("--check", file.path).status
     }
     #expect(try status("API writes", "writing") == 0)
-    #expect(try status("masters", "hosts") == 0)
+    #expect(try status("control-plane nodes", "hosts") == 0)
     #expect(try status("| 1 |", "| 2 |") == 1)
-    #expect(try status("| works |", "| stops |") == 1)
-    #expect(try status("may lose 1", "may lose 2") == 1)
+    #expect(try status("| up |", "| down |") == 1)
+    #expect(try status("can lose 1", "can lose 2") == 1)
     #expect(try status("control-plane works", "control-plane down") == 1)
     #expect(try status("cluster prod\n", "cluster test\n") == 1)
     #expect(try status("<!-- haplan facts v1", "<!-- nothing") == 1)
@@ -61,7 +61,8 @@ import Testing
     #expect(stale.status == 1)
     #expect(stale.stderr.contains("cluster two-zones: zone: 0 of 2 → 0 of 1"), "\(stale.stderr)")
     #expect(
-      stale.stderr.hasSuffix("haplan: renew it: haplan table --update d.md two-zones.yaml\n"))
+      stale.stderr.hasSuffix(
+        "haplan: to update it, run: haplan table --update d.md two-zones.yaml\n"))
     let renewed = try Haplan.run(["table", "--update", "d.md", "two-zones.yaml"], cwd: folder.url)
     #expect(renewed.status == 0 && renewed.stdout.isEmpty && renewed.stderr.isEmpty)
     let new = try folder.read("d.md")
@@ -77,7 +78,7 @@ import Testing
     let line = try #require(text.split(separator: "\n").first { $0.hasPrefix("schedulerTakeover") })
     try folder.write("ha.md", text.replacing("\(line)\n", with: ""))
     let fresh = try table("--check", folder.file("ha.md").path)
-    #expect(fresh.status == 0 && fresh.stderr.contains("known now: schedulerTakeover"), "\(fresh)")
+    #expect(fresh.status == 0 && fresh.stderr.contains("now known: schedulerTakeover"), "\(fresh)")
     let report = try table("-o", "json").stdout
     let key = try #require(report.split(separator: "\n").first { $0.contains("\"conditions\"") })
     try folder.write("ha.json", report.replacing("\(key)\n", with: ""))
@@ -136,30 +137,22 @@ import Testing
     try folder.write("two.yaml", Specs.twoMembers)
     let result = try Haplan.run(["table", "one.yaml", "two.yaml"], cwd: folder.url)
     let lines = result.stdout.split(separator: "\n").map(String.init)
-    #expect(lines[0] == "| Cluster | etcd voters | What it survives |")
-    #expect(lines[2] == "| prod | 3 | survives any 1 machine and any 1 zone |")
-    #expect(lines[3].hasPrefix("| pair | 2 | **survives no machine failure"))
+    #expect(lines[0] == "| Cluster | etcd members | Fault tolerance |")
+    #expect(lines[2] == "| prod | 3 | survives the loss of any 1 machine or any 1 zone |")
+    #expect(lines[3].hasPrefix("| pair | 2 | **not highly available"))
     let file = try folder.write("doc.md", result.stdout).path
     let check = ["table", "--check", file]
     #expect(try Haplan.run(check + ["one.yaml", "two.yaml"], cwd: folder.url).status == 0)
     let one = try Haplan.run(check + ["one.yaml"], cwd: folder.url)
     #expect(one.status == 1 && one.stderr.contains("cluster pair is not among the inputs"))
-    #expect(!one.stderr.contains("renew it"))
+    #expect(!one.stderr.contains("--update"))
   }
 
   @Test func `the smallest change and what is not known`() throws {
     let text = try table("-o", "text", of: Self.other).stdout
-    #expect(
-      text.contains(
-        """
-
-          Smallest change: Move one master of zone a to a further zone c (voters 1-1-1):
-          then any 1 zone is survived. Two zones cannot do this with any number of
-          members.
-
-        """))
+    #expect(text.firstMatch(of: /\n    Fix +move .*zone/) != nil)
     #expect(text.contains("your assumptions"))
-    #expect(text.contains("  - which machines of one zone share a rack or a hypervisor\n"))
+    #expect(text.contains("  - machines in the same zone may share a rack or hypervisor\n"))
   }
 
   @Test func `a promise at a level that nobody names is not known to hold`() throws {
@@ -174,7 +167,7 @@ import Testing
     }
     #expect(
       messages == [
-        "nothing is said to stand in a rack: whether 2 racks can be survived is not known"
+        "cannot check the requirement \"2 racks\": no machine has the failure domain `rack` set"
       ])
     #expect(!unknown.contains { $0["fact"] as? String == "zone" })
   }

@@ -24,8 +24,8 @@ import Testing
     }
     #expect(assessment.isPartial)
     let messages = assessment.unknowns.map(\.message)
-    #expect(messages.contains("the number of control-plane nodes is not stated"))
-    #expect(messages.contains("the number of etcd members is not stated"))
+    #expect(messages.contains("the number of control-plane nodes is unknown"))
+    #expect(messages.contains("the number of etcd members is unknown"))
   }
 
   @Test func quorumIsKnownByItself() {

@@ -11,6 +11,7 @@ package enum Schemas {
     ("plan-request", PlanRequestSchema.document, false),
     ("check-report", CheckJSON.form(FileTexts([])).shape, true),
     ("table-report", TableJSON.form(FileTexts([])).shape, true),
+    ("table-summary-report", FleetSummary.form.shape, true),
     ("status-report", StatusReport.form.shape, true),
     ("can-drain-report", DrainRequest.form.shape, true),
     ("what-if-report", WhatIfJSON.form.shape, true),

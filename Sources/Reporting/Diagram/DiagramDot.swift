@@ -11,8 +11,7 @@ package enum DiagramDot {
       "  edge [color=\"\(light.way)\"];",
     ]
     for (index, assessment) in report.clusters.enumerated() {
-      let outline = DiagramOutline(
-        PictureModel(assessment), verdict: assessment.verdict, prefix: "c\(index + 1)_")
+      let outline = DiagramOutline(PictureModel(assessment), prefix: "c\(index + 1)_")
       lines += self.lines(outline, "c\(index + 1)_title")
     }
     lines.append("}")
@@ -20,7 +19,8 @@ package enum DiagramDot {
   }
 
   private static func lines(_ outline: DiagramOutline, _ name: String) -> [String] {
-    var lines = ["  \(name) [label=\(quoted([outline.title])), shape=plaintext, fontsize=14];"]
+    let title = quoted([outline.name] + outline.summary)
+    var lines = ["  \(name) [label=\(title), shape=plaintext, fontsize=14];"]
     lines += outline.free.map { "  " + node($0) }
     lines += outline.boxes.map { "  \($0.name) [shape=plain, style=solid, label=<\(table($0))>];" }
     // What stands in one column keeps its order by arrows that nobody sees.

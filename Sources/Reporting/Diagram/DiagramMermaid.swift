@@ -7,8 +7,7 @@ package enum DiagramMermaid {
     var lines = ["flowchart LR"]
     for (index, assessment) in report.clusters.enumerated() {
       let prefix = report.clusters.count == 1 ? "" : "c\(index + 1)"
-      let outline = DiagramOutline(
-        PictureModel(assessment), verdict: assessment.verdict, prefix: prefix)
+      let outline = DiagramOutline(PictureModel(assessment), prefix: prefix)
       lines += self.lines(outline, "\(prefix)all")
     }
     lines += [
@@ -21,12 +20,11 @@ package enum DiagramMermaid {
   private static func lines(_ outline: DiagramOutline, _ name: String) -> [String] {
     // A title of a box has one line of a few words: Mermaid wraps it, and draws over what is below. So the
     // verdict stands in the notes.
-    let verdict = outline.verdict.split(separator: "; ").map(String.init)
     var lines = ["  subgraph \(name)[\(quoted([outline.name]))]", "    direction LR"]
     let notes = DiagramOutline.Node(name: "\(name)notes", text: [], shape: .note)
     let hasNotes = outline.free.contains(where: \.isNotes)
     let free = (outline.free + (hasNotes ? [] : [notes])).map {
-      $0.isNotes ? $0.saying(verdict[...]) : $0
+      $0.isNotes ? $0.saying(outline.summary[...]) : $0
     }
     lines += free.map { "    " + node($0) }
     // The last that is declared is drawn first (Mermaid 11.16).

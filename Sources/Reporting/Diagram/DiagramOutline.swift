@@ -31,7 +31,7 @@ struct DiagramOutline {
     let nodes: [Node]
 
     /// The place, and what its loss does.
-    var title: String { isFatal ? "\(place): its loss stops the control plane" : place }
+    var title: String { isFatal ? "\(place): single point of failure" : place }
 
     /// Whether an API server is in it.
     var isServing: Bool { nodes.contains { $0.shape == .master } }
@@ -45,19 +45,19 @@ struct DiagramOutline {
   private static let widest = 48
 
   let name: String
-  let verdict: String
-  /// Both, for languages that wrap a title.
-  var title: String { "\(name): \(verdict)" }
+  /// The headline and the labeled lines of the summary block, wrapped.
+  let summary: [String]
   private(set) var free: [Node] = []
   private(set) var boxes: [Box] = []
   private(set) var arrows: [Arrow] = []
 
   /// `prefix`: before every name, so that several clusters share one drawing.
-  init(_ model: PictureModel, verdict: String, prefix: String) {
+  init(_ model: PictureModel, prefix: String) {
     name = model.name
-    self.verdict = verdict
+    summary = ([model.summary.headline] + model.summary.lines.map { "\($0.label): \($0.text)" })
+      .flatMap { Terminal.wrapped($0, Self.widest) }
     let clients = "\(prefix)clients"
-    let address = model.address.map { ["by \($0)"] } ?? []
+    let address = model.address.map { ["via \($0)"] } ?? []
     free.append(Node(name: clients, text: ["clients and kubelets"] + address, shape: .clients))
     let doors = model.machines.indices.filter { model.machines[$0].tiers == [.balancer] }
     free += doors.map { index in
@@ -74,7 +74,7 @@ struct DiagramOutline {
       guard !machines.isEmpty else { return nil }
       return Box(
         name: "\(prefix)domain\(number + 1)",
-        place: band.title(model.level) ?? "\(model.level) not known", isFatal: band.isFatal,
+        place: band.title(model.level) ?? "\(model.level) unknown", isFatal: band.isFatal,
         nodes: machines.map { Self.node($0, model, prefix) })
     }
     connect(model, clients, prefix)
@@ -90,7 +90,7 @@ struct DiagramOutline {
     var parts = machine.balancers.isEmpty ? [] : [model.kinds(of: machine)]
     if machine.tiers.contains(.server) { parts.append("API server") }
     parts += members.map { member in
-      member.remark ?? (member.title == "voter" ? "etcd voter" : "etcd voter \(member.title)")
+      member.remark ?? (member.title == "etcd" ? "etcd member" : "etcd member \(member.title)")
     }
     parts += machine.others.map { "member of \($0)" }
     let isLearner = members.contains { $0.remark != nil }

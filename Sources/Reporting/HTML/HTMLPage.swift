@@ -34,8 +34,9 @@ enum HTMLPage {
       case .open: "M16 17q0-7 6.5-7t6.5 6q0 4-6.5 8v3M22.5 33.5v.1"
       case .sound: "M12 23l7 7 13-16"
       }
+    let label = standing == .fatal ? "failing" : standing == .open ? "unknown" : "healthy"
     return "<svg class=\"state\" viewBox=\"0 0 44 44\" role=\"img\" "
-      + "aria-label=\"\(standing.rawValue)\"><path d=\"\(path)\"/></svg>"
+      + "aria-label=\"\(label)\"><path d=\"\(path)\"/></svg>"
   }
 
   /// Text in which names such as `master-1`, and `2-2-1`, never break; longer ones do behind a point.
@@ -66,9 +67,10 @@ enum HTMLPage {
     .about{margin:0;font-size:14px;line-height:20px;color:var(--soft)}.about b{color:var(--ink)}
     h1,.headline{margin:0;font-size:28px;line-height:32px;letter-spacing:-.01em;text-wrap:balance}
     .bad{color:var(--fatal)}.why{margin:16px 0 0;font-size:17px}
-    .change{margin:16px 0 0;padding:12px 16px;border-left:4px solid var(--up);
-      background:var(--band)}
-    .change b{display:block}
+    .required{margin-top:20px}
+    .summary{display:grid;grid-template-columns:max-content minmax(0,1fr);gap:6px 16px;
+      margin:16px 0 0;padding:12px 16px;border-left:4px solid var(--up);background:var(--band)}
+    .summary dt{font-weight:700}.summary dd{margin:0}
     figure{margin:28px 0 0}figure svg{display:block;width:100%;height:auto}
     .narrow{display:none!important}.made{margin:12px 0 0;font-size:14px;color:var(--soft)}
     h2,.part{margin:40px 0 8px;font-size:20px;line-height:26px}
@@ -93,8 +95,8 @@ enum HTMLPage {
     .finding.error{border-color:var(--fatal)}.finding.warning{border-color:var(--warn)}
     .finding h3{margin:0;font-size:16px;line-height:22px}.finding p{margin:4px 0 0}
     .warning .tag{color:var(--warn)}.error .tag{color:var(--fatal)}
-    pre{margin:8px 0;padding:10px 12px;background:var(--band);overflow-x:auto;
-      overflow-wrap:normal;font:13px/19px ui-monospace,Menlo,Consolas,"Liberation Mono",monospace}
+    pre{margin:8px 0;padding:10px 12px;background:var(--band);white-space:pre-wrap;
+      font:13px/19px ui-monospace,Menlo,Consolas,"Liberation Mono",monospace}
     footer{margin-top:48px;padding-top:12px;border-top:1px solid var(--line);font-size:13px;
       color:var(--soft)}footer p{margin:4px 0 0}
     @media screen and (max-width:700px){main{padding:20px 12px 32px}
@@ -106,9 +108,8 @@ enum HTMLPage {
     @page{margin:14mm}
     @media print{body{font-size:10.5pt}main{max-width:none;padding:0}
       .wide{display:block!important}.narrow{display:none!important}h2,h3,.part{break-after:avoid}
-      tr,figure,.finding,.change{break-inside:avoid}article{break-before:page;border:0;padding:0}
-      pre{white-space:pre-wrap}
-      .state,.change,pre,svg{print-color-adjust:exact;-webkit-print-color-adjust:exact}}
+      tr,figure,.finding,.summary{break-inside:avoid}article{break-before:page;border:0;padding:0}
+      .state,.summary,pre,svg{print-color-adjust:exact;-webkit-print-color-adjust:exact}}
     """
 
   private static func variables(_ palette: Palette) -> String {

@@ -60,9 +60,19 @@ extension PictureModel.Band {
   }
 
   /// The height of the head of a domain on a narrow picture.
-  func bannerHeight(_ frame: PictureFrame) -> Double {
+  func bannerHeight(_ frame: PictureFrame, _ level: String) -> Double {
     let rest = Double(max(0, explanation(frame).count - 1)) * 16
     return (name != nil || answer == nil ? 54 : 74) + rest
+      + TextMeasure.answer.overflow(of: heading(frame, level))
+  }
+
+  /// The width of the result and its mark at the right of a banner.
+  private var resultWidth: Double { TextMeasure.bold.width(answer?.title ?? "") + 26 }
+
+  /// Returns the domain's name in lines for a narrow picture.
+  private func heading(_ frame: PictureFrame, _ level: String) -> [String] {
+    let room = frame.right - frame.left - (name == nil ? 44 : 36 + resultWidth)
+    return TextMeasure.answer.wrapped(title(level) ?? "\(level) unknown", room)
   }
 
   /// Why, or what is not known, in lines for a narrow picture.
@@ -74,26 +84,23 @@ extension PictureModel.Band {
   func drawBanner(
     _ canvas: inout PictureCanvas, _ frame: PictureFrame, _ level: String, _ top: Double
   ) {
-    let (left, right, height) = (frame.left, frame.right, bannerHeight(frame))
+    let (left, right, height) = (frame.left, frame.right, bannerHeight(frame, level))
     let ink = isFatal ? "hp-onbad" : "hp-ink"
     var y = top
-    if let name = title(level) {
+    if name != nil {
       canvas.path(
         isFatal ? "hp-bad" : "hp-tab", .init("M", left, y + height), .init("V", y + 6),
         .init("q", 0, -6, 6, -6), .init("H", right - 6), .init("q", 6, 0, 6, 6),
         .init("V", y + height), .init("z"))
-      let said = TextMeasure.bold.width(answer?.title ?? "") + 26
-      canvas.text(
-        left + 12, y + 20, TextMeasure.answer.fitted(name, right - left - 36 - said),
-        .answer, ink)
       if let answer {
         canvas.text(right - 12, y + 20, answer.title, .bold, ink, isAtEnd: true)
-        canvas.mark(right + 1 - said, y + 15, mark.sign, isFatal ? "hp-onmark" : mark.style)
+        canvas.mark(right + 1 - resultWidth, y + 15, mark.sign, isFatal ? "hp-onmark" : mark.style)
       }
+      y += canvas.lines(left + 12, y + 20, heading(frame, level), .answer, ink)
     } else {
       canvas.box(left + 2, y + 2, right - left - 4, height - 2, "hp-paper")
       canvas.mark(left + 18, y + 15, .question, "hp-mark", size: 6)
-      canvas.text(left + 32, y + 20, "\(Wording.plural(level)) not known", .answer, "hp-ink")
+      y += canvas.lines(left + 32, y + 20, heading(frame, level), .answer, "hp-ink")
       if let answer {
         canvas.mark(left + 18, y + 35, mark.sign, mark.style)
         let words =

@@ -33,6 +33,17 @@ struct PictureCanvas {
         + "\(XMLText.escaped(shown))</text>")
   }
 
+  /// Writes lines of text below one another, and returns the height they need beyond the first.
+  @discardableResult
+  mutating func lines(
+    _ x: Double, _ y: Double, _ lines: [String], _ measure: TextMeasure, _ fill: String
+  ) -> Double {
+    for (index, line) in lines.enumerated() {
+      text(x, y + Double(index) * measure.leading, line, measure, fill)
+    }
+    return measure.overflow(of: lines)
+  }
+
   mutating func box(
     _ x: Double, _ y: Double, _ width: Double, _ height: Double, _ style: String, radius: Double = 0
   ) {

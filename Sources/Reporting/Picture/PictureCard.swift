@@ -6,19 +6,40 @@ struct PictureCard {
 
   private var machine: PictureMachines.Machine { model.machines[index] }
 
-  func draw(_ canvas: inout PictureCanvas, _ top: Double) {
+  /// The height that the card needs for its longest label.
+  var leastHeight: Double {
+    34 + (cells.map { $0.measure.overflow(of: $0.lines) }.max() ?? 0)
+  }
+
+  /// The label of one column of the card.
+  private struct Cell {
+    let column: Int
+    let lines: [String]
+    let measure: TextMeasure
+    /// Secondary text, shown if it fits beside the label.
+    let note: String
+    /// The style of the square that marks an etcd member.
+    let square: String?
+  }
+
+  private var cells: [Cell] {
+    guard let span = model.columns(of: index) else { return [] }
+    return span.filter { machine.tiers.contains(model.tiers[$0]) }.map { column in
+      let hasMark = model.fatal.contains(index) && column == span.upperBound
+      return cell(column, isFirst: column == span.lowerBound, frame.cardWidth - (hasMark ? 38 : 16))
+    }
+  }
+
+  func draw(_ canvas: inout PictureCanvas, _ top: Double, height: Double) {
     guard let span = model.columns(of: index) else { return }
-    let (x, middle) = (frame.columns[span.lowerBound], top + PictureFrame.cardHeight / 2)
+    let (x, middle) = (frame.columns[span.lowerBound], top + height / 2)
     let width = frame.columns[span.upperBound] + frame.cardWidth - x
     let isFatal = model.fatal.contains(index)
     canvas.open([machine.name, machine.address].compactMap(\.self).joined(separator: ", "))
-    canvas.box(x, top, width, PictureFrame.cardHeight, isFatal ? "hp-dead" : "hp-card", radius: 4)
-    for column in span where machine.tiers.contains(model.tiers[column]) {
-      let isFirst = column == span.lowerBound
-      let room = frame.cardWidth - 20 - (isFatal && column == span.upperBound ? 18 : 0)
-      drawCell(
-        &canvas, model.tiers[column], isFirst, frame.columns[column] + 10, middle, room)
-      if !isFirst { drawWay(&canvas, column, middle) }
+    canvas.box(x, top, width, height, isFatal ? "hp-dead" : "hp-card", radius: 4)
+    for cell in cells {
+      draw(cell, &canvas, middle)
+      if cell.column != span.lowerBound { drawWay(&canvas, cell.column, middle) }
     }
     if isFatal {
       canvas.box(x + width - 24, middle - 9, 18, 18, "hp-bad", radius: 3)
@@ -39,29 +60,36 @@ struct PictureCard {
     }
   }
 
-  /// The machine's name where it begins, else what runs on it.
-  private func drawCell(
-    _ canvas: inout PictureCanvas, _ tier: PictureModel.Tier, _ isFirst: Bool, _ x: Double,
-    _ middle: Double, _ room: Double
-  ) {
-    var (word, note, x, room) = ("API server", "", x, room)
-    switch tier {
+  /// Returns the machine's name for its first column, and the component that runs there for the others.
+  private func cell(_ column: Int, isFirst: Bool, _ room: Double) -> Cell {
+    var (word, note, room) = ("API server", "", room)
+    var square: String?
+    switch model.tiers[column] {
     case .balancer: note = model.kinds(of: machine)
     case .server: break
     case .member:
       let member = machine.members.first.map { model.members[$0] }
-      (word, note) = (member?.title ?? "voter", machine.others.joined(separator: ", "))
+      (word, note) = (member?.title ?? "etcd", machine.others.joined(separator: ", "))
       if let remark = member?.remark { (word, note) = (remark, isFirst ? remark : "") }
-      canvas.box(x, middle - 6, 12, 12, member?.style ?? "hp-up", radius: 2)
-      (x, room) = (x + 19, room - 19)
+      square = member?.style ?? "hp-up"
+      room -= 19
     }
     let measure = isFirst ? TextMeasure.bold : .plain
-    let shown =
-      isFirst ? model.shortened(machine.name, measure, room) : measure.fitted(word, room)
-    canvas.text(x, middle + 4.5, shown, measure, "hp-ink")
-    let next = measure.width(shown) + 6
-    if next + TextMeasure.small.width(note) <= room {
-      canvas.text(x + next, middle + 4.5, note, .small, "hp-soft")
+    let lines = measure.wrapped(isFirst ? model.shortName(machine.name) : word, room)
+    let fits = measure.width(lines.last ?? "") + 6 + TextMeasure.small.width(note) <= room
+    return Cell(
+      column: column, lines: lines, measure: measure, note: fits ? note : "", square: square)
+  }
+
+  private func draw(_ cell: Cell, _ canvas: inout PictureCanvas, _ middle: Double) {
+    var x = frame.columns[cell.column] + 10
+    if let square = cell.square {
+      canvas.box(x, middle - 6, 12, 12, square, radius: 2)
+      x += 19
     }
+    let half = cell.measure.overflow(of: cell.lines) / 2
+    canvas.lines(x, middle + 4.5 - half, cell.lines, cell.measure, "hp-ink")
+    let next = x + cell.measure.width(cell.lines.last ?? "") + 6
+    canvas.text(next, middle + 4.5 + half, cell.note, .small, "hp-soft")
   }
 }

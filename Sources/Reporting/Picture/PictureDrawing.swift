@@ -20,9 +20,10 @@ struct PictureDrawing {
   /// `hasTitle`: the verdict stands above; a page says it itself.
   init(_ model: PictureModel, width: Double, margin: Double? = nil, hasTitle: Bool = true) {
     self.model = model
-    let hasRacks = model.innerLevel != nil
+    let racks = model.machines.indices.compactMap(model.rack).map(TextMeasure.bold.width)
     frame = PictureFrame(
-      width: width, margin: margin, columns: model.tiers.count, hasRacks: hasRacks)
+      width: width, margin: margin, columns: model.tiers.count,
+      rackLabel: model.innerLevel.map { max(TextMeasure.small.width($0), racks.max() ?? 0) })
     y = frame.margin
     if hasTitle { drawTitle() }
     // Of members alone it is not known who reaches them.
@@ -43,36 +44,31 @@ struct PictureDrawing {
   private mutating func drawTitle() {
     let (left, right) = (frame.left, frame.right)
     let (tone, mark, ink): (String, PictureCanvas.Mark, String) =
-      switch model.standing {
+      switch model.summary.standing {
       case .fatal: ("hp-bad", .cross, "hp-onmark")
       case .open: ("hp-soft", .question, "hp-papermark")
       case .sound: ("hp-up", .tick, "hp-papermark")
       }
     bands.box(left, y, 34, 34, tone, radius: 6)
     bands.mark(left + 17, y + 17, mark, ink, size: 7)
-    let name = TextMeasure.bold.fitted(model.name, right - left - 46)
-    bands.text(left + 46, y + 12, name, .bold, "hp-ink")
-    let next = left + 52 + TextMeasure.bold.width(name)
+    let (x, room) = (left + 46, right - left - 46)
+    let name = TextMeasure.bold.wrapped(model.name, room)
+    y += bands.lines(x, y + 12, name, .bold, "hp-ink")
+    let next = x + 6 + TextMeasure.bold.width(name.last ?? "")
     if next + TextMeasure.plain.width(model.about) < right {
       bands.text(next, y + 12, model.about, .plain, "hp-soft")
     }
     let measure = frame.isWide ? TextMeasure.large : .answer
     y += frame.isWide ? 35 : 31
-    var x = left + 46
-    for part in model.headline.parts {
-      var run = ""
-      for word in part.text.split(separator: " ") {
-        let longer = run.isEmpty ? String(word) : "\(run) \(word)"
-        if x + measure.width(longer) > right, !(run.isEmpty && x == left + 46) {
-          bands.text(x, y, run, measure, part.isFatal ? "hp-bad" : "hp-ink")
-          (x, run) = (left + 46, measure.fitted(String(word), right - left - 46))
-          y += measure.size + 5
-        } else {
-          run = longer
-        }
-      }
-      bands.text(x, y, run, measure, part.isFatal ? "hp-bad" : "hp-ink")
-      x += measure.width(run + " ")
+    y += bands.lines(
+      x, y, measure.wrapped(model.summary.headline.sentence, room), measure,
+      model.summary.standing == .fatal ? "hp-bad" : "hp-ink")
+    let indent = (model.summary.lines.map { TextMeasure.bold.width($0.label) }.max() ?? 0) + 12
+    for line in model.summary.lines {
+      y += 21
+      bands.text(x, y, line.label, .bold, "hp-soft")
+      let text = TextMeasure.plain.wrapped(line.text, room - indent)
+      y += bands.lines(x + indent, y, text, .plain, "hp-ink")
     }
     y += frame.isWide ? 28 : 20
   }
@@ -88,12 +84,15 @@ struct PictureDrawing {
     let isLabelled = frame.isWide || model.address == nil
     let own = isLabelled ? TextMeasure.plain.width(label) + 14 : 0
     let room = frame.right - frame.left - own - 28
-    let address = TextMeasure.bold.fitted(model.address ?? "", room)
-    let width = own + (address.isEmpty ? 14 : TextMeasure.bold.width(address) + 24)
-    bands.box(x, y, width, 28, "hp-card", radius: 14)
+    let address = TextMeasure.bold.wrapped(model.address ?? "", room)
+    // The box must reach the rail that starts below it.
+    let rail = (frame.columns.first ?? 0) - frame.gap / 2 - frame.left
+    let text = own + (address.map(TextMeasure.bold.width).max().map { $0 + 24 } ?? 14)
+    let width = max(text, rail + 16)
+    bands.box(x, y, width, 28 + TextMeasure.bold.overflow(of: address), "hp-card", radius: 14)
     if isLabelled { bands.text(x + 14, y + 18.5, label, .plain, "hp-soft") }
     x += own
-    bands.text(x + 12, y + 18.5, address, .bold, "hp-ink")
+    y += bands.lines(x + 12, y + 18.5, address, .bold, "hp-ink")
     // A way that starts at its end needs the room behind it.
     let end = frame.left + width
     let start = (isPastBalancers ? max(end, frame.columns[1]) : end) + 14
@@ -122,12 +121,13 @@ struct PictureDrawing {
       let isDown = model.bands.contains { $0.answer?.isDown == true }
       let title =
         isDown
-        ? "As described"
+        ? "As configured"
         : isKnown ? "If the \(model.level) is lost" : "If any 1 machine is lost"
-      bands.text(
-        frame.answerX, y + 10, TextMeasure.bold.fitted(title, frame.answer - 6), .bold, "hp-ink")
+      let shown = TextMeasure.bold.first(of: [title, "If lost"], frame.answer - 6)
+      bands.text(frame.answerX, y + 10, shown, .bold, "hp-ink")
       if model.bands.contains(where: { $0.answer?.count != nil }) {
-        bands.text(frame.answerX, y + 26, "squares: what is left, bar: needed", .small, "hp-soft")
+        bands.text(
+          frame.answerX, y + 26, "filled squares: still up; bar: minimum", .small, "hp-soft")
       }
     }
     y += 38
@@ -138,19 +138,23 @@ struct PictureDrawing {
   private mutating func draw(_ band: PictureModel.Band) {
     let racks = racks(of: band)
     let rows = racks.reduce(0) { $0 + $1.rows }
-    let body = Double(rows) * PictureFrame.rowHeight - 8
+    let cardHeight = cardHeight(in: band, racks)
+    let rowHeight = cardHeight + PictureFrame.rowGap
+    let body = Double(rows) * rowHeight - PictureFrame.rowGap
     var scratch = PictureCanvas()
     let said = frame.isWide ? band.draw(&scratch, 0, 0, frame.answer - 18) : 0
-    let strip = frame.isWide ? 0 : band.bannerHeight(frame)
+    let strip = frame.isWide ? 0 : band.bannerHeight(frame, model.level)
+    let tab = PictureTab(band, model, frame)
     let height =
-      frame.isWide ? max(body, said) + 2 * frame.padding : strip + 10 + body + frame.padding
+      frame.isWide
+      ? max(body, said, tab.height) + 2 * frame.padding : strip + 10 + body + frame.padding
     let style = band.isFatal ? "hp-fatal" : band.name == nil ? "hp-open" : "hp-band"
     bands.box(frame.left, y, frame.right - frame.left, height, style, radius: 6)
     // What is not known stands at the top, as it has no end.
     let isCentred = frame.isWide && band.name != nil
     var top = frame.isWide ? y + frame.padding : y + strip + 10
     if frame.isWide {
-      drawTab(band, height)
+      tab.draw(&bands, y, height)
       if isCentred { top = y + (height - body) / 2 }
       _ = band.draw(
         &bands, frame.answerX, isCentred ? y + (height - said) / 2 : top, frame.answer - 18)
@@ -158,18 +162,30 @@ struct PictureDrawing {
       band.drawBanner(&cards, frame, model.level, y)
     }
     for rack in racks {
-      let size = Double(rack.rows) * PictureFrame.rowHeight
+      let size = Double(rack.rows) * rowHeight
       if frame.rack > 0, let name = rack.name { drawRack(name, top - 3, size - 2) }
       for (machine, row) in rack.places.sorted(by: { $0.key < $1.key }) {
-        let place = top + Double(row) * PictureFrame.rowHeight
-        PictureCard(model: model, frame: frame, index: machine).draw(&cards, place)
+        let place = top + Double(row) * rowHeight
+        PictureCard(model: model, frame: frame, index: machine)
+          .draw(&cards, place, height: cardHeight)
         for tier in model.machines[machine].tiers {
-          places[tier, default: []].append((machine, place + PictureFrame.cardHeight / 2))
+          places[tier, default: []].append((machine, place + cardHeight / 2))
         }
       }
       top += size
     }
     y += height + 8
+  }
+
+  /// Returns the height of every card in a domain: enough for each machine's and each rack's label.
+  private func cardHeight(in band: PictureModel.Band, _ racks: [Rack]) -> Double {
+    let cards = band.machines.map { PictureCard(model: model, frame: frame, index: $0).leastHeight }
+    let labels = racks.compactMap(\.name).filter { _ in frame.rack > 0 }.map { name -> Double in
+      let label = rackLabel(name)
+      return 34 + TextMeasure.small.overflow(of: label.level)
+        + TextMeasure.bold.overflow(of: label.name)
+    }
+    return (cards + labels).max() ?? 34
   }
 
   private struct Rack {
@@ -180,61 +196,31 @@ struct PictureDrawing {
 
   /// The domains inside one, by name; what has none stands last.
   private func racks(of band: PictureModel.Band) -> [Rack] {
-    func name(_ machine: Int) -> String? {
-      guard let level = model.innerLevel else { return nil }
-      return model.machines[machine].places.first { $0.level == level }?
-        .names.joined(separator: " + ")
-    }
-    let names = Set(band.machines.compactMap(name)).sorted { $0.precedes($1) }
+    let names = Set(band.machines.compactMap(model.rack)).sorted { $0.precedes($1) }
     return (names.map(Optional.some) + [nil]).map { rack in
       Rack(
         name: rack,
         places: PictureFrame.packed(
-          band.machines.filter { name($0) == rack }.compactMap { machine in
+          band.machines.filter { model.rack(of: $0) == rack }.compactMap { machine in
             model.columns(of: machine).map { (machine, $0) }
           }))
     }
   }
 
-  private mutating func drawTab(_ band: PictureModel.Band, _ height: Double) {
-    let prefix = model.commonStart
-    let (x, room) = (frame.left, frame.tab - 20)
-    if band.name != nil {
-      let edge = band.isFatal ? 0 : 0.5
-      let bend = 6 - edge
-      bands.path(
-        band.isFatal ? "hp-bad" : "hp-tab", .init("M", x + frame.tab, y + edge),
-        .init("H", x + 6), .init("q", -bend, 0, -bend, 6), .init("V", y + height - 6),
-        .init("q", 0, bend, bend, bend), .init("H", x + frame.tab), .init("z"))
-    }
-    var (small, name) = (model.level, "?")
-    if band.isSpread {
-      (small, name) = ("several", Wording.plural(model.level))
-    } else if let full = band.name {
-      (small, name) = (prefix.isEmpty ? small : prefix, String(full.dropFirst(prefix.count)))
-    }
-    let measure =
-      [22, 15, 13, 12].map { TextMeasure(size: $0, isBold: true) }
-      .first { $0.width(name) <= room } ?? TextMeasure(size: 12, isBold: true)
-    let ink = band.isFatal ? "hp-onbad" : "hp-ink"
-    let top = y + frame.padding
-    bands.text(
-      x + 14, top + 11, TextMeasure.small.fitted(small, room), .small,
-      band.isFatal ? ink : "hp-soft")
-    bands.text(x + 14, top + 33, measure.fitted(name, room), measure, ink)
-    if band.isFatal { bands.text(x + 14, top + 51, "fatal", .bold, ink) }
+  private func rackLabel(_ name: String) -> (level: [String], name: [String]) {
+    let room = frame.rack - 18
+    return (
+      TextMeasure.small.wrapped(model.innerLevel ?? "", room), TextMeasure.bold.wrapped(name, room)
+    )
   }
 
   private mutating func drawRack(_ name: String, _ top: Double, _ height: Double) {
     let x = frame.left + frame.tab + 5
     let isFatal = model.fatalRacks.contains(name)
+    let label = rackLabel(name)
     bands.box(x, top, frame.rack - 6, height, isFatal ? "hp-bad" : "hp-tab", radius: 4)
-    let room = frame.rack - 18
-    bands.text(
-      x + 6, top + 14, TextMeasure.small.fitted(model.innerLevel ?? "", room), .small,
-      isFatal ? "hp-onbad" : "hp-soft")
-    bands.text(
-      x + 6, top + 29, TextMeasure.bold.fitted(name, room), .bold, isFatal ? "hp-onbad" : "hp-ink")
+    let more = bands.lines(x + 6, top + 14, label.level, .small, isFatal ? "hp-onbad" : "hp-soft")
+    bands.lines(x + 6, top + 29 + more, label.name, .bold, isFatal ? "hp-onbad" : "hp-ink")
   }
 
   // MARK: Ways

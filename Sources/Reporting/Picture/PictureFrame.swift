@@ -2,8 +2,8 @@
 struct PictureFrame {
   /// Below this width the answers stand above their domains, not beside them.
   private static let leastWide = 600.0
-  static let cardHeight = 34.0
-  static let rowHeight = 42.0
+  /// The space between two cards in a column.
+  static let rowGap = 8.0
 
   let width: Double
   let margin: Double
@@ -26,14 +26,15 @@ struct PictureFrame {
   var right: Double { width - margin }
   var answerX: Double { right - answer + 6 }
 
-  init(width: Double, margin: Double?, columns count: Int, hasRacks: Bool) {
+  /// `rackLabel` is the width of the longest label of an inner domain, or `nil` if there are none.
+  init(width: Double, margin: Double?, columns count: Int, rackLabel: Double?) {
     self.width = width
     isWide = width >= Self.leastWide
     self.margin = margin ?? (isWide ? 24 : 12)
     padding = isWide ? 14 : 12
     gap = isWide ? 28 : 20
     tab = isWide ? 92 : 0
-    rack = isWide && hasRacks ? 54 : 0
+    rack = isWide ? rackLabel.map { min(max($0.rounded(.up) + 18, 54), 78) } ?? 0 : 0
     answer = isWide ? 226 : 0
     let room = width - 2 * self.margin - tab - rack - answer - (isWide ? 16 : 10)
     let each = (room - Double(count) * gap) / Double(max(1, count))

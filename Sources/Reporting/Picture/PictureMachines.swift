@@ -131,13 +131,14 @@ struct PictureWay {
       if reached.isEmpty {
         [""]
       } else if isLocal {
-        ["\(each)to its own \(own)", "own \(own) \(each)".trimmedEnd, "own"]
+        ["\(each)to its local \(own)", "local \(own) only", "local only"]
       } else if ways.values.allSatisfy(wanted.isSubset) {
-        wanted.count == 1 ? ["to the only one"] : ["\(each)to \(all)", "\(each)to all"]
+        wanted.count == 1
+          ? ["to the only \(own)", "to \(own)"] : ["\(each)to \(all)", "\(each)to all"]
       } else if isUniform {
         ["none to \(Wording.listed(missed.sorted().map(named)))", "not to all"]
       } else {
-        ["not all to all"]
+        ["some routes missing", "not to all"]
       }
   }
 }

@@ -47,18 +47,17 @@ struct PictureModel {
 
     init(_ member: ClusterModel.Member, of cluster: Cluster) {
       let machine = member.node.map { cluster.nodes[$0].name } ?? member.name
-      title = member.name == machine ? "voter" : member.name
+      title = member.name == machine ? "etcd" : member.name
       remark =
         member.isLearner
-        ? "learner" : member.isGone ? "gone" : member.isStarted ? nil : "never started"
+        ? "learner" : member.isGone ? "down" : member.isStarted ? nil : "never started"
       style = member.isLearner ? "hp-learn" : member.isThere ? "hp-up" : "hp-gone"
     }
   }
 
   let name: String
   let about: String
-  let headline: Headline
-  let standing: Standing
+  let summary: Summary
   let machines: [PictureMachines.Machine]
   let members: [Member]
   private let balancers: [LoadBalancer]
@@ -92,8 +91,7 @@ struct PictureModel {
     let machines = PictureMachines(cluster)
     name = cluster.name
     about = "control plane" + (cluster.kubernetesVersion.map { ", Kubernetes \($0.value)" } ?? "")
-    standing = described.standing
-    headline = Headline(described.verdict, standing)
+    summary = described.summaryWithoutFix
     self.machines = machines.all
     members = cluster.etcd.members.map { Member($0, of: cluster) }
     balancers = cluster.balancers
@@ -134,23 +132,12 @@ struct PictureModel {
     return Set(kinds.map(\.rawValue)).sorted { $0.precedes($1) }.joined(separator: ", ")
   }
 
-  /// A machine's name as it fits: without the domain that all hosts share, then without what all
-  /// names begin with, then cut.
-  func shortened(_ name: String, _ measure: TextMeasure, _ room: Double) -> String {
-    var short = String(name.dropLast(tail.count))
-    if measure.width(short) <= room { return short }
-    var start = ""
-    for part in short.split(separator: "-", omittingEmptySubsequences: false).dropLast() {
-      start += "\(part)-"
-      guard machines.count > 1, machines.allSatisfy({ $0.name.hasPrefix(start) }) else { break }
-      let rest = "…\(name.dropLast(tail.count).dropFirst(start.count))"
-      short = rest
-      if measure.width(rest) <= room { break }
-    }
-    guard short.hasPrefix("…") else { return measure.fitted(short, room) }
-    // Names that begin alike are told apart by their ends.
-    while measure.width(short) > room, short.count > 2 { short = "…" + short.dropFirst(2) }
-    return short
+  /// Returns a machine's name without the DNS domain that all machines share.
+  func shortName(_ name: String) -> String { String(name.dropLast(tail.count)) }
+
+  /// Returns the name of a machine's domain at `innerLevel`, if it has one.
+  func rack(of machine: Int) -> String? {
+    machines[machine].places.first { $0.level == innerLevel }?.names.joined(separator: " + ")
   }
 
   /// A domain that all hosts share.
@@ -199,7 +186,7 @@ struct PictureModel {
         all: "all API servers",
         named: { machines.all[$0].name }),
       .member: PictureWay(
-        stores, wanted: Set(voters.values), own: "etcd", all: "all of etcd",
+        stores, wanted: Set(voters.values), own: "etcd", all: "all etcd members",
         named: member),
     ]
   }
@@ -212,9 +199,13 @@ struct PictureModel {
     let etcd = cluster.etcd
     let learners = etcd.members.count - etcd.voters.count
     let more = learners > 0 ? "; \(Wording.counted(learners, "learner"))" : ""
-    let seen = cluster.isControlPlaneComplete ? "" : " seen"
+    let seen = cluster.isControlPlaneComplete ? "" : " found"
+    let voters = Wording.counted(etcd.voters.count, learners > 0 ? "voting member" : "etcd member")
     return [
-      .balancer: ([Wording.counted(balancers, "balancer")], ways[.server]?.rule ?? []),
+      .balancer: (
+        [Wording.counted(balancers, "load balancer"), Wording.counted(balancers, "LB")],
+        ways[.server]?.rule ?? []
+      ),
       .server: (
         [
           "\(Wording.counted(servers, "API server"))\(seen)",
@@ -224,29 +215,29 @@ struct PictureModel {
       ),
       .member: etcd.isComplete
         ? (
-          ["\(Wording.counted(etcd.voters.count, "etcd voter"))", "\(etcd.voters.count) voters"],
+          [voters, "\(etcd.voters.count) etcd"],
           ["quorum \(etcd.quorum)\(more)", "quorum \(etcd.quorum)"]
         )
         : (
-          ["\(Wording.counted(max(1, etcd.members.count), "etcd member")) seen", "etcd"],
-          ["how many there are is not stated", "number not stated"]
+          ["\(Wording.counted(max(1, etcd.members.count), "etcd member")) found", "etcd"],
+          ["member count unknown", "count unknown"]
         ),
     ]
   }
 
   /// What the address is, where that is not said by its way.
   private static func note(on cluster: Cluster, _ machines: PictureMachines) -> String {
-    if let node = cluster.endpointNode { return "the address of \(cluster.nodes[node].name) alone" }
+    if let node = cluster.endpointNode { return "points only to \(cluster.nodes[node].name)" }
     let holders = cluster.balancers.filter { $0.vip != nil && $0.kind.isSelfRun }.map(\.name)
     if holders.count > 1, holders.count < 4 {
-      return "virtual address, held by \(Wording.listed(holders, "or"))"
+      return "VIP held by \(Wording.listed(holders, "or"))"
     }
-    if !holders.isEmpty { return "virtual address, held by a balancer" }
+    if !holders.isEmpty { return "VIP held by a load balancer" }
     let shared = machines.front.filter { $0.kind != .nodeLocal }
     if let first = shared.first {
-      return "\(first.name), a \(first.kind.rawValue) balancer, taken to be up"
+      return "\(first.name) (\(first.kind.rawValue) load balancer), assumed to be up"
     }
-    return machines.front.isEmpty ? "" : "workers go by a balancer of their own"
+    return machines.front.isEmpty ? "" : "workers use a node-local load balancer"
   }
 
   /// What a rail cannot show: who does not reach whom, and what is listed in vain.
@@ -256,7 +247,7 @@ struct PictureModel {
     let lacks = [Tier.server, .member].compactMap { ways[$0] }.flatMap { way in
       way.lacks.map { sources, targets in
         "\(Wording.few(sources.map { machines.all[$0].name })) \(sources.count == 1 ? "does" : "do") not "
-          + "lead to \(Wording.few(targets.map(way.named)))."
+          + "connect to \(Wording.few(targets.map(way.named)))."
       }
     }
     let balancers = cluster.balancers.compactMap { balancer -> List? in
@@ -285,7 +276,7 @@ struct PictureModel {
     }
     return groups.map { names, _, stale in
       "\(Wording.few(names)) \(names.count == 1 ? "lists" : "list") \(Wording.few(stale)), which "
-        + "\(stale.count == 1 ? "is" : "are") no \(noun)."
+        + "\(stale.count == 1 ? "matches" : "match") no \(noun)."
     }
   }
 
@@ -319,7 +310,7 @@ struct PictureModel {
         place(machines[$0])?.names.joined(separator: " + ") == name
       }
       if let names = places[name], names.count > 1 {
-        let gap = "Lost only when \(Wording.listed(names)) are."
+        let gap = "Down only if \(Wording.listed(names)) are all lost."
         return Band(name: name, machines: own, gap: gap, isSpread: true)
       }
       let aftermath = assessment.aftermath(of: [Element(.domain(level ?? ""), name)])
@@ -333,7 +324,7 @@ struct PictureModel {
     if !loose.isEmpty {
       var band = Band(name: nil, machines: loose)
       if !bands.isEmpty {
-        band.gap = "These may share a \(level ?? "zone") with any other."
+        band.gap = "These machines may share a \(level ?? "zone") with any other."
       } else if works {
         let all = machines.map { assessment.aftermath(of: [$0.element]) }
         // What may stand in for a balancer that is lost is left out as in the verdict.
@@ -342,7 +333,7 @@ struct PictureModel {
         let worst = (isJudged ? known : all).min { Self.rank($0) < Self.rank($1) }
         band.answer = worst.map(answer)
         if machines.count > 1 {
-          band.gap = "Which machines share a zone, a rack or a hypervisor is not known."
+          band.gap = "Machines may share a zone, rack or hypervisor."
         }
       }
       bands.append(band)
@@ -351,7 +342,7 @@ struct PictureModel {
       let aftermath = assessment.aftermath(of: [])
       let isDown = aftermath.status == .down
       bands[0].answer = Answer(
-        works: isDown ? false : nil, title: isDown ? "Down" : "Not known", count: nil,
+        works: isDown ? false : nil, title: isDown ? "Down" : "Unknown", count: nil,
         why: aftermath.why, isDown: isDown)
       bands[0].gap = ""
     }
@@ -367,11 +358,11 @@ struct PictureModel {
     let why = Wording.left(aftermath)
     switch aftermath.status {
     case .works:
-      return Answer(works: true, title: "Keeps working", count: aftermath.count, why: why)
+      return Answer(works: true, title: "Stays up", count: aftermath.count, why: why)
     case .down:
-      return Answer(works: false, title: "Control plane stops", count: aftermath.count, why: why)
+      return Answer(works: false, title: "Control plane down", count: aftermath.count, why: why)
     case .unknown:
-      return Answer(works: nil, title: "Not known", count: nil, why: why)
+      return Answer(works: nil, title: "Unknown", count: nil, why: why)
     }
   }
 }

@@ -28,34 +28,50 @@ struct TextMeasure {
     }
   }
 
-  /// The text, cut in its middle where it is too long: both ends of a host's name tell.
-  func fitted(_ text: String, _ room: Double) -> String {
-    guard width(text) > room else { return text }
-    let letters = Array(text)
-    for kept in stride(from: letters.count - 1, to: 2, by: -1) {
-      let cut = letters.prefix((kept + 1) / 2) + "…" + letters.suffix(kept / 2)
-      if width(String(cut)) <= room { return String(cut) }
-    }
-    return String(letters.prefix(1)) + "…"
-  }
-
-  /// The first of several wordings that fits, the longest first; the last is cut if it must be.
+  /// Returns the first of several wordings that fits, or the last if none does.
   func first(of forms: [String], _ room: Double) -> String {
-    forms.first { width($0) <= room } ?? fitted(forms.last ?? "", room)
+    forms.first { width($0) <= room } ?? forms.last ?? ""
   }
 
-  /// Lines that break at words: as few as can be.
+  /// Breaks text into lines that fit. No character is dropped: a word that is too long for a line
+  /// continues on the next.
   func wrapped(_ text: String, _ room: Double) -> [String] {
     var lines: [String] = []
-    for word in text.split(separator: " ") {
+    for word in Visible.text(text).split(separator: " ") {
       if let last = lines.last, width("\(last) \(word)") <= room {
         lines[lines.count - 1] = "\(last) \(word)"
       } else {
-        lines.append(fitted(String(word), room))
+        lines += pieces(of: word, room)
       }
     }
     return lines
   }
+
+  /// Splits a word into pieces that fit, after a hyphen, dot or slash where possible.
+  private func pieces(of word: Substring, _ room: Double) -> [String] {
+    var pieces: [String] = []
+    var rest = word
+    while !rest.isEmpty {
+      var used = 0.0
+      var piece = rest.prefix { character in
+        used += width(String(character))
+        return used <= room + 0.001
+      }
+      if piece.isEmpty { piece = rest.prefix(1) }
+      if piece.endIndex < rest.endIndex, let stop = piece.lastIndex(where: { "-./".contains($0) }) {
+        piece = piece[...stop]
+      }
+      pieces.append(String(piece))
+      rest = rest[piece.endIndex...]
+    }
+    return pieces
+  }
+
+  /// The distance between the baselines of two lines.
+  var leading: Double { size + 3 }
+
+  /// Returns the height that lines need beyond the first.
+  func overflow(of lines: [String]) -> Double { Double(max(0, lines.count - 1)) * leading }
 
   /// Thousandths of the size, from the blank to `~`.
   private static let widths = [

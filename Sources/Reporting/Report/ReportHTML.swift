@@ -13,13 +13,13 @@ package enum ReportHTML {
       table, title: "control plane report",
       end: {
         // What is about files, or of no cluster.
-        CheckHTML.part("h2", "Findings in files", check.problems.problems, findings, check.files)
+        CheckHTML.part("h2", "Other findings", check.problems.problems, findings, check.files)
       },
       more: { assessment, heading in
         let own = findings.filter { $0.cluster == assessment.cluster.name }
         findings.removeAll { $0.cluster == assessment.cluster.name }
         let part = CheckHTML.part(heading, "Findings", [], own, check.files)
-        let none = "<\(heading) class=\"part\">Findings</\(heading)>\n<p>None.</p>"
+        let none = "<\(heading) class=\"part\">Findings</\(heading)>\n<p>No findings.</p>"
         let picture = DiagramSVG.markup(assessment, hasStyle: hasStyle)
         hasStyle = false
         return ("<figure>\n\(picture)</figure>", part.isEmpty ? none : part)

@@ -19,8 +19,9 @@ struct FactChanges {
   /// Whether something was known and is otherwise now; else there is only more to say.
   let isStale: Bool
 
-  /// The lines as `TableFacts` has them.
-  init(from old: [String], to new: [String]) {
+  /// Compares two lists of `TableFacts` lines. `showsAllTimings` is true for JSON reports; Markdown and
+  /// HTML tables record timings that they do not display.
+  init(from old: [String], to new: [String], showsAllTimings: Bool) {
     let (before, after) = (Self.figures(old), Self.figures(new))
     let known = Dictionary(before, uniquingKeysWith: { first, _ in first })
     let now = Dictionary(after, uniquingKeysWith: { first, _ in first })
@@ -29,8 +30,14 @@ struct FactChanges {
         (change: Change(subject: key.subject, text: $0), service: key.service)
       }
     }
+    let stated = Set(before.map(\.0.service))
     isStale = (before + after).contains { key, _ in
-      Self.isWrong(key.subject, of: key.service, known[key], now[key])
+      if key.service == nil, let timing = Timing(rawValue: key.subject) {
+        let isShown = showsAllTimings || ReviewFacts.shownTimings.contains(timing)
+        return isShown && !Self.range(known[key], contains: now[key])
+      }
+      // A table makes no claim about a service that was added in a later release.
+      return stated.contains(key.service) && Self.isWrong(key, known[key], now[key])
     }
     let order = found.map(\.change).uniqued
     let services = Dictionary(grouping: found, by: \.change)
@@ -68,6 +75,9 @@ struct FactChanges {
           }
       }
       if line.hasPrefix(missing) { return [(Key(subject: line, service: nil), "")] }
+      if line.hasPrefix(TableFacts.requirement), let status = words.last {
+        return [(Key(subject: words.dropLast().joined(separator: " "), service: nil), status)]
+      }
       if first == "etcd" {
         let pairs = stride(from: 2, to: words.count - 1, by: 2).map { index in
           (Key(subject: "etcd \(words[index])", service: nil), words[index + 1])
@@ -78,15 +88,23 @@ struct FactChanges {
     }
   }
 
-  /// Whether what a table said of a subject is wrong now: not where it said nothing of a time or a gap that is
-  /// looked at now, or that this is unknown, unless nothing is survived.
-  private static func isWrong(
-    _ subject: String, of service: Service?, _ old: String?, _ new: String?
-  ) -> Bool {
-    guard old != new, !subject.hasPrefix(missing) else { return false }
-    guard let old else { return service != nil || subject.hasPrefix("etcd") }
+  /// Returns whether an old statement is contradicted. Learning something that a table omitted or
+  /// called unknown contradicts nothing, unless it turns out to be an outage.
+  private static func isWrong(_ key: Key, _ old: String?, _ new: String?) -> Bool {
+    guard old != new, !key.subject.hasPrefix(missing) else { return false }
+    // A service omits the components that cannot stop it, and the list of requirements is complete.
+    guard let old else {
+      return key.service != nil || key.subject.hasPrefix(TableFacts.requirement)
+    }
     if old == "unknown" { return new == "down" || new?.hasPrefix("0 of ") == true }
     return new.map { old != "at most \($0)" } != false
+  }
+
+  /// Returns whether a stated range of seconds, such as `13.0 to 23.8`, covers the current one.
+  private static func range(_ old: String?, contains new: String?) -> Bool {
+    guard let old else { return true }
+    let bounds = [old, new ?? ""].flatMap { $0.split(separator: " to ").compactMap { Double($0) } }
+    return bounds.count == 4 && bounds[0] <= bounds[2] && bounds[3] <= bounds[1]
   }
 
   private static func plain(_ word: String) -> String { String(word.filter { $0 != "," }) }
@@ -95,10 +113,13 @@ struct FactChanges {
   private static func text(_ subject: String, _ old: String?, _ new: String?) -> String? {
     guard old != new else { return nil }
     if subject.hasPrefix(missing) {
-      return (new == nil ? "known now: " : "not known now: ") + subject.dropFirst(missing.count)
+      return (new == nil ? "now known: " : "now unknown: ") + subject.dropFirst(missing.count)
     }
     if subject.hasPrefix(stopping) { return (new == nil ? "no longer " : "now ") + subject }
-    if old == nil, Timing(rawValue: subject) != nil { return "known now: \(subject) \(new ?? "")" }
+    if old == nil, Timing(rawValue: subject) != nil { return "now known: \(subject) \(new ?? "")" }
+    if subject.hasPrefix(TableFacts.requirement) {
+      return "\(subject): \(old ?? "not listed") → \(new ?? "removed")"
+    }
     // What cannot stop a service has no figure.
     var (before, after) = (old ?? "any", new ?? "any")
     if let total = before.firstRange(of: " of "),

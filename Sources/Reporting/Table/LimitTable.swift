@@ -17,7 +17,9 @@ struct LimitTable {
     let cells: [Cell]
     let weakest: Cell
 
-    var title: String { services.map(\.spoken).joined(separator: ", ") }
+    var title: String {
+      services.map { $0 == .nodeHeartbeats ? "node heartbeats" : $0.spoken }.joined(separator: ", ")
+    }
   }
 
   /// Things of one kind: a class, or machines of one kind.
@@ -32,7 +34,7 @@ struct LimitTable {
   let rows: [String]
   let columns: [Column]
 
-  static let weakest = "least that stops it"
+  static let weakest = "smallest outage"
 
   private static let services: [Service] = [
     .apiWrite, .nodeHeartbeats, .scheduling, .reconciliation, .etcdQuorum, .controlPlane,
@@ -74,7 +76,7 @@ struct LimitTable {
     if groups.count > 1 { add(.etcdMember) }
     kinds += groups.filter { $0.kind == .master }.map {
       Kind(
-        title: Wording.counted($0.elements.count, "master"), failureClass: .node,
+        title: Wording.counted($0.elements.count, Wording.noun(of: .master)), failureClass: .node,
         elements: $0.elements)
     }
     for failureClass in [.loadBalancer] + assessment.cluster.levels.map(FailureClass.domain) {
@@ -102,9 +104,9 @@ struct LimitTable {
     _ figures: ToleranceRow.Figures?, isUpperBound: Bool, _ status: ServiceStatus
   ) -> Cell {
     guard let figures else {
-      return Cell(text: status == .down ? "down" : "not known", isFatal: status == .down)
+      return Cell(text: status == .down ? "down" : "unknown", isFatal: status == .down)
     }
-    guard figures.weakestCut != nil else { return Cell(text: isUpperBound ? "not known" : "any") }
+    guard figures.weakestCut != nil else { return Cell(text: isUpperBound ? "unknown" : "any") }
     if figures.guaranteed == 0 { return Cell(text: "none", isFatal: true) }
     return Cell(text: "\(isUpperBound ? "≤ " : "")\(figures.guaranteed)")
   }
@@ -112,8 +114,8 @@ struct LimitTable {
   /// The smallest of the weakest sets, those of domains last among equals.
   private static func weakest(_ cuts: [[Element]], _ status: ServiceStatus) -> Cell {
     switch status {
-    case .down: return Cell(text: "nothing has to fail", isFatal: true)
-    case .unknown(let reason): return Cell(text: "not known: \(reason)")
+    case .down: return Cell(text: "already down", isFatal: true)
+    case .unknown(let reason): return Cell(text: "unknown: \(reason)")
     case .works: break
     }
     guard let least = cuts.min(by: { $0.count < $1.count }) else { return Cell(text: "–") }

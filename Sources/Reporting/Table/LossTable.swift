@@ -1,5 +1,6 @@
 internal import ClusterModel
 internal import FaultTolerance
+internal import Syntax
 
 /// What works when something is lost, in words.
 struct LossTable {
@@ -9,10 +10,10 @@ struct LossTable {
 
     var title: String {
       switch self {
-      case .fatal: "One loss stops it"
+      case .fatal: "Single points of failure"
       case .survived: "Survived"
-      case .tooMuch: "Too much at once"
-      case .unknown: "Not known"
+      case .tooMuch: "Multiple failures not survived"
+      case .unknown: "Unknown"
       }
     }
   }
@@ -25,10 +26,10 @@ struct LossTable {
 
     var word: String {
       switch outcome {
-      case .works, .worksIfElsewhere: "works"
-      case .unknown: "not known"
-      case .mayFail: "may stop"
-      case .down: "stops"
+      case .works, .worksIfElsewhere: "up"
+      case .unknown: "unknown"
+      case .mayFail: "may fail"
+      case .down: "down"
       }
     }
   }
@@ -54,51 +55,47 @@ struct LossTable {
   let heads: [String]
   /// Without those that have no rows.
   let groups: [(group: Group, rows: [Row])]
-  /// The remarks that signs stand for, numbered as they are used.
+  /// The numbered footnotes in reading order, then a general note on outages.
   let footnotes: [String]
 
-  private enum Remark: CaseIterable { case leader, address, outage, unplaced }
+  private enum Remark { case leader, address, notReady, unplaced }
+
+  private static let signs = ["¹", "²", "³", "⁴"]
 
   init(_ assessment: Assessment) {
     let matrix = FailureMatrix(assessment).rows
-    var remarks = Set(
-      matrix.flatMap { row in
-        FailureMatrix.Column.allCases.compactMap { Self.remark($0, row) }
-      })
-    if matrix.contains(where: { $0.outcomes[FailureMatrix.Column.heartbeats.rawValue].isBad }) {
-      remarks.insert(.outage)
-    }
-    let signs = Dictionary(
-      uniqueKeysWithValues: zip(
-        Remark.allCases.filter(remarks.contains), ["¹", "²", "³", "⁴"]))
-    heads = ["API writes", "Scheduling", "Nodes Ready" + (signs[.outage] ?? "")]
-    let rows = matrix.map { row in
-      (
-        row.failure,
-        Row(
-          title: Self.title(row.failure), contents: Self.contents(row.failure),
-          remark: Self.remark(row, assessment),
-          answers: FailureMatrix.Column.allCases.map { column in
-            Answer(
-              outcome: row.outcomes[column.rawValue],
-              sign: Self.remark(column, row).flatMap { signs[$0] } ?? "")
-          })
-      )
-    }
-    groups = Group.allCases.compactMap { group in
-      let own = rows.filter { Self.group(of: $0.0, $0.1) == group }
+    let sorted = Group.allCases.compactMap { group -> (group: Group, rows: [FailureMatrix.Row])? in
+      let own = matrix.filter { Self.group(of: $0) == group }
       // Whole domains first: a review asks for them.
-      let sorted = own.filter { $0.0.isOfDomains } + own.filter { !$0.0.isOfDomains }
-      return own.isEmpty ? nil : (group, sorted.map(\.1))
+      let rows = own.filter(\.failure.isOfDomains) + own.filter { !$0.failure.isOfDomains }
+      return own.isEmpty ? nil : (group, rows)
     }
-    footnotes = Remark.allCases.compactMap { remark in
-      signs[remark].map { "\($0) \(Self.text(remark, assessment))" }
+    let columns = FailureMatrix.Column.allCases
+    let remarks = sorted.flatMap(\.rows).flatMap { row in
+      columns.compactMap { Self.remark($0, row) }
+    }.uniqued
+    let signs = Dictionary(uniqueKeysWithValues: zip(remarks, Self.signs))
+    heads = ["API writes", "Scheduling", "Node heartbeats"]
+    func row(_ row: FailureMatrix.Row) -> Row {
+      Row(
+        title: Self.title(row.failure), contents: Self.contents(row.failure),
+        remark: Self.remark(row, assessment),
+        answers: columns.map { column in
+          Answer(
+            outcome: row.outcomes[column.rawValue],
+            sign: Self.remark(column, row).flatMap { signs[$0] } ?? "")
+        })
     }
+    groups = sorted.map { ($0.group, $0.rows.map(row)) }
+    let hasOutage = matrix.contains { $0.controllers.isBad }
+    footnotes =
+      zip(Self.signs, remarks).map { "\($0) \(Self.text($1, assessment))" }
+      + (hasOutage ? [Self.outageNote(assessment)] : [])
   }
 
-  private static func group(of failure: FailureMatrix.Failure, _ row: Row) -> Group {
-    if row.answers.contains(where: \.outcome.isBad) { return failure.isSingle ? .fatal : .tooMuch }
-    return row.answers.contains { $0.outcome == .unknown } ? .unknown : .survived
+  private static func group(of row: FailureMatrix.Row) -> Group {
+    if row.outcomes.contains(where: \.isBad) { return row.failure.isSingle ? .fatal : .tooMuch }
+    return row.outcomes.contains(.unknown) ? .unknown : .survived
   }
 
   // MARK: Footnotes
@@ -114,26 +111,34 @@ struct LossTable {
       case .heartbeats: nil
       }
     case .worksIfElsewhere: .unplaced
-    case .unknown, .mayFail, .down: nil
+    // Marking a node NotReady takes a controller manager that can still write.
+    case .mayFail, .down: column == .heartbeats && row.controllers == .works ? .notReady : nil
+    case .unknown: nil
     }
   }
 
   private static func text(_ remark: Remark, _ assessment: Assessment) -> String {
     switch remark {
     case .leader: ReviewFacts.takeover(assessment)
-    case .address: "The virtual address moves to another balancer."
-    case .outage:
-      "Pods keep running, but nodes show NotReady, Services lose their endpoints and nothing is "
-        + "rescheduled. Quorum is counted over configured members: dead ones still count."
-    case .unplaced:
-      "Unless something that may stand there too (see Not known) is lost with it."
+    case .address: "The VIP moves to another load balancer."
+    case .notReady:
+      "Kubelets cannot reach the API, but the controller manager can. It marks the nodes NotReady "
+        + "and Services lose their endpoints, although the pods keep running."
+    case .unplaced: "Unless a machine whose location is unknown is in the same failure domain."
     }
+  }
+
+  private static func outageNote(_ assessment: Assessment) -> String {
+    "While scheduling is down, existing pods keep running but none are scheduled or replaced."
+      + (assessment.cluster.otherStore == nil
+        ? " Failed etcd members still count toward the quorum size." : "")
   }
 
   // MARK: Rows
 
   private static func contents(_ failure: FailureMatrix.Failure) -> String {
-    if case .each(_, let contents) = failure { Wording.counted(contents) } else { "" }
+    guard case .each(_, let contents) = failure, !contents.isEmpty else { return "" }
+    return "loses \(Wording.listed(contents.map { Wording.counted([$0]) }))"
   }
 
   /// Why it stops, or what may fail beside it.
@@ -152,7 +157,8 @@ struct LossTable {
       case .together(let failures): failures.count > 1 && !row.left.isEmpty
       }
     guard isSaid else { return "" }
-    return spare.isEmpty ? "nothing to spare" : "\(Wording.counted(spare)) to spare"
+    let more = spare.map { Wording.counted($0.count, "more \(Wording.noun(of: $0.kind))") }
+    return spare.isEmpty ? "no redundancy left" : "can then lose \(Wording.listed(more, "or"))"
   }
 
   private static func title(_ failure: FailureMatrix.Failure) -> String {
@@ -162,10 +168,11 @@ struct LossTable {
       let names = Wording.listed(elements.map(\.name), "or")
       if case .domain(let level)? = elements.first?.failureClass { return "\(level) \(names)" }
       return names
-    case .maintenance(let kind): return "1 \(Wording.noun(of: kind)) in maintenance + any other"
+    case .maintenance(let kind):
+      return "1 \(Wording.noun(of: kind)) while another is in maintenance"
     case .together(let failures):
       let counts = failures.map { Wording.counted($0.count, Wording.noun(of: $0.failureClass)) }
-      return "any \(counts.joined(separator: " + "))"
+      return "any \(counts.joined(separator: " plus "))"
     }
   }
 
@@ -180,6 +187,10 @@ struct LossTable {
     guard count == total else { return "any \(Wording.counted(count, noun))" }
     return "\(count == 2 ? "both" : "all \(count)") \(Wording.plural(noun))"
   }
+}
+
+extension FailureMatrix.Row {
+  fileprivate var controllers: MatrixOutcome { outcomes[FailureMatrix.Column.controllers.rawValue] }
 }
 
 extension FailureMatrix.Failure {

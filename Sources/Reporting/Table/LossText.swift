@@ -28,7 +28,7 @@ struct LossText {
     let titles = rows.map { width($0.title) }.max() ?? 0
     room = isWide ? longest : min(max(titles, Self.least), terminal.width - 2 - answers)
     isTight = !isWide && room < Self.tight
-    if isTight { room = 4 }
+    if isTight { room = 0 }
   }
 
   private func width(_ text: String) -> Int { DisplayWidth.of(terminal.shown(text)) }
@@ -38,7 +38,9 @@ struct LossText {
   }
 
   var lines: [String] {
-    var lines = ["  " + cells("LOST", table.heads.map { (terminal.shown($0), .strong) }, .strong)]
+    let heads = table.heads.map { (terminal.shown($0), Theme.Role?.some(.strong)) }
+    var lines = isTight ? ["  " + terminal.theme.paint("FAILURE", .strong)] : []
+    lines.append("  " + cells(isTight ? "" : "FAILURE", heads, .strong))
     for (group, rows) in table.groups {
       let rule = String(repeating: "-", count: max(0, room + answers - group.title.count - 1))
       lines.append("  \(group.title) \(terminal.theme.paint(rule, .faint))")

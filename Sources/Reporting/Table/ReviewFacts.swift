@@ -12,17 +12,16 @@ enum ReviewFacts {
     let cluster = assessment.cluster
     var facts = cluster.etcdClusters.map { (label: $0.title, text: etcd(cluster, $0)) }
     if let store = cluster.stated.otherDatastore {
-      facts = [("Datastore", "\(store.value), not etcd")]
+      facts = [("Datastore", "\(store.value) instead of etcd")]
     }
     facts.append(("API servers", apiServers(cluster)))
     facts += frontDoor(cluster)
     switch cluster.stated.kubeletPath?.value {
-    case .machine(let name): facts.append(("Kubelets", "by \(name) alone"))
+    case .machine(let name): facts.append(("Kubelets", "connect only to \(name)"))
     case .everyServer where cluster.endpointNode != nil:
-      facts.append(("Kubelets", "each knows every API server"))
+      facts.append(("Kubelets", "can connect to every API server"))
     default: break
     }
-    if let present = assessment.presentSentence { facts.append(("Now", present)) }
     if let version = cluster.kubernetesVersion { facts.append(("Kubernetes", version.value)) }
     if assessment.status(of: .apiWrite) == .works,
       let share = assessment.unavailability(of: .apiWrite)
@@ -31,8 +30,8 @@ enum ReviewFacts {
       facts.append(
         (
           "Availability",
-          "API writes down about \(minutes) minutes a year (your assumptions, independent failures"
-            + "\(sure(assessment)))"
+          "API writes down about \(minutes) minutes a year (based on your assumptions and "
+            + "independent failures\(sure(assessment)))"
         ))
     }
     return facts
@@ -41,7 +40,7 @@ enum ReviewFacts {
   /// What of the things that API writes need is assumed never to fail, in saying so often.
   private static func sure(_ assessment: Assessment) -> String {
     let nouns = assessment.classesTakenForSure(by: .apiWrite).map { Wording.noun(of: $0) }
-    return nouns.isEmpty ? "" : "; no failure of any \(Wording.listed(nouns, "or"))"
+    return nouns.isEmpty ? "" : "; assumes that no \(Wording.listed(nouns, "or")) fails"
   }
 
   /// Where one domain of the main level is not survived, what shows it; where each is, those after which
@@ -53,7 +52,7 @@ enum ReviewFacts {
     guard (2...FailureMatrix.mostDomains).contains(domains.count) else { return nil }
     if let first = domains.first(where: { assessment.afterFailing([$0])[.controlPlane] == .down }) {
       let down = assessment.outcomes(afterFailing: [first]).first { $0.status == .down }
-      return "Without \(Wording.spoken(first)): \(down?.why ?? "")."
+      return "After the loss of \(Wording.spoken(first)): \(down?.why ?? "")."
     }
     // Where no machine may fail anyway, this says nothing more.
     let machines = assessment.tolerance(of: .controlPlane, against: .machine)?.figures
@@ -64,7 +63,7 @@ enum ReviewFacts {
     guard (machines?.guaranteed ?? 1) > 0, !bare.isEmpty else { return nil }
     let names = Wording.listed(bare.map(\.name), "or")
     let which = bare.count == domains.count ? "any \(level)" : "\(level) \(names)"
-    return "After the loss of \(which) no further machine may fail."
+    return "After the loss of \(which), one more machine failure can cause an outage."
   }
 
   /// Levels of failure domains of which nothing is said at all.
@@ -74,13 +73,13 @@ enum ReviewFacts {
     guard let level = cluster.levels.last else {
       return [
         (
-          "which machines share a zone, a rack or a hypervisor: no failure domains are named",
+          "no failure domains are set, so machines may share a zone, rack or hypervisor",
           settle: GapHints.domains("zone", of: cluster)
         )
       ]
     }
     guard cluster.levels == ["zone"] || cluster.levels == ["region", "zone"] else { return [] }
-    return [("which machines of one \(level) share a rack or a hypervisor", settle: nil)]
+    return [("machines in the same \(level) may share a rack or hypervisor", settle: nil)]
   }
 
   private static func etcd(_ cluster: Cluster, _ etcd: EtcdCluster) -> String {
@@ -89,20 +88,20 @@ enum ReviewFacts {
       ? EtcdFacts(cluster).topology : etcd.topology?.value.rawValue ?? "unknown"
     let kind = topology == "unknown" ? "" : ", \(topology)"
     if case .atLeast(let count) = etcd.membership {
-      return "members not stated, at least \(count)\(kind)"
+      return "member count unknown (at least \(count))\(kind)"
     }
     let voters = etcd.voters.count
     let learners = etcd.members.count - voters
     let more = learners > 0 ? " and \(Wording.counted(learners, "learner"))" : ""
     return
-      "\(Wording.counted(voters, "voter"))\(more)\(kind), quorum \(etcd.quorum), "
-      + "may lose \(etcd.tolerance)"
+      "\(Wording.counted(voters, learners > 0 ? "voting member" : "member"))\(more)\(kind), "
+      + "quorum \(etcd.quorum), can lose \(etcd.tolerance)"
   }
 
   private static func apiServers(_ cluster: Cluster) -> String {
     let count = cluster.apiServers.count
     guard cluster.isControlPlaneComplete else {
-      return "number not stated, at least \(max(1, count))"
+      return "count unknown (at least \(max(1, count)))"
     }
     return "\(count)\(endpoints(cluster))"
   }
@@ -116,32 +115,34 @@ enum ReviewFacts {
     guard cluster.etcd.isComplete, isKnown, let listed = lists.min(), let most = lists.max() else {
       return ""
     }
-    guard listed == most else { return ", which list \(listed) to \(most) of \(total) members" }
+    guard listed == most else {
+      return ", each lists \(listed) to \(most) of \(total) etcd members"
+    }
     let isLocal = cluster.apiServers.allSatisfy { server in
       server.servers.members.allSatisfy { cluster.etcd.members[$0].node == server.node }
     }
-    if listed == 1, isLocal { return ", each uses its own etcd member" }
+    if listed == 1, isLocal { return ", each uses its local etcd member" }
     if listed == total {
-      let all = total == 1 ? "the one member" : total == 2 ? "both members" : "all \(total) members"
-      return ", each lists \(all)"
+      let all = total == 1 ? "the only" : total == 2 ? "both" : "all \(total)"
+      return ", each lists \(all) etcd \(total == 1 ? "member" : "members")"
     }
-    return ", each lists \(listed) of \(total) members"
+    return ", each lists \(listed) of \(total) etcd members"
   }
 
   /// What clients go through, then what workers have for themselves.
   private static func frontDoor(_ cluster: Cluster) -> [Fact] {
-    let address = cluster.endpoint.map { "address \($0.value)" }
+    let address = cluster.endpoint.map { "endpoint \($0.value)" }
     if let node = cluster.endpointNode {
-      let passed = cluster.balancers.isEmpty ? "" : ", past every balancer"
-      let way = "by \(cluster.nodes[node].name) alone, whose \(address ?? "")\(passed)"
-      return [("Clients", way)]
+      let bypass = cluster.balancers.isEmpty ? "" : ", bypassing the load balancers"
+      let endpoint = address.map { " (\($0))" } ?? ""
+      return [("Clients", "connect only to \(cluster.nodes[node].name)\(endpoint)\(bypass)")]
     }
     let workers = cluster.balancers.filter { $0.kind == .nodeLocal }
     let shared = cluster.balancers.filter { $0.kind != .nodeLocal }
     let balancers = ([named(shared)] + [address]).compactMap(\.self).joined(separator: ", ")
-    let label = shared.isEmpty ? "Clients" : "Balancers"
+    let label = shared.isEmpty ? "Clients" : "Load balancers"
     return (balancers.isEmpty ? [] : [(label, balancers)])
-      + (named(workers).map { [("Workers' own way", $0)] } ?? [])
+      + (named(workers).map { [("Worker proxies", $0)] } ?? [])
   }
 
   /// `lb-1, lb-2 (haproxy)`; `nil` for none.
@@ -164,12 +165,17 @@ enum ReviewFacts {
     switch balancer.kind {
     case .other: return ""
     case .cloud where isSure, .dns where isSure:
-      return " (\(balancer.kind.rawValue), taken to be up)"
+      return " (\(balancer.kind.rawValue), assumed to be up)"
     default: return " (\(balancer.kind.rawValue))"
     }
   }
 
   // MARK: Footnotes
+
+  /// The timings that `takeover` prints.
+  static let shownTimings: Set<Timing> = [
+    .controllerManagerTakeover, .schedulerTakeover, .etcdElection,
+  ]
 
   /// How long a new leader takes, of controllers and of etcd.
   static func takeover(_ assessment: Assessment) -> String {
@@ -178,8 +184,8 @@ enum ReviewFacts {
     guard let from = election.earliestSeconds, let to = election.latestSeconds else {
       return leases
     }
-    return leases + " The loss of etcd's leader adds \(decimal(from))–\(decimal(to)) s of failed "
-      + "writes."
+    return leases
+      + " If the etcd leader is lost, writes fail for \(decimal(from))–\(decimal(to)) s."
   }
 
   /// With at most one digit behind the point.
@@ -197,12 +203,13 @@ enum ReviewFacts {
     switch (range(managers), range(schedulers)) {
     case (let manager?, let scheduler?) where manager == scheduler:
       return
-        "A new controller or scheduler leader takes over after \(manager); cache sync comes on "
-        + "top."
+        "A standby controller manager or scheduler takes over after \(manager), plus the time to "
+        + "sync its caches."
     case (let manager?, let scheduler?):
-      return "A new controller manager leads after \(manager), a new scheduler after \(scheduler)."
-    case (let manager?, nil): return "A new controller manager leads after \(manager)."
-    case (nil, let scheduler?): return "A new scheduler leads after \(scheduler)."
+      return "A standby controller manager takes over after \(manager), and a standby scheduler "
+        + "after \(scheduler)."
+    case (let manager?, nil): return "A standby controller manager takes over after \(manager)."
+    case (nil, let scheduler?): return "A standby scheduler takes over after \(scheduler)."
     case (nil, nil): return ""
     }
   }

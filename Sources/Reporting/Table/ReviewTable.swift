@@ -1,58 +1,91 @@
 internal import ClusterModel
 internal import FaultTolerance
+internal import Syntax
 
-/// The content of the table for a design review, whatever it is written as.
+/// The content of a design review table, independent of the output format.
 struct ReviewTable {
   let name: String
-  let standing: Standing
   let title: String
-  /// What is survived, in one line.
-  let verdict: String
-  /// A sentence on what else a reader must know of it.
+  /// The summary block, with every step that would confirm one of its lines.
+  let summary: Summary
+  let requirements: [RequirementResult]
+  /// A sentence on the state after a failure domain is lost.
   let detail: String?
   let facts: [ReviewFacts.Fact]
-  /// What the tables suppose, where too little is told: `with --control-planes 3`.
+  /// The topology that the tables assume when the input is incomplete: `with --control-planes 3`.
   let ground: String?
   let losses: LossTable
-  /// `nil` where only a part of the cluster is described: no number would hold.
+  /// `nil` if only part of the cluster is described, so that no figure would be reliable.
   let limits: LimitTable?
-  /// What would help: a label and sentences.
-  let change: ChangeSentence?
-  /// On what else the answers depend.
+  /// The assumptions and unknowns that the summary does not mention.
   let conditions: [String]
 
-  /// Something that is not known, or was taken for granted, and what would settle it: `nil` where nobody can
-  /// say.
+  static let conditionsTitle = "Caveats"
+
+  /// A missing or assumed fact, and the input that would confirm it, if there is one.
   typealias Condition = (message: String, settle: String?)
 
   init(_ assessment: Assessment) {
-    name = assessment.cluster.name
-    standing = assessment.standing
+    let cluster = assessment.cluster
+    name = cluster.name
     title = "\(name): control plane fault tolerance"
-    verdict = assessment.verdict
+    requirements = RequirementResult.all(of: assessment)
     detail = ReviewFacts.detail(assessment)
     facts = ReviewFacts.facts(assessment)
     ground = assessment.supposition?.words
     let judged = assessment.supposition?.assessment ?? assessment
     losses = LossTable(judged)
     limits = judged.isPartial ? nil : LimitTable(judged)
-    change = ChangeSentence(assessment)
-    conditions = Self.conditions(of: assessment, assessment.unknowns).map { message, settle in
-      message + (settle.map { " (settled by \($0))" } ?? "")
+
+    var summary = assessment.summary
+    if summary.standing == .fatal || requirements.contains(where: { $0.status == .notMet }) {
+      summary.fix = summary.fix ?? ChangeSentence.fix(assessment)
+    }
+    // The summary ends a long list by referring to this page, which lists the rest under Caveats.
+    summary.unknown.removeAll { $0.hasSuffix("`haplan table`") }
+    summary.next += cluster.conditions.map(\.step)
+    var conditions: [Condition] = []
+    for gap in assessment.unknowns {
+      let hint = gap.file ?? GapHints.hint(for: gap, of: cluster)
+      if !Self.mentions(summary, gap, of: cluster) {
+        conditions.append((gap.message, hint))
+      } else if cluster.levels.contains(gap.fact) {
+        summary.next.append(GapHints.step(toSet: gap.fact, in: cluster))
+      } else if let hint, !Self.isCount(gap) || cluster.conditions.isEmpty {
+        summary.next.append("provide \(hint)")
+      }
+    }
+    if cluster.levels.isEmpty, summary.unknown.contains(where: { $0.contains("zones") }) {
+      summary.next.append(GapHints.step(toSet: "zone", in: cluster))
+    } else {
+      conditions += ReviewFacts.furtherUnknowns(assessment)
+    }
+    summary.next = summary.next.uniqued
+    self.summary = summary
+    self.conditions = conditions.map { message, settle in
+      message + (settle.map { " (to confirm, provide \($0))" } ?? "")
     }
   }
 
-  /// What there is, as sentences.
+  /// The topology as sentences.
   var madeOf: String { facts.map { "\($0.label): \($0.text)." }.joined(separator: " ") }
 
-  /// What is not known first, `unknowns` of it, then the levels of domains of which nothing is said.
-  static func conditions(of assessment: Assessment, _ unknowns: [Gap]) -> [Condition] {
-    let taken: [Condition] = assessment.cluster.conditions.map { ($0.message, $0.settle) }
-    // What is taken for granted says already that it is not stated.
-    let told = taken.isEmpty ? [] : ["count", "members"]
-    return taken
-      + unknowns.filter { !told.contains($0.fact) }.map { gap in
-        (gap.message, gap.file ?? GapHints.hint(for: gap, of: assessment.cluster))
-      } + ReviewFacts.furtherUnknowns(assessment)
+  private static func isCount(_ gap: Gap) -> Bool { gap.fact == "count" || gap.fact == "members" }
+
+  /// Returns whether the summary already reports a gap, verbatim or by its topic.
+  private static func mentions(_ summary: Summary, _ gap: Gap, of cluster: Cluster) -> Bool {
+    if isCount(gap), !cluster.conditions.isEmpty { return true }
+    let topic =
+      switch gap.fact {
+      case "count": "number of control-plane nodes"
+      case "front-door": "how clients reach the API"
+      case "etcd-servers": "--etcd-servers"
+      case "etcd": cluster.otherStore ?? gap.message
+      case let level where cluster.levels.contains(level): "\(level) tolerance"
+      default: gap.message
+      }
+    return ([summary.headline] + summary.assumed + summary.unknown).contains {
+      $0.contains(gap.message) || $0.contains(topic)
+    }
   }
 }

@@ -20,6 +20,11 @@ package enum TableCSV {
         }
       }
     }
+    return render(rows)
+  }
+
+  /// Returns rows of cells as CSV.
+  static func render(_ rows: [[String]]) -> [UInt8] {
     let lines = rows.map { $0.map(quoted).joined(separator: ",") + "\r\n" }
     return Array(lines.joined().utf8)
   }

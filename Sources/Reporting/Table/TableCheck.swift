@@ -1,83 +1,124 @@
-/// Compares a table that was written earlier with what holds now.
+internal import FaultTolerance
+
+/// Compares tables that were written earlier with the current results, and updates them.
 package enum TableCheck {
-  /// Differences that are said at most.
+  /// The kinds of file that hold tables.
+  package enum Kind: Sendable {
+    /// A user's own document with tables embedded in it.
+    case document
+    /// The output of `table -o json`.
+    case json
+    /// The output of `table -o html`.
+    case page
+    /// The output of `report`.
+    case report
+
+    /// Detects the kind of a file from its text.
+    package init(of text: String) {
+      let start = text.drop(while: \.isWhitespace)
+      if start.hasPrefix("{") {
+        self = .json
+      } else if !start.hasPrefix("<!DOCTYPE html>") {
+        self = .document
+      } else if text.contains(": control plane report</title>") {
+        self = .report
+      } else {
+        self = text.contains(": control plane fault tolerance</title>") ? .page : .document
+      }
+    }
+  }
+
+  /// The maximum number of differences to list.
   private static let mostRemarks = 8
 
-  /// Why the text no longer holds, a line for each difference; none where it does. The text is a
-  /// document with the Markdown or HTML of one table for each cluster, among whatever else; or one
-  /// JSON report. `news`: what is known now and was not; it makes no table wrong.
+  /// Compares the facts in a document or JSON report with the current results. `stale` has a line for
+  /// each statement that no longer holds; `news` has one for each fact that the tables merely lack.
   package static func differences(
     in text: String, _ report: TableReport
   ) -> (stale: [String], news: [String]) {
-    let isJSON = text.first { !$0.isWhitespace } == "{"
-    var left =
-      isJSON
-      ? TableFacts.all(inReport: text).map { ($0, isEdited: false) }
-      : blocks(of: text).map { ($0.facts, $0.isEdited) }
+    let isJSON = Kind(of: text) == .json
+    var left = written(in: text)
     guard !left.isEmpty || isJSON else {
-      return (["no haplan table with its facts is in it: append one with `haplan table`"], [])
+      return (["no haplan table found; add one with `haplan table -o markdown`"], [])
     }
     var (remarks, news): ([String], [String]) = ([], [])
     for facts in report.clusters.map({ TableFacts($0) }) {
       let name = facts.lines.first ?? ""
-      guard let index = left.firstIndex(where: { $0.0.lines.first == name }) else {
-        remarks.append("\(name) has no table in it")
+      guard let index = left.firstIndex(where: { $0.facts.lines.first == name }) else {
+        remarks.append("\(name) has no table")
         continue
       }
-      let (old, isEdited) = left.remove(at: index)
-      let changes = FactChanges(from: old.lines, to: facts.lines)
+      let old = left.remove(at: index)
+      let changes = FactChanges(
+        from: old.facts.lines, to: facts.lines(in: old.layout), showsAllTimings: isJSON)
       let texts = changes.texts.map { "\(name): \($0)" }
       if changes.isStale { remarks += texts } else { news += texts }
-      if isEdited { remarks.append("\(name): figures of its table were changed by hand") }
+      if old.isEdited { remarks.append("\(name): figures in the table were edited by hand") }
     }
-    remarks += left.map { "\($0.0.lines.first ?? "") is not among the inputs" }
+    remarks += left.map { "\($0.facts.lines.first ?? "") is not among the inputs" }
     return (shortened(remarks), shortened(news))
   }
 
-  /// The document with each of its tables as it would be written now; all else stays as it is.
+  /// Returns whether any table in the text has a layout other than the current one.
+  package static func hasOtherLayout(_ text: String) -> Bool {
+    written(in: text).contains { $0.layout != .current }
+  }
+
+  /// Returns whether the text has a table for each cluster in the report, and for no other.
+  package static func hasSameClusters(_ text: String, _ report: TableReport) -> Bool {
+    written(in: text).compactMap(\.facts.lines.first).sorted()
+      == report.clusters.map(TableFacts.title).sorted()
+  }
+
+  /// Returns a line for each figure in a JSON report that differs from the current one.
+  package static func changedFigures(inReport text: String, _ report: TableReport) -> [String] {
+    let current = TableJSON.form(report.files).render(report)
+    return shortened(ReportFigures.changes(from: Array(text.utf8), to: current))
+  }
+
+  /// Returns the document with its tables, and the overview above them, rewritten. All other text is
+  /// preserved.
   package static func renewed(_ text: String, _ report: TableReport) -> String {
     let lineBreak = text.contains("\r\n") ? "\r\n" : "\n"
+    let tables = WrittenTable.all(in: text)
+    var edits = tables.compactMap { table -> (place: Range<String.Index>, text: String)? in
+      report.clusters.first { TableFacts.title($0) == table.facts.lines.first }.map { assessment in
+        (table.place, table.isHTML ? TableHTML.block(assessment) : TableMarkdown.block(assessment))
+      }
+    }
+    if let first = tables.first, hasSameClusters(text, report),
+      let place = overview(in: text[..<first.place.lowerBound])
+    {
+      edits.insert((place, TableMarkdown.overview(report).joined(separator: "\n")), at: 0)
+    }
     var result = ""
     var next = text.startIndex
-    for block in blocks(of: text) {
-      let name = block.facts.lines.first
-      guard let assessment = report.clusters.first(where: { TableFacts($0).lines.first == name })
-      else { continue }
-      result += text[next..<block.place.lowerBound]
-      result += TableMarkdown.block(assessment).replacing("\n", with: lineBreak)
-      next = block.place.upperBound
+    for edit in edits {
+      result += text[next..<edit.place.lowerBound]
+      result += edit.text.replacing("\n", with: lineBreak)
+      next = edit.place.upperBound
     }
     return result + text[next...]
   }
 
-  /// Each table from its first comment to its last, with what these say; `isEdited`: its figures are others
-  /// than they were.
-  private static func blocks(
-    of text: String
-  ) -> [(facts: TableFacts, isEdited: Bool, place: Range<String.Index>)] {
-    var blocks: [(facts: TableFacts, isEdited: Bool, place: Range<String.Index>)] = []
-    var visible: [Substring] = []
-    var facts: [String]?
-    var figures: Substring = ""
-    var start = text.startIndex
-    for line in text.split(omittingEmptySubsequences: false, whereSeparator: \.isNewline) {
-      let trimmed = line.drop { $0 == " " }
-      if trimmed.hasPrefix(TableFacts.start) {
-        (visible, start) = ([], trimmed.startIndex)
-      } else if trimmed.hasPrefix(TableFacts.opening) {
-        facts = []
-        figures = trimmed.dropFirst(TableFacts.opening.count + 1)
-      } else if let known = facts, trimmed.hasPrefix(TableFacts.closing) {
-        let sum = Figures.sum(of: visible.joined(separator: "\n"))
-        blocks.append((TableFacts(lines: known), figures != sum, start..<line.endIndex))
-        facts = nil
-      } else if facts != nil {
-        facts?.append(String(trimmed))
-      } else {
-        visible.append(line)
-      }
+  /// Returns the range of the Markdown overview that ends this text, if haplan wrote one there.
+  private static func overview(in text: Substring) -> Range<String.Index>? {
+    let lines = text.split(omittingEmptySubsequences: false, whereSeparator: \.isNewline)
+    let rows = Array(lines.reversed().drop(while: \.isEmpty).prefix { $0.hasPrefix("|") })
+    guard let header = rows.last, let end = rows.first,
+      TableMarkdown.overviewHeaders.contains(String(header))
+    else { return nil }
+    return header.startIndex..<end.endIndex
+  }
+
+  private static func written(
+    in text: String
+  ) -> [(facts: TableFacts, layout: TableLayout, isEdited: Bool)] {
+    guard Kind(of: text) == .json else {
+      return WrittenTable.all(in: text).map { ($0.facts, $0.layout, $0.isEdited) }
     }
-    return blocks
+    let report = TableFacts.all(inReport: text)
+    return report.clusters.map { ($0, report.layout, false) }
   }
 
   private static func shortened(_ remarks: [String]) -> [String] {

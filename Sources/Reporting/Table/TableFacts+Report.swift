@@ -2,11 +2,13 @@ internal import FaultTolerance
 internal import Syntax
 
 extension TableFacts {
-  /// The facts of each cluster in a report of `table -o json`, as any version wrote it.
-  static func all(inReport text: String) -> [TableFacts] {
+  /// Returns the layout of a `table -o json` report from any release, and the facts of each cluster.
+  static func all(inReport text: String) -> (layout: TableLayout, clusters: [TableFacts]) {
     let file = SourceFile(id: FileID(0), path: "", bytes: Array(text.utf8))
-    let clusters = JSONParser.parse(file).documents.first?.root["clusters"]
-    return clusters.map { $0.items.map { TableFacts(report: $0) } } ?? []
+    let root = JSONParser.parse(file).documents.first?.root
+    let layout = Self.text(root?["layout"]).flatMap { Int($0) }.map { TableLayout(number: $0) }
+    let clusters: [TableFacts]? = root?["clusters"].map { $0.items.map { TableFacts(report: $0) } }
+    return (layout ?? .first, clusters ?? [])
   }
 
   private init(report cluster: DataNode) {
@@ -33,6 +35,10 @@ extension TableFacts {
     for gap in cluster["unknown"].map({ Array($0.items) }) ?? [] {
       let words = ["about", "fact"].map { gap[$0]?.text ?? "" }.joined(separator: " ")
       lines.append("unknown \(Self.plain(words))")
+    }
+    for result in cluster["requirements"].map({ Array($0.items) }) ?? [] {
+      lines.append(
+        Self.line(requirement: result["id"]?.text ?? "", status: result["status"]?.text ?? ""))
     }
     self.init(lines: lines)
   }

@@ -4,9 +4,10 @@ package import FaultTolerance
 /// What a table says, without its wording: a comment in the table carries it, so that a later
 /// version, or a team that has changed words, can still tell whether it holds.
 package struct TableFacts: Equatable {
-  static let start = "<!-- haplan table v1 -->"
   static let opening = "<!-- haplan facts v1"
   static let closing = "-->"
+  /// The start of a line that records the result of a requirement.
+  static let requirement = "requirement "
 
   /// The cluster's name first, then a line for each thing that is said.
   let lines: [String]
@@ -16,7 +17,7 @@ package struct TableFacts: Equatable {
   package init(_ assessment: Assessment) {
     let cluster = assessment.cluster
     let etcd = EtcdFacts(cluster)
-    var lines = ["cluster \(Self.plain(cluster.name))"]
+    var lines = [Self.title(assessment)]
     let counts = [("members", etcd.members), ("voters", etcd.voters), ("quorum", etcd.quorum)]
     lines.append(
       "etcd \(etcd.topology) "
@@ -40,7 +41,25 @@ package struct TableFacts: Equatable {
       lines.append("\(timing.rawValue) \(from) to \(to)")
     }
     lines += assessment.unknowns.map { "unknown \(Self.plain("\($0.about) \($0.fact)"))" }
+    lines += RequirementResult.all(of: assessment).map {
+      Self.line(requirement: $0.id, status: $0.status.rawValue)
+    }
     self.lines = lines
+  }
+
+  /// Returns the first line of a cluster's facts, which identifies its table.
+  static func title(_ assessment: Assessment) -> String {
+    "cluster \(plain(assessment.cluster.name))"
+  }
+
+  /// Returns the line that records the result of a requirement.
+  static func line(requirement id: String, status: String) -> String {
+    "\(requirement)\(plain(id)) \(plain(status))"
+  }
+
+  /// Returns the facts that a table in the given layout can state.
+  func lines(in layout: TableLayout) -> [String] {
+    lines.filter { layout.showsRequirements || !$0.hasPrefix(Self.requirement) }
   }
 
   /// Nothing for what cannot stop the service.
@@ -66,26 +85,26 @@ package struct TableFacts: Equatable {
     return result
   }
 
-  /// The comment after a table. `block` is the table itself, whose figures are summed up.
-  func comment(around block: String) -> String {
-    ([Self.opening + " " + Figures.sum(of: block)] + lines + [Self.closing])
+  /// Returns a table between its layout marker and the comment with its checksum and facts.
+  func wrapping(_ table: String) -> String {
+    let checksum = Figures.sum(of: table, layout: .current)
+    return
+      ([TableLayout.current.marker, table, "\(Self.opening) \(checksum)"] + lines + [Self.closing])
       .joined(separator: "\n")
   }
 }
 
 /// The figures of a text: what of it is a fact rather than a word.
 enum Figures {
-  private static let words: Set<String> = ["works", "down", "lost", "any", "not", "worst"]
-
   /// The same for texts with the same numbers and outcomes in the same order; the words around
   /// them do not matter. 64 bits in hex (FNV-1a).
-  static func sum(of text: String) -> String {
-    let all = figures(of: text).map { $0 + "\0" }.joined()
+  static func sum(of text: String, layout: TableLayout) -> String {
+    let all = figures(of: text, words: layout.outcomeWords).map { $0 + "\0" }.joined()
     return String(Fingerprints.hash(all).prefix(16))
   }
 
   /// Numbers, and outcomes inside tables.
-  static func figures(of text: String) -> [String] {
+  static func figures(of text: String, words: Set<String>) -> [String] {
     var found: [String] = []
     for line in text.split(whereSeparator: \.isNewline) {
       let isRow = line.hasPrefix("|") || line.hasPrefix("<t")

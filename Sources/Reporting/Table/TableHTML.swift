@@ -22,8 +22,7 @@ package enum TableHTML {
       // Below the name of one of several clusters everything is a step further down.
       let more = more(assessment, isAlone ? "h2" : "h3")
       let block = section(table, assessment, isAlone: isAlone, picture: more.picture)
-      let comment = TableFacts(assessment).comment(around: block)
-      let facts = [TableFacts.start, block, comment, more.end]
+      let facts = [TableFacts(assessment).wrapping(block), more.end]
       parts +=
         isAlone ? facts : ["<article id=\"c\(index + 1)\">"] + facts + ["</article>"]
     }
@@ -37,16 +36,22 @@ package enum TableHTML {
       ).utf8)
   }
 
+  /// Returns one cluster's table with its comments, for embedding in a user's own page.
+  static func block(_ assessment: Assessment) -> String {
+    TableFacts(assessment).wrapping(
+      section(ReviewTable(assessment), assessment, isAlone: false, picture: ""))
+  }
+
   /// The worst first, each with a link to its part of the page.
   private static func overview(_ tables: [ReviewTable]) -> String {
     let rows = Standing.allCases.flatMap { standing in
-      tables.enumerated().filter { $0.element.standing == standing }.map { index, table in
+      tables.enumerated().filter { $0.element.summary.standing == standing }.map { index, table in
         "<tr class=\"\(standing.rawValue)\"><td>\(HTMLPage.icon(standing))</td>"
           + "<th scope=\"row\"><a href=\"#c\(index + 1)\">\(HTMLPage.text(table.name))</a>"
-          + "<small>\(HTMLPage.text(table.verdict))</small></th></tr>"
+          + "<small>\(HTMLPage.text(table.summary.headline))</small></th></tr>"
       }
     }
-    return "<h1>\(Wording.counted(tables.count, "control plane")) and what they survive</h1>\n"
+    return "<h1>Fault tolerance of \(Wording.counted(tables.count, "control plane"))</h1>\n"
       + "<table class=\"list\"><tbody>\n\(rows.joined(separator: "\n"))\n</tbody></table>"
   }
 
@@ -54,39 +59,44 @@ package enum TableHTML {
     _ table: ReviewTable, _ assessment: Assessment, isAlone: Bool, picture: String
   ) -> String {
     let (name, heading, part) = isAlone ? ("h1", "h1", "h2") : ("h2", "h2 class=\"headline\"", "h3")
-    let headline = Headline(table.verdict, table.standing).parts.map { part in
-      let text = HTMLPage.text(part.text)
-      return part.isFatal ? "<span class=\"bad\">\(text)</span>" : text
-    }.joined(separator: " ")
+    let sentence = HTMLPage.text(table.summary.headline.sentence)
+    let headline =
+      table.summary.standing == .fatal ? "<span class=\"bad\">\(sentence)</span>" : sentence
     let version = assessment.cluster.kubernetesVersion.map { ", Kubernetes \($0.value)" } ?? ""
     let ground = table.ground.map { ", \(XMLText.escaped($0))" } ?? ""
     func head(_ text: String) -> String { "<\(part) class=\"part\">\(text)</\(part)>" }
     var lines = [
       """
-      <header class="\(table.standing.rawValue)">\(HTMLPage.icon(table.standing))
+      <header class="\(table.summary.standing.rawValue)">\(HTMLPage.icon(table.summary.standing))
       <div><p class="about"><b>\(XMLText.escaped(table.name))</b> control plane\
       \(XMLText.escaped(version))</p><\(heading)>\(headline)</\(name)></div></header>
       """
     ]
-    if let detail = table.detail { lines.append("<p class=\"why\">\(HTMLPage.text(detail))</p>") }
-    if let change = table.change {
-      lines.append(
-        "<p class=\"change\"><b>\(HTMLPage.text(change.label))</b> "
-          + "\(HTMLPage.text(change.text))</p>")
+    if !table.requirements.isEmpty { lines += requirements(table.requirements) }
+    if !table.summary.lines.isEmpty {
+      let items = table.summary.lines.map {
+        "<dt>\($0.label)</dt><dd>\(prose($0.text))</dd>"
+      }
+      lines.append("<dl class=\"summary\">\(items.joined())</dl>")
     }
+    if let detail = table.detail { lines.append("<p class=\"why\">\(HTMLPage.text(detail))</p>") }
     if !picture.isEmpty { lines.append(picture) }
     lines.append("<p class=\"made\">\(HTMLPage.text(table.madeOf))</p>")
     if !table.losses.groups.isEmpty {
-      lines += [head("What works when this is lost\(ground)")] + losses(table.losses)
+      lines += [head("Failure scenarios\(ground)")] + losses(table.losses)
     }
     if let limits = table.limits {
-      lines += [head("How many may fail at once\(ground)")] + self.limits(limits)
+      lines += [head("Failures tolerated\(ground)")] + self.limits(limits)
     }
     if !table.conditions.isEmpty {
-      let items = table.conditions.map { "<li>\(HTMLPage.text($0))</li>" }.joined()
-      lines += [head("Not known"), "<ul>\(items)</ul>"]
+      let items = table.conditions.map { "<li>\(prose($0))</li>" }.joined()
+      lines += [head(ReviewTable.conditionsTitle), "<ul>\(items)</ul>"]
     }
     return lines.joined(separator: "\n")
+  }
+
+  private static func prose(_ text: String) -> String {
+    text.withCodeSpans(plain: HTMLPage.text) { "<code>\(XMLText.escaped($0))</code>" }
   }
 
   // MARK: Tables
@@ -96,8 +106,25 @@ package enum TableHTML {
     return "<thead><tr>\(cells)</tr></thead>"
   }
 
+  private static func requirements(_ results: [RequirementResult]) -> [String] {
+    let rows = results.map { result in
+      let (style, sign) =
+        switch result.status {
+        case .met: ("", "✓")
+        case .notMet: (" class=\"no\"", "✕")
+        case .notProven: ("", "?")
+        }
+      let detail = result.detail.map { "<small>\(HTMLPage.text($0))</small>" } ?? ""
+      return "<tr><th scope=\"row\">\(HTMLPage.text(result.text))\(detail)</th>"
+        + "<td\(style)><i aria-hidden=\"true\">\(sign)</i>\(result.status.word)</td></tr>"
+    }
+    return [
+      "<table class=\"rows required\">\(head(["Requirement", "Result"]))<tbody class=\"alarm\">"
+    ] + rows + ["</tbody></table>"]
+  }
+
   private static func losses(_ table: LossTable) -> [String] {
-    var lines = ["<table class=\"rows\">\(head(["Lost"] + table.heads))"]
+    var lines = ["<table class=\"rows\">\(head(["Failure"] + table.heads))"]
     for (group, rows) in table.groups {
       let style = group == .fatal ? "alarm" : group == .tooMuch ? "much" : "calm"
       lines.append(
@@ -134,9 +161,11 @@ package enum TableHTML {
           "<td\($0.isFatal ? " class=\"none\"" : "")>\(HTMLPage.text($0.text))</td>"
         }.joined() + "</tr>"
     }
-    return ["<table class=\"limits\">\(head(["Of these"] + table.columns.map(\.title)))<tbody>"]
+    return ["<table class=\"limits\">\(head(["Out of"] + table.columns.map(\.title)))<tbody>"]
       + table.rows.enumerated().map { index, title in
-        row(title.replacing(" ", with: "\u{A0}"), table.columns.map { $0.cells[index] })
+        row(
+          title.replacing(" ", with: "\u{A0}", maxReplacements: 1),
+          table.columns.map { $0.cells[index] })
       } + [
         row(LimitTable.weakest.capitalizedFirst, table.columns.map(\.weakest)), "</tbody></table>",
       ]
@@ -157,10 +186,9 @@ package enum TableHTML {
     }
     let more = files.count > mostFiles ? ["\(files.count - mostFiles) more"] : []
     let program = ["haplan", report.version].filter { !$0.isEmpty }.joined(separator: " ")
-    guard let first = files.first else { return "<footer><p>Made by \(program).</p></footer>" }
-    return "<footer><p>Made by \(program) from \(Wording.listed(names + more)).</p>"
-      + "<p>In brackets: git's name of each file's content. "
-      + "<code>git log --find-object=\(GitName.short(of: first.bytes))</code> shows the revisions "
-      + "that brought or changed it.</p></footer>"
+    guard let first = files.first else { return "<footer><p>Generated by \(program).</p></footer>" }
+    return "<footer><p>Generated by \(program) from \(Wording.listed(names + more)).</p>"
+      + "<p>Each file's Git blob ID is in parentheses. To find the commits with that content, run "
+      + "<code>git log --find-object=\(GitName.short(of: first.bytes))</code>.</p></footer>"
   }
 }

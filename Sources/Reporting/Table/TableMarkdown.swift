@@ -15,14 +15,18 @@ package enum TableMarkdown {
 
   /// One cluster's table from its first comment to its last.
   static func block(_ assessment: Assessment) -> String {
-    let text = text(ReviewTable(assessment))
-    return "\(TableFacts.start)\n\(text)\n\(TableFacts(assessment).comment(around: text))"
+    TableFacts(assessment).wrapping(text(ReviewTable(assessment)))
   }
 
-  /// One row for each of several clusters, before the tables of each.
-  private static func overview(_ report: TableReport) -> [String] {
+  /// The header line of the overview in every release, by which `--update` recognizes it.
+  static let overviewHeaders = [
+    "| Cluster | etcd members | Fault tolerance |", "| Cluster | etcd voters | What it survives |",
+  ]
+
+  /// Returns the table with one row per cluster that precedes the tables of several clusters.
+  static func overview(_ report: TableReport) -> [String] {
     grid(
-      ["Cluster", "etcd voters", "What it survives"],
+      ["Cluster", "etcd members", "Fault tolerance"],
       report.clusters.map { assessment in
         let etcd = assessment.cluster.etcd
         let voters =
@@ -36,26 +40,38 @@ package enum TableMarkdown {
   }
 
   private static func text(_ table: ReviewTable) -> String {
-    let detail = table.detail.map { " " + escaped($0) } ?? ""
     var parts = [
-      ["## \(escaped(table.title))"], [strong(escaped(table.verdict.sentence)) + detail],
+      ["## \(escaped(table.title))"], [strong(escaped(table.summary.headline.sentence))],
     ]
-    if let change = table.change {
-      parts.append([strong(escaped(change.label) + ":") + " " + escaped(change.text)])
+    if !table.requirements.isEmpty { parts.append(requirements(table.requirements)) }
+    if !table.summary.lines.isEmpty {
+      parts.append(table.summary.lines.map { "- \(strong($0.label + ":")) \(prose($0.text))" })
     }
+    if let detail = table.detail { parts.append([escaped(detail)]) }
     if let ground = table.ground { parts.append([strong(ground.capitalizedFirst + ":")]) }
     if !table.losses.groups.isEmpty { parts.append(losses(table.losses)) }
-    if let limits = table.limits { parts.append(self.limits(limits)) }
-    parts.append([escaped(table.madeOf)])
-    if !table.conditions.isEmpty {
-      parts += [[strong("Not known:")], table.conditions.map { "- \(escaped($0))" }]
-    }
     if !table.losses.footnotes.isEmpty {
-      // Two blanks: a line break, which is of no use after the last.
+      // Two trailing spaces make a line break, which the last line does not need.
       let notes = table.losses.footnotes.map(escaped)
       parts.append(notes.dropLast().map { $0 + "  " } + notes.suffix(1))
     }
+    if let limits = table.limits { parts.append(self.limits(limits)) }
+    parts.append([escaped(table.madeOf)])
+    if !table.conditions.isEmpty {
+      parts += [
+        [strong(ReviewTable.conditionsTitle + ":")], table.conditions.map { "- \(prose($0))" },
+      ]
+    }
     return parts.joined(separator: [""]).joined(separator: "\n") + "\n"
+  }
+
+  private static func requirements(_ results: [RequirementResult]) -> [String] {
+    grid(
+      ["Requirement", "Result"],
+      results.map { result in
+        let word = result.status == .met ? result.status.word : strong(result.status.word)
+        return [escaped(result.text), word + (result.detail.map { " (\(escaped($0)))" } ?? "")]
+      })
   }
 
   /// A row that names its group has no answers.
@@ -72,7 +88,7 @@ package enum TableMarkdown {
             }
         }
     }
-    return grid(["Lost"] + table.heads, rows)
+    return grid(["Failure"] + table.heads, rows)
   }
 
   private static func limits(_ table: LimitTable) -> [String] {
@@ -80,15 +96,20 @@ package enum TableMarkdown {
       cell.isFatal ? strong(escaped(cell.text)) : escaped(cell.text)
     }
     return grid(
-      ["May fail at once"] + table.columns.map(\.title),
+      ["Failures tolerated"] + table.columns.map(\.title),
       table.rows.enumerated().map { index, title in
         [escaped(title)] + table.columns.map { cell($0.cells[index]) }
       } + [[LimitTable.weakest] + table.columns.map { cell($0.weakest) }])
   }
 
-  private static func strong(_ text: String) -> String { "**\(text)**" }
+  /// Escapes a sentence but keeps its code spans.
+  private static func prose(_ text: String) -> String {
+    text.withCodeSpans(plain: escaped) { "`\(Visible.text($0))`" }
+  }
 
-  private static func grid(_ header: [String], _ rows: [[String]]) -> [String] {
+  static func strong(_ text: String) -> String { "**\(text)**" }
+
+  static func grid(_ header: [String], _ rows: [[String]]) -> [String] {
     func line(_ cells: [String]) -> String { "| \(cells.joined(separator: " | ")) |" }
     return [line(header), "|\(String(repeating: "---|", count: header.count))"] + rows.map(line)
   }
@@ -103,6 +124,18 @@ package enum TableMarkdown {
 }
 
 extension String {
-  /// With a capital first letter and a full stop.
-  var sentence: String { capitalizedFirst + (isEmpty || hasSuffix(".") ? "" : ".") }
+  /// Renders the text between pairs of backticks with `code`, and the rest with `plain`.
+  func withCodeSpans(plain: (String) -> String, code: (String) -> String) -> String {
+    let parts = unicodeScalars.split(separator: "`", omittingEmptySubsequences: false)
+      .map { String($0) }
+    guard !parts.count.isMultiple(of: 2), !contains("``") else { return plain(self) }
+    return parts.enumerated().map { $0.isMultiple(of: 2) ? plain($1) : code($1) }.joined()
+  }
+
+  /// The text with a period, and a capital first letter unless it starts with a component's name.
+  var sentence: String {
+    let word = prefix { $0 != " " }
+    let isName = ["etcd", "haproxy", "nginx", "keepalived"].contains(word) || word.contains("-")
+    return (isName ? self : capitalizedFirst) + (isEmpty || hasSuffix(".") ? "" : ".")
+  }
 }

@@ -1,3 +1,5 @@
+internal import FaultTolerance
+
 /// The table for a terminal: it fits its width, words never break, and `grep ^x` finds what one loss
 /// stops.
 package enum TableText {
@@ -6,36 +8,65 @@ package enum TableText {
     let tables = report.clusters.map { ReviewTable($0) }
     var blocks = tables.map { block($0, terminal) }
     if tables.count > 1 {
-      let list = VerdictList(tables.map { ($0.name, $0.standing, $0.verdict) })
-      blocks.insert(list.lines(on: terminal, isWhole: true), at: 0)
+      let headlines = tables.map {
+        (
+          name: $0.name,
+          summary: Summary(standing: $0.summary.standing, headline: $0.summary.headline)
+        )
+      }
+      blocks.insert(
+        SummaryList(headlines).lines(on: terminal, isWhole: true).filter { !$0.isEmpty }, at: 0)
     }
     return Array(
       blocks.map { $0.joined(separator: "\n") + "\n" }.joined(separator: "\n").utf8)
   }
 
   private static func block(_ table: ReviewTable, _ terminal: Terminal) -> [String] {
-    var parts = [
-      VerdictList.line((table.name, table.standing, table.verdict), on: terminal)
-    ]
+    let block = table.summary.text(name: table.name, on: terminal)
+    var parts = [block]
+    if !table.requirements.isEmpty {
+      // The requirements come first, between the headline and its labeled lines.
+      let bare = Summary(standing: table.summary.standing, headline: table.summary.headline)
+      let headline = bare.text(name: table.name, on: terminal)
+      let rest = Array(block.dropFirst(headline.count))
+      parts = [headline, requirements(table.requirements, terminal), rest].filter { !$0.isEmpty }
+    }
     func add(_ text: String) { parts.append(terminal.paragraph(text, rest: "  ")) }
     if let detail = table.detail { add(detail) }
-    if let change = table.change { add("\(change.label): \(change.text)") }
     if let ground = table.ground { add("\(ground.capitalizedFirst):") }
     if !table.losses.groups.isEmpty { parts.append(LossText(table.losses, terminal).lines) }
+    if !table.losses.footnotes.isEmpty {
+      parts.append(
+        table.losses.footnotes.flatMap { note in
+          terminal.paragraph(note, first: "  ", rest: note.first?.isLetter == true ? "  " : "    ")
+        })
+    }
     if let limits = table.limits { parts.append(Self.limits(limits, terminal)) }
     var facts = TextGrid(on: terminal)
     for fact in table.facts { facts.add([fact.label, fact.text]) }
-    parts.append([head("MADE OF", terminal)] + facts.lines)
+    parts.append([head("TOPOLOGY", terminal)] + facts.lines)
     if !table.conditions.isEmpty {
       parts.append(
-        [head("NOT KNOWN", terminal)]
+        [head(ReviewTable.conditionsTitle.uppercased(), terminal)]
           + table.conditions.flatMap { terminal.paragraph($0, first: "  - ", rest: "    ") })
     }
-    if !table.losses.footnotes.isEmpty {
-      parts.append(
-        table.losses.footnotes.flatMap { terminal.paragraph($0, first: "  ", rest: "    ") })
-    }
     return Array(parts.joined(separator: [""]))
+  }
+
+  private static func requirements(
+    _ results: [RequirementResult], _ terminal: Terminal
+  ) -> [String] {
+    var grid = TextGrid(on: terminal)
+    for result in results {
+      let status: TextGrid.Cell =
+        switch result.status {
+        case .met: .init(result.status.word)
+        case .notMet: .init(result.status.word, .error)
+        case .notProven: .init(result.status.word, .warning)
+        }
+      grid.add([status, .init(result.text + (result.detail.map { " (\($0))" } ?? ""))])
+    }
+    return [head("REQUIREMENTS", terminal)] + grid.lines
   }
 
   private static func head(_ text: String, _ terminal: Terminal) -> String {
@@ -46,7 +77,7 @@ package enum TableText {
   private static func limits(_ limits: LimitTable, _ terminal: Terminal) -> [String] {
     func grid(_ columns: [LimitTable.Column]) -> TextGrid {
       var grid = TextGrid(on: terminal)
-      grid.add(["MAY FAIL AT ONCE"] + columns.map(\.title), .strong)
+      grid.add(["FAILURES TOLERATED"] + columns.map(\.title), .strong)
       for (index, title) in limits.rows.enumerated() {
         grid.add([.init(title)] + columns.map { cell($0.cells[index]) })
       }

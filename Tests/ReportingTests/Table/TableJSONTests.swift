@@ -28,17 +28,21 @@ import Testing
 
   private func keys(_ text: some StringProtocol, indent: Int) -> [String] {
     let lead = String(repeating: " ", count: indent) + "\""
-    return text.split(separator: "\n").filter { $0.hasPrefix(lead) }.compactMap { line in
-      line.split(separator: "\"").dropFirst().first.map { String($0) }
-    }
+    return text.split(separator: "\n").filter { $0.hasPrefix(lead) && $0.contains("\":") }
+      .compactMap { line in
+        line.split(separator: "\"").dropFirst().first.map { String($0) }
+      }
   }
 
   @Test func keysInOrder() {
     let text = rendered(SampleCluster.stacked(zones: ["a", "b", "c"]))
-    #expect(keys(text, indent: 2) == ["formatVersion", "clusters"])
+    #expect(keys(text, indent: 2) == ["formatVersion", "layout", "clusters"])
     #expect(
       keys(text, indent: 6)
-        == ["name", "verdict", "conditions", "etcd", "services", "timings", "unknown"])
+        == [
+          "name", "verdict", "summary", "requirements", "conditions", "etcd", "services", "timings",
+          "unknown",
+        ])
     #expect(
       Array(keys(text, indent: 10).prefix(6))
         == [

@@ -25,59 +25,66 @@ import Testing
     let text = rendered(SampleCluster.stacked(zones: ["a", "a", "b"], balancers: ["a", "a"]))
     #expect(
       text.hasPrefix(
-        "<!-- haplan table v1 -->\n## prod: control plane fault tolerance\n\n"
-          + "**Survives any 1 machine; does not survive zone a.** Without zone a: 1 of 3 voters up")
+        "<!-- haplan table v2 -->\n## prod: control plane fault tolerance\n\n"
+          + "**Survives the loss of any 1 machine, but not of zone a.**\n")
     )
     #expect(
-      text.contains("\netcd: 3 voters, stacked, quorum 2, may lose 1. API servers: 3, each "))
-    let stops = ["stops", "stops", "stops"]
+      text.contains("\netcd: 3 members, stacked, quorum 2, can lose 1. API servers: 3, each "))
+    let stops = ["down", "down", "down"]
     let expected = [
-      ["*One loss stops it*"],
-      ["**zone a**: 2 masters, 2 balancers; 1 of 3 voters left, 2 needed"]
+      ["*Single points of failure*"],
+      [
+        "**zone a**: loses 2 control-plane nodes and 2 load balancers; 1 of 3 voting members left, 2 needed"
+      ]
         + stops.map { "**\($0)**" },
       ["*Survived*"],
-      ["zone b: 1 master; 1 balancer to spare", "works", "works¹", "works"],
-      ["any 1 master", "works", "works¹", "works"],
-      ["any 1 balancer", "works²", "works", "works"],
-      ["*Too much at once*"],
-      ["any 2 masters"] + stops, ["both balancers", "stops", "works", "stops"],
-      ["1 master in maintenance + any other"] + stops,
-      ["3 masters", "1", "1"], ["2 balancers", "1", "any"], ["2 zones", "**none**", "**none**"],
-      ["least that stops it", "zone a", "zone a"],
+      [
+        "zone b: loses 1 control-plane node; can then lose 1 more load balancer", "up", "up¹", "up",
+      ],
+      ["any 1 control-plane node", "up", "up¹", "up"],
+      ["any 1 load balancer", "up²", "up", "up"],
+      ["*Multiple failures not survived*"],
+      ["any 2 control-plane nodes"] + stops, ["both load balancers", "down", "up", "down³"],
+      ["1 control-plane node while another is in maintenance"] + stops,
+      ["3 control-plane nodes", "1", "1"], ["2 load balancers", "1", "any"],
+      ["2 zones", "**none**", "**none**"],
+      ["smallest outage", "zone a", "zone a"],
     ]
     for cells in expected { #expect(row(cells[0], text) == cells) }
-    #expect(text.contains("\n| Lost | API writes | Scheduling | Nodes Ready³ |\n"))
+    #expect(text.contains("\n| Failure | API writes | Scheduling | Node heartbeats |\n"))
     #expect(
       text.contains(
-        "\n| May fail at once | API writes, nodes Ready | scheduling, controllers, etcd quorum |\n")
+        "\n| Failures tolerated | API writes, node heartbeats | scheduling, controllers, etcd quorum |\n"
+      )
     )
-    #expect(text.contains("¹ A new controller or scheduler leader takes over after 13–24 s"))
-    #expect(text.contains("\n³ Pods keep running"))
+    #expect(text.contains("¹ A standby controller manager or scheduler takes over after 13–24 s"))
+    #expect(text.contains("\n³ Kubelets cannot reach the API"))
   }
 
   /// 5 members 2-2-1 and 3 masters 1-1-1: worked out by hand.
   @Test func threeZones() {
     let text = rendered(
       SampleCluster.external(members: ["a", "a", "b", "b", "c"], masters: ["a", "b", "c"]))
-    #expect(text.contains("etcd: 5 voters, external, quorum 3, may lose 2."))
-    #expect(text.contains("API servers: 3, each lists all 5 members."))
-    let works = ["works", "works¹", "works"]
-    let stops = ["stops", "stops", "stops"]
+    #expect(text.contains("etcd: 5 members, external, quorum 3, can lose 2."))
+    #expect(text.contains("API servers: 3, each lists all 5 etcd members."))
+    let works = ["up", "up¹", "up"]
+    let stops = ["down", "down", "down"]
     let expected = [
-      ["any 2 machines"] + works, ["any 3 etcd machines"] + stops, ["all 3 masters"] + stops,
-      ["zone a or b: 1 master, 2 etcd members; 1 master to spare"] + works,
-      ["zone c: 1 master, 1 etcd member; 1 etcd machine, 1 master to spare"] + works,
-      ["any 2 zones"] + stops, ["1 machine in maintenance + any other"] + works,
-      ["5 etcd members", "2", "2"], ["3 masters", "2", "any"], ["3 zones", "1", "1"],
-      ["least that stops it", "zone a + zone b", "zone a + zone b"],
+      ["any 2 machines"] + works, ["any 3 etcd hosts"] + stops,
+      ["all 3 control-plane nodes"] + stops,
+      [
+        "zone a or b: loses 1 control-plane node and 2 etcd members; can then lose 1 more control-plane node"
+      ] + works,
+      [
+        "zone c: loses 1 control-plane node and 1 etcd member; can then lose 1 more etcd host or "
+          + "1 more control-plane node"
+      ] + works,
+      ["any 2 zones"] + stops, ["1 machine while another is in maintenance"] + works,
+      ["5 etcd members", "2", "2"], ["3 control-plane nodes", "2", "any"], ["3 zones", "1", "1"],
+      ["smallest outage", "zone a + zone b", "zone a + zone b"],
     ]
     for cells in expected { #expect(row(cells[0], text) == cells) }
-    #expect(!text.contains("*One loss stops it*"))
-    #expect(
-      text.contains(
-        "**To survive one more machine after any zone:** 9 etcd members over 3 zones (3-3-3), 7 "
-          + "over 4 zones (2-2-2-1) or 5 over 5 zones (1-1-1-1-1). Masters are enough as they are."
-      ))
+    #expect(!text.contains("*Single points of failure*"))
   }
 
   /// With quorum and an API server lost by different machines, single ones are told apart.
@@ -85,21 +92,21 @@ import Testing
     let text = rendered(
       SampleCluster.external(members: [nil, nil, nil], masters: [nil], balancers: [nil]))
     #expect(
-      row("**master-1, the only master**", text)?[1...]
-        == ["**stops**", "**stops**", "**stops**"])
-    #expect(row("any 1 etcd machine", text)?[1] == "works")
-    #expect(row("any 2 etcd machines", text)?[1] == "stops")
+      row("**master-1, the only control-plane node**", text)?[1...]
+        == ["**down**", "**down**", "**down**"])
+    #expect(row("any 1 etcd host", text)?[1] == "up")
+    #expect(row("any 2 etcd hosts", text)?[1] == "down")
     #expect(
-      row("**lb-1, the only balancer**", text)?[1...] == ["**stops**", "works", "**stops**"])
+      row("**lb-1, the only load balancer**", text)?[1...] == ["**down**", "up", "**down¹**"])
   }
 
   @Test func quorumTable() {
     let expected = [
-      "1 voter, external, quorum 1, may lose 0", "2 voters, external, quorum 2, may lose 0",
-      "3 voters, external, quorum 2, may lose 1", "4 voters, external, quorum 3, may lose 1",
-      "5 voters, external, quorum 3, may lose 2", "6 voters, external, quorum 4, may lose 2",
-      "7 voters, external, quorum 4, may lose 3", "8 voters, external, quorum 5, may lose 3",
-      "9 voters, external, quorum 5, may lose 4",
+      "1 member, external, quorum 1, can lose 0", "2 members, external, quorum 2, can lose 0",
+      "3 members, external, quorum 2, can lose 1", "4 members, external, quorum 3, can lose 1",
+      "5 members, external, quorum 3, can lose 2", "6 members, external, quorum 4, can lose 2",
+      "7 members, external, quorum 4, can lose 3", "8 members, external, quorum 5, can lose 3",
+      "9 members, external, quorum 5, can lose 4",
     ]
     for (index, facts) in expected.enumerated() {
       let members = [String?](repeating: nil, count: index + 1)
@@ -111,17 +118,17 @@ import Testing
   @Test func upperBoundsSaySo() {
     let text = rendered(SampleCluster.stacked(zones: ["a", "b", nil], balancers: ["a", "b"]))
     #expect(row("2 zones", text)?.contains("≤ 1") == true)
-    #expect(text.contains("**Not known:**"))
+    #expect(text.contains("- **Unknown:** zone tolerance (master-3 has no zone)"))
   }
 
   /// What the tables suppose is said above them, and the facts behind them are unknown.
   @Test func partialViewIsJudgedAsItMostlyIs() throws {
     let text = rendered(SampleCluster.lone())
-    #expect(text.contains("etcd: members not stated, at least 1"))
-    #expect(text.contains("**Not known:**"))
+    #expect(text.contains("etcd: member count unknown (at least 1)"))
+    #expect(text.contains("- **Next:** pass --control-planes N"))
     let ground = try #require(text.firstRange(of: "**With --control-planes 3:**"))
     #expect(!text[..<ground.lowerBound].contains("|"))
-    #expect(row("3 masters", text)?.contains("1") == true)
+    #expect(row("3 control-plane nodes", text)?.contains("1") == true)
     #expect(text.contains("\ncontrol-plane unknown\n"))
   }
 
@@ -138,14 +145,15 @@ import Testing
             service: .controlPlane, span: span)
         ], duringMaintenance: nil, unavailability: nil, controllerTakeover: nil)
     }
-    let title = "any 1 zone + 1 node"
-    #expect(row(title, rendered(cluster)) == [title, "may stop", "may stop", "may stop"])
+    let title = "any 1 zone plus 1 node"
+    #expect(row(title, rendered(cluster)) == [title, "may fail", "may fail", "may fail"])
   }
 
   /// A mark that combines with a bar makes one character of both, and still ends a cell.
   @Test func marksHideNoMarkup() {
     let text = rendered(SampleCluster.stacked(zones: ["a|\u{301}", "b", "c"]))
-    #expect(text.contains("| zone a\\|\u{301}, b or c: 1 master; nothing to spare |"))
+    #expect(
+      text.contains("| zone a\\|\u{301}, b or c: loses 1 control-plane node; no redundancy left |"))
   }
 
   @Test func namesAreNoMarkup() {
@@ -153,9 +161,10 @@ import Testing
     let text = rendered(SampleCluster.stacked(name: name, zones: ["<i>|", "b", "c"]))
     #expect(
       text.hasPrefix(
-        "<!-- haplan table v1 -->\n"
+        "<!-- haplan table v2 -->\n"
           + ##"## a\|b\`c\`\<b\>\*x\*\\u\{a\}\# h \[l\](u) \& \~y\~ \_z\_: control plane"##))
-    #expect(text.contains(#"| zone \<i\>\|, b or c: 1 master; nothing to spare |"#))
+    #expect(
+      text.contains(#"| zone \<i\>\|, b or c: loses 1 control-plane node; no redundancy left |"#))
   }
 }
 

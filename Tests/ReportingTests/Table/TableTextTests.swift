@@ -38,15 +38,15 @@ import Testing
     let lines = rendered(Self.two, on: Terminal(width: 44)).split(separator: "\n")
     for line in lines { #expect(DisplayWidth.of(String(line)) <= 44, "\(line)") }
     let place = lines.firstIndex(of: "x zone a")
-    #expect(place.map { lines[$0 + 1] } == "        STOPS       STOPS       STOPS")
+    #expect(place.map { lines[$0 + 1] } == "    DOWN        DOWN        DOWN")
   }
 
   @Test func whatOneLossStopsHasAMark() {
     let marked = rendered(Self.two).split(separator: "\n").filter { $0.hasPrefix("x") }
     #expect(
       marked == [
-        "x two: survives any 1 machine; does not survive zone a",
-        "x zone a                                STOPS       STOPS       STOPS",
+        "x two: survives the loss of any 1 machine, but not of zone a",
+        "x zone a                                 DOWN        DOWN        DOWN",
       ])
   }
 
@@ -59,12 +59,12 @@ import Testing
       return start.map { line[..<$0].reduce(0) { $0 + DisplayWidth.of($1) } }
     }
     let head = lines.compactMap { column("API writes  Scheduling", $0) }.first
-    #expect(head == 40)
-    for line in lines where column("stops       stops", line) != nil {
-      #expect(column("stops", line) == head)
+    #expect(head == 41)
+    for line in lines where column("down        down", line) != nil {
+      #expect(column("down", line) == head)
     }
     let wide = lines.first { $0.starts(with: "  zone 日本".unicodeScalars) }
-    #expect(wide.flatMap { column("works", $0) } == head)
+    #expect(wide.flatMap { column("up", $0) } == head)
   }
 
   @Test func severalClusters() {
@@ -73,16 +73,16 @@ import Testing
       SampleCluster.stacked(name: "alone", zones: [nil]))
     #expect(
       text.hasPrefix(
-        "x alone  survives no machine failure: master-1 stops it alone\n"
-          + "? one    survives any 1 machine; zones unknown\n\n? one: survives"))
-    #expect(text.contains("\n\nx alone: survives no machine"))
+        "x alone: not highly available: master-1 is a single point of failure\n"
+          + "? one: etcd and the API servers survive the loss of any 1 machine\n\n? one: etcd"))
+    #expect(text.contains("\n\nx alone: not highly available"))
   }
 
   /// The mark keeps no colour, so that it is found at the start of its line.
   @Test func coloursOnlyWhereAsked() {
     #expect(!rendered(Self.two).utf8.contains(0x1B))
     let text = rendered(Self.two, on: Terminal(theme: .ansi))
-    #expect(text.contains("\u{1B}[1;31mSTOPS\u{1B}[0m"))
+    #expect(text.contains("\u{1B}[1;31mDOWN\u{1B}[0m"))
     #expect(text.contains("\nx \u{1B}[1;31mzone a\u{1B}[0m"))
   }
 
@@ -90,7 +90,7 @@ import Testing
     let cluster = SampleCluster.stacked(zones: ["a", "b", nil], balancers: ["a", "b"])
     let text = rendered(cluster, on: Terminal(isASCII: true))
     #expect(text.utf8.allSatisfy { $0 < 0x80 })
-    #expect(text.contains("works(1)") && text.contains("13-24 s") && text.contains("at most 1"))
+    #expect(text.contains("up(1)") && text.contains("13-24 s") && text.contains("at most 1"))
   }
 
   @Test func twoDigitsOfAvailability() {
@@ -102,12 +102,13 @@ import Testing
     // 0.00010194 × 525,960 = 53.6 minutes.
     #expect(
       rendered(cluster, on: Terminal(width: 200)).contains(
-        "API writes down about 54 minutes a year (your assumptions, independent failures"))
+        "API writes down about 54 minutes a year (based on your assumptions and independent failures"
+      ))
   }
 
   @Test func namesCannotHarm() {
     let text = rendered(SampleCluster.stacked(name: "x\u{1B}[2J\n", zones: ["\u{9B}\u{202E}"]))
-    #expect(text.hasPrefix("x x\\u{1b}[2J\\u{a}: survives"))
+    #expect(text.hasPrefix("x x\\u{1b}[2J\\u{a}: not highly"))
     #expect(text.contains("zone \\u{9b}\\u{202e}"))
   }
 

@@ -4,6 +4,9 @@ internal import Syntax
 
 /// The report as one page that needs nothing else: no script, no font, no picture.
 package enum CheckHTML {
+  /// The number of characters that fit on one line of a snippet at the page's full width.
+  private static let columns = 100
+
   /// The page as UTF-8.
   package static func render(_ report: CheckReport) -> [UInt8] {
     var body = "<h1>haplan check</h1>\n<p>\(XMLText.escaped(CheckText.summary(report)))</p>\n"
@@ -63,7 +66,8 @@ package enum CheckHTML {
     _ files: FileTexts, _ rest: String
   ) -> String {
     let lines =
-      marks.isEmpty ? [] : Snippet.lines(marks, files: files, theme: .plain, role: .error)
+      marks.isEmpty
+      ? [] : Snippet.lines(marks, files: files, theme: .plain, role: .error, width: columns)
     return """
       <section class="finding \(severity.rawValue)">
       <h3><span class="tag">\(severity.rawValue)</span> \(HTMLPage.text(message))</h3>

@@ -1,0 +1,42 @@
+internal import Syntax
+
+/// Compares the figures of two JSON reports, ignoring sentences and keys that only one report has.
+enum ReportFigures {
+  /// Returns a line for each number or Boolean under `etcd` or `services` that differs.
+  static func changes(from old: [UInt8], to new: [UInt8]) -> [String] {
+    let current = Dictionary(figures(in: new), uniquingKeysWith: { first, _ in first })
+    return figures(in: old).compactMap { path, value in
+      guard let now = current[path], now != value else { return nil }
+      return "\(path): \(value) → \(now)"
+    }
+  }
+
+  private static func figures(in bytes: [UInt8]) -> [(String, String)] {
+    let file = SourceFile(id: FileID(0), path: "", bytes: bytes)
+    guard let clusters = JSONParser.parse(file).documents.first?.root["clusters"] else { return [] }
+    return Array(clusters.items).flatMap { cluster in
+      ["etcd", "services"].flatMap { key -> [(String, String)] in
+        guard let node = cluster[key] else { return [] }
+        return figures(in: node, at: "cluster \(cluster["name"]?.text ?? ""): \(key)")
+      }
+    }
+  }
+
+  private static func figures(in node: DataNode, at path: String) -> [(String, String)] {
+    switch node.kind {
+    case .scalar:
+      if node.style != .plain || node.isNull { return [] }
+      return [(path, node.text)]
+    case .mapping:
+      // A row without a result only counts the components that were found.
+      if node["guaranteed"]?.isNull == true { return [] }
+      return node.entries.flatMap { figures(in: $0.value, at: "\(path).\($0.key.text)") }
+    case .sequence:
+      // Items are matched by name, so that a later release can insert others between them.
+      return node.items.enumerated().flatMap { index, item -> [(String, String)] in
+        let name = item["name"] ?? item["class"] ?? item["event"]
+        return figures(in: item, at: "\(path)[\(name?.text ?? String(index))]")
+      }
+    }
+  }
+}

@@ -1,0 +1,41 @@
+/// The version of a table's layout, recorded in the comment that opens the table and in JSON reports.
+///
+/// `table --check --exact` compares bytes only for the current layout. Raise `current` in any release
+/// that prints different bytes for unchanged input, so that committed tables are compared by their
+/// facts until they are updated.
+struct TableLayout: Equatable {
+  static let current = TableLayout(number: 2)
+  /// The layout of tables written before layouts were numbered.
+  static let first = TableLayout(number: 1)
+
+  private static let prefix = "<!-- haplan table v"
+
+  let number: Int
+
+  /// The comment that opens a table.
+  var marker: String { "\(Self.prefix)\(number) -->" }
+
+  /// Whether tables in this layout list the cluster's requirements.
+  var showsRequirements: Bool { number >= 2 }
+
+  /// The words in table rows that the checksum covers along with the numbers. The list of a released
+  /// layout must never change.
+  var outcomeWords: Set<String> {
+    number == 1
+      ? ["works", "down", "lost", "any", "not", "worst"]
+      : ["up", "down", "may", "unknown", "any", "none", "met", "not", "proven"]
+  }
+}
+
+extension TableLayout {
+  /// Reads the layout from a line that opens a table. Returns `nil` for any other line.
+  init?(marker line: Substring) {
+    guard line.hasPrefix(Self.prefix) else { return nil }
+    let rest = line.dropFirst(Self.prefix.count)
+    let digits = rest.prefix(while: \.isNumber)
+    guard let number = Int(digits), rest.dropFirst(digits.count).hasPrefix(" -->") else {
+      return nil
+    }
+    self.number = number
+  }
+}

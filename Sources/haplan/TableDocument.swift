@@ -1,0 +1,86 @@
+import HaplanKit
+import Reporting
+
+/// A file with tables in it, as `table --check` and `table --update` handle it. Differences are
+/// reported on standard error.
+struct TableDocument {
+  private let path: String
+  private let text: String
+  private let report: TableReport
+  private let reading: Reading
+  private let options: Options
+
+  init(at path: String, _ report: TableReport, _ reading: Reading, _ options: Options) throws {
+    self.path = path
+    text = try Output.document(at: path)
+    self.report = report
+    self.reading = reading
+    self.options = options
+  }
+
+  /// Returns whether everything that the tables state still holds.
+  func factsHold() -> Bool { conclude(staleFacts()) }
+
+  /// Returns whether the file contains the current output byte for byte. `expected` overrides the
+  /// format detected from the file. Tables in another layout are compared by their facts instead.
+  func matchesExactly(_ expected: [UInt8]?) -> Bool {
+    guard TableCheck.hasOtherLayout(text) else {
+      let output = expected ?? regenerated ?? TableMarkdown.render(report)
+      let isIn = text.contains(String(decoding: output, as: UTF8.self))
+      return conclude(isIn ? [] : ["the text differs from the current output"])
+    }
+    var stale = staleFacts()
+    if stale.isEmpty, TableCheck.Kind(of: text) == .json {
+      stale = TableCheck.changedFigures(inReport: text, report)
+    }
+    if stale.isEmpty {
+      Output.remark("\(path) has another release's layout, so only its facts were compared")
+      Output.remark("to switch to the current layout, run: \(updateCommand)")
+    }
+    return conclude(stale)
+  }
+
+  /// Rewrites the tables, and returns whether the file is now up to date.
+  func update() throws -> Bool {
+    var new = text
+    if TableCheck.Kind(of: text) == .document {
+      new = TableCheck.renewed(text, report)
+    } else if TableCheck.hasSameClusters(text, report), let bytes = regenerated {
+      new = String(decoding: bytes, as: UTF8.self)
+    }
+    if new != text { try Output.deliver(Array(new.utf8), to: path, from: Array(text.utf8)) }
+    let left = TableCheck.differences(in: new, report).stale
+    for difference in left { Output.remark("\(path): \(difference)") }
+    return left.isEmpty
+  }
+
+  /// The current version of a file that haplan wrote in full, or `nil` for a user's own document.
+  private var regenerated: [UInt8]? {
+    switch TableCheck.Kind(of: text) {
+    case .document: nil
+    case .json: TableJSON.form(report.files).render(report)
+    case .page: TableHTML.render(report)
+    case .report:
+      ReportHTML.render(report, Checking.report(of: reading, options: options).withoutCopies)
+    }
+  }
+
+  private var updateCommand: String {
+    (["haplan", "table", "--update", path] + options.paths).map(ShellWord.quoted)
+      .joined(separator: " ")
+  }
+
+  private func staleFacts() -> [String] {
+    let found = TableCheck.differences(in: text, report)
+    for news in found.news { Output.remark("\(path) does not yet include: \(news)") }
+    return found.stale
+  }
+
+  private func conclude(_ differences: [String]) -> Bool {
+    for difference in differences { Output.remark("\(path) is stale: \(difference)") }
+    if !differences.isEmpty, TableCheck.hasSameClusters(text, report) {
+      Output.remark("to update it, run: \(updateCommand)")
+    }
+    return differences.isEmpty
+  }
+}
