@@ -1,37 +1,37 @@
-# The plain names run the haplan that is installed; `-build` builds it from this repository first.
+# The `-build` hooks build haplan from this repository. The others use an installed haplan.
 - id: haplan-check
   name: haplan check
-  description: Find what is wrong with control planes described in this repository.
+  description: Check the Kubernetes control-plane config in this repository.
   entry: haplan check --allow-empty .
   language: system
   pass_filenames: false
 - id: haplan-diff
   name: haplan diff
-  description: Block a commit that makes a control plane survive less.
+  description: Block commits that reduce a control plane's fault tolerance.
   entry: haplan diff --rev HEAD
   language: system
   pass_filenames: false
 - id: haplan-check-build
-  name: haplan check (built here)
-  description: The same, with a haplan that is built when the hook first runs.
+  name: haplan check (from source)
+  description: Like haplan-check, but builds haplan on the first run.
   entry: bin/haplan check --allow-empty .
   language: script
   pass_filenames: false
 - id: haplan-diff-build
-  name: haplan diff (built here)
-  description: The same, with a haplan that is built when the hook first runs.
+  name: haplan diff (from source)
+  description: Like haplan-diff, but builds haplan on the first run.
   entry: bin/haplan diff --rev HEAD
   language: script
   pass_filenames: false
 - id: haplan-check-system
   name: haplan check
-  description: Another name of haplan-check.
+  description: Alias for haplan-check.
   entry: haplan check --allow-empty .
   language: system
   pass_filenames: false
 - id: haplan-diff-system
   name: haplan diff
-  description: Another name of haplan-diff.
+  description: Alias for haplan-diff.
   entry: haplan diff --rev HEAD
   language: system
   pass_filenames: false

@@ -1,27 +1,27 @@
 name: haplan
-description: What a Kubernetes control plane survives, and what a change makes worse
+description: Check which failures a Kubernetes control plane survives, and catch regressions
 inputs:
   paths:
-    description: Files and folders to check, separated by blanks.
+    description: Space-separated files and directories to check.
     default: .
   release:
     description: >-
-      The URL of a folder with a release (bin/release makes one). Without it haplan is built from this
-      action's own sources, unless it is installed: the runners of GitHub have Swift.
+      URL of a directory with the artifacts from bin/release. If empty, the action uses an installed
+      haplan, or builds one from its own source, which requires Swift on the runner.
     default: ""
   version:
-    description: The version to fetch from there.
+    description: Version to download from the release URL.
     default: "0.1.0"
   fail-on:
-    description: From which severity on the step fails; error, warning, note or never.
+    description: Lowest severity that fails the step (error, warning, note or never).
     default: error
   sarif:
-    description: Where to write SARIF, for github/codeql-action/upload-sarif.
+    description: Path of a SARIF report to write, for github/codeql-action/upload-sarif.
     default: ""
   compare:
     description: >-
-      A revision to compare with, such as origin/main...HEAD; actions/checkout has to fetch it, with
-      `fetch-depth: 0`.
+      Git revision or range to check for regressions, such as origin/main...HEAD. Requires
+      `fetch-depth: 0` in actions/checkout.
     default: ""
 runs:
   using: composite

@@ -45,9 +45,9 @@ import Testing
       let rest = line[line.index(after: hash)...].dropFirst()
       let isKey = rest.contains(": ") || rest.hasSuffix(":")
       let isSentence = rest.first?.isUppercase == true || rest.hasPrefix("yaml-language")
-      let isProse = rest.hasPrefix("names, addresses") || rest.hasPrefix("  haplan")
+      let isProse = rest.hasPrefix("`nodes`") || rest.hasPrefix("  haplan")
       return isKey && !isSentence && !isProse ? String(line[..<hash] + rest) : String(line)
-    }.filter { !$0.contains("sources:") && !$0.contains("path: master-1") }
+    }.filter { !$0.contains("sources:") && !$0.contains("path: cp-1") }
     try folder.write("all.yaml", lines.joined(separator: "\n") + "\n")
     let check = try Haplan.run(["check", "-o", "json", "all.yaml"], cwd: folder.url)
     #expect(try check.problems().isEmpty, "\(check.stdout)")

@@ -1,4 +1,4 @@
-# Nine etcd members and three masters over five zones, racks and power feeds named.
+# Nine etcd members and three control-plane nodes in five zones, with racks and power feeds.
 apiVersion: haplan.dev/v1alpha1
 kind: Cluster
 metadata: {name: five-zones}

@@ -6,7 +6,7 @@ listen-client-urls: https://10.40.0.2:2379,https://127.0.0.1:2379
 advertise-client-urls: https://10.40.0.2:2379
 initial-advertise-peer-urls: https://10.40.0.2:2380
 
-# All of them
+# All members
 initial-cluster: e1=https://10.40.0.1:2380,e2=https://10.40.0.2:2380,e3=https://10.40.0.3:2380,
 initial-cluster-state: 'new'
 initial-cluster-token: prod
