@@ -39,7 +39,7 @@ import Testing
       let name = try #require(rule["name"] as? String)
       #expect(name.utf8.count <= 56)
       #expect(name.wholeMatch(of: /[a-z0-9]+(-[a-z0-9]+)*/) != nil)
-      #expect(text.stdout.contains("  \(name) "))
+      #expect(text.stdout.contains("  \(name)\n      "))
       #expect(markdown.stdout.contains("| [`\(name)`](rules/\(name).md) |"))
     }
   }

@@ -26,15 +26,13 @@ package enum Catalogue {
 
   /// The rules by category, each with its summary, wrapped to 80 columns.
   package static var text: [UInt8] {
-    let width = Catalog.rules.map { $0.about.name.count }.max() ?? 0
     var lines: [String] = []
     for (category, rules) in byCategory {
       if !lines.isEmpty { lines.append("") }
       lines.append(category.rawValue)
       for rule in rules {
-        let summary = Explanation.wrap(rule.summary, width: 76 - width)
-        let column = Explanation.indent(summary, by: width + 4)
-        lines.append("  \(rule.name)\(column.dropFirst(rule.name.count + 2))")
+        lines.append("  \(rule.name)")
+        lines.append(Explanation.indent(Explanation.wrap(rule.summary, width: 74), by: 6))
       }
     }
     return Array((lines.joined(separator: "\n") + "\n").utf8)

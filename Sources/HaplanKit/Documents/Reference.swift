@@ -103,7 +103,8 @@ struct Reference {
     guard let entry = own.first else { return nil }
     let head = "\(key): " + entry.about
     let blocks =
-      [Explanation.wrap(head) + "\n" + Self.details(entry, indent: 2)] + mappings.map(Self.text)
+      [Explanation.wrap(head) + "\n" + Self.details(entry, indent: 2)]
+      + mappings.map { Self.text($0, keyAbout: entry.about) }
     return blocks.joined(separator: "\n\n") + "\n"
   }
 
@@ -113,16 +114,14 @@ struct Reference {
       .replacing(".*", with: "")
   }
 
-  private static func text(_ section: Section) -> String {
-    let title =
-      section.path.hasSuffix("[]")
-      ? "Keys of each list item" : section.path.hasSuffix("*") ? "Keys of each value" : "Keys"
+  private static func text(_ section: Section, keyAbout: String) -> String {
+    let title = section.about == keyAbout ? "Keys:" : "\(section.path): \(section.about)"
     let entries = section.entries.map { entry in
       "  \(entry.name)\(entry.isRequired ? " (required)" : "")\n"
         + Explanation.indent(Explanation.wrap(entry.about, width: 72), by: 6) + "\n"
         + details(entry, indent: 6)
     }
-    return ([Explanation.wrap("\(title). \(section.about)")] + entries).joined(separator: "\n")
+    return ([Explanation.wrap(title)] + entries).joined(separator: "\n")
   }
 
   private static func details(_ entry: Entry, indent: Int) -> String {

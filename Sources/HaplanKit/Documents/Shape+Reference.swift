@@ -21,7 +21,8 @@ extension Shape {
     case .boolean: return "boolean\(s)"
     case .scalar: return "scalar\(s)"
     case .nullable(let inner): return "\(inner.typeName(isPlural: isPlural)) or null"
-    case .choice(let words): return Shape.choice(words.map { "`\($0)`" }).description
+    case .choice(let words):
+      return Shape.choice(words.map { $0.isEmpty ? "an empty string" : "`\($0)`" }).description
     case .either(let shapes):
       // A comma keeps "list of strings or mappings, or mapping" unambiguous.
       let names = shapes.map { $0.typeName(isPlural: isPlural) }

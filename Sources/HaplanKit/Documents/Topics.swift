@@ -44,8 +44,8 @@ package struct Topics: Sendable {
       api-server           one kube-apiserver process
       controller-manager   one kube-controller-manager process
       scheduler            one kube-scheduler process
-      load-balancer        one load balancer; cloud, DNS and node-local load
-                           balancers are assumed to stay up
+      load-balancer        one load balancer; cloud, DNS and node-local
+                           load balancers are assumed to stay up
       machine              any node or load balancer host
       zone, rack, …        any failure-domain type that the input uses
 
