@@ -3,22 +3,22 @@ import Syntax
 
 /// kubectl's own flags: which cluster is asked, and as whom.
 struct LiveFlags: ParsableArguments {
-  @Option(help: "The context of the running cluster; without PATH it is the input.")
+  @Option(help: "The kubeconfig context to query. Without a path, that cluster is the input.")
   var context: String?
 
-  @Option(help: "The kubeconfig file that kubectl is to use.", completion: .file())
+  @Option(help: "The kubeconfig file to use.", completion: .file())
   var kubeconfig: String?
 
-  @Option(help: "The cluster of the kubeconfig.")
+  @Option(help: "The kubeconfig cluster to use.")
   var cluster: String?
 
-  @Option(help: "The user of the kubeconfig.")
+  @Option(help: "The kubeconfig user to use.")
   var user: String?
 
-  @Option(name: .customLong("as"), help: "The user to act as.")
+  @Option(name: .customLong("as"), help: "The user to impersonate.")
   var impersonated: String?
 
-  @Option(help: "How long a request may take, such as 5s.")
+  @Option(help: "The timeout for each request, such as 5s (default: 20s).")
   var requestTimeout: String?
 
   /// The flags as kubectl takes them.

@@ -37,8 +37,7 @@ struct EtcdAnswer {
 
   private static func leadingAlone(_ count: Int, at place: Span) -> Outage {
     .ofEtcd(
-      "\(count) members each lead an etcd cluster of their own: what one is told, the others never "
-        + "get", at: place)
+      "etcd is split into \(count) separate clusters, each with its own leader and data", at: place)
   }
 
   /// What the answers tell together.

@@ -180,16 +180,17 @@ enum EtcdTrouble {
       // Disarmed alone, it comes back (etcd.io docs op-guide/maintenance, space quota).
       let (state, work) =
         alarm.value == "NOSPACE"
-        ? ("is full", "`etcdctl compact`, `etcdctl defrag` and ") : ("is damaged", "")
+        ? ("is full", "`etcdctl compact`, `etcdctl defrag` and ")
+        : ("is corrupt", "a repair of the affected member, then ")
       return [
         .ofEtcd(
-          "etcd takes no write until \(work)`etcdctl alarm disarm`: its database \(state), "
-            + "alarm \(alarm.value)", at: alarm.span)
+          "etcd rejects writes because its database \(state) (alarm \(alarm.value)); recovery "
+            + "requires \(work)`etcdctl alarm disarm`", at: alarm.span)
       ]
     }
     guard let first = leaderless.first else { return [] }
     return isAll
-      ? [.ofEtcd("etcd takes no write: it has no leader", at: first.span)]
+      ? [.ofEtcd("etcd rejects writes because it has no leader", at: first.span)]
       : leaderless.map { Outage(.etcdMember, $0.value, .silent, at: $0.span) }
   }
 }

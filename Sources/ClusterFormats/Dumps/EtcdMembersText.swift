@@ -232,7 +232,8 @@ struct EtcdMembersText {
         id: fields[1].value, fields.dropFirst(2).first { $0.value.hasPrefix("3.") })
     } else if let odd = Self.oddNumber(in: fields) {
       problems.report(
-        "`\(odd.value.prefix(40))` is no member's number: the line is not counted", odd.span)
+        "`\(odd.value.prefix(40))` is not a valid etcd member ID, so this line is ignored", odd.span
+      )
     }
   }
 

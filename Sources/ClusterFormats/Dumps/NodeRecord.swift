@@ -232,8 +232,8 @@ extension ClusterPart {
   /// A list without a control-plane node: somebody else runs the control plane.
   private static func hidden(_ manager: Located<String>?, at span: Span) -> Gap {
     let message =
-      manager.map { "managed control plane (\($0.value)): not described" }
-      ?? "no node has a control-plane role: the control plane is not described"
+      manager.map { "the control plane is managed by \($0.value) and cannot be inspected" }
+      ?? "no node has a control-plane role, so the control plane cannot be inspected"
     return Gap(about: "cluster", fact: Gap.hiddenControlPlane, message: message, span: span)
   }
 }

@@ -44,7 +44,7 @@ extension Assessment {
     guard
       let outcome = suspects?.remaining.outcome(of: .apiWrite)
         ?? outcomes.first(where: { $0.service == .apiWrite })
-    else { return .unknown("nothing is known of API servers") }
+    else { return .unknown("the input describes no API server") }
     return .yes(outcome)
   }
 }

@@ -28,37 +28,37 @@ enum LiveCluster {
 
   private static let requests = [
     Request(
-      fact: "control-plane machines",
+      fact: "control-plane nodes",
       words: ["get", "nodes", "--selector", "node-role.kubernetes.io/control-plane"]),
     Request(
-      fact: "machines of etcd",
+      fact: "etcd nodes",
       words: [
         "get", "nodes", "--selector",
         "node-role.kubernetes.io/etcd,!node-role.kubernetes.io/control-plane",
       ]),
     Request(
-      fact: "command lines and members of etcd",
+      fact: "control-plane pods",
       words: system + ["get", "pods", "--selector", "tier=control-plane"]),
     Request(
-      fact: "command lines and members of etcd",
+      fact: "control-plane pods",
       words: system + [
         "get", "pods", "--selector",
         "k8s-app in (kube-apiserver,kube-controller-manager,kube-scheduler,etcd-manager-main),"
           + "tier!=control-plane",
       ], isOptional: true),
     Request(
-      fact: "which API servers answer",
+      fact: "API server health",
       words: system + [
         "get", "leases", "--selector", "apiserver.kubernetes.io/identity=kube-apiserver",
       ]),
     Request(
-      fact: "which API servers answer",
+      fact: "API server health",
       words: [
         "--namespace", "default", "get", "endpointslices", "--selector",
         "kubernetes.io/service-name=kubernetes",
       ]),
     Request(
-      fact: "kubeadm's configuration",
+      fact: "the kubeadm config",
       words: system + ["get", "configmap", "kubeadm-config", "--ignore-not-found"],
       isOptional: true),
   ]
@@ -66,26 +66,26 @@ enum LiveCluster {
   /// Where no machine has today's role: older releases, RKE, and services that show workers alone.
   private static let older = [
     Request(
-      fact: "control-plane machines",
+      fact: "control-plane nodes",
       words: ["get", "nodes", "--selector", "node-role.kubernetes.io/master"]),
     Request(
-      fact: "control-plane machines",
+      fact: "control-plane nodes",
       words: ["get", "nodes", "--selector", "node-role.kubernetes.io/controlplane"]),
-    Request(fact: "machines", words: ["get", "--raw", "/api/v1/nodes?limit=1"]),
+    Request(fact: "nodes", words: ["get", "--raw", "/api/v1/nodes?limit=1"]),
   ]
 
   /// What only some distributions have, where an answer before names them: k0s and OpenShift list etcd's
   /// members as objects.
   private static let distributions: [(StaticString, [Request])] = [
-    ("+k0s", [Request(fact: "members of etcd", words: ["get", "etcdmembers.etcd.k0sproject.io"])]),
+    ("+k0s", [Request(fact: "etcd members", words: ["get", "etcdmembers.etcd.k0sproject.io"])]),
     (
       "openshift",
       [
         Request(
-          fact: "members of etcd",
+          fact: "etcd members",
           words: ["--namespace", "openshift-etcd", "get", "configmap", "etcd-endpoints"]),
         Request(
-          fact: "members of etcd",
+          fact: "etcd members",
           words: ["--namespace", "openshift-etcd", "get", "pods", "--selector", "k8s-app=etcd"]),
       ]
     ),
@@ -117,7 +117,7 @@ enum LiveCluster {
     }
     if case .ended(let result) = answers[0] {
       guard isWhole(result.output) else {
-        throw System.Failure(message: "kubectl's answer is cut off")
+        throw System.Failure(message: "kubectl's output is truncated")
       }
       if isEmpty(result.output) { ask(older) }
     }
@@ -133,7 +133,7 @@ enum LiveCluster {
     for (request, answer) in zip(asked, answers) {
       if case .ended(let result) = answer, result.status == 0 {
         guard isWhole(result.output) else {
-          missing[request.fact] = "kubectl's answer is cut off"
+          missing[request.fact] = "kubectl's output is truncated"
           continue
         }
         if !isEmpty(result.output) { bytes += result.output + [0x0A] }
@@ -143,7 +143,7 @@ enum LiveCluster {
     }
     return (
       PathName.live(context: title), bytes,
-      missing.sorted { $0.key < $1.key }.map { "\($0.key) not read: \($0.value)" }
+      missing.sorted { $0.key < $1.key }.map { "could not read \($0.key): \($0.value)" }
     )
   }
 
@@ -172,13 +172,13 @@ enum LiveCluster {
     case .ended(let result):
       if result.status == 0 { return nil }
       let lines = String(decoding: result.errors, as: UTF8.self).split(separator: "\n")
-      let told = lines.last { !$0.hasPrefix("Warning") } ?? "it ended with status \(result.status)"
+      let told = lines.last { !$0.hasPrefix("Warning") } ?? "exited with status \(result.status)"
       return System.Failure(message: "kubectl: \(told)")
     case .tooLate:
-      return System.Failure(message: "kubectl has not answered in \(options.seconds) s")
+      return System.Failure(message: "kubectl timed out after \(options.seconds) s")
     case .failed:
       return System.Failure(
-        message: "kubectl is not found: haplan asks a running cluster through it")
+        message: "kubectl was not found on the PATH; haplan needs it to query a running cluster")
     }
   }
 }

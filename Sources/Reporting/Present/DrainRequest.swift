@@ -17,10 +17,10 @@ package struct DrainRequest {
 
   /// What an answer says as JSON, in the shape of `schema can-drain-report`.
   package static var form: JSONForm<(request: DrainRequest, status: Status, sentence: String)> {
-    .report("What haplan can-drain -o json prints.") {
-      $0.key("machines", .texts, "Those that were asked about.") { $0.request.machines }
-      $0.key("answer", .word, "Whether they may go down now.") { $0.status }
-      $0.key("message", .text, "The same as a sentence, with its reason.") { $0.sentence }
+    .report("The output of haplan can-drain -o json.") {
+      $0.key("machines", .texts, "The machines to drain.") { $0.request.machines }
+      $0.key("answer", .word, "Whether it is safe to take them down now.") { $0.status }
+      $0.key("message", .text, "The answer as a sentence, with its reason.") { $0.sentence }
     }
   }
 
@@ -37,22 +37,23 @@ package struct DrainRequest {
     let owners = clusters.filter { machines.contains(where: $0.hasMachine) }
     guard let cluster = owners.first else {
       let names = clusters.flatMap { $0.controlPlaneNodes.map(\.name) + $0.membersApart }.uniqued
-      let known = names.isEmpty ? "" : ", which has \(Wording.listed(Array(names.prefix(9))))"
-      return unknown("\(Wording.listed(machines, "or")) is no machine of the cluster\(known)")
+      let known =
+        names.isEmpty ? "" : " (control plane: \(Wording.listed(Array(names.prefix(9)))))"
+      return unknown("the cluster has no machine named \(Wording.listed(machines, "or"))\(known)")
     }
     if owners.count > 1 {
       return unknown(
-        "\(Wording.listed(owners.map(\.name))) each have \(Wording.listed(machines, "or")); if these are one "
-          + "cluster, --merge says so")
+        "clusters \(Wording.listed(owners.map(\.name))) each have a machine named "
+          + "\(Wording.listed(machines, "or")); if they are the same cluster, pass --merge")
     }
     let strangers = machines.filter { !cluster.hasMachine($0) }
     if let stranger = strangers.first {
-      return unknown("\(stranger) is no machine of \(cluster.name)")
+      return unknown("\(cluster.name) has no machine named \(stranger)")
     }
     let asked = machines.filter { !cluster.stated.workerNames.contains($0) }
     if asked.isEmpty {
       let verb = machines.count == 1 ? "runs" : "run"
-      return (.yes, "yes: \(Wording.listed(machines)) \(verb) nothing of the control plane")
+      return (.yes, "yes: \(Wording.listed(machines)) \(verb) no control-plane components")
     }
     let gap = cluster.gaps.first { [Gap.formerMember, Gap.openPlace].contains($0.fact) }
     let assessment = Assessment(cluster)
@@ -61,8 +62,8 @@ package struct DrainRequest {
       // What the design does not bear, nothing that is up makes bearable.
       if gap == nil, case .no = answer { return (.no, answer.sentence(asked, assessment)) }
       return unknown(
-        "nothing here says what is up now; `haplan what-if --maintain \(asked[0])` "
-          + "answers for the design")
+        "the input does not show what is running now; to check the design instead, run "
+          + "`haplan what-if --maintain \(asked[0])`")
     }
     if let gap { return unknown(gap.message) }
     if let refusal = cluster.refusal { return (.no, "no: \(refusal)") }
@@ -79,7 +80,7 @@ package struct DrainRequest {
       return unknown("\(supposed.ground): \(answer.sentence(asked, supposed.assessment))")
     }
     if case .unknown(let reason) = answer, cluster.controlPlaneBasis == .unknown {
-      return unknown("\(reason); the output of `kubectl get nodes -o yaml` beside it would tell")
+      return unknown("\(reason); to confirm, add the output of `kubectl get nodes -o yaml`")
     }
     let status: Status = answer.isYes.map { $0 ? .yes : .no } ?? .unknown
     return (status, answer.sentence(asked, assessment))

@@ -10,16 +10,16 @@ extension DrainAnswer {
     let outages = cluster.spoken(
       (cluster.stated.outages ?? []).filter { !machines.contains(cluster.machine(of: $0)) })
     let missing = outages.isEmpty ? "" : "; " + Wording.listed(outages)
-    let first = outages.isEmpty ? "" : ": bring \(outages.count == 1 ? "it" : "them") back first"
+    let first = outages.isEmpty ? "" : ", so restore \(outages.count == 1 ? "it" : "them") first"
     switch self {
     case .yes(let outcome):
       return "yes: without \(names), \(outcome.why)" + cluster.handover(machines)
     case .no(let outcome): return "no: without \(names), \(outcome.why)\(missing)\(first)"
     case .leavesLess(let left):
-      return "no: without \(names), \(left == 0 ? "no" : "only \(left)") further machine"
-        + "\(left > 1 ? "s" : "") may fail\(missing)\(first)"
+      let spare = left == 0 ? "no other machine" : "only \(Wording.counted(left, "more machine"))"
+      return "no: without \(names), \(spare) can fail\(missing)\(first)"
     case .isDown(let outcome):
-      return "no: \(outcome.service.rawValue) is down already: \(outcome.why)\(missing)"
+      return "no: \(outcome.service.rawValue) is already down: \(outcome.why)\(missing)"
     case .unknown(let reason): return "cannot tell: \(reason)"
     }
   }
@@ -31,6 +31,6 @@ extension Cluster {
     guard let leader = stated.leader?.value else { return "" }
     let machine = machine(ofMember: leader)
     return machines.contains(machine)
-      ? "; \(machine) leads etcd: another member takes that over" : ""
+      ? "; \(machine) is the etcd leader, so expect a leader election" : ""
   }
 }

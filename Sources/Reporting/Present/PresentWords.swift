@@ -28,7 +28,7 @@ extension Cluster {
       let machine = machine(of: outage)
       guard byMachine[machine, default: []].count > 2 else { return outage.spoken }
       guard told.insert(machine).inserted else { return nil }
-      return "nothing of the control plane answers on \(machine)"
+      return "no control-plane component is responding on \(machine)"
     }
   }
 
@@ -50,13 +50,13 @@ extension Outage {
   var spoken: String {
     switch (failureClass, cause) {
     case (.node, .cordoned): "\(name) is cordoned"
-    case (.node, .unheard): "\(name) does not answer"
+    case (.node, .unheard): "\(name) is not responding"
     case (.node, .absent): "\(name) is not in the running cluster"
     case (.node, _): "\(name) is down"
     case (_, .refusing(let words)): words
-    case (.etcdMember, .behind): "etcd member \(name) is far behind the others"
-    case (.etcdMember, _): "etcd member \(name) does not answer"
-    default: "the \(Wording.noun(of: failureClass)) on \(name) does not answer"
+    case (.etcdMember, .behind): "etcd member \(name) lags far behind the leader"
+    case (.etcdMember, _): "etcd member \(name) is not responding"
+    default: "the \(Wording.noun(of: failureClass)) on \(name) is not responding"
     }
   }
 
@@ -66,8 +66,8 @@ extension Outage {
     case .notReady(let since): "NotReady" + (since.map { " since \($0)" } ?? "")
     case .cordoned: "cordoned"
     case .absent: "not in the running cluster"
-    case .silent, .unheard: "does not answer"
-    case .behind: "far behind the others"
+    case .silent, .unheard: "not responding"
+    case .behind: "lags far behind the leader"
     case .refusing(let words): words
     }
   }
@@ -78,14 +78,14 @@ extension Margin {
   func spoken(_ missing: Int) -> String {
     let until = missing == 1 ? "until it is back" : "until they are back"
     switch self {
-    case .machines(0): return "\(until), no further machine may fail"
+    case .machines(0): return "\(until), no other machine can fail"
     case .machines(let count):
-      return "\(until), any \(Wording.counted(count, "further machine")) may fail"
-    case .members(0): return "\(until), no further etcd member may fail"
+      return "\(until), \(Wording.counted(count, "more machine")) can fail"
+    case .members(0): return "\(until), no other etcd member can fail"
     case .members(let count):
-      return "\(until), any \(Wording.counted(count, "further etcd member")) may fail"
+      return "\(until), \(Wording.counted(count, "more etcd member")) can fail"
     case .down(let service): return Wording.stopped(service)
-    case .unknown: return "what may still fail is not known"
+    case .unknown: return "the remaining fault tolerance is unknown"
     }
   }
 }

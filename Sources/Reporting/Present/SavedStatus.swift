@@ -25,7 +25,7 @@ package struct SavedStatus {
 
   /// What is different now; empty where nothing is.
   func changes(to assessment: Assessment) -> [String] {
-    guard let earlier = clusters[assessment.cluster.name] else { return ["it was not there"] }
+    guard let earlier = clusters[assessment.cluster.name] else { return ["new cluster"] }
     var changes: [String] = []
     let outages = assessment.cluster.stated.outages ?? []
     changes += assessment.cluster.spoken(
@@ -34,9 +34,9 @@ package struct SavedStatus {
     changes += earlier.gone.subtracting(still).sorted().map {
       "\($0.split(separator: ":", maxSplits: 1).last ?? "") is back"
     }
-    if earlier.verdict != assessment.verdict { changes.append("it was: \(earlier.verdict)") }
+    if earlier.verdict != assessment.verdict { changes.append("previously: \(earlier.verdict)") }
     if changes.isEmpty, let now = assessment.now?.verdict, let was = earlier.now, now != was {
-      changes.append("what may fail now was: \(was)")
+      changes.append("previous fault tolerance: \(was)")
     }
     return changes
   }

@@ -31,50 +31,46 @@ package struct StatusReport {
     var lines: [String] = []
     for assessment in clusters where !(isMany && isWell(assessment)) {
       let name = theme.paint(Visible.text(assessment.cluster.name), .strong)
-      lines.append("\(name): \(Visible.text(Self.built(assessment.verdict)))")
+      lines.append("\(name): \(Visible.text(assessment.verdict))")
       lines.append("  now: \(Visible.text(Self.now(assessment)))")
       if let changes = earlier?.changes(to: assessment) {
         lines.append("  changed: \(Visible.text(changes.joined(separator: "; ")))")
       }
     }
-    lines += missing.map { "\(Visible.text($0)): not among the clusters any more" }
+    lines += missing.map { "\(Visible.text($0)): no longer in the input" }
     if isMany {
       let names = well.map { Visible.text($0.cluster.name) }.joined(separator: ", ")
       lines.append(
-        "\(names): \(well.allSatisfy { $0.now != nil } ? "all is there" : "nothing is known to be down")"
+        "\(names): \(well.allSatisfy { $0.now != nil } ? "everything is up" : "nothing is known to be down")"
       )
     }
     return Array(lines.map { $0 + "\n" }.joined().utf8)
   }
 
-  private static func built(_ verdict: String) -> String {
-    verdict.hasPrefix("survives any") ? "built to survive\(verdict.dropFirst(8))" : verdict
-  }
-
   private static func now(_ assessment: Assessment) -> String {
     if assessment.now != nil, case .down(let service) = assessment.margin {
-      return assessment.presentSentence ?? "all is there, and yet \(Wording.stopped(service))"
+      return assessment.presentSentence ?? "nothing has failed, but \(Wording.stopped(service))"
     }
     let lost = assessment.cluster.etcd.members.filter { !$0.isThere && !$0.isLearner }.map(\.name)
     return assessment.presentSentence
       ?? (assessment.now == nil
-        ? "nothing here tells what is up"
+        ? "the input does not show what is running"
         : lost.isEmpty
-          ? "all is there"
-          : "etcd counts \(Wording.listed(lost)), which \(lost.count == 1 ? "is" : "are") not there")
+          ? "everything is up"
+          : "etcd still counts \(Wording.listed(lost)), which \(lost.count == 1 ? "is" : "are") not running")
   }
 
   /// What the report says as JSON, in the shape of `schema status-report`.
   package static var form: JSONForm<StatusReport> {
-    .report("What haplan status -o json prints.") {
+    .report("The output of haplan status -o json.") {
       $0.key("clusters", .list(of: cluster), "The clusters.") { $0.clusters }
     }
   }
 
   private static var cluster: JSONForm<Assessment> {
     .object("A cluster.") {
-      $0.key("name", .text, "Its name.") { $0.cluster.name }
-      $0.key("verdict", .text, "What it was built to survive.") { $0.verdict }
+      $0.key("name", .text, "The cluster name.") { $0.cluster.name }
+      $0.key("verdict", .text, "The failures it survives when everything is up.") { $0.verdict }
       $0.key("conditions", .conditions) { $0.cluster.conditions }
       $0.key("etcd", .etcd) { EtcdFacts($0.cluster) }
       $0.optional("now", .present) { $0.now }
@@ -110,9 +106,9 @@ package struct StatusReport {
       }
     }
     let groups = [
-      ("haplan_service_up", "Whether a service of the control plane works now.", up),
-      ("haplan_failures_left", "How many further failures of a class it survives for sure.", left),
-      ("haplan_node_may_go", "Whether this machine may go down now.", going),
+      ("haplan_service_up", "Whether a control-plane service is up.", up),
+      ("haplan_failures_left", "Number of additional failures that the service survives.", left),
+      ("haplan_node_may_go", "Whether it is safe to take the node down now.", going),
     ]
     return Array(
       groups.filter { !$0.2.isEmpty }.map { name, help, lines in
@@ -139,19 +135,19 @@ extension DrainAnswer {
 extension JSONForm<Assessment> {
   /// What is there at the moment.
   static var present: Self {
-    .object("What is not there, and what is survived without it.") {
+    .object("The current state: failed components and the remaining fault tolerance.") {
       $0.key(
         "gone",
         .list(
-          of: .object("Something that is not there.") {
-            $0.key("name", .text, "What it is.") { (outage: Outage) in
+          of: .object("A machine or component that is down or cordoned.") {
+            $0.key("name", .text, "Its type and name, such as node:m1.") { (outage: Outage) in
               outage.identifier
             }
-            $0.key("why", .text, "What tells it.") { (outage: Outage) in outage.reason }
-          }), "What is not there."
+            $0.key("why", .text, "The evidence.") { (outage: Outage) in outage.reason }
+          }), "The machines and components that are down or cordoned."
       ) { $0.cluster.stated.outages ?? [] }
-      $0.key("verdict", .text, "What is survived now.") { $0.verdict }
-      $0.key("services", TableJSON.services, "The services.") { $0 }
+      $0.key("verdict", .text, "The failures that the cluster survives now.") { $0.verdict }
+      $0.key("services", TableJSON.services, "The control-plane services.") { $0 }
     }
   }
 }

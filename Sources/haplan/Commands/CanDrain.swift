@@ -5,32 +5,32 @@ import Reporting
 struct CanDrain: ParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "can-drain",
-    abstract: "May these machines go down now?",
+    abstract: "Check whether it is safe to take machines down now.",
     discussion: """
-      What is down, cordoned or silent already counts. A machine that runs nothing of the control \
-      plane may always go.
+      Machines that are already down, cordoned or not responding count as lost. A machine that runs \
+      no control-plane components is always safe to drain.
 
       EXAMPLES
         haplan can-drain m2 && kubectl drain m2 --ignore-daemonsets
-        haplan can-drain m2 --wait 30m     ask again until it may
-        haplan can-drain m1,m2 --leave 1   and one more may fail then
+        haplan can-drain m2 --wait 30m     retry until it is safe
+        haplan can-drain m1,m2 --leave 1   keep one machine to spare
 
       EXIT STATUS
         0  yes
         1  no
-        2  it cannot be told
+        2  cannot tell
       """)
 
-  @Option(name: .output, help: "The format.")
+  @Option(name: .output, help: "The output format.")
   var output = AnswerFormat.text
 
-  @Argument(help: "Machines, with commas between them.")
+  @Argument(help: "Comma-separated machine names.")
   var machines: String
 
-  @Option(help: "So many further machines may still fail then.")
+  @Option(help: "Require that this many more machines can still fail afterward.")
   var leave = 0
 
-  @Option(help: "Ask again until the answer is yes, for at most so long: 10m.")
+  @Option(help: "Retry until the answer is yes, for at most this long, such as 10m.")
   var wait: String?
 
   @OptionGroup var input: InputOptions
@@ -47,14 +47,17 @@ struct CanDrain: ParsableCommand {
   }
 
   func validate() throws {
-    if names.isEmpty { throw ValidationError("which machine? haplan can-drain NODE[,NODE]") }
+    if names.isEmpty { throw ValidationError("name a machine: haplan can-drain NODE[,NODE]") }
     // As `kubectl delete node a b` takes them.
     if let name = input.paths.first(where: Self.isNoPath) {
       throw ValidationError(
-        "\(name) is no file; for several machines: haplan can-drain \(machines),\(name)")
+        "\(name) is not a file; separate machines with commas: haplan can-drain \(machines),\(name)"
+      )
     }
-    if leave < 0 { throw ValidationError("--leave wants 0 or more") }
-    if wait != nil, patience == nil { throw ValidationError("--wait wants a time such as 10m") }
+    if leave < 0 { throw ValidationError("--leave must be 0 or more") }
+    if wait != nil, patience == nil {
+      throw ValidationError("--wait must be a duration, such as 10m")
+    }
   }
 
   private static func isNoPath(_ text: String) -> Bool {
@@ -79,7 +82,7 @@ struct CanDrain: ParsableCommand {
         if status == .yes { return }
         throw status == .no ? ExitStatus.found : ExitStatus.impossible
       }
-      Output.remark("\(text); asking again")
+      Output.remark("\(text); retrying")
       System.sleep(milliseconds: Self.pauseSeconds * 1000)
       left -= Self.pauseSeconds
     }

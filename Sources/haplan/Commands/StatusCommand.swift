@@ -11,27 +11,27 @@ enum StatusFormat: String, ExpressibleByArgument, CaseIterable {
 struct Status: ParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "status",
-    abstract: "What each cluster was built to survive, and what it survives now.",
+    abstract: "Show what is down in a running cluster, and how much more it can lose.",
     discussion: """
       EXAMPLES
-        haplan status                      the running cluster, through your kubectl
-        haplan status live:a live:b        several contexts
+        haplan status                      query the current kubectl context
+        haplan status live:a live:b        query several contexts
         kubectl get nodes,pods -A -o json | haplan status -
-        haplan status --since last.json    only what changed since -o json was saved
+        haplan status --since last.json    show changes since a saved -o json report
         haplan status -o prometheus --output-file /var/lib/node_exporter/haplan.prom
 
       EXIT STATUS
-        0  nothing is missing, or what is missing endangers nothing
-        1  something is down, or one failure more would stop what the design bears
-        2  a cluster could not be asked
+        0  everything is up, or the cluster can still survive another failure
+        1  the control plane is down, or one more failure would take it down
+        2  a cluster could not be queried
       """)
 
-  @Option(name: .output, help: "The format.")
+  @Option(name: .output, help: "The output format.")
   var output = StatusFormat.text
 
   @Option(
     help: ArgumentHelp(
-      "Tell only what changed since this file, which -o json wrote.", valueName: "file"),
+      "Show only the changes since this report, saved with -o json.", valueName: "file"),
     completion: .file())
   var since: String?
 
@@ -40,7 +40,7 @@ struct Status: ParsableCommand {
 
   func validate() throws {
     if since != nil, output == .prometheus {
-      throw ValidationError("--since goes with -o text and -o json: metrics are always whole")
+      throw ValidationError("--since requires -o text or -o json; metrics are always complete")
     }
   }
 
@@ -65,7 +65,7 @@ struct Status: ParsableCommand {
   private func saved(_ path: String) throws -> SavedStatus {
     let text = try Output.document(at: path)
     guard let saved = SavedStatus(text) else {
-      throw Refusal("\(path) is no report of `haplan status -o json`")
+      throw Refusal("\(path) is not a report from `haplan status -o json`")
     }
     return saved
   }

@@ -58,7 +58,7 @@ import Testing
     _ distribution: Distribution
   ) throws {
     var cluster = cluster(distribution)
-    #expect(try run(["status"], cluster).stdout.contains("built to survive any 1 machine"))
+    #expect(try run(["status"], cluster).stdout.contains("survives any 1 machine"))
     for machine in ["m1", "m2", "m3"] {
       #expect(try run(["can-drain", machine], cluster).status == 0, "\(machine)")
     }
@@ -74,7 +74,7 @@ import Testing
     let result = try run(["can-drain", "m1"], cluster)
     #expect(
       result.stdout == "no: without m1, 1 of 3 voters up (m2), quorum 2; "
-        + "etcd member m3 does not answer: bring it back first\n")
+        + "etcd member m3 is not responding, so restore it first\n")
     cluster.machines[2].stopped = ["kube-apiserver"]
     #expect(try run(["can-drain", "m1"], cluster).status == 0)
   }
@@ -94,7 +94,7 @@ import Testing
     try folder.write("dump.yaml", "apiVersion: v1\nkind: List\nitems:\n" + text.joined())
     #expect(
       try Haplan.run(["status", "dump.yaml"], cwd: folder.url).stdout
-        .hasSuffix("  now: all is there\n"))
+        .hasSuffix("  now: everything is up\n"))
   }
 
   @Test func `thousands of workers change no answer`() throws {
@@ -117,7 +117,7 @@ import Testing
     cluster.machines[2].silence = 20
     #expect(try run(["can-drain", "m1"], cluster).status == 0)
     cluster.machines[2].silence = 30
-    #expect(try run(["status"], cluster).stdout.contains("now: m3 does not answer"))
+    #expect(try run(["status"], cluster).stdout.contains("now: m3 is not responding"))
     #expect(try run(["can-drain", "m1"], cluster).status == 1)
     cluster.machines[2].stopped = ["kube-apiserver"]
     #expect(try run(["can-drain", "m1"], cluster).status == 0)

@@ -12,8 +12,8 @@ import Testing
     let result = try run(["status"], RecordedCluster(3))
     #expect(
       result.stdout
-        == "prod: built to survive any 1 machine and any 1 zone (as seen: 3 etcd members)\n"
-        + "  now: all is there\n")
+        == "prod: survives any 1 machine and any 1 zone (as seen: 3 etcd members)\n"
+        + "  now: everything is up\n")
     #expect(result.status == 0)
   }
 
@@ -22,7 +22,7 @@ import Testing
     cluster.machines[2].isReady = false
     let result = try run(["status"], cluster)
     #expect(
-      result.stdout.hasSuffix("now: m3 is down: until it is back, no further machine may fail\n"))
+      result.stdout.hasSuffix("now: m3 is down: until it is back, no other machine can fail\n"))
     #expect(result.status == 1)
   }
 
@@ -109,19 +109,19 @@ import Testing
   @Test func `a worker may always go, and a stranger is none`() throws {
     let cluster = RecordedCluster(1)
     #expect(
-      try run(["can-drain", "w1"], cluster).stdout == "yes: w1 runs nothing of the control plane\n")
+      try run(["can-drain", "w1"], cluster).stdout == "yes: w1 runs no control-plane components\n")
     let stranger = try run(["can-drain", "w9"], cluster)
-    #expect(stranger.stdout.hasPrefix("cannot tell: w9 is no machine of the cluster"))
+    #expect(stranger.stdout.hasPrefix("cannot tell: the cluster has no machine named w9"))
     #expect(stranger.status == 2)
     let apart = try run(["can-drain", "m1", "m2"], cluster)
-    #expect(apart.stderr.contains("for several machines: haplan can-drain m1,m2"))
+    #expect(apart.stderr.contains("with commas: haplan can-drain m1,m2"))
   }
 
   @Test func `further machines may be kept to spare`() throws {
     let cluster = RecordedCluster(5)
     #expect(try run(["can-drain", "m1", "--leave", "1"], cluster).status == 0)
     let result = try run(["can-drain", "m1,m2", "--leave", "1"], cluster)
-    #expect(result.stdout == "no: without m1 and m2, no further machine may fail\n")
+    #expect(result.stdout == "no: without m1 and m2, no other machine can fail\n")
     #expect(result.status == 1)
   }
 
@@ -130,7 +130,7 @@ import Testing
     cluster.refused = ["leases"]
     let partly = try run(["status"], cluster)
     #expect(partly.status == 0)
-    #expect(partly.stderr.contains("which API servers answer not read: kubectl: Error from server"))
+    #expect(partly.stderr.contains("could not read API server health: kubectl: Error from server"))
     cluster.refused = ["nodes"]
     let wholly = try run(["status"], cluster)
     #expect(wholly.status == 2)
@@ -140,13 +140,14 @@ import Testing
   @Test func `an answer that does not come, or not whole, costs its facts too`() throws {
     var cluster = RecordedCluster(3)
     for (command, said) in [
-      ("exec sleep 30", "kubectl has not answered in 2 s"),
-      ("head -c 900 pods", "kubectl's answer is cut off"),
+      ("exec sleep 30", "kubectl timed out after 2 s"),
+      ("head -c 900 pods", "kubectl's output is truncated"),
     ] {
       cluster.broken = ["pods": command]
       let partly = try run(["can-drain", "m1", "--request-timeout", "1s"], cluster)
       #expect(partly.status == 2 && partly.stdout.hasPrefix("cannot tell: "))
-      #expect(partly.stderr.contains("members of etcd not read: \(said)"), "\(partly.stderr)")
+      #expect(
+        partly.stderr.contains("could not read control-plane pods: \(said)"), "\(partly.stderr)")
       cluster.broken = ["nodes": command.replacing("pods", with: "nodes")]
       let wholly = try run(["can-drain", "m1", "--request-timeout", "1s"], cluster)
       #expect(wholly.status == 2 && wholly.stderr.contains(said), "\(wholly.stderr)")
@@ -188,7 +189,7 @@ import Testing
     try FileManager.default.createSymbolicLink(at: plugin, withDestinationURL: Haplan.binary)
     let plain = try Haplan.shell(
       "exec \"$0\" \"$@\"", [plugin.path, "-n", "x", "-A"], env: environment)
-    #expect(plain.stdout.hasPrefix("prod: built to survive any 1 machine"))
+    #expect(plain.stdout.hasPrefix("prod: survives any 1 machine"))
     let help = try Haplan.shell("exec \"$0\" \"$@\"", [plugin.path, "--help"], env: environment)
     #expect(help.stdout.contains("USAGE: kubectl haplan"))
   }

@@ -124,10 +124,10 @@ import Testing
       "cannot tell: it is not known on which machine 10.90.1.2 is", 2),
     Question("can-drain", "elk1", "-", of: paste("Ready", "Ready", "NotReady"), "no: ", 1),
     Question("can-drain", "elk3", "-", of: paste("Ready", "Ready", "NotReady"), "yes: ", 0),
-    Question("status", "-", of: table(cordoned, cordoned, cordoned), "now: all is there", 0),
+    Question("status", "-", of: table(cordoned, cordoned, cordoned), "now: everything is up", 0),
     Question(
       "status", "-", of: table(cordoned, cordoned, "Ready"),
-      "until they are back, no further machine may fail", 1),
+      "until they are back, no other machine can fail", 1),
     Question(
       "can-drain", "elk3", "-", of: table(cordoned, cordoned, "Ready"), "no: without elk3", 1),
     Question("can-drain", "elk1", "-", of: table(cordoned, cordoned, cordoned), "yes: ", 0),
@@ -143,7 +143,7 @@ import Testing
     // Nothing tells of etcd: the design is judged with a member on each master, and so is the present.
     Question(
       "status", "-", of: table("Ready", "NotReady", "Ready", roles: "control-plane"),
-      "elk2 is down: until it is back, no further machine may fail", 1),
+      "elk2 is down: until it is back, no other machine can fail", 1),
     Question(
       "status", "-", of: table("Ready", "NotReady", "NotReady", roles: "control-plane"),
       "etcd has no quorum", 1),
@@ -181,7 +181,8 @@ import Testing
       "etcd quorum unknown at best 2 of 3 voters up", 0),
     // Members of etcd are machines too, and two bear the loss of none, whatever is up.
     Question("can-drain", "b", "-", of: members("a", "b"), "no: without b, 1 of 2 voters up", 1),
-    Question("can-drain", "b", "-", of: members("a", "b", "c"), "nothing here says what is up", 2),
+    Question(
+      "can-drain", "b", "-", of: members("a", "b", "c"), "does not show what is running now", 2),
     Question("improve", "-", of: members("a", "b"), "With 3 voters etcd survives", 2),
     // Who has to come back is said whatever is asked.
     Question(
@@ -194,12 +195,12 @@ import Testing
     Question(
       "status", "-",
       of: table("NotReady", "Ready", "Ready") + "10:05\n" + table("Ready", "Ready", "Ready"),
-      "now: all is there", 0),
+      "now: everything is up", 0),
     // Every member runs, and none takes a write.
     Question(
       "status", "-", of: etcd(errors: "memberID:1 alarm:NOSPACE"), "its database is full", 1),
     Question("status", "-", of: etcd(errors: "etcdserver: no leader"), "it has no leader", 1),
-    Question("status", "-", of: etcd(errors: ""), "now: all is there", 0),
+    Question("status", "-", of: etcd(errors: ""), "now: everything is up", 0),
     Question("check", "-", of: recording, "survives the loss of any 1 of 3 voters", 0),
     // Pods tell the addresses of their machines, and jobs are no members.
     Question(
@@ -207,34 +208,35 @@ import Testing
       of: pods("1/1  Running", "1/1  Running", "1/1  Running") + paste(), "no: without elk3", 1),
     Question(
       "status", "-", of: pods("1/1  Running", "0/1  CrashLoopBackOff", "1/1  Running"),
-      "etcd member elk2 does not answer: until it is back, no further machine may fail", 1),
+      "etcd member elk2 is not responding: until it is back, no other machine can fail", 1),
     Question(
       "can-drain", "w1", "-", of: pods("1/1  Running", "1/1  Running", "1/1  Running"),
-      "yes: w1 runs nothing", 0),
+      "yes: w1 runs no control-plane", 0),
     // Members that never joined, and one that no longer follows.
     Question(
       "status", "-", of: status(leads: [true, true, true], last: 9_000_000),
-      "3 members each lead an etcd cluster of their own", 1),
+      "etcd is split into 3 separate clusters", 1),
     Question(
-      "status", "-", of: status(leads: [true, false, false], last: 7), "far behind the others", 1),
+      "status", "-", of: status(leads: [true, false, false], last: 7), "lags far behind", 1),
     Question(
-      "status", "-", of: status(leads: [true, false, false], last: 9_000_090), "all is there", 0),
-    Question("status", "-", of: log, "etcd member 10.90.1.2 does not answer: until it is", 1),
+      "status", "-", of: status(leads: [true, false, false], last: 9_000_090), "everything is up", 0
+    ),
+    Question("status", "-", of: log, "etcd member 10.90.1.2 is not responding: until it is", 1),
     // A list that somebody keeps tells what is there, and not what is up, unless it has a column for that.
-    Question("status", "-", of: "Host;Role\nm1;etcd, master\n", "nothing here tells what is up", 0),
+    Question("status", "-", of: "Host;Role\nm1;etcd, master\n", "does not show what is running", 0),
     Question(
       "status", "-", of: "Host;Role;State\nm1;etcd, master;NotReady\n", "m1 is down: ", 1),
     // Endpoints as somebody named them, and a unit that systemd has given up.
     Question(
       "status", "-",
       of: "10.90.1.1:2379 is healthy: committed\n10.90.1.2:2379 is unhealthy: deadline exceeded\n",
-      "etcd member 10.90.1.2 does not answer", 1),
+      "etcd member 10.90.1.2 is not responding", 1),
     Question(
       "status", "-",
       of:
         "× etcd.service\n  Active: failed (Result: exit-code)\n  Process: 8 ExecStart=/usr/bin/etcd "
         + "--name a --initial-cluster a=http://a:2380,b=http://b:2380,c=http://c:2380 (code=exited)\n",
-      "etcd member a does not answer: until it is back", 1),
+      "etcd member a is not responding: until it is back", 1),
     // A machine is known by its address, and by its member alone.
     Question(
       "what-if", "--maintain", "b", "-", of: members("a", "b", "c"), "2 of 3 voters up", 0),
