@@ -20,13 +20,16 @@ struct ClusterFigures {
   }
 
   let figures: [Figure]
-  let verdict: String
+  let summary: Summary
+  /// The summary of the assumed topology, if the input leaves the real one unknown.
+  private let assumedSummary: Summary?
 
   /// `other`: the other side. Where nothing tells of etcd, figures are those with a member on each control plane,
   /// as the verdict says, unless the other side has it elsewhere.
   init(_ cluster: Cluster, besides other: Cluster?) {
     var assessment = Assessment(cluster)
-    verdict = assessment.verdict
+    summary = assessment.summary
+    assumedSummary = assessment.withSupposition?.assessment.summaryWithoutFix
     if cluster.isControlPlaneComplete, other?.etcd.topology?.value != .external,
       let supposed = assessment.withSupposition
     {
@@ -41,7 +44,37 @@ struct ClusterFigures {
         value: Double(outages.count), meaning: .lessIsBetter))
     for service in Service.allCases { figures += Self.figures(of: service, assessment) }
     figures += Self.times(assessment)
-    self.figures = figures
+    self.figures = figures + Self.namesFound(in: cluster, besides: other)
+  }
+
+  /// Returns the parts of the summary that count as a change: its claims and their evidence, but
+  /// not its advice. Paths lose the `root` prefix, which always differs between the sides.
+  func claims(below root: String) -> [String] {
+    let texts = [summary, assumedSummary].compactMap(\.self).flatMap { summary in
+      var claims = summary
+      (claims.source, claims.fix, claims.next) = (nil, nil, [])
+      return [claims.headline] + claims.lines.map { "\($0.label): \($0.text)" }
+    }
+    return texts.map { $0.replacing(" \(root)/", with: " ") }
+  }
+
+  /// Lists the machines of a partly described cluster, because its headline only counts them.
+  private static func namesFound(in cluster: Cluster, besides other: Cluster?) -> [Figure] {
+    guard let other, !cluster.isControlPlaneComplete, !other.isControlPlaneComplete else {
+      return []
+    }
+    func figure(_ name: String, _ title: String, _ names: [String]) -> Figure {
+      Figure(
+        name: name, title: title, text: names.isEmpty ? "none" : names.joined(separator: ", "),
+        value: nil, meaning: .neither)
+    }
+    let nodes = figure(
+      "nodesFound", "control-plane nodes found", cluster.controlPlaneNodes.map(\.name))
+    let isEtcdPartial = [cluster, other].allSatisfy {
+      !$0.etcd.isComplete && $0.controlPlaneNodes.isEmpty
+    }
+    let members = figure("membersFound", "etcd members found", cluster.etcd.members.map(\.name))
+    return isEtcdPartial ? [members] : [nodes]
   }
 
   private static func etcd(_ facts: EtcdFacts) -> [Figure] {

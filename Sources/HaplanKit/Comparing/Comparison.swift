@@ -35,7 +35,8 @@ package struct Comparison {
     if !files.fresh.isEmpty || !files.gone.isEmpty {
       entries.append(
         .init(
-          name: "files", change: .changed, verdictBefore: nil, verdictAfter: nil, facts: [],
+          name: "files", change: .changed, before: nil, after: nil, isSummaryChanged: false,
+          facts: [],
           fresh: files.fresh, gone: files.gone))
     }
     return DiffReport(entries: entries)
@@ -46,13 +47,15 @@ package struct Comparison {
     let new = after.map { ClusterFigures($0, besides: before) }
     let facts = old.flatMap { old in new.map { Self.facts(old, $0) } } ?? []
     let (fresh, gone) = findings(before?.name, after?.name)
+    let isSummaryChanged = old?.claims(below: base.root) != new?.claims(below: head.root)
     let change: DiffReport.Entry.Change =
       before == nil
       ? .added
       : after == nil
-        ? .removed : facts.isEmpty && old?.verdict == new?.verdict ? .same : .changed
+        ? .removed : facts.isEmpty && !isSummaryChanged ? .same : .changed
     return .init(
-      name: name, change: change, verdictBefore: old?.verdict, verdictAfter: new?.verdict,
+      name: name, change: change, before: old?.summary, after: new?.summary,
+      isSummaryChanged: isSummaryChanged,
       facts: facts, fresh: fresh, gone: gone)
   }
 

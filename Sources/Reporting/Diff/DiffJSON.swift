@@ -18,8 +18,15 @@ package enum DiffJSON {
       $0.key(
         "verdict",
         .object("The summary headline; null on a side that does not have the cluster.") {
-          $0.key("before", .text, "The old headline.") { $0.verdictBefore }
-          $0.key("after", .text, "The new headline.") { $0.verdictAfter }
+          $0.key("before", .text, "The old headline.") { $0.before?.headline }
+          $0.key("after", .text, "The new headline.") { $0.after?.headline }
+        }
+      ) { $0 }
+      $0.key(
+        "summary",
+        .object("The whole summary; null on a side that does not have the cluster.") {
+          $0.key("before", Summary.form, "The old summary.") { $0.before }
+          $0.key("after", Summary.form, "The new summary.") { $0.after }
         }
       ) { $0 }
       $0.key("facts", .list(of: fact), "The metrics that changed.") { $0.facts }

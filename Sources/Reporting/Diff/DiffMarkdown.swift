@@ -12,9 +12,9 @@ package enum DiffMarkdown {
   private static func block(_ entry: DiffReport.Entry) -> [String] {
     let escaped = TableMarkdown.escaped
     var lines = ["### \(escaped(entry.name))\(entry.mark)", ""]
-    if entry.verdictBefore != entry.verdictAfter {
-      lines += [entry.verdictBefore.map { "Before: \(escaped($0))  " }].compactMap { $0 }
-      lines += [entry.verdictAfter.map { "After: \(escaped($0))" }, ""].compactMap { $0 }
+    for (side, summary) in entry.shownSummaries {
+      lines += ["\(side.capitalizedFirst): \(escaped(summary.headline))", ""]
+      if !summary.lines.isEmpty { lines += summary.markdownItems() + [""] }
     }
     if !entry.facts.isEmpty {
       lines += ["| | Before | After | |", "|---|---|---|---|"]

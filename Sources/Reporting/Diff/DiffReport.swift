@@ -58,24 +58,39 @@ package struct DiffReport {
 
     package let name: String
     package let change: Change
-    package let verdictBefore: String?
-    package let verdictAfter: String?
+    /// `nil` on a side that does not have the cluster.
+    package let before: Summary?
+    package let after: Summary?
+    /// Whether the headline or the evidence behind it differs between the sides.
+    package let isSummaryChanged: Bool
     package let facts: [Fact]
     /// Findings that were not there before, or were less severe.
     package let fresh: [Remark]
     package let gone: [Remark]
 
     package init(
-      name: String, change: Change, verdictBefore: String?, verdictAfter: String?, facts: [Fact],
-      fresh: [Remark], gone: [Remark]
+      name: String, change: Change, before: Summary?, after: Summary?, isSummaryChanged: Bool,
+      facts: [Fact], fresh: [Remark], gone: [Remark]
     ) {
       self.name = name
       self.change = change
-      self.verdictBefore = verdictBefore
-      self.verdictAfter = verdictAfter
+      self.before = before
+      self.after = after
+      self.isSummaryChanged = isSummaryChanged
       self.facts = facts
       self.fresh = fresh
       self.gone = gone
+    }
+
+    /// The summaries to show; none if they match. The old one is shown without its advice.
+    var shownSummaries: [(side: String, summary: Summary)] {
+      guard isSummaryChanged else { return [] }
+      var old = before
+      old?.fix = nil
+      old?.next = []
+      return [("before", old), ("after", after)].compactMap { side, summary in
+        summary.map { (side, $0) }
+      }
     }
 
     /// A figure is worse, or there is a new error or warning.
@@ -133,7 +148,7 @@ package struct DiffReport {
     }
     guard !counts.isEmpty else { return "nothing to compare" }
     // Findings about files have an entry too, but it is not a cluster.
-    let isClusters = entries.allSatisfy { $0.verdictBefore != nil || $0.verdictAfter != nil }
+    let isClusters = entries.allSatisfy { $0.before != nil || $0.after != nil }
     let parts = counts.enumerated().map { index, part in
       "\(index == 0 && isClusters ? Wording.counted(part.0, "cluster") : String(part.0)) \(part.1)"
     }

@@ -21,9 +21,9 @@ package enum DiffText {
         text, first: "  " + theme.paint(padded, role),
         rest: String(repeating: " ", count: 10))
     }
-    if entry.verdictBefore != entry.verdictAfter {
-      if let verdict = entry.verdictBefore { add("before:", nil, verdict) }
-      if let verdict = entry.verdictAfter { add("after:", nil, verdict) }
+    for (side, summary) in entry.shownSummaries {
+      add("\(side):", nil, summary.headline)
+      lines += summary.labelledText(indent: 10, on: terminal)
     }
     for fact in entry.folded {
       let role: Theme.Role =

@@ -14,6 +14,7 @@ package enum ImproveJSON {
     .object("A cluster and the fewest changes that meet its requirements.") {
       $0.key("name", .text, "The cluster name.") { $0.assessment.cluster.name }
       $0.key("verdict", .text, "The current summary headline.") { $0.assessment.verdict }
+      $0.key("summary", Summary.form) { $0.assessment.summary }
       $0.key("asked", .texts, "The requirements that are not met yet.") { $0.asked }
       $0.key("promised", .boolean, "Whether the requirements come from the cluster's own config.") {
         $0.improvement?.goals.isPromised ?? false
@@ -41,6 +42,10 @@ package enum ImproveJSON {
       $0.key("then", .text, "The summary headline after the changes.") { entry in
         guard case .change(_, let best, _) = entry.answer else { return nil }
         return Assessment(best.cluster).verdict
+      }
+      $0.key("summaryAfter", Summary.form, "The summary after the changes.") { entry in
+        guard case .change(_, let best, _) = entry.answer else { return nil }
+        return Assessment(best.cluster).summaryWithoutFix
       }
       $0.key(
         "next", .list(of: change(files)),

@@ -6,18 +6,16 @@ package enum ImproveText {
   /// The report as UTF-8.
   package static func render(_ report: ImproveReport, on terminal: Terminal) -> [UInt8] {
     let blocks = report.clusters.map { entry in
-      (head(entry, terminal) + mending(entry, terminal) + body(entry, report.files, terminal))
+      (head(entry, terminal) + [""] + mending(entry, terminal) + body(entry, report.files, terminal))
         .joined(separator: "\n") + "\n"
     }
     return Array(blocks.joined(separator: "\n").utf8)
   }
 
   private static func head(_ entry: ImproveReport.Entry, _ terminal: Terminal) -> [String] {
-    let assessment = entry.assessment
-    return VerdictList.line(
-      (assessment.cluster.name, assessment.standing, assessment.verdict), on: terminal)
-      + (assessment.presentSentence.map { terminal.paragraph("now: \($0)", rest: "  ", .error) }
-        ?? [])
+    // The numbered changes take the place of the Fix line.
+    let summary = entry.assessment.summaryWithoutFix
+    return summary.text(name: entry.name, on: terminal)
   }
 
   private static func mending(_ entry: ImproveReport.Entry, _ terminal: Terminal) -> [String] {
@@ -75,7 +73,7 @@ package enum ImproveText {
       best.count == 0
       ? "Only the placement of the machines matters to \(goal):"
       : "\(count) \(verb) \(improvement.isProven ? "needed" : "enough") to \(goal):"
-    var lines = [""] + terminal.paragraph(title, .strong)
+    var lines = terminal.paragraph(title, .strong)
     for (index, step) in words.steps.enumerated() {
       let place = step.change.machine?.span.map { " (\(files.place($0)))" } ?? ""
       let first = "  \(index + 1). "

@@ -1,7 +1,6 @@
 internal import FaultTolerance
 
 extension Summary {
-  private static let indent = "    "
   private static let labelWidth = 12
 
   /// `x` for an outage or a single point of failure, `?` when that is not ruled out. The mark has
@@ -16,13 +15,20 @@ extension Summary {
 
   /// Returns the block for a terminal, one string per line.
   package func text(name: String, on terminal: Terminal) -> [String] {
-    var text = terminal.fitted(
+    terminal.fitted(
       "\(name): \(headline)", first: mark, rest: "  ", standing == .fatal ? .error : .strong)
-    let rest = Self.indent + Terminal.padded("", Self.labelWidth)
+      + labelledText(indent: 4, on: terminal)
+  }
+
+  /// Returns the labelled lines for a terminal, indented by the given number of columns.
+  func labelledText(indent width: Int, on terminal: Terminal) -> [String] {
+    let indent = Terminal.padded("", width)
+    let rest = indent + Terminal.padded("", Self.labelWidth)
+    var text: [String] = []
     var previous: String?
     for line in lines {
       let label = Terminal.padded(line.label == previous ? "" : line.label, Self.labelWidth)
-      text += terminal.fitted(line.text, first: Self.indent + label, rest: rest)
+      text += terminal.fitted(line.text, first: indent + label, rest: rest)
       previous = line.label
     }
     return text

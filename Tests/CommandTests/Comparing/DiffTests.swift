@@ -66,6 +66,53 @@ import Testing
     #expect(try Haplan.run(["diff", "old.txt", "new.txt"], cwd: folder.url).status == 0)
   }
 
+  @Test func `every format shows the summary`() throws {
+    let folder = try Folder()
+    try folder.write("old.yaml", Self.before)
+    try folder.write("new.yaml", Self.after)
+    func diff(_ format: String) throws -> Haplan.Result {
+      try Haplan.run(["diff", "-o", format, "old.yaml", "new.yaml"], cwd: folder.url)
+    }
+    let fix = "move master-2 to a third zone"
+    #expect(try diff("text").stdout.contains("\n          Fix         \(fix)\n"))
+    #expect(try diff("markdown").stdout.contains("\n- **Fix:** \(fix)\n"))
+    let summary = try diff("json").clusters()[0]["summary"] as? [String: [String: Any]]
+    #expect(summary?["after"]?["fix"] as? String == fix)
+    #expect(summary?["before"]?["fix"] is NSNull)
+  }
+
+  @Test(arguments: [
+    // Only the tolerance once the controller manager starts differs.
+    (
+      spec("a: 1, b: 1, c: 1", "leader-elect-lease-duration: 10s"),
+      spec("a: 2, b: 1", "leader-elect-lease-duration: 10s"), "but not of zone a"
+    ),
+    // Only the name of the one known node differs.
+    (node("cp-1"), node("cp-2"), "control-plane nodes found: cp-1 → cp-2"),
+  ])
+  func `a change below an unchanged headline is reported`(
+    _ old: String, _ new: String, _ expected: String
+  ) throws {
+    let folder = try Folder()
+    try folder.write("old/c.yaml", old)
+    try folder.write("new/c.yaml", new)
+    let report = try Haplan.run(["diff", "-o", "json", "old", "new"], cwd: folder.url)
+    let cluster = try report.clusters()[0]
+    let verdict = try #require(cluster["verdict"] as? [String: String])
+    #expect(verdict["before"] == verdict["after"])
+    #expect(cluster["change"] as? String == "changed")
+    let text = try Haplan.run(["diff", "old", "new"], cwd: folder.url).stdout
+    let words = text.split(whereSeparator: \.isWhitespace).joined(separator: " ")
+    #expect(words.contains(expected), "\(text)")
+  }
+
+  private static func node(_ name: String) -> String {
+    "apiVersion: kubeadm.k8s.io/v1beta4\nkind: InitConfiguration\n"
+      + "nodeRegistration: {name: \(name)}\n---\n"
+      + "apiVersion: kubeadm.k8s.io/v1beta4\nkind: ClusterConfiguration\n"
+      + "controlPlaneEndpoint: api.test:6443\n"
+  }
+
   @Test func `times and findings`() throws {
     let folder = try Folder()
     let zones = "a: 1, b: 1, c: 1"

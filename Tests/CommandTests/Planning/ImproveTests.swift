@@ -23,6 +23,8 @@ import Testing
     let report = try Haplan.run(words + ["-o", "json"], cwd: folder.url).json()
     let cluster = try #require((report["clusters"] as? [[String: Any]])?.first)
     #expect(cluster["feasible"] as? Bool == true && cluster["optimal"] as? Bool == true)
+    let summaries = ["summary", "summaryAfter"].map { cluster[$0] as? [String: Any] }
+    #expect(summaries.map { $0?["mark"] as? String } == ["x", ""])
     let changes = try #require(cluster["changes"] as? [[String: Any]])
     #expect(changes.map { $0["action"] as? String } == ["add", "move"])
     #expect(changes.map { $0["to"] as? String } == ["b", "c"])
