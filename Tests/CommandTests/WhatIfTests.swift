@@ -113,7 +113,8 @@ import Testing
     (["--partition", "a"], "two sides"), (["--partition", "a|"], "each side"),
     (["--partition", "a|q"], "no node or zone named `q`"), (["--partition", "a|a,b"], "twice"),
     (["--partition", "a|b", "--all-single"], "--partition"),
-    (["--all-single", "--all-pairs"], "not both"), (["-o", "csv", "--all-single"], "csv"),
+    (["--all-single", "--all-pairs"], "cannot be used together"),
+    (["-o", "csv", "--all-single"], "csv"),
   ])
   func `a question that cannot be answered is status 2`(_ words: [String], _ hint: String) throws {
     let result = try Haplan.run(["what-if", "-"] + words, text: Self.prod)

@@ -125,10 +125,10 @@ import Testing
     try folder.write("out/notes.txt", "mine")
     let refused = try Haplan.run(words)
     #expect(refused.status == 2 && refused.stdout.isEmpty)
-    #expect(refused.stderr.contains("holds master-2/kubeadm.yaml already"))
+    #expect(refused.stderr.contains("already contains master-2/kubeadm.yaml"))
     #expect(try folder.read("out/master-2/kubeadm.yaml") == "mine")
     let forced = try Haplan.run(words + ["--overwrite"])
-    #expect(forced.status == 0 && forced.stderr.contains("further files, which are left alone"))
+    #expect(forced.status == 0 && forced.stderr.contains("that were not generated or changed"))
     #expect(forced.stderr.contains("notes.txt"))
     #expect(try folder.read("out/master-2/kubeadm.yaml").contains("JoinConfiguration"))
     #expect(try FileManager.default.contentsOfDirectory(atPath: folder.url.path) == ["out"])
@@ -149,7 +149,7 @@ import Testing
   @Test(arguments: [
     (["--emit", "kubeadm"], "--output-folder"),
     (["--output-folder", "x"], "--emit"),
-    (["--emit", "ansible", "--output-folder", "x"], "it knows kubeadm, systemd"),
+    (["--emit", "ansible", "--output-folder", "x"], "expected one of kubeadm, systemd"),
     (["--emit", "kubeadm,systemd", "--output-folder", "x"], "both manage the control plane"),
     (["--emit", "haproxy", "--emit", "nginx", "--output-folder", "x"], "choose one"),
     (["--emit", "keepalived", "--output-folder", "x"], "--load-balancers 2"),

@@ -117,7 +117,8 @@ import Testing
     let partial = try Haplan.run(
       ["improve", "-", "--survive", "1 node"],
       text: "apiVersion: kubeadm.k8s.io/v1beta4\nkind: ClusterConfiguration\n")
-    #expect(partial.status == 2 && partial.stdout.contains("Not known"), "\(partial.stdout)")
+    #expect(
+      partial.status == 2 && partial.stdout.contains("Cannot suggest changes"), "\(partial.stdout)")
     let open = try Haplan.run(
       ["improve", "-"], text: Specs.spec(named: "n", "controlPlane: {count: 3}", "etcd: stacked"))
     #expect(

@@ -55,7 +55,7 @@ import Testing
     #expect(result.status == 2 && result.stdout.isEmpty)
     #expect(
       result.stderr == """
-        haplan: nothing found: the search was given up after 5 steps without a placement
+        haplan: no plan found: the search stopped at its limit of 5 steps without finding a placement
 
         """)
     let text = try Haplan.run(words + ["-o", "text"], text: Self.long)

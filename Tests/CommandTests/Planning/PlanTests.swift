@@ -224,8 +224,10 @@ import Testing
   @Test func `without zones it plans for as many as are needed, and says so`() throws {
     let result = try Haplan.run(["plan", "--survive", "1 zone", "-o", "text"])
     #expect(result.status == 0)
-    #expect(result.stdout.contains("the loss of any 1 machine or any 1 zone"))
-    #expect(result.stderr == "haplan: planned for the zones a, b, c: name yours with --zones\n")
+    #expect(
+      result.stdout.replacing("\n", with: " ").contains(
+        "survive the loss of any 1 machine or any 1 zone"))
+    #expect(result.stderr == "haplan: assumed zones a, b, c; pass --zones to use your own\n")
   }
 
   @Test func `zones may be counted`() throws {
