@@ -97,7 +97,7 @@ import Testing
     ("severity: {quorum: fatal}", "1:20", "must be note, warning or error"),
     ("select: quorum", "1:9", "must be a list"),
     ("profile: hard", "1:10", "must be auto, lab"),
-    ("ignore: [", "2:1", "a value is expected here"),
+    ("ignore: [", "2:1", "expected a value"),
     ("ignore: []\n---\nignore: []", "3:1", "expected a single YAML document"),
   ])
   func `what it must not say is located, and the run ends`(
@@ -154,6 +154,6 @@ import Testing
     try folder.write("in/\(name)", "baseline: known.json\n")
     let result = try Haplan.run(["check", "in"], cwd: folder.url)
     #expect(result.status == 0)
-    #expect(result.stdout.hasSuffix("1 accepted\n"))
+    #expect(result.stdout.hasSuffix("1 suppressed\n"))
   }
 }
