@@ -91,19 +91,23 @@ struct Evidence {
 
   private mutating func addClientAccess(_ working: Assessment) {
     guard let gap = working.clientAccessGap else { return }
+    let found = cluster.balancers.filter { $0.kind != .nodeLocal }
     if working.coversClientAccess {
       assumed.append(gap.message)
-    } else if cluster.balancers.isEmpty {
+    } else if found.isEmpty {
       unknown.append("how clients reach the API (no load balancer or VIP was found)")
     } else {
-      unknown.append("how clients reach the API (the number of load balancers is not known)")
+      let count = Wording.counted(found.count, "load balancer")
+      unknown.append("how clients reach the API (found \(count), but there may be more)")
+      steps.append("list every load balancer under `loadBalancers` in a haplan spec")
+      return
     }
     addStep(for: gap)
   }
 
   private mutating func addDomains(_ working: Assessment) {
     guard let level = cluster.mainLevel else {
-      unknown.append("which zones the machines are in")
+      unknown.append("zones")
       steps.append(GapHints.step(toSet: "zone", in: cluster))
       return
     }

@@ -30,10 +30,11 @@ package struct Summary: Hashable, Sendable {
   /// The steps that would confirm an assumption or provide a missing fact.
   package var next: [String] = []
 
-  /// The lines below the headline, in reading order. A label repeats for each of its items.
+  /// The lines below the headline, in reading order.
   package var lines: [Line] {
     func labelled(_ label: String, _ texts: [String?]) -> [Line] {
-      texts.compactMap { $0.map { Line(label: label, text: $0) } }
+      let items = texts.compactMap(\.self)
+      return items.isEmpty ? [] : [Line(label: label, text: items.joined(separator: "; "))]
     }
     var lines = labelled("Source", [source]) + labelled("Now", [now])
     lines += labelled("Once fixed", [onceFixed]) + [hypothetical].compactMap(\.self)

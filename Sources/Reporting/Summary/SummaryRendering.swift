@@ -24,14 +24,10 @@ extension Summary {
   func labelledText(indent width: Int, on terminal: Terminal) -> [String] {
     let indent = Terminal.padded("", width)
     let rest = indent + Terminal.padded("", Self.labelWidth)
-    var text: [String] = []
-    var previous: String?
-    for line in lines {
-      let label = Terminal.padded(line.label == previous ? "" : line.label, Self.labelWidth)
-      text += terminal.fitted(line.text, first: indent + label, rest: rest)
-      previous = line.label
+    return lines.flatMap { line in
+      let label = Terminal.padded(line.label, Self.labelWidth)
+      return terminal.fitted(line.text, first: indent + label, rest: rest)
     }
-    return text
   }
 
   /// Returns the labelled lines as the items of a Markdown list.

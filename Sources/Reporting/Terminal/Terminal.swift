@@ -56,7 +56,7 @@ package struct Terminal: Sendable {
     var lines: [String] = []
     var line = ""
     var width = 0
-    for word in text.split(separator: " ") {
+    for word in words(of: text, room: room) {
       let more = DisplayWidth.of(String(word))
       if width > 0, width + 1 + more > (lines.isEmpty ? firstLine ?? room : room) {
         lines.append(line)
@@ -66,6 +66,24 @@ package struct Terminal: Sendable {
       width += more + (width > 0 ? 1 : 0)
     }
     return lines + [line]
+  }
+
+  /// Splits text at spaces, but keeps a command in backticks whole if it fits on a line.
+  private static func words(of text: String, room: Int) -> [Substring] {
+    let words = text.split(separator: " ")
+    guard text.utf8.contains(UInt8(ascii: "`")) else { return words }
+    var groups: [[Substring]] = []
+    var isInCode = false
+    for word in words {
+      if isInCode { groups[groups.count - 1].append(word) } else { groups.append([word]) }
+      if !word.utf8.count(where: { $0 == UInt8(ascii: "`") }).isMultiple(of: 2) {
+        isInCode.toggle()
+      }
+    }
+    return groups.flatMap { group in
+      let whole = group.joined(separator: " ")
+      return DisplayWidth.of(whole) <= room ? [whole[...]] : group
+    }
   }
 
   /// The text with blanks up to a width.

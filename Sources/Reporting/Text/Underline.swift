@@ -39,7 +39,7 @@ struct Underline {
       lines[0] += theme.paint(" " + mark.label, mark.isPrimary ? role : .place)
     }
     guard !hanging.isEmpty else { return lines }
-    lines.append(bars(hanging, theme, role).text)
+    if marks.count > 1 { lines.append(bars(hanging, theme, role).text) }
     for index in hanging.indices.reversed() {
       let mark = hanging[index]
       let before = hanging[..<index].filter { $0.range.lowerBound < mark.range.lowerBound }
