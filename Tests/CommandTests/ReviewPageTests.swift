@@ -19,9 +19,9 @@ import Testing
   }
 
   @Test(arguments: ["text", "markdown", "html"])
-  func `requirements come before the fix and the scenarios`(_ format: String) throws {
+  func `requirements come before the assumptions and the scenarios`(_ format: String) throws {
     let page = try table(format, Self.demanding)
-    let places = try ["survive 1 zone", "not proven", "Fix", "Node heartbeats"].map {
+    let places = try ["survive 1 zone", "not proven", "Assumed", "Node heartbeats"].map {
       try #require(page.firstRange(of: $0)).lowerBound
     }
     #expect(places == places.sorted())
@@ -44,9 +44,9 @@ import Testing
   @Test func `footnotes are in reading order and NotReady needs a working controller`() throws {
     let page = try table("markdown", Self.healthy)
     #expect(page.filter("¹²³⁴".contains).hasPrefix("¹"))
-    #expect(page.contains("\n| both load balancers | down | up | down³ |\n"))
+    #expect(page.contains("\n| both load balancers | down | up | down² |\n"))
     #expect(page.contains("\n| any 2 control-plane nodes | down | down | down |\n"))
-    #expect(page.firstMatch(of: /\n³ [^\n]*NotReady/) != nil)
+    #expect(page.firstMatch(of: /\n² [^\n]*NotReady/) != nil)
     #expect(try !table("markdown", Specs.sound).contains("NotReady"))
   }
 

@@ -146,7 +146,7 @@ import Testing
   @Test func `the smallest change and what is not known`() throws {
     let text = try table("-o", "text", of: Self.other).stdout
     #expect(text.firstMatch(of: /\n    Fix +move .*zone/) != nil)
-    #expect(text.contains("your assumptions"))
+    #expect(text.firstMatch(of: /your\s+assumptions/) != nil)
     #expect(text.contains("  - machines in the same zone may share a rack or hypervisor\n"))
   }
 
