@@ -188,7 +188,9 @@ package final class Assessment {
       !cluster.refused.isEmpty || cluster.balancers.contains(where: \.isRefused)
     else { return nil }
     let mended = Assessment(
-      cluster.with(balancers: cluster.balancers.map { $0.starting() }, refused: []))
+      cluster.with(
+        apiServers: cluster.apiServers.map(cluster.afterEtcdStarts),
+        balancers: cluster.balancers.map { $0.starting() }, refused: []))
     return mended.status(of: .controlPlane) == .works ? mended : nil
   }
 }

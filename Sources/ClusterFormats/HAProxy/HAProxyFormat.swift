@@ -148,6 +148,7 @@ struct HAProxyReader {
     fact.mayHaveMoreBackends = !pool.templates.isEmpty || pool.firstUnread != nil
     fact.endsTLS = pool.endsTLS
     fact.mismatch = pool.mismatch
+    fact.routeFault = pool.routeFault
     fact.idleTimeout = pool.idleTimeout
     var backends: [BackendFact] = []
     for server in pool.servers {

@@ -14,6 +14,8 @@ struct HAProxyLayers {
   let isBare: Bool
   /// The `defaults` of the file before, which other files may have too.
   private(set) var foreignDefaults: [Span] = []
+  /// Whether a `defaults` section has `tcp-request` rules, which frontends may inherit.
+  private(set) var defaultsInspect = false
   private var unnamed: HAProxySettings
   private var named: [String: HAProxySettings] = [:]
 
@@ -64,6 +66,7 @@ struct HAProxyLayers {
 
   private mutating func read(defaults section: HAProxyConfig.Section) {
     unnamed = (base(of: section) ?? HAProxySettings()).reading(section)
+    if section.lines.contains(where: { $0.keyword == "tcp-request" }) { defaultsInspect = true }
     if !section.name.isEmpty { named[section.name] = unnamed }
   }
 

@@ -26,6 +26,8 @@ struct HAProxyPool {
   /// `mode http` of the pool, or `ssl` on a `bind` line in front of it.
   let endsTLS: Located<String>?
   private(set) var mismatch: Located<TLSMismatch>?
+  /// The fault in the conditions, if no frontend has a working route to the pool.
+  private(set) var routeFault: Located<RouteFault>?
   /// Whether it is disabled, or its frontends are.
   private(set) var isOff = false
   /// The shortest of the frontends' `timeout client` and the pool's `timeout server`; `nil` where one
@@ -43,7 +45,12 @@ struct HAProxyPool {
     var doors: [String: [Door]] = [:]
     var isSending = false
     for (section, base) in layers.sections where section.keyword != "backend" {
-      let door = Door(section: section, settings: base.reading(section))
+      var door = Door(section: section, settings: base.reading(section))
+      // A frontend without a `mode` may get one from defaults in another file.
+      if door.settings.mode.map({ $0.text == "tcp" }) ?? !layers.isBare, door.tls == nil {
+        door.faults = HAProxyRouting(section, defaultsInspect: layers.defaultsInspect).faults
+        if let name = door.settings.defaultBackend { door.faults[name] = nil }
+      }
       let targets = Set(Self.targets(of: section, door.settings))
       isSending = isSending || !targets.isEmpty
       if door.settings.isDisabled, !evenOff { continue }
@@ -116,6 +123,8 @@ struct HAProxyPool {
   private struct Door {
     let section: HAProxyConfig.Section
     let settings: HAProxySettings
+    /// The backends that it names but cannot reach.
+    var faults: [String: Located<RouteFault>] = [:]
 
     /// Whether it is one for the API that names no backend, and answers nobody itself.
     var leadsNowhere: Bool {
@@ -154,6 +163,13 @@ struct HAProxyPool {
     let http = settings.mode.flatMap { $0.text == "http" ? $0.located : nil }
     endsTLS = http ?? doors.lazy.compactMap(\.tls).first
     mismatch = Self.mismatch(doors, servers, http: http)
+    let faults = doors.compactMap { $0.faults[section.name] }
+    if mismatch == nil, http == nil, faults.count == doors.count {
+      routeFault = faults.first { !$0.value.isCertain } ?? faults.first
+      if let routeFault, routeFault.value.isCertain {
+        mismatch = Located(.neverRouted, routeFault.span)
+      }
+    }
     // For what is passed on as it is, `timeout tunnel` takes the place of both (manual 4.2).
     idleTimeout =
       (http == nil ? settings.timeout("tunnel") : nil)

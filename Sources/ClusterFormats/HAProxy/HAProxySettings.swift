@@ -133,6 +133,10 @@ struct HAProxySettings {
     // A greeting of TLS inside of TLS is no HTTP either.
     if case .tls = self.check, isServerTLS(options) { check.isFutile = true }
     check.port = port(of: options)
+    // A TCP user timeout also ends connections, at a time that is not modeled.
+    check.closesConnections =
+      options.values["on-marked-down"] != nil
+      ? true : isIncomplete || options.values["tcp-ut"] != nil ? nil : false
     return check
   }
 

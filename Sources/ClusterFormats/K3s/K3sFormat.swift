@@ -119,7 +119,7 @@ struct K3sReader {
     }
     var part = ClusterPart(format: .k3s, anchor: anchor, isWhole: false)
     let nodeName = fact("node-name")
-    let addresses = ["advertise-address", "node-ip", "node-external-ip"].compactMap { fact($0) }
+    let addresses = ownAddressKeys.compactMap { fact($0) }
     // An address of each family
     part.machineHint =
       nodeName ?? addresses.first.map { $0.map { String($0.prefix { $0 != "," }) } }
@@ -154,8 +154,33 @@ struct K3sReader {
         entry.key.valueSpan)
     }
     removeDisabled(from: &part, node)
+    addAPIAddresses(to: &part)
     for layer in layers.layers { readers[layer.file.id]?.give(to: &part) }
     return part
+  }
+
+  /// The keys whose values are this machine's own addresses, the preferred one first.
+  private var ownAddressKeys: [String] {
+    (layers.advertisesSharedAddress ? [] : ["advertise-address"]) + ["node-ip", "node-external-ip"]
+  }
+
+  /// Records the address that the API server advertises and the hosts in its certificate.
+  private func addAPIAddresses(to part: inout ClusterPart) {
+    guard part.flagSets.contains(where: { $0.component == .apiServer }) else { return }
+    // A page may show only part of a config, and k3sup adds the host that it connects to.
+    let isComplete =
+      !mayJoin && !PathName.isPage(file.path) && !ByteSearch.contains("k3sup", in: file.bytes)
+    part.stated.servingNames = [
+      layers.servingNames(isRKE2: isRKE2, isComplete: isComplete, at: part.anchor)
+    ]
+    guard let address = layers.entry("advertise-address")?.value.located,
+      IPAddress.parse(address.value) != nil
+    else { return }
+    let flag = Flag("advertise-address", .text(address.value), at: address.span)
+    part.flagSets.insert(
+      FlagSet(
+        component: .apiServer, flags: [flag], style: .derived, anchor: part.anchor, format: .k3s),
+      at: 0)
   }
 
   private mutating func fact(_ key: String) -> Located<String>? {
@@ -207,7 +232,7 @@ struct K3sReader {
     {
       right = right.dropLast(String(asked).count) + String(port)
     }
-    let own = ["node-ip", "advertise-address", "node-external-ip", "node-name"]
+    let own = ownAddressKeys + ["node-name"]
     if let host = url?.host, own.contains(where: { fact($0)?.value == host }) {
       return server.map { _ in .asksInVain(right: nil) }
     }

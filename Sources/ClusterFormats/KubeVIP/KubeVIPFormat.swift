@@ -68,6 +68,10 @@ struct KubeVIPReader {
     vip.usesBGP = flag(values["bgp_enable"])
     vip.interface = facts.fact(values["vip_interface"], "vip_interface")
     vip.kubeconfig = kubeconfig(of: spec)
+    vip.leaseServer =
+      KubeVIPLease(
+        container: container, pod: spec, environment: values, version: Self.version(of: container)
+      ).server
     var fact = BalancerFact(.kubeVIP, isOneMachine ? "" : "kube-vip", at: place.valueSpan)
     fact.vip = facts.fact(address, "address")
     if let vip = fact.vip {
@@ -144,12 +148,16 @@ struct KubeVIPReader {
   ) -> (lease: Int64, renewDeadline: Int64, retryPeriod: Int64)? {
     let arguments = ["command", "args"].compactMap { container[$0] }.flatMap(\.children)
     let isSet = arguments.contains { $0.text.contains("-lease") }
+    guard !isSet, let version = version(of: container) else { return nil }
+    return version < KubernetesVersion(major: 1, minor: 1, patch: nil) ? (5, 3, 1) : (15, 10, 2)
+  }
+
+  /// Returns the version in the image's tag.
+  private static func version(of container: DataNode) -> KubernetesVersion? {
     let image = container["image"]?.text.split(separator: "@").first
     let tagged = image?.split(separator: "/").last ?? ""
-    guard !isSet, let colon = tagged.firstIndex(of: ":"),
-      let version = KubernetesVersion.parse(String(tagged[tagged.index(after: colon)...]))
-    else { return nil }
-    return version < KubernetesVersion(major: 1, minor: 1, patch: nil) ? (5, 3, 1) : (15, 10, 2)
+    guard let colon = tagged.firstIndex(of: ":") else { return nil }
+    return KubernetesVersion.parse(String(tagged[tagged.index(after: colon)...]))
   }
 
   private func seconds(_ node: DataNode?, default standard: Int64?) -> Fact<Int64> {

@@ -95,6 +95,8 @@ struct NginxReader {
       backend.isBackup = server.words.contains("backup")
       backend.isDisabled = server.words.contains("down")
       backend.check = pool.healthCheck(of: server)
+      // Only an active health check of NGINX Plus can end a session.
+      if backend.check?.kind.value == .passive { backend.check?.closesConnections = false }
       backends.append(backend)
     }
     if let first = pool.servers.first, let last = pool.servers.last {

@@ -215,7 +215,8 @@ package enum ClusterSchema {
       .init("kind", balancerKinds, "Load balancer type."),
       .init(
         "node", .text(example: "cp-1"),
-        "The node that hosts the load balancer. Losing the node also loses the load balancer."),
+        "The node that hosts the load balancer. Losing the node also loses the load balancer. "
+          + "A single kube-vip entry without a node runs on every control-plane node."),
       .init("address", .text(example: "10.240.0.5"), "The load balancer's own address."),
       .init(
         "vip", .text(example: "10.240.0.4"), "The virtual IP shared with other load balancers."),

@@ -32,6 +32,8 @@ public struct HealthCheck: Sendable {
   /// Whether all backends get connections where the checks of all fail, as with Amazon's target groups
   /// and Envoy.
   public var failsOpen = false
+  /// Whether connections to a backend are closed when it is marked down; `nil` if that is unknown.
+  public var closesConnections: Bool?
   /// What an answer must be for a request to succeed.
   public var expectation = Expectation.success
   /// The port that is asked; `nil`: the backend's own.

@@ -3,6 +3,17 @@ public import Syntax
 /// How kube-vip elects the machine that holds the address. Whole seconds; the defaults are those of
 /// kube-vip's flags (`cmd/kube-vip.go`): 5, 3 and 1 up to 1.0, then 15, 10 and 2.
 public struct KubeVIPFact: Sendable {
+  /// The API server from which kube-vip requests its lease.
+  public enum LeaseServer: Hashable, Sendable {
+    /// The server in kubeadm's admin.conf, which is the control-plane endpoint.
+    case adminConf
+    /// An address, with the name of the setting that has it.
+    case address(String, setting: String)
+
+    /// The address, if a setting has one.
+    public var address: String? { if case .address(let text, _) = self { text } else { nil } }
+  }
+
   /// `vip_leaseduration`.
   public var lease: Fact<Int64> = .unknown("the value was not found")
   /// `vip_renewdeadline`.
@@ -18,6 +29,8 @@ public struct KubeVIPFact: Sendable {
   public var interface: Located<String>?
   /// The kubeconfig of the host that it mounts.
   public var kubeconfig: Located<String>?
+  /// The source of the lease; `nil` if it is unknown.
+  public var leaseServer: Located<LeaseServer>?
   public let span: Span
 
   public init(span: Span) { self.span = span }

@@ -58,6 +58,10 @@ public struct StatedFacts: Sendable {
   public var leader: Located<String>?
   /// The keys of API servers that the others have to have.
   public var keyRings: [KeyRing] = []
+  /// The hosts in the certificate of each k3s or RKE2 server.
+  public var servingNames: [ServingNames] = []
+  /// Whether a proposed change has moved the endpoint from one load balancer to a VIP.
+  public var isEndpointShared = false
   /// Every entry of the documents' lists of hosts, repeats included.
   public var hosts: [HostFact] = []
   /// Texts that rules look at.

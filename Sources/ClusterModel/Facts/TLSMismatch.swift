@@ -19,10 +19,12 @@ public enum TLSMismatch: Hashable, Sendable {
   case leadsNowhere
   /// What leads to them listens nowhere.
   case isDeaf
+  /// The only route to the API servers has a condition that never matches.
+  case neverRouted
 
   /// Whether it is about the way into the balancer, and no matter of TLS.
   public var isClosed: Bool {
-    [.listensElsewhere, .refused, .leadsNowhere, .isDeaf].contains(self)
+    [.listensElsewhere, .refused, .leadsNowhere, .isDeaf, .neverRouted].contains(self)
   }
 
   /// - Parameters:

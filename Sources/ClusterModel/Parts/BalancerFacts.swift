@@ -25,6 +25,8 @@ public struct BalancerFact: Sendable {
   public var endsTLS: Located<String>?
   /// Why no client gets through it, and what shows that.
   public var mismatch: Located<TLSMismatch>?
+  /// The fault in the condition that routes to the API servers, if there is one.
+  public var routeFault: Located<RouteFault>?
   /// Milliseconds after which it cuts a connection on which nothing is said, the shortest of both
   /// sides; `nil` where nothing is known of it.
   public var idleTimeout: Fact<Int64>?

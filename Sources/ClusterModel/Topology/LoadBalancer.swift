@@ -50,6 +50,8 @@ public struct LoadBalancer: Sendable {
   public let endsTLS: Located<String>?
   /// Why no client gets through it, and what shows that.
   public private(set) var mismatch: Located<TLSMismatch>?
+  /// The fault in the condition that routes to the API servers, if there is one.
+  public let routeFault: Located<RouteFault>?
   /// Milliseconds after which it cuts a connection on which nothing is said.
   public let idleTimeout: Fact<Int64>?
   /// Places of its settings that decide for others too, which have nothing to do with the API.
@@ -89,6 +91,7 @@ public struct LoadBalancer: Sendable {
     // The port of an API server that speaks plain HTTP wants no TLS.
     let wantsTLS = fact.backends?.value.contains { !$0.isInsecure } ?? true
     mismatch = wantsTLS ? fact.mismatch : nil
+    routeFault = wantsTLS ? fact.routeFault : nil
     idleTimeout = fact.idleTimeout
     sharedPlaces = fact.sharedPlaces
     vrrp = fact.vrrp
@@ -125,6 +128,13 @@ public struct LoadBalancer: Sendable {
     var other = self
     if kubeVIP?.isRefused == true { other.kubeVIP = nil }
     if isRefused { other.mismatch = nil }
+    return other
+  }
+
+  /// Returns this load balancer with kube-vip requesting its lease from the local API server.
+  public func leasingLocally() -> LoadBalancer {
+    var other = self
+    other.kubeVIP?.leaseServer = nil
     return other
   }
 

@@ -121,7 +121,9 @@ struct Estate {
 
   /// What clients go through once the endpoint is no single machine's.
   private static func door(of cluster: Cluster) -> [Int] {
-    let shared = cluster.endpointNode == nil ? cluster : cluster.with { _ in nil }
+    var stated = cluster.stated
+    stated.isEndpointShared = true
+    let shared = cluster.with(stated: stated, endpointNode: { _ in nil })
     guard case .balancers(let balancers) = FrontDoor(of: shared) else { return [] }
     let canAllFail = balancers.allSatisfy {
       Inventory.canFail(cluster.balancers[$0], cluster.stated.assumptions)

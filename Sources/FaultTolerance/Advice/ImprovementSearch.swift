@@ -1,4 +1,5 @@
 internal import ClusterModel
+internal import Syntax
 
 /// Looks through changes in the order of their number: what passes by counting is assessed, the best
 /// first, until one keeps every goal.
@@ -60,7 +61,12 @@ struct ImprovementSearch: Sendable {
     if servers.contains(where: { $0.servers.members.count < cluster.etcd.members.count }) {
       settings.append(.listMembers)
     }
-    if cluster.endpointNode != nil || cluster.stated.hasKubeletsOnOneMachine {
+    if cluster.balancers.contains(where: { cluster.leaseLoop(of: $0) != nil }) {
+      settings.append(.leaseLocally)
+    }
+    if cluster.endpointNode != nil || cluster.stated.hasKubeletsOnOneMachine
+      || !cluster.endpointBalancers.isEmpty
+    {
       settings.append(.shareEndpoint)
     }
     return settings

@@ -181,6 +181,7 @@ package struct ImprovementWords {
     case .holdOnEachMaster: "let every control-plane node hold the VIP"
     case .listMembers: "list every etcd member in --etcd-servers"
     case .askOwnServers: "point each scheduler and controller manager at its local API server"
+    case .leaseLocally: "point kube-vip at its local API server instead of the VIP"
     case .shareEndpoint: "point the endpoint at a load balancer or VIP instead of one machine"
     case .promote(let members):
       "promote etcd \(members.count == 1 ? "learner" : "learners") \(Words.listed(members))"

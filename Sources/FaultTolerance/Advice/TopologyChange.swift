@@ -49,6 +49,8 @@ package enum TopologyChange: Sendable, Hashable {
   case askOwnServers
   /// The endpoint is no longer the address of one machine.
   case shareEndpoint
+  /// kube-vip requests its lease from the local API server instead of through the VIP.
+  case leaseLocally
   /// Members of etcd, by name, that have no vote yet get it.
   case promote([String])
   /// Takes a member out of etcd's list that is not there.
@@ -72,6 +74,7 @@ package enum TopologyChange: Sendable, Hashable {
     case .listMembers: "list-members"
     case .askOwnServers: "ask-own-servers"
     case .shareEndpoint: "share-endpoint"
+    case .leaseLocally: "lease-locally"
     case .promote: "promote-members"
     case .forget: "forget-member"
     case .place: "place"

@@ -49,6 +49,7 @@ struct TopologyEditor {
     switch change {
     case .start:
       startsAll = true
+      apiServers = apiServers.map(cluster.afterEtcdStarts)
       balancers = balancers.map { $0.starting() }
     case .house: houseMembers()
     case .seat(let masters): for master in masters { addMember(onMaster: master) }
@@ -62,6 +63,7 @@ struct TopologyEditor {
       }
     case .listMembers: listMembers()
     case .askOwnServers: asksOwnServers = true
+    case .leaseLocally: balancers = balancers.map { $0.leasingLocally() }
     case .shareEndpoint: sharesEndpoint = true
     case .promote(let names):
       members = members.map { names.contains($0.name) ? $0.with(isLearner: false) : $0 }
@@ -195,6 +197,7 @@ struct TopologyEditor {
         servers: server.servers.with(endpoints))
     }
     var stated = cluster.stated
+    if sharesEndpoint { stated.isEndpointShared = true }
     if sharesEndpoint, stated.hasKubeletsOnOneMachine { stated.kubeletPath = nil }
     return cluster.with(
       nodes: nodes.indices.filter { !goneNodes.contains($0) }.map { nodes[$0] },

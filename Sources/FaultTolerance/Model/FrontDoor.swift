@@ -22,6 +22,10 @@ enum FrontDoor {
       }
       return
     }
+    if !cluster.bypassedBalancers.isEmpty {
+      self = .balancers(cluster.endpointBalancers)
+      return
+    }
     // Workers' own balancers are no way in for other clients, unless nothing else is given.
     let all = Array(cluster.balancers.indices)
     let shared = all.filter { cluster.balancers[$0].kind != .nodeLocal }

@@ -28,6 +28,8 @@ final class SystemModel {
   var machineGaps: [Service: String] = [:]
   /// When failures take away every balancer that is known, of which there may be others.
   var knownDoorClosed = Formula.never
+  /// True when the VIP is lost because no remaining kube-vip can reach its lease.
+  var leaseUnreachable = Formula.never
   private(set) var nodesDown: [Formula] = []
   /// By etcd cluster, the main one first, then member.
   private(set) var membersDown: [[Formula]] = []

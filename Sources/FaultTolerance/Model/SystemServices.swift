@@ -11,13 +11,14 @@ extension SystemModel {
         ? "no file says where etcd runs" : "the datastore is \(store), not etcd"
     }
     set(.etcdQuorum, unknown: ownStore ?? etcdGap, quorum)
-    let door = closed(frontDoor)
+    leaseUnreachable = unreachableLease()
+    let door = formulas.any(of: [closed(frontDoor), leaseUnreachable])
     set(.apiWrite, unknown: servingGap ?? gap(of: frontDoor), formulas.any(of: [store, door]))
     if case .balancers(let known)? = FrontDoor.somePart(of: cluster) {
       knownDoorClosed = closed(.balancers(known))
       if formulas.isDown(knownDoorClosed, failed: []) { knownDoorClosed = .never }
     }
-    let path = closed(kubeletDoor)
+    let path = FrontDoor.ofKubelets(in: cluster).map(closed) ?? door
     let leases = cluster.leaseOverrides.map { lostQuorum(of: $0 + 1) }
     let leaseStore = formulas.any(of: [store] + leases)
     set(

@@ -1,4 +1,5 @@
 internal import ClusterModel
+internal import Reliability
 
 /// Says why services work or not, by what is left of a cluster.
 extension Remaining {
@@ -21,8 +22,8 @@ extension Remaining {
   private func working(_ service: Service) -> String {
     switch service {
     case .etcdQuorum: quorum(of: 0, isNamed: true)
-    case .apiWrite: quorums + serves(through: model.frontDoor)
-    case .nodeHeartbeats: quorums + serves(through: model.kubeletDoor)
+    case .apiWrite: quorums + serves(through: model.frontDoor) + failingShare(of: service)
+    case .nodeHeartbeats: quorums + serves(through: model.kubeletDoor) + failingShare(of: service)
     case .scheduling: quorums + active(cluster.schedulers, .scheduler)
     case .reconciliation: quorums + active(cluster.controllerManagers, .controllerManager)
     case .controlPlane: "all services are up"
@@ -34,6 +35,10 @@ extension Remaining {
     let name = cluster.apiServers[way.server].name
     return "; \(name) is serving"
       + (way.balancer.map { " through \(cluster.balancers[$0].name)" } ?? "")
+  }
+
+  private func failingShare(of service: Service) -> String {
+    misrouting(of: service).first.map { "; some requests fail: \($0.clause)" } ?? ""
   }
 
   private func active(_ electors: [Elector], _ kind: FailureClass) -> String {
@@ -78,6 +83,9 @@ extension Remaining {
     guard !serving.isEmpty else { return noServer }
     let healthy = serving.map { cluster.apiServers[$0].name }
     let servers = "\(names(healthy)) \(healthy.count == 1 ? "is" : "are") up but unreachable"
+    if states.holds(model.leaseUnreachable), way(through: door) != nil {
+      return "if the failed node held the VIP, no other kube-vip can reach the lease; \(servers)"
+    }
     switch door {
     case .unknown: return noServer
     case .open(let known):

@@ -93,6 +93,13 @@ struct Remaining {
     return "lists no voting etcd member that is up"
   }
 
+  /// Returns whether an API server's process is running, even if it cannot reach etcd.
+  func isListening(server index: Int) -> Bool {
+    let server = cluster.apiServers[index]
+    return !isDown(node: server.node) && cluster.starts(server.invocation)
+      && !hasFailed(.apiServer, server.name)
+  }
+
   func isUp(_ elector: Elector, _ kind: FailureClass) -> Bool {
     !isDown(node: elector.node) && !hasFailed(kind, elector.name)
       && cluster.starts(elector.invocation)
@@ -103,6 +110,7 @@ struct Remaining {
     guard isUp(elector, kind) else { return false }
     if let server = cluster.server(of: elector) { return serving.contains(server) }
     return elector.path == .endpoint && way(through: model.frontDoor) != nil
+      && !states.holds(model.leaseUnreachable)
   }
 
   /// Whether it is active by an API server of its own.

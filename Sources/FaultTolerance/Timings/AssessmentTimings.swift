@@ -13,6 +13,8 @@ extension Assessment {
     // When a balancer looks is not among the facts that are read.
     case .balancerEjection: .unknown
     case .nodeToEviction: nodeToEviction
+    case .clientReconnect: clientReconnect
+    case .takeoverAfterHang: takeoverAfterHang
     }
   }
 

@@ -13,4 +13,8 @@ package enum Timing: String, CaseIterable, Sendable {
   case balancerEjection
   /// From a worker's crash to the eviction of its pods.
   case nodeToEviction
+  /// From the power loss of an API server's node until its clients have left their connections.
+  case clientReconnect
+  /// From the power loss of the leader's node to a takeover by a standby whose connection hangs.
+  case takeoverAfterHang
 }

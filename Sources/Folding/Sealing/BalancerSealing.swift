@@ -53,8 +53,29 @@ extension ClusterSealer {
         backends: backends ?? .all)
     }
     let own = Set(balancers.filter(\.leadsHere).compactMap(\.program))
-    return balancers.filter { balancer in
+    let kept = balancers.filter { balancer in
       balancer.program.map(own.contains) != true || !balancer.leadsElsewhere
+    }
+    return spreadingKubeVIP(kept, over: apiServers)
+  }
+
+  /// Replaces a single kube-vip entry that has no node with one instance on each control-plane node.
+  private func spreadingKubeVIP(
+    _ balancers: [LoadBalancer], over apiServers: [APIServer]
+  ) -> [LoadBalancer] {
+    guard documents.contains(where: { $0.part.stated.balancersStatedAt != nil }) else {
+      return balancers
+    }
+    return balancers.flatMap { balancer -> [LoadBalancer] in
+      guard balancer.kind == .kubeVIP, balancer.node == nil, balancer.domains.isEmpty else {
+        return [balancer]
+      }
+      let group = balancers.filter { $0.kind == .kubeVIP && $0.vip?.value == balancer.vip?.value }
+      let hosts = apiServers.compactMap(\.node)
+      guard group.count(where: { $0.node == nil }) == 1, !hosts.isEmpty else { return [balancer] }
+      return hosts.filter { host in !group.contains { $0.node == host } }.map {
+        balancer.another(named: "\(balancer.name)-\(nodes[$0].name)", on: $0, in: [])
+      }
     }
   }
 

@@ -110,6 +110,13 @@ package struct Topics: Sendable {
       reconciled every 10 s). A load balancer drops it within fall × (interval +
       timeout) of its health check.
 
+      A node that loses power resets no connections. Unless the load balancer closes
+      them (HAProxy: on-marked-down shutdown-sessions), client-go waits for a ping to
+      time out, and a standby that connects through the endpoint takes over later.
+
+        clientReconnect      a ping after 30 s + a 15 s timeout   0 to 45 s
+        takeoverAfterHang    at most L + 4.4 × R + 45 s           13 to 68.8 s
+
       Worker nodes
 
       G = node-monitor-grace-period (40 s; 50 s since Kubernetes 1.32) and

@@ -85,7 +85,7 @@ package struct ImprovedSpec {
       switch change {
       case .completeBackends: break
       case .start, .house, .seat, .mendBalancers, .holdOnEachMaster, .listMembers, .askOwnServers,
-        .shareEndpoint, .promote:
+        .shareEndpoint, .leaseLocally, .promote:
         return nil
       case .forget(let member):
         changes[.members, default: []].append(.remove(member, from: nil))

@@ -23,10 +23,12 @@ struct LossTable {
     let outcome: MatrixOutcome
     /// Of a footnote; may be empty.
     let sign: String
+    /// Whether the service is up, but a share of its requests fails.
+    var isDegraded = false
 
     var word: String {
       switch outcome {
-      case .works, .worksIfElsewhere: "up"
+      case .works, .worksIfElsewhere: isDegraded ? "degraded" : "up"
       case .unknown: "unknown"
       case .mayFail: "may fail"
       case .down: "down"
@@ -58,9 +60,9 @@ struct LossTable {
   /// The numbered footnotes in reading order, then a general note on outages.
   let footnotes: [String]
 
-  private enum Remark { case leader, address, notReady, unplaced }
+  private enum Remark { case leader, address, notReady, unplaced, misrouted, hang }
 
-  private static let signs = ["¹", "²", "³", "⁴"]
+  private static let signs = ["¹", "²", "³", "⁴", "⁵", "⁶"]
 
   init(_ assessment: Assessment) {
     let matrix = FailureMatrix(assessment).rows
@@ -72,7 +74,7 @@ struct LossTable {
     }
     let columns = FailureMatrix.Column.allCases
     let remarks = sorted.flatMap(\.rows).flatMap { row in
-      columns.compactMap { Self.remark($0, row) }
+      columns.compactMap { Self.remark($0, row, assessment) }
     }.uniqued
     let signs = Dictionary(uniqueKeysWithValues: zip(remarks, Self.signs))
     heads = ["API writes", "Scheduling", "Node heartbeats"]
@@ -81,15 +83,16 @@ struct LossTable {
         title: Self.title(row.failure), contents: Self.contents(row.failure),
         remark: Self.remark(row, assessment),
         answers: columns.map { column in
-          Answer(
-            outcome: row.outcomes[column.rawValue],
-            sign: Self.remark(column, row).flatMap { signs[$0] } ?? "")
+          let remark = Self.remark(column, row, assessment)
+          return Answer(
+            outcome: row.outcomes[column.rawValue], sign: remark.flatMap { signs[$0] } ?? "",
+            isDegraded: remark == .misrouted)
         })
     }
     groups = sorted.map { ($0.group, $0.rows.map(row)) }
     let hasOutage = matrix.contains { $0.controllers.isBad }
     footnotes =
-      zip(Self.signs, remarks).map { "\($0) \(Self.text($1, assessment))" }
+      zip(Self.signs, remarks).map { "\($0) \(Self.text($1, matrix, assessment))" }
       + (hasOutage ? [Self.outageNote(assessment)] : [])
   }
 
@@ -101,12 +104,13 @@ struct LossTable {
   // MARK: Footnotes
 
   private static func remark(
-    _ column: FailureMatrix.Column, _ row: FailureMatrix.Row
+    _ column: FailureMatrix.Column, _ row: FailureMatrix.Row, _ assessment: Assessment
   ) -> Remark? {
-    switch row.outcomes[column.rawValue] {
+    guard misrouting(column, row, assessment).isEmpty else { return .misrouted }
+    return switch row.outcomes[column.rawValue] {
     case .works:
       switch column {
-      case .writes: row.movesAddress ? .address : nil
+      case .writes: row.movesAddress ? .address : hangs(row, assessment) ? .hang : nil
       case .controllers: row.movesLeader ? .leader : nil
       case .heartbeats: nil
       }
@@ -117,8 +121,32 @@ struct LossTable {
     }
   }
 
-  private static func text(_ remark: Remark, _ assessment: Assessment) -> String {
+  private static func misrouting(
+    _ column: FailureMatrix.Column, _ row: FailureMatrix.Row, _ assessment: Assessment
+  ) -> [Misrouting] {
+    guard column != .controllers,
+      [.works, .worksIfElsewhere].contains(row.outcomes[column.rawValue])
+    else { return [] }
+    return assessment.misrouting(
+      of: column == .writes ? .apiWrite : .nodeHeartbeats, after: row.failure)
+  }
+
+  /// Returns whether the row loses a control-plane node whose connections are left open.
+  private static func hangs(_ row: FailureMatrix.Row, _ assessment: Assessment) -> Bool {
+    row.movesLeader && !assessment.balancersKeepingConnections.isEmpty
+  }
+
+  private static func text(
+    _ remark: Remark, _ rows: [FailureMatrix.Row], _ assessment: Assessment
+  ) -> String {
     switch remark {
+    case .misrouted:
+      ConnectionNotes.misrouting(
+        rows.flatMap {
+          misrouting(.writes, $0, assessment) + misrouting(.heartbeats, $0, assessment)
+        }
+        .uniqued)
+    case .hang: ConnectionNotes.hang(assessment)
     case .leader: ReviewFacts.takeover(assessment)
     case .address: "The VIP moves to another load balancer."
     case .notReady:

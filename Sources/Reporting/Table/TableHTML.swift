@@ -146,7 +146,7 @@ package enum TableHTML {
   private static func cell(_ answer: LossTable.Answer) -> String {
     let sign =
       switch answer.outcome {
-      case .works, .worksIfElsewhere: "✓"
+      case .works, .worksIfElsewhere: answer.isDegraded ? "!" : "✓"
       case .unknown: "?"
       case .mayFail, .down: "✕"
       }

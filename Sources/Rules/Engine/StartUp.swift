@@ -16,7 +16,8 @@ package enum StartUp {
     FlagValueInvalid.self,
     LeaderElectFractionalLease.self, LeaderElectLeaseNotGreaterThanRenew.self,
     LeaderElectLockType.self, LeaderElectNonpositive.self,
-    LeaderElectRenewNotGreaterThanJitteredRetry.self, UnitCommandEndsEarly.self,
+    LeaderElectRenewNotGreaterThanJitteredRetry.self, NodeAddressInSharedConfig.self,
+    UnitCommandEndsEarly.self,
     UnitDoubledBackslash.self,
   ]
 

@@ -140,7 +140,8 @@ import Testing
     #expect(
       Set(timings.keys) == [
         "controllerManagerTakeover", "schedulerTakeover", "etcdElection", "etcdEndpointFailover",
-        "kubernetesEndpointRemoval", "balancerEjection", "nodeToEviction",
+        "kubernetesEndpointRemoval", "balancerEjection", "nodeToEviction", "clientReconnect",
+        "takeoverAfterHang",
       ])
     for timing in timings.values {
       #expect(

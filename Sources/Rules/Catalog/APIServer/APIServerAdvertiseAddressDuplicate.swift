@@ -16,6 +16,7 @@ struct APIServerAdvertiseAddressDuplicate: Rule {
       """,
     remedy: "Set --advertise-address to each node's own address, or remove the flag.",
     sources: ["pkg/controlplane/reconcilers/lease.go"],
+    standsInFor: ["advertise-address-is-vip", "node-address-in-shared-config"],
     examples: [
       .bad(
         nodes(
@@ -76,6 +77,10 @@ struct APIServerAdvertiseAddressDuplicate: Rule {
       violation.related.append(.init(label, at: advertiser.span))
     }
     violation.help = "set --advertise-address to each node's own address"
+    violation.subject = AddressRoles.key(first.address)
+    if let owner = AddressRoles(view.cluster)[first.address].balancerOwner(in: view.cluster) {
+      violation.related.append(owner.related)
+    }
     violation.fix = fix(group, view)
     return violation
   }

@@ -23,6 +23,10 @@ struct EtcdAdvertiseClientURLsMissing: Rule {
         ExampleText.unit(
           "/usr/bin/etcd", "--name=e1", "--listen-client-urls=⟦http://10.0.0.1:2379⟧"),
         file: "etcd.service"),
+      .bad(
+        ExampleText.unit(
+          "/usr/bin/etcd", "--name=e1", "--listen-peer-urls=http://10.0.0.1:2380",
+          "--initial-advertise-peer-urls=⟦https://10.0.0.1:2380⟧"), file: "etcd.service"),
       .good(
         ExampleText.unit(
           "/usr/bin/etcd", "--name=e1", "--listen-client-urls=http://10.0.0.1:2379",
@@ -35,7 +39,35 @@ struct EtcdAdvertiseClientURLsMissing: Rule {
     ])
 
   func violations(in view: ClusterView) -> [Violation] {
-    missing(in: view) + untrue(in: view) + deaf(in: view)
+    missing(in: view) + untrue(in: view) + deaf(in: view) + peerSchemes(in: view)
+  }
+
+  /// Finds members that serve peers with a scheme other than the one they advertise. One reachable end
+  /// is enough for two members to communicate, so etcd is down only if every member has this fault.
+  private func peerSchemes(in view: ClusterView) -> [Violation] {
+    let all = view.cluster.invocations(of: .etcd)
+    let found = all.compactMap {
+      invocation -> (Invocation, url: Located<EndpointURL>, served: String)? in
+      let listeners = EtcdListeners(invocation, in: view, by: ["listen-peer-urls"])
+      let urls = view.urls(of: "initial-advertise-peer-urls", invocation)
+      let answers = urls.map { listeners?.answer(to: $0.value) }
+      guard !answers.contains(.served), case .scheme(let served)?? = answers.first else {
+        return nil
+      }
+      return (invocation, urls[0], served)
+    }
+    guard let (_, url, served) = found.first, let told = url.value.scheme else { return [] }
+    var violation = Violation(
+      "etcd advertises its peer URL as \(told) but serves \(served) on that port, so other members "
+        + "cannot connect", at: url.span)
+    violation.related = found.dropFirst().map { .init("also here", at: $0.url.span) }
+    violation.help = "use \(told):// in --listen-peer-urls"
+    if found.count == all.count, all.count > 1, view.cluster.stated.outages == nil {
+      violation.stops = found.map(\.0)
+    } else {
+      violation.grade = Self.untrue
+    }
+    return [violation]
   }
 
   /// Members that listen for others on their own machine alone, and tell them another address: where all

@@ -55,6 +55,7 @@ struct ControlPlaneEndpointIsANode: Rule {
       violation.notes = ["clients that use this endpoint bypass the load balancers"]
     }
     violation.help = "point the endpoint at a load balancer or VIP"
+    violation.subject = AddressRoles.key(endpoint.value)
     let own = cluster.formats.contains(.haplan) ? nil : Self.kubeadm
     violation.grade = isBesides ? Self.nodeLocal : own
     return [violation]

@@ -131,7 +131,7 @@ struct LBTLSTerminating: Rule {
       "requires a PROXY protocol header that clients do not send, so every request fails"
     case .wrapsTwice: "wraps client TLS in a second TLS layer, so every request fails"
     case .listensElsewhere: "does not listen on the endpoint, so clients cannot connect"
-    case .refused, .leadsNowhere, .isDeaf: "does not accept connections"
+    case .refused, .leadsNowhere, .isDeaf, .neverRouted: "does not accept connections"
     }
   }
 

@@ -1,0 +1,53 @@
+internal import ClusterModel
+internal import Syntax
+
+/// Determines the API server from which kube-vip requests its lease (`New` in pkg/manager/manager.go).
+struct KubeVIPLease {
+  /// The only release that uses the server in admin.conf instead of the `kubernetes` host alias.
+  private static let ignoresAlias = KubernetesVersion(major: 1, minor: 2, patch: 2)
+  private static let mountPaths = ["/etc/kubernetes/admin.conf", "/etc/kubernetes"]
+
+  let container: DataNode
+  /// The pod's `spec`.
+  let pod: DataNode
+  let environment: [String: DataNode]
+  let version: KubernetesVersion?
+
+  /// The server, or `nil` if it is unknown or is the default of the cluster.
+  var server: Located<KubeVIPFact.LeaseServer>? {
+    guard let mount = kubeconfigMount else { return setting("KUBERNETES_SERVICE_HOST") }
+    if let stated = setting("kubernetes_addr") {
+      return AddressRoles.key(stated.value.address ?? "") == "kubernetes" ? alias : stated
+    }
+    guard environment["k8s_config_file"] == nil else { return nil }
+    if let version, let image = container["image"],
+      (version.major, version.minor, version.patch)
+        == (Self.ignoresAlias.major, Self.ignoresAlias.minor, Self.ignoresAlias.patch)
+    {
+      // The kubeconfigs of k3s and RKE2 point at 127.0.0.1.
+      let volume = pod["volumes"]?.children.first { $0["name"]?.text == mount["name"]?.text }
+      let path = volume?["hostPath"]?["path"]?.text ?? ""
+      return path.hasSuffix("admin.conf") || path == "/etc/kubernetes"
+        ? Located(.adminConf, image.valueSpan) : nil
+    }
+    return environment["cp_detect"].flatMap { GoBool.parse($0.text) } == true ? nil : alias
+  }
+
+  private var kubeconfigMount: DataNode? {
+    container["volumeMounts"]?.children.first {
+      Self.mountPaths.contains($0["mountPath"]?.text ?? "")
+    }
+  }
+
+  private func setting(_ name: String) -> Located<KubeVIPFact.LeaseServer>? {
+    guard let value = environment[name]?.located, !value.value.isEmpty else { return nil }
+    return value.map { .address($0, setting: name) }
+  }
+
+  private var alias: Located<KubeVIPFact.LeaseServer>? {
+    let entry = pod["hostAliases"]?.children.first { entry in
+      entry["hostnames"]?.children.contains { $0.text == "kubernetes" } == true
+    }
+    return entry?.located("ip")?.map { .address($0, setting: "hostAliases") }
+  }
+}

@@ -1,0 +1,126 @@
+public import Syntax
+
+/// The role of an address or host name in a cluster.
+public enum AddressRole: Hashable, Sendable {
+  /// Reaches only the machine that connects.
+  case loopback
+  /// The own address of a node, by index.
+  case node(Int)
+  /// The own address of a dedicated load balancer machine, by the index of its load balancer.
+  case balancerMachine(Int)
+  /// A VIP or a managed load balancer's address, with the place that declares it.
+  case shared(Span)
+  case unknown
+}
+
+/// Assigns each address of a cluster its role. A VIP stays a VIP even if a node reports it as its own.
+public struct AddressRoles: Sendable {
+  private var roles: [String: AddressRole] = [:]
+
+  public init(_ cluster: Cluster) {
+    for balancer in cluster.balancers {
+      // The owner of a VRRP address has it as its real address.
+      let owned = balancer.vrrp.filter { $0.healthyPriority.value == VRRPInstance.ownersPriority }
+        .flatMap(\.addresses)
+      if let node = balancer.node { add(owned, .node(node)) }
+    }
+    for balancer in cluster.balancers where balancer.kind != .nodeLocal {
+      let front = [balancer.vip, balancer.kind.isSelfRun ? nil : balancer.address]
+      for address in front.compactMap(\.self) + balancer.vrrp.flatMap(\.addresses) {
+        add([address], .shared(address.span))
+      }
+    }
+    for (index, node) in cluster.nodes.enumerated() {
+      add(node.addresses + [Located(node.name, node.span)], .node(index))
+    }
+    for (index, balancer) in cluster.balancers.enumerated() where balancer.kind.isSelfRun {
+      guard let address = balancer.address else { continue }
+      add([address], balancer.node.map { .node($0) } ?? .balancerMachine(index))
+    }
+  }
+
+  private mutating func add(_ addresses: [Located<String>], _ role: AddressRole) {
+    for key in addresses.map({ Self.key($0.value) }) where roles[key] == nil { roles[key] = role }
+  }
+
+  /// Returns the role of a host, which may have a scheme and a port.
+  public subscript(address: String) -> AddressRole {
+    let key = Self.key(address)
+    return key == "localhost" || IPAddress.isLoopback(key) ? .loopback : roles[key] ?? .unknown
+  }
+
+  /// Returns the host of an address or URL in the form in which hosts are compared.
+  public static func key(_ address: String) -> String {
+    HostName.key(EndpointURL.parse(address)?.host ?? address)
+  }
+}
+
+extension Cluster {
+  /// The load balancers on the one machine whose own address or name is the endpoint. The list is empty
+  /// if the endpoint is a VIP, a control-plane node or unknown.
+  public var endpointBalancers: [Int] {
+    guard let endpoint, endpointNode == nil, !stated.isEndpointShared, !balancers.isEmpty else {
+      return []
+    }
+    let host = AddressRoles.key(endpoint.value)
+    let candidates = balancers.indices.filter { balancers[$0].kind.isSelfRun }
+    switch AddressRoles(self)[host] {
+    case .loopback, .shared: return []
+    case .node(let node): return candidates.filter { balancers[$0].node == node }
+    case .balancerMachine:
+      let named = candidates.filter {
+        balancers[$0].address.map { AddressRoles.key($0.value) } == host
+      }
+      // Several machines can have the same address only if it is a VIP.
+      return Set(named.map { balancers[$0].machineName }).count == 1 ? named : []
+    case .unknown:
+      // A lone load balancer is often named after the endpoint, so its name proves nothing.
+      guard Set(candidates.map { balancers[$0].machineName }).count > 1 else { return [] }
+      return candidates.filter { HostName.areOne(balancers[$0].machineName, host) }
+    }
+  }
+
+  /// The load balancers that get no traffic because the endpoint names another one.
+  public var bypassedBalancers: [Int] {
+    let named = endpointBalancers
+    return named.isEmpty
+      ? [] : balancers.indices.filter { balancers[$0].kind != .nodeLocal && !named.contains($0) }
+  }
+
+  /// Returns an API server as it is once etcd starts. If kubeadm derived its --etcd-servers from a
+  /// shared etcd config that only one node can run, it then lists its local member.
+  public func afterEtcdStarts(_ server: APIServer) -> APIServer {
+    let isDerived = refused.contains { invocation in
+      guard let (flag, set) = invocation.flag("advertise-client-urls") else { return false }
+      return flagSets[set].machines == .all && flag.valueSpan == server.servers.span
+    }
+    guard isDerived, let local = etcd.members.firstIndex(where: { $0.node == server.node }),
+      let text = server.servers.endpoints.first?.text
+    else { return server }
+    return APIServer(
+      name: server.name, node: server.node, invocation: server.invocation,
+      servers: server.servers.with([EtcdEndpoint(text: text, member: local)]))
+  }
+
+  /// Returns the setting that makes a kube-vip instance request its lease through its own VIP, if any.
+  /// Such an instance cannot take over the VIP from a failed holder.
+  public func leaseLoop(of balancer: LoadBalancer) -> Located<KubeVIPFact.LeaseServer>? {
+    guard let fact = balancer.kubeVIP, fact.electsLeader.value == true, !fact.isRefused,
+      let server = fact.leaseServer, let vip = balancer.vip.map({ AddressRoles.key($0.value) })
+    else { return nil }
+    let front = endpoint.map { AddressRoles.key($0.value) }
+    // An endpoint that is a DNS name is assumed to resolve to the VIP.
+    let isFrontVIP = endpointNode == nil && (front == vip || front.flatMap(IPAddress.parse) == nil)
+    switch server.value {
+    case .adminConf: return isFrontVIP ? server : nil
+    case .address(let address, _):
+      let host = AddressRoles.key(address)
+      return host == vip || host == front && isFrontVIP ? server : nil
+    }
+  }
+}
+
+extension LoadBalancer {
+  /// The name of the machine or process, which all sections of one config share.
+  public var machineName: String { program?.name ?? name }
+}

@@ -1,0 +1,35 @@
+internal import ClusterModel
+internal import FaultTolerance
+internal import Syntax
+
+/// Footnotes on requests that fail or hang although the API is up.
+enum ConnectionNotes {
+  private static let mostClauses = 3
+
+  /// Returns the footnote for backends that keep getting requests after they fail.
+  static func misrouting(_ found: [Misrouting]) -> String {
+    let balancers = found.map(\.balancer).uniqued
+    let cause =
+      found.count <= mostClauses
+      ? found.map(\.clause).joined(separator: "; ")
+      : "\(Wording.listed(balancers)) \(balancers.count == 1 ? "keeps" : "keep") routing to "
+        + "failed API servers for lack of a /readyz health check"
+    return "A share of new connections fails until the API server is back: \(cause)."
+  }
+
+  /// Returns the footnote for connections to a dead node that the load balancers leave open.
+  static func hang(_ assessment: Assessment) -> String {
+    let balancers = assessment.balancersKeepingConnections
+    let names = balancers.map(\.machineName).uniqued
+    let takeover = assessment.timing(.takeoverAfterHang).latestSeconds.map {
+      ", and a controller manager or scheduler takeover can take \(Int($0.rounded(.up))) s"
+    }
+    let fix =
+      balancers.contains { $0.format == .haproxy }
+      ? " In HAProxy, set on-marked-down shutdown-sessions." : ""
+    return
+      "\(Wording.listed(names)) \(names.count == 1 ? "leaves" : "leave") connections to a dead "
+      + "node open, so connected clients hang for up to \(Assessment.clientPingSeconds) s"
+      + "\(takeover ?? "").\(fix)"
+  }
+}

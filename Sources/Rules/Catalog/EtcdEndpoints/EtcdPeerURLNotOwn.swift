@@ -1,0 +1,90 @@
+import ClusterModel
+import Syntax
+
+struct EtcdPeerURLNotOwn: Rule {
+  private static let alone = Grade(
+    "if the only member is on loopback", lab: .note, standard: .note, prod: .warning)
+
+  static let about = RuleAbout(
+    name: "etcd-peer-url-not-own", category: .etcdEndpoints, grades: [.flaw, alone],
+    summary: "An etcd member's peer URL is a loopback address, a VIP or a load balancer.",
+    rationale: """
+      Members connect to each other at the peer URLs in the member list. A loopback URL leads each peer \
+      to itself, and a VIP leads to whichever machine holds it. A single member on loopback works, but \
+      a second member cannot join it, and adding one as a voter loses quorum.
+      """,
+    remedy: """
+      Run `etcdctl member update` with the machine's own address, and set the same URL in \
+      --initial-advertise-peer-urls. In Talos, exclude the VIP with cluster.etcd.advertisedSubnets.
+      """,
+    sources: ["etcd.io docs op-guide/runtime-configuration, Update advertise peer URLs"],
+    examples: [
+      .bad(members("⟦https://10.0.0.9:2380⟧")), .bad(members("⟦https://127.0.0.1:2380⟧")),
+      .good(members("https://10.0.0.1:2380")),
+    ])
+
+  private static func members(_ first: String) -> String {
+    ExampleAddresses.behindVIP(etcd: [
+      "etcd:", "  topology: stacked", "  members:",
+      "    - {name: m1, node: m1, peerURL: \"\(first)\"}",
+      "    - {name: m2, node: m2, peerURL: \"https://10.0.0.2:2380\"}",
+      "    - {name: m3, node: m3, peerURL: \"https://10.0.0.3:2380\"}",
+    ])
+  }
+
+  func violations(in view: ClusterView) -> [Violation] {
+    let cluster = view.cluster
+    let roles = AddressRoles(cluster)
+    return cluster.etcdClusters.flatMap { etcd in
+      etcd.members.compactMap { member -> Violation? in
+        guard let url = member.peerURLs.first else { return nil }
+        if member.peerURLs.allSatisfy({ roles[$0.value] == .loopback }) {
+          return loopback(url, of: member, in: etcd, roles, view)
+        }
+        // A dedicated load balancer machine may also run a member, so only shared addresses count.
+        let role = roles[url.value]
+        guard case .shared = role, let (noun, related) = role.balancerOwner(in: cluster) else {
+          return nil
+        }
+        var violation = Violation(
+          "\(member.name)'s peer URL uses the \(noun) \(AddressRoles.key(url.value)), so its peers "
+            + "can reach the wrong machine", of: etcd.title, at: url.span)
+        violation.related = [related]
+        violation.help = help(member, cluster)
+        violation.subject = InitialCluster.key(url.value)
+        return violation
+      }
+    }
+  }
+
+  private func loopback(
+    _ url: Located<String>, of member: Member, in etcd: EtcdCluster, _ roles: AddressRoles,
+    _ view: ClusterView
+  ) -> Violation? {
+    let isAlone = etcd.members.count == 1
+    let remote = (isAlone ? member.clientURLs : etcd.members.flatMap(\.peerURLs)).contains {
+      roles[$0.value] != .loopback
+        && IPAddress.parse(AddressRoles.key($0.value))?.isUnspecified != true
+    }
+    // An etcd that is entirely on loopback is a local test setup.
+    guard remote || isAlone && member.id != nil,
+      EtcdPeerURLClientPort().violations(in: view).isEmpty
+    else { return nil }
+    var violation = Violation(
+      "\(member.name)'s peer URL is a loopback address, so "
+        + (isAlone ? "no other member can join" : "its peers cannot connect to it"),
+      of: etcd.title, at: url.span)
+    violation.help = (isAlone ? "before adding members, " : "") + help(member, view.cluster)
+    violation.grade = isAlone ? Self.alone : nil
+    violation.subject = InitialCluster.key(url.value)
+    return violation
+  }
+
+  private func help(_ member: Member, _ cluster: Cluster) -> String {
+    if cluster.formats.contains(.talos) {
+      return "set cluster.etcd.advertisedSubnets so that it matches only the node's own address"
+    }
+    return "set the peer URL to the machine's own address with "
+      + "`etcdctl member update \(member.id ?? "ID") --peer-urls=URL`"
+  }
+}
