@@ -19,7 +19,7 @@ import Testing
     #expect(row?.isUpperBound == true)
     #expect(row?.figures?.guaranteed == 1)
     let gap = assessment.unknowns.first { $0.about == "node:m2" }
-    #expect(gap?.message == "m2 has no zone: zone tolerance is at most 1")
+    #expect(gap?.message == "m2 has no zone, so zone tolerance is at most 1")
     let survival = assessment.survives([.init(className: "zone", count: 1)], service: .controlPlane)
     #expect(survival == .unknown("m2 has no zone"))
   }

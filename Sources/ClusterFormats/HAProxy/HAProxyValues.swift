@@ -257,7 +257,7 @@ enum HAProxyPlaces {
         || port.allSatisfy(\.isLetter) && address.count(where: { $0 == ":" }) == 1
     {
       return InputProblem(
-        "`\(port.prefix(20))` is not a valid port (the maximum is 65535)", word.span)
+        "`\(port.prefix(20))` is not a port number between 1 and 65535", word.span)
     }
     return InputProblem(noAddress: address.prefix { $0 != ":" }, word.span)
   }

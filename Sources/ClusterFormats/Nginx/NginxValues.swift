@@ -247,7 +247,7 @@ enum NginxValues {
     let isPort = place.text.allSatisfy(\.isNumber)
     if isPort, !(1...65535).contains(Int(place.text) ?? 0) {
       return InputProblem(
-        "`\(place.text.prefix(20))` is not a valid port (the maximum is 65535)", place.span)
+        "`\(place.text.prefix(20))` is not a port number between 1 and 65535", place.span)
     }
     if !isPort, let problem = address(place, needsPort: false) { return problem }
     return arguments.dropFirst().first {

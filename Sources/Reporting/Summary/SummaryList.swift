@@ -26,7 +26,7 @@ struct SummaryList {
       }
       + healthy.compactMap { summary in
         groups.removeValue(forKey: summary).map {
-          summary.text(name: "each of \($0.count) clusters (-v lists them)", on: terminal)
+          summary.text(name: "each of \($0.count) clusters (-v)", on: terminal)
         }
       }
     // Single lines stay together; a block with labelled lines is set off by blank lines.

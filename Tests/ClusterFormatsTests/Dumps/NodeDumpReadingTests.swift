@@ -101,6 +101,6 @@ import Testing
           {"metadata": {"name": "m0", "labels": {"node-role.kubernetes.io/master": ""}},
            "status": {"addresses": [
         """,
-      expected: ["problem 3:29 \"\": the text ends inside a value"]),
+      expected: ["problem 3:29 \"\": unexpected end of input; expected a value"]),
   ]
 }

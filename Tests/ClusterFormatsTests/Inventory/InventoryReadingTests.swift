@@ -129,7 +129,7 @@ import Testing
     ("too many", "a[1:999999999]", "expands to more than"),
     ("a port left out", "a:", "no port"),
     ("an odd section", "[etcd:hostss]", "hosts, children or vars"),
-    ("a blank in a section", "[kube node]", "no blanks"),
+    ("a blank in a section", "[kube node]", "cannot contain spaces"),
     ("a child that is no group", "[k8s_cluster:children]\ncalico_rr", "lists the undefined group"),
     ("variables of no group", "[nobody:vars]\na=1", "refers to an undefined group"),
   ]

@@ -113,7 +113,7 @@ import Testing
         apiVersion: kubeadm.k8s.io/v1beta3
         kind: ClusterConfiguration
         """,
-      expected: [#"problem 5:7 "ClusterConfiguration": a second ClusterConfiguration"#]),
+      expected: [#"problem 5:7 "ClusterConfiguration": duplicate ClusterConfiguration"#]),
     ReadingCase(
       title: "a broken document",
       input: """

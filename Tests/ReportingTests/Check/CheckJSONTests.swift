@@ -50,7 +50,25 @@ import Testing
             "tolerates": 1,
             "basis": "stated"
           },
-          "verdict": "survives any 1 machine; zones unknown",
+          "verdict": "etcd and the API servers survive the loss of any 1 machine",
+          "summary": {
+            "mark": "?",
+            "headline": "etcd and the API servers survive the loss of any 1 machine",
+            "source": null,
+            "now": null,
+            "onceFixed": null,
+            "hypothetical": null,
+            "assumed": [],
+            "unknown": [
+              "how clients reach the API (no load balancer or VIP was found)",
+              "zones"
+            ],
+            "fix": null,
+            "next": [
+              "provide each load balancer's config, or `loadBalancers` in a haplan spec",
+              "set `domains.zone` on each machine"
+            ]
+          },
           "conditions": []
         }
       ],
@@ -61,6 +79,7 @@ import Testing
           "severity": "error",
           "message": "lease 10s",
           "help": "raise it",
+          "notes": [],
           "cluster": "prod",
           "location": {
             "path": "cluster.yaml",

@@ -21,7 +21,8 @@ import Testing
       [input], findings: [found], clusters: [SampleCluster.stacked(zones: [nil, nil, nil])])
     #expect(
       text(report) == """
-        error[lease-not-greater-than-renew]: lease 10s is not greater than renew deadline 10s
+        error[lease-not-greater-than-renew]: lease 10s is not greater than renew
+          deadline 10s
           --> prod/cluster.yaml:1:8
           |
         1 | lease: 10s
@@ -34,9 +35,11 @@ import Testing
           - lease: 10s
           + lease: 15s
 
-        ? prod: survives any 1 machine; zones unknown
-          What would tell: zone under domains in a haplan spec, or the labels of
-          `kubectl get nodes`.
+        ? prod: etcd and the API servers survive the loss of any 1 machine
+            Unknown     how clients reach the API (no load balancer or VIP was found);
+                        zones
+            Next        provide each load balancer's config, or `loadBalancers` in a
+                        haplan spec; set `domains.zone` on each machine
 
         failed: 1 error in 1 file
 
@@ -67,7 +70,7 @@ import Testing
         error[input-problem]: cannot be read
           --> gone.yaml
 
-        could not judge: 2 problems in 1 file
+        could not check: 2 problems in 1 file
 
         """)
   }
@@ -75,7 +78,7 @@ import Testing
   @Test(arguments: [
     ([], "passed: no findings in 1 file"),
     ([Severity.error, .warning, .warning], "failed: 1 error, 2 warnings in 1 file"),
-    ([.warning], "passed: 1 warning in 1 file (--fail-on warning would fail it)"),
+    ([.warning], "passed: 1 warning in 1 file (--fail-on warning would fail)"),
     ([.note], "passed: 1 note in 1 file"),
   ])
   func summary(_ severities: [Severity], _ expected: String) {
@@ -84,32 +87,23 @@ import Testing
     #expect(text(report([input], findings: found)).hasSuffix(expected + "\n"))
   }
 
-  /// The worst first, and those that fare alike together.
+  /// The worst cluster comes first, and healthy clusters with the same summary share a line.
   @Test func manyClusters() {
-    let sound = (1...9).map { SampleCluster.stacked(name: "s\($0)", zones: ["a", "b", "c"]) }
-    let others = [
-      SampleCluster.stacked(name: "open", zones: [nil, nil, nil]),
-      SampleCluster.stacked(name: "lost", zones: ["a", "a", "b"]),
-    ]
+    func cluster(_ name: String, _ zones: [String?]) -> Cluster {
+      SampleCluster.stacked(name: name, zones: zones, balancers: [zones[0], zones[2]])
+    }
+    let sound = (1...9).map { cluster("s\($0)", ["a", "b", "c"]) }
+    let others = [cluster("open", [nil, nil, nil]), cluster("lost", ["a", "a", "b"])]
     #expect(
       text(report([file("a\n")], clusters: sound + others)) == """
-        x lost  survives any 1 machine; does not survive zone a
-        ? open  survives any 1 machine; zones unknown
-          9 more: each survives any 1 machine and any 1 zone (-v names them)
+        x lost: survives the loss of any 1 machine, but not of zone a
+            Fix         move master-2 to a third zone
 
-        passed: no findings in 1 file
+        ? open: survives the loss of any 1 machine
+            Unknown     zones
+            Next        set `domains.zone` on each machine
 
-        """)
-  }
-
-  @Test func whatWouldHelpTheOnlyCluster() {
-    let cluster = SampleCluster.stacked(name: "lost", zones: ["a", "a", "b"])
-    #expect(
-      text(report([file("a\n")], clusters: [cluster])) == """
-        x lost: survives any 1 machine; does not survive zone a
-          Smallest change: Move one master of zone a to a further zone c (voters 1-1-1):
-          then any 1 zone is survived. Two zones cannot do this with any number of
-          members.
+          each of 9 clusters (-v): survives the loss of any 1 machine or any 1 zone
 
         passed: no findings in 1 file
 

@@ -92,7 +92,7 @@ import Testing
     let file = SourceFile(id: FileID(0), path: "x", bytes: [0xFF, 0xFE, 0x61, 0x00])
     #expect(
       YAMLParser.parse(file).problems.map(\.message) == [
-        "the file is UTF-16: save it as UTF-8"
+        "the file is UTF-16; save it as UTF-8"
       ])
   }
 
