@@ -13,6 +13,7 @@ struct ArgumentReader {
   mutating func read(_ words: ArraySlice<CommandWord>) {
     var rest = words
     while let word = rest.popFirst() {
+      if readBracketed(word, &rest) { continue }
       guard word.isFlag else {
         readOther(word)
         continue
@@ -38,6 +39,44 @@ struct ArgumentReader {
     }
   }
 
+  /// Reads a guide's `[more flags]`, `--flag=[some value]` or `--flag [some value]` as a placeholder.
+  /// Returns false, and consumes nothing, if the word begins none of these.
+  private mutating func readBracketed(
+    _ word: CommandWord, _ rest: inout ArraySlice<CommandWord>
+  ) -> Bool {
+    guard facts.input.isPage, !word.isHeading else { return false }
+    let hasValue = word.text.contains("=")
+    let isPair = word.isFlag && !hasValue
+    guard !(isPair && Self.isBoolean(word.name)), let first = isPair ? rest.first : word else {
+      return false
+    }
+    let text =
+      word.isFlag && hasValue ? first.text.drop { $0 != "=" }.dropFirst() : first.text[...]
+    // An IPv6 address in brackets is a real value.
+    guard text.hasPrefix("["), !word.isFlag || !text.contains(":") else { return false }
+    let others = isPair ? rest.dropFirst() : rest
+    let closing = others.prefix(Self.longestPlaceholder).firstIndex { $0.text.contains("]") }
+    guard let end = text.contains("]") ? others.startIndex : closing.map({ $0 + 1 }) else {
+      return false
+    }
+    let last = end > others.startIndex ? others[end - 1] : first
+    let words = [String(text)] + others[..<end].map(\.text)
+    let reason = "`\(words.joined(separator: " ").prefix(60))` is a placeholder"
+    rest = others[end...]
+    if word.isFlag {
+      flags.append(
+        Flag(
+          name: word.name, value: .unknown(reason), nameSpan: word.span,
+          valueSpan: first.span.union(last.span), entrySpan: word.entrySpan.union(last.entrySpan)))
+    } else {
+      incompleteness = incompleteness ?? reason
+    }
+    return true
+  }
+
+  /// The most words that a placeholder in brackets can have.
+  private static let longestPlaceholder = 12
+
   /// A word that is no flag: a variable may hold some.
   private mutating func readOther(_ word: CommandWord) {
     if let unknown = word.unknown {
@@ -58,6 +97,7 @@ struct ArgumentReader {
   private func fault(of word: CommandWord) -> RefusedArgument? {
     guard word.unknown == nil else { return nil }
     let name = word.text.prefix { $0 != "=" }
+    if name.hasPrefix("---"), name.contains(where: \.isLetter) { return .extraDashes }
     if name.contains(" ") { return .blankForEquals }
     if component == .etcd { return name.contains("_") ? .underscores : nil }
     return name.hasPrefix("--") || name.hasPrefix("-v") || name == "-h" ? nil : .oneDash

@@ -32,14 +32,17 @@ extension FactReader {
     let blank = bare.contains("=") ? nil : bare.firstIndex(of: " ")
     if blank != nil {
       mark(Located(text, span), .refusedArgument(component, .blankForEquals))
+    } else if text.hasPrefix("---") {
+      mark(Located(text, span), .refusedArgument(component, .extraDashes))
     }
     guard let sign = bare.firstIndex(of: "=") ?? blank else {
       return Flag(
         name: FlagName.normalise(String(bare)), value: .text("true"), nameSpan: span,
         valueSpan: span, entrySpan: item.span, isBare: true)
     }
-    // `+=` adds to what the tool gives by itself (k3s pkg/util/args.go).
-    let name = bare[..<sign].hasSuffix("+") ? bare[..<sign].dropLast() : bare[..<sign]
+    // `+=` appends to the tool's own value and `-=` prepends to it (k3s pkg/util/args.go).
+    var name = bare[..<sign]
+    while name.last == "+" || name.last == "-" { name.removeLast() }
     let value = String(bare[bare.index(after: sign)...])
     let end = start + name.utf8.count
     let nameSpan = isVerbatim ? Span(span.file, start, end) : span

@@ -4,6 +4,8 @@ public enum RefusedArgument: Sendable, Hashable {
   case noFlag
   /// One dash, behind which Kubernetes' programs want flags of one letter.
   case oneDash
+  /// Three or more dashes before the name, which Go's flag parsers reject as bad flag syntax.
+  case extraDashes
   /// A flag and its value with a blank between them, in one argument.
   case blankForEquals
   /// Underscores, which Kubernetes' programs alone take for dashes.

@@ -15,6 +15,14 @@ struct StatedFlag {
   /// "kube-apiserver 1.33", or the program alone where its release is not known.
   var program: String { release.map { "\(component.program) \($0)" } ?? component.program }
 
+  /// The safety of a fix that assumes the tables have every flag of the program's release. An older
+  /// or newer release may accept a flag that they lack.
+  var safetyByTable: Fix.Safety {
+    guard let release else { return .safe }
+    let isOlder = component != .etcd && release < FlagTable.complete
+    return isOlder || release > FlagTable.newest(of: component) ? .unsafe : .safe
+  }
+
   /// The places after the first, as second places of a finding.
   var related: [Violation.Related] {
     places.dropFirst().map { .init("also here", at: $0.flag.nameSpan) }

@@ -175,11 +175,11 @@ struct FlagFault: Sendable {
       "etcd-bootstrap-state-wrong", .etcd, .safe,
       .keep("heartbeat-interval", "100"), .set("initial-cluster-state", "New", to: "new")),
     FlagFault(
-      "etcd-strict-reconfig-disabled", .etcd, .safe,
+      "etcd-strict-reconfig-disabled", .etcd, .unsafe,
       .keep("heartbeat-interval", "100"), .remove("strict-reconfig-check", "false"),
       .keep("election-timeout", "1000")),
     FlagFault(
-      "etcd-unsafe-flags", .etcd, .safe,
+      "etcd-unsafe-flags", .etcd, .unsafe,
       .keep("heartbeat-interval", "100"), .remove("unsafe-no-fsync", "true")),
     FlagFault(
       "flag-value-invalid", .etcd, .safe,

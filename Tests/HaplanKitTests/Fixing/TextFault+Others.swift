@@ -154,7 +154,7 @@ extension TextFault {
       +    - --leader-elect-lease-duration=30s
       """),
     TextFault(
-      "kubeadm-key-ignored", .safe, in: "kubeadm.yaml",
+      "kubeadm-key-ignored", .unsafe, in: "kubeadm.yaml",
       """
        apiVersion: kubeadm.k8s.io/v1beta4
        kind: ClusterConfiguration

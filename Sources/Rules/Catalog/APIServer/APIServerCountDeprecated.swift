@@ -45,17 +45,27 @@ struct APIServerCountDeprecated: Rule {
         of: view.title(ofFlagSet: index), at: flag.valueSpan)
       violation.help = "remove --\(APIServerCount.countFlag)"
       violation.subject = APIServerCount.subject(flagSet: index)
-      violation.fix = fix(sets[index], index)
+      violation.fix = fix(sets[index], index, view)
       return violation
     }
   }
 
   /// Without the master-count reconciler the flag has no effect.
-  private func fix(_ set: FlagSet, _ index: Int) -> Fix {
+  private func fix(_ set: FlagSet, _ index: Int, _ view: ClusterView) -> Fix {
     let count = Change.removeFlag(flagSet: index, name: APIServerCount.countFlag)
     guard let reconciler = set.flag(APIServerCount.reconcilerFlag),
       reconciler.text == APIServerCount.masterCount
-    else { return Fix("remove --\(APIServerCount.countFlag)", safety: .safe, [count]) }
+    else {
+      // Another file or an unresolved variable may still select that reconciler.
+      let hasNoEffect = view.invocations(with: APIServerCount.countFlag, of: index).allSatisfy {
+        guard let (reconciler, _) = $0.flag(APIServerCount.reconcilerFlag) else {
+          return $0.incompleteness == nil
+        }
+        return reconciler.text != nil && reconciler.text != APIServerCount.masterCount
+      }
+      return Fix(
+        "remove --\(APIServerCount.countFlag)", safety: hasNoEffect ? .safe : .unsafe, [count])
+    }
     return Fix(
       "remove --\(APIServerCount.countFlag) and --\(APIServerCount.reconcilerFlag)",
       safety: .unsafe,

@@ -27,6 +27,9 @@ struct ArgumentRefused: Rule {
         ExampleText.unit("/usr/bin/kube-scheduler", "⟦-leader-elect=false⟧"),
         file: "kube-scheduler.service", becomes: "--leader-elect=false"),
       .bad(
+        ExampleText.unit("/usr/bin/kube-scheduler", "⟦---leader-elect=true⟧"),
+        file: "kube-scheduler.service", becomes: "--leader-elect=true"),
+      .bad(
         ExampleText.unit("/usr/bin/etcd", "--name=e1", "⟦--heartbeat_interval=200⟧"),
         file: "etcd.service", becomes: "--heartbeat-interval=200"),
       .good(
@@ -154,6 +157,7 @@ struct ArgumentRefused: Rule {
       "argument `\(text.drop { $0 == "\u{A0}" })` begins with a non-breaking space"
     case .noFlag: "argument `\(text)` is not a flag"
     case .oneDash: "`\(text)` has a single dash and is parsed as one-letter flags"
+    case .extraDashes: "`\(text)` begins with more than two dashes"
     case .blankForEquals: "`\(text)` is a single argument with a space in place of `=`"
     case .underscores: "`\(text)` has underscores in place of dashes"
     case .settled(let tool): "`\(text)` can only be set by \(tool)"
@@ -185,6 +189,7 @@ struct ArgumentRefused: Rule {
       let bare = text.drop { "–—−".contains($0) }
       return bare.count < text.count && bare.first?.isLetter == true ? "--\(bare)" : nil
     case .oneDash: return "-\(text)"
+    case .extraDashes: return "--\(text.drop { $0 == "-" })"
     case .blankForEquals:
       let name = text.prefix { $0 != " " }
       return "\(name)=\(text[name.endIndex...].drop { " =".contains($0) })"

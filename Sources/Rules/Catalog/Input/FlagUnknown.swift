@@ -159,18 +159,20 @@ struct FlagUnknown: Rule {
           moves.isEmpty
           ? "move the flag to `\(others[0])-arg:`; it belongs to \(owners)"
           : "move the flag to \(owners), where it belongs"
-        if !moves.isEmpty { violation.mend("move the flag to \(owners)", safety: .safe, moves) }
+        if !moves.isEmpty {
+          violation.mend("move the flag to \(owners)", safety: stated.safetyByTable, moves)
+        }
       } else if !others.isEmpty {
         violation.help = "remove the flag; it belongs to \(owners)"
         violation.mend(
-          "remove --\(stated.name)", safety: .safe,
+          "remove --\(stated.name)", safety: stated.safetyByTable,
           stated.places.map { .removeFlag(flagSet: $0.flagSet, name: stated.name) })
       }
       return violation
     }
     violation.stops = view.invocations(with: stated)
     violation.help = "did you mean --\(guess)?"
-    violation.fix = view.renaming(stated, to: guess)
+    violation.fix = view.renaming(stated, to: guess, safety: stated.safetyByTable)
     return violation
   }
 }
@@ -178,7 +180,7 @@ struct FlagUnknown: Rule {
 extension ClusterView {
   /// Writes another name in every place of a flag; `nil` where the flag of that name is given too, or
   /// where a place does not hold the name as it is.
-  func renaming(_ stated: StatedFlag, to name: String) -> Fix? {
+  func renaming(_ stated: StatedFlag, to name: String, safety: Fix.Safety = .safe) -> Fix? {
     var changes: [Change] = []
     for (flag, index) in stated.places {
       guard cluster.flagSets[index].flag(name) == nil, let file = file(flag.nameSpan.file) else {
@@ -188,6 +190,6 @@ extension ClusterView {
       guard written.hasSuffix(flag.name) else { return nil }
       changes.append(.replaceText(flag.nameSpan, written.dropLast(flag.name.count) + name))
     }
-    return Fix("rename to --\(name)", safety: .safe, changes)
+    return Fix("rename to --\(name)", safety: safety, changes)
   }
 }

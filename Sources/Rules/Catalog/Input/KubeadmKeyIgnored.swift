@@ -83,7 +83,8 @@ struct KubeadmKeyIgnored: Rule {
         violation.help = "remove the key; \(first) is already set"
       } else {
         violation.help = "did you mean \(first)?"
-        violation.mend("rename to \(first)", safety: .safe, [.replaceText(mark.span, first)])
+        // kubeadm accepts the file as it is, and the rename activates a setting that had no effect.
+        violation.mend("rename to \(first)", safety: .unsafe, [.replaceText(mark.span, first)])
       }
     default: return nil
     }

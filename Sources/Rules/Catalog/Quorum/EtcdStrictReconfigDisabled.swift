@@ -55,7 +55,7 @@ struct EtcdStrictReconfigDisabled: Rule {
         of: view.title(ofFlagSet: set), at: flag.valueSpan)
       violation.help = "remove \(Self.flag) (default: true)"
       violation.mend(
-        "remove \(Self.flag)", safety: .safe, [.removeFlag(flagSet: set, name: Self.flag)])
+        "remove \(Self.flag)", safety: .unsafe, [.removeFlag(flagSet: set, name: Self.flag)])
       return violation
     }
   }

@@ -31,9 +31,9 @@ struct EtcdUnsafeFlags: Rule {
     ])
 
   /// What each flag does, and what may be done about it without asking.
-  private static let flags: [(name: String, effect: String, safety: Fix.Safety)] = [
-    ("force-new-cluster", "resets etcd to a single-member cluster on every start", .unsafe),
-    ("unsafe-no-fsync", "loses acknowledged writes in a power failure", .safe),
+  private static let flags: [(name: String, effect: String)] = [
+    ("force-new-cluster", "resets etcd to a single-member cluster on every start"),
+    ("unsafe-no-fsync", "loses acknowledged writes in a power failure"),
   ]
 
   func violations(in view: ClusterView) -> [Violation] {
@@ -43,7 +43,7 @@ struct EtcdUnsafeFlags: Rule {
   }
 
   private func violation(
-    _ unsafe: (name: String, effect: String, safety: Fix.Safety), _ invocation: Invocation,
+    _ unsafe: (name: String, effect: String), _ invocation: Invocation,
     _ view: ClusterView
   ) -> Violation? {
     guard let (flag, set) = invocation.flag(unsafe.name), let text = flag.text,
@@ -52,7 +52,7 @@ struct EtcdUnsafeFlags: Rule {
     var violation = Violation(
       "--\(unsafe.name) \(unsafe.effect)", of: view.title(ofFlagSet: set), at: flag.valueSpan)
     violation.mend(
-      "remove --\(unsafe.name)", safety: unsafe.safety,
+      "remove --\(unsafe.name)", safety: .unsafe,
       [.removeFlag(flagSet: set, name: unsafe.name)])
     return violation
   }

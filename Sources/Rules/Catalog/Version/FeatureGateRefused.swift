@@ -26,6 +26,11 @@ struct FeatureGateRefused: Rule {
         ExampleText.controllerManager("feature-gates: ⟦GracefulNodeShutdwon=true⟧")),
       .good(
         ExampleText.apiServer(version: "v1.26.3", "feature-gates: EphemeralContainers=true")),
+      .good(ExampleText.apiServer(version: "v1.33.2", "feature-gates: kube:WatchList=true")),
+      .good(
+        ExampleText.apiServer(
+          version: "v1.33.2", "emulated-version: kube=1.32",
+          "feature-gates: SidecarContainers=false")),
     ])
 
   func violations(in view: ClusterView) -> [Violation] {
@@ -44,7 +49,9 @@ struct FeatureGateRefused: Rule {
   private func ofKubelets(in view: ClusterView) -> [Violation] {
     guard let release = view.cluster.version.map(Release.init) else { return [] }
     return view.marks.compactMap { mark in
-      guard mark.kind == .kubeletGate, let fault = fault(mark.text, release) else { return nil }
+      guard mark.kind == .kubeletGate,
+        let fault = fault(Gate(mark.text), release, lockedAsIn: release)
+      else { return nil }
       var violation = Violation("kubelet \(release) \(fault.text)", at: mark.span)
       (violation.help, violation.cause) = (fault.help ?? Self.takeOut, mark.text)
       return violation
@@ -54,28 +61,91 @@ struct FeatureGateRefused: Rule {
   private func violation(
     _ item: Located<String>, of flag: Flag, _ index: Int, _ stated: StatedFlag, _ view: ClusterView
   ) -> Violation? {
-    guard let fault = fault(item.value, stated.release) else { return nil }
+    let invocations = view.invocations(with: flag.name, of: index)
+    let emulated = Self.emulated(by: invocations, view.cluster.flagSets[index], stated.release)
+    let gate = Gate(item.value)
+    let others = gate.component.isEmpty ? [] : view.items(of: flag).map { Gate($0.value) }
+    guard
+      let fault = prefixFault(gate, among: others, stated.release)
+        ?? fault(gate, stated.release, lockedAsIn: emulated)
+    else { return nil }
     var violation = Violation("\(stated.program) \(fault.text)", at: item.span)
     violation.grade = fault.isCertain ? nil : Self.later
     violation.help = fault.help ?? Self.takeOut
-    if fault.isCertain { violation.stops = view.invocations(with: flag.name, of: index) }
+    if fault.isCertain { violation.stops = invocations }
     if fault.isCertain, fault.help == nil {
+      // Flags that are not visible may include --emulated-version, which unlocks gates.
+      let mayBeUnlocked =
+        invocations.contains { $0.incompleteness != nil }
+        && self.fault(gate, stated.release, lockedAsIn: nil) == nil
       violation.mend(
-        "remove \(item.value)", safety: .safe, view.changes(item, to: nil, of: flag, in: index))
+        "remove \(item.value)", safety: mayBeUnlocked ? .unsafe : .safe,
+        view.changes(item, to: nil, of: flag, in: index))
     }
     return violation
   }
 
-  private static let takeOut = "remove the feature gate"
+  /// Returns the release that decides which gates are locked, or `nil` if it is unknown. If several
+  /// nodes share the flag, the oldest release counts.
+  private static func emulated(
+    by invocations: [Invocation], _ set: FlagSet, _ release: Release?
+  ) -> Release? {
+    let name = "emulated-version"
+    let flags = invocations.compactMap { $0.flag(name)?.flag } + [set.flag(name)].compactMap(\.self)
+    let releases = flags.compactMap { flag -> Release? in
+      // The value is `1.32` or `kube=1.32`.
+      let text = flag.text?.split(separator: "=").last?.filter { $0 != " " }
+      return text.flatMap { KubernetesVersion.parse(String($0)) }.map(Release.init)
+    }
+    return releases.count == flags.count ? releases.min() ?? release : nil
+  }
 
-  /// What is wrong with a gate, as it follows the program's name, and what helps if not to take it out.
-  private func fault(
-    _ gate: String, _ release: Release?
-  ) -> (text: String, help: String?, isCertain: Bool)? {
-    let pair = gate.split(separator: "=", maxSplits: 1)
-    guard let name = pair.first else { return nil }
-    let value = pair.count > 1 ? pair[1] : ""
-    if GoBool.parse(value.filter { $0 != " " }) == nil {
+  private static let takeOut = "remove the feature gate"
+  /// The first release that accepts `kube:Name=true` (component-base compatibility/registry.go).
+  private static let prefixesSince = Release(major: 1, minor: 31)
+
+  /// One item of --feature-gates, `[component:]Name=value`. Components trim each part.
+  private struct Gate {
+    var component: Substring = ""
+    var name: Substring
+    let value: Substring
+
+    init(_ text: String) {
+      func trimmed(_ text: Substring) -> Substring {
+        var text = text.drop(while: \.isWhitespace)
+        while text.last?.isWhitespace == true { text.removeLast() }
+        return text
+      }
+      let head = text.prefix { $0 != "=" }
+      (name, value) = (trimmed(head), trimmed(text[head.endIndex...].dropFirst()))
+      if let colon = head.firstIndex(of: ":"), text.contains("=") {
+        (component, name) = (trimmed(head[..<colon]), trimmed(head[colon...].dropFirst()))
+      }
+    }
+  }
+
+  /// The text that follows the component's name, and the help if removing the gate is not the answer.
+  private typealias Fault = (text: String, help: String?, isCertain: Bool)
+
+  private func prefixFault(_ gate: Gate, among all: [Gate], _ release: Release?) -> Fault? {
+    guard !gate.component.isEmpty else { return nil }
+    let help = "remove the `\(gate.component):` prefix"
+    if gate.component != "kube" {
+      let text = "will not start: feature gate \(gate.name) has the unknown prefix"
+      return ("\(text) `\(gate.component):`", help, true)
+    }
+    if let release, release < Self.prefixesSince {
+      return ("will not start: the `kube:` prefix requires \(Self.prefixesSince)", help, true)
+    }
+    guard all.contains(where: { $0.component.isEmpty && !$0.name.isEmpty }) else { return nil }
+    return ("will not start: only some feature gates have the `kube:` prefix", help, true)
+  }
+
+  /// The binary's `release` decides which gates exist, and the `emulated` one which are locked.
+  private func fault(_ gate: Gate, _ release: Release?, lockedAsIn emulated: Release?) -> Fault? {
+    let (name, value) = (gate.name, gate.value)
+    guard !name.isEmpty else { return nil }
+    if GoBool.parse(String(value)) == nil {
       let isLong = value.contains("=")
       return (
         "will not start: feature gate \(name) must be true or false, not `\(value)`",
@@ -84,10 +154,12 @@ struct FeatureGateRefused: Rule {
     }
     guard let lifetime = GateTable.known[name] else {
       let guess = Spelling.meant(by: String(name), among: GateTable.known.keys)
-      // Gates that went before the table begins are not all in it.
-      guard release.map({ $0 >= GateTable.oldest }) ?? false || guess != nil else { return nil }
+      // The table lacks some gates of older releases, and all that newer releases add.
+      let isNewer = release.map { $0 > FlagTable.newest(of: .apiServer) } ?? false
+      let isCovered = !isNewer && release.map { $0 >= GateTable.oldest } ?? false
+      guard isCovered || guess != nil else { return nil }
       let help = guess.map { "did you mean \($0)?" }
-      return ("will not start: unknown feature gate \(name)", help, release != nil)
+      return ("will not start: unknown feature gate \(name)", help, release != nil && !isNewer)
     }
     guard let release else {
       return lifetime.gone.map {
@@ -100,7 +172,8 @@ struct FeatureGateRefused: Rule {
     case .notYet:
       return ("will not start: feature gate \(name) requires a later version", nil, true)
     case .known:
-      guard let only = GateTable.onlyValue[name], only.lifetime.state(in: release) == .known,
+      guard let emulated, let only = GateTable.onlyValue[name],
+        only.lifetime.state(in: emulated) == .known,
         GoBool.parse(String(value)) != GoBool.parse(String(only.value))
       else { return nil }
       return (
