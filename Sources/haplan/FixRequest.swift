@@ -10,15 +10,9 @@ struct FixRequest {
   /// Prints the diff, says on standard error what it mends, and ends the program.
   func printDiff(_ input: InputRequest) throws(ExitStatus) -> Never {
     let result = try fix(input, Reading.gather(input.options)) { _ in nil }
-    let root = Repository.root
-    var bytes: [UInt8] = []
-    for change in result.changes {
-      bytes += UnifiedDiff.bytes(
-        name: root.nameInDiff(change.path), from: change.before, to: change.after)
-    }
-    try Output.deliver(bytes, to: input.outputFile)
+    try Output.deliverPatch(of: result.changes, to: input.outputFile)
     tell(result, input)
-    Output.say(CheckText.renderProblems(of: result.report.problems))
+    Output.tell(result.report.problems)
     let hasProblems = !result.report.problems.isEmpty
     Output.exit(hasProblems ? .impossible : result.changes.isEmpty ? .done : .found)
   }
@@ -39,7 +33,7 @@ struct FixRequest {
     if let standardInput {
       let change = result.changes.first { $0.path == standardInput }
       let text = change?.after ?? result.reading.text(ofInput: standardInput) ?? []
-      try Output.print(text)
+      try Output.printVerbatim(text)
     }
     guard failures.isEmpty else {
       let reading = FixedFiles.reading(

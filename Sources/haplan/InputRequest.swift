@@ -41,6 +41,7 @@ struct InputRequest {
 
   /// Says on standard error what was left out; ends where nothing was to be read.
   func expectSomething(_ reading: Reading) throws(ExitStatus) {
+    Output.hideSecrets(of: reading)
     guard reading.faults.isEmpty else { throw Output.tell(reading.faults) }
     for remark in reading.remarks { Output.remark(remark) }
     if isVerbose {

@@ -11,9 +11,20 @@ enum Output {
     case remarks = 2
   }
 
-  /// Writes to standard output; where that fails, says so and ends. A reader that has gone away is
-  /// no error of ours: what is left is dropped.
+  /// Masks the secrets of the inputs in everything that is written. It changes only while no other
+  /// thread is running.
+  nonisolated(unsafe) private static var redactor = Redactor()
+
+  /// Keeps the secrets of these inputs out of all further output.
+  static func hideSecrets(of reading: Reading) { redactor.learn(reading) }
+
   static func print(_ bytes: [UInt8]) throws(ExitStatus) {
+    try printVerbatim(redactor.document(bytes))
+  }
+
+  /// Writes to standard output without masking, for text that replaces the user's own. A failure
+  /// ends the command, unless the reader has closed the pipe.
+  static func printVerbatim(_ bytes: [UInt8]) throws(ExitStatus) {
     do throws(System.Failure) {
       try System.writeForReader(bytes, to: Stream.results.rawValue)
     } catch {
@@ -28,7 +39,7 @@ enum Output {
   static func say(_ text: String) { say(Array(text.utf8)) }
 
   static func say(_ bytes: [UInt8]) {
-    _ = System.write(bytes, to: Stream.remarks.rawValue)
+    _ = System.write(redactor.document(bytes), to: Stream.remarks.rawValue)
   }
 
   /// Writes to the file asked for, else to standard output. Where `old` is given, the file must still
@@ -36,7 +47,33 @@ enum Output {
   static func deliver(
     _ bytes: [UInt8], to path: String?, from old: [UInt8]? = nil, makingFolder: Bool = false
   ) throws(ExitStatus) {
-    guard let path else { return try print(bytes) }
+    // An update of the user's own file must keep that file's bytes.
+    let bytes = old == nil ? redactor.document(bytes) : bytes
+    try write(bytes, to: path, from: old, makingFolder: makingFolder)
+  }
+
+  /// Writes changes as a patch, and warns if secrets affect how it must be handled.
+  static func deliverPatch(of changes: [FixResult.Change], to path: String?) throws(ExitStatus) {
+    let root = Repository.root
+    let diffs = changes.map {
+      UnifiedDiff(name: root.nameInDiff($0.path), from: $0.before, to: $0.after)
+    }
+    try write(diffs.flatMap(\.bytes), to: path, from: nil, makingFolder: false)
+    for (change, diff) in zip(changes, diffs) where diff.exposesSecret {
+      remark(
+        "the patch contains a secret, because it changes a line of \(change.path) that has one")
+    }
+    if diffs.contains(where: \.lacksContext) {
+      remark(
+        "context lines with secrets were omitted; "
+          + "apply the patch with `git apply --unidiff-zero` or `patch -p1`")
+    }
+  }
+
+  private static func write(
+    _ bytes: [UInt8], to path: String?, from old: [UInt8]?, makingFolder: Bool
+  ) throws(ExitStatus) {
+    guard let path else { return try printVerbatim(bytes) }
     do throws(System.Failure) {
       if makingFolder, let folder = PathName.folder(of: path) { try System.makeFolder(folder) }
       try System.writeFile(path, bytes, from: old)
@@ -58,12 +95,23 @@ enum Output {
   }
 
   /// One line for whoever watches; a path in it cannot break the line or colour the terminal.
-  static func remark(_ text: String) { say("haplan: \(Visible.text(text))\n") }
+  static func remark(_ text: String) { say("haplan: \(Visible.text(redactor.message(text)))\n") }
 
   /// Shows the problems of the inputs on standard error.
   static func tellProblems(of reading: Reading) {
     guard !reading.problems.isEmpty else { return }
-    say(CheckText.renderProblems(of: Checking.problems(of: reading)))
+    tell(Checking.problems(of: reading))
+  }
+
+  /// Shows problems on standard error, wrapped to its width if it is a terminal.
+  static func tell(_ problems: ProblemReport) {
+    let stream = Stream.remarks.rawValue
+    var terminal = Terminal(width: .max)
+    if System.isTerminal(stream) {
+      let asked = System.environment("COLUMNS").flatMap { Int($0) }.flatMap { $0 > 0 ? $0 : nil }
+      terminal = Terminal(width: asked ?? System.columns(of: stream) ?? Terminal.usualWidth)
+    }
+    say(CheckText.renderProblems(of: problems, on: terminal))
   }
 
   /// Shows the problems of the inputs, and ends the command where there are some.
@@ -74,7 +122,12 @@ enum Output {
 
   /// What is wrong with a configuration or a baseline; gives the status to end with.
   static func tell(_ faults: [ConfigurationFinder.Fault]) -> ExitStatus {
-    for fault in faults { say(fault.text) }
+    for fault in faults {
+      let problems = fault.problems.map {
+        ProblemReport.Problem(path: fault.file.path, problem: $0)
+      }
+      tell(ProblemReport(problems: problems, files: [fault.file]))
+    }
     return .impossible
   }
 

@@ -14,15 +14,15 @@ enum PlanInput {
       let read = PlanRequestReader.read(input.file, named: PathName.stem(name))
     {
       guard read.problems.isEmpty else {
-        Output.say(
-          CheckText.renderProblems(
-            of: ProblemReport(
-              problems: read.problems.map { .init(path: name, problem: $0) }, files: list.files)))
+        Output.tell(
+          ProblemReport(
+            problems: read.problems.map { .init(path: name, problem: $0) }, files: list.files))
         throw ExitStatus.impossible
       }
       return read.request
     }
     let reading = Reading.read(list, options: Options())
+    Output.hideSecrets(of: reading)
     try Output.endOnProblems(of: reading)
     guard let cluster = reading.clusters.first else {
       throw Refusal("\(name) contains neither a plan request nor a cluster")

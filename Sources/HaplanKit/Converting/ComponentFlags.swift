@@ -52,7 +52,7 @@ struct ComponentFlags {
         continue
       }
       if let text = flag.text {
-        flags.append((flag.name, text))
+        flags.append((flag.name, Redactor.value(text, ofFlag: flag.name)))
       } else if wanted.contains(flag.name) {
         flags.append((flag.name, unknown))
       }

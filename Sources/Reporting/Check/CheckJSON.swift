@@ -82,8 +82,8 @@ package enum CheckJSON {
             $0.key("start", .count, "The offset of the first byte.") { Int($0.span.start) }
             $0.key("end", .count, "The offset after the last byte.") { Int($0.span.end) }
             $0.key("replacement", .text, "The new text.") { $0.replacement }
-          }), "The edits, in file order."
-      ) { $0.edits }
+          }), "The edits, in file order. Empty if they would contain a secret."
+      ) { files.publishedEdits(of: $0) }
     }
   }
 

@@ -36,12 +36,16 @@ package struct CheckReport {
   ) {
     self.version = version
     self.clusters = clusters
-    self.findings = Self.inOrder(findings, problems.files)
+    self.findings = Self.inOrder(findings, problems.files).map(problems.files.redacted)
     self.problems = problems
     self.skipped = skipped.sorted { $0.path.precedes($1.path) }
     self.fileCount = fileCount
     makeRules = rules
-    self.suppressed = suppressed
+    self.suppressed = suppressed.map { accepted in
+      var accepted = accepted
+      accepted.finding = problems.files.redacted(accepted.finding)
+      return accepted
+    }
   }
 
   private static func inOrder(_ findings: [Finding], _ files: FileTexts) -> [Finding] {
@@ -91,13 +95,15 @@ package struct ProblemReport {
   package let files: FileTexts
 
   package init(problems: [Problem], files: [SourceFile]) {
-    self.problems = problems.sorted { left, right in
+    let files = FileTexts(files)
+    let redacted = problems.map { Problem(path: $0.path, problem: files.redacted($0.problem)) }
+    self.problems = redacted.sorted { left, right in
       left.path == right.path
         ? (left.problem.span?.start ?? 0, left.problem.message)
           < (right.problem.span?.start ?? 0, right.problem.message)
         : left.path.precedes(right.path)
     }
-    self.files = FileTexts(files)
+    self.files = files
   }
 
   /// Whether every input could be read.

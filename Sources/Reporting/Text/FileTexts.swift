@@ -5,6 +5,7 @@ package import Syntax
 package final class FileTexts {
   private let files: [SourceFile]
   private var maps: [FileID: LineMap] = [:]
+  private var scanned: [FileID: Secrets] = [:]
 
   package init(_ files: [SourceFile]) { self.files = files }
 
@@ -31,6 +32,14 @@ package final class FileTexts {
     let map = LineMap(file(id)?.bytes ?? [])
     maps[id] = map
     return map
+  }
+
+  /// Returns the secrets of a file, which is scanned once.
+  func secrets(_ id: FileID) -> Secrets {
+    if let known = scanned[id] { return known }
+    let secrets = Secrets(file(id)?.bytes ?? [])
+    scanned[id] = secrets
+    return secrets
   }
 
   /// Where a span begins.

@@ -30,7 +30,7 @@ struct FixDiff {
     }
     let diff = FixDiff(files: files, theme: theme, room: width - indent.count - 2)
     var lines: [String] = []
-    for region in diff.regions(edits, in: file) {
+    for region in diff.regions(files.narrowed(edits), in: file) {
       guard let changed = diff.lines(of: region, in: file) else { return [] }
       lines += changed
     }
@@ -62,17 +62,18 @@ struct FixDiff {
   /// The lines of a region that differ; `nil` where there is too much to show.
   private func lines(of region: Region, in file: SourceFile) -> [String]? {
     guard region.bytes.count <= Self.mostBytes else { return nil }
+    let secrets = files.secrets(file.id)
     var after: [UInt8] = []
     var offset = region.bytes.lowerBound
     for edit in region.edits {
       let from = max(offset, min(Int(edit.span.start), region.bytes.upperBound))
-      after += file.bytes[offset..<from]
+      after += secrets.masked[offset..<from]
       after += Array(edit.replacement.utf8)
       offset = max(from, min(Int(edit.span.end), region.bytes.upperBound))
     }
-    after += file.bytes[offset..<region.bytes.upperBound]
-    var old = Self.split(file.bytes[region.bytes])
-    var new = Self.split(after[...])
+    after += secrets.masked[offset..<region.bytes.upperBound]
+    var old = Self.split(secrets.masked[region.bytes])
+    var new = Self.split(secrets.redactor.masked(after, source: .file)[...])
     while let left = old.first, let right = new.first, left == right {
       old.removeFirst()
       new.removeFirst()

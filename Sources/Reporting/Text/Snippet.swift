@@ -105,7 +105,7 @@ struct Snippet {
   /// those that are left.
   private func source(_ number: Int, in file: FileID, marks: [Underline.Mark]) -> [String] {
     let range = files.lines(file).range(ofLine: number)
-    let bytes = files.file(file)?.bytes ?? []
+    let bytes = files.secrets(file).masked
     var rest = marks
     var lines: [String] = []
     repeat {

@@ -1,17 +1,65 @@
+package import Syntax
+
 /// Two texts as a unified diff, as `git apply` and `patch -p1` take it: bytes as they are, three
-/// lines around each change.
-package enum UnifiedDiff {
+/// lines around each change. A patch must match its file, so secrets cannot be masked; the context
+/// stops before any line that has one.
+package struct UnifiedDiff {
   private static let context = 3
 
-  /// Empty where nothing differs. `name` is the path from the top of the repository.
-  package static func bytes(name: String, from old: [UInt8], to new: [UInt8]) -> [UInt8] {
-    guard old != new else { return [] }
-    let (before, after) = (lines(of: old), lines(of: new))
+  /// The patch, which is empty if nothing differs.
+  package private(set) var bytes: [UInt8] = []
+  /// Whether a changed line has a secret, which the patch therefore contains.
+  package private(set) var exposesSecret = false
+  /// Whether a hunk has no trailing context, which `git apply` accepts only with --unidiff-zero.
+  package private(set) var lacksContext = false
+
+  private let before: [ArraySlice<UInt8>]
+  private let after: [ArraySlice<UInt8>]
+  /// The indices of the old lines that have a secret.
+  private let secret: Set<Int>
+
+  /// `name` is the path from the top of the repository.
+  package init(name: String, from old: [UInt8], to new: [UInt8]) {
+    (before, after) = (Self.lines(of: old), Self.lines(of: new))
+    secret = Self.linesWithSecrets(in: old)
     let changes = LineDiff.changes(from: before, to: after)
+    guard !changes.isEmpty else { return }
+    let added = Self.linesWithSecrets(in: new)
+    exposesSecret = changes.contains { [secret] change in
+      change.old.contains(where: secret.contains) || change.new.contains(where: added.contains)
+    }
+    bytes = Self.header(name)
+    for group in grouped(changes) { append(group) }
+  }
+
+  /// Returns the changed lines as edits of `file`, without context.
+  package static func edits(of file: SourceFile, to new: [UInt8]) -> [TextEdit] {
+    let (before, after) = (lines(of: file.bytes), lines(of: new))
+    func offset(_ line: Int) -> Int {
+      line < before.count ? before[line].startIndex : file.bytes.count
+    }
+    return LineDiff.changes(from: before, to: after).map { change in
+      TextEdit(
+        Span(file.id, offset(change.old.lowerBound), offset(change.old.upperBound)),
+        String(decoding: after[change.new].joined(), as: UTF8.self))
+    }
+  }
+
+  private static func linesWithSecrets(in bytes: [UInt8]) -> Set<Int> {
+    var lines: Set<Int> = []
+    var (line, offset) = (0, 0)
+    for secret in SecretScanner.ranges(in: bytes) {
+      line += bytes[offset..<secret.lowerBound].count { $0 == UInt8(ascii: "\n") }
+      offset = secret.lowerBound
+      lines.insert(line)
+    }
+    return lines
+  }
+
+  private static func header(_ name: String) -> [UInt8] {
     var output = Array("diff --git \(quoted("a/\(name)")) \(quoted("b/\(name)"))\n".utf8)
     output += Array("--- \(quoted("a/\(name)"))\(tab(name))\n".utf8)
     output += Array("+++ \(quoted("b/\(name)"))\(tab(name))\n".utf8)
-    for group in grouped(changes) { append(group, before, after, to: &output) }
     return output
   }
 
@@ -28,11 +76,12 @@ package enum UnifiedDiff {
   }
 
   /// Changes whose surroundings meet are one hunk.
-  private static func grouped(_ changes: [LineDiff.Change]) -> [[LineDiff.Change]] {
+  private func grouped(_ changes: [LineDiff.Change]) -> [[LineDiff.Change]] {
     var groups: [[LineDiff.Change]] = []
     for change in changes {
       if let last = groups.last?.last,
-        change.old.lowerBound - last.old.upperBound <= 2 * context
+        change.old.lowerBound - last.old.upperBound <= 2 * Self.context,
+        !(last.old.upperBound..<change.old.lowerBound).contains(where: secret.contains)
       {
         groups[groups.count - 1].append(change)
       } else {
@@ -42,24 +91,26 @@ package enum UnifiedDiff {
     return groups
   }
 
-  private static func append(
-    _ group: [LineDiff.Change], _ before: [ArraySlice<UInt8>], _ after: [ArraySlice<UInt8>],
-    to output: inout [UInt8]
-  ) {
+  private mutating func append(_ group: [LineDiff.Change]) {
     guard let first = group.first, let last = group.last else { return }
-    let lead = min(context, first.old.lowerBound)
-    let trail = min(context, before.count - last.old.upperBound)
+    let following = (last.old.upperBound..<before.count).prefix(Self.context)
+    let trail = following.prefix { !secret.contains($0) }.count
+    // `patch` assumes that a hunk with more leading than trailing context ends the file.
+    let preceding = (0..<first.old.lowerBound).suffix(
+      trail < following.count ? trail : Self.context)
+    let lead = preceding.reversed().prefix { !secret.contains($0) }.count
+    if trail == 0, !following.isEmpty { lacksContext = true }
     let old = (first.old.lowerBound - lead)..<(last.old.upperBound + trail)
     let new = (first.new.lowerBound - lead)..<(last.new.upperBound + trail)
-    output += Array("@@ -\(header(old)) +\(header(new)) @@\n".utf8)
+    bytes += Array("@@ -\(Self.header(old)) +\(Self.header(new)) @@\n".utf8)
     var index = old.lowerBound
     for change in group {
-      append(before[index..<change.old.lowerBound], " ", to: &output)
-      append(before[change.old], "-", to: &output)
-      append(after[change.new], "+", to: &output)
+      Self.append(before[index..<change.old.lowerBound], " ", to: &bytes)
+      Self.append(before[change.old], "-", to: &bytes)
+      Self.append(after[change.new], "+", to: &bytes)
       index = change.old.upperBound
     }
-    append(before[index..<old.upperBound], " ", to: &output)
+    Self.append(before[index..<old.upperBound], " ", to: &bytes)
   }
 
   /// `start,count`; an empty side names the line before it.

@@ -10,8 +10,8 @@ package struct Finding: Sendable {
   package let speaker: String?
   /// The flag whose value is wrong, where its rule looks at several.
   package let flag: String?
-  package let label: String?
-  package let notes: [String]
+  package var label: String?
+  package var notes: [String]
   package var help: String?
   /// The cluster's name; `nil` for findings on a file.
   package let cluster: String?

@@ -85,11 +85,7 @@ struct Improve: ParsableCommand {
     _ spec: ImprovedSpec, _ request: InputRequest, _ reading: Reading
   ) throws {
     let (files, refusals) = spec.edited
-    let root = Repository.root
-    let bytes = files.flatMap { file in
-      UnifiedDiff.bytes(name: root.nameInDiff(file.path), from: file.before, to: file.after)
-    }
-    try Output.deliver(bytes, to: request.outputFile)
+    try Output.deliverPatch(of: files, to: request.outputFile)
     for refusal in refusals { Output.remark(refusal) }
     try Output.endOnProblems(of: reading)
     if !refusals.isEmpty { throw ExitStatus.impossible }

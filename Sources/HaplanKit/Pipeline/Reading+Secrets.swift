@@ -1,0 +1,12 @@
+internal import ClusterModel
+package import Reporting
+internal import Syntax
+
+extension Redactor {
+  /// Remembers the secrets of the files that the output of a run can quote.
+  package mutating func learn(_ reading: Reading) {
+    var ids = Set(reading.inputs.lazy.filter(\.isRecognised).map(\.file.id))
+    for cluster in reading.clusters { ids.formUnion(cluster.files) }
+    for file in ids.compactMap(reading.file) { learn(file) }
+  }
+}

@@ -1,0 +1,198 @@
+internal import Syntax
+
+/// Secrets that are recognized by the key, flag or variable that they are assigned to.
+extension SecretScanner {
+  /// The way in which an unquoted value ends.
+  enum Notation {
+    /// At whitespace, as in a shell.
+    case word
+    /// At the end of the line or at a comment, as in block YAML and INI files.
+    case line
+    /// At a comma or a closing bracket, as in flow YAML.
+    case flow
+  }
+
+  mutating func scanName(around offset: Int) {
+    func isPart(_ byte: UInt8) -> Bool { byte.isNamePart || byte.isOne(of: "-.") }
+    let range = start(before: offset, while: isPart)..<end(from: offset, while: isPart)
+    cursor = range.upperBound
+    guard range.count < 100, let name = SecretName(bytes[range]) else { return }
+    let closed = end(from: range.upperBound, limit: 2) { $0.isQuote || $0 == .backslash }
+    let sign = end(from: closed, while: \.isBlank)
+    let isFlag = bytes[range].begins("--")
+    if self[sign] == UInt8(ascii: "="), source == .file || sign == range.upperBound {
+      return scanAssignment(name, range, sign: sign)
+    }
+    guard source == .file else { return }
+    let before = line(before: range.lowerBound)
+    let isFirst = before.count < Self.reach && before.allSatisfy { $0.isOne(of: " \t\"'-#") }
+    if before.ends("${"), has(":-", at: sign) || has(":=", at: sign) {
+      addValue(at: sign + 2, of: name, notation: .flow)
+    } else if self[sign] == UInt8(ascii: ":") {
+      guard self[sign + 1].isWhitespace || isFirst || closed > range.upperBound else { return }
+      // `https://vault-token:8200` and the list item `- token-server:6443` are addresses.
+      let port = end(from: sign + 1, while: \.isDigit)
+      if port > sign + 1, port - sign <= 6, !self[port].isNamePart { return }
+      scanMappingValue(name, after: sign, key: range.lowerBound)
+    } else if isFlag {
+      scanNextArgument(name, after: range.upperBound)
+    } else if isLabel(after: before) {
+      scanSiblingValue(name, after: closed)
+    } else if sign > closed {
+      // keepalived and HAProxy use no sign, and a YAML key may have lost its colon.
+      let isUser = before.drop(while: \.isBlank).begins("user ")
+      if isUser || bytes[range].ends("auth_pass") || isFirst && isLastWord(at: sign) {
+        addValue(at: sign, of: name, notation: .word)
+      }
+    }
+  }
+
+  private func isLastWord(at offset: Int) -> Bool {
+    let word = valueRange(at: offset, notation: .word)
+    return self[end(from: word.upperBound) { $0.isBlank || $0.isQuote }].isLineBreak
+  }
+
+  private mutating func scanAssignment(_ name: SecretName, _ range: Range<Int>, sign: Int) {
+    let value = end(from: sign + 1, while: \.isBlank)
+    if has("== ", at: sign) { return }
+    if value == sign + 1 {
+      // An assignment can be quoted as a whole: Environment="PASSWORD=two words".
+      let quote = self[range.lowerBound - 1]
+      guard quote.isQuote, sign == range.upperBound, !self[value].isOne(of: "\"'\\") else {
+        return addValue(at: value, of: name, notation: .word)
+      }
+      let text = value..<end(from: value) { $0 != quote && !$0.isLineBreak }
+      let word = valueRange(at: value, notation: .word)
+      guard name.holdsSecret(bytes[word]) else { return cursor = max(cursor, word.upperBound) }
+      add(bytes[range].begins("-") ? word : text)
+    } else if bytes[range].begins("--") {
+      scanNextArgument(name, after: sign + 1)
+    } else if sign > range.upperBound {
+      addValue(at: value, of: name, notation: isInBrackets(range.lowerBound) ? .flow : .line)
+    } else if source == .file {
+      addValue(at: value, of: .possible, notation: .word)
+    }
+  }
+
+  /// Finds the argument after a flag: on the same line, a continued line, or in the next list item.
+  private mutating func scanNextArgument(_ name: SecretName, after flag: Int) {
+    var next = end(from: flag, limit: 1, while: \.isQuote)
+    next = end(from: next) { $0.isBlank || $0 == UInt8(ascii: ",") }
+    let isContinued = self[next] == .backslash || self[next - 1] == UInt8(ascii: ",")
+    if isContinued || self[next].isLineBreak {
+      next = end(from: next) { $0.isWhitespace || $0 == .backslash }
+      guard isContinued || has("- ", at: next) else { return }
+      if !isContinued { next = end(from: next + 1, while: \.isBlank) }
+    }
+    let first = self[next].isQuote ? self[next + 1] : self[next]
+    if next > flag, !first.isOne(of: "-|&;>") { addValue(at: next, of: name, notation: .word) }
+  }
+
+  /// Returns whether the name is itself a value, as in `name: K3S_TOKEN` or `variable "token"`.
+  private func isLabel(after before: ArraySlice<UInt8>) -> Bool {
+    var text = before
+    while let last = text.last, last.isBlank || last.isOne(of: "\"':=") { text.removeLast() }
+    return text.ends("name") || text.ends("variable")
+  }
+
+  /// Finds the `value` or `default` that belongs to a label.
+  private mutating func scanSiblingValue(_ name: SecretName, after label: Int) {
+    for offset in label..<min(bytes.count, label + Self.reach) where !self[offset - 1].isNamePart {
+      if self[offset] == UInt8(ascii: "}") { return }
+      let stop = end(from: offset, limit: 8, while: \.isLetter)
+      let sign = end(from: stop, limit: 20) { $0.isBlank || $0.isQuote }
+      guard stop > offset, self[sign].isOne(of: ":=") else { continue }
+      if has("name", at: offset) { return }
+      if has("value", at: offset) && stop == offset + 5 || has("default", at: offset) {
+        return scanMappingValue(name, after: sign, key: offset)
+      }
+    }
+  }
+
+  /// Finds the scalar after a YAML or JSON key, on the key's line or indented below it.
+  private mutating func scanMappingValue(_ name: SecretName, after sign: Int, key: Int) {
+    var value = end(from: sign + 1, while: \.isBlank)
+    // An anchor or a tag precedes the value.
+    for _ in 0..<2 where self[value].isOne(of: "&!") {
+      let next = end(
+        from: end(from: value, limit: Self.reach) { !$0.isWhitespace }, while: \.isBlank)
+      if self[next].isLineBreak { break }
+      value = next
+    }
+    let header = end(from: value, limit: 3) { $0.isOne(of: "|>+-") || $0.isDigit }
+    let isBlock = self[value].isOne(of: "|>") && self[header].isWhitespace
+    if self[value] == UInt8(ascii: "{"), !has("{{", at: value) {
+      let first = end(from: value + 1, limit: Self.reach) { !$0.isOne(of: ":=}\n") }
+      if self[first].isOne(of: ":=") || !bytes[value..<first].contains(where: \.isNamePart) {
+        return
+      }
+    }
+    let isBelow = isBlock || self[value].isLineBreak || has("# ", at: value)
+    if !isBelow { addValue(at: value, of: name, notation: isInBrackets(key) ? .flow : .line) }
+    let column = line(before: key).count
+    guard column < Self.reach, isBelow || !isInBrackets(key) else { return }
+    var stop = end(from: value) { !$0.isLineBreak }
+    while stop < bytes.count {
+      let first = end(from: stop, while: \.isWhitespace)
+      let text = first..<end(from: first) { !$0.isLineBreak }
+      guard line(before: first).count > column, isBlock || !isEntry(bytes[text]) else { return }
+      if name.holdsSecret(bytes[text]), !bytes[text].begins("-----") { add(text) }
+      stop = text.upperBound
+    }
+  }
+
+  private func isEntry(_ line: ArraySlice<UInt8>) -> Bool {
+    line.begins("#")
+      || line.indices.contains { line[$0] == UInt8(ascii: ":") && self[$0 + 1].isWhitespace }
+  }
+
+  private func isInBrackets(_ offset: Int) -> Bool {
+    let before = line(before: offset)
+    return before.count == Self.reach || before.contains { $0.isOne(of: "{[,") }
+  }
+
+  mutating func addValue(at offset: Int, of name: SecretName, notation: Notation) {
+    let range = valueRange(at: offset, notation: notation)
+    if name.holdsSecret(bytes[range]) {
+      add(range)
+    } else if range.count > Self.reach {
+      // A short value is scanned again, because it may be a URL or a list of assignments.
+      cursor = max(cursor, range.upperBound - Self.reach)
+    }
+  }
+
+  /// Returns the value at an offset without its quotes. An open quote runs to the end of the line.
+  func valueRange(at offset: Int, notation: Notation) -> Range<Int> {
+    let offset = min(offset, bytes.count)
+    if self[offset] == .backslash, self[offset + 1].isQuote {
+      return offset + 2..<end(from: offset + 2) { $0 != .backslash && !$0.isLineBreak }
+    }
+    let quote = self[offset]
+    var stop = offset
+    if quote.isQuote {
+      stop += 1
+      // A quote that a letter or another quote follows is part of the value.
+      while !self[stop].isLineBreak,
+        self[stop] != quote || self[stop + 1].isNamePart || self[stop + 1] == quote
+      {
+        let isPair = self[stop] == .backslash || self[stop] == quote
+        stop += isPair && !self[stop + 1].isLineBreak ? 2 : 1
+      }
+      return offset + 1..<stop
+    }
+    let isTemplate = has("{{", at: offset) || has("${", at: offset)
+    while !self[stop].isLineBreak, !endsValue(at: stop, isTemplate ? .word : notation) { stop += 1 }
+    while stop > offset, self[stop - 1].isBlank || self[stop - 1].isOne(of: ";,\\") { stop -= 1 }
+    return offset..<stop
+  }
+
+  private func endsValue(at offset: Int, _ notation: Notation) -> Bool {
+    let (byte, next) = (self[offset], self[offset + 1])
+    if source == .message, byte == UInt8(ascii: "`") { return true }
+    switch notation {
+    case .word: return byte.isBlank || byte.isQuote && !next.isNamePart
+    case .line: return byte.isBlank && next == UInt8(ascii: "#")
+    case .flow: return byte.isOne(of: ",}]") && !next.isNamePart
+    }
+  }
+}
