@@ -10,7 +10,10 @@ struct ClusterAPIObject {
   let node: DataNode
   /// As written, placeholders too: within a file they are as good as names.
   let rawName: String
+  /// The namespace; empty for `default`.
   let namespace: String
+  /// Whether the manifest names its namespace. If not, it can be applied to any namespace.
+  let statesNamespace: Bool
   let apiVersion: String
   let kind: String
   /// The kind's place: the nearest place for the object as a whole.
@@ -31,8 +34,9 @@ struct ClusterAPIObject {
     self.kind = kind.text
     place = kind.valueSpan
     rawName = node["metadata"]?["name"]?.text ?? ""
-    let space = node["metadata"]?["namespace"]?.text ?? "default"
-    namespace = space == "default" ? "" : space
+    let space = node["metadata"]?["namespace"].flatMap { $0.isFilledScalar ? $0.text : nil }
+    statesNamespace = space != nil
+    namespace = space == "default" ? "" : space ?? ""
   }
 
   var spec: DataNode? { node["spec"].flatMap { $0.kind == .mapping ? $0 : nil } }
@@ -64,13 +68,21 @@ struct ClusterAPIObject {
       && topology?["classRef"] == nil
   }
 
-  /// Whether a reference names this object.
-  func isNamed(by reference: DataNode?) -> Bool {
-    guard let reference, reference.kind == .mapping, reference["kind"]?.text == kind,
-      reference["name"]?.text == rawName
-    else { return false }
-    let space = reference["namespace"]?.text ?? ""
-    return space.isEmpty || namespace.isEmpty || space == namespace
+  /// Returns the namespace that one of this object's references points into. That is the object's
+  /// own, unless the reference names another.
+  func namespace(of stated: DataNode?) -> String {
+    guard let stated, stated.isFilledScalar else { return namespace }
+    return stated.text == "default" ? "" : stated.text
+  }
+
+  /// Returns the candidates in the namespace that this object refers to. If there are none, returns
+  /// those whose namespace is decided only when the manifests are applied.
+  func reachable(_ candidates: [ClusterAPIObject], in stated: DataNode? = nil) -> [ClusterAPIObject]
+  {
+    let target = namespace(of: stated)
+    let exact = candidates.filter { $0.namespace == target }
+    let isOpen = !statesNamespace && stated?.isFilledScalar != true
+    return exact.isEmpty ? candidates.filter { isOpen || !$0.statesNamespace } : exact
   }
 
   /// The identity of an object of this kind and name; none where the name is to be filled in.
@@ -97,7 +109,7 @@ struct ClusterAPIObjects {
   /// By the cluster that they name.
   private let workers: [String?: [ClusterAPIObject]]
   /// Those of the control plane.
-  let machines: [String?: [ClusterAPIObject]]
+  private let machines: [String?: [ClusterAPIObject]]
 
   init(_ all: [ClusterAPIObject]) {
     func byCluster(_ objects: [ClusterAPIObject]) -> [String?: [ClusterAPIObject]] {
@@ -113,22 +125,35 @@ struct ClusterAPIObjects {
 
   var isEmpty: Bool { byKey.isEmpty }
 
-  /// The object that a reference names.
-  func object(namedBy reference: DataNode?) -> ClusterAPIObject? {
+  /// Returns the object that one of `owner`'s references names.
+  func object(namedBy reference: DataNode?, in owner: ClusterAPIObject) -> ClusterAPIObject? {
     guard let kind = reference?["kind"]?.text, let name = reference?["name"]?.text else {
       return nil
     }
-    return byKey["\(kind)/\(name)"]?.first { $0.isNamed(by: reference) }
+    return object(kind, name, namespace: reference?["namespace"], from: owner)
   }
 
-  func object(_ kind: String, _ name: String) -> ClusterAPIObject? {
-    byKey["\(kind)/\(name)"]?.first
+  /// Returns the named object in the given namespace, or in `owner`'s if none is given.
+  func object(
+    _ kind: String, _ name: String, namespace: DataNode?, from owner: ClusterAPIObject
+  ) -> ClusterAPIObject? {
+    owner.reachable(byKey["\(kind)/\(name)"] ?? [], in: namespace).first
+  }
+
+  /// Returns whether clusters in different namespaces have this cluster's name.
+  func isAmbiguous(_ cluster: ClusterAPIObject) -> Bool {
+    byKey["Cluster/\(cluster.rawName)"]?.contains { $0.namespace != cluster.namespace } == true
+  }
+
+  /// Returns the cluster's control-plane Machines.
+  func machines(of cluster: ClusterAPIObject) -> [ClusterAPIObject] {
+    cluster.reachable(machines[cluster.rawName] ?? [])
   }
 
   /// The machine groups of workers that name the cluster; in a file of one cluster also those that
   /// name none.
   func workers(of cluster: ClusterAPIObject) -> [ClusterAPIObject] {
-    (workers[cluster.rawName] ?? []) + (clusters.count == 1 ? workers[nil] ?? [] : [])
+    cluster.reachable(
+      (workers[cluster.rawName] ?? []) + (clusters.count == 1 ? workers[nil] ?? [] : []))
   }
-
 }

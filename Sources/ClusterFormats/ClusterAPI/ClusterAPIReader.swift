@@ -31,7 +31,9 @@ struct ClusterAPIReader {
   /// The control plane that a Cluster refers to, else the only one in the file.
   private func controlPlane(of cluster: ClusterAPIObject) -> ClusterAPIObject? {
     let reference = cluster.spec?["controlPlaneRef"]
-    if let named = objects.object(namedBy: reference), named.isControlPlane { return named }
+    if let named = objects.object(namedBy: reference, in: cluster), named.isControlPlane {
+      return named
+    }
     guard objects.clusters.count == 1, objects.controlPlanes.count == 1,
       reference?["name"].map(\.isNull) ?? true, cluster.spec?["topology"] == nil
     else { return nil }
@@ -41,6 +43,10 @@ struct ClusterAPIReader {
   private func part(of cluster: ClusterAPIObject, _ plane: ClusterAPIObject?) -> ClusterPart {
     var part = ClusterPart(format: .clusterAPI, anchor: cluster.place, isWhole: true)
     part.name = facts.fact(cluster.node["metadata"]?["name"], "metadata.name")
+    if objects.isAmbiguous(cluster) {
+      let namespace = cluster.namespace.isEmpty ? "default" : cluster.namespace
+      part.name = part.name?.map { "\(namespace)/\($0)" }
+    }
     part.identities = cluster.identity + (plane?.identity ?? [])
     part.isPatch = cluster.isPatch
     part.stated.levels = ["zone"]
@@ -49,7 +55,8 @@ struct ClusterAPIReader {
       guard let kind = spec?[key]?["kind"]?.text, let name = spec?[key]?["name"]?.text else {
         continue
       }
-      part.refersTo += ClusterAPIObject.identity(kind, name, namespace: cluster.namespace)
+      part.refersTo += ClusterAPIObject.identity(
+        kind, name, namespace: cluster.namespace(of: spec?[key]?["namespace"]))
     }
     part.endpoint = ClusterAPIInfrastructure.endpoint(of: spec, facts: facts)
     if let plane {
@@ -81,7 +88,7 @@ struct ClusterAPIReader {
   private func readInfrastructure(of cluster: ClusterAPIObject, into part: inout ClusterPart) {
     var places = [cluster.node["status"]]
     let reference = cluster.spec?["infrastructureRef"]
-    if let object = objects.object(namedBy: reference), object.isInfrastructure {
+    if let object = objects.object(namedBy: reference, in: cluster), object.isInfrastructure {
       part.identities += object.identity
       ClusterAPIInfrastructure.read(object, into: &part, facts: facts)
       places += [object.node["status"], object.spec]
@@ -94,7 +101,7 @@ struct ClusterAPIReader {
 
   /// Machines of a dump take the place of those that are only counted, where all are there.
   private func readMachines(of cluster: ClusterAPIObject, into part: inout ClusterPart) {
-    let machines = objects.machines[cluster.rawName] ?? []
+    let machines = objects.machines(of: cluster)
     guard !machines.isEmpty, part.nodes.isEmpty || part.nodes.count == machines.count else {
       return
     }
@@ -120,7 +127,10 @@ struct ClusterAPIReader {
     else { return }
     let plane = facts.mapping(topology["controlPlane"], "topology.controlPlane")
     let name = topology["classRef"]?["name"] ?? topology["class"]
-    let template = name.flatMap { objects.object("ClusterClass", $0.text) }.flatMap(template)
+    let namespace = topology["classRef"]?["namespace"] ?? topology["classNamespace"]
+    let template = name.flatMap {
+      objects.object("ClusterClass", $0.text, namespace: namespace, from: cluster)
+    }.flatMap(template)
     let reader = reader(of: template, entry.key.span, base: facts.nameText(cluster.node))
     let spec = template?.spec?["template"]?["spec"]
     if template != nil {
@@ -149,7 +159,7 @@ struct ClusterAPIReader {
   /// The control plane's template of a class.
   private func template(of definition: ClusterAPIObject) -> ClusterAPIObject? {
     let plane = definition.spec?["controlPlane"]
-    let template = objects.object(namedBy: plane?["templateRef"] ?? plane?["ref"])
+    let template = objects.object(namedBy: plane?["templateRef"] ?? plane?["ref"], in: definition)
     return template?.kind.hasSuffix("ControlPlaneTemplate") == true ? template : nil
   }
 

@@ -166,10 +166,15 @@ struct ScriptReader {
       ByteSearch.contains("rke2-agent", in: text.bytes)
       && !ByteSearch.contains("rke2-server", in: text.bytes)
     var hosts: Set<String?> = []
+    var installer = K3sInstallerArguments()
     for item in commands {
       let command = item.command
       files.host = item.host?.located.value
-      let server = item.isCarrier ? nil : K3sCommand(in: command, behind: item.source)
+      installer.note(command)
+      let server =
+        item.isCarrier ? nil : K3sCommand(in: command, behind: item.source, installer: installer)
+      // On a page, the next install command is usually for another machine.
+      if isPage, item.source?.isPiped == true { installer = K3sInstallerArguments() }
       if let server {
         guard !isAgent || !server.isRKE2 else { continue }
         hosts.insert(files.host)

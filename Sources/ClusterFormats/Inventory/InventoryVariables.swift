@@ -34,9 +34,10 @@ final class InventoryVariables {
     var sections = [inventory["all"]?.variables].compactMap(\.self)
     sections += groups.filter { $0.name != "all" }.map(\.variables)
     var result: [(String) -> InventoryVariable?] = sections.map { own in { own[$0] } }
-    for group in ["all"] + names {
-      result += files.variables(in: "group_vars", of: group).map(Self.variables)
-    }
+    // Ansible reads `all` from every directory, then the other groups one directory at a time, so any
+    // group beside the playbook overrides every group beside the inventory (vars/manager.py).
+    result += files.variables(in: "group_vars", of: "all").map(Self.variables)
+    result += files.variables(in: "group_vars", ofAll: names).map(Self.variables)
     if let own = inventory.hostVariables[host] { result.append { own[$0] } }
     result += files.variables(in: "host_vars", of: host).map(Self.variables)
     layers[key] = result
@@ -61,9 +62,14 @@ struct InventoryGraph {
   private var parents: [Int: [Int]] = [:]
   private var holders: [String: [Int]] = [:]
   private var depths: [Int] = []
+  /// The `ansible_group_priority` of each group. Ansible ignores it in `group_vars`.
+  private let priorities: [Int]
 
   init(_ inventory: Inventory) {
     groups = inventory.groups
+    priorities = groups.map {
+      $0.variables["ansible_group_priority"]?.text.flatMap { Int($0.value) } ?? 1
+    }
     var indices: [String: Int] = [:]
     for (index, group) in groups.enumerated() { indices[group.name] = index }
     for (index, group) in groups.enumerated() {
@@ -77,14 +83,14 @@ struct InventoryGraph {
     depths = groups.indices.map(depth)
   }
 
-  /// The groups that hold a host, directly or through others, in the order in which their variables
-  /// lie over one another: by depth below `all`, then by name (inventory/helpers.py, `sort_groups`).
+  /// Returns the groups that contain a host, directly or not, from lowest to highest precedence: by
+  /// depth below `all`, then by priority, then by name (inventory/helpers.py, `sort_groups`).
   func groups(of host: String) -> [Inventory.Group] {
     let all = Inventory.reached(from: holders[host] ?? []) { parents[$0] ?? [] }
     return all.sorted { left, right in
-      depths[left] != depths[right]
-        ? depths[left] < depths[right]
-        : ByteSearch.isOrdered(groups[left].name, groups[right].name)
+      let ranks = ((depths[left], priorities[left]), (depths[right], priorities[right]))
+      return ranks.0 != ranks.1
+        ? ranks.0 < ranks.1 : ByteSearch.isOrdered(groups[left].name, groups[right].name)
     }.map { groups[$0] }
   }
 

@@ -74,15 +74,22 @@ final class VariableFiles {
 
   /// The documents that hold the variables of a group or host, the later over the earlier.
   func variables(in kind: String, of name: String) -> [DataNode] {
-    guard !name.contains("/") else { return [] }
-    return homes.flatMap { home in
+    variables(in: kind, ofAll: [name])
+  }
+
+  /// Returns the documents of several groups, from lowest to highest precedence: all those beside the
+  /// inventory, then all those beside the playbook.
+  func variables(in kind: String, ofAll names: [String]) -> [DataNode] {
+    homes.flatMap { home -> [DataNode] in
       let folder = home == "." ? kind : "\(home)/\(kind)"
-      let base = "\(folder)/\(name)"
-      guard exists(folder) else { return [DataNode]() }
-      if let nodes = known[base] { return nodes }
-      let nodes = files(base).compactMap(read)
-      known[base] = nodes
-      return nodes
+      guard exists(folder) else { return [] }
+      return names.filter { !$0.contains("/") }.flatMap { name -> [DataNode] in
+        let base = "\(folder)/\(name)"
+        if let nodes = known[base] { return nodes }
+        let nodes = files(base).compactMap(read)
+        known[base] = nodes
+        return nodes
+      }
     }
   }
 

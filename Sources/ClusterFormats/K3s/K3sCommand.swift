@@ -17,9 +17,10 @@ struct K3sCommand {
   }
 
   /// A command of a script that starts a server, by itself or by an installer that is fed to it.
-  init?(in command: ShellCommand, behind source: ShellCommand?) {
+  init?(in command: ShellCommand, behind source: ShellCommand?, installer: K3sInstallerArguments) {
     let found =
-      source.flatMap { K3sCommand(installing: command, from: $0) } ?? K3sCommand(command.words)
+      source.flatMap { K3sCommand(installing: command, from: $0, installer) }
+      ?? K3sCommand(command.words)
       ?? K3sCommand(throughK3sup: command.words) ?? K3sCommand(inContainer: command)
     guard let found else { return nil }
     self = found
@@ -86,7 +87,9 @@ struct K3sCommand {
 
   /// The installer of either, fed to a shell: `curl -sfL https://get.k3s.io | sh -s - server …`. What is
   /// not said is a server's, unless the variables name the server that an agent joins.
-  init?(installing command: ShellCommand, from source: ShellCommand) {
+  init?(
+    installing command: ShellCommand, from source: ShellCommand, _ installer: K3sInstallerArguments
+  ) {
     guard source.isPiped, let shell = command.effectiveWords.first, shell.program.hasSuffix("sh")
     else { return nil }
     func names(_ address: StaticString) -> Bool {
@@ -95,14 +98,11 @@ struct K3sCommand {
     isRKE2 = names("get.rke2.io")
     guard isRKE2 || names("get.k3s.io") else { return nil }
     program = shell
-    func variable(_ names: String...) -> Word? {
-      command.assignments.last { names.contains($0.name) }?.value
+    func variable(_ names: String...) -> MappedText? {
+      K3sInstallerArguments.variable(names, of: command)
     }
-    if variable("INSTALL_RKE2_TYPE")?.text.string == "agent" { return nil }
-    var words = command.arguments.drop { ["-s", "-", "--"].contains($0.text.string) }
-    if words.isEmpty, let text = variable("INSTALL_K3S_EXEC", "INSTALL_RKE2_EXEC") {
-      words = ShellScript(text.text).commands.flatMap(\.words)[...]
-    }
+    if variable("INSTALL_RKE2_TYPE")?.string == "agent" { return nil }
+    var words = installer.words(for: command)
     switch words.first?.text.string {
     case "server": words.removeFirst()
     case "agent": return nil
@@ -202,7 +202,8 @@ struct K3sCommand {
         if equals < text.count {
           add(name, text.slice((equals + 1)..<text.count))
         } else if let next = rest.first, next.text.bytes.first != UInt8(ascii: "-"),
-          !["cluster-init"].contains(name.string), !name.string.hasPrefix("disable-")
+          name.string != "cluster-init", !K3sCriticalValues.switches.contains(name.string),
+          !name.string.hasPrefix("disable-")
         {
           add(name, next.text)
           rest.removeFirst()

@@ -53,7 +53,9 @@ struct K3sLayers {
     var found: [(file: SourceFile, key: DataNode, value: DataNode)] = []
     for layer in layers {
       if let entry = layer.document.entry(key) {
-        found = [(layer.file, entry.key, entry.value)]
+        let isCleared =
+          Self.clearable.contains(key) && entry.value.isString && entry.value.text == ""
+        found = isCleared ? [] : [(layer.file, entry.key, entry.value)]
       }
       if let entry = layer.document.entry(key + "+") {
         found.append((layer.file, entry.key, entry.value))
@@ -67,7 +69,16 @@ struct K3sLayers {
     entries(key).last
   }
 
-  func has(_ key: String) -> Bool { layers.contains { $0.document.entry(key) != nil } }
+  func has(_ key: String) -> Bool { entry(key) != nil }
+
+  /// Keys for which an empty string is the same as no value.
+  private static let clearable: Set<String> = ["datastore-endpoint", "server"]
+
+  /// Returns the value of a boolean key, or `nil` if it is absent or not a boolean. Every key becomes
+  /// `--key=value`, so a quoted `"true"` counts too (k3s pkg/configfilearg/parser.go).
+  func isOn(_ key: String) -> Bool? {
+    entry(key).flatMap { $0.value.bool() ?? GoBool.parse($0.value.text) }
+  }
 
   /// Whether a setting tells k3s, as RKE2 has none of its name.
   var tellK3s: Bool {

@@ -5,11 +5,23 @@ internal import Syntax
 enum TalosCluster {
   /// Its API server uses the member beside it
   /// (internal/app/machined/pkg/controllers/k8s/control_plane_static_pod.go).
-  static func setStacked(at place: Span, _ part: inout ClusterPart) {
+  static func setStacked(
+    at place: Span, access: TalosSettings.HealthAccess = .closed, _ part: inout ClusterPart
+  ) {
     part.topology = Located(.stacked, place)
     part.etcdAnchor = place
     part.memberList = .onEachNode
     let folder = "/system/secrets/kubernetes/kube-apiserver"
+    let authentication: (String, String) =
+      switch access {
+      case .open: ("anonymous-auth", "true")
+      case .closed: ("anonymous-auth", "false")
+      case .unknown:
+        (
+          "authentication-config",
+          "/system/config/kubernetes/kube-apiserver/authentication-config.yaml"
+        )
+      }
     part.flagSets = [
       FlagSet.derived(
         .apiServer, format: .talos, tool: "Talos", at: place,
@@ -17,7 +29,7 @@ enum TalosCluster {
           ("etcd-servers", "https://localhost:2379"),
           ("etcd-cafile", "\(folder)/etcd-client-ca.crt"),
           ("etcd-certfile", "\(folder)/etcd-client.crt"),
-          ("etcd-keyfile", "\(folder)/etcd-client.key"), ("anonymous-auth", "false"),
+          ("etcd-keyfile", "\(folder)/etcd-client.key"), authentication,
         ], perMachine: ["advertise-address"]),
       FlagSet.derived(.controllerManager, format: .talos, at: place, known: []),
       FlagSet.derived(.scheduler, format: .talos, at: place, known: []),

@@ -16,6 +16,8 @@ struct TalosDocument {
 
   let root: DataNode
   let facts: FactReader
+  /// Whether the document is for Talos 1.14 or later.
+  var isRecent = false
 
   private var kind: String { root["kind"]?.text ?? "" }
   private var isMain: Bool { kind.isEmpty }
@@ -48,14 +50,6 @@ struct TalosDocument {
     let kubelet = isMain ? root["machine"]?["kubelet"] : kind == "KubeletConfig" ? root : nil
     facts.markKubelet(flags: kubelet?["extraArgs"])
     facts.markKubelet(gates: kubelet?["extraConfig"]?["featureGates"])
-    if hasKubePrism == true { part.stated.kubeletPath = Located(.everyServer, part.anchor) }
-  }
-
-  /// Whether kubelets reach every API server through a balancer of their own; `nil` where nothing is
-  /// said of it.
-  var hasKubePrism: Bool? {
-    if kind == "KubePrismConfig" { return true }
-    return isMain ? root["machine"]?["features"]?["kubePrism"]?["enabled"]?.bool() : nil
   }
 
   /// Marks the release of Talos that is installed, as not each runs every Kubernetes.
@@ -109,11 +103,6 @@ struct TalosDocument {
       let network = facts.mapping(machine?["network"], "machine.network")
       part.machineHint =
         facts.fact(network?["hostname"], "machine.network.hostname") ?? part.machineHint
-      let places = HostEntry.domains(machine?["nodeLabels"])
-      if !places.isEmpty {
-        if part.nodes.isEmpty { part.nodes = [NodeFact(name: "", span: part.anchor)] }
-        part.nodes[0].domains = places
-      }
       let interfaces = facts.items(network?["interfaces"], "machine.network.interfaces") ?? []
       for (index, item) in interfaces.enumerated() {
         let name = "machine.network.interfaces[\(index)]"
@@ -147,44 +136,24 @@ struct TalosDocument {
 
   // MARK: Flags
 
-  /// The arguments of the components, for all machines or the one of a name.
-  func addFlags(to part: inout ClusterPart, machines: FlagSet.Machines = .all) {
+  /// Adds the `extraArgs` of each component, and marks those that Talos rejects.
+  func addFlags(to part: inout ClusterPart) {
     for (kind, key, component) in Self.components {
       let path = isMain ? "cluster.\(key)" : kind
       let own = isMain ? facts.mapping(cluster?[key], path) : self.kind == kind ? root : nil
       guard let entry = own?.entry("extraArgs") else { continue }
       KubeadmArguments(
         facts: facts, name: "\(path).extraArgs", listsArguments: false, takesLists: true
-      ).add(entry, of: component, to: &part, machines: machines)
-      for (key, _) in entry.value.entries where Self.settled[component]?.contains(key.text) == true
+      ).add(entry, of: component, to: &part)
+      for (key, _) in entry.value.entries
+      where TalosDeniedArguments.contains(
+        key.text, of: component, isInDocument: !isMain, isRecent: isRecent)
       {
         facts.mark(
           Located(key.text, key.valueSpan), .refusedArgument(component, .settled(by: "Talos")))
       }
     }
   }
-
-  /// Flags that Talos sets itself: it starts no program for which others do
-  /// (internal/app/machined/pkg/controllers/k8s/control_plane_static_pod.go, system/services/etcd.go).
-  private static let settled: [Component: Set<String>] = [
-    .apiServer: [
-      "etcd-servers", "etcd-cafile", "etcd-certfile", "etcd-keyfile", "client-ca-file",
-      "requestheader-client-ca-file", "proxy-client-cert-file", "proxy-client-key-file",
-      "encryption-provider-config", "kubelet-client-certificate", "kubelet-client-key",
-      "service-account-key-file", "service-account-signing-key-file", "tls-cert-file",
-      "tls-private-key-file",
-    ],
-    .controllerManager: [
-      "cluster-signing-cert-file", "cluster-signing-key-file", "authentication-kubeconfig",
-      "authorization-kubeconfig", "root-ca-file", "service-account-private-key-file",
-    ],
-    .scheduler: ["kubeconfig", "authentication-kubeconfig", "authorization-kubeconfig"],
-    .etcd: [
-      "name", "data-dir", "listen-peer-urls", "listen-client-urls", "client-cert-auth", "cert-file",
-      "key-file", "trusted-ca-file", "peer-client-cert-auth", "peer-cert-file", "peer-key-file",
-      "peer-trusted-ca-file",
-    ],
-  ]
 }
 
 /// Reads a machine configuration of Talos: its main document, and those beside it.
@@ -230,11 +199,24 @@ enum TalosMachineReader {
     -> ClusterPart
   {
     var part = ClusterPart(format: .talos, anchor: place, isWhole: false)
-    TalosCluster.setStacked(at: etcd ?? place, &part)
+    var settings = TalosSettings()
+    for root in documents { settings.apply(root) }
+    TalosCluster.setStacked(at: etcd ?? place, access: settings.healthAccess, &part)
+    // A config that names no installer image is checked against the newest release.
+    let image = documents.lazy.compactMap { $0["machine"]?["install"]?["image"] }.first
+    let isRecent = image.map { TalosDeniedArguments.isRecent($0.text) } ?? true
     // What names the machine first: its virtual address is called after it.
     let names = documents.filter { $0["kind"]?.text == "HostnameConfig" }
     for root in names + documents.filter({ $0["kind"]?.text != "HostnameConfig" }) {
-      TalosDocument(root: root, facts: facts).read(into: &part)
+      TalosDocument(root: root, facts: facts, isRecent: isRecent).read(into: &part)
+    }
+    if settings.hasKubePrism == true { part.stated.kubeletPath = Located(.everyServer, place) }
+    guard !settings.domains.isEmpty || !settings.disabled.isEmpty else { return part }
+    if part.nodes.isEmpty { part.nodes = [NodeFact(name: "", span: place)] }
+    part.nodes[0].domains = settings.domains
+    for component in settings.disabled {
+      part.nodes[0].components.remove(component)
+      part.flagSets.removeAll { $0.component == component }
     }
     return part
   }

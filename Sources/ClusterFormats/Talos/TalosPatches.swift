@@ -5,27 +5,24 @@ internal import Syntax
 /// tool makes, or the names of files with such texts (`@./patch.yaml`).
 struct TalosPatches {
   let facts: FactReader
-  /// What the last patch says that speaks of it.
-  private(set) var hasKubePrism: Bool?
+  /// Whether the patches are for Talos 1.14 or later.
+  var isRecent = false
+  /// The combined effect of the patches that have been read.
+  private(set) var settings = TalosSettings()
 
-  mutating func read(
-    _ list: DataNode?, _ name: String, machines: FlagSet.Machines = .all,
-    into part: inout ClusterPart
-  ) {
+  mutating func read(_ list: DataNode?, _ name: String, into part: inout ClusterPart) {
     for item in facts.items(list, name) ?? [] where item.isFilledScalar {
       if item.text.hasPrefix("@") {
-        readFile(item, machines, into: &part)
+        readFile(item, into: &part)
       } else {
         let parsed = YAMLParser.parse(item.mappedText, in: facts.file)
         facts.add(parsed.problems)
-        read(parsed, facts, isWritable: item.isVerbatim, machines, into: &part)
+        read(parsed, facts, isWritable: item.isVerbatim, into: &part)
       }
     }
   }
 
-  private mutating func readFile(
-    _ item: DataNode, _ machines: FlagSet.Machines, into part: inout ClusterPart
-  ) {
+  private mutating func readFile(_ item: DataNode, into part: inout ClusterPart) {
     let path = String(item.text.dropFirst())
     let name = path.hasPrefix("./") ? String(path.dropFirst(2)) : path
     guard let file = facts.input.companion(facts.input.folder + name) else {
@@ -34,22 +31,20 @@ struct TalosPatches {
         file: path)
     }
     let own = FactReader(FormatInput(file), isRunnable: false)
-    read(own.input.documents, own, isWritable: true, machines, into: &part)
+    read(own.input.documents, own, isWritable: true, into: &part)
     facts.takeOver(own)
     part.includedFiles.append(file.id)
   }
 
   private mutating func read(
-    _ parsed: ParsedDocuments, _ facts: FactReader, isWritable: Bool,
-    _ machines: FlagSet.Machines, into part: inout ClusterPart
+    _ parsed: ParsedDocuments, _ facts: FactReader, isWritable: Bool, into part: inout ClusterPart
   ) {
     let known = part.flagSets.count
     for root in parsed.documents.map(\.root) {
       if root.kind == .mapping {
-        let document = TalosDocument(root: root, facts: facts)
         if root["kind"] == nil { facts.check(root, by: .talos) }
-        document.addFlags(to: &part, machines: machines)
-        hasKubePrism = document.hasKubePrism ?? hasKubePrism
+        TalosDocument(root: root, facts: facts, isRecent: isRecent).addFlags(to: &part)
+        settings.apply(root)
         continue
       }
       // RFC 6902, which Talos takes for single-document configurations.
@@ -57,14 +52,7 @@ struct TalosPatches {
         facts.addGap(
           "flags", "JSON patches (RFC 6902) are not supported, so this one was skipped", root.span)
       }
-      for item in root.items {
-        switch item["path"]?.text {
-        case "/machine/features/kubePrism/enabled": hasKubePrism = item["value"]?.bool() ?? false
-        case "/machine/features/kubePrism":
-          hasKubePrism = item["value"]?["enabled"]?.bool() ?? false
-        default: break
-        }
-      }
+      for item in root.items { settings.apply(operation: item) }
     }
     if !isWritable {
       part.flagSets = part.flagSets[..<known] + part.flagSets[known...].map(\.unwritable)

@@ -80,7 +80,10 @@ struct WorkersOnOneAPIServer: Rule {
       at: place)
     violation.label = "workers use only 1 of \(cluster.apiServers.count) API servers"
     violation.help =
-      "use node-local load balancing across all API servers, or point the workers at a load balancer"
+      cluster.formats.contains(.k0sctl)
+      ? "set spec.network.nodeLocalLoadBalancing.enabled to true, or set spec.api.externalAddress "
+        + "to a load balancer for all controllers"
+      : "use node-local load balancing across all API servers, or point the workers at a load balancer"
     return violation
   }
 }

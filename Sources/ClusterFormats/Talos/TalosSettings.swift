@@ -1,0 +1,98 @@
+internal import ClusterModel
+internal import Syntax
+
+/// The settings of one Talos machine that a later document or patch can override.
+struct TalosSettings {
+  /// Whether the API server answers health checks that carry no credentials.
+  enum HealthAccess { case open, closed, unknown }
+
+  /// Whether kubelets reach the API through KubePrism; `nil` if no document says.
+  private(set) var hasKubePrism: Bool?
+  /// The failure domains in the node's labels.
+  var domains: [DomainPlace] = []
+  private var isEnabled: [Component: Bool] = [:]
+  private var hasAPIServerDocument = false
+  /// The access that a KubeAuthenticationConfig grants.
+  private var statedAccess: HealthAccess?
+
+  private static let electors: [(kind: String, key: String, component: Component)] = [
+    ("KubeControllerManagerConfig", "controllerManager", .controllerManager),
+    ("KubeSchedulerConfig", "scheduler", .scheduler),
+  ]
+  private static let healthPaths: Set<String> = ["/livez", "/readyz", "/healthz"]
+
+  /// Returns the settings that Talos 1.14 and later generate for a control-plane node
+  /// (pkg/machinery/config/types/k8s/authentication.go, DefaultAuthenticationConfig).
+  static var generated: TalosSettings {
+    var settings = TalosSettings()
+    (settings.hasAPIServerDocument, settings.statedAccess) = (true, .open)
+    return settings
+  }
+
+  /// The control-plane components that do not run on the machine.
+  var disabled: Set<Component> { Set(isEnabled.filter { !$0.value }.keys) }
+
+  /// Talos passes `--anonymous-auth=false` unless the machine has a KubeAPIServerConfig, in which case
+  /// the KubeAuthenticationConfig decides (controllers/k8s/control_plane_final.go).
+  var healthAccess: HealthAccess { hasAPIServerDocument ? statedAccess ?? .unknown : .closed }
+
+  /// Applies one document of a machine config or of a strategic merge patch.
+  mutating func apply(_ root: DataNode) {
+    let kind = root["kind"]?.text ?? ""
+    let isDeleted = root["$patch"]?.text == "delete"
+    switch kind {
+    case "":
+      let machine = root["machine"]
+      hasKubePrism = machine?["features"]?["kubePrism"]?["enabled"]?.bool() ?? hasKubePrism
+      override(HostEntry.domains(machine?["nodeLabels"]))
+      for (_, key, component) in Self.electors {
+        guard let isOff = machine?["controlPlane"]?[key]?["disabled"]?.bool() else { continue }
+        isEnabled[component] = !isOff
+      }
+    case "KubePrismConfig": hasKubePrism = !isDeleted
+    case "KubeNodeConfig": override(HostEntry.domains(root["labels"]))
+    case "KubeAPIServerConfig": hasAPIServerDocument = !isDeleted
+    case "KubeAuthenticationConfig":
+      statedAccess = isDeleted ? .unknown : root["configuration"].map(Self.access) ?? statedAccess
+    default:
+      guard let elector = Self.electors.first(where: { $0.kind == kind }),
+        let isOn = root["enabled"]?.bool()
+      else { return }
+      isEnabled[elector.component] = isOn
+    }
+  }
+
+  /// Applies one operation of a JSON patch (RFC 6902).
+  mutating func apply(operation: DataNode) {
+    switch operation["path"]?.text {
+    case "/machine/features/kubePrism/enabled": hasKubePrism = operation["value"]?.bool() ?? false
+    case "/machine/features/kubePrism":
+      hasKubePrism = operation["value"]?["enabled"]?.bool() ?? false
+    default: break
+    }
+  }
+
+  /// Returns these settings, overridden by every setting that `later` states.
+  func overridden(by later: TalosSettings) -> TalosSettings {
+    var result = self
+    result.hasKubePrism = later.hasKubePrism ?? hasKubePrism
+    result.override(later.domains)
+    result.isEnabled.merge(later.isEnabled) { $1 }
+    result.hasAPIServerDocument = hasAPIServerDocument || later.hasAPIServerDocument
+    result.statedAccess = later.statedAccess ?? statedAccess
+    return result
+  }
+
+  private mutating func override(_ places: [DomainPlace]) {
+    domains = domains.filter { old in !places.contains { $0.level == old.level } } + places
+  }
+
+  /// Returns the access that an AuthenticationConfiguration grants to the health endpoints.
+  private static func access(_ configuration: DataNode) -> HealthAccess {
+    guard let anonymous = configuration["anonymous"], !anonymous.isNull else { return .open }
+    guard let isEnabled = anonymous["enabled"]?.bool() else { return .unknown }
+    guard isEnabled else { return .closed }
+    let paths = (anonymous["conditions"]?.children ?? []).compactMap { $0["path"]?.text }
+    return paths.isEmpty || healthPaths.isSubset(of: paths) ? .open : .unknown
+  }
+}
