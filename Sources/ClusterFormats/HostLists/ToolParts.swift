@@ -54,6 +54,10 @@ extension ClusterPart {
       MemberFact(node: Located(node.name, node.span), at: node.span)
     }
     memberList = .complete(place)
+    gaps.append(
+      Gap(
+        about: "etcd", fact: "dqlite", message: "which nodes dqlite elects to vote after a failure",
+        span: place))
   }
 
   /// Adds a program on every control-plane node; one of them holds the address.

@@ -35,10 +35,10 @@ struct K3sCriticalValues {
     }
     values["cluster-dns"] = list(
       "cluster-dns", default: values["service-cidr"].flatMap { Self.dnsAddresses(in: $0.value) })
-    values["disable: servicelb"] = disablesServiceLB
+    values["servicelb"] = serviceLB
     // RKE2 fixes these itself, whatever its config says.
     return values.filter { key, _ in
-      !isRKE2 || !K3sKeys.k3s.contains(key) && !key.hasPrefix("flannel-") && !key.hasSuffix("lb")
+      !isRKE2 || !K3sKeys.k3s.contains(key) && !key.hasPrefix("flannel-")
     }
   }
 
@@ -67,9 +67,9 @@ struct K3sCriticalValues {
     return Located(texts.joined(separator: ","), first.span)
   }
 
-  private var disablesServiceLB: Located<String>? {
+  private var serviceLB: Located<String>? {
     guard let items = items("disable") else { return nil }
-    return items.first { $0.value == "servicelb" }?.map { _ in "true" } ?? assumed("false")
+    return items.first { $0.value == "servicelb" }?.map { _ in "disabled" } ?? assumed("enabled")
   }
 
   /// Returns the default `cluster-dns`: the tenth address of each service CIDR

@@ -114,7 +114,7 @@ struct K3sReader {
     let own = layers.layers.first { $0.file.id == file.id } ?? layers.layers.first
     let first = own?.document.entries.first { _ in true }
     guard isServer, let anchor = server ?? first?.key.span else {
-      let isDirect = layers.entry("disable-apiserver-lb")?.value.bool() == true
+      let isDirect = layers.isOn("disable-apiserver-lb") == true
       return isDirect ? fact("server").map { .ofKubelet(asking: $0, .k3s) } : nil
     }
     var part = ClusterPart(format: .k3s, anchor: anchor, isWhole: false)
@@ -144,7 +144,7 @@ struct K3sReader {
     for entry in layers.entries("kubelet-arg") {
       readers[entry.file.id]?.markKubelet(flags: entry.value)
     }
-    if let entry = layers.entry("disable-etcd"), entry.value.bool() == true,
+    if let entry = layers.entry("disable-etcd"), layers.isOn("disable-etcd") == true,
       layers.has("datastore-endpoint") || !layers.has("server") && !mayJoin
     {
       readers[entry.file.id]?.report(
@@ -203,8 +203,8 @@ struct K3sReader {
   private mutating func start(or anchor: Span) -> Located<ServerStart>? {
     let isK3s = file.path.contains("k3s") || self.server != nil && !isToldRKE2
     guard layers.has("server") else {
-      let switches = ["cluster-init", "disable-apiserver"].compactMap { layers.entry($0) }
-      let place = switches.first { $0.value.bool() == true }?.key.span
+      let switches = ["cluster-init", "disable-apiserver"].filter { layers.isOn($0) == true }
+      let place = switches.first.flatMap { layers.entry($0) }?.key.span
       // A page shows parts of what a machine has.
       if place == nil, mayJoin || self.server == nil && PathName.isPage(file.path) { return nil }
       return Located(
@@ -252,17 +252,16 @@ struct K3sReader {
     if layers.entry("datastore-endpoint") != nil { return readEndpoint(into: &part) }
     let joins = layers.has("server") || mayJoin
     part.stated.start = start(or: part.anchor)
-    for (key, usual) in K3sKeys.agreed {
-      let entry = layers.entry(key)?.value
-      part.stated.agreed[key] = Located(entry?.text ?? usual, entry?.span ?? part.anchor)
-    }
+    part.stated.agreed =
+      K3sCriticalValues(layers: layers, isRKE2: isRKE2, isComplete: !mayJoin, anchor: part.anchor)
+      .values
     // A whole token has the authority's hash before the secret: K10…::server:secret.
     if let token = layers.entry("token")?.value.located, !Placeholder.isUnknown(token.value) {
       part.stated.agreed["token"] = token.map { String($0.split(separator: ":").last ?? "") }
     }
     // Without an API server of its own one is there for etcd alone.
     let starts = ["cluster-init", "disable-apiserver"].contains {
-      layers.entry($0)?.value.bool() == true
+      layers.isOn($0) == true
     }
     if isRKE2 || joins || starts {
       part.topology = Located(.stacked, place)
@@ -317,7 +316,7 @@ struct K3sReader {
       ("disable-controller-manager", .controllerManager), ("disable-scheduler", .scheduler),
     ]
     var node = node
-    for (key, component) in switches where layers.entry(key)?.value.bool() == true {
+    for (key, component) in switches where layers.isOn(key) == true {
       part.flagSets.removeAll { $0.component == component }
       node.components.remove(component)
     }

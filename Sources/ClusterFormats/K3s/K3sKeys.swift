@@ -25,16 +25,6 @@ enum K3sKeys {
     "cni", "ingress-controller",
   ]
 
-  /// Keys that have to say the same on each server, else it does not join (docs.k3s.io, k3s server,
-  /// Critical Configuration Values), with what counts where nothing is said.
-  static let agreed = [
-    "cluster-cidr": "10.42.0.0/16", "service-cidr": "10.43.0.0/16", "cluster-dns": "10.43.0.10",
-    "cluster-domain": "cluster.local", "flannel-backend": "vxlan", "egress-selector-mode": "agent",
-    "disable-kube-proxy": "false", "disable-network-policy": "false",
-    "disable-cloud-controller": "false", "disable-helm-controller": "false",
-    "secrets-encryption": "false",
-  ]
-
   /// Keys that hand flags on to a component.
   static let arguments: [(key: String, component: Component)] = [
     ("kube-apiserver-arg", .apiServer), ("kube-controller-manager-arg", .controllerManager),

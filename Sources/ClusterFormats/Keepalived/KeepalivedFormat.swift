@@ -137,6 +137,7 @@ struct KeepalivedReader {
     }
     guard let anchor = (instances + virtualServers).first?.span else { return nil }
     var part = ClusterPart(format: .keepalived, anchor: anchor, isWhole: false)
+    for block in virtualServers { facts.markUnknownSchedulers(in: block) }
     var vrrp = instances.map { instance($0) }
     // One that is in FAULT takes its group along.
     for group in groups.map(Self.members) where group.count > 1 {

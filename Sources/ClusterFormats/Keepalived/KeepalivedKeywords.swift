@@ -84,11 +84,6 @@ enum KeepalivedKeywords {
       ValueForm("TCP, UDP or SCTP") { ["TCP", "UDP", "SCTP"].contains($0.uppercased()) },
       ", and uses UDP instead"
     ),
-    // keepalived/check/check_parser.c
-    "lb_algo": (
-      .choice("rr wrr lc wlc lblc lblcr sh mh dh fo ovf sed nq twos"), ", and ignores the line"
-    ),
-    "lb_kind": (.choice("NAT DR TUN"), ", and ignores the line"),
   ]
   private static let ofChecks: [String: (form: ValueForm, consequence: String)] = [
     "interval": (above0, ", and uses 1 instead"), "fall": (above0, ", and uses 1 instead"),
@@ -123,8 +118,7 @@ enum KeepalivedKeywords {
   ) -> InputProblem? {
     guard let word = directive.words.first else { return nil }
     if let problem = ofServers[parent]?.problem(word) { return problem }
-    let name = ["lvs_sched": "lb_algo", "lvs_method": "lb_kind"][word.text] ?? word.text
-    if ["protocol", "lb_algo", "lb_kind"].contains(name), let known = values[name] {
+    if word.text == "protocol", let known = values[word.text] {
       return known.form.problem(of: "keepalived", word, directive.argument, known.consequence)
     }
     if word.text == "real_server", let problem = place(directive)?.first { return problem }

@@ -7,6 +7,7 @@ extension ClusterSealer {
 
   /// Flags that a spec states and that a machine's own file states otherwise: the file counts.
   mutating func noteFlagConflicts() {
+    describeJoinDifferences()
     let described = documents.filter { $0.part.isWhole && $0.part.format == .haplan }
       .flatMap(\.part.flagSets)
     guard !described.isEmpty else { return }

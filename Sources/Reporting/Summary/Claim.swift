@@ -1,5 +1,6 @@
 internal import ClusterModel
 internal import FaultTolerance
+internal import Rules
 internal import Syntax
 
 /// Words the claims of a summary: the headline, and the outcomes that hold under a condition.
@@ -89,7 +90,8 @@ struct Claim {
     guard !assessment.coversClientAccess else {
       return isConditional ? "it would survive" : "survives"
     }
-    let subject = cluster.otherStore == nil ? "etcd and the API servers" : "the API servers"
+    let store = cluster.usesDqlite ? "dqlite" : "etcd"
+    let subject = cluster.otherStore == nil ? "\(store) and the API servers" : "the API servers"
     return "\(subject) \(isConditional ? "would " : "")survive"
   }
 

@@ -24,7 +24,7 @@ extension Rule {
       }
       mistakes.append(violation)
     }
-    return mistakes
+    return !mistakes.isEmpty && view.cluster.usesDqlite ? mistakes.map(\.aboutDqlite) : mistakes
   }
 }
 

@@ -17,7 +17,7 @@ package struct Violation: Sendable {
   /// What is wrong, with numbers and names, and what breaks; one sentence, no full stop.
   package internal(set) var message: String
   /// Of whom it says that: a program, on one of several machines. The message begins with it.
-  let speaker: String?
+  var speaker: String?
   /// The flag whose value is wrong, where a rule looks at several.
   var flag: String?
   package let span: Span

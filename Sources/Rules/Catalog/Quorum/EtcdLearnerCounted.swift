@@ -15,7 +15,10 @@ struct EtcdLearnerCounted: Rule {
       joining. Three members that include a learner have only two votes, and tolerate no failures. \
       etcd allows one learner by default, so a forgotten learner also blocks the next one.
       """,
-    remedy: "Promote the learner with `etcdctl member promote ID` once it has caught up.",
+    remedy: """
+      Promote the learner with `etcdctl member promote ID` once it has caught up. Talos, k3s, RKE2 \
+      and OpenShift promote learners automatically, so check why the learner is not catching up.
+      """,
     sources: [
       "etcd server/etcdserver/api/membership/cluster_opts.go DefaultMaxLearners",
       "etcd server/etcdserver/server.go isLearnerReady: 90% of the leader's index",
@@ -34,11 +37,11 @@ struct EtcdLearnerCounted: Rule {
 
   func violations(in view: ClusterView) -> [Violation] {
     view.countedEtcdClusters.flatMap { etcd in
-      [counted(etcd), tooMany(etcd, view)].compactMap(\.self)
+      [counted(etcd, in: view.cluster), tooMany(etcd, view)].compactMap(\.self)
     }
   }
 
-  private func counted(_ etcd: EtcdCluster) -> Violation? {
+  private func counted(_ etcd: EtcdCluster, in cluster: Cluster) -> Violation? {
     guard let learner = etcd.members.first(where: \.isLearner), etcd.voters.count >= 2 else {
       return nil
     }
@@ -53,9 +56,28 @@ struct EtcdLearnerCounted: Rule {
     violation.label = "learners do not vote"
     violation.grade = etcd.tolerance == 0 ? Self.useless : nil
     violation.help =
-      "run `etcdctl member promote \(learner.id ?? "ID")` once the learner has caught up"
+      promotionHelp(for: learner, in: cluster)
+      ?? "run `etcdctl member promote \(learner.id ?? "ID")` once the learner has caught up"
     violation.subject = etcd.subject
     return violation
+  }
+
+  /// Returns the help for an installer that promotes learners itself, or `nil` for any other (Talos
+  /// system/services/etcd.go, promoteMember; k3s pkg/etcd/etcd.go, manageLearners).
+  private func promotionHelp(for learner: Member, in cluster: Cluster) -> String? {
+    let byFormat: [FormatName: String] = [
+      .talos: "Talos", .k3s: "k3s/RKE2", .openShift: "OpenShift",
+    ]
+    let logs = [
+      "Talos": "talosctl logs etcd", "k3s": "journalctl -u k3s",
+      "RKE2": "journalctl -u rke2-server", "k3s/RKE2": "journalctl -u k3s -u rke2-server",
+      "OpenShift": "oc logs -n openshift-etcd-operator deploy/etcd-operator",
+    ]
+    let installer =
+      cluster.stated.shutBy?.value ?? cluster.formats.compactMap { byFormat[$0] }.first
+    guard let installer, let command = logs[installer] else { return nil }
+    return "check that \(learner.name) is running and can reach the other members (`\(command)`); "
+      + "\(installer) promotes a learner automatically once it has caught up"
   }
 
   private func tooMany(_ etcd: EtcdCluster, _ view: ClusterView) -> Violation? {

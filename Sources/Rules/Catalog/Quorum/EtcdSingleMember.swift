@@ -59,8 +59,9 @@ struct EtcdSingleMember: Rule {
     if servers == 1 { violation.notes = ["the control plane also has only 1 API server"] }
     // Tools add voters in their own way, and leave nobody the choice.
     let isByHand = Set(view.cluster.formats).isSubset(of: Self.writtenByHand)
-    violation.help =
-      "run 3 etcd members to tolerate 1 failure" + (isByHand ? "; add each as a learner first" : "")
+    violation.help = view.cluster.helpToGrow(
+      etcd: "run 3 etcd members to tolerate 1 failure"
+        + (isByHand ? "; add each as a learner first" : ""))
     // Tools write clusters of one machine by default; a spec says what its team means to run.
     let single = view.cluster.formats.contains(.haplan) ? Self.declared : nil
     violation.grade = servers > 1 ? Self.shared : single

@@ -44,7 +44,8 @@ struct EtcdTwoMembers: Rule {
           + (view.outageScope(of: etcd) ?? ""),
         of: etcd.title, at: etcd.statedAt)
       violation.label = "quorum is 2 of 2, so losing either blocks \(view.writes(of: etcd))"
-      violation.help = "run 3 etcd members to tolerate 1 failure, or 1 if you do not need HA"
+      violation.help = view.cluster.helpToGrow(
+        etcd: "run 3 etcd members to tolerate 1 failure, or 1 if you do not need HA")
       return [violation]
     }
   }

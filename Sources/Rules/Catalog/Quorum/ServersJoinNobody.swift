@@ -1,4 +1,5 @@
 import ClusterModel
+import FaultTolerance
 import Syntax
 
 struct ServersJoinNobody: Rule {
@@ -64,7 +65,31 @@ struct ServersJoinNobody: Rule {
       view.cluster.formats.contains(.k3s)
       ? "set `server: https://…` on every server except the first"
       : "initialize the cluster on the first server only, and join the others to it"
-    return [together].compactMap(\.self) + servers.compactMap(violation)
+    return [together].compactMap(\.self) + mismatches(servers) + servers.compactMap(violation)
+  }
+
+  /// Returns one violation for each group of servers that differ from the first server in the same way.
+  private func mismatches(_ servers: [SeparateServer]) -> [Violation] {
+    let all = servers.compactMap { server -> (machine: String, text: String, place: Span)? in
+      guard case .differs(let text) = server.start else { return nil }
+      return (server.machine, text, server.place)
+    }
+    let byMachine = Dictionary(grouping: all, by: \.machine)
+    let differences = all.map(\.machine).uniqued.compactMap { byMachine[$0] }
+    let groups = Dictionary(grouping: differences) { $0.map(\.text) }
+    return differences.map { $0.map(\.text) }.uniqued.compactMap { texts in
+      let firsts = (groups[texts] ?? []).compactMap(\.first)
+      guard let first = firsts.first else { return nil }
+      let names = Words.listed(firsts.map(\.machine))
+      let keys = Words.listed(texts.map { String($0.prefix { $0 != " " }) })
+      var violation = Violation(
+        "\(names) cannot join the cluster: \(keys) must match the first server", at: first.place)
+      violation.notes = texts.map { "\($0) on \(names)" }
+      violation.related = firsts.dropFirst().filter { $0.place != first.place }.prefix(4)
+        .map { .init("also differs", at: $0.place) }
+      violation.help = "set the same \(texts.count == 1 ? "value" : "values") on all servers"
+      return violation
+    }
   }
 
   /// Several that each start a cluster.
@@ -86,7 +111,7 @@ struct ServersJoinNobody: Rule {
   private func violation(_ server: SeparateServer) -> Violation? {
     var violation: Violation
     switch server.start {
-    case .founds, .joins: return nil
+    case .founds, .joins, .differs: return nil
     case .lacks(let option, _):
       violation = Violation(
         "no server can join \(server.machine) because it starts without \(option)",
@@ -97,11 +122,6 @@ struct ServersJoinNobody: Rule {
       violation = Violation(
         "no server can join \(server.machine) because it starts with \(option)", at: server.place)
       violation.help = "remove \(option)"
-    case .differs(let key):
-      violation = Violation(
-        "\(server.machine) cannot join the cluster: its \(key) differs from the other servers",
-        at: server.place)
-      violation.help = "set the same \(key) on all servers"
     case .asksInVain(let right):
       violation = Violation(
         "\(server.machine) cannot join the cluster: "
