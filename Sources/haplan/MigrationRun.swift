@@ -37,21 +37,32 @@ struct MigrationRun {
       throw ExitStatus.found
     case .change(let improvement, let best, _):
       let target = improvement.clusterOfNewMachines(best) ?? best.cluster
-      var page = try report(from: source, to: ([target], parts: []))
-      page.changes = ImprovementWords(improvement, best).steps.map(\.text)
-      if best.changes.contains(where: { $0.machine?.kind == .balancer }) {
-        page.remarks.append(
-          "Change the load balancers manually first. The steps cover only etcd and the "
-            + "control-plane nodes.")
-      }
+      let steps = ImprovementWords(improvement, best).steps
+      var run = self
+      run.migrator.configChanges = steps.filter { Self.isManual($0.change) }.map(\.text)
+      var page = try run.report(from: source, to: ([target], parts: []))
+      page.changes = steps.map(\.text)
       return page
     }
   }
 
-  /// The way to a planned cluster; `nil` where there is no plan.
+  /// Returns whether a change needs a step of its own, because it adds or removes nothing.
+  private static func isManual(_ change: TopologyChange) -> Bool {
+    switch change {
+    case .house, .seat, .listMembers, .promote, .forget: false
+    default: change.machine == nil
+    }
+  }
+
+  /// Returns the migration to a planned cluster; `nil` without a plan or a supported installer.
   func report(to plan: Plan) throws -> MigrationReport? {
     guard let cluster = plan.cluster else { return nil }
-    return try report(from: try read(from), to: ([cluster], parts: []), isPlanned: true)
+    let source = try read(from)
+    if let installer = migrator.unsupportedInstaller(of: source.clusters) {
+      Output.remark("no migration steps, because \(installer) manages etcd itself")
+      return nil
+    }
+    return try report(from: source, to: ([cluster], parts: []), isPlanned: true)
   }
 
   private func report(

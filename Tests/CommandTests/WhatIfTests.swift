@@ -86,9 +86,9 @@ import Testing
     let cut = try #require(clusters(nodes)[0]["sides"] as? [[String: Any]])
     #expect(try cut.map { try services($0)["etcd-quorum"] } == ["works", "down"])
     let text = try ask("--partition", "a|c").stdout
-    #expect(text.contains("\nSide a: clients here can write\n"))
+    #expect(text.contains("\nAt most one side can write"))
     #expect(
-      text.contains("etcd-2 is on several sides, so more than one side"))
+      try ask("--partition", "a,b|c").stdout.contains("\nSide a, b: clients here can write\n"))
   }
 
   @Test func `every single failure and every pair`() throws {
@@ -111,7 +111,7 @@ import Testing
     (["--fail", "node=master-9"], "did you mean `master-1`?"),
     (["--maintain", "zone=a"], "a node"),
     (["--partition", "a"], "two sides"), (["--partition", "a|"], "each side"),
-    (["--partition", "a|q"], "no node or zone named `q`"), (["--partition", "a|a,b"], "twice"),
+    (["--partition", "a|q"], "failure domain named `q`"), (["--partition", "a|a,b"], "twice"),
     (["--partition", "a|b", "--all-single"], "--partition"),
     (["--all-single", "--all-pairs"], "cannot be used together"),
     (["-o", "csv", "--all-single"], "csv"),

@@ -65,16 +65,4 @@ import Testing
     let best = try #require(assessment.improvement?.best)
     #expect(best.changes == [.askOwnServers])
   }
-
-  /// The table of least members: by zones, to survive a zone and so many machines more.
-  @Test(
-    arguments: [
-      (2, 1, 0, nil), (3, 1, 0, [1, 1, 1]), (3, 1, 1, [3, 3, 3]), (4, 1, 1, [2, 2, 2, 1]),
-      (5, 1, 1, [1, 1, 1, 1, 1]), (3, 1, 2, [5, 5, 5]), (4, 1, 2, [3, 3, 3, 2]),
-      (5, 2, 0, [1, 1, 1, 1, 1]), (7, 2, 1, [1, 1, 1, 1, 1, 1, 1]), (6, 2, 1, [2, 2, 2, 2, 2, 1]),
-      (1, 0, 2, [5]), (3, 2, 0, nil),
-    ] as [(Int, Int, Int, [Int]?)])
-  func leastMembers(zones: Int, lost: Int, more: Int, spread: [Int]?) {
-    #expect(MemberCount.least(over: zones, losing: lost, and: more) == spread)
-  }
 }

@@ -9,11 +9,40 @@ package enum HaplanFormat: Format {
 
   package static func read(_ input: FormatInput) -> ReadResult {
     ReadResult(input, claim: .certain) { root, facts in
-      guard root["apiVersion"]?.text.hasPrefix("haplan.dev/") == true,
-        let kind = root["kind"]?.text, kind != planRequest
-      else { return nil }
+      guard let version = root["apiVersion"], version.text.hasPrefix("haplan.dev/") else {
+        return nil
+      }
+      guard let kind = root["kind"]?.text else {
+        guard root["spec"] != nil else { return nil }
+        facts.report(
+          "kind is missing; add `kind: \(ClusterSchema.kind)`, or `kind: \(planRequest)` for a plan "
+            + "request", version.span)
+        return []
+      }
+      guard kind != planRequest else { return nil }
+      let problems = ShapeCheck.problems(of: root, shape: ClusterSchema.document, name: "")
+      facts.add(problems)
       let part = ClusterSpecReader.read(root, facts)
-      return kind == ClusterSchema.kind && root["spec"]?.kind == .mapping ? [part] : []
+      guard kind == ClusterSchema.kind, let spec = root["spec"], spec.kind == .mapping else {
+        return []
+      }
+      // A spec with sources is kept, so that those files remain one cluster.
+      return part.sources.isEmpty && affectTopology(problems, spec) ? [] : [part]
+    }
+  }
+
+  /// Returns whether the problems leave the topology in doubt, so that any summary could be wrong.
+  private static func affectTopology(_ problems: [InputProblem], _ spec: DataNode) -> Bool {
+    let sections = ["controlPlane", "etcd", "loadBalancers"]
+    let places = spec.entries.compactMap { entry -> Span? in
+      let key = entry.key.text
+      if sections.contains(key) { return entry.key.span.union(entry.value.span) }
+      let meant =
+        SpecSynonyms.match(key, among: sections) ?? Spelling.nearest(to: key, among: sections)
+      return meant == nil ? nil : entry.key.span
+    }
+    return problems.compactMap(\.span).contains { problem in
+      places.contains { $0.overlaps(problem) }
     }
   }
 
@@ -30,7 +59,6 @@ struct ClusterSpecReader {
 
   /// The part of one document of haplan's, whose `kind` is `Cluster`.
   static func read(_ document: DataNode, _ facts: FactReader) -> ClusterPart {
-    facts.add(ShapeCheck.problems(of: document, shape: ClusterSchema.document, name: ""))
     var reader = ClusterSpecReader(
       document: document, facts: facts,
       part: ClusterPart(

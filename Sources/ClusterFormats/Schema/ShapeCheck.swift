@@ -3,6 +3,8 @@ package import Syntax
 /// Compares a document with its shape; each difference is a located problem.
 package struct ShapeCheck {
   private var problems: [InputProblem] = []
+  /// The key whose value is being compared, and its path.
+  private var current: (key: ObjectShape.Key, name: String)?
 
   /// The differences, in the order of the document.
   package static func problems(of node: DataNode, shape: Shape, name: String) -> [InputProblem] {
@@ -41,11 +43,15 @@ package struct ShapeCheck {
         reportUnknown(entry.key, object, name)
         continue
       }
-      compare(entry.value, known.shape, name.isEmpty ? key : "\(name).\(key)", depth: depth + 1)
+      let path = name.isEmpty ? key : "\(name).\(key)"
+      current = (known, path)
+      compare(entry.value, known.shape, path, depth: depth + 1)
     }
     for key in object.keys where key.isRequired && node[key.name] == nil {
       let place = name.isEmpty ? key.name : "\(name).\(key.name)"
-      problems.report("\(place) is missing: it must be \(key.shape.description)", node.span)
+      problems.report(
+        "\(place) is missing: it must be \(key.shape.description)" + Self.example(of: key),
+        node.span)
     }
   }
 
@@ -113,14 +119,46 @@ package struct ShapeCheck {
     let isQuoted = node.kind == .scalar && node.style != .plain && Self.isNoText(shape)
     problems.report(
       "\(subject) must be \(shape.description), not \(isQuoted ? "the string " : "")"
-        + Self.describe(node), node.span)
+        + Self.describe(node) + hint(node, shape, name), node.span)
+  }
+
+  /// Returns the valid word that was probably meant, or an example of the right form.
+  private func hint(_ node: DataNode, _ shape: Shape, _ name: String) -> String {
+    if node.kind == .scalar, let word = SpecSynonyms.match(node.text, among: Self.words(of: shape))
+    {
+      return "; did you mean `\(word)`?"
+    }
+    guard let current, current.name == name else { return "" }
+    return Self.example(of: current.key)
+  }
+
+  private static func words(of shape: Shape) -> [String] {
+    switch shape {
+    case .choice(let words): words
+    case .either(let shapes): shapes.flatMap(words)
+    default: []
+    }
+  }
+
+  /// Returns an example for a list or mapping. The description of a scalar already shows its form.
+  private static func example(of key: ObjectShape.Key) -> String {
+    guard accepts(key.shape, .mapping) || accepts(key.shape, .sequence) else { return "" }
+    return key.exampleEntry.map { "; for example, `\($0)`" } ?? ""
   }
 
   private mutating func reportUnknown(_ key: DataNode, _ object: ObjectShape, _ name: String) {
     let place = name.isEmpty ? "the document" : name
-    let guess = Spelling.nearest(to: key.text, among: object.keys.map(\.name))
-    let known = object.keys.map(\.name).joined(separator: ", ")
-    let hint = guess.map { "; did you mean `\($0)`?" } ?? "; valid keys: \(known)"
+    let names = object.keys.map(\.name)
+    let guess =
+      SpecSynonyms.match(key.text, among: names) ?? Spelling.nearest(to: key.text, among: names)
+    let hint: String
+    if let guess {
+      let example = object.key(guess)?.exampleEntry.map { " For example, `\($0)`" } ?? ""
+      hint = "; did you mean `\(guess)`?\(example)"
+    } else {
+      let free = name == "metadata" ? ", and your own keys if they start with `x-`" : ""
+      hint = "; valid keys: \(names.joined(separator: ", "))\(free)"
+    }
     problems.append(InputProblem("unknown key `\(key.text)` in \(place)\(hint)", key.span))
   }
 

@@ -17,10 +17,13 @@ package struct ImprovementGoals: Sendable {
 
   /// The level of failure domains that is spoken of; `nil` where places do not matter.
   func level(in cluster: Cluster) -> String? {
-    let asked = all.flatMap(\.failures).map(\.failureClass).compactMap { failureClass in
-      if case .domain(let level) = failureClass { level } else { nil }
+    func level(of goals: [Requirements.Survive]) -> String? {
+      let asked = goals.flatMap(\.failures).map(\.failureClass).compactMap { failureClass in
+        if case .domain(let level) = failureClass { level } else { nil }
+      }
+      return cluster.levels.first(where: asked.contains) ?? asked.first
     }
-    return cluster.levels.first(where: asked.contains) ?? asked.first ?? cluster.mainLevel
+    return level(of: unmet) ?? level(of: kept) ?? cluster.mainLevel
   }
 }
 
@@ -30,8 +33,8 @@ extension Assessment {
     goals(asked, unavailability: nil, isPromised: false)
   }
 
-  /// What the description promises and the cluster does not keep; where all is kept, any one machine
-  /// and any one domain, as far as several are named.
+  /// The requirements that are not met. If all are, the goal is to remove the single points of failure
+  /// that the summary reports.
   package var ownGoals: ImprovementGoals? {
     if let requirements = cluster.stated.requirements {
       let limit = requirements.unavailability?.value
@@ -41,13 +44,32 @@ extension Assessment {
       if let own { return own }
     }
     var asked: [Requirements.Survive] = []
-    for failureClass in mainClasses {
-      guard let row = tolerance(of: .controlPlane, against: failureClass), let figures = row.figures
-      else { continue }
-      let isOneSite = failureClass != .machine && row.total < 2
-      if figures.guaranteed == 0, !isOneSite { asked.append(Self.one(failureClass, 1)) }
+    if tolerance(of: .controlPlane, against: .machine)?.figures?.guaranteed == 0 {
+      asked.append(Self.one(.machine, 1))
     }
+    if let level = fatalLevel { asked.append(Self.one(.domain(level), 1)) }
     return asked.isEmpty ? nil : goals(asked, unavailability: nil, isPromised: false)
+  }
+
+  /// The first failure-domain type with a single point of failure, in the order of the summary.
+  package var fatalLevel: String? {
+    let main = cluster.mainLevel
+    return ([main].compactMap(\.self) + cluster.levels.filter { $0 != main }).first { level in
+      guard let row = tolerance(of: .controlPlane, against: .domain(level)) else { return false }
+      return row.figures?.guaranteed == 0 && (level == main || row.total > 1)
+    }
+  }
+
+  /// Returns the goals of a cluster without requirements: to survive as many machine and `level`
+  /// failures as it does now, and at least one of each.
+  package func defaultGoals(at level: String) -> [Requirements.Survive] {
+    let classes = [FailureClass.machine] + (cluster.levels.contains(level) ? [.domain(level)] : [])
+    return classes.map { failureClass in
+      guard let row = tolerance(of: .controlPlane, against: failureClass), !row.isUpperBound,
+        let count = row.figures?.guaranteed, count < row.total
+      else { return Self.one(failureClass, 1) }
+      return Self.one(failureClass, max(1, count))
+    }
   }
 
   /// Whether all of these hold.

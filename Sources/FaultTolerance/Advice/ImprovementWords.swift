@@ -32,13 +32,6 @@ package struct ImprovementWords {
     return Self.joined(clauses)
   }
 
-  /// The result of the changes: `the cluster then survives the loss of any 1 zone`.
-  package var effect: String {
-    let goals = improvement.goals.unmet.map { Self.spoken($0.failures) }.uniqued
-    guard !goals.isEmpty else { return "the cluster then meets the required availability" }
-    return "the cluster then survives \(Self.loss(of: goals))"
-  }
-
   /// Joins failures that are survived one at a time: `the loss of any 1 node or any 1 zone`.
   package static func loss(of goals: [String]) -> String {
     "the loss of " + Words.listed(goals.map { $0.replacing(" + ", with: " plus ") }, "or")

@@ -53,3 +53,10 @@ enum NewName {
     return "\(level)-\(number)"
   }
 }
+
+extension [String] {
+  /// Returns names for more failure domains of a type, continuing the pattern of these names.
+  package func nextDomainNames(_ count: Int, level: String) -> [String] {
+    NewName.domains(count, besides: sorted(by: FaultTolerance.Element.precedes), level).map(\.name)
+  }
+}

@@ -118,7 +118,8 @@ struct TopologyEditor {
     return [own]
       + others.compactMap { other in
         let isWider = (cluster.levels.firstIndex(of: other) ?? 0) < position
-        if isWider { return neighbour?.first { $0.level == other } }
+        // A new rack is in the zone that the machine is already in.
+        if isWider { return (neighbour ?? old).first { $0.level == other } }
         return DomainPlace(level: other, names: ["\(other) of \(name)"], span: span)
       }
   }

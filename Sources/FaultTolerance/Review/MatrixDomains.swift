@@ -7,10 +7,13 @@ extension FailureMatrix {
     func holds(_ places: [DomainPlace]) -> Bool {
       places.contains { $0.level == level && $0.names == [name] }
     }
-    let masters = cluster.nodes.count { $0.isControlPlane && holds($0.domains) }
+    let masters = cluster.nodes.indices.count {
+      cluster.isControlPlaneNode($0) && holds(cluster.nodes[$0].domains)
+    }
     let members = cluster.etcdClusters.flatMap(\.members).filter { member in
       let node = member.node.map { cluster.nodes[$0] }
-      return node?.isControlPlane != true && holds(member.domains + (node?.domains ?? []))
+      return member.node.map(cluster.isControlPlaneNode) != true
+        && holds(member.domains + (node?.domains ?? []))
     }
     let learners = members.count(where: \.isLearner)
     let balancers = cluster.balancers.count { holds(cluster.places($0.domains, on: $0.node)) }
@@ -22,8 +25,9 @@ extension FailureMatrix {
   }
 
   private func holdsControlPlane(_ level: String, _ name: String) -> Bool {
-    cluster.controlPlaneNodes.contains { node in
-      node.domains.contains { $0.level == level && $0.names.contains(name) }
+    cluster.nodes.indices.contains { node in
+      cluster.isControlPlaneNode(node)
+        && cluster.nodes[node].domains.contains { $0.level == level && $0.names.contains(name) }
     }
   }
 

@@ -23,8 +23,8 @@ package struct ReviewGroup: Sendable {
   /// Control-plane nodes; where etcd has machines of its own, those first.
   package static func machines(of cluster: Cluster) -> [ReviewGroup] {
     func nodes(_ kind: Kind, isControlPlane: Bool) -> ReviewGroup {
-      let nodes = cluster.nodes.filter { $0.isControlPlane == isControlPlane }
-      return ReviewGroup(kind: kind, elements: nodes.map { Element(.node, $0.name) })
+      let nodes = cluster.nodes.indices.filter { cluster.isControlPlaneNode($0) == isControlPlane }
+      return ReviewGroup(kind: kind, elements: nodes.map { Element(.node, cluster.nodes[$0].name) })
     }
     return [
       nodes(.etcdMachine, isControlPlane: false), nodes(.master, isControlPlane: true),
@@ -35,6 +35,17 @@ package struct ReviewGroup: Sendable {
 extension Cluster {
   /// The level of failure domains that a review speaks of first: zones, else the widest.
   package var mainLevel: String? { levels.contains("zone") ? "zone" : levels.first }
+
+  /// Returns whether a node runs a Kubernetes component. An etcd-only witness does not, even if it is
+  /// listed with the control-plane nodes.
+  package func isControlPlaneNode(_ node: Int) -> Bool {
+    guard nodes[node].isControlPlane else { return false }
+    guard isControlPlaneComplete, !apiServers.isEmpty,
+      !apiServers.contains(where: { $0.node == node })
+    else { return true }
+    return (schedulers + controllerManagers).contains { $0.node == node }
+      || !etcd.members.contains { $0.node == node }
+  }
 }
 
 extension Assessment {

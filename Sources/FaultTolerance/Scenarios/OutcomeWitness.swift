@@ -1,4 +1,4 @@
-internal import ClusterModel
+package import ClusterModel
 internal import Reliability
 
 /// Says why services work or not, by what is left of a cluster.
@@ -152,7 +152,8 @@ extension Remaining {
   private func quorum(of position: Int, isNamed: Bool) -> String {
     if position == 0, let store = cluster.otherStore { return "\(store) is assumed to be up" }
     let etcd = cluster.etcdClusters[position]
-    let up = votersUp(of: position)
+    let aliases = position == 0 ? cluster.memberAliases : [:]
+    let up = votersUp(of: position).map { aliases[$0] ?? $0 }
     let voters = etcd.voters.count
     let members = Words.counted(
       voters, voters < etcd.members.count ? "voting member" : "etcd member")
@@ -169,5 +170,20 @@ extension Remaining {
 
   private func noun(_ kind: FailureClass) -> String {
     kind == .scheduler ? "scheduler" : "controller manager"
+  }
+}
+
+extension Cluster {
+  /// Maps the generated names of etcd members to the names that the user gave their nodes.
+  package var memberAliases: [String: String] {
+    var aliases: [String: String] = [:]
+    for member in etcd.members where !member.isNameStated && member.name.hasPrefix("etcd-") {
+      // `master-2` is generated too, and would be no clearer than `etcd-2`.
+      guard let node = member.node.map({ nodes[$0] }), !node.name.hasPrefix("master-"),
+        etcd.members.count(where: { $0.node == member.node }) == 1
+      else { continue }
+      aliases[member.name] = node.name
+    }
+    return aliases
   }
 }

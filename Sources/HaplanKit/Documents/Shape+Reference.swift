@@ -30,26 +30,4 @@ extension Shape {
       return names.joined(separator: isNested ? ", or " : " or ")
     }
   }
-
-  /// A valid value in YAML flow style; `nil` if only the key can supply a meaningful one.
-  var example: String? {
-    switch self {
-    case .object(let object):
-      let required = object.keys.filter(\.isRequired)
-      let pairs = (required.isEmpty ? Array(object.keys.prefix(1)) : required).map { key in
-        (key.example ?? key.shape.example).map { "\(key.name): \($0)" }
-      }
-      return pairs.contains(nil) ? nil : "{\(pairs.compactMap(\.self).joined(separator: ", "))}"
-    case .list(let item, _, _): return item.example.map { "[\($0)]" }
-    case .text(let example, _): return example.isEmpty ? nil : example
-    case .integer(let range): return String(min(max(3, range.lowerBound), range.upperBound))
-    case .fraction: return "0.001"
-    case .number: return "10"
-    case .boolean: return "true"
-    case .nullable(let inner): return inner.example
-    case .choice(let words): return words.first
-    case .either(let shapes): return shapes.lazy.compactMap(\.example).first
-    case .map, .scalar: return nil
-    }
-  }
 }

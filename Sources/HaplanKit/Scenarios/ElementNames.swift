@@ -11,7 +11,7 @@ struct ElementNames {
   let assessments: [Assessment]
 
   /// What `--fail`'s words mean: `class=name` or `class:name`, comma-separated; a name alone is of the
-  /// class before it, or of the one that is wanted, else a zone or a node.
+  /// class before it, or of the one that is wanted, else whatever has that name.
   func elements(
     _ words: [String], flag: String, of wanted: FailureClass? = nil
   ) throws(Refusal) -> [Element] {
@@ -28,7 +28,15 @@ struct ElementNames {
         if let wanted, let className, className != wanted.name {
           throw Refusal("\(flag) expects a \(wanted.name), not `\(className)`")
         }
-        let element = try element(className, name, flag)
+        let isBare = wanted == nil && Self.split(text) == nil
+        let element: Element
+        do {
+          element = try self.element(className, name, flag)
+        } catch {
+          // In `zone=a,lb1`, the second name is not a zone.
+          guard isBare, let named = try? place(name, flag) else { throw error }
+          element = named
+        }
         if !elements.contains(element) { elements.append(element) }
       }
     }
@@ -38,7 +46,7 @@ struct ElementNames {
     return elements
   }
 
-  /// What a name on a side of a partition means: with its class, else a zone, else a node.
+  /// Resolves a name: a zone, a node, an address, `TYPE=NAME`, or any other unique name.
   func place(_ name: String, _ flag: String = "--partition") throws(Refusal) -> Element {
     let places = [FailureClass.domain("zone"), .node]
     for element in places.map({ Element($0, name) })
@@ -49,11 +57,26 @@ struct ElementNames {
     {
       return try element(className, name, flag)
     }
-    let other = classes.first { names(of: FailureClass($0)).contains(name) }
-    let guess = other.map { "; did you mean \($0)=\(name)?" } ?? guess(name, places.flatMap(names))
+    let found = candidates(named: name)
+    if found.count == 1, let only = found.first { return only }
+    guard found.isEmpty else {
+      let choices = found.map { "\($0.failureClass.name)=\(name)" }
+      throw Refusal("\(flag): `\(name)` is ambiguous; use \(Wording.listed(choices, "or"))")
+    }
+    let guess = guess(name, classes.flatMap { names(of: FailureClass($0)) })
     throw Refusal(
-      "\(flag): no node or zone named `\(name)`"
-        + (guess.isEmpty ? "; use CLASS=NAME for other components and failure domains" : guess))
+      "\(flag): no machine, component or failure domain named `\(name)`"
+        + (guess.isEmpty ? "; use a name from `haplan diagram`, or CLASS=NAME" : guess))
+  }
+
+  /// Returns the distinct elements with a name. A machine includes the components named after it.
+  private func candidates(named name: String) -> [Element] {
+    let all = classes.map { Element(FailureClass($0), name) }
+      .filter { element in assessments.contains { $0.has(element) } }
+    guard all.contains(Element(.machine, name)) else { return all }
+    return all.filter { element in
+      if case .domain = element.failureClass { true } else { element.failureClass == .machine }
+    }
   }
 
   private func element(

@@ -68,7 +68,8 @@ package struct WhatIfQuestion: Sendable {
           name: assessment.cluster.name, failed: all,
           maintained: maintained.filter { ElementNames.has(assessment, $0) },
           answer: answer, doubt: isOfServices ? assessment.doubt(afterFailing: all) : nil,
-          ground: supposed?.ground, gap: Self.gap(of: assessment)))
+          ground: supposed?.ground, gap: Self.gap(of: assessment),
+          memberAliases: assessment.cluster.memberAliases))
     }
     return WhatIfReport(clusters: entries)
   }

@@ -43,6 +43,7 @@ package enum MigrationJSON {
       $0.key("n", .count, "The step number, starting at 1.") { $0.number }
       $0.key("action", .word, "The type of step.") { $0.step.action }
       $0.key("target", .text, "The member or machine that the step changes.") { $0.step.target }
+      $0.optional("place", .text, "The failure domains of the target machine.") { $0.step.place }
       $0.optional("includes", .list(of: .word), "Other actions that the step's command performs.") {
         $0.step.includes.isEmpty ? nil : $0.step.includes
       }

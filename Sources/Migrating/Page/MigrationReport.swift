@@ -50,6 +50,10 @@ package struct MigrationReport: Sendable {
     case resetNode = "reset-node"
     case updateInventory = "update-inventory"
     case unfreeze
+    case provision
+    case addLoadBalancer = "add-load-balancer"
+    case removeLoadBalancer = "remove-load-balancer"
+    case changeConfig = "change-config"
   }
 
   /// One line of the list, with all that belongs to it.
@@ -58,6 +62,8 @@ package struct MigrationReport: Sendable {
     package let target: String
     package let before: Figures
     package let after: Figures
+    /// The failure domains of the target, as in `rack r2`, if the step depends on them.
+    package var place: String?
     /// What the one command of a tool does by itself beside `action`.
     package var includes: [Action] = []
     /// How many voters may fail at the worst moment in between.

@@ -97,7 +97,7 @@ extension MigrationReport.Step {
   var headline: String {
     let touchesMembers = includes.contains { [.startMember, .removeMember].contains($0) }
     let isServer = [.addAPIServer, .removeAPIServer].contains(action)
-    return "\(action.rawValue) \(target)"
+    return "\(action.rawValue) \(target)" + (place.map { " in \($0)" } ?? "")
       + (touchesMembers && isServer
         ? target.contains(", ") ? " with their etcd members" : " with its etcd member" : "")
   }

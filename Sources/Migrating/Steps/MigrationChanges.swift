@@ -26,9 +26,12 @@ extension MigrationMatching {
   /// What one side has and the other has not.
   private var parts: (old: [Part], new: [Part]) {
     let (nodes, members) = (nodes(), members())
+    let balancers = BalancerChanges(from: from, to: to)
     return (
-      parts(of: from, besides: Set(nodes.values), Set(members.values)),
+      parts(of: from, besides: Set(nodes.values), Set(members.values))
+        + balancers.removed.map { ($0.name, Self.place($0.domains, from)) },
       parts(of: to, besides: Set(nodes.keys), Set(members.keys))
+        + balancers.added.map { ($0.name, Self.place($0.domains, to)) }
     )
   }
 
@@ -38,7 +41,7 @@ extension MigrationMatching {
   ) -> [Part] {
     let isDescribed = !from.apiServers.isEmpty && !to.apiServers.isEmpty
     let own = cluster.controlPlaneNodes.enumerated().filter {
-      isDescribed && !nodes.contains($0.offset)
+      isDescribed && !nodes.contains($0.offset) && !cluster.isWitness($0.element)
     }.map(\.element)
     let alone = cluster.etcd.members.enumerated().compactMap { index, member -> Part? in
       let node = member.node.map { cluster.nodes[$0] }
@@ -46,7 +49,8 @@ extension MigrationMatching {
         return nil
       }
       let domains = member.domains + (node?.domains ?? [])
-      return (member.name, Self.place(domains, cluster))
+      let witness = node.flatMap { cluster.isWitness($0) ? $0.name : nil }
+      return (witness ?? member.name, Self.place(domains, cluster))
     }
     return own.map { ($0.name, Self.place($0.domains, cluster)) } + alone
   }

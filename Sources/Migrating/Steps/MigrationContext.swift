@@ -12,6 +12,8 @@ struct MigrationContext {
   let tool: MigrationTool
   let from: Cluster
   let to: Cluster
+  /// Changes to settings that no other step makes, as imperatives.
+  let configChanges: [String]
 
   /// The cluster's version, where one side states it.
   var version: KubernetesVersion? {

@@ -20,6 +20,8 @@ struct MigrationElement {
   var isNameStated = true
   /// etcd's number of it, hexadecimal, where the running cluster told it.
   var id: String?
+  /// The failure domains of its machine.
+  var domains: [DomainPlace] = []
 }
 
 extension MigrationElement {
@@ -45,6 +47,7 @@ extension MigrationElement {
     isPlaced = known != nil || node?.address != nil
     isNameStated = member.isNameStated
     id = member.id
+    domains = (member.domains + (node?.domains ?? [])).firstOfEach(by: \.level)
   }
 
   /// Gives a member another name; one that is reached by its name alone, and has a machine of its
@@ -71,10 +74,17 @@ extension MigrationElement {
     self.node = name
     isStacked = true
     isPlaced = node.address != nil
+    domains = node.domains
   }
 }
 
 extension Cluster {
+  /// Returns whether a node is listed with the control-plane nodes but runs no API server.
+  func isWitness(_ node: Node) -> Bool {
+    node.isControlPlane && isControlPlaneComplete && !apiServers.isEmpty
+      && !apiServers.contains { $0.node.map { nodes[$0].name } == node.name }
+  }
+
   /// By level: the places that take a member along, its node's and its own.
   func places(of member: Member) -> [String: [[String]]] {
     var places: [String: [[String]]] = [:]

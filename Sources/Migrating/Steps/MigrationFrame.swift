@@ -25,13 +25,6 @@ extension MigrationContext {
           expect: "the same HASH on every reachable member (retry if a write happened in between)"),
       ]
     }
-    if tool != .clusterAPI, tool != .kops {
-      checks += newHosts.map { host in
-        Check(
-          on(host, "df -h /var/lib"),
-          expect: "free space of three times the DB SIZE above, on a fast disk")
-      }
-    }
     if tool == .kubeadm, sides.problem.servers.contains(where: { $0.before == nil }) {
       checks.append(
         Check(
@@ -44,16 +37,6 @@ extension MigrationContext {
       Check(nil, expect: "the cluster's certificates and keys are backed up"),
       Check(nil, expect: "nobody else will change this cluster during the migration"),
     ]
-  }
-
-  /// Machines that come.
-  private var newHosts: [String] {
-    let problem = sides.problem
-    let members = problem.members.indices.filter { problem.members[$0].before == nil }
-      .map { member($0).host }
-    let servers = problem.servers.indices.filter { problem.servers[$0].before == nil }
-      .map { server($0).host }
-    return (members + servers).uniqued
   }
 
   /// Whatever restarts machines, or sets back what the steps change.

@@ -16,6 +16,7 @@ struct MigrationMatching {
     let (old, new) = (from.controlPlaneNodes, to.controlPlaneNodes)
     return matched(old.count, new.count) { first, second, pass in
       let (one, two) = (old[first], new[second])
+      guard from.isWitness(one) == to.isWitness(two) || isSame(one, two) else { return false }
       return switch pass {
       case 0: isSame(one, two) && (!isPlanned || places(of: one) == places(of: two))
       case 1: (isPlanned || isMadeUp(two)) && places(of: one) == places(of: two)
@@ -43,7 +44,9 @@ struct MigrationMatching {
         return pass == 1 && hosts[second] == first
       }
       let isAloneTwice = one.node != nil && two.node != nil
-      guard stacked.0 == nil && stacked.1 == nil || !isAloneTwice else { return false }
+      // A witness is the same machine whether it is listed as a node or as an external member.
+      let areDedicated = isDedicated(one, from) && isDedicated(two, to)
+      guard areDedicated || !isAloneTwice else { return false }
       return switch pass {
       case 2:
         one.name == two.name && (!isPlanned || from.places(of: one) == to.places(of: two))
@@ -58,6 +61,12 @@ struct MigrationMatching {
   /// The name of the control-plane node that a member stands on; `nil` for none.
   private func host(of member: Member, _ cluster: Cluster) -> String? {
     member.node.map { cluster.nodes[$0] }.flatMap { $0.isControlPlane ? $0.name : nil }
+  }
+
+  /// Returns whether a member's machine runs no API server.
+  private func isDedicated(_ member: Member, _ cluster: Cluster) -> Bool {
+    member.node.map { cluster.nodes[$0] }.map { !$0.isControlPlane || cluster.isWitness($0) }
+      ?? true
   }
 
   private func matched(

@@ -5,7 +5,7 @@ internal import Syntax
 extension MigrationContext {
   var steps: [Step] {
     let end = migration.steps.last?.after ?? migration.start
-    var steps = opening + moves + closing(end)
+    var steps = provisioning + opening + balancerSteps + configSteps + moves + closing(end)
     markWeakest(&steps)
     return steps
   }

@@ -60,7 +60,10 @@ package enum MigrationTool: String, CaseIterable, Sendable {
     let told = clusters.lazy.compactMap { $0.stated.shutBy?.value }.first
     let files = clusters.flatMap { $0.invocations(of: .apiServer) }
       .compactMap { $0.flag("client-ca-file")?.flag.text }
-    return told ?? (files.contains { $0.hasPrefix("/system/secrets/") } ? "Talos" : nil)
+    let builds = [("+k3s", "k3s"), ("-k3s", "k3s"), ("rke2", "RKE2"), ("k0s", "k0s")]
+    let versions = clusters.compactMap(\.kubernetesVersion?.value)
+    let built = builds.first { build in versions.contains { $0.contains(build.0) } }?.1
+    return told ?? built ?? (files.contains { $0.hasPrefix("/system/secrets/") } ? "Talos" : nil)
   }
 
   /// Whether a new member is a learner first. kubeadm does so by default from 1.29 on (feature gate

@@ -18,7 +18,16 @@ package struct Migrator {
   /// Whether a planner made up the names of TO.
   package var isPlanned = false
 
+  /// Changes to settings that the runbook must include, as imperatives.
+  package var configChanges: [String] = []
+
   package init() {}
+
+  /// Returns the name of the installer that manages these clusters, if `migrate` does not support it.
+  package func unsupportedInstaller(of clusters: [Cluster]) -> String? {
+    (tool ?? MigrationTool.detected(in: clusters)) == nil
+      ? MigrationTool.foreign(in: clusters) : nil
+  }
 
   /// The page. Each side has one cluster.
   package func report(from: MigrationSource, to: MigrationSource) throws(Refusal) -> MigrationReport
@@ -58,18 +67,18 @@ package struct Migrator {
       throw Refusal(
         "--dead \(name): FROM shows that this member is up; to remove it, omit it from TO")
     }
-    let detected = self.tool ?? MigrationTool.detected(in: [from, to])
-    if detected == nil, let foreign = MigrationTool.foreign(in: [from, to]) {
+    if let foreign = unsupportedInstaller(of: [from, to]) {
       throw Refusal(
         "migrate does not support \(foreign), which manages etcd itself. --tool none shows the "
           + "order of steps, but do not run its commands")
     }
-    let tool = detected ?? .none
+    let tool = self.tool ?? MigrationTool.detected(in: [from, to]) ?? .none
     let sides = try MigrationSides(
       matching, dead: Set(dead + live.silent + from.membersDown), tool: tool)
     let migration = Migration(sides.problem)
     let context = MigrationContext(
-      migration: migration, sides: sides, tool: tool, from: from, to: to)
+      migration: migration, sides: sides, tool: tool, from: from, to: to,
+      configChanges: configChanges)
     return page(context, matching.changes)
   }
 
@@ -87,7 +96,7 @@ package struct Migrator {
       (report.reason, report.leastChange) = refusal
       return report
     }
-    guard !context.migration.steps.isEmpty else { return report }
+    guard context.hasWork else { return report }
     report.environment = context.environment
     report.goNoGo = context.goNoGo
     report.freeze = context.frozen
@@ -122,7 +131,8 @@ package struct Migrator {
     let etcd = cluster.etcd
     let voters = etcd.voters.count
     let learners = etcd.members.count - voters
-    let nodes = etcd.members.compactMap { $0.node.map { cluster.nodes[$0].isControlPlane } }
+    let nodes = etcd.members.compactMap { $0.node.map { cluster.nodes[$0] } }
+      .map { $0.isControlPlane && !cluster.isWitness($0) }
     let topology =
       nodes.count < etcd.members.count
       ? nil : nodes.allSatisfy(\.self) ? "stacked" : nodes.contains(true) ? "mixed" : "external"

@@ -1,4 +1,5 @@
 package import ClusterModel
+internal import FaultTolerance
 internal import Folding
 internal import Syntax
 
@@ -6,6 +7,17 @@ extension Plan {
   /// The planned cluster, as it will be judged; `nil` where there is none.
   package var cluster: Cluster? {
     best.map { Cluster(sealing: [part($0.placement)], name: request.name) { _ in nil } }
+  }
+
+  /// Whether the existing cluster misses a goal that its machines could meet, so that its config is at fault.
+  package var needsConfigChange: Bool {
+    guard request.keepsPresent, best?.changes == 0, let existing = request.existing else {
+      return false
+    }
+    let assessment = Assessment(existing)
+    return request.survive.contains {
+      if case .fails = assessment.survives($0.failures, service: $0.service) { true } else { false }
+    }
   }
 
   /// What a description of the cluster would say.
@@ -48,21 +60,35 @@ extension Plan {
         return fact
       }
     }
-    part.stated.balancersStatedAt = planned.balancers.isEmpty ? nil : nowhere
     part.balancers = planned.balancers.map { balancer in
       var fact = BalancerFact(name: balancer.name, span: nowhere)
-      fact.kind = .haproxy
+      fact.kind = request.balancerKind
       fact.address = balancer.address.map(said)
       fact.vip = request.virtualAddress.map(said)
       fact.domains = places(balancer.zone)
       return fact
     }
-    if !request.survive.isEmpty || request.unavailability != nil {
+    part.balancers += request.kept.all(in: planned).map(\.fact)
+    part.stated.balancersStatedAt = part.balancers.isEmpty ? nil : nowhere
+    if !request.required.isEmpty || request.unavailability != nil {
       part.stated.requirements = Requirements(
-        survive: request.survive, duringMaintenance: nil,
+        survive: request.required, duringMaintenance: nil,
         unavailability: request.unavailability.map(said), controllerTakeover: nil)
     }
     part.stated.assumptions = request.assumptions
     return part
+  }
+}
+
+extension KeptBalancer {
+  fileprivate var fact: BalancerFact {
+    let nowhere = Span(FileID(0), 0, 0)
+    var fact = BalancerFact(name: name, span: nowhere)
+    fact.kind = kind
+    fact.node = node.map { Located($0, nowhere) }
+    fact.address = address.map { Located($0, nowhere) }
+    fact.vip = vip.map { Located($0, nowhere) }
+    fact.domains = domains
+    return fact
   }
 }

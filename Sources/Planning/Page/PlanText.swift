@@ -14,7 +14,7 @@ package enum PlanText {
     lines += [""] + picture(best, plan.request, terminal)
     lines += [""] + keeps(plan, best)
     // Others are compared by what they cost, which was not what was asked for.
-    guard !plan.request.keepsPresent else { return text(lines) }
+    guard !plan.request.keepsPresent, plan.request.assumed.isEmpty else { return text(lines) }
     let comparison = PlanComparison(plan, progress: progress)
     let prices = comparison.prices.map { line($0, best) }
     if !prices.isEmpty { lines += ["", "Cost of each requirement:"] + prices }
@@ -55,7 +55,7 @@ package enum PlanText {
     guard let best = plan.best else {
       return [
         "\(name): \(plan.isProven ? "not possible" : "no placement found")", plan.reason ?? "",
-      ]
+      ] + [assumption(plan.request)].compactMap(\.self)
     }
     return [
       "\(name): \(contents(best.placement)), cost \(best.cost.description) (\(unit(of: plan.request)))",
@@ -73,6 +73,9 @@ package enum PlanText {
   package static func proof(_ plan: Plan, _ best: Candidate) -> String {
     guard !plan.isProven else {
       guard plan.request.keepsPresent else { return "optimal within the search limits" }
+      if plan.needsConfigChange {
+        return "no machine needs to move, but the config must change; run `haplan improve`"
+      }
       return best.changes == 0
         ? "no changes needed"
         : "fewest possible changes: \(Wording.counted(best.changes, "machine")) moved, added or removed"
@@ -149,6 +152,7 @@ package enum PlanText {
         "No requirements were given, so this is the smallest cluster that runs. Add one, such as "
           + "--survive '1 zone'.")
     }
+    lines += [assumption(plan.request)].compactMap(\.self)
     if plan.isAvailabilityOpen { lines.append(unassumed) }
     if plan.request.assumptions != nil {
       let minutes = best.unavailability * Requirements.minutesPerYear
@@ -156,10 +160,26 @@ package enum PlanText {
         "API writes are down about \(SignificantDigits.two(minutes)) minutes per year, given your "
           + "assumptions and independent failures.")
     }
-    if best.placement.balancers == 0 {
+    let kept = plan.request.kept
+    if !kept.isEmpty {
+      let names =
+        kept.managed.map { "\($0.name) (\($0.kind.rawValue))" }
+        + (kept.onNodes.map { ["\($0.kind.rawValue) on every control-plane node"] } ?? [])
+      lines.append("Load balancers kept: \(Wording.listed(names)).")
+    } else if best.placement.balancers == 0 {
       lines.append("No load balancers were requested, so client access to the API is not covered.")
     }
     return lines
+  }
+
+  /// Returns a sentence that names the goals that haplan assumed; `nil` if it assumed none.
+  package static func assumption(_ request: PlanRequest) -> String? {
+    guard !request.assumed.isEmpty else { return nil }
+    let loss = ImprovementWords.loss(
+      of: request.assumed.map { ImprovementWords.spoken($0.failures) })
+    let size = request.keepsPresent || !request.required.isEmpty ? "" : ", and must not shrink"
+    return
+      "Assumed that the cluster must survive \(loss)\(size). Pass --survive to set other goals."
   }
 
   /// An availability of things that never fail is no promise.

@@ -95,18 +95,35 @@ package struct PlanYAML {
   }
 
   private var balancers: [String] {
-    guard !cluster.balancers.isEmpty else { return [] }
+    let kept = request.kept.all(in: cluster).map(line)
+    guard !cluster.balancers.isEmpty || !kept.isEmpty else { return [] }
     let shared =
       emitted.map(\.cluster.sharedAddress)
       ?? request.virtualAddress.map { EmittedAddress(text: $0, open: nil) }
-    let kind = emitted?.cluster.tools.contains(.nginx) == true ? "nginx" : "haproxy"
-    return ["  loadBalancers:"]
+    let tool = emitted?.cluster.tools.first { $0 == .nginx || $0 == .haproxy }
+    let kind = tool?.rawValue ?? request.balancerKind.rawValue
+    return ["  loadBalancers:"] + kept
       + cluster.balancers.map { balancer in
         let own = address(of: balancer)
         let vip = shared.map { "vip: \(YAMLText.scalar($0.text)), " } ?? ""
         return "    - {name: \(YAMLText.scalar(balancer.name)), kind: \(kind), \(text(own))\(vip)"
           + "\(place(balancer.zone))}\(EmittedAddress.mark(own, shared))"
       }
+  }
+
+  private func line(_ balancer: KeptBalancer) -> String {
+    let scalars: [(String, String?)] = [
+      ("name", balancer.name), ("kind", balancer.kind.rawValue), ("node", balancer.node),
+      ("address", balancer.address), ("vip", balancer.vip),
+    ]
+    var entries = scalars.compactMap { key, value in value.map { "\(key): \(YAMLText.scalar($0))" }
+    }
+    let domains = balancer.domains.map { place in
+      let names = place.names.map { YAMLText.scalar($0) }.joined(separator: ", ")
+      return "\(YAMLText.scalar(place.level)): [\(names)]"
+    }
+    if !domains.isEmpty { entries.append("domains: {\(domains.joined(separator: ", "))}") }
+    return "    - {\(entries.joined(separator: ", "))}"
   }
 
   /// The files that machines' programs read; kubespray's variables are read with its inventory.
@@ -122,9 +139,9 @@ package struct PlanYAML {
 
   private var requirements: [String] {
     var lines: [String] = []
-    if !request.survive.isEmpty {
+    if !request.required.isEmpty {
       lines.append("    survive:")
-      for entry in request.survive {
+      for entry in request.required {
         var words = entry.failures.summed.map { "\(YAMLText.scalar($0.className)): \($0.count)" }
         if entry.service != .controlPlane { words.append("of: \(entry.service.rawValue)") }
         lines.append("      - {\(words.joined(separator: ", "))}")

@@ -1,30 +1,95 @@
 package import ClusterModel
+internal import FaultTolerance
 internal import Syntax
 
-/// The plan request of a cluster that has requirements: the same zones, topology and promises.
+/// Derives a plan request from an existing cluster: the same zones, topology and requirements.
 package enum ClusterPlanRequest {
-  /// The request.
-  package static func request(for cluster: Cluster) -> PlanRequest {
+  /// The options that change which goals a request has.
+  package struct Goals {
+    /// Replaces the failures that the cluster is required to survive, unless it is empty.
+    package var survive: [Requirements.Survive] = []
+    /// Whether an availability is required on the command line.
+    package var hasAvailability = false
+    /// Whether the plan should change as little as possible. It then has the goals of `improve`.
+    package var isFewestChanges = false
+
+    package init() {}
+  }
+
+  /// Returns the request. A cluster without requirements gets the default goals and does not shrink.
+  package static func request(for cluster: Cluster, goals: Goals = Goals()) -> PlanRequest {
     var request = PlanRequest(name: cluster.name)
-    request.level = level(of: cluster)
+    request.existing = cluster
+    let stated = cluster.stated.requirements
+    request.survive = goals.survive.isEmpty ? stated?.allSurvived ?? [] : goals.survive
+    request.unavailability = stated?.unavailability?.value
+    request.assumptions = cluster.stated.assumptions
+    let assessment = Assessment(cluster)
+    let asked = request.survive.flatMap(\.failures).map(\.className)
+    request.level =
+      asked.first(where: cluster.levels.contains) ?? assessment.fatalLevel ?? cluster.mainLevel
+      ?? "zone"
     request.zones = zones(of: cluster, request.level).map { PlanRequest.Zone(name: $0) }
     settleNames(of: &request, cluster)
     request.present = present(in: cluster, request)
+    settleLayout(of: &request, cluster)
+    let whole = Placement(zones: Array(request.present.values))
+    if goals.isFewestChanges { request.evenMembers = whole.members }
+    guard goals.survive.isEmpty, !goals.hasAvailability else { return request }
+    if request.survive.isEmpty, request.unavailability == nil {
+      assumeGoals(for: &request, assessment)
+      if !goals.isFewestChanges { forbidShrinking(&request, below: whole) }
+    } else if goals.isFewestChanges, assessment.ownGoals?.isPromised == false {
+      assumeGoals(for: &request, assessment)
+    }
+    return request
+  }
+
+  /// Adds the default goals, and the failure domains that they need.
+  private static func assumeGoals(for request: inout PlanRequest, _ assessment: Assessment) {
+    let stated = request.survive
+    request.assumed = assessment.defaultGoals(at: request.level).filter { goal in
+      !stated.contains { $0.failures == goal.failures && $0.service == goal.service }
+    }
+    request.survive += request.assumed
+    guard assessment.cluster.levels.contains(request.level), request.zones.count < 3 else { return }
+    let names = request.zones.map(\.name)
+    request.zones += names.nextDomainNames(3 - names.count, level: request.level).map {
+      PlanRequest.Zone(name: $0)
+    }
+  }
+
+  private static func forbidShrinking(_ request: inout PlanRequest, below whole: Placement) {
+    request.fewestMembers = max(1, whole.members)
+    request.mostMembers = max(request.mostMembers, whole.members | 1)
+    request.fewestControlPlaneNodes = max(1, whole.controlPlane)
+    request.mostNodes = max(request.mostNodes, 2 * whole.nodes)
+    request.balancers.atLeast = max(request.balancers.atLeast, whole.balancers)
+    request.balancers.atMost = max(request.balancers.atMost, whole.balancers)
+  }
+
+  /// Keeps the etcd topology, the witnesses and the kind of load balancer.
+  private static func settleLayout(of request: inout PlanRequest, _ cluster: Cluster) {
     if let topology = cluster.etcd.topology {
       request.layout = topology.value == .external ? .external : .stacked
     }
-    if !cluster.balancers.isEmpty { request.balancers.atLeast = 1 }
-    request.survive = cluster.stated.requirements?.survive ?? []
-    if let entry = cluster.stated.requirements?.duringMaintenance {
-      // A drained node is one more that is down.
-      request.survive.append(
-        .init(
-          failures: (entry.value + [.init(className: FailureClass.node.name, count: 1)]).summed,
-          service: .controlPlane, span: entry.span))
+    let whole = Placement(zones: Array(request.present.values))
+    if whole.stacked > 0 {
+      var isMixed = whole.bare > 0
+      for (index, zone) in request.zones.enumerated() {
+        guard let load = request.present[zone.name], load.alone > 0 else { continue }
+        request.zones[index].isWitness = load.controlPlane + load.balancers == 0
+        isMixed = isMixed || !request.zones[index].isWitness
+      }
+      request.layout = isMixed ? .any : .stacked
+      let members = cluster.etcd.members.count
+      let listsAll = cluster.apiServers.allSatisfy { $0.servers.members.count == members }
+      if whole.bare > 0 || members > 1 && listsAll { request.endpoints = .all }
     }
-    request.unavailability = cluster.stated.requirements?.unavailability?.value
-    request.assumptions = cluster.stated.assumptions
-    return request
+    request.keepBalancers(of: cluster)
+    guard let own = cluster.balancers.first(where: cluster.hasOwnMachine) else { return }
+    request.balancers = PlanRequest.Balancers(atLeast: 1)
+    request.balancerKind = own.kind
   }
 
   /// By zone, what stands there.
@@ -45,13 +110,6 @@ package enum ClusterPlanRequest {
     return present
   }
 
-  /// The level that the promises speak of, else `zone`, else the widest.
-  private static func level(of cluster: Cluster) -> String {
-    let asked = cluster.stated.requirements?.survive.flatMap(\.failures).map(\.className) ?? []
-    return asked.first(where: cluster.levels.contains)
-      ?? cluster.levels.first { $0 == "zone" } ?? cluster.levels.first ?? "zone"
-  }
-
   /// What is there keeps its name and its address.
   private static func settleNames(of request: inout PlanRequest, _ cluster: Cluster) {
     request.kubernetesVersion = cluster.kubernetesVersion?.value
@@ -70,18 +128,18 @@ package enum ClusterPlanRequest {
       request.zones[index].machines.append(
         PlanRequest.Machine(name: name, address: address, role: role))
     }
-    for node in cluster.nodes where node.isControlPlane {
+    for (index, node) in cluster.nodes.enumerated() where cluster.isControlPlaneNode(index) {
       settle(node.name, node.address?.value, node.domains, .controlPlane)
     }
     for member in cluster.etcd.members {
       let node = member.node.map { cluster.nodes[$0] }
-      guard node?.isControlPlane != true else { continue }
+      guard member.node.map(cluster.isControlPlaneNode) != true else { continue }
       let host = member.clientURLs.first.flatMap { EndpointURL.parse($0.value)?.host }
       settle(
         node?.name ?? member.name, node?.address?.value ?? host,
         member.domains + (node?.domains ?? []), .etcd)
     }
-    for balancer in cluster.balancers where balancer.kind.isSelfRun && balancer.node == nil {
+    for balancer in cluster.balancers where cluster.hasOwnMachine(balancer) {
       settle(balancer.name, balancer.address?.value, balancer.domains, .loadBalancer)
     }
   }

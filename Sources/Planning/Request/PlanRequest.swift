@@ -1,4 +1,5 @@
 package import ClusterModel
+internal import Syntax
 
 /// What a topology has to keep, and what it may be made of: what `plan` searches for.
 package struct PlanRequest: Sendable {
@@ -81,6 +82,20 @@ package struct PlanRequest: Sendable {
   /// By class: `node` and `load-balancer`.
   package var costs: [String: PlanCost] = [:]
   package var assumptions: Assumptions?
+  /// The cluster that the request was derived from.
+  package internal(set) var existing: Cluster?
+  /// The entries of `survive` that haplan assumed.
+  package internal(set) var assumed: [Requirements.Survive] = []
+  /// The minimum number of control-plane nodes.
+  var fewestControlPlaneNodes = 1
+  /// An even number of members that is searched too, because the cluster already has it.
+  var evenMembers: Int?
+  var kept = KeptBalancers()
+  /// The kind of the load balancers that the plan places.
+  var balancerKind = LoadBalancer.Kind.haproxy
+
+  /// The entries of `survive` that the user stated.
+  var required: [Requirements.Survive] { survive.filter { !assumed.contains($0) } }
 
   /// The most zones: what the search is built for.
   package static let mostZones = 16
@@ -97,6 +112,43 @@ package struct PlanRequest: Sendable {
     let densest = present.values.map(\.balancers).max() ?? 0
     balancers.perZone =
       balancers.perZone ?? max(densest, inZone(ofBalancers: balancers.atMost).upperBound)
+  }
+
+  /// Sets upper limits, which take precedence over the size of an existing cluster.
+  package mutating func limit(members: Int?, nodes: Int?) {
+    mostMembers = members ?? mostMembers
+    mostNodes = nodes ?? mostNodes
+    if members != nil || nodes != nil { (fewestMembers, fewestControlPlaneNodes) = (1, 1) }
+  }
+
+  /// Sets the number of load balancers to place. Any that are placed replace the kept ones.
+  package mutating func placeBalancers(_ count: ClosedRange<Int>) {
+    (balancers.atLeast, balancers.atMost) = (count.lowerBound, count.upperBound)
+    if count.lowerBound > 0 { kept = KeptBalancers() }
+  }
+
+  /// Keeps the cloud, DNS or node-hosted load balancers of a cluster, unless others were requested.
+  mutating func keepBalancers(of cluster: Cluster) {
+    guard balancers.atLeast == 0 else { return }
+    kept = KeptBalancers(of: cluster)
+    if !kept.isEmpty { balancers.atMost = 0 }
+  }
+
+  /// Sets the existing cluster, for a request that was written separately.
+  package mutating func start(from cluster: Cluster) {
+    present = ClusterPlanRequest.request(for: cluster).present
+    existing = cluster
+    keepBalancers(of: cluster)
+  }
+
+  /// Treats the zones as the failure-domain type that `survive` names, unless that looks like a typo.
+  package mutating func adoptLevel() {
+    let known = FailureClass.names + [level]
+    let names = survive.flatMap(\.failures).map(\.className)
+    guard !names.contains(level), let other = names.first(where: { !known.contains($0) }),
+      Spelling.nearest(to: other, among: known) == nil
+    else { return }
+    level = other
   }
 
   /// How many of so many balancers a zone may have.

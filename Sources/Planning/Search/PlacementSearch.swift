@@ -28,7 +28,7 @@ struct PlacementSearch {
     self.request = request
     self.budget = budget
     groups = ZoneGroups.groups(of: request)
-    test = SurvivalTest(endpoints: request.endpoints)
+    test = SurvivalTest(endpoints: request.endpoints, kept: request.kept)
     table = UnavailabilityTable(request, groups: groups)
     changes = counting ? ChangeCount(request) : nil
     run()
@@ -51,7 +51,8 @@ struct PlacementSearch {
   private mutating func search() {
     let none = [ZoneLoad](repeating: ZoneLoad(), count: request.zones.count)
     let (fewest, most) = (request.fewestMembers, request.mostMembers)
-    for members in fewest...max(fewest, most) where members % 2 == 1 && isComplete {
+    for members in fewest...max(fewest, most)
+    where (members % 2 == 1 || members == request.evenMembers) && isComplete {
       placeMembers(members, zone: 0, none)
     }
   }
@@ -116,6 +117,7 @@ struct PlacementSearch {
 
   private mutating func placeBalancers(_ loads: [ZoneLoad]) {
     guard loads.reduce(0, { $0 + $1.nodes }) <= request.mostNodes,
+      loads.reduce(0, { $0 + $1.controlPlane }) >= request.fewestControlPlaneNodes,
       survive(loads, [.servers, .schedulers, .managers])
     else { return }
     if let limit = request.unavailability, table.unavailability(loads) > limit { return }

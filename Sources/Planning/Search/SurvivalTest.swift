@@ -6,6 +6,8 @@ internal import ClusterModel
 struct SurvivalTest {
   /// What API servers with a member list.
   let endpoints: EndpointPolicy
+  /// The load balancers that the placement does not include.
+  let kept: KeptBalancers
 
   /// Failures of one entry, by class.
   private struct Failures {
@@ -69,6 +71,10 @@ struct SurvivalTest {
       let left = remaining(zones.map(\.members), failures.zones) - machines - failures.members
       return total > 0 && left >= EtcdCluster.quorum(of: total)
     case .balancers:
+      if kept.managed.contains(where: { $0.kind != .nodeLocal }) { return true }
+      if kept.onNodes != nil {
+        return remaining(zones.map(\.controlPlane), failures.zones) > failures.balancers + machines
+      }
       let total = zones.reduce(0) { $0 + $1.balancers }
       // Without any, clients find the API servers by themselves.
       guard total > 0 else { return failures.balancers == 0 }

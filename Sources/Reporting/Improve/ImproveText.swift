@@ -31,7 +31,9 @@ package enum ImproveText {
     case .kept(let open):
       let asked = entry.asked.isEmpty ? "" : " (\(Wording.listed(entry.asked)))"
       let changes = entry.assessment.mended == nil ? "No changes" : "No other changes"
-      return terminal.paragraph("\(changes) needed: all requirements are met\(asked).")
+      let isFatal = (entry.assessment.mended ?? entry.assessment).standing == .fatal
+      let rest = isFatal && !entry.asked.isEmpty ? " \(remainingRisk)" : ""
+      return terminal.paragraph("\(changes) needed: all requirements are met\(asked).\(rest)")
         + (open.flatMap(Self.open).map { terminal.paragraph($0) } ?? [])
     case .impossible(let reason): return terminal.paragraph("Not possible: \(reason)")
     case .unknown(let reason): return terminal.paragraph("Cannot suggest changes: \(reason)")
@@ -82,13 +84,34 @@ package enum ImproveText {
     }
     let spread = words.spread.map { " (\($0))" } ?? ""
     let notes = [
-      "Result: \(Assessment(best.cluster).verdict)\(spread).",
+      result(entry, improvement.goals, best, spread: spread),
       ImprovementWords.limit(of: improvement),
       improvement.needsWitnessAlone(best)
         ? "The new \(improvement.level ?? "zone") needs only an etcd member, on a small machine, "
           + "as a tiebreaker." : nil,
     ]
     return lines + [""] + terminal.paragraph(notes.compactMap(\.self).joined(separator: " "))
+  }
+
+  private static let remainingRisk =
+    "A single point of failure remains; run `haplan improve` without --survive to remove it."
+
+  /// States the result, starting with any goal that the headline of the changed cluster does not show.
+  private static func result(
+    _ entry: ImproveReport.Entry, _ goals: ImprovementGoals, _ best: Improvement.Option,
+    spread: String
+  ) -> String {
+    let after = Assessment(best.cluster)
+    let shown = [FailureClass.machine.name, best.cluster.mainLevel]
+    let isInHeadline =
+      goals.unavailability == nil
+      && goals.unmet.allSatisfy { goal in
+        goal.service == .controlPlane && goal.failures.count == 1
+          && shown.contains(goal.failures[0].className)
+      }
+    guard !isInHeadline else { return "Result: \(after.verdict)\(spread)." }
+    return "Result: the cluster can then \(purpose(entry, goals))\(spread). "
+      + "Overall: \(after.verdict)."
   }
 
   private static func next(

@@ -43,10 +43,10 @@ struct PictureMachines {
   private(set) var front: [LoadBalancer] = []
 
   init(_ cluster: Cluster) {
-    all = cluster.nodes.map { node in
+    all = cluster.nodes.enumerated().map { index, node in
       Machine(
         name: node.name, address: node.address?.value, places: node.domains,
-        element: Element(.node, node.name), isMaster: node.isControlPlane)
+        element: Element(.node, node.name), isMaster: cluster.isControlPlaneNode(index))
     }
     for (index, server) in cluster.apiServers.enumerated() {
       let machine = server.node ?? add(server.name, [], .apiServer)

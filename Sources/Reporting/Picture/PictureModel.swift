@@ -195,7 +195,7 @@ struct PictureModel {
     _ cluster: Cluster, _ machines: PictureMachines, _ ways: [Tier: PictureWay]
   ) -> [Tier: (title: [String], rule: [String])] {
     let balancers = machines.all.count { !$0.balancers.isEmpty }
-    let servers = max(cluster.apiServers.count, cluster.controlPlaneNodes.count)
+    let servers = machines.all.count { $0.tiers.contains(.server) }
     let etcd = cluster.etcd
     let learners = etcd.members.count - etcd.voters.count
     let more = learners > 0 ? "; \(Wording.counted(learners, "learner"))" : ""

@@ -37,6 +37,12 @@ package enum WhatIfJSON {
       {
         if case .sides(_, let voters) = $0.answer { voters } else { nil }
       }
+      $0.optional(
+        "leaderContested", .boolean,
+        "Whether several sides could form a quorum. Each is then shown as if it had the etcd leader."
+      ) {
+        if case .sides = $0.answer { $0.answer.isLeaderContested } else { nil }
+      }
       $0.optional("scenarios", .list(of: scenario), "The result of each set of failures.") {
         if case .scenarios(let scenarios) = $0.answer { scenarios } else { nil }
       }

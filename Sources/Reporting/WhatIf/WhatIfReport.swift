@@ -18,10 +18,12 @@ package struct WhatIfReport {
     package let ground: String?
     /// Why nobody knows whether the control plane works before anything fails.
     package let gap: String?
+    /// The names to show in text for etcd members whose own names were generated.
+    package let memberAliases: [String: String]
 
     package init(
       name: String, failed: [Element], maintained: [Element], answer: Answer, doubt: Doubt? = nil,
-      ground: String? = nil, gap: String? = nil
+      ground: String? = nil, gap: String? = nil, memberAliases: [String: String] = [:]
     ) {
       self.name = name
       self.failed = failed
@@ -30,6 +32,7 @@ package struct WhatIfReport {
       self.doubt = doubt
       self.ground = ground
       self.gap = gap
+      self.memberAliases = memberAliases
     }
   }
 
@@ -56,4 +59,19 @@ package struct WhatIfReport {
   package let clusters: [Entry]
 
   package init(clusters: [Entry]) { self.clusters = clusters }
+}
+
+extension WhatIfReport.Answer {
+  /// Whether several sides of a partition could form a quorum, so that the etcd leader decides.
+  var isLeaderContested: Bool {
+    guard case .sides(let sides, let shared) = self else { return false }
+    return !shared.isEmpty && sides.withQuorum > 1
+  }
+}
+
+extension [WhatIfReport.Side] {
+  /// The number of sides that have quorum when each is evaluated on its own.
+  var withQuorum: Int {
+    count { side in side.services.contains { $0.service == .etcdQuorum && $0.status == .works } }
+  }
 }

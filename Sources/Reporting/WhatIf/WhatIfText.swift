@@ -24,8 +24,8 @@ package enum WhatIfText {
     case .sides(let sides, let shared):
       let split = sides.map { $0.names.joined(separator: ", ") }.joined(separator: " | ")
       return strong(heading(entry) + ", partitioned into \(split)")
-        + sides.flatMap { lines(of: $0, terminal) } + [""]
-        + terminal.paragraph(quorumRemark(shared))
+        + terminal.paragraph(quorumRemark(sides, shared.map { entry.memberAliases[$0] ?? $0 }))
+        + sides.flatMap { lines(of: $0, isContested: entry.answer.isLeaderContested, terminal) }
     case .scenarios(let scenarios): return sweep(entry, scenarios, terminal)
     }
   }
@@ -78,10 +78,13 @@ package enum WhatIfText {
       "Can still lose \(Wording.listed(spare, "or"))." + (none.isEmpty ? "" : " One \(outage)"))
   }
 
-  private static func lines(of side: WhatIfReport.Side, _ terminal: Terminal) -> [String] {
+  private static func lines(
+    of side: WhatIfReport.Side, isContested: Bool, _ terminal: Terminal
+  ) -> [String] {
     let write = side.services.first { $0.service == .apiWrite }?.status
     let clients =
       switch write {
+      case .works where isContested: "up only while it reaches the etcd leader, as shown here"
       case .works: "clients here can write"
       case .down: "clients here cannot write"
       default: "unknown whether clients here can write"
@@ -91,15 +94,19 @@ package enum WhatIfText {
       + rows(side.services, terminal)
   }
 
-  private static func quorumRemark(_ shared: [String]) -> String {
-    guard !shared.isEmpty else {
-      return "No voting member is on more than one side, so at most one side can have quorum."
+  /// Says how many sides can write, which readers need before the status of each side.
+  private static func quorumRemark(_ sides: [WhatIfReport.Side], _ shared: [String]) -> String {
+    guard sides.withQuorum > 1 else {
+      return "At most one side has etcd quorum, and only that side accepts writes."
     }
-    let (verb, their) =
-      shared.count == 1 ? ("is", "its zone or node") : ("are", "their zones or nodes")
-    return
-      "\(Wording.listed(shared)) \(verb) on several sides, so more than one side may appear to "
-      + "have quorum. List \(their) on one side of --partition."
+    guard !shared.isEmpty else {
+      return "Each side is shown as if it kept the datastore, whose failover is not modeled."
+    }
+    let (names, verb) = (Wording.listed(shared), shared.count == 1 ? "is" : "are")
+    return "At most one side can write: the one that keeps or elects the etcd leader, which cannot "
+      + "be predicted. \(names) \(verb) reachable from several sides and can vote for any of them. "
+      + "Several sides are served only while \(Wording.listed(shared, "or")) is the leader. For a "
+      + "definite result, add \(names) to one side of --partition."
   }
 
   // MARK: Sweeps

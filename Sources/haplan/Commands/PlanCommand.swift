@@ -182,7 +182,8 @@ struct PlanCommand: ParsableCommand {
   /// What the text says and other outputs have no place for.
   private func tell(_ plan: Plan) {
     if plan.isAvailabilityOpen { Output.remark(PlanText.unassumed) }
-    if let best = plan.best, !plan.isProven {
+    if let assumption = PlanText.assumption(plan.request) { Output.remark(assumption) }
+    if let best = plan.best, !plan.isProven || plan.needsConfigChange {
       Output.remark(PlanText.proof(plan, best))
     }
   }
@@ -192,22 +193,16 @@ struct PlanCommand: ParsableCommand {
     guard file != nil || from != nil || zones != nil || witness != nil || !survive.isEmpty else {
       throw Refusal("pass a request file, or --zones and --survive; see `haplan plan --help`")
     }
-    var request = try (file ?? from).map(PlanInput.request) ?? PlanRequest(name: "cluster")
-    if file != nil, fewestChanges, let from {
-      request.present = try PlanInput.request(from).present
-    }
+    var request = try baseRequest()
     try settleZones(of: &request)
     if !survive.isEmpty { request.survive = survive }
+    if zones != nil, file == nil, request.existing?.levels.isEmpty ?? true { request.adoptLevel() }
     request.unavailability = availability ?? request.unavailability
     request.layout = topology ?? request.layout
     request.endpoints =
       etcdEndpoints.flatMap { EndpointPolicy(rawValue: $0.rawValue) } ?? request.endpoints
-    if let loadBalancers {
-      request.balancers.atLeast = loadBalancers.lowerBound
-      request.balancers.atMost = loadBalancers.upperBound
-    }
-    request.mostMembers = members ?? request.mostMembers
-    request.mostNodes = nodes ?? request.mostNodes
+    if let loadBalancers { request.placeBalancers(loadBalancers) }
+    request.limit(members: members, nodes: nodes)
     for entry in cost { request.costs[entry.name] = entry.cost }
     if !assume.isEmpty {
       request.assumptions = Assumptions(
@@ -219,6 +214,22 @@ struct PlanCommand: ParsableCommand {
     if fewestChanges { request.keepPresent() }
     let classes = survive.flatMap(\.failures).map(\.className) + assume.map(\.name)
     if let objection = classes.lazy.compactMap(request.objection).first { throw Refusal(objection) }
+    return request
+  }
+
+  /// Returns the request of FILE or --from, before the other flags are applied.
+  private func baseRequest() throws -> PlanRequest {
+    var request = try (file ?? from).map(PlanInput.request) ?? PlanRequest(name: "cluster")
+    if let cluster = request.existing {
+      var goals = ClusterPlanRequest.Goals()
+      goals.survive = survive
+      goals.hasAvailability = availability != nil
+      goals.isFewestChanges = fewestChanges
+      request = ClusterPlanRequest.request(for: cluster, goals: goals)
+    }
+    // Standard input can be read only once, and the migration needs it.
+    guard file != nil, let from, from != "-" || fewestChanges else { return request }
+    if let cluster = try PlanInput.request(from).existing { request.start(from: cluster) }
     return request
   }
 

@@ -21,7 +21,7 @@ struct WhatIf: ParsableCommand {
   var output = AnswerFormat.text
 
   @Option(
-    help: "Zone, node or TYPE=NAME to fail. Comma-separated or repeated.",
+    help: "Machine, failure domain or TYPE=NAME to fail. Comma-separated or repeated.",
     completion: .custom { words, _, _ in WhatIfQuestion.failures(in: words) })
   var fail: [String] = []
 

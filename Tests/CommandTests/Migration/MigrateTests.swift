@@ -27,11 +27,12 @@ import Testing
     #expect(result.status == 0)
     #expect(
       try actions(result) == [
-        "snapshot etcd", "freeze the cluster", "issue-certificates e2", "issue-certificates e3",
+        "provision e2", "provision e3", "snapshot etcd", "freeze the cluster",
+        "issue-certificates e2", "issue-certificates e3",
         "add-learner e2", "start-member e2", "promote e2", "add-learner e3", "start-member e3",
         "promote e3", "update-inventory the descriptions", "unfreeze the cluster",
       ])
-    let all = try steps(result)
+    let all = Array(try steps(result).dropFirst(2))
     func figures(_ index: Int, _ side: String) throws -> [Int?] {
       let object = try #require(all[index][side] as? [String: Any])
       return ["voters", "learners", "quorum", "tolerates"].map { object[$0] as? Int }
@@ -84,7 +85,7 @@ import Testing
     for result in [named, silent] {
       let words = try actions(result)
       #expect(
-        Array(words.dropFirst(2).prefix(5)) == [
+        Array(words.dropFirst(3).prefix(5)) == [
           "issue-certificates e4", "remove-member e3", "add-learner e4", "start-member e4",
           "promote e4",
         ])
@@ -101,7 +102,8 @@ import Testing
         .replacing("10.8.0.3", with: "10.8.1.3"), ["-o", "json", "--tool", "kubeadm"])
     #expect(
       try actions(result) == [
-        "snapshot etcd", "freeze the cluster", "add-api-server m4", "add-api-server m5",
+        "provision m4", "provision m5", "snapshot etcd", "freeze the cluster",
+        "add-api-server m4", "add-api-server m5",
         "remove-api-server m2", "remove-api-server m3", "update-inventory the descriptions",
         "unfreeze the cluster",
       ])
@@ -162,7 +164,7 @@ import Testing
 
   /// The step to go on with, from every state on the way.
   @Test(arguments: [
-    ("1", 1), ("1 ?2", 6), ("1 ~2", 7), ("1 2", 8), ("1 2 ?3", 9), ("1 2 ~3", 10), ("1 2 3", 11),
+    ("1", 1), ("1 ?2", 8), ("1 ~2", 9), ("1 2", 10), ("1 2 ?3", 11), ("1 2 ~3", 12), ("1 2 3", 13),
   ])
   func `a running etcd tells where to go on`(_ live: String, _ step: Int) throws {
     let result = try migrate(

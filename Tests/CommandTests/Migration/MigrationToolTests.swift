@@ -166,12 +166,12 @@ import Testing
     let steps = try #require(report["steps"] as? [[String: Any]])
     #expect(
       steps.map { $0["target"] as? String ?? "" }.filter { $0.hasPrefix("n") } == [
-        "n4", "n5", "n1, n2, n3, n4, n5",
+        "n4", "n5", "n4", "n5", "n1, n2, n3, n4, n5",
       ])
     // A voter that has not started: 3 of 4 must live, and the 3 do.
     let during = steps.compactMap { $0["during"] as? [String: Any] }
       .compactMap { $0["tolerates"] as? Int }
-    #expect(during == [1, 1, 0, 1, 2, 2, 2])
+    #expect(during == [1, 1, 1, 1, 0, 1, 2, 2, 2])
   }
 
   /// Static pods with their certificates where kubeadm puts them, in the dumps of a running cluster.
@@ -187,7 +187,7 @@ import Testing
     let steps = try #require(report["steps"] as? [[String: Any]])
     #expect(
       steps.map { "\($0["action"] ?? "") \($0["target"] ?? "")" }.filter { $0.contains("cp-") }
-        == ["add-api-server cp-4", "add-api-server cp-5"])
+        == ["provision cp-4", "provision cp-5", "add-api-server cp-4", "add-api-server cp-5"])
   }
 
   @Test(arguments: ["stock/talos", "stock/k0sctl", "stock/openshift"])

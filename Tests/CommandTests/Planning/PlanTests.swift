@@ -197,7 +197,7 @@ import Testing
 
   @Test(arguments: [
     ["--zones", "a,b", "--survive", "lots"], ["--zones", "a,a"], ["--topology", "round"],
-    ["--zones", "a", "--survive", "1 rack"], ["--zones", "a", "--cost", "node=-1"],
+    ["--zones", "a", "--survive", "1 zoned"], ["--zones", "a", "--cost", "node=-1"],
     ["--zones", "a", "--availability", "often"], [],
     ["--zones", "a", "--load-balancers", "3..1"], ["--witness", "a"], ["/no/such/file"],
     ["--zones", "a,b,c", "--survive", "zone=1", "--members", "9, nodes: 2"],

@@ -1,0 +1,25 @@
+/// Maps the words that other tools use to the keys and values of haplan's documents.
+enum SpecSynonyms {
+  private static let groups: [(word: String, synonyms: Set<String>)] = [
+    ("count", ["replicas", "size", "instances"]),
+    ("kind", ["type"]),
+    ("topology", ["type", "mode"]),
+    ("zones", ["azs", "availabilityzones", "failuredomains"]),
+    ("address", ["ip", "host"]),
+    ("domains", ["zone", "az", "rack", "site", "labels"]),
+    ("runs", ["role", "roles", "components"]),
+    ("nodes", ["hosts", "machines", "masters"]),
+    ("controlPlane", ["masters", "nodes"]),
+    ("endpoint", ["controlplaneendpoint"]),
+    ("kubernetesVersion", ["version"]),
+    ("loadBalancers", ["lb", "lbs"]),
+    ("cloud", ["nlb", "elb", "alb", "aws", "azure", "gcp", "managed"]),
+    ("stacked", ["local", "embedded", "internal"]),
+  ]
+
+  /// Returns the valid word that means the same as `word`, if there is one.
+  static func match(_ word: String, among valid: [String]) -> String? {
+    let word = word.lowercased()
+    return groups.first { $0.synonyms.contains(word) && valid.contains($0.word) }?.word
+  }
+}
