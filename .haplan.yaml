@@ -1,6 +1,12 @@
-# What `haplan check .` leaves out here: no control plane that has to be right.
+# The examples and the documentation show mistakes on purpose, and tests check each of them.
+# `haplan check .` covers two examples that are meant to be copied.
 exclude:
+  - docs/
   - examples/bad/
+  - examples/stock/
+  - examples/good/*
+  - "!examples/good/stacked-3"
+  - "!examples/good/three-zones"
   - examples/*/*/expected/
   - Tests/
   - Benchmarks/

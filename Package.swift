@@ -83,7 +83,7 @@ let package = Package(
       ["Rules", "FaultTolerance", "Folding", "ClusterFormats", "ClusterModel", "Syntax"]),
     tests(
       of: "HaplanKit",
-      ["Reporting", "Rules", "FaultTolerance", "ClusterModel", "Syntax", "CSystem"],
+      ["Reporting", "Rules", "FaultTolerance", "Folding", "ClusterModel", "Syntax", "CSystem"],
       exclude: ["Answers/cases"]),
     .testTarget(
       name: "CommandTests", dependencies: ["haplan"], exclude: ["Fixtures"],

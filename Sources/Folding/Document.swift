@@ -27,12 +27,20 @@ package struct Document: Sendable {
   var gaps: [Gap]
   /// The documents of the files that its `sources` name.
   var attached: [Document] = []
+  /// The rule through which the document joined its cluster.
+  var link = AssemblyRule.primary
+  /// The number of control-plane machines that Terraform creates for this document's cluster.
+  var provisionedCount: Int?
 
   /// `path` is that of its file, `root` the folder that was given and walked, `file` its file where the
   /// part's place is in another, which it includes.
   package init(
     _ part: ClusterPart, path: String = "", root: String? = nil, file: FileID? = nil
   ) {
+    var part = part
+    part.provenance.medium = PathClassifier.medium(of: path)
+    part.provenance.isExplicit = root == nil
+    if part.isLive, PathClassifier.isShellSource(path) { part.provenance.lower(to: .inferred) }
     content = Content(part, path, root, file ?? part.anchor.file)
     machine = part.machineStated?.value
     gaps = part.gaps
@@ -54,9 +62,6 @@ package struct Document: Sendable {
     }
   }
 
-  /// The same, saying nothing of the present.
-  package var withoutState: Document { changed { $0.stated.outages = nil } }
-
   /// The same, saying something else.
   func changed(_ change: (inout ClusterPart) -> Void) -> Document {
     var part = part
@@ -71,13 +76,17 @@ package struct Document: Sendable {
   /// The path of its file.
   package var path: String { content.path }
   /// The number of its file.
-  var file: FileID { content.file }
+  package var file: FileID { content.file }
   /// The folder that was given and walked; `nil` for a file given by name.
   var root: String? { content.root }
   /// Whether its file is a page, which shows a cluster to its readers.
-  var isPage: Bool { PathName.isPage(path) }
+  var isPage: Bool { part.provenance.medium == .page }
+  /// Whether its file is a shell script.
+  var isScript: Bool { part.provenance.medium == .script }
+  /// The machine that the document names, unless that name is a variable or a command substitution.
+  var machineHintName: String? {
+    part.machineHint.flatMap { $0.value.contains { "$`{<".contains($0) } ? nil : $0.value }
+  }
   /// The folder of its file.
   var folder: String { PathName.folder(of: path) ?? "." }
-  /// The document, and those of the files that its `sources` name.
-  var withAttached: [Document] { attached.isEmpty ? [self] : [self] + attached }
 }

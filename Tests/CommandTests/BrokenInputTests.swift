@@ -101,21 +101,21 @@ import Testing
   static let templates: [Case] = [
     Case(
       "jinja.yaml", spec("  controlPlane:\n    nodes:\n{% for n in nodes %}\n      - {{ n }}\n"),
-      says: "template: render it first", at: "7:1"),
+      says: "template; render it first", at: "7:1"),
     Case(
       "value.yaml", spec("  controlPlane: {count: {% if x %}3{% endif %}}\n"),
-      says: "template: render it first", at: "5:25"),
+      says: "template; render it first", at: "5:25"),
     Case(
       "helm.yaml", spec("  {{- range .Values.nodes }}\n  x-a: {{ . }}\n  {{- end }}\n"),
-      says: "template: render it first", at: "5:3"),
+      says: "template; render it first", at: "5:3"),
     Case(
       "whole.yaml", "{{- if .Values.on }}\n" + spec("  etcd: stacked\n") + "{{- end }}\n",
-      says: "template: render it first", at: "1:1"),
+      says: "template; render it first", at: "1:1"),
     Case(
       "kubeadm.yaml",
       "apiVersion: kubeadm.k8s.io/v1beta3\nkind: ClusterConfiguration\napiServer:\n"
         + "  extraArgs:\n    {{- range .Args }}\n    {{ . }}\n    {{- end }}\n",
-      says: "template: render it first", at: "5:5"),
+      says: "template; render it first", at: "5:5"),
   ]
 
   /// Nine aliases of nine aliases of nine …
@@ -268,7 +268,7 @@ import Testing
     #expect(result.status == 0, "\(result.stdout)")
     let skipped = try #require(try result.json()["skipped"] as? [[String: String]])
     #expect(skipped == [["path": template.name, "reason": "templated"]])
-    #expect(result.stderr.contains("skipped 1 templated file; render it first"))
+    #expect(result.stderr.contains("skipped \(template.name): templates must be rendered first"))
     #expect(try Haplan.run(["check", "--strict", "."], cwd: folder.url).status == 2)
   }
 
@@ -278,8 +278,8 @@ import Testing
       "hosts.ini.j2", "[kube_control_plane]\n{% for m in masters %}\n{{ m }}\n{% endfor %}\n")
     let result = try Haplan.run(["check", "."], cwd: folder.url)
     #expect(result.status == 0)
-    #expect(result.stdout.hasPrefix("? hosts: the number of control planes is not stated"))
-    #expect(result.stdout.hasSuffix("nothing judged: every file is a template\n"))
+    #expect(result.stderr.contains("linted hosts.ini.j2 as a fragment"))
+    #expect(result.stdout.hasSuffix("nothing checked: only templates were recognized\n"))
   }
 
   @Test func `what a walk does with foreign, broken and no files`() throws {
@@ -293,7 +293,7 @@ import Testing
     try folder.write("empty.yaml", "")
     let none = try Haplan.run(["check", "."], cwd: folder.url)
     #expect(none.status == 2)
-    #expect(none.stderr.contains("nothing here describes a control plane"))
+    #expect(none.stderr.contains("no control-plane config found"))
     #expect(try Haplan.run(["check", "--allow-empty", "."], cwd: folder.url).status == 0)
     try folder.write("inventory/gcp.yml", "plugin: google.cloud.gcp_compute\n")
     try folder.write("inventory/aws_ec2.yml", "plugin: amazon.aws.aws_ec2\nregions: [eu-west-1]\n")

@@ -13,7 +13,9 @@ import Testing
       let name = try #require(cluster["name"] as? String)
       let sources = try #require(cluster["sources"] as? [String])
       let verdict = try #require(cluster["verdict"] as? String)
-      return "\(name): \(sources.joined(separator: " ")): \(verdict)"
+      let conditions = try #require(cluster["conditions"] as? [[String: Any]])
+      let assumed = conditions.compactMap { $0["message"] as? String }.joined(separator: "; ")
+      return "\(name): \(sources.joined(separator: " ")): \(verdict) (\(assumed))"
     }
   }
 
@@ -37,14 +39,14 @@ import Testing
     #expect(found.count == 2)
     #expect(
       found.first?.hasPrefix(
-        "lab: lab/x/kube-apiserver.service: of the control planes only x is seen")
+        "lab: lab/x/kube-apiserver.service: fault tolerance unknown: found only 1 control-plane node"
+      )
         == true)
     #expect(
       found.last?.hasPrefix("prod: prod/m1/kube-apiserver.service prod/m1/systemd/etcd.service ")
         == true)
-    #expect(
-      found.last?.hasSuffix(": survives any 1 machine; zones unknown (as seen: 3 machines)") == true
-    )
+    #expect(found.last?.contains("the loss of any 1 machine (") == true)
+    #expect(found.last?.contains("the 3 control-plane nodes") == true)
   }
 
   @Test func `a copy of a machine's own tree is its folder`() throws {
@@ -59,7 +61,7 @@ import Testing
       MachineFiles.apiServer(etcd: Self.three))
     let found = try clusters(["."], in: folder)
     #expect(found.map { $0.prefix(5) } == ["prod:"])
-    #expect(found.first?.hasSuffix("(as seen: 2 machines)") == true)
+    #expect(found.first?.contains("the 2 control-plane nodes that were found") == true)
   }
 
   @Test func `the one spec of the folder takes the machines in, by name`() throws {
@@ -71,7 +73,7 @@ import Testing
       Specs.spec(named: "prod", "controlPlane: {nodes: [\(nodes)]}", "etcd: stacked"))
     let found = try clusters(["."], in: folder)
     #expect(found.count == 1)
-    #expect(found.first?.contains("survives any 1 machine; zones unknown") == true)
+    #expect(found.first?.contains("the loss of any 1 machine") == true)
   }
 
   @Test func `machines take the places of nodes that are only counted`() throws {
@@ -82,7 +84,7 @@ import Testing
     let table = try Haplan.run(["table", "-o", "json", "."], cwd: folder.url).stdout
     #expect(table.contains(#""node:m1""#))
     #expect(!table.contains("master-1"))
-    #expect(try clusters(["."], in: folder).first?.contains("survives any 1 machine") == true)
+    #expect(try clusters(["."], in: folder).first?.contains("the loss of any 1 machine") == true)
   }
 
   @Test func `a spec takes the machines of its own folder too`() throws {
@@ -124,7 +126,7 @@ import Testing
         + "--merge to check them as one cluster\n")
     let merged = try clusters(["--merge"] + words, in: folder)
     #expect(merged.count == 1)
-    #expect(merged.first?.hasSuffix("(as seen: 2 machines)") == true)
+    #expect(merged.first?.contains("the 2 control-plane nodes that were found") == true)
   }
 
   @Test func `what a running cluster answered to several commands is one cluster`() throws {
@@ -149,8 +151,8 @@ import Testing
     for words in [["nodes.txt", "etcd.txt"], ["etcd.txt", "nodes.txt"]] {
       let result = try Haplan.run(["can-drain", "m2"] + words, cwd: folder.url)
       #expect(
-        result.stdout == "yes: without m2, 2 of 3 voters up, quorum 2; m1 serves; "
-          + "m2 leads etcd: another member takes that over\n")
+        result.stdout == "yes: without m2, 2 of 3 etcd members up, quorum 2; m1 is serving; "
+          + "m2 is the etcd leader, so expect a leader election\n")
       #expect(result.stderr.isEmpty)
     }
     // The members of another cluster stay its own.

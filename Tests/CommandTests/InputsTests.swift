@@ -36,6 +36,9 @@ import Testing
     #expect(
       unit["formats"] as? [[String: String]]
         == [["name": "systemd-unit", "reason": "runs kube-apiserver"]])
+    let disposition = try #require(unit["disposition"] as? [String: Any])
+    #expect(disposition["outcome"] as? String == "member")
+    #expect(disposition["rule"] as? String == "directory")
     #expect(unit["machines"] as? [String] == ["m1"])
     #expect(
       try facts(unit) == [
@@ -44,14 +47,14 @@ import Testing
     let missing = try #require(unit["missing"] as? [[String: Any]])
     #expect(
       missing.first?["message"] as? String
-        == "flags of kube-apiserver stand in /etc/kubernetes/apiserver: give that file too")
+        == "kube-apiserver flags are set in /etc/kubernetes/apiserver; add that file to the input")
     let text = try Haplan.run(["inputs"], cwd: folder.url).stdout
     #expect(
       text.hasPrefix(
         "m1/kube-apiserver.service: systemd-unit (runs kube-apiserver), machine m1, cluster "))
-    #expect(text.contains("  missing: flags of kube-apiserver stand in /etc/kubernetes/apiserver"))
-    #expect(text.contains("  unknown: the number of etcd members is not stated"))
-    #expect(text.contains("    provide `etcdctl member list -w json`"))
+    #expect(text.contains("  missing: kube-apiserver flags are set in /etc/kubernetes/apiserver"))
+    #expect(text.contains("  unknown: the number of control-plane nodes is unknown"))
+    #expect(text.contains("    provide an inventory"))
   }
 
   @Test func `a spec's facts with their places`() throws {

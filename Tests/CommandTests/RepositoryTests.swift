@@ -40,7 +40,9 @@ import Testing
     try folder.write("variables.tf", "variable \"control_plane_count\" { default = 1 }\n")
     try folder.write("terraform.tfvars", "control_plane_count = 3\n")
     let result = try Haplan.run(["check", "."], cwd: folder.url)
-    #expect(result.stdout.contains("survives any 1 machine") && !result.stdout.contains("stops it"))
+    #expect(
+      result.stdout.contains("the loss of any 1 machine") && !result.stdout.contains("single point")
+    )
   }
 
   @Test func `a fault in what a role writes for several inventories is told once`() throws {
@@ -78,10 +80,11 @@ import Testing
   @Test(arguments: [
     ("hosts.ini.tpl", inventory), ("hosts.j2", inventory),
   ])
-  func `templates are counted`(name: String, text: String) throws {
+  func `templates are named`(name: String, text: String) throws {
     let result = try check(beside: name, Data(text.utf8))
     #expect(result.status == 0)
-    #expect(result.stderr == "haplan: skipped 1 templated file; render it first\n")
+    #expect(
+      result.stderr == "haplan: skipped \(name): templates must be rendered first [template]\n")
   }
 
   @Test(arguments: [
@@ -108,7 +111,7 @@ import Testing
     let data = Data(Specs.twoMembers.utf8)
     #expect(
       try check(beside: "tests/pair.yaml", data).stderr.contains(
-        "tests as backups, examples or test data"))
+        "tests: named like test data [test-data]"))
     #expect(try check(beside: "tests/values.yaml", Data("a: 1\n".utf8)).stderr.isEmpty)
   }
 
@@ -149,13 +152,13 @@ import Testing
   @Test(arguments: [
     (
       "c.yaml", Specs.twoMembers.replacingOccurrences(of: "  etcd", with: "\u{A0} etcd"),
-      "no-break space"
+      "non-breaking space"
     )
   ])
   func `the cause is named as the user sees it`(name: String, text: String, cause: String) throws {
     let result = try check(beside: name, Data(text.utf8))
     #expect(result.status == 2)
-    #expect(result.stdout.contains("\(cause)") && result.stdout.contains("stands here"))
+    #expect(result.stdout.contains("\(cause)") && result.stdout.contains("replace it"))
   }
 
   @Test func `a packed description is named`() throws {
@@ -185,7 +188,7 @@ import Testing
   @Test func `a comment in Latin-1 hides no configuration`() throws {
     let text = "listen api\n  bind *:6443\n  server a 10.0.0.1:6443\n  server b 10.0.0.2:6443\n"
     let result = try check(beside: "haproxy.cfg", Data([0x23, 0xFC, 0x0A]) + Data(text.utf8))
-    #expect(result.stdout.contains("haproxy does not send to one API server"))
+    #expect(result.stdout.contains("haproxy routes to only 2 of 3 API servers"))
   }
 
   /// As `haplan check manifests/*.yaml` gives them.
@@ -280,7 +283,7 @@ import Testing
     let result = try Haplan.run(["check", "."], cwd: folder.url).stdout
     for name in ["a", "b"] {
       #expect(
-        result.contains("? \(name)  survives any 1 machine; zones unknown (as seen: 3 machines)"),
+        result.contains("? \(name): etcd and the API servers survive the loss of any 1 machine"),
         "\(result)")
     }
     #expect(!result.contains("translated"))

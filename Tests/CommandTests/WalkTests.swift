@@ -54,7 +54,7 @@ import Testing
     let folder = try Folder()
     try folder.write("hosts", "[masters]\na\nb\n[workers]\nc\n")
     let named = try Haplan.run(["check", "hosts"], cwd: folder.url)
-    #expect(named.stdout.contains("survives no machine failure"))
+    #expect(named.stdout.contains("a and b would"))
     #expect(try Haplan.run(["check"], cwd: folder.url).status == 2)
   }
 
@@ -149,6 +149,6 @@ import Testing
     try folder.write("issue.md", "Is this HA?\n\n```\n$ kubectl get nodes\n\(table)```\n")
     #expect(try Haplan.run(["check", "."], cwd: folder.url).status == 2)
     let named = try Haplan.run(["check", "issue.md"], cwd: folder.url)
-    #expect(named.stdout.contains("m1 stops it alone"), "\(named.stdout)")
+    #expect(named.stdout.contains("m1 would be a single point of failure"), "\(named.stdout)")
   }
 }

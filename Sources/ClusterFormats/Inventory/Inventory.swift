@@ -150,7 +150,7 @@ struct Inventory {
   /// Itself, or its clusters where several are in groups of their own: `k3s_cluster`, `k3s_lab_cluster`.
   func clusters(with masters: [String]) -> [(name: Located<String>?, inventory: Inventory)] {
     let masters = Set(masters.flatMap(hosts).map(\.value))
-    let found = groups.filter { $0.name.contains("cluster") }
+    let found = groups.filter { isClusterGroup($0.name) }
       .map { (Located($0.name, $0.span), Set(hosts(of: $0.name).map(\.value))) }
       .filter { !$0.1.isDisjoint(with: masters) }
     let all = found.reduce(into: Set<String>()) { $0.formUnion($1.1) }
@@ -163,6 +163,22 @@ struct Inventory {
         own.groups[index].hosts = groups[index].hosts.filter { hosts.contains($0.value) }
       }
       return (name, own)
+    }
+  }
+
+  /// Whether a group may be one cluster: it is named so, or it is named after Kubernetes and has
+  /// its own control-plane group, as `live_k8s` has `live_k8s_masters`. A zone's group is not one.
+  private func isClusterGroup(_ name: String) -> Bool {
+    if name.contains("cluster") { return true }
+    let words = Set(name.lowercased().split { !$0.isLetter && !$0.isNumber })
+    guard !words.isDisjoint(with: ["kube", "kubernetes", "k8s", "k3s", "rke2"]),
+      !words.contains(where: { word in
+        ["zone", "az", "rack", "dc", "site"].contains { word.hasPrefix($0) }
+      })
+    else { return false }
+    return descendants(of: name).contains { child in
+      child.name.hasPrefix(name)
+        && InventoryGroups.isControlPlane(String(child.name.dropFirst(name.count)))
     }
   }
 

@@ -40,7 +40,7 @@ struct BalancerDrafts {
       // A script of its own sets up a machine of its own, and a page says in prose which one it is about.
       let isApart =
         document.part.machineStated == nil
-        && (document.isPage || document.path.hasSuffix(".sh") && !servers.contains(document.file))
+        && (document.isPage || document.isScript && !servers.contains(document.file))
       for fact in document.part.balancers {
         var draft = Self.draft(fact, of: document, nodeNames)
         if isApart { draft.host = fact.node?.value }

@@ -118,18 +118,18 @@ struct ClusterSealer {
   /// What is only carried from documents to their cluster, each fact in one line.
   mutating func statedFacts() -> StatedFacts {
     var facts = StatedFacts()
-    facts.profile = first { $0.part.stated.profile }
-    facts.workers = first { $0.part.stated.workers }
-    facts.controlPlaneRunner = first { $0.part.stated.controlPlaneRunner }
+    facts.profile = settle("profile", { $0.part.stated.profile }) { $0?.rawValue ?? "auto" }
+    facts.workers = strongest { $0.part.stated.workers }
+    facts.controlPlaneRunner = strongest { $0.part.stated.controlPlaneRunner }
     facts.otherDatastore = settle("datastore", { $0.part.stated.otherDatastore }) { $0 }
-    facts.shutBy = first { $0.part.stated.shutBy }
-    facts.fencing = first { $0.part.stated.fencing }
-    facts.balancersStatedAt = first { $0.part.stated.balancersStatedAt }
+    facts.shutBy = strongest { $0.part.stated.shutBy }
+    facts.fencing = strongest { $0.part.stated.fencing }
+    facts.balancersStatedAt = strongest { $0.part.stated.balancersStatedAt }
     facts.isPartialView = documents.contains { $0.part.stated.isPartialView }
     facts.levels = declaredLevels
-    facts.requirements = first { $0.part.stated.requirements }
-    facts.assumptions = first { $0.part.stated.assumptions }
-    facts.kubeletPath = askedByKubelets() ?? first { $0.part.stated.kubeletPath }
+    facts.requirements = settleRequirements()
+    facts.assumptions = strongest { $0.part.stated.assumptions }
+    facts.kubeletPath = askedByKubelets() ?? strongest { $0.part.stated.kubeletPath }
     let outages = documents.compactMap(\.part.stated.outages)
     facts.outages = outages.isEmpty ? nil : Array(outages.joined())
     facts.workerNames = documents.reduce(into: []) { $0.formUnion($1.part.stated.workerNames) }
@@ -140,12 +140,12 @@ struct ClusterSealer {
     facts.serving = documents.flatMap(\.part.stated.serving)
     facts.leasing = documents.flatMap(\.part.stated.leasing)
     facts.answering = documents.flatMap(\.part.stated.answering)
-    facts.leader = first { $0.part.stated.leader }
+    facts.leader = strongest { $0.part.stated.leader }
     facts.keyRings = documents.flatMap(\.part.stated.keyRings)
     facts.separate = separate
     facts.hosts = documents.flatMap { $0.part.stated.hosts }
     facts.marks = documents.flatMap { $0.part.stated.marks }
-    facts.localAndExternal = first { $0.part.stated.localAndExternal }
+    facts.localAndExternal = strongest { $0.part.stated.localAndExternal }
     return facts
   }
 
@@ -169,6 +169,23 @@ struct ClusterSealer {
     let hosts = HostTable(nodes: nodes)
     knownHosts = hosts
     return hosts
+  }
+
+  /// Returns the value from the document of the highest precedence, or the first of equals.
+  private func strongest<Value>(_ property: (Document) -> Value?) -> Value? {
+    documents.filter { property($0) != nil }.max { $0.part.precedence < $1.part.precedence }
+      .flatMap(property)
+  }
+
+  /// Returns the requirements, and records a conflict if documents require different failures.
+  private mutating func settleRequirements() -> Requirements? {
+    func failures(_ document: Document) -> Located<[String]>? {
+      guard let survive = document.part.stated.requirements?.survive, let first = survive.first
+      else { return nil }
+      return Located(survive.map(\.failures.described).sorted(), first.span)
+    }
+    _ = settle("requirements", failures) { $0.joined(separator: ", ") }
+    return strongest { $0.part.stated.requirements }
   }
 
   /// What the first part says that says it.
@@ -248,15 +265,15 @@ struct ClusterSealer {
     }
   }
 
-  /// The one value of a fact that several documents may state. A file that its program reads counts
-  /// before a description; between equals that differ, the fact is unknown.
+  /// The one value of a fact that several documents may state. The document of the highest
+  /// precedence decides; if equals disagree, the fact is unknown.
   mutating func settle<Value: Equatable>(
     _ fact: String, _ property: (Document) -> Located<Value>?,
     areOne: (Value, Value) -> Bool = { $0 == $1 }, describe: (Value) -> String
   ) -> Located<Value>? {
     if documents.count == 1 { return property(documents[0]) }
     let stated = documents.compactMap { document in
-      property(document).map { Statement(value: $0, isDescribed: document.part.isDescription) }
+      property(document).map { Statement(value: $0, precedence: document.part.precedence) }
     }
     let (value, differing) = stated.settled { areOne($0.value, $1.value) }
     if let differing {

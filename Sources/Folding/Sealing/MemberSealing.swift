@@ -16,11 +16,12 @@ extension ClusterSealer {
     }
     // Of lists that differ, the one that a description has too counts.
     let described = sources.indices.filter {
-      sources[$0].isComplete && sources[$0].rank == .described
+      sources[$0].isComplete && sources[$0].precedence.format == .declared
     }.map { Set(table.members[$0]) }
     let confirmed = sources.indices.first { index in
-      sources[index].isComplete && sources[index].rank == sources[first].rank
-        && sources[index].rank != .described && described.contains(Set(table.members[index]))
+      sources[index].isComplete && sources[index].precedence == sources[first].precedence
+        && sources[index].precedence.format != .declared
+        && described.contains(Set(table.members[index]))
     }
     let base = confirmed ?? first
     let own = Set(table.members[base])
@@ -37,18 +38,18 @@ extension ClusterSealer {
         guard other != own else { continue }
         note(base, index, of: sources, table)
         if confirmed != nil { continue }
-        if source.rank == sources[base].rank { isUnknown = true }
+        if source.precedence == sources[base].precedence { isUnknown = true }
         fewest = min(fewest, other.count)
         outside.formUnion(other)
       } else if !other.isSubset(of: own) {
         outside.formUnion(other)
         // A list of first members, and one that a member was given which joined later.
-        guard !own.isSubset(of: other) || sources[base].rank != source.rank else {
+        guard !own.isSubset(of: other) || sources[base].precedence != source.precedence else {
           hasGrown = true
           continue
         }
         note(index, base, of: sources, table)
-        if source.rank <= sources[base].rank { isUnknown = true }
+        if source.precedence >= sources[base].precedence { isUnknown = true }
       }
     }
     let members = table.members[base] + outside.subtracting(own).sorted()
@@ -76,6 +77,9 @@ extension ClusterSealer {
 
   // MARK: Sources
 
+  /// The highest authority that any document can have, and so any fact derived from them.
+  private var highestLimit: Authority { documents.map(\.part.provenance.limit).max() ?? .observed }
+
   /// Every source, those that count most first.
   private func memberSources() -> [MemberSource] {
     let lists = StartLists(documents)
@@ -99,7 +103,7 @@ extension ClusterSealer {
       if let span = number.place ?? facts.first?.span {
         sources.append(
           MemberSource(
-            facts: facts, span: span, rank: .described,
+            facts: facts, span: span, precedence: Precedence(.declared, limit: highestLimit),
             isComplete: isOnEach && number.basis != .unknown && !facts.isEmpty,
             basis: isToldOnEach || number.basis != .stated ? number.basis : .seen,
             isByNodes: true))
@@ -107,7 +111,8 @@ extension ClusterSealer {
     }
     if sources.count < 2 { return sources }
     return sources.enumerated()
-      .sorted { ($0.element.rank, $0.offset) < ($1.element.rank, $1.offset) }.map(\.element)
+      .sorted { ($1.element.precedence, $0.offset) < ($0.element.precedence, $1.offset) }.map(
+        \.element)
   }
 
   private func source(of document: Document, _ members: [MemberFact]) -> MemberSource? {
@@ -133,8 +138,8 @@ extension ClusterSealer {
     let isByRoles = isComplete && !document.part.nodes.isEmpty
     return MemberSource(
       facts: facts, span: span,
-      rank: document.part.isLive && !isByRoles
-        ? .running : document.part.isDescription ? .described : .configured,
+      precedence: document.part.isLive && isByRoles
+        ? Precedence(.configured, limit: document.part.provenance.limit) : document.part.precedence,
       isComplete: isComplete)
   }
 
@@ -212,7 +217,9 @@ extension ClusterSealer {
     let areOpen = seen.entries.contains { entry in
       entry.fact.name == nil && entry.fact.clientURLs.isEmpty && entry.fact.peerURLs.isEmpty
     }
-    let list = MemberSource(facts: named, span: span, rank: .described, isComplete: areOpen)
+    let list = MemberSource(
+      facts: named, span: span, precedence: Precedence(.declared, limit: highestLimit),
+      isComplete: areOpen)
     var table = seen
     table.add(list)
     let members = table.members[seen.members.count]

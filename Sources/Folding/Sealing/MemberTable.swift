@@ -4,17 +4,9 @@ internal import Syntax
 /// One source's word on the members of etcd: a description's list, the `--initial-cluster` of one
 /// command line, a member list of the running cluster.
 struct MemberSource {
-  /// How much a source counts: what runs before what its program reads at its start, that before a
-  /// description.
-  enum Rank: Int, Comparable {
-    case running, configured, described
-
-    static func < (left: Rank, right: Rank) -> Bool { left.rawValue < right.rawValue }
-  }
-
   let facts: [MemberFact]
   let span: Span
-  let rank: Rank
+  let precedence: Precedence
   /// Whether it names all members; else only those that it knew of.
   let isComplete: Bool
   /// On what their number rests, where it names all.
@@ -81,7 +73,7 @@ struct MemberTable {
     var free = entries.indices.filter { entries[$0].source != number }[...]
     // So may be the pods that a running cluster names beside the addresses of as many members.
     let arePods =
-      source.rank == .running && free.count >= source.facts.count
+      source.precedence.format == .observed && free.count >= source.facts.count
       && keys.allSatisfy { $0.isBare && $0.node == nil }
       && free.allSatisfy { entries[$0].fact.node == nil && entries[$0].fact.name == nil }
     for (index, fact) in source.facts.enumerated() where places[index] == nil {

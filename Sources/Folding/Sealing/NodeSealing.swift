@@ -132,8 +132,8 @@ struct NodeGatherer {
   private var places: [Int] = []
   /// By node: what the machines that were taken for it run.
   private var roles: [Int: Set<String>] = [:]
-  /// By node that a document names: whether the first to do so is a description.
-  private var describes: [Bool] = []
+  /// By node: the precedence of the first document that names it.
+  private var precedences: [Precedence] = []
   /// By node: what further documents say of where it stands.
   private var further: [Int: [Statement<DomainPlace>]] = [:]
 
@@ -156,7 +156,7 @@ struct NodeGatherer {
         found[number] ?? taken[number]
         ?? (hosts[fact.name].flatMap { nodes[$0].name == fact.name ? $0 : nil })
       if let index {
-        merge(fact, into: index, isDescribed: document.part.isDescription)
+        merge(fact, into: index, precedence: document.part.precedence)
       } else {
         let isOpen = document.part.nodesStatedAt != nil && fact.addresses.isEmpty
         if fact.isCounted || isOpen { places.append(nodes.count) }
@@ -164,7 +164,7 @@ struct NodeGatherer {
           Node(
             name: fact.name, address: fact.address, otherAddresses: fact.otherAddresses,
             domains: fact.domains, isControlPlane: true, span: fact.span))
-        describes.append(document.part.isDescription)
+        precedences.append(document.part.precedence)
       }
       remember(index ?? nodes.count - 1)
       note(fact, of: nodes[index ?? nodes.count - 1].name)
@@ -181,7 +181,7 @@ struct NodeGatherer {
     var taken: [Int: Int] = [:]
     let areAll =
       document.part.nodesStatedAt != nil && nodes.count == own.count
-      && describes.allSatisfy(\.self)
+      && precedences.allSatisfy { $0.format == .declared }
       && (found.contains { $0 != nil } || own.allSatisfy(\.addresses.isEmpty))
     var open = nodes.indices.filter {
       !found.contains($0) && (areAll || facts[nodes[$0].name]?.isStandIn == true)
@@ -326,10 +326,10 @@ struct NodeGatherer {
     return nodes.count - 1
   }
 
-  private mutating func merge(_ fact: NodeFact, into index: Int, isDescribed: Bool) {
+  private mutating func merge(_ fact: NodeFact, into index: Int, precedence: Precedence) {
     if !fact.domains.isEmpty {
       further[index, default: []] += fact.domains.map {
-        Statement(value: $0, isDescribed: isDescribed)
+        Statement(value: $0, precedence: precedence)
       }
     }
     nodes[index].answer(at: fact.addresses + [Located(fact.name, fact.span)])
@@ -339,7 +339,7 @@ struct NodeGatherer {
   mutating func settlePlaces() {
     for (index, words) in further.sorted(by: { $0.key < $1.key }) {
       let node = nodes[index]
-      let all = node.domains.map { Statement(value: $0, isDescribed: describes[index]) } + words
+      let all = node.domains.map { Statement(value: $0, precedence: precedences[index]) } + words
       nodes[index].domains = all.map(\.value.level).uniqued.compactMap { level in
         settle(all.filter { $0.value.level == level }, "\(level) of \(node.name)")
       }

@@ -1,18 +1,19 @@
-/// One document's word on a fact of which there is one.
+internal import ClusterModel
+
+/// One document's value for a fact that has a single value.
 struct Statement<Value> {
   let value: Value
-  /// Whether it tells what is meant to be; what a program reads, or a running cluster says, counts
-  /// before that.
-  let isDescribed: Bool
+  let precedence: Precedence
 }
 
 extension Array {
-  /// What counts of several statements, and two that differ: between equals that do, nothing counts.
+  /// Returns the value of the highest precedence, and two values that differ if there are any. If
+  /// statements of the highest precedence disagree, there is no value.
   func settled<Value>(
     areOne: (Value, Value) -> Bool
   ) -> (value: Value?, differing: (Value, Value)?) where Element == Statement<Value> {
-    let running = filter { !$0.isDescribed }
-    let equals = running.isEmpty ? self : running
+    let highest = map(\.precedence).max()
+    let equals = filter { $0.precedence == highest }
     guard let first = equals.first?.value else { return (nil, nil) }
     let rival = equals.first { !areOne($0.value, first) }
     let other = rival ?? self.first { !areOne($0.value, first) }

@@ -1,6 +1,7 @@
 internal import ClusterFormats
 internal import ClusterModel
 internal import FaultTolerance
+internal import Folding
 package import Reporting
 internal import Syntax
 
@@ -18,9 +19,32 @@ package enum Accounting {
       return input
     }
     return InputsReport(
-      inputs: (inputs + unreadable).sorted { ByteSearch.isOrdered($0.path, $1.path) },
-      clusters: reading.clusters.map { cluster in self.cluster(cluster, reading) },
+      inputs: (inputs + unreadable + skipped(reading)).sorted {
+        ByteSearch.isOrdered($0.path, $1.path)
+      },
+      clusters: reading.describedClusters.map { cluster in self.cluster(cluster, reading) },
       foreignCount: reading.inputs.count - ours.count, files: reading.files)
+  }
+
+  /// Returns the files that were removed from the inputs, and the directories that were not read.
+  private static func skipped(_ reading: Reading) -> [InputsReport.Input] {
+    let used = Set(reading.inputs.map(\.file.id))
+    let files = reading.dispositions.compactMap { id, disposition in
+      used.contains(id) ? nil : reading.file(id).map { ($0.path, disposition) }
+    }
+    return (files + reading.testData.map { ($0, Disposition(.ignored, .testData)) }).map {
+      var input = InputsReport.Input(path: $0, status: .skipped)
+      input.reason = $1.rule.reason
+      input.disposition = reported($1)
+      return input
+    }
+  }
+
+  private static func reported(_ disposition: Disposition) -> InputsReport.Disposition {
+    InputsReport.Disposition(
+      outcome: InputsReport.Outcome(rawValue: disposition.outcome.rawValue) ?? .ignored,
+      rule: disposition.rule.rawValue, reason: disposition.rule.reason,
+      supersededBy: disposition.supersededBy)
   }
 
   private static func cluster(_ cluster: Cluster, _ reading: Reading) -> InputsReport.Cluster {
@@ -51,6 +75,12 @@ package enum Accounting {
       let names = readers.compactMap { reading.file($0)?.path }
       input.reason = "read with \(names.joined(separator: ", "))"
     }
+    // A file that is read with another one shares its outcome.
+    let own = reading.dispositions[read.file.id]
+    let inherited = readers.first.flatMap { reading.dispositions[$0] }
+      .map { Disposition($0.outcome, .included, supersededBy: $0.supersededBy) }
+    input.disposition = (own == nil || own?.rule == .included ? inherited ?? own : own).map(
+      reported)
     input.problems = read.problems
     input.clusters = index.clusters[read.file.id] ?? []
     input.machines = reading.machines[read.file.id] ?? []

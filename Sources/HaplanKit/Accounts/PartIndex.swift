@@ -18,7 +18,7 @@ struct PartIndex {
         }
       }
     }
-    for cluster in reading.clusters {
+    for cluster in reading.describedClusters {
       for file in cluster.files { clusters[file, default: []].append(cluster.name) }
     }
   }

@@ -46,7 +46,7 @@ struct ClusterPairs {
   }
 
   private static func entries(of side: Comparison.Side) -> [Entry] {
-    side.reading.clusters.map { cluster in
+    side.reading.models.map { cluster in
       let paths = cluster.files.compactMap { side.reading.file($0)?.path }
       let (own, mark) = split(cluster.name, paths)
       let place = mark.map { below(side.root, $0.path) } ?? ""

@@ -9,7 +9,7 @@ struct FileGroups {
   private var parents: [String: String] = [:]
 
   init(_ reading: Reading) {
-    for cluster in reading.clusters {
+    for cluster in reading.models {
       let paths = cluster.files.compactMap { reading.file($0)?.path }
       for path in paths {
         let (first, other) = (group(of: paths[0]), group(of: path))

@@ -1,4 +1,5 @@
 internal import ClusterFormats
+internal import Folding
 internal import Syntax
 
 /// Finds and reads the files that the paths of a command line mean.
@@ -29,7 +30,7 @@ package struct InputGatherer {
     var isLink = false
   }
 
-  private typealias Copy = InputList.Copy
+  private typealias Copy = BackupMarker
 
   private init(_ configuration: ConfigurationChoice, _ live: LiveOptions) {
     finder = ConfigurationFinder(configuration)
@@ -104,7 +105,7 @@ package struct InputGatherer {
         isLink: isLink))
   }
 
-  /// Drops what is a copy for certain, and leaves the mark on what is one by its name. keepalived calls the
+  /// Keeps the backup marker only on files whose original exists. keepalived calls the
   /// machine that stands in for another BACKUP, and so do people its files: what has a priority of its own is
   /// no copy.
   private mutating func settleCopies() {
@@ -130,12 +131,11 @@ package struct InputGatherer {
       guard let copy = file.copy, !machines.contains(copy.path) else { return false }
       guard copy.isStored else { return true }
       let name = PathName.base(file.path)
-      return [name, CopyName.inUse(name)].contains(where: names.contains)
+      return [name, PathClassifier.nameInUse(name)].contains(where: names.contains)
     }
     for index in found.indices where found[index].copy?.isLink != true && !isCopy(found[index]) {
       found[index].copy = nil
     }
-    found.removeAll { $0.copy?.isCertain ?? false }
   }
 
   /// The first priority that a configuration of keepalived states.
@@ -210,7 +210,7 @@ package struct InputGatherer {
     let folders = Set(zip(entries, kinds).lazy.filter { $0.1 == .folder }.map(\.0.name))
     let files = Set(entries.lazy.map(\.name)).subtracting(folders)
     // Of what was saved again and again the last counts.
-    let dates = entries.map { CopyName.dated($0.name) }
+    let dates = entries.map { PathClassifier.dated($0.name) }
     let last = Dictionary(
       dates.compactMap(\.self).map { ($0.series, $0.date) }, uniquingKeysWith: max)
     for ((entry, kind), date) in zip(zip(entries, kinds), dates) {
@@ -224,10 +224,10 @@ package struct InputGatherer {
       }
       let isCopy =
         kind == .folder
-        ? CopyName.original(of: name).map(folders.contains) ?? false
-        : CopyName.isCopy(name, among: files)
-      let isCertain = kind != .folder && CopyName.isCertain(name)
-      let isOff = CopyName.isOff(name, in: folder, isFolder: kind == .folder)
+        ? PathClassifier.original(of: name).map(folders.contains) ?? false
+        : PathClassifier.isBackup(name, among: files)
+      let isCertain = kind != .folder && PathClassifier.isCertainBackup(name)
+      let isOff = PathClassifier.isDisabled(name, in: folder, isFolder: kind == .folder)
       let isOld = date.map { $0.date < last[$0.series] ?? "" } ?? false
       let copy =
         isOld
@@ -241,18 +241,19 @@ package struct InputGatherer {
         let isForeign = ["vendor/k8s.io", ".vagrant/machines"].contains {
           $0 == "\(PathName.base(folder))/\(name)"
         }
-        guard !isForeign, !Self.skippedFolders.contains(name), !CopyName.isFolder(name),
+        guard !isForeign, !Self.skippedFolders.contains(name),
+          !PathClassifier.isKubeadmBackup(name),
           !isLeftOut(path, isFolder: true, ignores)
         else { continue }
         // Nobody's machines: they are only named.
-        if CopyName.isTestData(name, in: folder) {
+        if PathClassifier.isTestData(name, in: folder) {
           if copy == nil, describes(path) { list.testData.append(path) }
           continue
         }
         walk(
           path, root: root, depth: depth + 1, ignores: ignores,
           copy: copy
-            ?? (CopyName.isStore(name) ? Copy(path: path, isStored: true) : nil))
+            ?? (PathClassifier.isArchive(name) ? Copy(path: path, isStored: true) : nil))
       case .file: visit(path, name, root: root, ignores, copy)
       case .link where System.kind(of: path) == .file:
         visit(path, name, root: root, ignores, copy, isLink: true)
@@ -304,7 +305,8 @@ package struct InputGatherer {
     if let entries = try? System.list(path) {
       return depth < 8
         && entries.contains { entry in
-          (entry.kind == .folder || entry.kind == .file && !CopyName.isCertain(entry.name))
+          (entry.kind == .folder
+            || entry.kind == .file && !PathClassifier.isCertainBackup(entry.name))
             && describes("\(path)/\(entry.name)", depth: depth + 1)
         }
     }

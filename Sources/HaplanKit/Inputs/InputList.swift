@@ -1,3 +1,4 @@
+internal import Folding
 package import Syntax
 
 /// The files of one run, in the order of their paths.
@@ -13,28 +14,12 @@ package struct InputList: Sendable {
     var root: String? { if case .walked(let folder) = self { folder } else { nil } }
   }
 
-  /// What makes a file of a walk a copy: the file itself, or a folder above it, by its name.
-  struct Copy: Sendable {
-    let path: String
-    /// Whether it is one only where a file of its name is in use.
-    var isStored = false
-    /// Whether its name alone says that nothing reads it: what stands beside it does not.
-    var isOff = false
-    /// Whether it is one whatever it says.
-    var isCertain = false
-    /// Whether one of its name and a later day is there: the same machines', or another one's that is called
-    /// after the day on which it was made.
-    var isEarlier = false
-    /// Whether it is a link to another input.
-    var isLink = false
-  }
-
   /// A file that could be read, and how it came to be an input.
   package struct Input: Sendable {
     package let file: SourceFile
     package let origin: Origin
     /// `nil` where nothing in its path says that it is one.
-    var copy: Copy?
+    var copy: BackupMarker?
     /// The nearest configuration; `nil` where there is none.
     var configuration: Configuration?
   }

@@ -15,27 +15,33 @@ package enum Checking {
       ? Catalog.rules.filter { settings.isWanted($0.about) } : Catalog.rules
     let others =
       reading.isUnrendered ? [] : rules.filter { rule in !StartUp.rules.contains { $0 == rule } }
-    let judged = Parallel.map(count: reading.clusters.count, jobs: options.jobs) { index in
+    let models = reading.models
+    let illustrative = Set(reading.inputs.filter { $0.limit <= .sample }.map(\.file.id))
+    let judged = Parallel.map(count: models.count, jobs: options.jobs) { index in
       judge(
-        reading.clusters[index],
+        models[index],
         reading.isUnrendered || reading.calmClusters.contains(index) ? others : rules, of: reading,
-        settings)
+        settings, illustrative: illustrative)
     }
     let misread = reading.problems.compactMap(\.problem.misread)
-    var findings = zip(reading.clusters, judged).flatMap { cluster, judged in
+    var findings = zip(models, judged).flatMap { cluster, judged in
       sure(judged.findings, misread.filter { cluster.files.contains($0.file) })
     }
     var profiles: [FileID: Profile] = [:]
-    for (cluster, judged) in zip(reading.clusters, judged) {
+    for (cluster, judged) in zip(models, judged) {
       for file in cluster.files { profiles[file] = judged.cluster.profile }
     }
     let accepted = accept(&findings, reading, settings, profiles)
     var report = CheckReport(
-      version: HaplanVersion.text, clusters: judged.map(\.cluster),
+      version: HaplanVersion.text,
+      clusters: judged.dropLast(reading.fragments.count).map(\.cluster),
       findings: withoutRepeats(findings, reading), problems: problems(of: reading),
       skipped: reading.skipped,
       fileCount: reading.fileCount, rules: rules.map { $0.about }, suppressed: accepted)
     if let baseline = options.baseline { report.remarks = baseline.apply(to: &report) }
+    if let notice = IgnoredFindings.notice(for: reading, settings, jobs: options.jobs) {
+      report.remarks.append(notice)
+    }
     return report
   }
 
@@ -84,15 +90,16 @@ package enum Checking {
 
   /// What there is to say of one cluster.
   private static func judge(
-    _ cluster: Cluster, _ rules: [any Rule.Type], of reading: Reading, _ settings: RuleSettings
+    _ cluster: Cluster, _ rules: [any Rule.Type], of reading: Reading, _ settings: RuleSettings,
+    illustrative: Set<FileID>
   ) -> (findings: [Finding], cluster: ClusterReport) {
     let assessment = Assessment(cluster)
     let profile = settings.profile(of: cluster)
     let view = ClusterView(
       cluster: cluster, assessment: assessment, profile: profile, files: reading.files,
       namedFiles: reading.namedFiles)
-    // Nothing starts from a guide: what it shows wrongly stops nobody by itself.
-    let guides = cluster.formats.contains(.haplan) ? [] : reading.pages
+    // No cluster runs from documentation or an example, so a mistake there is at most a warning.
+    let guides = cluster.formats.contains(.haplan) ? [] : illustrative
     let edits = EditBuilder(cluster: cluster, files: reading.files)
     return (
       findings: Judge.findings(

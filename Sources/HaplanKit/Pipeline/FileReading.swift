@@ -19,12 +19,9 @@ struct FileReading: Sendable {
   var isForeign = false
   /// Whether such a file has nothing wrong but that.
   var isSound = false
-  /// Whether it is a page: what it shows counts only where no file says anything.
-  var isPage = false
-  /// Whether it is a sample: it counts only where no file but samples and pages does.
-  var isSample = false
-  /// What says that it is a copy; `nil` where nothing does.
-  var copy: InputList.Copy?
+  /// The limit that the file's path and content put on the authority of its facts.
+  var limit = Authority.observed
+  var backup: BackupMarker?
   /// The files beside it that it was read with.
   var readWith: Set<FileID> = []
   /// Whether it is one of haplan's files at all: read, broken or skipped.
@@ -65,7 +62,7 @@ struct FileReading: Sendable {
   /// Reads what the first page of a repository shows as somebody has it read who names it: where no file says
   /// anything, its machines are those that the repository is about.
   private static func readFrontPage(_ readings: inout [FileReading], cache: FileCache) {
-    if readings.contains(where: { !$0.isPage && !$0.documents.isEmpty }) { return }
+    if readings.contains(where: { $0.limit != .documentation && !$0.documents.isEmpty }) { return }
     let index = readings.firstIndex { reading in
       reading.file.name.lowercased() == "readme.md"
         && reading.origin.root.map { $0 == PathName.folder(of: reading.file.path) ?? "." } ?? false
@@ -82,7 +79,7 @@ struct FileReading: Sendable {
   private static func read(
     _ input: InputList.Input, isStrict: Bool, isFront: Bool = false, companions: any Companions
   ) -> FileReading {
-    var reading = FileReading(file: input.file, origin: input.origin, copy: input.copy)
+    var reading = FileReading(file: input.file, origin: input.origin, backup: input.copy)
     let isNamed = input.origin == .named || isStrict
     if let problem = unreadable(input.file) {
       // A few bytes of another encoding leave a document of ours what it is meant to be.
@@ -92,6 +89,7 @@ struct FileReading: Sendable {
       }
       return reading
     }
+    if !isNamed, isSavedReport(input.file) { return reading }
     let formatInput = FormatInput(input.file, companions: companions)
     formatInput.isNamed = input.origin == .named
     var result = Formats.read(formatInput)
@@ -121,31 +119,17 @@ struct FileReading: Sendable {
         ? input.file.span.head
         : result.problems.lazy.compactMap(\.span).first { Self.isEncrypted($0, in: input.file) }
     if let encrypted {
-      result.template = InputProblem("this file is encrypted: decrypt it first", encrypted)
+      result.template = InputProblem("this file is encrypted; decrypt it first", encrypted)
     }
     if result.isRecognised, !isNamed, result.template == nil {
       result.template = template(formatInput, result)
     }
-    // A script that names neither a machine nor an address shows how it is done.
-    let isForAny =
-      !result.parts.isEmpty
-      && result.parts.allSatisfy {
-        $0.format == .commandLine && $0.topology?.value == .stacked && $0.machineHint == nil
-          && $0.endpoint == nil && !$0.isWhole
-      }
-    // What a Procfile starts, it starts on a developer's machine; a log tells of an earlier start.
-    reading.isPage =
-      input.origin != .named
-      && (isForAny || formatInput.isPage || Self.isOfJob(formatInput)
-        || Self.isNote(input.file.name) || Self.hasCommands(input.file)
-        || result.isRecognised && Formats.isPassing(formatInput))
-    reading.isSample =
-      input.origin.root.map { CopyName.isSample(input.file.path, below: $0) } ?? false
-      || result.template == nil && !result.parts.isEmpty
-        && result.parts.allSatisfy { $0.format == .ansibleInventory && $0.nodes.isEmpty }
+    reading.limit = authorityLimit(of: formatInput, result, root: input.origin.root)
     let parts = result.template == nil ? result.parts : result.parts.map(\.unrendered)
-    reading.documents = parts.map {
-      Document($0, path: input.file.path, root: input.origin.root, file: input.file.id)
+    reading.documents = parts.map { [limit = reading.limit] part in
+      var part = part
+      part.provenance.lower(to: result.template == nil ? limit : .template)
+      return Document(part, path: input.file.path, root: input.origin.root, file: input.file.id)
     }
     reading.notes = result.notes
     reading.readWith = formatInput.readWith
@@ -153,6 +137,7 @@ struct FileReading: Sendable {
       reading.problems = result.problems
       reading.isRecognised = result.isRecognised
     }
+    if reading.limit == .sample, !isNamed { reading.demotePlaceholderProblems() }
     if let template = result.template {
       reading.isRecognised = true
       if isNamed {
@@ -177,21 +162,47 @@ struct FileReading: Sendable {
     return reading
   }
 
-  /// Endings of pages that are read as texts.
-  private static let notes = [
-    ".org", ".mediawiki", ".wiki", ".textile", ".typ", ".texi", ".texinfo",
-  ]
+  /// An example is meant to be filled in, so a syntax error on a line with a placeholder is a note.
+  private mutating func demotePlaceholderProblems() {
+    let blanks =
+      problems.isEmpty ? [] : file.lines.filter { !Placeholder.find(in: file.bytes[$0]).isEmpty }
+    let count = problems.count
+    problems.removeAll { [file] problem in
+      guard let span = problem.span, span.file == file.id else { return false }
+      return blanks.contains { $0.lowerBound <= span.start && span.start <= $0.upperBound }
+    }
+    if problems.count < count { notes.append("this example has placeholders to fill in") }
+  }
 
-  private static let noteWords = [
-    "note", "notes", "readme", "howto", "todo", "cheatsheet", "steps", "commands", "guide",
-  ]
+  /// Whether a file is saved output of `haplan check`, whose excerpts are not config.
+  private static func isSavedReport(_ file: SourceFile) -> Bool {
+    ["error[", "warning[", "note["].contains { file.bytes.starts(with: $0.utf8) }
+      && ByteSearch.contains(" --> ", in: file.bytes)
+  }
 
-  /// Whether somebody wrote a file for readers.
-  private static func isNote(_ name: String) -> Bool {
-    if notes.contains(where: name.hasSuffix) { return true }
-    let words = name.lowercased().split { !$0.isLetter }
-    return words.count > 1 && words.last == "txt"
-      && (CopyName.isDated(name) || words.contains { noteWords.contains(String($0)) })
+  /// Returns the highest authority that a file's facts can have. Only scanned files are limited.
+  private static func authorityLimit(
+    of input: FormatInput, _ result: ReadResult, root: String?
+  ) -> Authority {
+    guard let root else { return .observed }
+    let parts = result.parts
+    // A script that names neither a machine nor an address only shows how to install.
+    let isHowTo =
+      !parts.isEmpty
+      && parts.allSatisfy {
+        $0.format == .commandLine && $0.topology?.value == .stacked && $0.machineHint == nil
+          && $0.endpoint == nil && !$0.isWhole
+      }
+    if isHowTo || input.isPage || isOfJob(input) || PathClassifier.isNote(input.file.name)
+      || hasCommands(input.file) || result.isRecognised && Formats.isPassing(input)
+    {
+      return .documentation
+    }
+    let isEmptyInventory =
+      result.template == nil && !parts.isEmpty
+      && parts.allSatisfy { $0.format == .ansibleInventory && $0.nodes.isEmpty }
+    return isEmptyInventory || PathClassifier.isSample(input.file.path, below: root)
+      ? .sample : .observed
   }
 
   /// Whether somebody noted what to type among other things, in a text without an ending of its own.
@@ -204,21 +215,10 @@ struct FileReading: Sendable {
 
   private static let commands = ["systemctl ", "sudo ", "yum ", "dnf ", "apt ", "apt-get ", "vi "]
 
-  /// Files and folders of what runs jobs, by their names.
-  private static let jobs = [
-    "Procfile", "Taskfile", "taskfile", ".gitlab-ci", ".travis", ".drone", ".woodpecker", ".github",
-    ".circleci", ".gitea", ".forgejo", ".buildkite", ".tekton", "azure-pipelines", "cloudbuild",
-    "bitbucket-pipelines", "buildspec", "appveyor", ".appveyor",
-  ]
-
   /// Whether jobs stand in a file: what their scripts write and start is there for a test.
   private static func isOfJob(_ input: FormatInput) -> Bool {
-    let isNamed = input.file.path.fields(at: "/").contains { step in
-      let name = String(step)
-      return jobs.contains(PathName.stem(name)) || jobs.contains(name)
-    }
     let kinds = ["Job", "CronJob", "Workflow", "Task", "Pipeline"]
-    return isNamed
+    return PathClassifier.isPipeline(input.file.path)
       || input.hasHeredoc && !input.isShellScript
         && (["jobs", "steps", "stages", "pipelines"].contains(where: input.outline.has(key:))
           || kinds.contains { input.outline.has(kind: $0) })
@@ -235,9 +235,7 @@ struct FileReading: Sendable {
   /// Why a file of a walk is a template: by its name, or because it is broken where something is to be
   /// filled in.
   private static func template(_ input: FormatInput, _ result: ReadResult) -> InputProblem? {
-    let isInTemplates = input.file.path.fields(at: "/").contains {
-      $0 == "templates" || $0 == "template"
-    }
+    let isInTemplates = PathClassifier.isInTemplateDirectory(input.file.path)
     let place =
       TemplateScan.isName(input.file.name) || isOfChart(input.file.path)
         || isInTemplates && (!result.problems.isEmpty || input.contains("{{"))
@@ -245,7 +243,7 @@ struct FileReading: Sendable {
       : result.problems.lazy.compactMap(\.span).compactMap {
         TemplateScan.line(of: $0, in: input.file)
       }.first
-    return place.map { InputProblem("this file is a template: render it first", $0) }
+    return place.map { InputProblem("this file is a template; render it first", $0) }
   }
 
   /// Whether it lies in the `templates` of a Helm chart, all of which Helm fills in.
@@ -306,7 +304,7 @@ struct FileReading: Sendable {
   private static func foreign(_ input: FormatInput) -> InputProblem? {
     if let problem = wrongByte(in: input.file) { return problem }
     if let place = TemplateScan.firstControlFlow(in: input.file) {
-      return InputProblem("this file is a template: render it first", place)
+      return InputProblem("this file is a template; render it first", place)
     }
     if let place = unversioned(input) {
       return InputProblem(
@@ -317,7 +315,7 @@ struct FileReading: Sendable {
     guard !input.isPage, looksLikeDocument(input), let problem = input.documents.problems.first
     else { return nil }
     return problem.span.flatMap { TemplateScan.expression(in: input.file, before: $0) }.map {
-      InputProblem("this file is a template: render it first", $0)
+      InputProblem("this file is a template; render it first", $0)
     } ?? problem
   }
 

@@ -11,8 +11,11 @@ package struct Reading: Sendable {
   /// By file number.
   package var files: [SourceFile] = []
   package var namedFiles: Set<FileID> = []
-  package var clusters: [Cluster] = []
-  /// By number, the clusters of which the rules of `StartUp` have been asked and say nothing.
+  /// The clusters that get a verdict.
+  package var describedClusters: [Cluster] = []
+  /// The models of scanned files that are linted, but are too incomplete for a verdict.
+  package var fragments: [Cluster] = []
+  /// The indices of the `models` in which the `StartUp` rules found nothing.
   var calmClusters: Set<Int> = []
   package var problems: [ProblemReport.Problem] = []
   package var skipped: [CheckReport.Skipped] = []
@@ -22,14 +25,24 @@ package struct Reading: Sendable {
   package var remarks: [String] = []
   /// What became of each file; kept for `inputs`.
   var inputs: [FileReading] = []
-  /// Pages of a folder that are all that describes a control plane.
-  var pages: Set<FileID> { Set(inputs.lazy.filter(\.isPage).map(\.file.id)) }
+  /// The outcome for each file that has facts.
+  var dispositions: [FileID: Disposition] = [:]
+  /// The documents that rules kept out of the clusters.
+  var exclusions: [Exclusion] = []
+  /// The directories of test data that contain control-plane config and were not read.
+  var testData: [String] = []
   /// By file: the machines whose parts it has.
   var machines: [FileID: [String]] = [:]
   /// Of the files that have one.
   var configurations: [FileID: Configuration] = [:]
   /// Configurations that say what they must not; nothing else of the run counts then.
   package var faults: [ConfigurationFinder.Fault] = []
+
+  /// The clusters, followed by the fragments.
+  package var models: [Cluster] { describedClusters + fragments }
+
+  /// The clusters for commands that need one. Fragments are used if there is nothing else.
+  package var clusters: [Cluster] { describedClusters.isEmpty ? fragments : describedClusters }
 
   /// What each document says, also where another's cluster took it.
   package var parts: [ClusterPart] { inputs.flatMap(\.documents).map(\.part) }
@@ -81,145 +94,24 @@ extension Reading {
     let cache = FileCache(list.files, texts: texts, isClosed: isClosed)
     reading.namedFiles = Set(list.inputs.filter { $0.origin == .named }.map(\.file.id))
     var readings = FileReading.read(list.inputs, options: options, cache: cache)
-    if readings.allSatisfy(\.documents.isEmpty) { Self.takeTemplates(&readings) }
-    Self.dropSigns(&readings)
-    let counted = Self.dropMachines(&readings, &reading.remarks)
-    reading.remarks += Copies.drop(from: &readings, besides: list.testData)
-    Self.dropPages(&readings)
-    Self.dropOldStates(&readings)
-    Self.dropReplacedUnits(&readings)
+    reading.select(&readings, declared: options.declaredClusters, testData: list.testData)
     FileReading.readSources(&readings, cache: cache)
-    let files = cache.files
-    reading.files = files
+    reading.files = cache.files
     reading.leaveNeighbours(&readings, isStrict: options.isStrict)
     // What is read with another input need not be one of its own.
     var companions: Set<FileID> = []
     for reading in readings where !reading.isForeign { companions.formUnion(reading.readWith) }
     readings.removeAll { $0.isForeign && companions.contains($0.file.id) }
-    var documents = readings.flatMap(\.documents)
-    if let version = options.kubernetesVersion {
-      documents = documents.map { $0.upgraded(to: version) }
-    }
-    var grouping = Grouping(
-      documents, merges: options.merges, currentFolder: System.currentFolderName)
-    grouping.neighbours = readings.filter { !$0.isRecognised }.map(\.file)
-    for problem in grouping.problems {
-      let index = readings.firstIndex { $0.file.id == problem.span?.file }
-      if let index { readings[index].problems.append(problem) }
-    }
-    reading.clusters = grouping.clusters(assuming: options.controlPlanes ?? counted) { files[$0] }
-    readings.removeAll { grouping.foreign.contains($0.file.id) }
+    reading.assemble(&readings, options: options)
     reading.gather(readings, isStrict: options.isStrict)
     reading.inputs = readings
     reading.noteRefusals(options)
-    reading.remarks += grouping.remarks
-    if reading.clusters.isEmpty, let open = readings.first(where: { !$0.notes.isEmpty }) {
+    if reading.models.isEmpty, let open = readings.first(where: { !$0.notes.isEmpty }) {
       reading.remarks.append("\(open.file.path): \(open.notes[0])")
     }
     reading.noteAgents(readings)
-    reading.machines = grouping.machines
+    reading.noteUnknownInventories(readings)
     return reading
-  }
-
-  /// Takes what templates say before they are rendered. Of machines that they do not name they tell of one alone.
-  private static func takeTemplates(_ readings: inout [FileReading]) {
-    let parts = readings.flatMap(\.unrendered).map(\.part)
-    var roles = Set(parts.filter { !$0.isWhole && $0.machineHint != nil }.flatMap(\.roles))
-    for index in readings.indices {
-      readings[index].documents = readings[index].unrendered.filter { document in
-        let part = document.part
-        defer { if !part.isWhole { roles.formUnion(part.roles) } }
-        return part.isWhole || part.machineHint != nil || part.roles.isEmpty
-          || !part.roles.isSubset(of: roles)
-      }
-    }
-  }
-
-  /// A sign that there is a control plane, without its machines, counts where nothing but samples says more, and
-  /// once for each cluster.
-  private static func dropSigns(_ readings: inout [FileReading]) {
-    func isSign(_ document: Document) -> Bool {
-      let part = document.part
-      return part.isWhole && part.nodes.isEmpty && [.terraform, .commandLine].contains(part.format)
-    }
-    let isSaid = readings.contains { !$0.isSample && !$0.documents.allSatisfy(isSign) }
-    var names: Set<String?> = []
-    for index in readings.indices {
-      let known = readings[index].documents.count
-      readings[index].documents.removeAll { document in
-        isSign(document) && (isSaid || !names.insert(document.part.name?.value).inserted)
-      }
-      if known > 0, readings[index].documents.isEmpty { readings[index].isRecognised = false }
-    }
-  }
-
-  /// Which machines Terraform makes counts where no other file tells of a control plane, but for a test's. Gives
-  /// their number, for those that tell of some machine and not how many there are, and a remark for each file that
-  /// was named and says no more.
-  private static func dropMachines(
-    _ readings: inout [FileReading], _ remarks: inout [String]
-  ) -> AssumedMachines? {
-    func isOfMachines(_ document: Document) -> Bool {
-      let part = document.part
-      return part.format == .terraform && part.isWhole && part.identities.isEmpty
-    }
-    let isTold = readings.contains { reading in
-      !reading.isPage && Copies.tellsMachines(reading)
-        && !reading.documents.allSatisfy {
-          // Others make machines of their own.
-          [.kind, .clusterAPI].contains($0.part.format) || isOfMachines($0)
-        }
-    }
-    guard isTold else { return nil }
-    let made = readings.filter { !$0.isSample }.flatMap(\.documents).filter(isOfMachines)
-    func saysNoMore(_ reading: FileReading) -> Bool {
-      !reading.documents.isEmpty && reading.documents.allSatisfy(isOfMachines)
-    }
-    let left = readings.filter { saysNoMore($0) && $0.origin == .named }
-    readings.removeAll(where: saysNoMore)
-    for index in readings.indices { readings[index].documents.removeAll(where: isOfMachines) }
-    remarks += left.map { "ignored \($0.file.path): other files list the machines" }
-    guard made.count == 1, made[0].part.nodesStatedAt != nil else { return nil }
-    var machines = AssumedMachines(count: made[0].part.nodes.count)
-    machines.isByTool = true
-    return machines
-  }
-
-  /// What lies among old files tells nothing of the present where others describe the cluster. A date alone
-  /// makes nothing old.
-  private static func dropOldStates(_ readings: inout [FileReading]) {
-    let old = readings.indices.filter { index in
-      let file = readings[index].file.path
-      return readings[index].origin.root.map { root in
-        PathName.foldersUp(from: PathName.folder(of: file) ?? ".").prefix { $0 != root }
-          .contains { CopyName.isPast(PathName.base($0)) }
-      } ?? false
-    }
-    guard readings.indices.contains(where: { !old.contains($0) && !readings[$0].documents.isEmpty })
-    else { return }
-    for index in old { readings[index].documents = readings[index].documents.map(\.withoutState) }
-  }
-
-  /// What the pages of a folder show counts only where none of its files says anything.
-  private static func dropPages(_ readings: inout [FileReading]) {
-    guard readings.contains(where: { !$0.isPage && !$0.documents.isEmpty }) else { return }
-    readings.removeAll { $0.isPage }
-  }
-
-  /// systemd reads one file of each unit: what stands in /usr/lib counts only where /etc has none.
-  private static func dropReplacedUnits(_ readings: inout [FileReading]) {
-    var first: [UnitPath: String] = [:]
-    let paths = readings.filter { $0.file.name.hasSuffix(".service") }.map(\.file.path)
-    for path in paths.sorted(by: { UnitPath.rank($0) < UnitPath.rank($1) }) {
-      first[UnitPath(path)] = first[UnitPath(path)] ?? path
-    }
-    for index in readings.indices where first.count < paths.count {
-      let path = readings[index].file.path
-      guard let read = first[UnitPath(path)], read != path else { continue }
-      readings[index].documents = []
-      readings[index].problems = []
-      readings[index].notes = ["systemd loads \(read) instead of this unit"]
-    }
   }
 
   /// A shell's `*` and `git ls-files` name files of other things too: beside, above or below one that was
@@ -251,10 +143,9 @@ extension Reading {
         && (reading.isSound || TemplateScan.isName(name) || !name.contains("."))
     }
     guard !others.isEmpty else { return }
-    let names = others.prefix(3).map(\.file.name).joined(separator: ", ")
     remarks.append(
-      "ignored \(names)\(others.count > 3 ? " and \(others.count - 3) more" : ""): "
-        + "not control-plane config")
+      "ignored \(Notices.list(others.map(\.file.name))): \(AssemblyRule.unrecognized.reason)")
+    for other in others { dispositions[other.file.id] = Disposition(.ignored, .unrecognized) }
     let left = Set(others.map(\.file.id))
     readings.removeAll { left.contains($0.file.id) }
   }
@@ -293,18 +184,20 @@ extension Reading {
         skipped.append((reading.file.path, reason))
       }
     }
-    for reason in ["templated", "encrypted"] {
-      let count = skipped.count { $0.reason == reason }
-      guard count > 0 else { continue }
-      let files = count == 1 ? "1 \(reason) file" : "\(count) \(reason) files"
-      let remedy = reason == "templated" ? "render" : "decrypt"
-      remarks.append("skipped \(files); \(remedy) \(count == 1 ? "it" : "them") first")
+    for (reason, rule) in [("templated", AssemblyRule.template), ("encrypted", .encrypted)] {
+      let found = readings.filter { $0.skipReason == reason }
+      guard !found.isEmpty else { continue }
+      for reading in found where dispositions[reading.file.id] == nil {
+        dispositions[reading.file.id] = Disposition(.ignored, rule)
+      }
+      remarks.append(
+        "skipped \(Notices.list(found.map(\.file.path))): \(rule.reason) [\(rule.rawValue)]")
     }
   }
 
   /// What was read, as what: a line for each cluster and file, for `--verbose`.
   package var account: [String] {
-    clusters.map { cluster in
+    models.map { cluster in
       let formats = cluster.formats.map(\.rawValue).joined(separator: ", ")
       let paths = cluster.files.compactMap { file($0)?.path }.joined(separator: ", ")
       return "\(cluster.name): \(formats) from \(paths)"
@@ -315,7 +208,7 @@ extension Reading {
   private mutating func noteRefusals(_ options: Options) {
     if isUnrendered { return }
     let settings = RuleSettings(options, self)
-    let (clusters, files, named) = (clusters, files, namedFiles)
+    let (clusters, files, named) = (models, files, namedFiles)
     let misread = problems.compactMap(\.problem.misread)
     let judged = Parallel.map(count: clusters.count, jobs: options.jobs) { index in
       let cluster = clusters[index]
@@ -326,7 +219,8 @@ extension Reading {
       }
       return (cluster.with(refused: refused, supposed: supposed), false)
     }
-    self.clusters = judged.map(\.0)
+    fragments = judged.suffix(fragments.count).map(\.0)
+    describedClusters = judged.dropLast(fragments.count).map(\.0)
     calmClusters = Set(judged.indices.filter { judged[$0].isCalm })
   }
 

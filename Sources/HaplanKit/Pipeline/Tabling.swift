@@ -10,7 +10,8 @@ package enum Tabling {
   package static func report(
     of reading: Reading, jobs: Int? = nil, advises: Bool = true
   ) -> TableReport {
-    let clusters = reading.clusters
+    // A lone fragment, such as a pair of load balancers, still has a table of what is known.
+    let clusters = reading.models.count == 1 ? reading.models : reading.describedClusters
     let isMany = clusters.count >= 2 * Parallel.fewestForThread
     let answered = Parallel.map(count: clusters.count, jobs: jobs) { index in
       let assessment = Assessment(clusters[index])

@@ -50,7 +50,7 @@ package enum CheckText {
       return "\(theme.paint("failed", .error)): \(counts)\(accepted)\n"
     }
     if report.fileCount > 0, report.skipped.count == report.fileCount {
-      return "\(theme.paint("nothing checked", .warning)): every file is a template\n"
+      return "\(theme.paint("nothing checked", .warning)): only templates were recognized\n"
     }
     let isClose = ending.failOn == .error && report.count(.warning) > 0
     return "\(theme.paint("passed", .help)): \(counts)\(accepted)"

@@ -25,6 +25,9 @@ package enum InputsJSON {
       $0.key("reason", .text, "The reason the file was skipped, or the files that include it.") {
         $0.reason
       }
+      $0.key("disposition", disposition, "The outcome for the file; null if it states no facts.") {
+        $0.disposition
+      }
       $0.key(
         "formats",
         .list(
@@ -58,6 +61,17 @@ package enum InputsJSON {
             $0.key("location", .location(in: files), "The source location.") { $0.span }
           }), "Errors in the file."
       ) { $0.problems }
+    }
+  }
+
+  private static var disposition: JSONForm<InputsReport.Disposition> {
+    .object("The outcome for a file.") {
+      $0.key("outcome", .word, "The role that the file plays in the result.") { $0.outcome }
+      $0.key("rule", .text, "The name of the rule that decided the outcome.") { $0.rule }
+      $0.key("reason", .text, "The reason why the rule applies.") { $0.reason }
+      $0.key("supersededBy", .text, "The file that is used instead.") {
+        $0.supersededBy.map(Visible.text)
+      }
     }
   }
 

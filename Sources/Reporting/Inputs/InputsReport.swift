@@ -48,12 +48,35 @@ package struct InputsReport: Sendable {
     }
   }
 
+  /// The role that a file plays in the result.
+  package enum Outcome: String, Sendable, CaseIterable {
+    case member, shared, fragment, superseded, ignored
+  }
+
+  /// The outcome for a file, and the rule that decided it.
+  package struct Disposition: Sendable {
+    package let outcome: Outcome
+    package let rule: String
+    package let reason: String
+    /// The path of the file that is used instead.
+    package let supersededBy: String?
+
+    package init(outcome: Outcome, rule: String, reason: String, supersededBy: String?) {
+      self.outcome = outcome
+      self.rule = rule
+      self.reason = reason
+      self.supersededBy = supersededBy
+    }
+  }
+
   /// One file.
   package struct Input: Sendable {
     package let path: String
     package let status: Status
     /// Why it was not read, or what it was read with.
     package var reason: String?
+    /// `nil` for a file that states no facts.
+    package var disposition: Disposition?
     package var formats: [Format] = []
     package var machines: [String] = []
     package var clusters: [String] = []

@@ -24,6 +24,7 @@ package enum InputsText {
     var lines = [
       "\(theme.paint(Visible.text(input.path), .strong)): \(Visible.text(summary(of: input)))"
     ]
+    if let disposition = input.disposition { lines.append("  " + Visible.text(text(disposition))) }
     let width = input.facts.map { $0.name.unicodeScalars.count }.max() ?? 0
     for fact in input.facts {
       let gap = String(repeating: " ", count: max(0, width - fact.name.unicodeScalars.count))
@@ -40,6 +41,13 @@ package enum InputsText {
     return lines.joined(separator: "\n") + "\n"
   }
 
+  /// "member: routes to the cluster's nodes [backends]".
+  private static func text(_ disposition: InputsReport.Disposition) -> String {
+    let replacement = disposition.supersededBy.map { " by \($0)" } ?? ""
+    return
+      "\(disposition.outcome.rawValue)\(replacement): \(disposition.reason) [\(disposition.rule)]"
+  }
+
   /// "systemd-unit (runs kube-apiserver), machine m1, cluster prod".
   private static func summary(of input: InputsReport.Input) -> String {
     var parts: [String] = []
@@ -47,7 +55,7 @@ package enum InputsText {
     case .read:
       if input.formats.isEmpty { parts.append("recognized, but contains no cluster facts") }
     case .readWith: break
-    case .skipped: parts.append("skipped (\(input.reason ?? ""))")
+    case .skipped: parts.append("skipped")
     case .problem:
       if input.formats.isEmpty { parts.append("not read") }
     }

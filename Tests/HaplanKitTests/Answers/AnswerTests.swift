@@ -1,3 +1,5 @@
+import ClusterModel
+import FaultTolerance
 import Foundation
 import HaplanKit
 import Reporting
@@ -8,8 +10,8 @@ import Testing
 /// What haplan answers to folders as people have them: recorded from it, and read by its makers against
 /// what the prose says. `cases/` has a file for each kind of input, whose cases stand two blank lines apart:
 /// prose, the input's files each behind `--- ` and its path, and behind `====` what is said of clusters and of
-/// their present, of what cannot be read, and as warning or error at which line. HAPLANTEST_RECORD=1 writes the
-/// answers anew: read what changed.
+/// their present, of what cannot be read, and as warning or error at which line. A case of several files
+/// also records the outcome for each file. HAPLANTEST_RECORD=1 writes the answers anew: read what changed.
 @Suite struct AnswerTests {
   struct Case: Sendable, CustomTestStringConvertible {
     let title: String
@@ -71,7 +73,25 @@ import Testing
     }
     let answer =
       report.clusters.flatMap { [$0.verdict] + ($0.present.map { ["now: \($0)"] } ?? []) }
+      + reading.fragments.map { "fragment; on its own: \(Assessment($0).verdict)" }
       + report.problems.problems.map { "problem: \($0.problem.message)" } + findings
-    return (answer.isEmpty ? ["nothing"] : answer).joined(separator: "\n")
+    let members = item.files.count > 1 ? membership(reading, below: folder) : []
+    return ((answer.isEmpty ? ["nothing"] : answer) + members).joined(separator: "\n")
+  }
+
+  /// Returns a line for each outcome, with the files that have it.
+  private static func membership(_ reading: Reading, below folder: String) -> [String] {
+    var files: [String: [String]] = [:]
+    for input in Accounting.report(of: reading).inputs {
+      guard let found = input.disposition else { continue }
+      let clusters = input.clusters.isEmpty ? "" : " of \(input.clusters.joined(separator: ", "))"
+      let replacement = found.supersededBy.map { " by \($0)" } ?? ""
+      files["\(found.outcome)\(clusters)\(replacement) [\(found.rule)]", default: []].append(
+        input.path)
+    }
+    return files.map { outcome, paths in
+      "\(outcome): \(paths.joined(separator: " "))".replacing("\(folder)/", with: "")
+        .replacing(folder, with: ".")
+    }.sorted()
   }
 }

@@ -13,7 +13,7 @@ enum MachineNames {
     }
     let parts = open.map { documents[$0] }
     guard hasSeveral(parts) else {
-      let hint = parts.lazy.compactMap { $0.part.machineHint?.value }.first
+      let hint = parts.lazy.compactMap(\.machineHintName).first
       let name = hint ?? proxyName(of: parts) ?? fallback
       for index in open {
         result[index].machine = name
@@ -84,15 +84,6 @@ enum MachineNames {
     }
   }
 
-  /// What files are called beside the component that they are of: `m1-etcd.yaml`, `etcd/m1.service`. The
-  /// longest first: the first that a name has is taken out of it.
-  private static let components = [
-    "kube-controller-manager", "controller-manager", "kube-apiserver", "apiserver",
-    "kube-scheduler", "scheduler", "keepalived", "haproxy", "kube-vip", "config", "nginx", "etcd",
-    "rke2", "k3s",
-  ]
-  private static let separators: Set<Character> = ["-", "_", ".", "@", " "]
-
   /// By document: its label, where further parts have it and all of them can be of one machine.
   private static func labels(of documents: [Document]) -> [String?] {
     let labels = documents.map { label(of: $0.path) }
@@ -108,11 +99,11 @@ enum MachineNames {
 
   private static func label(of path: String) -> String? {
     let stem = PathName.stem(path)
-    for component in components {
+    for component in PathClassifier.componentNames {
       for place in stem.ranges(of: component) {
         let (before, after) = (stem[..<place.lowerBound], stem[place.upperBound...])
-        guard before.last.map(separators.contains) ?? true,
-          after.first.map(separators.contains) ?? true
+        guard before.last.map(PathClassifier.separators.contains) ?? true,
+          after.first.map(PathClassifier.separators.contains) ?? true
         else { continue }
         let label = before.isEmpty ? after.dropFirst() : before.dropLast() + after
         return label.isEmpty ? nil : String(label)

@@ -141,5 +141,5 @@ struct MemberLists {
 
 extension Document {
   /// Every host and machine that it speaks of.
-  package var hosts: Set<String> { MemberLists(self).hosts }
+  var hosts: Set<String> { MemberLists(self).hosts }
 }

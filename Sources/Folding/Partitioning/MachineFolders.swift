@@ -3,31 +3,11 @@ internal import Syntax
 
 /// Places loose parts: which machine each is of by its folder, and which folder's cluster it is in.
 struct MachineFolders {
-  /// Folders below a machine's own that hold its parts.
-  private static let subfolders: Set<String> = [
-    "manifests", "pod-manifests", "systemd", "system", "kubernetes", "etcd", "kube-apiserver",
-    "kube-controller-manager", "kube-scheduler", "rke2", "k3s", "haproxy", "nginx", "keepalived",
-    "service", "services", "units", "unitfiles", "unit-files", "env", "args", "files", "conf",
-    "config", "configs", "cfg",
-    "scripts", "script", "bin", "hack", "static-pods", "rootfs",
-  ]
   /// Folders that may hold a component's parts of all machines.
   private static let components = Set(Component.allCases.map(\.program))
-  /// Where a machine's own tree of files begins, in a copy of it: `master-1/etc/kubernetes/…`.
-  private static let trees: Set<String> = [
-    "etc/kubernetes", "etc/systemd", "etc/etcd", "etc/haproxy", "etc/nginx", "etc/keepalived",
-    "etc/default", "etc/sysconfig", "etc/rancher", "etc/k0s", "etc/cni", "etc/containerd",
-    "lib/systemd", "usr/lib", "usr/local", "var/lib", "var/snap", "var/kubernetes", "etc/", "root/",
-    "server/manifests",
-  ]
 
   /// The parts of each folder's cluster, with their machines, in the order of the folders.
   private(set) var placed: [(folder: String, documents: [Document])] = []
-
-  /// Whether a folder is called like a part of a machine, not like the machine; or like a step: `04-etcd`.
-  static func isPart(_ name: String) -> Bool {
-    subfolders.contains(name) || name.hasSuffix(".d") || name.hasPrefix("0") && name.contains("-")
-  }
 
   /// `clusterFolders` hold whole-cluster documents: such a folder is no machine's.
   /// `currentFolder` is what the current folder is called.
@@ -65,7 +45,7 @@ struct MachineFolders {
         KubernetesVersion.parse(PathName.base(folder)) != nil
         && members.contains { !$0.part.roles.isEmpty }
       // Each of several samples is one cluster's.
-      let isSample = ["examples", "samples"].contains(
+      let isSample = PathClassifier.isExampleCollection(
         PathName.base(PathName.folder(of: folder) ?? ""))
       if isRoot || isVersion || isSample || taken.contains(folder)
         || MachineNames.hasSeveral(members)
@@ -77,7 +57,8 @@ struct MachineFolders {
         var above = PathName.folder(of: folder) ?? "."
         // `etcd/m1/…` beside `kube-apiserver/m1/…`, `units/m1/…` beside `env/m1/…`
         while Self.components.contains(PathName.base(above))
-          || isRepeated && Self.isPart(PathName.base(above)), !taken.contains(above),
+          || isRepeated && PathClassifier.isNodeSubdirectory(PathName.base(above)),
+          !taken.contains(above),
           !members.contains(where: { $0.root == above })
         {
           above = PathName.folder(of: above) ?? "."
@@ -86,8 +67,9 @@ struct MachineFolders {
         clusters[above, default: []] += members.map { document in
           guard document.part.isOfMachine else { return document }
           var document = document
-          let isNamed = document.part.format == .talos || document.path.hasSuffix(".tf")
-          let name = (isNamed ? document.part.machineHint?.value : nil)
+          let isNamed =
+            document.part.format == .talos || document.part.provenance.medium == .terraform
+          let name = (isNamed ? document.machineHintName : nil)
             .flatMap { IPAddress.parse($0) == nil ? $0 : nil }
           document.machine = document.part.machineStated?.value ?? name ?? PathName.base(folder)
           return document
@@ -99,12 +81,6 @@ struct MachineFolders {
     }
   }
 
-  /// Folders that begin what is gathered of a running cluster and unpacked, each below the bundle's own:
-  /// OpenShift's must-gather, support bundles, Sonobuoy's results, `kubectl cluster-info dump`.
-  private static let bundleFolders: Set<Substring> = [
-    "cluster-scoped-resources", "cluster-resources", "namespaces", "kube-system",
-  ]
-
   /// The bundle's own folder: however deep its objects lie, they are of one cluster. `nil` for what a
   /// document says that no running cluster told.
   private static func bundle(of document: Document) -> String? {
@@ -114,7 +90,8 @@ struct MachineFolders {
     let results = steps.indices.dropLast().first {
       steps[$0] == "resources" && ["cluster", "ns"].contains(steps[$0 + 1])
     }
-    return (results ?? steps.firstIndex(where: bundleFolders.contains)).map { place in
+    return (results ?? steps.firstIndex(where: PathClassifier.bundleDirectories.contains)).map {
+      place in
       place == 0 ? "." : steps[..<place].joined(separator: "/")
     }
   }
@@ -180,7 +157,7 @@ struct MachineFolders {
 
   /// The folder that is the machine's as far as the path tells: above `manifests`, `x.d`, `etc`; and
   /// whether its tree of files begins there.
-  private static func machineFolder(of document: Document) -> (path: String, isTree: Bool) {
+  static func machineFolder(of document: Document) -> (path: String, isTree: Bool) {
     var folder = document.folder
     var machine = folder
     var isTree = false
@@ -188,9 +165,9 @@ struct MachineFolders {
     while folder != document.root, folder != "." {
       let name = PathName.base(folder)
       let above = PathName.folder(of: folder) ?? "."
-      if isPart(name) || isDate(name) {
+      if PathClassifier.isNodeSubdirectory(name) || isDate(name) {
         if machine == folder { machine = above }
-      } else if trees.contains("\(name)/\(below)"), above != "/" {
+      } else if PathClassifier.fileSystemRoots.contains("\(name)/\(below)"), above != "/" {
         machine = above
         isTree = true
       }

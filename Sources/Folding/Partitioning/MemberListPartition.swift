@@ -1,9 +1,9 @@
 internal import ClusterModel
 internal import Syntax
 
-/// Tells apart the clusters whose loose parts lie in one folder: two lists of members that have nobody in
-/// common are of two clusters. What lists nobody goes with its own file's, else with its folder's.
-struct Fleets {
+/// Separates the clusters whose per-machine files share a directory. Member lists with no host in common
+/// belong to different clusters. A document without a list follows its file, or else its directory.
+struct MemberListPartition {
   /// Each cluster's parts; the first are those of the whole cluster, where there is one.
   private(set) var clusters: [[Document]] = []
   /// What may be of any.
@@ -42,7 +42,7 @@ struct Fleets {
       return
     }
     place(documents, leaders, seeds, from: wholes.count)
-    let others = rest.isEmpty ? nil : Fleets(rest, beside: [])
+    let others = rest.isEmpty ? nil : MemberListPartition(rest, beside: [])
     if let others, others.clusters.count > 1 {
       clusters += others.clusters
       rest = others.rest

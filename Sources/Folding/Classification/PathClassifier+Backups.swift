@@ -1,8 +1,7 @@
 internal import Syntax
 
-/// Names of copies: what people, editors and packages leave beside a file when it changes. No program
-/// reads them there.
-enum CopyName {
+/// The names of backups, archives, examples and test data.
+extension PathClassifier {
   /// What is put behind a name, or before its ending, behind a `.`, `-`, `_` or blank.
   private static let marks: Set<String> = [
     "bak", "backup", "old", "orig", "original", "save", "saved", "sav", "prev", "previous", "copy",
@@ -16,11 +15,11 @@ enum CopyName {
     "copy", "kopie", "kopia", "kopi", "kopio", "kopya", "copie", "copia", "c\u{F3}pia",
     "m\u{E1}solat", "копия", "копія", "副本", "拷贝", "コピー", "のコピー", "사본", "복사본",
   ]
-  private static let separators: Set<Character> = [".", "-", "_", " "]
+  static let separators: Set<Character> = [".", "-", "_", " "]
 
   /// Whether nobody gives a file of its own such a name: it has lost its ending, or a file manager made it.
   /// `prod-backup.yaml` may be another cluster.
-  static func isCertain(_ name: String) -> Bool {
+  package static func isCertainBackup(_ name: String) -> Bool {
     let ending = name.fields(at: ".").last.map(String.init) ?? ""
     let words = name.lowercased().split { " .()_".contains($0) }.map(String.init)
     return !["yaml", "yml", "json", "ini", "toml", "cfg", "conf", "service"].contains(ending)
@@ -35,11 +34,11 @@ enum CopyName {
 
   /// Whether a name says that nothing reads it any more, whatever stands beside it: `manifests.off`,
   /// `etcd.service.disabled`. Programs skip a file with a dot in front, and the kubelet takes any other.
-  static func isOff(_ name: String, in folder: String, isFolder: Bool) -> Bool {
+  package static func isDisabled(_ name: String, in folder: String, isFolder: Bool) -> Bool {
     if name.hasPrefix(".") { return !isFolder }
     let words = name.lowercased().split(whereSeparator: separators.contains)
     return words.count > 1 && words.last.map(offWords.contains) ?? false
-      && (isFolder || isCertain(name) && !folder.hasSuffix("manifests"))
+      && (isFolder || isCertainBackup(name) && !folder.hasSuffix("manifests"))
   }
 
   /// Folders that kubeadm keeps old manifests in.
@@ -47,7 +46,7 @@ enum CopyName {
 
   /// Whether a file is a copy of one of the files beside it. Whatever stands behind the whole name of a
   /// file is about that file; other copies are told by what they are called.
-  static func isCopy(_ name: String, among names: Set<String>) -> Bool {
+  package static func isBackup(_ name: String, among names: Set<String>) -> Bool {
     if let original = original(of: name), names.contains(original) { return true }
     // What kOps completes stands beside what it was told.
     if name == "cluster-completed.spec" || name == "cluster.spec" {
@@ -89,7 +88,7 @@ enum CopyName {
   }
 
   /// What a file in a folder of old ones is called where it is in use.
-  static func inUse(_ name: String) -> String {
+  package static func nameInUse(_ name: String) -> String {
     let name = original(of: name) ?? name
     let dot = name.lastIndex(of: ".") ?? name.endIndex
     var stem = name[..<dot]
@@ -100,7 +99,7 @@ enum CopyName {
   }
 
   /// The name of the file that this one would be a copy of; `nil` where it looks like none.
-  static func original(of name: String) -> String? {
+  package static func original(of name: String) -> String? {
     var text = name[...]
     while text.hasSuffix("~") || text.hasSuffix("#") { text = text.dropLast() }
     for mark in ["#", ".#", "._cfg0000_"] where text.hasPrefix(mark) {
@@ -128,7 +127,7 @@ enum CopyName {
 
   /// What is saved again and again is called but for its date, and that date, the later the greater:
   /// `etc-2026-01-31`, `2026-01-31-outage.txt`, and the rounds of rsnapshot, whose newest is `daily.0`.
-  static func dated(_ name: String) -> (series: String, date: String)? {
+  package static func dated(_ name: String) -> (series: String, date: String)? {
     let steps = name.fields(at: ".")
     if steps.count == 2, let round = rounds.firstIndex(of: steps[0]), let age = Int(steps[1]) {
       return ("", "\(round)\(9999 - age)")
@@ -177,8 +176,14 @@ enum CopyName {
   /// Whether a folder is called as one whose files are samples.
   static func isGuide(_ folder: String) -> Bool { guides.contains(bare(folder)) }
 
+  /// Whether a file is in a directory of examples or docs below the scanned directory.
+  package static func isInGuide(_ path: String, below root: String) -> Bool {
+    path.dropFirst(root == "." ? 0 : root.count).split(separator: "/").dropLast()
+      .contains { isGuide(String($0)) }
+  }
+
   /// Whether a folder holds data of a program's tests, by its name and that of the folder that it is in.
-  static func isTestData(_ name: String, in folder: String) -> Bool {
+  package static func isTestData(_ name: String, in folder: String) -> Bool {
     tests.contains(name)
       || ["test", "spec"].contains(PathName.base(folder))
         && ["resources", "data", "support"].contains(name)
@@ -197,7 +202,7 @@ enum CopyName {
   }
 
   /// Whether the files of a folder count for nothing where files of their names are in use.
-  static func isStore(_ name: String) -> Bool {
+  package static func isArchive(_ name: String) -> Bool {
     let isYear = name.count == 4 && name.hasPrefix("20") && Int(name) != nil
     return isYear || isDated(name) || isGuide(name) || stores.contains(bare(name)) || isPast(name)
   }
@@ -210,7 +215,7 @@ enum CopyName {
 
   /// Whether a file is a sample, or came with a tool, by its path below the folder that was given: it
   /// counts where nothing else does. Every copy of kubespray has an inventory of its own machine.
-  static func isSample(_ path: String, below root: String) -> Bool {
+  package static func isSample(_ path: String, below root: String) -> Bool {
     let steps = path.dropFirst(root == "." ? 0 : root.utf8.count).lowercased().fields(at: "/")
     // `inventory-sample.yml`, `hosts.ini.example`
     let words = steps.last?.split(whereSeparator: separators.contains) ?? []
@@ -220,7 +225,9 @@ enum CopyName {
   }
 
   /// Whether a folder holds nothing but copies, whatever stands beside it.
-  static func isFolder(_ name: String) -> Bool { folders.contains { name.hasPrefix($0) } }
+  package static func isKubeadmBackup(_ name: String) -> Bool {
+    folders.contains { name.hasPrefix($0) }
+  }
 
   private static func withoutMarks(_ name: Substring) -> Substring {
     var name = name

@@ -4,16 +4,6 @@ internal import Syntax
 /// What lies once beside the files of several machines and is of no further one: the unit or script that runs
 /// with the settings of each, the manifests that are alike on all, and what a folder has that is called so.
 enum CommonFiles {
-  private static let names: Set<Substring> = [
-    "common", "shared", "all", "base", "default", "defaults", "global",
-  ]
-
-  /// Whether a folder is called as one of what all machines have: `_common`, `00-base`.
-  private static func isCommon(_ name: String) -> Bool {
-    let words = name.lowercased().split { !$0.isLetter }
-    return words.count == 1 && names.contains(words[0])
-  }
-
   static func settle(_ documents: [Document]) -> [Document] {
     besideLists(besideMachines(documents))
   }
@@ -61,7 +51,8 @@ enum CommonFiles {
     guard Set(loose.map(\.machine)).count > 1 || loose.contains(where: isCommand) else {
       return documents
     }
-    let common = withoutServers(loose).union(loose.compactMap(\.machine).filter(isCommon))
+    let common = withoutServers(loose).union(
+      loose.compactMap(\.machine).filter(PathClassifier.isCommonDirectory))
     let others = loose.filter { !common.contains($0.machine ?? "") }
     let machines = Set(others.compactMap(\.machine)).sorted()
     let haveServers = others.contains { components($0).contains(.apiServer) }
@@ -151,7 +142,7 @@ enum CommonFiles {
   private static func isCommand(_ document: Document) -> Bool {
     switch document.part.format {
     case .systemdUnit, .commandLine: true
-    case .k3s: ![".yaml", ".yml", ".json"].contains(where: document.path.hasSuffix)
+    case .k3s: document.part.provenance.medium != .data
     default: false
     }
   }

@@ -1,0 +1,103 @@
+/// The named rules that decide what happens to a file. The raw values appear in the output.
+package enum AssemblyRule: String, CaseIterable, Sendable {
+  // Rules that put a file into a cluster.
+  case primary, declared, merge, sources, reference, directory
+  case sameFile = "same-file"
+  case nodeTree = "node-tree"
+  case commandOutputs = "command-outputs"
+  case etcdPeers = "etcd-peers"
+  case nodeFiles = "node-files"
+  case etcdMembers = "etcd-members"
+  case clusterDump = "cluster-dump"
+  case backends
+  case ansibleRole = "ansible-role"
+  case similarPath = "similar-path"
+  case onlyCluster = "only-cluster"
+  case onlyLoadBalancer = "only-load-balancer"
+
+  // Rules that prefer another file of the same cluster.
+  case included, symlink
+  case kustomizeBase = "kustomize-base"
+  case unitOverride = "unit-override"
+  case sameMachines = "same-machines"
+  case olderVersion = "older-version"
+  case terraformCount = "terraform-count"
+  case marker
+  case scriptCopy = "script-copy"
+  case helperScript = "helper-script"
+  case alternativeScript = "alternative-script"
+  case repeatedPage = "repeated-page"
+  case inactive
+
+  // Rules that keep a file out of every cluster.
+  case backup, example, documentation, template, encrypted, kubelet
+  case testData = "test-data"
+  case unrelatedEtcd = "unrelated-etcd"
+  case unrelatedVIP = "unrelated-vip"
+  case unused, unrecognized
+
+  // Rules that make a fragment, as `documentation` and `template` also do.
+  case loadBalancerOnly = "load-balancer-only"
+  case roleOrModule = "role-or-module"
+  case script
+
+  /// The reason for the rule's decision. It reads correctly after one path or after several.
+  package var reason: String {
+    switch self {
+    case .primary: "describes the cluster"
+    case .declared: "listed under `clusters` in .haplan.yaml"
+    case .merge: "combined with --merge"
+    case .sources: "referenced as a source of the cluster"
+    case .reference: "refers to the same cluster object"
+    case .directory: "in the cluster's directory"
+    case .sameFile: "in the same file as the cluster's config"
+    case .nodeTree: "in the file tree of one of the cluster's nodes"
+    case .commandOutputs: "command output passed together with the node list"
+    case .etcdPeers: "runs or lists the same etcd members"
+    case .nodeFiles: "configures machines that the cluster lists"
+    case .etcdMembers: "uses etcd members that the cluster lists"
+    case .clusterDump: "command output that lists the cluster's machines"
+    case .backends: "routes to the cluster's nodes"
+    case .ansibleRole: "part of an Ansible role next to the inventory"
+    case .similarPath: "the path is most similar to the cluster's"
+    case .onlyCluster: "there is no other cluster nearby"
+    case .onlyLoadBalancer: "there is no other cluster or load balancer nearby"
+    case .included: "read as part of another file"
+    case .symlink: "a symlink to another input"
+    case .kustomizeBase: "combined with Kustomize patches"
+    case .unitOverride: "systemd loads another unit of the same name"
+    case .sameMachines: "another file lists the same machines"
+    case .olderVersion: "the same setup exists for a newer Kubernetes version"
+    case .terraformCount: "another file describes the machines that Terraform creates"
+    case .marker: "another file describes the cluster in more detail"
+    case .scriptCopy: "another file has the config or node list that the script contains"
+    case .helperScript: "the script does not start the control plane that other files describe"
+    case .alternativeScript: "another script bootstraps the same node"
+    case .repeatedPage: "another page shows the same components"
+    case .inactive: "another file configures the same component on this node"
+    case .backup: "named like a backup or an older copy"
+    case .example: "named like an example, and other files describe a cluster"
+    case .documentation: "documentation, and other files describe a cluster"
+    case .template: "templates must be rendered first"
+    case .encrypted: "encrypted files must be decrypted first"
+    case .kubelet: "kubelet settings without a control plane"
+    case .testData: "named like test data"
+    case .unrelatedEtcd: "no control plane uses this etcd cluster"
+    case .unrelatedVIP: "keepalived config with no reference to Kubernetes"
+    case .unused: "no cluster refers to it"
+    case .unrecognized: "not control-plane config"
+    case .loadBalancerOnly: "a load balancer that routes to no known cluster"
+    case .roleOrModule: "part of a role or module that no known cluster uses"
+    case .script: "a script for a single node of no known cluster"
+    }
+  }
+
+  /// The rules that link one candidate to another.
+  package static var linkRules: [AssemblyRule] { LinkRules.all.map { $0.name } }
+
+  /// Whether the rule links files without any evidence in their content.
+  package var isGuess: Bool { [.similarPath, .onlyCluster, .onlyLoadBalancer].contains(self) }
+
+  /// Whether the file's content is still checked through another file, so that no notice is needed.
+  package var isLossless: Bool { [.included, .symlink, .kustomizeBase].contains(self) }
+}

@@ -1,0 +1,86 @@
+internal import ClusterModel
+internal import Syntax
+
+/// Documents that certainly belong together. A candidate becomes a cluster unless a link attaches
+/// it to another candidate.
+struct Candidate {
+  /// How the candidate was formed, which determines the link rules that apply to it.
+  enum Kind {
+    /// A whole cluster's description, or the per-machine files of one directory.
+    case regular
+    /// kubeadm configs from copies of the nodes' file systems, such as `m1/etc/kubernetes`.
+    case nodeTree
+    /// Per-machine files passed by name. Their machines are named after linking.
+    case explicit
+  }
+
+  var documents: [Document]
+  /// The cluster's name if no document gives one.
+  var name: String
+  /// The path that distinguishes clusters of the same name.
+  var path: String
+  var kind = Kind.regular
+
+  /// Creates a candidate from documents and the sources that they reference.
+  init(_ documents: [Document], name: String? = nil, path: String, kind: Kind = .regular) {
+    self.documents = documents.flatMap { document in
+      var own = document
+      own.attached = []
+      return [own] + document.attached.linked(by: .sources)
+    }
+    self.name = name ?? PathClassifier.clusterName(ofFile: path)
+    self.path = path
+    self.kind = kind
+  }
+}
+
+/// The candidates, with the lookup tables that link rules share. Tables are built on first use.
+final class CandidateIndex {
+  /// The most candidates remembered per key, which is enough to detect a tie.
+  private static let limit = 32
+
+  let candidates: [Candidate]
+  /// The indices of the candidates of kind `regular`.
+  let regular: [Int]
+
+  init(_ candidates: [Candidate]) {
+    self.candidates = candidates
+    regular = candidates.indices.filter { candidates[$0].kind == .regular }
+  }
+
+  subscript(index: Int) -> [Document] { candidates[index].documents }
+
+  /// The indices of the candidates whose machines are known, which excludes `explicit` ones.
+  lazy var placed: [Int] = candidates.indices.filter { candidates[$0].kind != .explicit }
+
+  /// By host: the candidates that describe a control plane in config files.
+  lazy var clustersByHost: [String: [Int]] = table(
+    placed.filter {
+      !self[$0].areLoadBalancers && !self[$0].areCommandOutput && !self[$0].areGenericConfigs
+        && !self[$0].areEtcdMembers
+    }, keys: { $0.hosts })
+
+  /// By host: the candidates that consist of command output.
+  lazy var outputsByHost: [String: [Int]] = table(
+    placed.filter { self[$0].areCommandOutput }, keys: { $0.hosts })
+
+  /// Returns a table of candidates by the keys of their documents.
+  func table<Keys: Sequence<String>>(
+    _ indices: [Int], keys: (Document) -> Keys
+  ) -> [String: [Int]] {
+    var table: [String: [Int]] = [:]
+    for index in indices {
+      for key in Set(self[index].flatMap(keys)) where table[key, default: []].count < Self.limit {
+        table[key, default: []].append(index)
+      }
+    }
+    return table
+  }
+}
+
+extension [String: [Int]] {
+  /// Returns the candidates listed under any of the keys, in order.
+  func matching(_ keys: some Sequence<String>) -> [Int] {
+    Set(keys.flatMap { self[$0] ?? [] }).sorted()
+  }
+}

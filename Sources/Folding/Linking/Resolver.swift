@@ -1,0 +1,127 @@
+internal import ClusterModel
+internal import Syntax
+
+/// Applies links to candidates, strongest first, as a union-find with constraints.
+///
+/// A link is accepted if all its targets have become one cluster and its rule allows the union.
+/// If the targets are different clusters, the link is a tie and joins nothing.
+struct Resolver {
+  /// A source that could belong to several clusters.
+  struct Tie {
+    let path: String
+    let rule: AssemblyRule
+    let clusterCount: Int
+  }
+
+  private var candidates: [Candidate]
+  /// By candidate: the candidate that absorbed it, or itself.
+  private var parents: [Int]
+  /// The candidates that were attached or superseded, rather than united with an equal.
+  private var attached: Set<Int> = []
+  private var tiesBySource: [Int: Tie] = [:]
+  private let currentFolder: String
+  private(set) var exclusions: [Exclusion] = []
+
+  /// The candidates that remain, each with the documents that it absorbed.
+  var resolved: [Candidate] { candidates.filter { !$0.documents.isEmpty } }
+
+  /// The ties of the sources that no weaker link placed either.
+  var ties: [Tie] {
+    tiesBySource.filter { parents[$0.key] == $0.key }.sorted { $0.key < $1.key }.map(\.value)
+  }
+
+  /// `currentFolder` names a cluster whose directories meet only in the current directory.
+  init(_ candidates: [Candidate], rules: [any LinkRule.Type], currentFolder: String) {
+    self.candidates = candidates
+    self.currentFolder = currentFolder
+    parents = Array(candidates.indices)
+    guard candidates.count > 1 else { return }
+    let index = CandidateIndex(candidates)
+    for rule in rules.sorted(by: { $0.strength > $1.strength }) {
+      let links = rule.links(in: index)
+      for link in rule.effect == .attachIfOnly ? uncontested(links) : links {
+        apply(link, of: rule)
+      }
+    }
+  }
+
+  /// Returns the candidate that now holds the documents of `index`.
+  private func root(of index: Int) -> Int {
+    var index = index
+    while parents[index] != index { index = parents[index] }
+    return index
+  }
+
+  /// Returns the candidate that acts for a link's source, or `nil` if it is already attached.
+  private func unattachedRoot(of index: Int) -> Int? {
+    var index = index
+    while !attached.contains(index) {
+      if parents[index] == index { return index }
+      index = parents[index]
+    }
+    return nil
+  }
+
+  private func uncontested(_ links: [Link]) -> [Link] {
+    let open = links.filter { unattachedRoot(of: $0.source) != nil }
+    let byTargets = Dictionary(grouping: open) { Set($0.targets.map(root)) }
+    return open.filter { byTargets[Set($0.targets.map(root))]?.count == 1 }
+  }
+
+  private mutating func apply(_ link: Link, of rule: any LinkRule.Type) {
+    guard let source = unattachedRoot(of: link.source) else { return }
+    let targets = link.targets.map(root).uniqued.filter { $0 != source }
+    guard let target = targets.first else { return }
+    let documents = candidates[source].documents
+    if targets.count > 1 { return share(link, from: source, among: targets, rule) }
+    guard rule.allows(documents, joining: candidates[target].documents) else { return }
+    switch rule.effect {
+    case .attach, .attachIfOnly:
+      candidates[target].documents += rule.adapt(documents).linked(by: rule.name)
+      absorb(source, into: target)
+    case .supersede:
+      exclusions += documents.map { Exclusion($0, rule.name, replacement: candidates[target].path) }
+      absorb(source, into: target)
+    case .unite:
+      unite(min(source, target), max(source, target), rule.name)
+    }
+  }
+
+  private mutating func share(
+    _ link: Link, from source: Int, among targets: [Int], _ rule: any LinkRule.Type
+  ) {
+    switch link.sharing {
+    case .none:
+      let path = candidates[source].documents[0].path
+      tiesBySource[source] =
+        tiesBySource[source] ?? Tie(path: path, rule: rule.name, clusterCount: targets.count)
+      return
+    case .whole:
+      let documents = rule.adapt(candidates[source].documents).linked(by: rule.name)
+      for target in targets { candidates[target].documents += documents }
+    case .sections(let sections):
+      for (target, documents) in sections.sorted(by: { $0.key < $1.key }) {
+        candidates[root(of: target)].documents += documents.linked(by: rule.name)
+      }
+    }
+    absorb(source, into: targets[0])
+  }
+
+  private mutating func absorb(_ source: Int, into target: Int) {
+    candidates[source].documents = []
+    parents[source] = target
+    attached.insert(source)
+  }
+
+  /// United directories are named after the directory that contains them all.
+  private mutating func unite(_ first: Int, _ second: Int, _ rule: AssemblyRule) {
+    candidates[first].documents += candidates[second].documents.linked(by: rule)
+    candidates[second].documents = []
+    parents[second] = first
+    guard candidates[first].kind != .explicit else { return }
+    let folder = PathName.common([candidates[first].path, candidates[second].path])
+    candidates[first].documents = candidates[first].documents.inSourceOrder
+    candidates[first].path = folder
+    candidates[first].name = folder == "." ? currentFolder : PathName.base(folder)
+  }
+}
