@@ -40,9 +40,24 @@ struct LiveFlags: ParsableArguments {
     (try? GoDuration.parse(text).get()).map { Int($0 / 1_000_000_000) }
   }
 
-  /// The inputs: a context without a path is one, and so is the current context for the plugin.
+  /// Returns the inputs. A context without a path is one, and so is the current context for the plugin.
+  /// `--context` applies to each bare `live:`.
   func paths(_ paths: [String]) -> [String] {
-    if let context { return paths.isEmpty ? ["live:\(context)"] : paths }
-    return paths.isEmpty && Plugin.isOn ? ["live:"] : paths
+    let live = PathName.live(context: context ?? "")
+    if paths.isEmpty { return context != nil || Plugin.isOn ? [live] : [] }
+    return paths.map { PathName.liveContext(of: $0) == "" ? live : $0 }
+  }
+
+  /// Returns the inputs of a command that is about the present, where `--context` always adds its cluster.
+  func presentPaths(_ paths: [String]) throws(ValidationError) -> [String] {
+    let paths = self.paths(paths)
+    let contexts = paths.compactMap(PathName.liveContext)
+    guard let context else { return paths.isEmpty ? [PathName.live(context: "")] : paths }
+    if contexts.isEmpty { return [PathName.live(context: context)] + paths }
+    guard contexts.contains(context) else {
+      throw ValidationError(
+        "--context \(context) conflicts with live:\(contexts[0]); pass only one")
+    }
+    return paths
   }
 }

@@ -6,6 +6,10 @@ enum Plugin {
   /// What the program is called in its help.
   static let title = isOn ? "kubectl haplan" : "haplan"
 
+  private static let kubectlFlags = [
+    "--context", "--kubeconfig", "--cluster", "--user", "--as", "--request-timeout",
+  ]
+
   /// The words of the command line. Without a command kubectl's plugin tells the status; namespaces mean
   /// nothing to it, and may be given.
   static func arguments(_ words: [String], commands: [String]) -> [String] {
@@ -20,7 +24,16 @@ enum Plugin {
       }
     }
     let isAsking = kept.contains { ["-h", "--help", "--version"].contains($0) }
-    let hasCommand = kept.first.map { commands.contains($0) || $0 == "help" } == true
-    return hasCommand || isAsking && kept.count == 1 ? kept : ["status"] + kept
+    // kubectl's own flags may come before the command, and each of them takes a value.
+    var start = 0
+    while start < kept.count,
+      let flag = kubectlFlags.first(where: { kept[start].prefix { $0 != "=" } == $0 })
+    {
+      start += kept[start] == flag ? 2 : 1
+    }
+    if start < kept.count, commands.contains(kept[start]) || kept[start] == "help" {
+      return [kept[start]] + kept[..<start] + kept[(start + 1)...]
+    }
+    return isAsking && kept.count == 1 ? kept : ["status"] + kept
   }
 }

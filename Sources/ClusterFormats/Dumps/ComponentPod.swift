@@ -10,6 +10,8 @@ struct ComponentPod {
   private(set) var isRunning: Bool
   /// Whether it says itself whether it runs: a dump that was tidied up does not.
   private(set) var tellsState = true
+  /// The secondary etcd cluster that the pod belongs to, such as kOps's `events`.
+  private(set) var store: String?
 
   /// `nil` where the pod is something else.
   init?(_ row: TextTable.Row) {
@@ -24,20 +26,22 @@ struct ComponentPod {
     if let program = row["COMPONENT"].flatMap({ Component(rawValue: $0.value) }),
       let node = row["NODE"]
     {
-      (component, machine, isRunning) = (program, node, true)
+      (component, machine, isRunning, tellsState) = (program, node, true, false)
       return
     }
     guard let name = row["POD"] ?? container ?? row["NAME"] else { return nil }
     let bare = name.value.hasPrefix("pod/") ? String(name.value.dropFirst(4)) : name.value
-    guard let (component, rest) = Self.split(bare) else { return nil }
+    guard let (component, rest, store) = Self.split(bare) else { return nil }
     // Jobs, exporters and etcds of applications are called so too.
     let space = row["NAMESPACE"]?.value ?? "kube-system"
     guard space == "kube-system" || space.hasPrefix("openshift-"),
       row["NODE"].map({ HostName.areOne($0.value, rest) }) ?? true
     else { return nil }
     self.component = component
+    self.store = store
     machine = row["NODE"] ?? name.map { _ in rest }
     address = row["IP"].flatMap { IPAddress.parse($0.value) == nil ? nil : $0 }
+    tellsState = ["READY", "STATUS", "STATE"].contains { row[$0] != nil }
     let ready = (row["READY"]?.value ?? "1/1").split(separator: "/")
     let status = (row["STATUS"] ?? row["STATE"])?.value ?? "Running"
     isRunning =
@@ -49,9 +53,10 @@ struct ComponentPod {
   init?(_ object: DataNode) {
     guard object["kind"]?.text == "Pod", let name = object["metadata"]?["name"]?.text,
       let machine = object["spec"]?.located("nodeName"), let status = object["status"],
-      let (component, rest) = Self.split(name), rest == machine.value
+      let (component, rest, store) = Self.split(name), rest == machine.value
     else { return nil }
     self.component = component
+    self.store = store
     self.machine = machine
     let ready = status["conditions"]?.children.first { $0["type"]?.text == "Ready" }
     tellsState = ready != nil || status["phase"] != nil
@@ -62,28 +67,41 @@ struct ComponentPod {
 
   /// The program, and the machine that a static pod's name ends with. kOps calls etcd's pods by their
   /// manager, and has further ones for events; OpenShift guards its pods with others.
-  private static func split(_ name: String) -> (Component, String)? {
+  private static func split(_ name: String) -> (Component, String, store: String?)? {
+    for store in ["events", "leases"] where name.hasPrefix("etcd-manager-\(store)-") {
+      return (.etcd, String(name.dropFirst("etcd-manager-\(store)-".count)), store)
+    }
     let names =
       [("etcd-manager-main-", Component.etcd)]
       + Component.allCases.map { ($0.program + "-", $0) }
     guard let (prefix, component) = names.first(where: { name.hasPrefix($0.0) }) else { return nil }
     let rest = String(name.dropFirst(prefix.count))
     let isOther = ["manager-", "guard-"].contains(where: rest.hasPrefix)
-    return rest.isEmpty || isOther ? nil : (component, rest)
+    return rest.isEmpty || isOther ? nil : (component, rest, nil)
+  }
+
+  private var failureClass: FailureClass {
+    switch component {
+    case .etcd: .etcdMember
+    case .apiServer: .apiServer
+    case .controllerManager: .controllerManager
+    case .scheduler: .scheduler
+    }
   }
 
   /// What is missing with it, where it does not run.
   var outage: Outage? {
-    guard !isRunning else { return nil }
-    let failureClass: FailureClass =
-      switch component {
-      case .etcd: .etcdMember
-      case .apiServer: .apiServer
-      case .controllerManager: .controllerManager
-      case .scheduler: .scheduler
-      }
-    return Outage(failureClass, machine.value, .silent, at: machine.span)
+    let cause = store.map(Outage.Cause.silentStore) ?? .silent
+    return isRunning ? nil : Outage(failureClass, machine.value, cause, at: machine.span)
   }
+
+  /// The evidence that it is up; `nil` if it is not ready or has no status.
+  var sighting: Sighting? {
+    isRunning && tellsState && store == nil ? Sighting(failureClass, machine.value, .podReady) : nil
+  }
+
+  /// Whether it runs a member of the main etcd cluster.
+  var isMember: Bool { component == .etcd && store == nil }
 
   /// Whether what stands for the machine may be what a controller puts behind its pods' names.
   private var isGenerated: Bool {
@@ -101,7 +119,9 @@ struct ComponentPod {
     let found = all.filter { pod in
       !isTold || programs[pod.machine.value] != 1 || !pod.isGenerated
     }
-    func key(_ pod: ComponentPod) -> [String] { [pod.component.program, pod.machine.value] }
+    func key(_ pod: ComponentPod) -> [String] {
+      [pod.store ?? pod.component.program, pod.machine.value]
+    }
     let running = Set(found.filter(\.isRunning).map(key))
     return found.uniqued(by: key).map { first in
       var pod = first
@@ -125,7 +145,7 @@ struct ComponentPod {
       result.nodes[index].address =
         pods.first { $0.machine.value == result.nodes[index].name }?.address
     }
-    let members = pods.filter { $0.component == .etcd }
+    let members = pods.filter(\.isMember)
     let masters = Set(result.nodes.map(\.name))
     // `crictl ps` tells of one of several masters.
     let isGlimpse = masters.count > 1 && Set(pods.map(\.machine.value)).count == 1
@@ -148,6 +168,7 @@ struct ComponentPod {
     result.stated.outages =
       (result.stated.outages ?? [])
       + pods.filter { areAll || masters.contains($0.machine.value) }.compactMap(\.outage)
+    result.stated.presence.sightings += pods.compactMap(\.sighting)
     return result
   }
 }

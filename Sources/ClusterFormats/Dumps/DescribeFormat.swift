@@ -49,7 +49,11 @@ package enum DescribeFormat: Format {
     if object["Unschedulable"]?.value == "true" { record.outage = .cordoned }
     for line in object.below("Conditions") {
       let words = line.value.split(separator: " ")
-      guard words.count > 1, words[1] != "True" else { continue }
+      guard words.count > 1 else { continue }
+      guard words[1] != "True" else {
+        record.read(passed: String(words[0]))
+        continue
+      }
       // Behind the times, whose words have three letters.
       let reason = words.dropFirst(2).first { $0.count > 3 && $0.allSatisfy(\.isLetter) }
       record.read(failed: String(words[0]), reason: reason.map(String.init), since: nil)

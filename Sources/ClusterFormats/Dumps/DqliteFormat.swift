@@ -24,6 +24,7 @@ package enum DqliteFormat: Format {
     part.isLive = true
     part.nodes = found.map { NodeFact(name: $0.address.value, span: $0.address.span) }
     part.nodesStatedAt = place
+    part.stated.presence.embedsDatastore = true
     part.setDqlite(
       at: place, voters: zip(part.nodes, found).filter { $0.1.isVoter }.map { $0.0 })
     return ReadResult(parts: [part])

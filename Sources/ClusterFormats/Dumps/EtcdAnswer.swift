@@ -11,17 +11,41 @@ struct EtcdAnswer {
   /// How far its log goes.
   let index: Int?
   var isLearner = false
+  /// The member's ID, which tells two endpoints of one member from two members.
+  var id: String?
+  var clusterID: String?
+  /// How far it has applied its log.
+  var appliedIndex: Int?
 
-  /// Entries by which a member that follows may be behind: they are asked one after the other, and one that does
-  /// not answer takes seconds. From here on the leader sends its whole state (etcd's --snapshot-count).
-  private static let mostBehind = 100_000
+  /// Members are queried one after another, so an earlier answer can trail a later one by several seconds of
+  /// writes. A follower that is further behind needs a snapshot (etcd's DefaultSnapshotCatchUpEntries).
+  private static let largestGap = 5000
+  /// The limit for trailing an earlier answer, which the order of the queries cannot explain.
+  private static let largestGapToEarlier = 1000
+  /// Smaller gaps are normal, however short the log.
+  private static let smallestGap = 100
 
-  /// A leader is one of a cluster: several in one term are clusters of their own.
-  static func areApart(_ answers: [EtcdAnswer]) -> Bool {
-    let leaders = answers.filter(\.leads)
-    return leaders.count > 1
-      && (leaders.count == answers.count || Set(leaders.map(\.term)).count < leaders.count)
+  /// The last entry that it can serve; `nil` if the output has no valid index.
+  private var position: Int? { [index, appliedIndex].compactMap(\.self).filter { $0 >= 0 }.min() }
+
+  private static func leaders(_ answers: [EtcdAnswer]) -> [EtcdAnswer] {
+    answers.filter(\.leads).uniqued { $0.id ?? $0.endpoint.value }
   }
+
+  /// Returns the number of separate clusters that answered. A deposed leader is not a cluster of its own: it is
+  /// alone in an older term.
+  private static func clusterCount(_ answers: [EtcdAnswer]) -> Int {
+    let leaders = leaders(answers)
+    let newestTerm = leaders.compactMap(\.term).max()
+    let established = leaders.count { leader in
+      leader.term == newestTerm || answers.allSatisfy(\.leads)
+        || answers.contains { !$0.leads && $0.term == leader.term }
+    }
+    return max(established, Set(answers.compactMap(\.clusterID)).count)
+  }
+
+  /// Returns whether the answers come from more than one cluster.
+  static func areApart(_ answers: [EtcdAnswer]) -> Bool { clusterCount(answers) > 1 }
 
   /// Lists of several machines that each name a member of its own alone, as one part; `nil` for others.
   static func apart(_ lists: [ClusterPart]) -> ClusterPart? {
@@ -42,12 +66,22 @@ struct EtcdAnswer {
 
   /// What the answers tell together.
   static func outages(_ answers: [EtcdAnswer]) -> [Outage] {
-    if areApart(answers), let first = answers.first(where: \.leads) {
-      return [leadingAlone(answers.count(where: \.leads), at: first.endpoint.span)]
+    if areApart(answers), let first = answers.first(where: \.leads) ?? answers.first {
+      return [leadingAlone(clusterCount(answers), at: first.endpoint.span)]
     }
-    let newest = answers.compactMap(\.index).max() ?? 0
-    return answers.filter { !$0.isLearner && newest - ($0.index ?? newest) > mostBehind }.map {
-      Outage(.etcdMember, $0.endpoint.value, .behind, at: $0.endpoint.span)
+    let positions = answers.map(\.position)
+    let newest = positions.compactMap(\.self).max() ?? 0
+    let newestTerm = leaders(answers).compactMap(\.term).max()
+    var newestEarlier = 0
+    return zip(answers, positions).filter { answer, position in
+      if answer.leads, answer.term != newestTerm { return true }
+      guard let position, !answer.isLearner else { return false }
+      defer { newestEarlier = max(newestEarlier, position) }
+      // etcd itself refuses to promote a learner that has less than 90% of the leader's log.
+      return newest - position > min(largestGap, max(smallestGap, newest / 10))
+        || newestEarlier - position > largestGapToEarlier
+    }.map { answer, _ in
+      Outage(.etcdMember, answer.endpoint.value, .behind, at: answer.endpoint.span)
     }
   }
 }

@@ -30,6 +30,23 @@ package enum EtcdMembersFormat: Format {
     }
     var part = EtcdMembersReader.part(of: members, isComplete: false)
     part?.stated.answering = members.flatMap(\.clientURLs)
+    let complete = rows.filter { $0["NODE"] != nil && $0["MEMBER"] != nil }
+    let answers = zip(complete, members.flatMap(\.clientURLs)).map { row, endpoint in
+      func number(_ heading: String) -> Int? { row[heading].flatMap { Int($0.value) } }
+      return EtcdAnswer(
+        endpoint: endpoint, leads: row["LEADER"]?.value == row["MEMBER"]?.value,
+        term: number("RAFT TERM"), index: number("RAFT INDEX"),
+        isLearner: row["LEARNER"]?.value == "true", id: row["MEMBER"]?.value,
+        appliedIndex: number("RAFT APPLIED INDEX"))
+    }
+    let leaderless = zip(complete, answers).filter { row, _ in
+      row.values.contains(where: EtcdTrouble.isLeaderless)
+    }.map(\.1.endpoint)
+    part?.stated.outages =
+      EtcdTrouble.outages(
+        alarm: complete.flatMap(\.values).lazy.compactMap(EtcdTrouble.alarm).first,
+        leaderless: leaderless, isAll: leaderless.count == answers.count)
+      + EtcdAnswer.outages(answers)
     return part
   }
 
@@ -48,7 +65,9 @@ package enum EtcdMembersFormat: Format {
         peers: [row["PEER URLS"] ?? row["PEER ADDRESS"]?.map { "https://\($0):2380" }],
         clients: [row["CLIENT URLS"]], isLearner: row["LEARNER"]?.value == "true", at: name.span)
     }
-    return EtcdMembersReader.part(of: members.uniqued(by: \.id), isComplete: true)
+    var part = EtcdMembersReader.part(of: members.uniqued(by: \.id), isComplete: true)
+    part?.stated.presence.promoter = rows.first?["HOSTNAME"] == nil ? "k0s" : "Talos"
+    return part
   }
 
   private static func isTelling(_ document: FileOutline.Document) -> Bool {
@@ -96,6 +115,7 @@ package enum EtcdMembersFormat: Format {
 struct OldMembersText {
   private var members: [MemberFact] = []
   private var outages: [Outage] = []
+  private var healthy: [Sighting] = []
   private var leader: Located<String>?
 
   static func appears(in input: FormatInput) -> Bool {
@@ -118,7 +138,8 @@ struct OldMembersText {
 
   var part: ClusterPart? {
     guard var part = EtcdMembersReader.part(of: members, isComplete: true) else { return nil }
-    if !outages.isEmpty { part.stated.outages = outages }
+    if !outages.isEmpty || !healthy.isEmpty { part.stated.outages = outages }
+    part.stated.presence.sightings = healthy
     part.stated.leader = leader
     return part
   }
@@ -153,8 +174,11 @@ struct OldMembersText {
           id: words[1].value, name: url?.map { EndpointURL.parse($0)?.host ?? $0 }, clients: [url],
           at: (url ?? words[1]).span))
     }
-    guard words[3].value != "healthy:" else { return }
     let name = known.flatMap { members[$0].name?.value } ?? url?.value ?? words[1].value
-    outages.append(Outage(.etcdMember, name, .silent, at: words[1].span))
+    if words[3].value == "healthy:" {
+      healthy.append(Sighting(.etcdMember, name, .answered))
+    } else {
+      outages.append(Outage(.etcdMember, name, .silent, at: words[1].span))
+    }
   }
 }

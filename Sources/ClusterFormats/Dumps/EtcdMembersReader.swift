@@ -31,13 +31,17 @@ struct EtcdMembersReader {
       return member.clientURLs.first.map { endpoint in
         EtcdAnswer(
           endpoint: endpoint, leads: leader != nil && leader == member.id, term: number("raftTerm"),
-          index: number("raftIndex"), isLearner: member.isLearner)
+          index: number("raftIndex"), isLearner: member.isLearner, id: member.id,
+          clusterID: status["header"]?["cluster_id"]?.text, appliedIndex: number("raftAppliedIndex")
+        )
       }
     }
     part.stated.leader = told.first(where: \.leads)?.endpoint
     if EtcdAnswer.areApart(told) { part.memberList = .open }
     let errors = answers.map { Self.status(of: $0)["errors"]?.texts ?? [] }
-    let leaderless = errors.compactMap { $0.first { $0.value.contains("no leader") } }
+    let leaderless = zip(errors, members).compactMap { errors, member in
+      errors.first(where: EtcdTrouble.isLeaderless).map { member.clientURLs.first ?? $0 }
+    }
     part.stated.outages =
       EtcdTrouble.outages(
         alarm: errors.joined().lazy.compactMap(EtcdTrouble.alarm).first, leaderless: leaderless,
@@ -171,6 +175,9 @@ enum EtcdTrouble {
       ["alarm:\(name)", "Alarm(s): \(name)"].contains(where: text.value.contains)
     }.map { name in text.map { _ in name } }
   }
+
+  /// Returns whether an error in `endpoint status` says that the member has no leader.
+  static func isLeaderless(_ error: Located<String>) -> Bool { error.value.contains("no leader") }
 
   /// `isAll`: every member that answered sees no leader.
   static func outages(

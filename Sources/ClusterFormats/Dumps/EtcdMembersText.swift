@@ -25,6 +25,8 @@ struct EtcdMembersText {
   /// What keeps etcd from taking writes, and where members see no leader.
   private var alarm: Located<String>?
   private var leaderless: [Located<String>] = []
+  /// The other outages that JSON output inside the text shows.
+  private var embedded: [Outage] = []
   private var isInterrupted = false
   /// What was printed before: a command that is given again begins anew.
   private var earlier: [ClusterPart] = []
@@ -60,7 +62,9 @@ struct EtcdMembersText {
         members += answer.memberList.statedAt == nil ? [] : answer.members
         topology = topology ?? answer.topology
         statuses += answer.memberList.statedAt == nil ? answer.members : []
-        silent += (answer.stated.outages ?? []).map { Located($0.name, $0.span) }
+        let outages = answer.stated.outages ?? []
+        silent += outages.filter { $0.cause == .silent }.map { Located($0.name, $0.span) }
+        embedded += outages.filter { $0.cause != .silent }
         versions += answer.stated.versions
         leader = leader ?? answer.stated.leader
       } else if let endpoint = Self.silentEndpoint(line, file) {
@@ -87,7 +91,7 @@ struct EtcdMembersText {
 
   private mutating func begin() {
     earlier = answered
-    (members, statuses, versions, leader) = ([], [], [], nil)
+    (members, statuses, versions, leader, embedded) = ([], [], [], nil, [])
     (healthy, silent, checked, alarm, leaderless, answers) = ([], [], [], nil, [], [])
   }
 
@@ -137,7 +141,7 @@ struct EtcdMembersText {
       alarm: alarm, leaderless: leaderless, isAll: leaderless.count == statuses.count)
     if EtcdAnswer.areApart(self.answers) { answers?.memberList = .open }
     answers?.stated.outages =
-      trouble + EtcdAnswer.outages(self.answers)
+      trouble + embedded + EtcdAnswer.outages(self.answers)
       + silent.map { Outage(.etcdMember, $0.value, .silent, at: $0.span) }
     if answers == nil, let first = trouble.first {
       answers = ClusterPart(format: .etcdctl, anchor: first.span, isWhole: false)
@@ -221,15 +225,20 @@ struct EtcdMembersText {
       }
       if isRepeated { begin() }
       let endpoint = HiddenName.told(fields[0], statuses.count + 1)
-      if let last = fields.last, last.value.contains("no leader") { leaderless.append(fields[0]) }
+      if fields.contains(where: EtcdTrouble.isLeaderless) {
+        leaderless.append(fields[0])
+      } else if fields.contains(where: { $0.value.hasPrefix("etcdserver:") }) {
+        silent.append(endpoint)
+      }
       // Whether it leads, then from 3.4 on whether it learns.
       let truths = fields.drop { !Self.isTruth($0) }.map(\.value)
       let numbers = truths.drop { ["true", "false"].contains($0) }.map { Int($0) }
       take(
         EtcdAnswer(
           endpoint: endpoint, leads: truths.first == "true", term: numbers.first ?? nil,
-          index: numbers.dropFirst().first ?? nil, isLearner: truths.dropFirst().first == "true"),
-        id: fields[1].value, fields.dropFirst(2).first { $0.value.hasPrefix("3.") })
+          index: numbers.dropFirst().first ?? nil, isLearner: truths.dropFirst().first == "true",
+          id: fields[1].value, appliedIndex: numbers.dropFirst(2).first ?? nil),
+        fields.dropFirst(2).first { $0.value.hasPrefix("3.") })
     } else if let odd = Self.oddNumber(in: fields) {
       problems.report(
         "`\(odd.value.prefix(40))` is not a valid etcd member ID, so this line is ignored", odd.span
@@ -283,22 +292,26 @@ struct EtcdMembersText {
     } else if let endpoint = values["Endpoint"], let health = values["Health"] {
       if health.value == "true" { healthy.append(endpoint) } else { silent.append(endpoint) }
     } else if let endpoint = values["Endpoint"], let id = values["MemberID"] {
+      if values["Errors"].map(EtcdTrouble.isLeaderless) == true { leaderless.append(endpoint) }
       take(
         EtcdAnswer(
           endpoint: endpoint, leads: values["Leader"]?.value == id.value,
           term: values["RaftTerm"].flatMap { Int($0.value) },
-          index: values["RaftIndex"].flatMap { Int($0.value) }, isLearner: isLearner),
-        id: EtcdMembersReader.hexadecimal(id.value), values["Version"])
+          index: values["RaftIndex"].flatMap { Int($0.value) }, isLearner: isLearner,
+          id: EtcdMembersReader.hexadecimal(id.value), clusterID: values["ClusterID"]?.value,
+          appliedIndex: values["RaftAppliedIndex"].flatMap { Int($0.value) }),
+        values["Version"])
     }
     record = [:]
   }
 
-  private mutating func take(_ answer: EtcdAnswer, id: String, _ version: Located<String>?) {
+  private mutating func take(_ answer: EtcdAnswer, _ version: Located<String>?) {
     let endpoint = answer.endpoint
     answers.append(answer)
     if answer.leads { leader = endpoint }
     statuses.append(
-      MemberFact(id: id, clients: [endpoint], isLearner: answer.isLearner, at: endpoint.span))
+      MemberFact(id: answer.id, clients: [endpoint], isLearner: answer.isLearner, at: endpoint.span)
+    )
     versions += [version.map { RunningVersion(.etcd, of: endpoint.value, $0) }].compactMap(\.self)
   }
 

@@ -26,6 +26,9 @@ package enum EtcdObjectsFormat: Format {
     }
     var part = EtcdMembersReader.part(of: members, isComplete: true)
     part?.topology = members.first.map { Located(.stacked, $0.span) }
+    if let k0s = objects.first(where: { $0["kind"]?.text == "EtcdMember" }) {
+      part?.stated.shutBy = Located("k0s", members.first?.span ?? k0s.span)
+    }
     return part
   }
 

@@ -33,6 +33,13 @@ package enum EtcdOperatorFormat: Format {
     }
     part.topology = Located(.stacked, part.anchor)
     part.stated.outages = silent.map { Outage(.etcdMember, $0.value, .silent, at: $0.span) }
+    // `2 of 3 members are available` vouches for the others only if it names each one that is not.
+    let available = zip(words, words.dropFirst()).first { $1.value == "of" }.flatMap {
+      Int($0.0.value)
+    }
+    if total - silent.count <= available ?? total {
+      part.stated.presence.sightings = [Sighting(.etcdMember, "", .reportedHealthy)]
+    }
     return ReadResult(parts: [part])
   }
 }

@@ -28,6 +28,12 @@ struct NodeRecord {
   var outage: Outage.Cause?
   /// Whether its member does not answer, though the node is ready.
   var isMemberSilent = false
+  /// Whether the input states that the node is Ready.
+  var isReady = false
+  /// The `EtcdIsVoter` condition is true.
+  var isVoter = false
+  /// The node has the etcd role, and etcd does not list it.
+  var hasLeftEtcd = false
 
   init(name: Located<String>) { self.name = name }
 
@@ -183,19 +189,39 @@ extension ClusterPart {
       part.stated.otherDatastore = Located("an external datastore", first.name.span)
     }
     part.stated.furtherPlaces = records.filter { !$0.isControlPlane }.flatMap(\.domains)
-    // Members may stand on workers, too.
-    part.stated.outages = records.compactMap { record -> Outage? in
-      let name = record.name
-      if let cause = record.outage { return Outage(.node, name.value, cause, at: name.span) }
-      return record.isMemberSilent ? Outage(.etcdMember, name.value, .silent, at: name.span) : nil
-    }
-    for record in records where !record.isControlPlane && record.etcdRole == nil {
-      part.stated.workerNames.insert(record.name.value)
+    part.addState(of: records)
+    if isOfOpenShift { part.stated.presence.promoter = "OpenShift" }
+    for record in records where !record.isControlPlane {
+      if record.etcdRole == nil { part.stated.workerNames.insert(record.name.value) }
       for host in [record.name] + record.addresses {
         part.workers[HostName.key(host.value)] = record.name.value
       }
     }
     return part
+  }
+
+  /// Records the outages and sightings of all nodes, since members can run on workers too.
+  private mutating func addState(of records: [NodeRecord]) {
+    stated.outages = records.compactMap { record -> Outage? in
+      let name = record.name
+      return record.outage.map { Outage(.node, name.value, $0, at: name.span) }
+    }
+    for record in records {
+      let name = record.name
+      if record.isMemberSilent || record.hasLeftEtcd {
+        let cause: Outage.Cause = record.hasLeftEtcd ? .notAMember : .silent
+        stated.outages?.append(Outage(.etcdMember, name.value, cause, at: name.span))
+      }
+      if record.isReady {
+        stated.presence.sightings.append(Sighting(.node, name.value, .nodeReady))
+      }
+      if record.isVoter {
+        stated.presence.sightings.append(Sighting(.etcdMember, name.value, .voterCondition))
+      }
+    }
+    stated.presence.embedsDatastore =
+      !records.contains(where: \.isArbiter)
+      && records.contains { $0.etcdRole != nil || $0.isOfMicroK8s }
   }
 
   /// Where API servers are at the moment; `nil` where nothing is said of it.
@@ -265,12 +291,21 @@ extension NodeRecord {
     kubelet = object["status"]?["nodeInfo"]?.located("kubeletVersion")
     system = object["status"]?["nodeInfo"]?.located("osImage")
     if object["spec"]?["unschedulable"]?.bool() == true { outage = .cordoned }
-    for condition in object["status"]?["conditions"]?.children ?? []
-    where condition["status"]?.text != "True" {
+    for condition in object["status"]?["conditions"]?.children ?? [] {
+      guard condition["status"]?.text != "True" else {
+        read(passed: condition["type"]?.text)
+        continue
+      }
       read(
         failed: condition["type"]?.text, reason: condition["reason"]?.text,
         since: condition["lastTransitionTime"]?.text)
     }
+  }
+
+  /// Records a condition that is true.
+  mutating func read(passed condition: String?) {
+    if condition == "Ready" { isReady = true }
+    if condition == "EtcdIsVoter" { isVoter = true }
   }
 
   /// A condition that is not true: readiness, and what k3s and RKE2 say of the node's member (k3s
@@ -281,7 +316,7 @@ extension NodeRecord {
     case "EtcdIsVoter":
       switch reason {
       case "MemberIsLearner", "", nil: isLearner = true
-      case "NotAMember": etcdRole = nil
+      case "NotAMember": (hasLeftEtcd, etcdRole) = (etcdRole != nil, nil)
       default: isMemberSilent = true
       }
     default: break

@@ -17,6 +17,7 @@ package enum NodeTableFormat: Format {
       || isPod && input.contains(oneOf: "CONTAINER", "POD ID")
       || isPod && input.contains("MESSAGE") && input.contains("ealthy")
       || input.contains(oneOf: "API SERVER AVAILABLE", "PROVIDERID", "MACHINETYPE")
+      || input.contains("UP-TO-DATE") && input.contains(oneOf: "NODE NAME", "INITIALIZED")
       || input.isSavedOutput && input.contains("ControlPlane - ")
       || input.contains("NODE") && (isPod || input.contains("COMPONENT"))
       || input.contains("TAINTS") && input.contains("node-role.kubernetes.io/")
@@ -40,7 +41,8 @@ package enum NodeTableFormat: Format {
   /// Headings that tell what a table is about.
   private static let telling: Set<String> = [
     "ROLES", "RESTARTS", "ENDPOINTS", "HOLDER", "MACHINE TYPE", "POD", "POD ID", "NAMES", "NODE",
-    "TAINTS", "API SERVER AVAILABLE", "PROVIDERID", "MESSAGE", "ROLE",
+    "TAINTS", "API SERVER AVAILABLE", "PROVIDERID", "MESSAGE", "ROLE", "NODE NAME",
+    "INITIALIZED",
   ]
 
   package static func read(_ input: FormatInput) -> ReadResult {
@@ -85,8 +87,8 @@ package enum NodeTableFormat: Format {
     let members = toolNodes(rows("MACHINE TYPE", "ROLE", "NAMES").filter { $0["TAINTS"] == nil })
     let nodes =
       latest(rows("ROLES", "TAINTS").enumerated().compactMap { node($1, number: $0 + 1) }) + members
-      + rows("API SERVER AVAILABLE").flatMap(replicas) + drawn(rows("MESSAGE"))
-      + rows("PROVIDERID").compactMap(machine)
+      + rows("API SERVER AVAILABLE", "INITIALIZED").flatMap(replicas) + drawn(rows("MESSAGE"))
+      + rows("PROVIDERID", "NODE NAME").compactMap(machine)
     let podRows = rows("RESTARTS", "POD", "POD ID", "NAMES", "NODE")
     let pods = podRows.compactMap(ComponentPod.init)
     let isPart = tables.contains {
@@ -189,6 +191,7 @@ package enum NodeTableFormat: Format {
     record.kubelet = row["VERSION"]
     record.system = row["OS-IMAGE"]
     let states = (row["STATUS"]?.value ?? "").split(separator: ",")
+    record.isReady = states.contains("Ready")
     if states.contains("SchedulingDisabled") { record.outage = .cordoned }
     if states.contains("NotReady") || states.contains("Unknown") {
       record.outage = .notReady(since: nil)
@@ -212,14 +215,22 @@ extension NodeTableFormat {
   /// More replicas are no control plane.
   static let mostReplicas = 100
 
-  /// `kubectl get kubeadmcontrolplane`: a node for each replica.
+  /// Returns a node for each replica in `kubectl get kubeadmcontrolplane`, v1beta1 or v1beta2. The table does
+  /// not name the replicas that are not ready, so the last ones stand for them.
   static func replicas(_ row: TextTable.Row) -> [NodeRecord] {
-    guard let name = row["NAME"], let count = row["REPLICAS"].flatMap({ Int($0.value) }),
-      (1...mostReplicas).contains(count)
+    func number(_ heading: String) -> Int? {
+      row[heading].flatMap { Int($0.value) }.flatMap { (0...mostReplicas).contains($0) ? $0 : nil }
+    }
+    guard let name = row["NAME"],
+      let count = number("REPLICAS") ?? number("CURRENT") ?? number("DESIRED"), count > 0
     else { return [] }
+    let ready = [number("READY"), number("AVAILABLE"), number("UNAVAILABLE").map { count - $0 }]
+      .compactMap(\.self).min()
     return (1...count).map { number in
       var record = NodeRecord(name: name.map { "\($0)-\(number)" })
       record.isControlPlane = true
+      record.isReady = number <= ready ?? 0
+      if number > ready ?? count { record.outage = .notReady(since: nil) }
       return record
     }
   }
@@ -242,6 +253,7 @@ extension NodeTableFormat {
         let own = count == nil ? String(last.dropFirst(8)) : "machine-\(number + 1)"
         var record = NodeRecord(name: name.map { _ in own })
         record.isControlPlane = isBelow
+        record.isReady = row["READY"]?.value == "True"
         if isDown { record.outage = .notReady(since: nil) }
         return record
       }
@@ -266,6 +278,7 @@ extension NodeTableFormat {
         record.system = row["OPERATING SYSTEM"]
         // `exited` of k3d, `Exited (0) 2 hours ago` of docker
         let isStopped = row["STATUS"]?.value.lowercased().hasPrefix("exited") == true
+        record.isReady = row["READY"]?.value == "True"
         if isStopped || row["READY"]?.value == "False" { record.outage = .notReady(since: nil) }
         return record
       }
@@ -275,9 +288,14 @@ extension NodeTableFormat {
   /// `kubectl get machines`: those of a control plane are called so.
   static func machine(_ row: TextTable.Row) -> NodeRecord? {
     guard let name = row["NAME"] else { return nil }
-    var record = NodeRecord(name: row["NODENAME"] ?? name)
+    var record = NodeRecord(name: row["NODENAME"] ?? row["NODE NAME"] ?? name)
     record.isControlPlane = name.value.contains("control-plane") || name.value.contains("master")
-    if let phase = row["PHASE"]?.value, phase != "Running" { record.outage = .notReady(since: nil) }
+    let isRunning = row["PHASE"].map { $0.value == "Running" } ?? true
+    let isUnready = ["READY", "AVAILABLE"].contains {
+      ["False", "Unknown"].contains(row[$0]?.value)
+    }
+    record.isReady = row["READY"]?.value == "True"
+    if !isRunning || isUnready { record.outage = .notReady(since: nil) }
     return record
   }
 
@@ -293,6 +311,9 @@ extension NodeTableFormat {
     part.members = members.map { MemberFact(name: $0.name, at: $0.name.span) }
     // An API server beside its own member is told of that one alone.
     if members.count > 1 { part.memberList = .complete(first.name.span) }
+    part.stated.presence.sightings = members.filter(\.isHealthy).map {
+      Sighting(.etcdMember, $0.name.value, .reportedHealthy)
+    }
     part.stated.outages = members.filter { !$0.isHealthy }.map {
       Outage(.etcdMember, $0.name.value, .silent, at: $0.name.span)
     }

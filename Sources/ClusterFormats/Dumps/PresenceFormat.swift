@@ -10,7 +10,8 @@ package enum PresenceFormat: Format {
       "EndpointsList", "Pod", "PodList", "ComponentStatus", "ComponentStatusList",
     ]
     let isTold = input.contains(
-      oneOf: "renewTime", "EndpointSlice", "subsets", "nodeName", "ComponentStatus")
+      oneOf: "renewTime", "EndpointSlice", "subsets", "nodeName", "ComponentStatus",
+      "HaplanLiveQuery")
     return isTold && kinds.contains { input.outline.has(kind: $0) } ? .possible : .none
   }
 
@@ -25,7 +26,8 @@ package enum PresenceFormat: Format {
       }
     }
     if let part = NodeTableFormat.members(statuses) { return part }
-    let leases = objects.compactMap(Lease.init)
+    let leases = leases(in: objects)
+    let query = objects.first { $0["kind"]?.text == LiveQuery.kind }
     let serving = objects.flatMap { object in
       switch object["kind"]?.text {
       case "EndpointSlice"
@@ -44,16 +46,19 @@ package enum PresenceFormat: Format {
     // One pod alone says nothing of the others.
     let told = Set(pods.filter(\.tellsState).map(\.machine.value)).count > 1 ? pods : []
     guard
-      let place = leases.first?.span ?? serving.first?.span ?? stopped.first?.span
-        ?? told.first?.machine.span
+      let place = leases.first?.renewTime.span ?? serving.first?.span ?? stopped.first?.span
+        ?? told.first?.machine.span ?? query?.span
     else { return nil }
     var part = ClusterPart(format: .nodeDump, anchor: place, isWhole: false)
     part.isLive = true
     part.stated.serving = serving
     // A member without a pod is silent, where others have one.
-    part.stated.answering = pods.filter { $0.component == .etcd && $0.isRunning }.map(\.machine)
-    part.stated.leasing = leases.map { Located($0.host, $0.span) }
-    part.stated.outages = stopped + Lease.outages(leases)
+    part.stated.answering = pods.filter { $0.isMember && $0.isRunning }.map(\.machine)
+    part.stated.leasing = leases.map { Located($0.host, $0.renewTime.span) }
+    part.stated.outages = stopped
+    part.stated.presence.sightings = pods.compactMap(\.sighting)
+    part.stated.presence.leases = leases
+    part.stated.presence.query = query.map(liveQuery)
     return part
   }
 
@@ -64,36 +69,40 @@ package enum PresenceFormat: Format {
     }
   }
 
-  /// The lease by which an API server tells that it is there
-  /// (k8s.io/kubernetes pkg/controlplane/apiserver/server.go).
-  private struct Lease {
-    /// They are renewed every ten seconds, and swept once an hour: who missed two has trouble.
-    private static let longestSilence = 25
-
-    let host: String
-    let renewed: Int
-    let span: Span
-
-    init?(_ object: DataNode) {
-      let labels = object["metadata"]?["labels"]
-      guard object["kind"]?.text == "Lease",
-        labels?["apiserver.kubernetes.io/identity"]?.text == "kube-apiserver",
-        let host = labels?["kubernetes.io/hostname"], let time = object["spec"]?["renewTime"],
-        let renewed = Timestamp.seconds(time.text)
-      else { return nil }
-      self.host = host.text
-      self.renewed = renewed
-      span = time.valueSpan
+  /// Returns the identity leases, or else the leases by which k0s counts its controllers.
+  private static func leases(in objects: [DataNode]) -> [IdentityLease] {
+    func leases(_ host: (DataNode) -> String?) -> [IdentityLease] {
+      objects.compactMap { object in
+        guard object["kind"]?.text == "Lease", let host = object["metadata"].flatMap(host),
+          let time = object["spec"]?.located("renewTime")
+        else { return nil }
+        return IdentityLease(host: host, renewTime: time)
+      }
     }
-
-    /// Those that have fallen behind the newest one: whose clock is right does not matter. A machine may
-    /// have an old lease beside its new one.
-    static func outages(_ leases: [Lease]) -> [Outage] {
-      guard let newest = leases.map(\.renewed).max() else { return [] }
-      let latest = Dictionary(leases.map { ($0.host, $0) }) { $0.renewed < $1.renewed ? $1 : $0 }
-      return latest.values.filter { newest - $0.renewed > longestSilence }
-        .sorted { $0.span < $1.span }
-        .map { Outage(.apiServer, $0.host, .unheard, at: $0.span) }
+    let identities = leases { metadata in
+      metadata["labels"]?["apiserver.kubernetes.io/identity"]?.text == "kube-apiserver"
+        ? metadata["labels"]?["kubernetes.io/hostname"]?.text : nil
     }
+    guard identities.isEmpty else { return identities }
+    return leases { metadata in
+      let name = metadata["name"]?.text ?? ""
+      return name.hasPrefix("k0s-ctrl-") ? String(name.trimmingPrefix("k0s-ctrl-")) : nil
+    }
+  }
+
+  /// Reads the record that `LiveCluster` appends to the objects of a running cluster.
+  private static func liveQuery(_ object: DataNode) -> LiveQuery {
+    let failures = (object["failures"]?.children ?? []).map { failure in
+      LiveQuery.Failure(
+        subject: failure["subject"]?.text ?? "", remedy: failure["remedy"]?.text ?? "",
+        affects: (failure["affects"]?.texts ?? []).map { FailureClass($0.value) },
+        concernsWorkers: failure["concernsWorkers"]?.bool() ?? true)
+    }
+    let watch = object["watch"].flatMap { $0.kind == .mapping ? $0 : nil }.map { watch in
+      LiveQuery.Watch(
+        renewed: Set((watch["renewed"]?.texts ?? []).map(\.value)),
+        isComplete: watch["isComplete"]?.bool() ?? false)
+    }
+    return LiveQuery(failures: failures, watch: watch)
   }
 }

@@ -31,7 +31,8 @@ struct TextTable {
       let names = words.map(\.text)
       if names.count > 1, names.allSatisfy(isHeading) {
         let headings = words.flatMap { cell in
-          let areHeadings = cell.words.allSatisfy { ofOneWord.contains($0.text) }
+          let areHeadings =
+            cell.text != "NODE NAME" && cell.words.allSatisfy { ofOneWord.contains($0.text) }
           return areHeadings && !cell.words.isEmpty ? cell.words : [cell]
         }
         columns = wanted(names) ? headings : nil

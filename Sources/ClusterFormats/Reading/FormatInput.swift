@@ -167,14 +167,6 @@ extension [UInt8] {
   func contains(_ word: StaticString) -> Bool { ByteSearch.contains(word, in: self) }
 }
 
-extension Sequence {
-  /// Without those that are later called as one before them.
-  func uniqued<Name: Hashable>(by name: (Element) -> Name) -> [Element] {
-    var seen: Set<Name> = []
-    return filter { seen.insert(name($0)).inserted }
-  }
-}
-
 /// Objects between which no line `---` stands, as `cat manifests/*.yaml` prints those of kubeadm.
 enum TouchingDocuments {
   /// What they say; `nil` where a file has none.

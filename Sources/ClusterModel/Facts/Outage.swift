@@ -17,6 +17,10 @@ public struct Outage: Hashable, Sendable {
     /// Its API server has stopped to renew its lease, or has left the Service, and nobody on the
     /// machine says why.
     case unheard
+    /// The node should run an etcd member, and etcd has none there. The outage has the node's name.
+    case notAMember
+    /// The pod of a secondary etcd cluster, such as kOps's `events`, is not ready.
+    case silentStore(String)
     /// Everything of its kind runs and refuses its work, as the words say: etcd takes no write.
     case refusing(String)
   }

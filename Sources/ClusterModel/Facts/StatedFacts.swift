@@ -39,6 +39,8 @@ public struct StatedFacts: Sendable {
   public var separate: [SeparateServer] = []
   /// What is not there at the moment; `nil` where nothing is said of the present.
   public var outages: [Outage]?
+  /// The evidence that components are up, and the state derived from it.
+  public var presence = Presence()
   /// Nodes that run nothing of the control plane, by name.
   public var workerNames: Set<String> = []
   /// Where API servers are at the moment, as the Service `kubernetes` has them.

@@ -1,4 +1,4 @@
-internal import ClusterModel
+package import ClusterModel
 
 /// Whether machines may go down now.
 package enum DrainAnswer: Hashable, Sendable {
@@ -10,14 +10,75 @@ package enum DrainAnswer: Hashable, Sendable {
   case leavesLess(Int)
   /// It is down already.
   case isDown(Outcome)
+  /// The answer would be yes if these components were confirmed up.
+  case unconfirmed([ComponentHealth])
   case unknown(String)
 }
 
 extension Assessment {
-  /// Whether these machines may go down, so that `spare` further ones may still fail. What is not there
-  /// already counts, a cordoned machine too, and what is asked for counts once.
+  /// Returns whether the machines can go down and leave `spare` more failures tolerated. A yes counts only the
+  /// components that are confirmed up.
   package func mayGoDown(_ machines: [String], leaving spare: Int = 0) -> DrainAnswer {
+    let best = mayGoDownAtBest(machines, leaving: spare)
+    guard case .yes = best else { return best }
+    let doubtful = unconfirmed(affectedBy: spare > 0 ? nil : machines)
+    if !doubtful.isEmpty {
+      let worst = mayGoDown(machines, leaving: spare, in: assumingDown(doubtful))
+      if case .yes = worst { return checkingMembership(worst) }
+      let others = doubtful.filter { !machines.contains($0.machine ?? $0.name) }
+      return .unconfirmed(others.isEmpty ? doubtful : others)
+    }
+    return checkingMembership(best)
+  }
+
+  /// Returns the answer if every unconfirmed component is in fact up.
+  package func mayGoDownAtBest(_ machines: [String], leaving spare: Int) -> DrainAnswer {
+    mayGoDown(machines, leaving: spare, in: now ?? self)
+  }
+
+  /// Returns the unconfirmed components that matter when these machines go down; all of them for `nil`.
+  ///
+  /// An API server that is up proves that etcd has quorum. If the machines run no member, that quorum stays,
+  /// whichever members form it.
+  package func unconfirmed(affectedBy machines: [String]?) -> [ComponentHealth] {
+    let presence = cluster.stated.presence
+    guard let machines else { return presence.unconfirmed }
+    let leaving =
+      machines + (cluster.stated.outages ?? []).filter { $0.cause == .cordoned }.map(\.name)
+    let hasQuorum = presence.components.contains {
+      $0.failureClass == .apiServer && $0.evidence ?? .nodeReady > .nodeReady
+    }
+    let losesMember = presence.components.contains { component in
+      component.failureClass == .etcdMember && component.state != .down
+        && (component.machine.map(leaving.contains) ?? !leaving.isEmpty)
+    }
+    return presence.unconfirmed.filter {
+      $0.failureClass != .etcdMember || losesMember || !hasQuorum
+    }
+  }
+
+  /// Returns the present state with these components counted as down.
+  package func assumingDown(_ components: [ComponentHealth]) -> Assessment {
     let present = now ?? self
+    guard !components.isEmpty else { return present }
+    return Assessment(
+      cluster, without: present.gone.union(components.map { Element($0.failureClass, $0.name) }))
+  }
+
+  /// Withholds a yes if etcd may count a member that the input does not show, which would raise the quorum.
+  private func checkingMembership(_ answer: DrainAnswer) -> DrainAnswer {
+    guard cluster.etcd.basis != .stated,
+      let outage = cluster.stated.outages?.first(where: { $0.cause == .notAMember })
+    else { return answer }
+    return .unknown(
+      "\(outage.name) has no etcd pod, but etcd may still count it as a member; to confirm, add the "
+        + "output of `etcdctl member list`")
+  }
+
+  /// Components that are already down count, and so do cordoned machines.
+  private func mayGoDown(
+    _ machines: [String], leaving spare: Int, in present: Assessment
+  ) -> DrainAnswer {
     let cordoned = (cluster.stated.outages ?? []).filter { $0.cause == .cordoned }.map(\.name)
     // A member that is on no machine that is known is a machine of its own.
     let apart = cluster.etcd.members.filter { $0.node == nil }.map(\.name)

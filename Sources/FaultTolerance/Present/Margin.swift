@@ -26,14 +26,23 @@ extension Assessment {
     return cluster.isControlPlaneComplete ? supposed?.margin ?? .unknown : .unknown
   }
 
-  /// Whether something is down now, or one failure more would stop what the design bears.
+  /// The present margin with unconfirmed components counted as down. If so little is confirmed that this would
+  /// look like an outage, only the known failures count.
+  package var confirmedMargin: Margin {
+    let confirmed = assumingDown(unconfirmed(affectedBy: nil)).margin
+    if case .down = confirmed { return (now ?? self).margin }
+    return confirmed
+  }
+
+  /// Whether a service is down, or something is missing and no further failure is tolerated.
   package var isEndangered: Bool {
     if case .down = margin { return true }
-    guard let now, !now.gone.isEmpty else { return false }
-    switch now.margin {
+    guard let now else { return false }
+    let isMissing =
+      !now.gone.isEmpty || cluster.stated.presence.components.contains { $0.state == .down }
+    switch confirmedMargin {
     case .down: return true
-    case .machines(0): return margin != .machines(0)
-    case .members(0): return margin != .members(0)
+    case .machines(0), .members(0): return isMissing
     case .machines, .members, .unknown: return false
     }
   }

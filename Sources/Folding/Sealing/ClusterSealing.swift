@@ -46,7 +46,7 @@ extension Cluster {
     let levels = sealer.levels
     var stated = sealer.statedFacts()
     stated.requirements = stated.requirements?.calling(levels)
-    stated.outages = sealer.outages(stated, etcd)
+    sealer.sealPresence(&stated, etcd: etcd, overrides: overrides, servers: apiServers)
     stated.leader = sealer.leader(stated, etcd)
     let starts = documents.compactMap(\.part.stated.start)
     stated.start = starts.first { $0.value == .lacks("cluster-init") }
@@ -108,6 +108,7 @@ struct ClusterSealer {
   let file: (FileID) -> SourceFile?
 
   init(documents: [Document], isSupposed: Bool, file: @escaping (FileID) -> SourceFile?) {
+    let documents = documents.joinedByNode
     self.documents = documents
     self.isSupposed = isSupposed
     self.file = file

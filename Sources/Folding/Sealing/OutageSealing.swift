@@ -2,31 +2,21 @@ internal import ClusterModel
 internal import Syntax
 
 extension ClusterSealer {
-  /// What is not there at the moment, by the cluster's own names; `nil` where nothing is said of the
-  /// present. What is none of the control plane's is left out.
-  mutating func outages(_ stated: StatedFacts, _ etcd: EtcdCluster) -> [Outage]? {
-    guard stated.outages != nil || !stated.answering.isEmpty || !stated.serving.isEmpty else {
-      return nil
-    }
-    let hosts = hosts()
+  /// Returns the outages of the control plane by the cluster's own names, and whether cordons were dropped
+  /// because every control-plane node has one.
+  mutating func outages(
+    _ stated: StatedFacts, _ etcd: EtcdCluster, overrides: [EtcdCluster]
+  ) -> ([Outage]?, isFullyCordoned: Bool) {
     var seen: Set<String> = []
     let told =
       (stated.outages ?? []) + silentMembers(etcd, answering: stated.answering)
       + silentServers(serving: stated.serving) + absentNodes()
-    let named = told.flatMap { outage -> [Outage] in
-      guard case .refusing = outage.cause else { return [outage] }
-      return etcd.members.isEmpty ? [outage] : etcd.members.map { outage.of($0.name) }
-    }.compactMap { outage -> Outage? in
-      if outage.name.isEmpty { return outage.of("etcd") }
-      let name: String? =
-        outage.failureClass == .etcdMember
-        ? member(outage.name, of: etcd)?.name : hosts[outage.name].map { nodes[$0].name }
-      return name.map(outage.of)
-    }
+    let named = told.flatMap { resolve($0, etcd, overrides: overrides) }
     // A kubelet that is there tells when an API server stops. Where none does, the machine is gone: its
-    // node says Ready for up to a minute longer.
+    // node says Ready for up to a minute longer. An API server cannot start on a learner.
     let stopped = Set(
-      named.filter { $0.failureClass == .apiServer && $0.cause == .silent }.map(\.name))
+      named.filter { $0.failureClass == .apiServer && $0.cause == .silent }.map(\.name)
+        + etcd.members.filter(\.isLearner).compactMap(\.node).map { nodes[$0].name })
     let found = named.map { outage in
       guard outage.cause == .unheard else { return outage }
       let failureClass: FailureClass = stopped.contains(outage.name) ? .apiServer : .node
@@ -38,7 +28,7 @@ extension ClusterSealer {
     let isForGood = nodes.allSatisfy { !$0.isControlPlane || away.contains($0.name) }
     // What stands on a machine that is down is down with it.
     let down = Set(machines.filter { $0.cause != .cordoned }.map(\.name))
-    return found.filter { outage in
+    let outages = found.filter { outage in
       if outage.cause == .cordoned { return !isForGood && !down.contains(outage.name) }
       guard outage.failureClass != .node else { return true }
       let member = etcd.members.first { $0.name == outage.name }
@@ -46,6 +36,27 @@ extension ClusterSealer {
         outage.failureClass == .etcdMember ? member?.node.map { nodes[$0].name } : outage.name
       return machine.map { !down.contains($0) } ?? true
     }.filter { seen.insert("\($0.failureClass.name) \($0.name)").inserted }
+    return (outages, isForGood && machines.contains { $0.cause == .cordoned })
+  }
+
+  /// Returns the outage under the cluster's own names; nothing if it is outside the control plane.
+  private mutating func resolve(
+    _ outage: Outage, _ etcd: EtcdCluster, overrides: [EtcdCluster]
+  ) -> [Outage] {
+    let name: String?
+    switch outage.cause {
+    case .refusing:
+      return etcd.members.isEmpty ? [outage.of("etcd")] : etcd.members.map { outage.of($0.name) }
+    case .notAMember: name = member(outage.name, of: etcd)?.name ?? outage.name
+    case .silentStore(let store):
+      let stores = overrides.filter { $0.name == store }
+      name = stores.first.flatMap { member(outage.name, of: $0)?.name }
+    default:
+      name =
+        outage.failureClass == .etcdMember
+        ? member(outage.name, of: etcd)?.name : hosts()[outage.name].map { nodes[$0].name }
+    }
+    return name.map { [outage.of($0)] } ?? []
   }
 
   /// The masters that a description has beside those of a running cluster: gone, or taken out for good, which
@@ -80,7 +91,7 @@ extension ClusterSealer {
   }
 
   /// By name, by the host of a URL, or by the machine that it stands on.
-  private mutating func member(_ text: String, of etcd: EtcdCluster) -> Member? {
+  mutating func member(_ text: String, of etcd: EtcdCluster) -> Member? {
     if let member = etcd.members.first(where: { $0.name == text }) { return member }
     let host = EndpointURL.parse(text)?.host ?? text
     let node = hosts()[host]

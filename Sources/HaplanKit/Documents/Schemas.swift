@@ -13,7 +13,7 @@ package enum Schemas {
     ("table-report", TableJSON.form(FileTexts([])).shape, true),
     ("table-summary-report", FleetSummary.form.shape, true),
     ("status-report", StatusReport.form.shape, true),
-    ("can-drain-report", DrainRequest.form.shape, true),
+    ("can-drain-report", DrainReport.form.shape, true),
     ("what-if-report", WhatIfJSON.form.shape, true),
     ("inputs-report", InputsJSON.form(FileTexts([])).shape, true),
     ("diff-report", DiffJSON.form.shape, true),

@@ -1,184 +1,163 @@
+internal import ClusterModel
+internal import Reporting
 internal import Syntax
 
-/// Which running cluster is asked, in kubectl's own words, and for what.
-package struct LiveOptions: Sendable {
-  /// Flags that are handed on as they are: `--kubeconfig=…`, `--as=…`.
-  package var flags: [String] = []
-  /// Machines that are asked about, also where they run nothing of the control plane.
-  package var machines: [String] = []
-  /// After so long a request is given up.
-  package var seconds = 20
+/// Reads a running cluster, `live:` or `live:CONTEXT`, into the same text as a saved `kubectl get -o json`.
+///
+/// Requests select the control plane's own objects, so the number of workers rarely matters.
+struct LiveCluster {
+  private typealias Entry = (object: LiveObject, fields: LiveObject.Fields)
 
-  package init() {}
-}
+  private let kubectl: Kubectl
+  /// The objects of the control plane, each once.
+  private var entries: [Entry] = []
+  /// Nodes that were picked from the rest. They stay out of the list, which would otherwise count the workers.
+  private var workers: [Entry] = []
+  private var sample: [LiveObject] = []
+  private var failures: [(request: LiveRequest, error: String)] = []
 
-/// A running cluster as an input, `live:` or `live:CONTEXT`: what the user's own `kubectl` gives, in one
-/// file. Only `get` is asked, and only for the control plane's own objects, so that a cluster of
-/// thousands of workers costs no more than a small one.
-enum LiveCluster {
-  /// One request, and what its answer tells.
-  private struct Request {
-    let fact: String
-    let words: [String]
-    /// Whether some clusters have no such objects, or do not know them.
-    var isOptional = false
-  }
+  /// More node names than this are not fetched one by one.
+  private static let mostNamedNodes = 64
 
-  private static let system = ["--namespace", "kube-system"]
-
-  private static let requests = [
-    Request(
-      fact: "control-plane nodes",
-      words: ["get", "nodes", "--selector", "node-role.kubernetes.io/control-plane"]),
-    Request(
-      fact: "etcd nodes",
-      words: [
-        "get", "nodes", "--selector",
-        "node-role.kubernetes.io/etcd,!node-role.kubernetes.io/control-plane",
-      ]),
-    Request(
-      fact: "control-plane pods",
-      words: system + ["get", "pods", "--selector", "tier=control-plane"]),
-    Request(
-      fact: "control-plane pods",
-      words: system + [
-        "get", "pods", "--selector",
-        "k8s-app in (kube-apiserver,kube-controller-manager,kube-scheduler,etcd-manager-main),"
-          + "tier!=control-plane",
-      ], isOptional: true),
-    Request(
-      fact: "API server health",
-      words: system + [
-        "get", "leases", "--selector", "apiserver.kubernetes.io/identity=kube-apiserver",
-      ]),
-    Request(
-      fact: "API server health",
-      words: [
-        "--namespace", "default", "get", "endpointslices", "--selector",
-        "kubernetes.io/service-name=kubernetes",
-      ]),
-    Request(
-      fact: "the kubeadm config",
-      words: system + ["get", "configmap", "kubeadm-config", "--ignore-not-found"],
-      isOptional: true),
-  ]
-
-  /// Where no machine has today's role: older releases, RKE, and services that show workers alone.
-  private static let older = [
-    Request(
-      fact: "control-plane nodes",
-      words: ["get", "nodes", "--selector", "node-role.kubernetes.io/master"]),
-    Request(
-      fact: "control-plane nodes",
-      words: ["get", "nodes", "--selector", "node-role.kubernetes.io/controlplane"]),
-    Request(fact: "nodes", words: ["get", "--raw", "/api/v1/nodes?limit=1"]),
-  ]
-
-  /// What only some distributions have, where an answer before names them: k0s and OpenShift list etcd's
-  /// members as objects.
-  private static let distributions: [(StaticString, [Request])] = [
-    ("+k0s", [Request(fact: "etcd members", words: ["get", "etcdmembers.etcd.k0sproject.io"])]),
-    (
-      "openshift",
-      [
-        Request(
-          fact: "etcd members",
-          words: ["--namespace", "openshift-etcd", "get", "configmap", "etcd-endpoints"]),
-        Request(
-          fact: "etcd members",
-          words: ["--namespace", "openshift-etcd", "get", "pods", "--selector", "k8s-app=etcd"]),
-      ]
-    ),
-  ]
-
-  /// Asks the cluster of a context, or of the current one. The file is called by the context; `remarks`
-  /// say what could not be had.
+  /// Queries the cluster. The returned path names the context, and `remarks` name the requests that failed.
   static func read(
     _ path: String, _ options: LiveOptions
   ) throws(System.Failure) -> (path: String, bytes: [UInt8], remarks: [String]) {
     let context = PathName.liveContext(of: path) ?? ""
-    let flags = options.flags + (context.isEmpty ? [] : ["--context=\(context)"])
-    let machines = options.machines.map {
-      Request(fact: "node \($0)", words: ["get", "node", $0, "--ignore-not-found"])
+    var cluster = LiveCluster(kubectl: Kubectl(context: context, options: options))
+    let title = context.isEmpty ? cluster.kubectl.currentContext : context
+    // The snapshot comes after the watch, so that it includes a cordon set in the meantime.
+    let watch = options.awaitedLeases.isEmpty ? nil : cluster.watchLeases(options)
+    try cluster.readControlPlane()
+    cluster.readNamedNodes(asked: options.machines)
+    cluster.readDistribution()
+    cluster.readEtcdNodes()
+    let remarks = cluster.failures.map { "could not read \($0.request.subject): \($0.error)" }
+    return (PathName.live(context: title), cluster.text(watch: watch), remarks.uniqued)
+  }
+
+  private init(kubectl: Kubectl) { self.kubectl = kubectl }
+
+  private mutating func watchLeases(_ options: LiveOptions) -> LiveQuery.Watch {
+    switch LeaseWatch(kubectl: kubectl, options: options).run() {
+    case .success(let watch): return watch
+    case .failure(let failure):
+      failures.append((.identityLeases, failure.message))
+      return LiveQuery.Watch(renewed: [], isComplete: false)
     }
-    var asked = requests + machines
-    let name = ["kubectl"] + flags + ["config", "current-context"]
-    let words = asked.map { command($0, flags) } + (context.isEmpty ? [name] : [])
-    var answers = System.run(sideBySide: words, seconds: options.seconds)
-    var title = context
-    if context.isEmpty, case .ended(let result)? = answers.popLast(), result.status == 0 {
-      title = String(decoding: result.output, as: UTF8.self).filter { !$0.isWhitespace }
-    }
-    if let failure = refusal(answers[0], options) { throw failure }
-    func ask(_ further: [Request]) {
-      asked += further
-      answers += System.run(
-        sideBySide: further.map { command($0, flags) }, seconds: options.seconds)
-    }
-    if case .ended(let result) = answers[0] {
-      guard isWhole(result.output) else {
-        throw System.Failure(message: "kubectl's output is truncated")
+  }
+
+  private mutating func readControlPlane() throws(System.Failure) {
+    let requests = LiveRequest.all.filter { if case .always = $0.condition { true } else { false } }
+    let responses = kubectl.get(requests)
+    if case .failure(let failure)? = responses.first { throw failure }
+    add(zip(requests, responses).flatMap { objects(in: $1, to: $0) })
+  }
+
+  /// Fetches the nodes that pods and leases name, whatever their labels, and those named on the command line.
+  private mutating func readNamedNodes(asked: [String]) {
+    func isMissing(_ name: String) -> Bool { !hasNode(name) && !name.hasPrefix("-") }
+    let hosts = Array(
+      entries.compactMap(\.fields.machine).uniqued.filter(isMissing).prefix(Self.mostNamedNodes))
+    let names = hosts + asked.filter { isMissing($0) && !hosts.contains($0) }
+    let needsSample = !entries.contains { $0.fields.kind == "Node" }
+    let requests = names.map(LiveRequest.node) + (needsSample ? [.sampleNode] : [])
+    for (index, response) in kubectl.get(requests).enumerated() {
+      let found = objects(in: response, to: requests[index])
+      if index < hosts.count {
+        add(found)
+      } else if index < names.count {
+        workers += found.map { ($0, $0.fields) }
+      } else {
+        sample = found
       }
-      if isEmpty(result.output) { ask(older) }
     }
-    let known = distributions.filter { name, _ in
-      answers.contains { answer in
-        guard case .ended(let result) = answer else { return false }
-        return ByteSearch.contains(name, in: result.output)
+    if entries.contains(where: { $0.fields.kind == "Node" }) { sample = [] }
+  }
+
+  private mutating func readDistribution() {
+    let seen = entries.map(\.object) + sample
+    func isSeen(_ mark: StaticString) -> Bool {
+      seen.contains { ByteSearch.contains(mark, in: $0.bytes) }
+    }
+    let requests = LiveRequest.all.filter { request in
+      switch request.condition {
+      case .always: false
+      case .ifSeen(let mark): isSeen(mark)
+      case .unlessSeen(let marks): !marks.contains(where: isSeen)
       }
     }
-    ask(known.flatMap(\.1))
-    var bytes: [UInt8] = []
-    var missing: [String: String] = [:]
-    for (request, answer) in zip(asked, answers) {
-      if case .ended(let result) = answer, result.status == 0 {
-        guard isWhole(result.output) else {
-          missing[request.fact] = "kubectl's output is truncated"
-          continue
-        }
-        if !isEmpty(result.output) { bytes += result.output + [0x0A] }
-      } else if !request.isOptional, let failure = refusal(answer, options) {
-        missing[request.fact] = failure.message
+    add(zip(requests, kubectl.get(requests)).flatMap { objects(in: $1, to: $0) })
+  }
+
+  /// Looks among the workers for the hosts in `--etcd-servers` that are not control-plane nodes.
+  private mutating func readEtcdNodes() {
+    let hosts = entries.flatMap(\.fields.etcdHosts).uniqued.filter { !hasNode($0) }
+    guard !hosts.isEmpty else { return }
+    for object in objects(in: kubectl.get([.remainingNodes])[0], to: .remainingNodes) {
+      let fields = object.fields
+      let isHost = fields.hosts.contains { own in hosts.contains { HostName.areOne(own, $0) } }
+      if isHost, !fields.hosts.prefix(1).contains(where: hasNode) {
+        workers.append((object, fields))
       }
     }
-    return (
-      PathName.live(context: title), bytes,
-      missing.sorted { $0.key < $1.key }.map { "could not read \($0.key): \($0.value)" }
-    )
   }
 
-  private static func command(_ request: Request, _ flags: [String]) -> [String] {
-    let format = request.words.contains("--raw") ? [] : ["--output", "json"]
-    return ["kubectl"] + flags + request.words + format
+  private func hasNode(_ host: String) -> Bool {
+    (entries + workers).contains { $0.fields.hosts.contains { HostName.areOne($0, host) } }
   }
 
-  /// Whether nothing is missing at the end: kubectl closes what it prints on a line of its own.
-  private static func isWhole(_ answer: [UInt8]) -> Bool {
-    guard let end = answer.lastIndex(where: { $0 > 0x20 }) else { return true }
-    let isOneLine = answer.firstIndex(of: 0x0A).map { $0 > end } ?? true
-    return answer[end] == UInt8(ascii: "}") && (isOneLine || answer[end - 1] == 0x0A)
+  private mutating func add(_ objects: [LiveObject]) {
+    entries = (entries + objects.map { ($0, $0.fields) }).uniqued(by: \.fields.identity)
   }
 
-  /// A list without items.
-  private static func isEmpty(_ answer: [UInt8]) -> Bool {
-    answer.allSatisfy { $0 <= 0x20 } || ByteSearch.contains("\"items\": []", in: answer)
-  }
-
-  /// Why there is no answer, in one line; `nil` where there is one.
-  private static func refusal(
-    _ answer: System.TimedResult, _ options: LiveOptions
-  ) -> System.Failure? {
-    switch answer {
-    case .ended(let result):
-      if result.status == 0 { return nil }
-      let lines = String(decoding: result.errors, as: UTF8.self).split(separator: "\n")
-      let told = lines.last { !$0.hasPrefix("Warning") } ?? "exited with status \(result.status)"
-      return System.Failure(message: "kubectl: \(told)")
-    case .tooLate:
-      return System.Failure(message: "kubectl timed out after \(options.seconds) s")
-    case .failed:
-      return System.Failure(
-        message: "kubectl was not found on the PATH; haplan needs it to query a running cluster")
+  /// Returns the objects of a response, or records its failure. An unknown resource type is an empty answer.
+  private mutating func objects(in response: Kubectl.Response, to request: LiveRequest)
+    -> [LiveObject]
+  {
+    switch response {
+    case .success(let objects): return objects
+    case .failure(let failure):
+      let isAbsent = ["doesn't have a resource type", "(NotFound)"].contains(
+        where: failure.message.contains)
+      if !isAbsent { failures.append((request, failure.message)) }
+      return []
     }
+  }
+
+  private func text(watch: LiveQuery.Watch?) -> [UInt8] {
+    func list(_ kind: String, _ items: [[UInt8]]) -> [UInt8] {
+      guard !items.isEmpty else { return [] }
+      return Array("{\n\"apiVersion\": \"v1\",\n\"kind\": \"\(kind)\",\n\"items\": [\n".utf8)
+        + items.joined(separator: ",\n".utf8) + "\n]\n}\n".utf8
+    }
+    let items = entries.map(\.object.bytes)
+    let isEmpty = items.isEmpty && sample.isEmpty && workers.isEmpty
+    return list("NodeList", sample.map(\.bytes))
+      + list("List", isEmpty ? [] : items + [record(watch: watch).render()])
+      + workers.flatMap { $0.object.bytes + [0x0A] }
+  }
+
+  /// Returns the `LiveQuery` object, which `PresenceFormat` reads back.
+  private func record(watch: LiveQuery.Watch?) -> JSONValue {
+    let failed = failures.compactMap { request, error -> JSONValue? in
+      let (affects, concernsWorkers): ([FailureClass], Bool)
+      switch request.role {
+      case .topology(let classes): (affects, concernsWorkers) = (classes, true)
+      case .health(let classes): (affects, concernsWorkers) = (classes, false)
+      case .optional: return nil
+      }
+      let remedy =
+        error.lowercased().contains("forbidden")
+        ? "grant \(request.permission)" : "retry when `\(request.command)` works"
+      return [
+        "subject": .text(request.subject), "remedy": .text(remedy),
+        "affects": .texts(affects.map(\.name)), "concernsWorkers": .boolean(concernsWorkers),
+      ]
+    }
+    let watched: JSONValue? = watch.map {
+      ["renewed": .texts($0.renewed.sorted()), "isComplete": .boolean($0.isComplete)]
+    }
+    return ["kind": .text(LiveQuery.kind), "failures": .list(failed), "watch": watched]
   }
 }

@@ -204,6 +204,9 @@ package enum System {
     return Int(now.tv_sec) * 1000 + Int(now.tv_nsec) / 1_000_000
   }
 
+  /// Seconds since 1 January 1970, in UTC.
+  package static var secondsSince1970: Int { Int(time(nil)) }
+
   /// Whole days since 1 January 1970, in UTC.
   static var daysSince1970: Int { Int(time(nil)) / 86_400 }
 

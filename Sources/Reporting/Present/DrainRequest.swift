@@ -8,25 +8,23 @@ package struct DrainRequest {
   package enum Status: String, CaseIterable { case yes, no, unknown }
 
   private let machines: [String]
-  private let leave: Int
+  /// The number of further machine failures that must stay tolerated.
+  package var leave = 0
+  /// Whether a single snapshot of a running cluster is enough.
+  package var isQuick = false
+  /// Whether the control-plane nodes are cordoned permanently, to keep workloads off them.
+  package var acceptsAllCordoned = false
 
-  package init(machines: [String], leave: Int) {
-    self.machines = machines
-    self.leave = leave
+  package init(machines: [String]) { self.machines = machines }
+
+  /// Returns the answer for the cluster that has the machines.
+  package func answer(_ clusters: [Cluster]) -> DrainReport {
+    var report = locate(in: clusters)
+    report.machines = machines
+    return report
   }
 
-  /// What an answer says as JSON, in the shape of `schema can-drain-report`.
-  package static var form: JSONForm<(request: DrainRequest, status: Status, sentence: String)> {
-    .report("The output of haplan can-drain -o json.") {
-      $0.key("machines", .texts, "The machines to drain.") { $0.request.machines }
-      $0.key("answer", .word, "Whether it is safe to take them down now.") { $0.status }
-      $0.key("message", .text, "The answer as a sentence, with its reason.") { $0.sentence }
-    }
-  }
-
-  /// The answer in one sentence, about the cluster that has the machines.
-  package func answer(_ clusters: [Cluster]) -> (Status, String) {
-    func unknown(_ reason: String) -> (Status, String) { (.unknown, "cannot tell: \(reason)") }
+  private func locate(in clusters: [Cluster]) -> DrainReport {
     let all = clusters.flatMap { $0.nodes.map(\.name) + $0.stated.workerNames }
     let machines = self.machines.map { name in
       // `hostname` may say more or less than the node's name.
@@ -35,55 +33,123 @@ package struct DrainRequest {
         ?? (near.count == 1 ? near[0] : name)
     }
     let owners = clusters.filter { machines.contains(where: $0.hasMachine) }
-    guard let cluster = owners.first else {
+    let stranger = machines.first { name in !owners.contains { $0.hasMachine(name) } }
+    if let stranger {
+      if let failure = clusters.flatMap(\.failedRequests).first(where: \.concernsWorkers) {
+        return .blocked(by: failure)
+      }
       let names = clusters.flatMap { $0.controlPlaneNodes.map(\.name) + $0.membersApart }.uniqued
-      let known =
-        names.isEmpty ? "" : " (control plane: \(Wording.listed(Array(names.prefix(9)))))"
-      return unknown("the cluster has no machine named \(Wording.listed(machines, "or"))\(known)")
+      let known = names.isEmpty ? "" : " (control plane: \(Wording.listed(Array(names.prefix(9)))))"
+      return .unknown("the cluster has no machine named \(stranger)\(known)")
     }
-    if owners.count > 1 {
-      return unknown(
+    guard let cluster = owners.first, owners.count == 1 else {
+      return .unknown(
         "clusters \(Wording.listed(owners.map(\.name))) each have a machine named "
           + "\(Wording.listed(machines, "or")); if they are the same cluster, pass --merge")
     }
-    let strangers = machines.filter { !cluster.hasMachine($0) }
-    if let stranger = strangers.first {
-      return unknown("\(cluster.name) has no machine named \(stranger)")
-    }
+    var report = answer(for: machines, Assessment(cluster))
+    if report.status != .unknown, let note = cluster.dumpNote { report.notes.append(note) }
+    return report
+  }
+
+  /// Returns the answer for machines that the assessed cluster knows by these names.
+  func answer(for machines: [String], _ assessment: Assessment) -> DrainReport {
+    let cluster = assessment.cluster
     let asked = machines.filter { !cluster.stated.workerNames.contains($0) }
     if asked.isEmpty {
+      if let failure = cluster.failedRequests.first(where: \.concernsWorkers) {
+        return .blocked(by: failure)
+      }
       let verb = machines.count == 1 ? "runs" : "run"
-      return (.yes, "yes: \(Wording.listed(machines)) \(verb) no control-plane components")
+      return DrainReport(
+        .yes, "yes: \(Wording.listed(machines)) \(verb) no control-plane components")
     }
+    var report = evaluate(asked, assessment)
+    guard let query = cluster.stated.presence.query else { return report }
+    // The response to a failed request could have turned any other answer into a no.
+    if report.status != .no, let failure = query.failures.first { return .blocked(by: failure) }
+    if report.status == .yes, cluster.stated.presence.isFullyCordoned, !acceptsAllCordoned {
+      return .unknown(
+        "every control-plane node is cordoned, so others may be about to go down too; if they are "
+          + "cordoned permanently, pass --all-cordoned", isTransient: true)
+    }
+    let awaited = cluster.stated.presence.awaitedLeases.filter { !asked.contains($0.machine ?? "") }
+    if isQuick {
+      report.notes.append("--quick took a single snapshot, which can miss a recent failure")
+    } else if query.watch == nil, report.status == .yes || awaited.contains(where: \.isDisputed) {
+      report.leasesToWatch = awaited.map(\.host)
+      if awaited.isEmpty {
+        report.notes.append(
+          "there are no API server identity leases to watch, so a recent failure can be missed")
+      }
+    }
+    return report
+  }
+
+  private func evaluate(_ asked: [String], _ assessment: Assessment) -> DrainReport {
+    let cluster = assessment.cluster
     let gap = cluster.gaps.first { [Gap.formerMember, Gap.openPlace].contains($0.fact) }
-    let assessment = Assessment(cluster)
     let answer = assessment.mayGoDown(asked, leaving: leave)
     guard cluster.stated.outages != nil else {
       // What the design does not bear, nothing that is up makes bearable.
-      if gap == nil, case .no = answer { return (.no, answer.sentence(asked, assessment)) }
-      return unknown(
+      if gap == nil, case .no = answer {
+        var report = DrainReport(.no, answer.sentence(asked, assessment))
+        report.isTransient = false
+        return report
+      }
+      return .unknown(
         "the input does not show what is running now; to check the design instead, run "
           + "`haplan what-if --maintain \(asked[0])`")
     }
-    if let gap { return unknown(gap.message) }
-    if let refusal = cluster.refusal { return (.no, "no: \(refusal)") }
+    if let gap { return .unknown(gap.message, isTransient: true) }
+    if let refusal = cluster.refusal { return DrainReport(.no, "no: \(refusal)") }
     // Of fewer members than masters nobody knows which of these have one.
     let areFewer = cluster.etcd.members.count < cluster.controlPlaneNodes.count
     if case .unknown = answer, !areFewer || !cluster.etcd.isComplete,
       let supposed = assessment.withSupposition
     {
-      let answer = supposed.assessment.mayGoDown(asked, leaving: leave)
       // Of members that are all known, no more can go with a machine.
-      if cluster.isControlPlaneComplete, cluster.etcd.isComplete, answer.isYes == true {
-        return (.yes, answer.sentence(asked, assessment))
+      if cluster.isControlPlaneComplete, cluster.etcd.isComplete {
+        let answer = supposed.assessment.mayGoDown(asked, leaving: leave)
+        if answer.status == .yes { return report(answer, asked, supposed.assessment) }
+        if case .unconfirmed = answer { return report(answer, asked, supposed.assessment) }
       }
-      return unknown("\(supposed.ground): \(answer.sentence(asked, supposed.assessment))")
+      let best = supposed.assessment.mayGoDownAtBest(asked, leaving: leave)
+      return .unknown("\(supposed.ground): \(best.sentence(asked, supposed.assessment))")
     }
     if case .unknown(let reason) = answer, cluster.controlPlaneBasis == .unknown {
-      return unknown("\(reason); to confirm, add the output of `kubectl get nodes -o yaml`")
+      return .unknown("\(reason); to confirm, add the output of `kubectl get nodes -o yaml`")
     }
-    let status: Status = answer.isYes.map { $0 ? .yes : .no } ?? .unknown
-    return (status, answer.sentence(asked, assessment))
+    return report(answer, asked, assessment)
+  }
+
+  private func report(_ answer: DrainAnswer, _ asked: [String], _ assessment: Assessment)
+    -> DrainReport
+  {
+    var report = DrainReport(answer.status, answer.sentence(asked, assessment))
+    report.isTransient = answer.status != .yes
+    guard answer.status == .yes else { return report }
+    let cluster = assessment.cluster
+    let cordoned = (cluster.stated.outages ?? []).filter { $0.cause == .cordoned }.map(\.name)
+    let remaining = cluster.stated.presence.components.filter {
+      !(asked + cordoned).contains($0.machine ?? $0.name)
+    }
+    report.evidence = remaining.evidenceLines
+    let indirect = remaining.filter {
+      $0.failureClass == .etcdMember && $0.evidence != .committedRenewal
+    }
+    if remaining.contains(where: { $0.evidence == .leaseRenewed }), !indirect.isEmpty {
+      report.notes.append(
+        "the lease renewals prove that etcd has quorum now, but not the health of \(indirect.spoken)"
+      )
+    }
+    return report
+  }
+}
+
+extension DrainReport {
+  fileprivate static func blocked(by failure: LiveQuery.Failure) -> DrainReport {
+    .unknown("\(failure.reason); \(failure.remedy)", isTransient: true)
   }
 }
 
@@ -100,6 +166,9 @@ extension Cluster {
           }
       }.map { machine(ofMember: $0.name) }
   }
+
+  /// The requests of the live query that failed and could have changed an answer.
+  package var failedRequests: [LiveQuery.Failure] { stated.presence.query?.failures ?? [] }
 
   /// The machines of members that are on no master, or nobody knows where.
   fileprivate var membersApart: [String] {

@@ -1,16 +1,18 @@
 internal import ClusterModel
-package import FaultTolerance
+internal import FaultTolerance
 internal import Syntax
 
 extension DrainAnswer {
-  /// The answer in one sentence. `outages` are what is not there already.
-  package func sentence(_ machines: [String], _ assessment: Assessment) -> String {
+  /// Returns the answer as one sentence that starts with `yes:`, `no:` or `cannot tell:`.
+  func sentence(_ machines: [String], _ assessment: Assessment) -> String {
     let names = Wording.listed(machines)
     let cluster = assessment.cluster
-    let outages = cluster.spoken(
-      (cluster.stated.outages ?? []).filter { !machines.contains(cluster.machine(of: $0)) })
-    let missing = outages.isEmpty ? "" : "; " + Wording.listed(outages)
-    let first = outages.isEmpty ? "" : ", so restore \(outages.count == 1 ? "it" : "them") first"
+    let others = cluster.primaryOutages.filter { !machines.contains(cluster.machine(of: $0)) }
+    let outages = cluster.spoken(others)
+    let nonVoters = cluster.nonVoters.map { "; \($0.clause)" }.joined()
+    let missing = nonVoters + (outages.isEmpty ? "" : "; " + Wording.listed(outages))
+    let verb = others.allSatisfy { $0.cause == .cordoned } ? "wait for" : "restore"
+    let first = outages.isEmpty ? "" : ", so \(verb) \(outages.count == 1 ? "it" : "them") first"
     switch self {
     case .yes(let outcome):
       return "yes: without \(names), \(outcome.why)" + cluster.handover(machines)
@@ -20,7 +22,18 @@ extension DrainAnswer {
       return "no: without \(names), \(spare) can fail\(missing)\(first)"
     case .isDown(let outcome):
       return "no: \(outcome.service.rawValue) is already down: \(outcome.why)\(missing)"
+    case .unconfirmed(let components):
+      return "cannot tell: "
+        + components.doubts.map { "\($0.sentence); \($0.remedy)" }.joined(separator: "; ")
     case .unknown(let reason): return "cannot tell: \(reason)"
+    }
+  }
+
+  var status: DrainRequest.Status {
+    switch self {
+    case .yes: .yes
+    case .no, .leavesLess, .isDown: .no
+    case .unconfirmed, .unknown: .unknown
     }
   }
 }

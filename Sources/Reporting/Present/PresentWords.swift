@@ -5,10 +5,11 @@ extension Assessment {
   /// What is not there at the moment, and what may still fail until it is back; `nil` where all is there,
   /// or nothing is said of the present.
   package var presentSentence: String? {
-    guard let now, let outages = cluster.stated.outages, !outages.isEmpty else { return nil }
-    let told = cluster.spoken(outages)
+    guard cluster.stated.outages?.isEmpty == false else { return nil }
     if let refusal = cluster.refusal { return refusal }
-    return "\(Wording.listed(told)): \(now.margin.spoken(told.count))"
+    let told = cluster.spoken(cluster.primaryOutages) + cluster.nonVoters.map(\.clause)
+    return
+      "\(Wording.listed(told)): \(confirmedMargin.spoken(cluster.nonVoters.isEmpty ? told.count : nil))"
   }
 }
 
@@ -54,6 +55,8 @@ extension Outage {
     case (.node, .absent): "\(name) is not in the running cluster"
     case (.node, _): "\(name) is down"
     case (_, .refusing(let words)): words
+    case (_, .notAMember): "\(name) is missing from the etcd member list"
+    case (_, .silentStore(let store)): "the \(store) etcd member on \(name) is not responding"
     case (.etcdMember, .behind): "etcd member \(name) lags far behind the leader"
     case (.etcdMember, _): "etcd member \(name) is not responding"
     default: "the \(Wording.noun(of: failureClass)) on \(name) is not responding"
@@ -66,7 +69,8 @@ extension Outage {
     case .notReady(let since): "NotReady" + (since.map { " since \($0)" } ?? "")
     case .cordoned: "cordoned"
     case .absent: "not in the running cluster"
-    case .silent, .unheard: "not responding"
+    case .notAMember: "missing from the etcd member list"
+    case .silent, .silentStore, .unheard: "not responding"
     case .behind: "lags far behind the leader"
     case .refusing(let words): words
     }
@@ -74,16 +78,16 @@ extension Outage {
 }
 
 extension Margin {
-  /// What may still fail while so many things are missing.
-  func spoken(_ missing: Int) -> String {
-    let until = missing == 1 ? "until it is back" : "until they are back"
+  /// Returns the remaining tolerance. `missing` is the number of things that are expected back.
+  func spoken(_ missing: Int?) -> String {
+    let until = missing.map { $0 == 1 ? "until it is back, " : "until they are back, " } ?? ""
     switch self {
-    case .machines(0): return "\(until), no other machine can fail"
+    case .machines(0): return "\(until)no other machine can fail"
     case .machines(let count):
-      return "\(until), \(Wording.counted(count, "more machine")) can fail"
-    case .members(0): return "\(until), no other etcd member can fail"
+      return "\(until)\(Wording.counted(count, "more machine")) can fail"
+    case .members(0): return "\(until)no other etcd member can fail"
     case .members(let count):
-      return "\(until), \(Wording.counted(count, "more etcd member")) can fail"
+      return "\(until)\(Wording.counted(count, "more etcd member")) can fail"
     case .down(let service): return Wording.stopped(service)
     case .unknown: return "the remaining fault tolerance is unknown"
     }

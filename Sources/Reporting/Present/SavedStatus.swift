@@ -5,7 +5,9 @@ internal import Syntax
 /// What a saved `status -o json` said of each cluster, to tell what is new.
 package struct SavedStatus {
   /// What is gone is told by its name, such as `node:m1`, without what only the report's reader needs.
-  private typealias Cluster = (verdict: String, gone: Set<String>, now: String?)
+  private typealias Cluster = (
+    verdict: String?, gone: Set<String>, unconfirmed: Set<String>, now: String?
+  )
 
   private var clusters: [String: Cluster] = [:]
 
@@ -19,7 +21,15 @@ package struct SavedStatus {
       guard let name = item["name"]?.text, let verdict = item["verdict"]?.text else { return nil }
       let now = item["now"]
       let gone = now?["gone"]?.items.compactMap { $0["name"]?.text } ?? []
-      clusters[name] = (verdict, Set(gone), now?["verdict"]?.text)
+      // Reports without a summary worded their verdicts differently, so these cannot be compared.
+      let isComparable = item["summary"] != nil
+      let unconfirmed = (now?["components"].map { Array($0.items) } ?? []).filter {
+        $0["state"]?.text == "unconfirmed"
+      }
+      clusters[name] = (
+        isComparable ? verdict : nil, Set(gone), Set(unconfirmed.compactMap { $0["name"]?.text }),
+        isComparable ? now?["verdict"]?.text : nil
+      )
     }
   }
 
@@ -30,11 +40,17 @@ package struct SavedStatus {
     let outages = assessment.cluster.stated.outages ?? []
     changes += assessment.cluster.spoken(
       outages.filter { !earlier.gone.contains($0.identifier) })
+    let unconfirmed = assessment.cluster.stated.presence.unconfirmed
+    let doubtful = unconfirmed.flatMap { [$0.identifier, "node:\($0.machine ?? $0.name)"] }
+    changes += unconfirmed.filter { !earlier.unconfirmed.contains($0.identifier) }.doubts.map(
+      \.sentence)
     let still = Set(outages.map(\.identifier))
-    changes += earlier.gone.subtracting(still).sorted().map {
+    changes += earlier.gone.subtracting(still).subtracting(doubtful).sorted().map {
       "\($0.split(separator: ":", maxSplits: 1).last ?? "") is back"
     }
-    if earlier.verdict != assessment.verdict { changes.append("previously: \(earlier.verdict)") }
+    if let verdict = earlier.verdict, verdict != assessment.verdict {
+      changes.append("previously: \(verdict)")
+    }
     if changes.isEmpty, let now = assessment.now?.verdict, let was = earlier.now, now != was {
       changes.append("previous fault tolerance: \(was)")
     }

@@ -1,69 +1,74 @@
 internal import ClusterModel
 package import FaultTolerance
+internal import Syntax
 
 /// What clusters were built to survive, and what they survive now.
 package struct StatusReport {
+  /// The outcome of querying one kubeconfig context.
+  package struct Query {
+    /// The context as the user gave it; empty for the current one.
+    let context: String
+    /// Whether the cluster answered every request that could change the result.
+    package let isComplete: Bool
+
+    package init(context: String, isComplete: Bool) {
+      self.context = context
+      self.isComplete = isComplete
+    }
+  }
+
   /// Those that are told of: the changed ones where an earlier report is given.
   package let clusters: [Assessment]
-  /// Whether something is down, or one failure more would stop what the design bears.
+  /// Whether a service is down, or something is missing and no further failure is tolerated.
   package let isEndangered: Bool
+  private let queries: [Query]
   private let earlier: SavedStatus?
   private let missing: [String]
 
-  package init(_ clusters: [Assessment], since earlier: SavedStatus? = nil) {
+  package init(_ clusters: [Assessment], queries: [Query], since earlier: SavedStatus? = nil) {
     self.earlier = earlier
+    self.queries = queries
     self.clusters =
       earlier.map { earlier in clusters.filter { !earlier.changes(to: $0).isEmpty } } ?? clusters
-    isEndangered = clusters.contains { $0.isEndangered || $0.cluster.refusal != nil }
+    isEndangered = clusters.contains(where: \.isAtRisk)
     missing = earlier?.missing(in: clusters) ?? []
   }
 
   /// Whether an earlier report said the same.
   package var isUnchanged: Bool { earlier != nil && clusters.isEmpty && missing.isEmpty }
 
-  /// Two lines a cluster; of several, those that are well take one line together.
-  package func text(_ theme: Theme) -> [UInt8] {
-    func isWell(_ assessment: Assessment) -> Bool {
-      assessment.presentSentence == nil && !assessment.isEndangered
+  /// Returns a summary block for each cluster. Several healthy clusters share one line.
+  package func text(on terminal: Terminal) -> [UInt8] {
+    let summaries = clusters.map { (assessment: $0, summary: $0.statusSummary) }
+    func isWell(_ summary: Summary) -> Bool {
+      summary.now == Assessment.everythingIsUp && summary.standing != .fatal
     }
-    let well = clusters.filter(isWell)
-    let isMany = clusters.count > 1 && well.count > 1 && earlier == nil
+    let well = summaries.filter { isWell($0.summary) }.map(\.assessment.cluster.name)
+    let isMany = well.count > 1 && earlier == nil
     var lines: [String] = []
-    for assessment in clusters where !(isMany && isWell(assessment)) {
-      let name = theme.paint(Visible.text(assessment.cluster.name), .strong)
-      lines.append("\(name): \(Visible.text(assessment.verdict))")
-      lines.append("  now: \(Visible.text(Self.now(assessment)))")
+    for (assessment, summary) in summaries where !(isMany && isWell(summary)) {
+      lines += summary.text(name: assessment.cluster.name, on: terminal)
+      let changed = Terminal.padded("    Changed", 16)
       if let changes = earlier?.changes(to: assessment) {
-        lines.append("  changed: \(Visible.text(changes.joined(separator: "; ")))")
+        lines += terminal.fitted(
+          changes.joined(separator: "; "), first: changed, rest: Terminal.padded("", 16))
       }
     }
-    lines += missing.map { "\(Visible.text($0)): no longer in the input" }
+    lines += missing.map { "? \(Visible.text($0)): no longer in the input" }
     if isMany {
-      let names = well.map { Visible.text($0.cluster.name) }.joined(separator: ", ")
-      lines.append(
-        "\(names): \(well.allSatisfy { $0.now != nil } ? "everything is up" : "nothing is known to be down")"
-      )
+      lines.append("  \(Visible.text(well.joined(separator: ", "))): \(Assessment.everythingIsUp)")
     }
     return Array(lines.map { $0 + "\n" }.joined().utf8)
   }
 
-  private static func now(_ assessment: Assessment) -> String {
-    if assessment.now != nil, case .down(let service) = assessment.margin {
-      return assessment.presentSentence ?? "nothing has failed, but \(Wording.stopped(service))"
-    }
-    let lost = assessment.cluster.etcd.members.filter { !$0.isThere && !$0.isLearner }.map(\.name)
-    return assessment.presentSentence
-      ?? (assessment.now == nil
-        ? "the input does not show what is running"
-        : lost.isEmpty
-          ? "everything is up"
-          : "etcd still counts \(Wording.listed(lost)), which \(lost.count == 1 ? "is" : "are") not running")
-  }
+  /// The gauges for a textfile collector.
+  package var metrics: [UInt8] { StatusMetrics(clusters, queries: queries).text }
 
   /// What the report says as JSON, in the shape of `schema status-report`.
   package static var form: JSONForm<StatusReport> {
     .report("The output of haplan status -o json.") {
       $0.key("clusters", .list(of: cluster), "The clusters.") { $0.clusters }
+      $0.key("queries", .list(of: query), "The running clusters that were queried.") { $0.queries }
     }
   }
 
@@ -71,63 +76,68 @@ package struct StatusReport {
     .object("A cluster.") {
       $0.key("name", .text, "The cluster name.") { $0.cluster.name }
       $0.key("verdict", .text, "The failures it survives when everything is up.") { $0.verdict }
+      $0.key("summary", Summary.form) { $0.statusSummary }
       $0.key("conditions", .conditions) { $0.cluster.conditions }
       $0.key("etcd", .etcd) { EtcdFacts($0.cluster) }
       $0.optional("now", .present) { $0.now }
     }
   }
 
-  // MARK: Metrics
-
-  /// Gauges for a textfile collector.
-  package var metrics: [UInt8] {
-    var up: [String] = []
-    var left: [String] = []
-    var going: [String] = []
-    for assessment in clusters {
-      let present = assessment.now ?? assessment
-      let cluster = "cluster=\"\(Self.label(assessment.cluster.name))\""
-      for service in Service.allCases {
-        let status = present.status(of: service)
-        let labels = "\(cluster),service=\"\(service.rawValue)\""
-        if status.reason == nil {
-          up.append("haplan_service_up{\(labels)} \(status == .works ? 1 : 0)")
-        }
-        for row in present.tolerance(of: service) {
-          guard let figures = row.figures else { continue }
-          let name = Self.label(row.failureClass.name)
-          left.append("haplan_failures_left{\(labels),class=\"\(name)\"} \(figures.guaranteed)")
-        }
-      }
-      for node in present.elements(of: .node) {
-        guard let answer = present.mayGoDown([node.name]).isYes else { continue }
-        let name = Self.label(node.name)
-        going.append("haplan_node_may_go{\(cluster),node=\"\(name)\"} \(answer ? 1 : 0)")
-      }
+  private static var query: JSONForm<Query> {
+    .object("The query of one kubeconfig context.") {
+      $0.key("context", .text, "The context; empty for the current one.") { $0.context }
+      $0.key("success", .boolean, "Whether every request succeeded.") { $0.isComplete }
     }
-    let groups = [
-      ("haplan_service_up", "Whether a control-plane service is up.", up),
-      ("haplan_failures_left", "Number of additional failures that the service survives.", left),
-      ("haplan_node_may_go", "Whether it is safe to take the node down now.", going),
-    ]
-    return Array(
-      groups.filter { !$0.2.isEmpty }.map { name, help, lines in
-        "# HELP \(name) \(help)\n# TYPE \(name) gauge\n" + lines.map { $0 + "\n" }.joined()
-      }.joined().utf8)
-  }
-
-  private static func label(_ text: String) -> String {
-    Visible.text(text).replacing("\\", with: "\\\\").replacing("\"", with: "\\\"")
   }
 }
 
-extension DrainAnswer {
-  /// `nil` where it is not known.
-  var isYes: Bool? {
-    switch self {
-    case .yes: true
-    case .no, .leavesLess, .isDown: false
-    case .unknown: nil
+extension Assessment {
+  fileprivate static let everythingIsUp = "everything is up"
+
+  fileprivate var isAtRisk: Bool { isEndangered || cluster.refusal != nil }
+
+  /// The summary with the present state in it. If the cluster is at risk, that becomes the headline.
+  fileprivate var statusSummary: Summary {
+    let design = summaryWithoutFix
+    let doubts = cluster.stated.presence.unconfirmed.doubts
+    let failures = cluster.failedRequests.filter(\.affects.isEmpty)
+    let isStoreKnown = cluster.etcd.isComplete || cluster.stated.otherDatastore != nil
+    let isProven = doubts.isEmpty && cluster.failedRequests.isEmpty && now != nil && isStoreKnown
+    let trouble = troubleSentence
+    let headline = isAtRisk && design.onceFixed == nil ? trouble : nil
+    let calm =
+      now == nil
+      ? "the input does not show what is running"
+      : isProven ? Self.everythingIsUp : "nothing is known to be down"
+    let standing: Standing =
+      isAtRisk ? .fatal : !isProven && design.standing == .sound ? .open : design.standing
+    return Summary(
+      standing: standing, headline: headline ?? design.headline, source: design.source,
+      now: headline == nil ? trouble ?? calm : nil,
+      onceFixed: headline != nil && design.standing != .fatal ? design.headline : design.onceFixed,
+      hypothetical: design.hypothetical,
+      assumed: design.assumed + [cluster.dumpNote].compactMap(\.self),
+      unknown: doubts.map(\.sentence) + failures.map(\.reason) + design.unknown,
+      next: (doubts.map(\.remedy) + failures.map(\.remedy) + design.next).uniqued)
+  }
+
+  /// The things that are missing now and their consequence; `nil` if nothing is known to be missing.
+  private var troubleSentence: String? {
+    guard now != nil else { return nil }
+    if let presentSentence { return presentSentence }
+    let clauses = cluster.nonVoters.map(\.clause)
+    return clauses.isEmpty ? nil : "\(Wording.listed(clauses)): \(confirmedMargin.spoken(nil))"
+  }
+}
+
+extension JSONForm<ComponentHealth> {
+  fileprivate static var health: Self {
+    .object("The state of an etcd member or API server.") {
+      $0.key("name", .text, "Its type and name, such as etcd-member:m1.") { $0.identifier }
+      $0.key("state", .word, "Only up counts toward a yes from can-drain.") { $0.word }
+      $0.optional("evidence", .text, "The evidence that it is up.") { $0.evidence?.spoken }
+      $0.optional("reason", .text, "The reason why it is unconfirmed.") { $0.doubt?.reason }
+      $0.optional("next", .text, "The step that would confirm it.") { $0.doubt?.remedy }
     }
   }
 }
@@ -146,6 +156,9 @@ extension JSONForm<Assessment> {
             $0.key("why", .text, "The evidence.") { (outage: Outage) in outage.reason }
           }), "The machines and components that are down or cordoned."
       ) { $0.cluster.stated.outages ?? [] }
+      $0.key("components", .list(of: .health), "The etcd members and API servers.") {
+        $0.cluster.stated.presence.components
+      }
       $0.key("verdict", .text, "The failures that the cluster survives now.") { $0.verdict }
       $0.key("services", TableJSON.services, "The control-plane services.") { $0 }
     }

@@ -1,17 +1,19 @@
 import ArgumentParser
 import HaplanKit
 import Reporting
+import Syntax
 
 struct CanDrain: ParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "can-drain",
     abstract: "Check whether it is safe to take machines down now.",
     discussion: """
-      Machines that are already down, cordoned or not responding count as lost. A machine that runs \
-      no control-plane components is always safe to drain.
+      A yes counts only the etcd members and API servers that are confirmed up. On a running \
+      cluster, haplan first waits for the remaining API servers to renew their leases, which takes \
+      about 10 seconds. Cordoned nodes count as lost, so cordon first and ask second.
 
       EXAMPLES
-        haplan can-drain m2 && kubectl drain m2 --ignore-daemonsets
+        kubectl cordon m2 && haplan can-drain m2 || kubectl uncordon m2
         haplan can-drain m2 --wait 30m     retry until it is safe
         haplan can-drain m1,m2 --leave 1   keep one machine to spare
 
@@ -33,11 +35,26 @@ struct CanDrain: ParsableCommand {
   @Option(help: "Retry until the answer is yes, for at most this long, such as 10m.")
   var wait: String?
 
+  @ArgumentParser.Flag(help: "Answer from a single snapshot, without waiting for leases to renew.")
+  var quick = false
+
+  @ArgumentParser.Flag(help: "Allow a yes when all control-plane nodes are permanently cordoned.")
+  var allCordoned = false
+
   @OptionGroup var input: InputOptions
   @OptionGroup(title: "Running clusters") var live: LiveFlags
 
   /// Between two questions.
   private static let pauseSeconds = 5
+
+  /// The minimum time between the question and the final snapshot.
+  ///
+  /// A member that has just started to lag can still get one lease renewal committed, because it forwards the
+  /// write to the leader. The pod of its API server turns unready only 6 to 9 s after the fault.
+  private static var settleSeconds: Int {
+    System.environment("HAPLAN_SETTLE_SECONDS").flatMap { Int($0) }.map { min(max($0, 0), 600) }
+      ?? 10
+  }
 
   private var patience: Int? { wait.flatMap(LiveFlags.seconds(in:)) }
 
@@ -66,25 +83,67 @@ struct CanDrain: ParsableCommand {
 
   func run() throws {
     var request = input.request(live)
-    if request.options.paths.isEmpty { request.options.paths = ["live:"] }
+    request.options.paths = try live.presentPaths(input.paths)
     request.options.live.machines = names
-    var left = patience ?? 0
+    request.options.live.progress = LeaseProgress.show
+    let deadline = patience.flatMap { $0 > 0 ? System.milliseconds + $0 * 1000 : nil }
+    request.options.live.deadline = deadline
+    var inputs = RepeatedReading()
+    var last: DrainReport?
     while true {
-      let reading = try request.read()
-      try Output.endOnProblems(of: reading)
-      let question = DrainRequest(machines: names, leave: leave)
-      let (status, text) = question.answer(reading.clusters)
-      guard status == .no, left > 0 else {
-        let answer =
-          output == .json
-          ? DrainRequest.form.render((question, status, text)) : Array("\(text)\n".utf8)
-        try Output.deliver(answer, to: request.outputFile)
-        if status == .yes { return }
-        throw status == .no ? ExitStatus.found : ExitStatus.impossible
+      let (reading, report) = try ask(request, &inputs)
+      let left = (deadline ?? 0) - System.milliseconds
+      // An attempt that the deadline cut short knows less than the one before it.
+      if left <= 0, report?.status ?? .unknown == .unknown, let last {
+        return try deliver(last, to: request.outputFile)
       }
-      Output.remark("\(text); retrying")
-      System.sleep(milliseconds: Self.pauseSeconds * 1000)
-      left -= Self.pauseSeconds
+      let isTransient = report?.isTransient ?? reading.problems.allSatisfy(Self.isTransient)
+      if isTransient, left > 0 {
+        last = report
+        let reason =
+          report?.message ?? reading.problems.map(\.problem.message).joined(separator: "; ")
+        // The last pause ends a second early, which leaves time for one more snapshot.
+        let pause = min(Self.pauseSeconds * 1000, left - 1000)
+        if pause > 0 {
+          Output.remark("\(reason); retrying")
+          System.sleep(milliseconds: pause)
+          continue
+        }
+      }
+      try Output.endOnProblems(of: reading)
+      guard let report else { throw ExitStatus.impossible }
+      return try deliver(report, to: request.outputFile)
     }
+  }
+
+  /// Reads the inputs, and reads them again after a lease watch if the answer needs one. The report is `nil` if
+  /// an input could not be read.
+  private func ask(
+    _ request: InputRequest, _ inputs: inout RepeatedReading
+  ) throws -> (Reading, DrainReport?) {
+    var question = DrainRequest(machines: names)
+    (question.leave, question.isQuick, question.acceptsAllCordoned) = (leave, quick, allCordoned)
+    let askedAt = System.milliseconds
+    var reading = inputs.read(request.options)
+    let hosts = reading.problems.isEmpty ? question.answer(reading.clusters).leasesToWatch : []
+    if !hosts.isEmpty {
+      var options = request.options
+      options.live.awaitedLeases = hosts
+      options.live.settledAt = askedAt + Self.settleSeconds * 1000
+      reading = inputs.read(options)
+    }
+    try request.expectSomething(reading)
+    return (reading, reading.problems.isEmpty ? question.answer(reading.clusters) : nil)
+  }
+
+  /// Returns whether the problem is a kubectl error, which can pass, as it does when a VIP moves.
+  private static func isTransient(_ problem: ProblemReport.Problem) -> Bool {
+    PathName.liveContext(of: problem.path) != nil && problem.problem.span == nil
+      && problem.problem.message != LiveOptions.kubectlMissing
+  }
+
+  private func deliver(_ report: DrainReport, to file: String?) throws {
+    try Output.deliver(output == .json ? DrainReport.form.render(report) : report.text, to: file)
+    if report.status != .yes { throw report.status == .no ? ExitStatus.found : .impossible }
   }
 }

@@ -1,7 +1,9 @@
 import ArgumentParser
+import ClusterModel
 import FaultTolerance
 import HaplanKit
 import Reporting
+import Syntax
 
 /// The formats of `status`.
 enum StatusFormat: String, ExpressibleByArgument, CaseIterable {
@@ -21,9 +23,9 @@ struct Status: ParsableCommand {
         haplan status -o prometheus --output-file /var/lib/node_exporter/haplan.prom
 
       EXIT STATUS
-        0  everything is up, or the cluster can still survive another failure
-        1  the control plane is down, or one more failure would take it down
-        2  a cluster could not be queried
+        0  nothing is known to be down, or another failure is still tolerated
+        1  a service is down, or something is missing and no more can fail
+        2  a cluster could not be queried, or a request failed
       """)
 
   @Option(name: .output, help: "The output format.")
@@ -47,12 +49,15 @@ struct Status: ParsableCommand {
   func run() throws {
     let earlier = try since.map(saved)
     var request = input.request(live)
-    if request.options.paths.isEmpty { request.options.paths = ["live:"] }
-    let reading = try request.read()
-    let report = StatusReport(reading.clusters.map { Assessment($0) }, since: earlier)
+    request.options.paths = try live.presentPaths(input.paths)
+    let reading = read(request.options)
+    try request.expectSomething(reading)
+    let report = StatusReport(
+      reading.clusters.map { Assessment($0) }, queries: queries(request.options.paths, reading),
+      since: earlier)
     let bytes =
       switch output {
-      case .text: report.text(request.theme)
+      case .text: report.text(on: request.terminal)
       case .json: StatusReport.form.render(report)
       case .prometheus: report.metrics
       }
@@ -60,6 +65,41 @@ struct Status: ParsableCommand {
     if report.isUnchanged { Output.remark("nothing has changed since \(since ?? "then")") }
     try Output.endOnProblems(of: reading)
     if report.isEndangered { throw ExitStatus.found }
+    if reading.clusters.contains(where: { !$0.failedRequests.isEmpty }) {
+      throw ExitStatus.impossible
+    }
+  }
+
+  /// Even the newest lease being this many seconds old means that either writes have stopped or a clock is off.
+  private static let oldestLease = 30
+
+  /// Reads the inputs. If the leases are inconclusive, watches them and reads again.
+  private func read(_ options: Options) -> Reading {
+    var inputs = RepeatedReading()
+    let reading = inputs.read(options)
+    let queried = reading.clusters.map(\.stated.presence).filter { $0.query != nil }
+    let isInconclusive = queried.contains { presence in
+      let newest = presence.leases.map(\.seconds).max() ?? .max
+      return newest < System.secondsSince1970 - Self.oldestLease
+        || presence.awaitedLeases.contains(where: \.isDisputed)
+    }
+    guard isInconclusive else { return reading }
+    var options = options
+    options.live.awaitedLeases = queried.flatMap(\.awaitedLeases).map(\.host)
+    options.live.progress = LeaseProgress.show
+    return inputs.read(options)
+  }
+
+  /// Returns the outcome for each `live:` path. A file read from a bare `live:` is named after its context.
+  private func queries(_ paths: [String], _ reading: Reading) -> [StatusReport.Query] {
+    let partial = reading.clusters.filter { !$0.failedRequests.isEmpty }.flatMap(\.files)
+      .compactMap { reading.file($0)?.path }
+    let failed = (partial + reading.problems.map(\.path)).compactMap(PathName.liveContext)
+    let contexts = paths.compactMap(PathName.liveContext).uniqued
+    return contexts.map { context in
+      let hasFailed = failed.contains { $0 == context || context.isEmpty && !contexts.contains($0) }
+      return StatusReport.Query(context: context, isComplete: !hasFailed)
+    }
   }
 
   private func saved(_ path: String) throws -> SavedStatus {

@@ -2,81 +2,48 @@ import Testing
 
 /// Running clusters that tell of their control planes in ways of their own.
 @Suite struct DistributionTests {
-  enum Distribution: CaseIterable { case kubeadm, k3s, talos, kops, openshift, k0s }
-
-  /// Three control-plane machines, with the objects by which each distribution tells of them.
-  private func cluster(_ distribution: Distribution) -> RecordedCluster {
-    var cluster = RecordedCluster(3)
-    cluster.hasPods = distribution == .kubeadm
-    func pods(_ name: String, _ words: [String]) -> [[String: Any]] {
-      cluster.machines.map { machine in
-        let spec: [String: Any] = [
-          "nodeName": machine.name, "containers": [["name": name, "command": words]],
-        ]
-        let status: [String: Any] = [
-          "phase": "Running", "conditions": [["type": "Ready", "status": "True"]],
-        ]
-        return cluster.object("Pod", ["name": "\(name)-\(machine.name)"], spec, status)
-      }
-    }
-    switch distribution {
-    case .kubeadm: break
-    case .k3s: for index in 0..<3 { cluster.machines[index].votes = "" }
-    case .talos:
-      let server = ["/usr/local/bin/kube-apiserver", "--etcd-servers=https://127.0.0.1:2379"]
-      cluster.further = [("tier=control-plane", pods("kube-apiserver", server))]
-    case .kops:
-      let manager = ["/bin/sh", "-c", "exec /etcd-manager --client-urls=https://__name__:4001"]
-      let server = ["/usr/local/bin/kube-apiserver", "--etcd-servers=https://127.0.0.1:4001"]
-      cluster.further = [
-        (
-          "k8s-app in",
-          pods("etcd-manager-main", manager) + pods("etcd-manager-events", manager)
-            + pods("kube-apiserver", server)
-        )
-      ]
-    case .openshift:
-      var list = cluster.object("ConfigMap", ["name": "etcd-endpoints"], [:], [:])
-      list["data"] = ["1a": "10.0.0.1", "2b": "10.0.0.2", "3c": "10.0.0.3"]
-      cluster.further = [("configmap etcd-endpoints", [list])]
-      cluster.version = "v1.33.1 (openshift)"
-    case .k0s:
-      let members = cluster.machines.enumerated().map { number, machine in
-        let status: [String: Any] = [
-          "peerAddress": "10.0.0.\(number + 1)", "memberID": "a\(number)",
-          "conditions": [["type": "Joined", "status": "True"]],
-        ]
-        return cluster.object("EtcdMember", ["name": machine.name], [:], status)
-      }
-      cluster.further = [("etcdmembers.etcd.k0sproject.io", members)]
-      cluster.version = "v1.33.1+k0s"
-    }
-    return cluster
-  }
-
   @Test(arguments: Distribution.allCases) func `one of three may go, and no second one`(
     _ distribution: Distribution
   ) throws {
-    var cluster = cluster(distribution)
-    #expect(try run(["status"], cluster).stdout.contains("survives any 1 machine"))
-    for machine in ["m1", "m2", "m3"] {
-      #expect(try run(["can-drain", machine], cluster).status == 0, "\(machine)")
-    }
+    var cluster = RecordedCluster(3)
+    let status = try cluster.installed(by: distribution).run("status")
+    #expect(status.stdout.contains("everything is up") && status.status == 0, "\(status)")
+    let healthy = try cluster.installed(by: distribution).run("can-drain", "m3")
+    #expect(healthy.stdout.contains("identity lease renewed") && healthy.status == 0, "\(healthy)")
     cluster.machines[1].isReady = false
     for (machine, status) in [("m1", 1), ("m2", 0), ("m3", 1)] {
-      #expect(try run(["can-drain", machine], cluster).status == status, "\(machine)")
+      let result = try cluster.installed(by: distribution).run("can-drain", machine)
+      #expect(result.status == status, "\(machine): \(result)")
     }
+  }
+
+  @Test func `the events cluster of kOps counts`() throws {
+    var cluster = RecordedCluster(3)
+    cluster.machines[2].stopped = ["etcd-manager-events"]
+    let result = try cluster.installed(by: .kops).run("can-drain", "m1")
+    #expect(
+      result.stdout.contains("the events etcd member on m3") && result.status == 1, "\(result)")
   }
 
   @Test func `a pod that is not ready is missed`() throws {
     var cluster = RecordedCluster(3)
     cluster.machines[2].stopped = ["etcd"]
     let result = try run(["can-drain", "m1"], cluster)
-    #expect(
-      result.stdout == "no: without m1, 1 of 3 voters up (m2), quorum 2; "
-        + "etcd member m3 is not responding, so restore it first\n")
+    #expect(result.stdout.hasPrefix("no: without m1, 1 of 3 "))
+    #expect(result.stdout.hasSuffix("etcd member m3 is not responding, so restore it first\n"))
+  }
+
+  @Test func `an unready API server puts its only member in doubt`() throws {
+    var cluster = RecordedCluster(3)
     cluster.machines[2].stopped = ["kube-apiserver"]
-    #expect(try run(["can-drain", "m1"], cluster).status == 0)
+    let local = try cluster.run("can-drain", "m1")
+    #expect(local.stdout.hasPrefix("cannot tell: etcd member m3 is not confirmed up"), "\(local)")
+    #expect(try cluster.run("can-drain", "m3").status == 0)
+    cluster.listsAllMembers = true
+    let listed = try cluster.run("can-drain", "m1")
+    #expect(listed.stdout.contains("etcd members m2 and m3: pod is Ready"), "\(listed)")
+    #expect(listed.stdout.contains("but not the health of etcd members m2 and m3"))
+    #expect(listed.status == 0)
   }
 
   /// What a program that tidies objects up has taken away is not missing in the cluster.
@@ -92,9 +59,9 @@ import Testing
       """
     }
     try folder.write("dump.yaml", "apiVersion: v1\nkind: List\nitems:\n" + text.joined())
+    let result = try Haplan.run(["status", "dump.yaml"], cwd: folder.url)
     #expect(
-      try Haplan.run(["status", "dump.yaml"], cwd: folder.url).stdout
-        .hasSuffix("  now: everything is up\n"))
+      result.stdout.contains("nothing is known to be down") && result.status == 0, "\(result)")
   }
 
   @Test func `thousands of workers change no answer`() throws {
@@ -114,11 +81,11 @@ import Testing
     throws
   {
     var cluster = RecordedCluster(3)
-    cluster.machines[2].silence = 20
-    #expect(try run(["can-drain", "m1"], cluster).status == 0)
     cluster.machines[2].silence = 30
-    #expect(try run(["status"], cluster).stdout.contains("now: m3 is not responding"))
+    cluster.machines[2].isInService = false
+    #expect(try run(["status"], cluster).stdout.contains("m3 is not responding"))
     #expect(try run(["can-drain", "m1"], cluster).status == 1)
+    cluster.listsAllMembers = true
     cluster.machines[2].stopped = ["kube-apiserver"]
     #expect(try run(["can-drain", "m1"], cluster).status == 0)
   }

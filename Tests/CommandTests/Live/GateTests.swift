@@ -22,7 +22,7 @@ import Testing
       "kubectl": """
       case "$*" in
       *bootID*) cat "boot-$3" 2>/dev/null || echo first ;;
-      drain* | uncordon* | wait*) echo "$1 ${*#"$1" }" | cut -d' ' -f1-2 >>done ;;
+      drain* | cordon* | uncordon* | wait*) echo "$1 ${*#"$1" }" | cut -d' ' -f1-2 >>done ;;
       *) exec recorded "$@" ;;
       esac
       """,
@@ -41,21 +41,42 @@ import Testing
     let (folder, environment) = try place(RecordedCluster(3))
     let result = try Haplan.shell(script, [], env: environment, cwd: folder.url)
     #expect(result.status == 0, "\(result.stderr)")
-    let steps = ["drain", "reboot", "wait", "uncordon"]
+    let steps = ["cordon", "drain", "reboot", "wait", "uncordon"]
     let expected = ["m1", "m2", "m3"].flatMap { machine in
       steps.map { $0 == "wait" ? "wait --for=condition=Ready" : "\($0) \(machine)" }
     }
     #expect(try folder.read("done").split(separator: "\n").map(String.init) == expected)
   }
 
-  @Test func `the script touches nothing where a second machine is down`() throws {
-    let script = try #require(try blocks("sh").first).replacing(" --wait 30m", with: "")
+  @Test func `the script uncordons the node if another one is down`() throws {
+    let script = try #require(try blocks("sh").first).replacing(" --wait 5m", with: "")
     var cluster = RecordedCluster(3)
     cluster.machines[2].isReady = false
     let (folder, environment) = try place(cluster)
     let result = try Haplan.shell(script, [], env: environment, cwd: folder.url)
     #expect(result.status == 1 && result.stdout.hasPrefix("no: without m1"))
-    #expect(!FileManager.default.fileExists(atPath: folder.file("done").path))
+    #expect(try folder.read("done") == "cordon m1\nuncordon m1\n")
+  }
+
+  @Test(arguments: Distribution.allCases)
+  func `the documented roles allow every request`(_ distribution: Distribution) throws {
+    let roles = try #require(try blocks("yaml").first { $0.contains("kind: ClusterRole\n") })
+      .components(separatedBy: "---\n")
+    let folder = try Folder()
+    let environment = try RecordedCluster(3).installed(by: distribution).install(in: folder)
+    _ = try Haplan.run(["can-drain", "m1,w1", "live:prod"], env: environment, cwd: folder.url)
+    for request in try folder.read("asked").split(separator: "\n") {
+      let words = request.split(separator: " ").map(String.init)
+      let rest = Array(words.drop { $0 != "get" }.dropFirst())
+      let kind = rest[0] == "--raw" ? "node" : String(rest[0].prefix { $0 != "." })
+      let verb = rest[0] == "--raw" || rest[1].hasPrefix("-") ? "list" : "get"
+      let scope = words.firstIndex(of: "--namespace").map { "namespace: \(words[$0 + 1])}" }
+      let rules = roles.filter { $0.contains(scope ?? "kind: ClusterRole\n") }.joined()
+      let isAllowed = rules.split(separator: "\n").contains {
+        $0.contains("resources: [\(kind)") && $0.contains(verb)
+      }
+      #expect(isAllowed, "\(request)")
+    }
   }
 
   private static let ansible = "/usr/bin/ansible-playbook"

@@ -13,8 +13,11 @@ struct RecordedCluster {
     var votes: String?
     /// Programs whose pods are not ready.
     var stopped: Set<String> = []
-    /// Seconds since its API server has renewed its lease.
-    var silence = 0
+    /// Seconds since its API server last renewed its lease; `nil` if it keeps renewing.
+    var silence: Int?
+    /// Seconds by which its clock is behind.
+    var skew = 0
+    var isInService = true
   }
 
   var machines: [Machine]
@@ -23,12 +26,19 @@ struct RecordedCluster {
   var version = "v1.33.1"
   /// kubeadm's pods; k3s has none, and tells of etcd by the node.
   var hasPods = true
+  /// Whether API servers list every etcd member instead of the local one.
+  var listsAllMembers = false
+  /// Whether the EndpointSlice of the `kubernetes` Service lists the API servers.
+  var hasEndpoints = true
   /// Kinds that the account may not read.
   var refused: Set<String> = []
   /// What a shell does instead of answering, by the kind that is asked for.
   var broken: [String: String] = [:]
   /// What a distribution answers to requests that others have no objects for, by words of the request.
   var further: [(words: String, objects: [[String: Any]])] = []
+
+  /// The time of the newest lease. It is in the future, so that a slow test never sees old leases.
+  var start = Date() + 3600
 
   init(_ count: Int) {
     machines = (1...count).map { Machine(name: "m\($0)", zone: "z\($0)") }
@@ -53,6 +63,7 @@ struct RecordedCluster {
         list(machines.indices.flatMap { [pod("etcd", $0), pod("kube-apiserver", $0)] }))
     }
     try folder.write("objects/leases", list(machines.map(lease)))
+    try folder.write("objects/endpoints", list(hasEndpoints ? [endpoints] : []))
     var others = broken.map { "*'get \($0.key)'*) \($0.value) ;;\n" }.joined()
     for (number, answer) in further.enumerated() {
       try folder.write("objects/further-\(number)", list(answer.objects))
@@ -75,7 +86,8 @@ struct RecordedCluster {
       *'get pods'*) cat pods 2>/dev/null || cat none ;;
       *'get node '*) name="${*#*get node }"; cat "node-${name%% *}" 2>/dev/null ;;
       *'get configmap'*) ;;
-      *'get leases'*) cat leases ;;
+      *'get leases'*) sed "s/NANOSECONDS/$(date +%N)/g" leases ;;
+      *'get endpointslices'*) cat endpoints ;;
       *) cat none ;;
       esac
       exit 0
@@ -84,7 +96,7 @@ struct RecordedCluster {
     try folder.write("objects/none", list([]))
     try FileManager.default.setAttributes(
       [.posixPermissions: 0o755], ofItemAtPath: folder.file("bin/kubectl").path)
-    return ["PATH": "\(folder.url.path)/bin:/usr/bin:/bin"]
+    return ["PATH": "\(folder.url.path)/bin:/usr/bin:/bin", "HAPLAN_SETTLE_SECONDS": "0"]
   }
 
   private func node(_ machine: Machine, number: Int) -> [String: Any] {
@@ -109,11 +121,30 @@ struct RecordedCluster {
     let labels = [
       "apiserver.kubernetes.io/identity": "kube-apiserver", "kubernetes.io/hostname": machine.name,
     ]
-    let time = String(
-      format: "2026-12-01T10:%02d:%02dZ", 5 - (machine.silence + 59) / 60,
-      (60 - machine.silence % 60) % 60)
+    // The stand-in fills in the fraction on each request, which is all that a renewal has to change.
+    let age = TimeInterval((machine.silence ?? 0) + machine.skew)
+    let second = ISO8601DateFormatter().string(from: start - age).dropLast()
+    let time = "\(second).\(machine.silence == nil ? "NANOSECONDS" : "000000")Z"
     return object(
       "Lease", ["name": "apiserver-\(machine.name)", "labels": labels], ["renewTime": time], [:])
+  }
+
+  private var endpoints: [String: Any] {
+    let metadata: [String: Any] = [
+      "name": "kubernetes", "labels": ["kubernetes.io/service-name": "kubernetes"],
+    ]
+    var slice = object("EndpointSlice", metadata, [:], [:])
+    slice["endpoints"] = machines.indices.filter { machines[$0].isInService }.map {
+      ["addresses": ["10.0.0.\($0 + 1)"]]
+    }
+    return slice
+  }
+
+  /// Runs haplan against this cluster.
+  func run(_ words: String...) throws -> Haplan.Result {
+    let folder = try Folder()
+    return try Haplan.run(
+      words, env: install(in: folder).merging(["COLUMNS": "400"]) { $1 }, cwd: folder.url)
   }
 
   func object(
@@ -130,13 +161,15 @@ struct RecordedCluster {
     let members = machines.prefix(index + 1).enumerated().map { number, machine in
       "\(machine.name)=https://10.0.0.\(number + 1):2380"
     }
+    let hosts = listsAllMembers ? machines.indices.map { "10.0.0.\($0 + 1)" } : ["127.0.0.1"]
+    let servers = hosts.map { "https://\($0):2379" }.joined(separator: ",")
     let flags =
       component == "etcd"
       ? [
         "--name=\(name)", "--initial-cluster=\(members.joined(separator: ","))",
         "--initial-cluster-state=\(index == 0 ? "new" : "existing")",
         "--advertise-client-urls=https://10.0.0.\(index + 1):2379",
-      ] : ["--advertise-address=10.0.0.\(index + 1)", "--etcd-servers=https://127.0.0.1:2379"]
+      ] : ["--advertise-address=10.0.0.\(index + 1)", "--etcd-servers=\(servers)"]
     let container: [String: Any] = ["name": component, "command": [component] + flags]
     let spec: [String: Any] = ["nodeName": name, "containers": [container]]
     let isReady = !machines[index].stopped.contains(component)

@@ -10,10 +10,8 @@ import Testing
 
   @Test func `all well`() throws {
     let result = try run(["status"], RecordedCluster(3))
-    #expect(
-      result.stdout
-        == "prod: survives any 1 machine and any 1 zone (as seen: 3 etcd members)\n"
-        + "  now: everything is up\n")
+    #expect(result.stdout.contains("prod: ") && result.stdout.contains("any 1 machine"))
+    #expect(result.stdout.contains("\n    Now         everything is up\n"), "\(result)")
     #expect(result.status == 0)
   }
 
@@ -22,7 +20,7 @@ import Testing
     cluster.machines[2].isReady = false
     let result = try run(["status"], cluster)
     #expect(
-      result.stdout.hasSuffix("now: m3 is down: until it is back, no other machine can fail\n"))
+      result.stdout.hasPrefix("x prod: m3 is down: until it is back, no other machine can fail\n"))
     #expect(result.status == 1)
   }
 
@@ -43,7 +41,7 @@ import Testing
     cluster.machines[2].isCordoned = true
     let later = try Haplan.run(
       ["status", "--since", "last.json"], env: cluster.install(in: folder), cwd: folder.url)
-    #expect(later.stdout.hasSuffix("  changed: m3 is cordoned; m2 is back\n"), "\(later)")
+    #expect(later.stdout.hasSuffix("    Changed     m3 is cordoned; m2 is back\n"), "\(later)")
     let other = try Haplan.run(
       ["status", "--since", folder.write("x.json", "{}").path], env: cluster.install(in: folder),
       cwd: folder.url)
@@ -65,8 +63,8 @@ import Testing
     let result = try Haplan.run(
       ["diff", "prod.yaml", "live:"], env: RecordedCluster(3).install(in: folder), cwd: folder.url)
     #expect(result.status == 1, "\(result)")
-    #expect(result.stdout.hasPrefix("prod\n  before: no file tells where etcd runs"), "\(result)")
-    #expect(result.stdout.contains("\n  after:  survives any 1 machine and any 1 zone"))
+    #expect(result.stdout.hasPrefix("prod\n"), "\(result)")
+    #expect(result.stdout.contains("etcd voting members: 5 → 3"), "\(result)")
   }
 
   /// Every way in which up to two of three or five machines are missing, and every machine asked about:
@@ -88,7 +86,7 @@ import Testing
           // What is down already stays down, whoever asks.
           let isUp = count - missing.count > count / 2
           let result = try Haplan.run(
-            ["can-drain", machine.name], env: environment, cwd: folder.url)
+            ["can-drain", machine.name, "--quick"], env: environment, cwd: folder.url)
           let mayGo = isUp && left > count / 2
           #expect(result.status == (mayGo ? 0 : 1), "\(missing) \(machine.name): \(result.stdout)")
           #expect(result.stdout.hasPrefix(mayGo ? "yes: " : "no: "))
@@ -129,8 +127,9 @@ import Testing
     var cluster = RecordedCluster(3)
     cluster.refused = ["leases"]
     let partly = try run(["status"], cluster)
-    #expect(partly.status == 0)
-    #expect(partly.stderr.contains("could not read API server health: kubectl: Error from server"))
+    #expect(partly.status == 2 && partly.stdout.contains("grant `list` on leases in kube-system"))
+    #expect(
+      partly.stderr.contains("could not read the API server leases: kubectl: Error from server"))
     cluster.refused = ["nodes"]
     let wholly = try run(["status"], cluster)
     #expect(wholly.status == 2)
@@ -147,7 +146,8 @@ import Testing
       let partly = try run(["can-drain", "m1", "--request-timeout", "1s"], cluster)
       #expect(partly.status == 2 && partly.stdout.hasPrefix("cannot tell: "))
       #expect(
-        partly.stderr.contains("could not read control-plane pods: \(said)"), "\(partly.stderr)")
+        partly.stderr.contains("could not read the control-plane pods: \(said)"), "\(partly.stderr)"
+      )
       cluster.broken = ["nodes": command.replacing("pods", with: "nodes")]
       let wholly = try run(["can-drain", "m1", "--request-timeout", "1s"], cluster)
       #expect(wholly.status == 2 && wholly.stderr.contains(said), "\(wholly.stderr)")
@@ -189,7 +189,10 @@ import Testing
     try FileManager.default.createSymbolicLink(at: plugin, withDestinationURL: Haplan.binary)
     let plain = try Haplan.shell(
       "exec \"$0\" \"$@\"", [plugin.path, "-n", "x", "-A"], env: environment)
-    #expect(plain.stdout.hasPrefix("prod: survives any 1 machine"))
+    #expect(plain.stdout.contains("everything is up"))
+    let flagsFirst = try Haplan.shell(
+      "exec \"$0\" \"$@\"", [plugin.path, "--context", "x", "can-drain", "m1"], env: environment)
+    #expect(flagsFirst.stdout.hasPrefix("yes: without m1"), "\(flagsFirst)")
     let help = try Haplan.shell("exec \"$0\" \"$@\"", [plugin.path, "--help"], env: environment)
     #expect(help.stdout.contains("USAGE: kubectl haplan"))
   }

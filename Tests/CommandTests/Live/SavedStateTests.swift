@@ -118,13 +118,58 @@ import Testing
     }.joined()
   }
 
+  /// The output of `etcdctl endpoint status -w json` for members with these cluster IDs.
+  private static func json(clusters: Int...) -> String {
+    let answers = clusters.enumerated().map { index, cluster in
+      #"{"Endpoint":"https://10.90.1.\#(index + 1):2379","Status":{"header":{"cluster_id":\#(cluster),"#
+        + #""member_id":\#(index + 1)},"leader":1,"raftIndex":900,"raftTerm":4}}"#
+    }
+    return "[\(answers.joined(separator: ","))]\n"
+  }
+
+  /// The output of `kubectl get kubeadmcontrolplane` in Cluster API's v1beta2.
+  private static func controlPlane(ready: Int) -> String {
+    "NAME  CLUSTER  AVAILABLE  DESIRED  CURRENT  READY  AVAILABLE  UP-TO-DATE  INITIALIZED  AGE\n"
+      + "cp    shop     True       3        3        \(ready)      \(ready)          3           true         9d\n"
+  }
+
+  /// The output of `talosctl etcd status`, in which the third member is at this index.
+  private static func talos(index: Int) -> String {
+    "NODE       MEMBER  DB SIZE  LEADER  RAFT INDEX  RAFT TERM  RAFT APPLIED INDEX  LEARNER  ERRORS\n"
+      + [9000, 9000, index].enumerated().map {
+        "10.90.1.\($0 + 1)  a\($0)      20 MB    a0      \($1)        4          \($1)                false\n"
+      }.joined()
+  }
+
+  private static let learner =
+    members("elk1", "elk2", "elk3").replacing("3:2379, false", with: "3:2379, true")
+
   static let questions = [
+    Question("status", "-", of: json(clusters: 7, 7, 8), "split into 2 separate clusters", 1),
+    Question("status", "-", of: json(clusters: 7, 7, 7), "Now everything is up", 0),
+    Question("status", "-", of: controlPlane(ready: 2), "cp-3 is down", 1),
+    Question("status", "-", of: controlPlane(ready: 3), "any 1 machine", 0),
+    Question("status", "-", of: talos(index: 1200), "lags far behind", 1),
+    Question("status", "-", of: talos(index: 8990), "Now everything is up", 0),
+    Question(
+      "can-drain", "elk1", "-", of: table("Ready", "Ready", "Ready"), "the moment of the dump", 0),
+    // A learner gets the advice that fits the installer.
+    Question(
+      "can-drain", "elk1", "-", of: table("Ready", "Ready", "Ready") + learner,
+      "RKE2 promotes it once it has caught up", 1),
+    Question(
+      "can-drain", "elk1", "-", of: nameless + learner, "`etcdctl member promote 8e9e05c52164692`",
+      1),
+    // A Ready node does not confirm a member that runs as a separate process.
+    Question(
+      "can-drain", "elk1", "-", of: nameless + members("elk1", "elk2", "elk3"),
+      "cannot tell: etcd members elk2 and elk3 are not confirmed up", 2),
     Question(
       "can-drain", "elk2", "-", of: paste("Ready", "Ready", "Ready"),
-      "cannot tell: it is not known on which machine 10.90.1.2 is", 2),
+      "cannot tell: the machine that runs etcd member 10.90.1.2 is unknown", 2),
     Question("can-drain", "elk1", "-", of: paste("Ready", "Ready", "NotReady"), "no: ", 1),
     Question("can-drain", "elk3", "-", of: paste("Ready", "Ready", "NotReady"), "yes: ", 0),
-    Question("status", "-", of: table(cordoned, cordoned, cordoned), "now: everything is up", 0),
+    Question("status", "-", of: table(cordoned, cordoned, cordoned), "Now everything is up", 0),
     Question(
       "status", "-", of: table(cordoned, cordoned, "Ready"),
       "until they are back, no other machine can fail", 1),
@@ -149,19 +194,20 @@ import Testing
       "etcd has no quorum", 1),
     Question(
       "can-drain", "elk1", "-", of: table("Ready", "Ready", "Ready", roles: "control-plane"),
-      "with a member on each control plane: yes: without elk1", 2),
+      "with an etcd member on each control-plane node: yes: without elk1", 2),
     Question(
       "can-drain", "elk1", "-", of: table("Ready", "NotReady", "Ready", roles: "control-plane"),
-      "with a member on each control plane: no: without elk1", 2),
+      "with an etcd member on each control-plane node: no: without elk1", 2),
     Question(
       "what-if", "--all-single", "-", of: table("Ready", "Ready", roles: "control-plane"),
-      "elk1 stops every service", 0),
+      "losing elk1 takes down every service", 0),
     Question(
-      "improve", "-", of: table("Ready", "Ready", roles: "control-plane"), "a master, is added", 0),
+      "improve", "-", of: table("Ready", "Ready", roles: "control-plane"),
+      "add control-plane node elk3", 0),
     Question(
       "what-if", "--all-single", "-",
       of: "apiVersion: kubeadm.k8s.io/v1beta4\nkind: ClusterConfiguration\n",
-      "0 stop something ? no file says how many control-plane machines there are", 0),
+      "0 of 15 single failures cause an outage ? no file gives the number", 0),
     // Where members are known by their addresses alone, no more than one can go with a machine.
     Question(
       "can-drain", "elk1", "-",
@@ -174,19 +220,20 @@ import Testing
       "can-drain", "elk3", "-", of: nameless + list + health(without: 1), "cannot tell: infra-b", 2),
     // Two members are on two of the three machines.
     Question(
-      "can-drain", "elk3", "-", of: nameless + health(without: nil, of: 2), "may stand there too", 2
+      "can-drain", "elk3", "-", of: nameless + health(without: nil, of: 2), "may be there too", 2
     ),
     Question(
       "what-if", "--maintain", "node=elk3", "-", of: nameless + list + health(without: 3),
-      "etcd quorum unknown at best 2 of 3 voters up", 0),
+      "etcd quorum unknown at best 2 of 3 etcd members up", 0),
     // Members of etcd are machines too, and two bear the loss of none, whatever is up.
-    Question("can-drain", "b", "-", of: members("a", "b"), "no: without b, 1 of 2 voters up", 1),
+    Question(
+      "can-drain", "b", "-", of: members("a", "b"), "no: without b, 1 of 2 etcd members up", 1),
     Question(
       "can-drain", "b", "-", of: members("a", "b", "c"), "does not show what is running now", 2),
-    Question("improve", "-", of: members("a", "b"), "With 3 voters etcd survives", 2),
+    Question("improve", "-", of: members("a", "b"), "With 3 voting members, etcd would survive", 2),
     // Who has to come back is said whatever is asked.
     Question(
-      "improve", "-", of: table("Ready", "NotReady", "Ready"), "now: elk2 is down: until it is", 0),
+      "improve", "-", of: table("Ready", "NotReady", "Ready"), "Now elk2 is down: until it is", 0),
     // The later table counts.
     Question(
       "can-drain", "elk3", "-",
@@ -195,13 +242,13 @@ import Testing
     Question(
       "status", "-",
       of: table("NotReady", "Ready", "Ready") + "10:05\n" + table("Ready", "Ready", "Ready"),
-      "now: everything is up", 0),
+      "Now everything is up", 0),
     // Every member runs, and none takes a write.
     Question(
       "status", "-", of: etcd(errors: "memberID:1 alarm:NOSPACE"), "its database is full", 1),
     Question("status", "-", of: etcd(errors: "etcdserver: no leader"), "it has no leader", 1),
-    Question("status", "-", of: etcd(errors: ""), "now: everything is up", 0),
-    Question("check", "-", of: recording, "survives the loss of any 1 of 3 voters", 0),
+    Question("status", "-", of: etcd(errors: ""), "Now everything is up", 0),
+    Question("check", "-", of: recording, "survives the loss of any 1 of its 3 members", 0),
     // Pods tell the addresses of their machines, and jobs are no members.
     Question(
       "can-drain", "elk3", "-",
@@ -239,17 +286,17 @@ import Testing
       "etcd member a is not responding: until it is back", 1),
     // A machine is known by its address, and by its member alone.
     Question(
-      "what-if", "--maintain", "b", "-", of: members("a", "b", "c"), "2 of 3 voters up", 0),
+      "what-if", "--maintain", "b", "-", of: members("a", "b", "c"), "2 of 3 etcd members up", 0),
     Question(
       "what-if", "--fail", "node=10.90.1.1", "-", of: table("Ready", "Ready", "Ready"),
-      "2 of 3 voters up", 0),
+      "2 of 3 etcd members up", 0),
     // What is down already has failed too; a worker stops nothing.
     Question(
       "what-if", "--fail", "node=elk1", "-", of: table("Ready", "NotReady", "Ready"),
-      "1 of 3 voters up (elk3), quorum 2", 0),
+      "1 of 3 etcd members up (elk3), quorum 2", 0),
     Question(
       "what-if", "--fail", "node=w1", "-", of: table("Ready", "Ready", "Ready"),
-      "every service works", 0),
+      "all services are up", 0),
   ]
 
   @Test(arguments: questions) func answer(_ question: Question) throws {
@@ -264,7 +311,7 @@ import Testing
     try folder.write("monday.txt", Self.table("Ready", "Ready", "Ready"))
     try folder.write("tuesday.txt", Self.table("Ready", "Ready", "NotReady"))
     let result = try Haplan.run(["diff", "monday.txt", "tuesday.txt"], cwd: folder.url)
-    #expect(result.stdout.contains("what is not there: nothing → elk3 is down"), "\(result)")
+    #expect(result.stdout.contains("→ elk3 is down"), "\(result)")
     #expect(result.status == 1)
   }
 }

@@ -1,0 +1,124 @@
+public import Syntax
+
+/// The positive evidence about a running cluster. `Outage` is the negative counterpart.
+///
+/// Formats fill in the observations. Sealing merges them and derives `components`.
+public struct Presence: Sendable {
+  /// The observations that something is up.
+  public var sightings: [Sighting] = []
+  /// The identity leases of the API servers.
+  public var leases: [IdentityLease] = []
+  /// The record of the live query; `nil` for a saved dump.
+  public var query: LiveQuery?
+  /// The installer that promotes etcd learners by itself, such as Talos.
+  public var promoter: String?
+  /// Whether the datastore runs as part of the node's own service, so that a Ready node vouches for it.
+  public var embedsDatastore = false
+
+  /// The state of each etcd member and API server.
+  public var components: [ComponentHealth] = []
+  /// The leases that should renew if their API servers are up.
+  public var awaitedLeases: [AwaitedLease] = []
+  /// Whether every control-plane node is cordoned or down, in which case cordons do not count as outages.
+  public var isFullyCordoned = false
+
+  public init() {}
+
+  /// The components that are neither confirmed up nor known to be down.
+  public var unconfirmed: [ComponentHealth] { components.filter(\.isUnconfirmed) }
+}
+
+/// The reason to believe that a component is up, weakest first.
+public enum HealthEvidence: Comparable, Sendable {
+  case nodeReady
+  case podReady
+  /// The `EtcdIsVoter` node condition of k3s and RKE2.
+  case voterCondition
+  /// OpenShift's etcd operator, or `kubectl get componentstatuses`.
+  case reportedHealthy
+  case inService
+  case leaseCurrent
+  /// The member is the only etcd endpoint of an API server that is up.
+  case servesAPIServer
+  /// The member answered `etcdctl` or `talosctl`.
+  case answered
+  case leaseRenewed
+  /// The member is the only etcd endpoint of an API server whose lease was seen to renew.
+  case committedRenewal
+}
+
+/// One observation that a node or component is up.
+public struct Sighting: Hashable, Sendable {
+  public let failureClass: FailureClass
+  /// A name, address or URL. An empty name stands for every component of the class without an outage.
+  public let name: String
+  public let evidence: HealthEvidence
+
+  public init(_ failureClass: FailureClass, _ name: String, _ evidence: HealthEvidence) {
+    self.failureClass = failureClass
+    self.name = name
+    self.evidence = evidence
+  }
+}
+
+/// The Lease that each API server renews every ten seconds, stamped with its own clock
+/// (k8s.io/kubernetes pkg/controlplane/apiserver/server.go).
+public struct IdentityLease: Hashable, Sendable {
+  public let host: String
+  public let renewTime: Located<String>
+  /// `renewTime` in seconds since 1970.
+  public let seconds: Int
+
+  /// Returns `nil` if `renewTime` is not a timestamp.
+  public init?(host: String, renewTime: Located<String>) {
+    guard let seconds = Timestamp.seconds(renewTime.value) else { return nil }
+    self.host = host
+    self.renewTime = renewTime
+    self.seconds = seconds
+  }
+}
+
+/// A lease whose renewal would confirm an API server.
+public struct AwaitedLease: Hashable, Sendable {
+  public let host: String
+  /// The node of the API server; `nil` if the host name matches none.
+  public let machine: String?
+  /// Whether the lease looks stale, and nothing rules out a skewed clock as the cause.
+  public let isDisputed: Bool
+
+  public init(host: String, machine: String?, isDisputed: Bool) {
+    self.host = host
+    self.machine = machine
+    self.isDisputed = isDisputed
+  }
+}
+
+/// The state of one etcd member or API server.
+public struct ComponentHealth: Hashable, Sendable {
+  public enum State: Hashable, Sendable {
+    case up(HealthEvidence)
+    case down
+    /// `reason` is a clause that names the missing fact, and `remedy` an imperative that would provide it.
+    case unconfirmed(reason: String, remedy: String)
+  }
+
+  public let failureClass: FailureClass
+  public let name: String
+  /// The machine it runs on, if known.
+  public let machine: String?
+  public let state: State
+
+  public init(_ failureClass: FailureClass, _ name: String, on machine: String?, _ state: State) {
+    self.failureClass = failureClass
+    self.name = name
+    self.machine = machine
+    self.state = state
+  }
+
+  /// The evidence that it is up; `nil` if it is down or unconfirmed.
+  public var evidence: HealthEvidence? {
+    if case .up(let evidence) = state { evidence } else { nil }
+  }
+
+  public var isUnconfirmed: Bool { if case .unconfirmed = state { true } else { false } }
+}

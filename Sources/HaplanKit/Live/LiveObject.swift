@@ -1,0 +1,89 @@
+internal import ClusterFormats
+internal import ClusterModel
+internal import Syntax
+
+/// One Kubernetes object in kubectl's JSON output, kept as text.
+struct LiveObject {
+  let bytes: [UInt8]
+
+  /// Splits a response into the items of its list, or its single object. Returns `nil` if it is truncated.
+  ///
+  /// This scans bytes instead of parsing, because a list of all nodes can exceed the parser's limits.
+  static func split(_ response: [UInt8]) -> [LiveObject]? {
+    guard let first = response.firstIndex(where: { $0 > 0x20 }) else { return [] }
+    guard response[first] == UInt8(ascii: "{") else { return nil }
+    var items: [LiveObject]?
+    var (depth, start, place) = (0, 0, first)
+    var isInItems = false
+    while place < response.count {
+      switch response[place] {
+      case UInt8(ascii: "\""):
+        if depth == 1 { isInItems = response[place...].starts(with: "\"items\"".utf8) }
+        if isInItems, items == nil { items = [] }
+        place = endOfString(at: place, in: response)
+      case UInt8(ascii: "{"), UInt8(ascii: "["):
+        depth += 1
+        if depth == 3 { start = place }
+      case UInt8(ascii: "}"), UInt8(ascii: "]"):
+        depth -= 1
+        if depth == 2, isInItems {
+          items?.append(LiveObject(bytes: Array(response[start...place])))
+        }
+        if depth == 0 { return items ?? [LiveObject(bytes: Array(response[first...place]))] }
+      default: break
+      }
+      place += 1
+    }
+    return nil
+  }
+
+  private static func endOfString(at start: Int, in bytes: [UInt8]) -> Int {
+    var place = start + 1
+    while place < bytes.count, bytes[place] != UInt8(ascii: "\"") {
+      place += bytes[place] == UInt8(ascii: "\\") ? 2 : 1
+    }
+    return place
+  }
+
+  /// The fields that decide which further requests are needed.
+  struct Fields {
+    var kind = ""
+    /// The kind, namespace and name.
+    var identity: [String] = []
+    /// The name and addresses of a node.
+    var hosts: [String] = []
+    /// The node that a pod runs on, or the host that holds a lease.
+    var machine: String?
+    var renewTime: String?
+    /// The hosts in an API server pod's `--etcd-servers`, other than loopback.
+    var etcdHosts: [String] = []
+  }
+
+  /// Parses the object.
+  var fields: Fields {
+    let file = SourceFile(id: FileID(0), path: "object.json", bytes: bytes)
+    guard let root = JSONParser.parse(file).documents.first?.root else { return Fields() }
+    let (metadata, spec) = (root["metadata"], root["spec"])
+    let name = metadata?["name"]?.text ?? ""
+    var fields = Fields(kind: root["kind"]?.text ?? "")
+    fields.identity = [fields.kind, metadata?["namespace"]?.text ?? "", name]
+    switch fields.kind {
+    case "Node":
+      let addresses = root["status"]?["addresses"]?.children ?? []
+      fields.hosts = [name] + addresses.compactMap { $0["address"]?.text }
+    case "Lease":
+      fields.machine = metadata?["labels"]?["kubernetes.io/hostname"]?.text
+      fields.renewTime = spec?["renewTime"]?.text
+    case "Pod":
+      fields.machine = spec?["nodeName"]?.text
+      let words = (spec?["containers"]?.children ?? []).flatMap { container in
+        ["command", "args"].flatMap { container[$0]?.children ?? [] }
+      }.flatMap { $0.text.split(whereSeparator: \.isWhitespace) }
+      fields.etcdHosts = words.filter { $0.hasPrefix("--etcd-servers") }
+        .flatMap { $0.split { "=,;#".contains($0) } }.filter { $0.contains("://") }
+        .compactMap { EndpointURL.parse(String($0)) }.filter { !$0.isLoopback }.map(\.host)
+    default: break
+    }
+    return fields
+  }
+}

@@ -1,0 +1,44 @@
+internal import Syntax
+
+/// The options for querying a running cluster.
+package struct LiveOptions: Sendable {
+  /// The error for a missing kubectl, which no retry can fix.
+  package static let kubectlMissing =
+    "kubectl was not found on the PATH; haplan needs it to query a running cluster"
+
+  /// The flags that are passed through to kubectl, such as `--kubeconfig=…`.
+  package var flags: [String] = []
+  /// The nodes to fetch even if they have no control-plane role.
+  package var machines: [String] = []
+  /// The timeout of each request.
+  package var seconds = 20
+  /// The value of `System.milliseconds` at which requests and the lease watch are cut short.
+  package var deadline: Int?
+  /// The hosts whose identity leases are watched for a renewal before the cluster is read.
+  package var awaitedLeases: [String] = []
+  /// The value of `System.milliseconds` before which the lease watch does not end, unless `deadline` is near.
+  package var settledAt = 0
+  /// Receives a status line during the lease watch, and `nil` when it ends.
+  package var progress: (@Sendable (String?) -> Void)?
+
+  package init() {}
+}
+
+/// Reads the same inputs repeatedly, as `can-drain` and `status` do while they wait.
+package struct RepeatedReading {
+  /// The last contents of each input. A pipe can be read only once.
+  private var texts: [String: [UInt8]] = [:]
+
+  package init() {}
+
+  /// Queries the running clusters and reads the files again, and reuses the inputs that came from pipes.
+  package mutating func read(_ options: Options) -> Reading {
+    let list = Reading.gather(options)
+    let drained = Set(list.files.filter(\.bytes.isEmpty).map(\.path))
+    for file in list.files where !file.bytes.isEmpty {
+      let isPipe = PathName.liveContext(of: file.path) == nil && System.kind(of: file.path) != .file
+      if isPipe { texts[file.path] = file.bytes }
+    }
+    return Reading.read(list.with(texts.filter { drained.contains($0.key) }), options: options)
+  }
+}
