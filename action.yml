@@ -2,7 +2,7 @@ name: haplan
 description: Check which failures a Kubernetes control plane survives, and catch regressions
 inputs:
   paths:
-    description: Space-separated files and directories to check.
+    description: Files and directories to check, separated by spaces or line breaks.
     default: .
   release:
     description: >-
@@ -62,7 +62,8 @@ runs:
         SARIF: ${{ inputs.sarif }}
       run: |
         set -euo pipefail
-        read -r -a paths <<<"$PATHS"
+        # Reads all lines; read returns 1 at the end of its input.
+        read -r -d '' -a paths <<<"$PATHS" || true
         arguments=(-o github --fail-on "$FAIL_ON" --report "markdown=$GITHUB_STEP_SUMMARY")
         if [ -n "$SARIF" ]; then arguments+=(--report "sarif=$SARIF"); fi
         haplan check "${arguments[@]}" -- "${paths[@]}"
@@ -74,7 +75,8 @@ runs:
         COMPARE: ${{ inputs.compare }}
       run: |
         set -euo pipefail
-        read -r -a paths <<<"$PATHS"
+        # Reads all lines; read returns 1 at the end of its input.
+        read -r -d '' -a paths <<<"$PATHS" || true
         status=0
         haplan diff --rev "$COMPARE" -o markdown -- "${paths[@]}" >"$RUNNER_TEMP/haplan-diff.md" ||
           status=$?

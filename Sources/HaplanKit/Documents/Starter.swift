@@ -16,97 +16,21 @@ package enum Starter: String, CaseIterable, Sendable {
     }
   }
 
-  /// What stands in it.
-  package var text: String {
+  /// Returns the content of the file. `release` is where a CI job downloads haplan by default.
+  package func text(release: ReleaseAddress?) -> String {
     switch self {
-    case .github: Self.workflow
-    case .gitlab: Self.pipeline
+    case .github: CIJob(release: release).gitHub
+    case .gitlab: CIJob(release: release).gitLab
     case .preCommit: Self.hooks
     }
   }
 
-  private static var archive: String { "haplan-\(HaplanVersion.text)-linux-amd64" }
-
-  private static var workflow: String {
-    """
-    # Checks the control-plane config on every change, and reports regressions in pull requests.
-    name: haplan
-    on:
-      pull_request:
-      push:
-        branches: [main]
-    permissions:
-      contents: read
-      security-events: write
-    jobs:
-      haplan:
-        runs-on: ubuntu-latest
-        env:
-          # Set this repository variable to the URL of a directory with the files from bin/release.
-          HAPLAN_RELEASE: ${{ vars.HAPLAN_RELEASE }}
-        steps:
-          - uses: actions/checkout@v4
-            with:
-              fetch-depth: 0
-          - name: Install haplan
-            working-directory: ${{ runner.temp }}
-            run: |
-              curl -fsSLO "$HAPLAN_RELEASE/\(archive).tar.gz"
-              curl -fsSLO "$HAPLAN_RELEASE/checksums.txt"
-              sha256sum --check --ignore-missing checksums.txt
-              tar xzf \(archive).tar.gz
-              echo "$PWD/\(archive)" >> "$GITHUB_PATH"
-          - name: Check
-            run: |
-              haplan check -o github --report sarif=haplan.sarif \\
-                --report markdown="$GITHUB_STEP_SUMMARY" .
-          - name: Compare
-            if: always() && github.event_name == 'pull_request'
-            run: |
-              haplan diff --rev "origin/${GITHUB_BASE_REF}...HEAD" -o markdown > diff.md || status=$?
-              cat diff.md >> "$GITHUB_STEP_SUMMARY"
-              exit "${status:-0}"
-          - uses: github/codeql-action/upload-sarif@v3
-            if: always() && hashFiles('haplan.sarif') != ''
-            with:
-              sarif_file: haplan.sarif
-
-    """
-  }
-
-  private static var pipeline: String {
-    """
-    # Checks the control-plane config on every change, and shows findings in merge requests.
-    haplan:
-      stage: test
-      image: debian:stable-slim
-      variables:
-        # Set this to the URL of a directory with the files from bin/release.
-        HAPLAN_RELEASE: ""
-        GIT_DEPTH: "0"
-      before_script:
-        - apt-get update -q && apt-get install -y -q --no-install-recommends ca-certificates curl git
-        # Unpack outside the repository, so that haplan does not scan its own files.
-        - cd "$(mktemp -d)"
-        - curl -fsSLO "$HAPLAN_RELEASE/\(archive).tar.gz"
-        - curl -fsSLO "$HAPLAN_RELEASE/checksums.txt"
-        - sha256sum --check --ignore-missing checksums.txt
-        - tar xzf \(archive).tar.gz
-        - export PATH="$PWD/\(archive):$PATH"
-        - cd "$CI_PROJECT_DIR"
-      script:
-        - haplan check --report gitlab=gl-code-quality-report.json --report junit=haplan.xml .
-        - |
-          if [ -n "${CI_MERGE_REQUEST_DIFF_BASE_SHA:-}" ]; then
-            haplan diff --rev "$CI_MERGE_REQUEST_DIFF_BASE_SHA..HEAD"
-          fi
-      artifacts:
-        when: always
-        reports:
-          codequality: gl-code-quality-report.json
-          junit: haplan.xml
-
-    """
+  /// The step that remains if no release URL is known; `nil` if nothing is downloaded.
+  package var releaseHelp: String? {
+    guard self != .preCommit else { return nil }
+    let setting = self == .github ? CIJob.gitHubSetting : CIJob.gitLabSetting
+    return
+      "the job cannot download haplan yet: set \(setting) to \(CIJob.value), or pass --from URL"
   }
 
   private static var hooks: String {

@@ -44,9 +44,9 @@ struct OpenDocument {
 
   /// A place as the protocol counts: lines and UTF-16 units from 0.
   private func value(of range: Range<Int>, in file: SourceFile) -> JSONValue {
-    // A configuration is no input, and so not among the files that were read.
-    let map =
-      reading.file(file.id) == nil ? LineMap(file.bytes) : report.files.lines(file.id)
+    // An open config is not an input, so its number may be unused or belong to another file.
+    let isInput = reading.file(file.id)?.bytes == file.bytes
+    let map = isInput ? report.files.lines(file.id) : LineMap(file.bytes)
     func place(_ offset: Int) -> JSONValue {
       let position = map.position(of: offset)
       let line = map.range(ofLine: position.line)
@@ -132,7 +132,7 @@ struct OpenDocument {
     return [
       "range": value(of: finding.span.range, in: file),
       "severity": .integer(finding.severity.protocolNumber), "code": .text(finding.rule),
-      "codeDescription": ["href": .text(RuleAbout.page(of: finding.rule))], "source": "haplan",
+      "source": "haplan",
       "message": .text(finding.message + (finding.help.map { "\n\($0)" } ?? "")),
       // Shown as text that is not needed.
       "tags": finding.category == .suppression ? [1] : nil,
@@ -260,7 +260,8 @@ struct OpenDocument {
   }
 
   private static func uri(of path: String) -> String {
-    "file://" + CheckSARIF.encoded(path)
+    // The path of a config is relative to the current directory.
+    "file://" + CheckSARIF.encoded(path.hasPrefix("/") ? path : "\(System.currentFolder)/\(path)")
   }
 }
 

@@ -57,9 +57,6 @@ package struct RuleAbout: Sendable {
   package let sources: [String]
   /// Rules that stay silent about the same subject where this one speaks.
   package let standsInFor: [String]
-
-  /// Where the page of a rule is published.
-  package static func page(of rule: String) -> String { "https://haplan.dev/rules/\(rule)" }
   /// Made when somebody asks: a check needs none of them.
   private let makeExamples: @Sendable () -> [Example]
 

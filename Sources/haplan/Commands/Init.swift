@@ -12,6 +12,7 @@ struct Init: ParsableCommand {
         haplan init                    cluster.yaml and its schema for editors
         haplan init --ci pre-commit    .pre-commit-config.yaml
         haplan init --ci github --print
+        haplan init --ci gitlab --from https://files.example.com/haplan/v0.1.0
 
       If the current directory already has config for one cluster, the spec lists those files as \
       its sources. Existing files are never overwritten.
@@ -23,13 +24,31 @@ struct Init: ParsableCommand {
   @ArgumentParser.Flag(help: "Print the file instead of writing it.")
   var print = false
 
+  @Option(
+    help: ArgumentHelp(
+      "URL of the directory that the CI job downloads haplan's release files from.",
+      valueName: "url"))
+  var from: String?
+
+  func validate() throws {
+    guard let from else { return }
+    if ci?.releaseHelp == nil {
+      throw ValidationError("--from requires --ci github or --ci gitlab")
+    }
+    if ReleaseAddress(from) == nil {
+      throw ValidationError("--from must be an http or https URL without credentials or a query")
+    }
+  }
+
   func run() throws {
+    let release = from.flatMap(ReleaseAddress.init) ?? .ofThisBuild
     let files: [(path: String, text: [UInt8])] =
       if let ci {
-        [(ci.path, Array(ci.text.utf8))]
+        [(ci.path, Array(ci.text(release: release).utf8))]
       } else {
         try spec()
       }
+    defer { if release == nil, let help = ci?.releaseHelp { Output.remark(help) } }
     if print { return try Output.print(files[0].text) }
     var isWhole = true
     for (path, text) in files {

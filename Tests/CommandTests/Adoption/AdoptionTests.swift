@@ -134,7 +134,7 @@ import Testing
     #expect(try read("action.yml").contains("default: \"\(version)\""))
     #expect(
       try Haplan.run(["init", "--ci", "github", "--print"]).stdout.contains(
-        "haplan-\(version)-linux-amd64"))
+        "name=\"haplan-\(version)-linux-$arch\""))
     for hook in try read(".pre-commit-hooks.yaml").split(separator: "\n")
     where hook.contains("entry: ") {
       let words = hook.split(separator: " ").dropFirst(2).map(String.init)

@@ -118,7 +118,7 @@ document = {"uri": uri}
 actions = client.request("textDocument/codeAction", {
     "textDocument": document, "range": found["range"], "context": {"diagnostics": [found]}})["result"]
 quick = [a for a in actions if a["kind"] == "quickfix"]
-assert [a["title"] for a in quick] == ["raise the lease to 15s"], actions
+assert [a["title"] for a in quick] == ["raise --leader-elect-lease-duration to 15s"], actions
 mended = text.replace("10s,", "15s,")
 assert list(quick[0]["edit"]["changes"]) == [uri]
 assert applied(text, quick[0]["edit"]["changes"][uri]) == mended
@@ -197,7 +197,7 @@ proxy = "file://" + str(place) + "/lb/haproxy.cfg"
 assert [d["code"] for d in client.diagnostics(two)["diagnostics"]] == ["etcd-two-members"]
 told = client.diagnostics(proxy)["diagnostics"]
 assert "lb-no-health-check" in [d["code"] for d in told], told
-assert all(d["codeDescription"]["href"].endswith(d["code"]) for d in told)
+assert not any("codeDescription" in d for d in told)
 half = spec + "  loadBalancers:\n    - name: lb-1\n      ki"
 client.notify("textDocument/didOpen", {"textDocument": {
     "uri": two, "languageId": "yaml", "version": 1, "text": half}})

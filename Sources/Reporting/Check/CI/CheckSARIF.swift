@@ -52,7 +52,7 @@ package struct CheckSARIF {
     let sources = about.sources.map { "- \(escaped($0))" }.joined(separator: "\n")
     let grade = about.grades.first
     return [
-      "id": .text(about.name), "helpUri": .text(RuleAbout.page(of: about.name)),
+      "id": .text(about.name),
       "shortDescription": ["text": .text(about.summary)],
       "fullDescription": ["text": .text(about.rationale)],
       "help": [

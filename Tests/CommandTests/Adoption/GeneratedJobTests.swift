@@ -1,0 +1,76 @@
+import Foundation
+import Testing
+
+/// The CI jobs that `init --ci` writes, the action, and the project's own workflow.
+@Suite struct GeneratedJobTests {
+  private static func has(_ program: String) -> Bool {
+    (try? Haplan.shell("command -v \(program)", []).status) == 0
+  }
+
+  @Test(arguments: ["github", "gitlab", "action"])
+  func `a job installs a release, passes a good change and fails a bad one`(system: String) throws {
+    let folder = try Folder()
+    let result = try Haplan.shell(
+      "exec python3 Tests/CommandTests/Fixtures/ci_jobs.py \"$0\" \"$@\"",
+      [Haplan.binary.path, Haplan.root.path, folder.url.path, system])
+    #expect(result.stdout == "passed\n", "\(result.stderr)")
+  }
+
+  @Test(.enabled(if: Self.has("actionlint"), "actionlint is not installed"))
+  func `the workflows pass actionlint`() throws {
+    let folder = try Folder()
+    for (name, flags) in ["plain": [], "from": ["--from", "https://example.com/haplan"]] {
+      let workflow = try Haplan.run(["init", "--ci", "github", "--print"] + flags).stdout
+      try folder.write("\(name).yml", workflow)
+    }
+    let result = try Haplan.shell(
+      "actionlint .github/workflows/*.yml \"$0\"/*.yml", [folder.url.path])
+    #expect(result.status == 0, "\(result.stdout)\(result.stderr)")
+  }
+
+  @Test(arguments: [
+    "example.com/x", "https://", "https://user:secret@example.com", "https://example.com/$(id)",
+    "https://example.com/'",
+  ])
+  func `a release URL that cannot go into a job is rejected`(url: String) throws {
+    let result = try Haplan.run(["init", "--ci", "github", "--print", "--from", url])
+    #expect(result.status == 2 && result.stdout.isEmpty && !result.stderr.contains("secret"))
+  }
+
+  @Test func `the release script builds its URL in, and restores the source`() throws {
+    let folder = try Folder()
+    let address = "Sources/HaplanKit/Documents/ReleaseAddress.swift"
+    let script = """
+      set -e; mkdir -p "$0/bin" "$0/$(dirname "$1")"; cp bin/release "$0/bin"; cp "$1" "$0/$1"
+      printf '#!/bin/sh\\n' >"$0/bin/install-needs"
+      printf '#!/bin/sh\\ngrep "builtIn =" %s; exit 1\\n' "$1" >"$0/bin/build"; chmod +x "$0"/bin/*
+      RELEASES=https://example.com/v1/ "$0/bin/release" || cmp "$1" "$0/$1"
+      """
+    let result = try Haplan.shell(script, [folder.url.path, address])
+    #expect(result.status == 0, "\(result.stderr)")
+    #expect(result.stdout.contains("builtIn = \"https://example.com/v1\"\n"))
+  }
+
+  @Test(arguments: ["jq", "conftest"].filter(has))
+  func `the house rule in the CI guide tells good from bad`(tool: String) throws {
+    let guide = try String(contentsOf: Haplan.root.appending(path: "docs/ci.md"), encoding: .utf8)
+    let blocks = guide.components(separatedBy: "```")
+    let script = try #require(blocks.first { $0.hasPrefix("sh\n") && $0.contains("| \(tool) ") })
+    let rego = try #require(blocks.first { $0.hasPrefix("rego\n") })
+    for (nodes, status) in [("zones: {a: 1, b: 1, c: 1}", 0), ("count: 3", 1)] {
+      let folder = try Folder()
+      try folder.write("policy/zones.rego", String(rego.dropFirst(5)))
+      try folder.write(
+        "prod/c.yaml", Specs.spec(named: "p", "controlPlane: {\(nodes)}", "etcd: stacked"))
+      let result = try Haplan.shell(
+        "haplan() { \"$0\" \"$@\"; }; \(script.dropFirst(3))", [Haplan.binary.path], cwd: folder.url
+      )
+      #expect(result.status == status, "\(result.stdout)\(result.stderr)")
+    }
+  }
+
+  @Test func `SARIF carries its help instead of a link`() throws {
+    let sarif = try Haplan.run(["check", "-o", "sarif", "-"], text: Specs.twoMembers).stdout
+    #expect(sarif.contains("How to fix") && !sarif.contains("https://haplan.dev"))
+  }
+}

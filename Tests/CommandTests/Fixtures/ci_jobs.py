@@ -1,0 +1,128 @@
+"""Runs the shell steps of a CI job against a release that is served on loopback.
+
+Usage: ci_jobs.py HAPLAN REPOSITORY DIRECTORY github|gitlab|action
+"""
+import functools, http.server, os, pathlib, re, subprocess, sys, threading
+import yaml
+
+haplan, repository, top, system = sys.argv[1], *map(pathlib.Path, sys.argv[2:4]), sys.argv[4]
+work, dist, temp = top / "work", top / "dist", top / "temp"
+work.mkdir()
+temp.mkdir()
+
+# A debug build takes minutes to compress, so the release holds a script that runs it.
+wrapper = top / "wrapper"
+wrapper.write_text(f'#!/bin/sh\nexec "{haplan}" "$@"\n')
+wrapper.chmod(0o755)
+subprocess.run(["sh", repository / "bin/release", dist], check=True, capture_output=True,
+               env={**os.environ, "HAPLAN": str(wrapper)})
+
+
+class Handler(http.server.SimpleHTTPRequestHandler):
+    def log_message(self, *_):
+        pass
+
+
+server = http.server.HTTPServer(("127.0.0.1", 0), functools.partial(Handler, directory=dist))
+threading.Thread(target=server.serve_forever, daemon=True).start()
+url = f"http://127.0.0.1:{server.server_port}"
+
+
+def git(*words):
+    command = ["git", "-c", "user.name=n", "-c", "user.email=n@example.com", *words]
+    return subprocess.run(command, cwd=work, check=True, capture_output=True, text=True).stdout
+
+
+def commit(zones, requirements="[1 machine]"):
+    """Commits a change on top of the base branch. The cluster is in the second of two directories."""
+    for name, layout in ("dev", "a: 1, b: 1, c: 1"), ("prod", zones):
+        (work / name).mkdir(exist_ok=True)
+        (work / name / "cluster.yaml").write_text(
+            f"apiVersion: haplan.dev/v1alpha1\nkind: Cluster\nmetadata: {{name: {name}}}\n"
+            f"spec:\n  controlPlane: {{zones: {{{layout}}}}}\n  etcd: stacked\n")
+    (work / ".haplan.yaml").write_text(f"requirements: {{survive: {requirements}}}\n")
+    git("add", "dev", "prod", ".haplan.yaml")
+    git("commit", "--allow-empty", "-m", "change")
+
+
+def generate(*flags):
+    result = subprocess.run([haplan, "init", "--ci", system, "--print", *flags],
+                            check=True, capture_output=True, text=True)
+    return yaml.safe_load(result.stdout), result.stderr
+
+
+def shell(script, env):
+    return subprocess.run(["bash", "-e", "-c", script], cwd=work, env={**os.environ, **env},
+                          stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True)
+
+
+def run_github(steps, job_env, context):
+    """Runs the steps as a runner does for a pull request, and returns the status and the log."""
+    def expand(values):
+        def value(match):
+            terms = [term.strip() for term in match[1].split("||")]
+            return next(filter(None, (t[1:-1] if t[0] == "'" else context.get(t) for t in terms)), "")
+        return {key: re.sub(r"\$\{\{(.*?)\}\}", value, text) for key, text in values.items()}
+
+    (temp / "path").write_text("")
+    env = {"RUNNER_TEMP": str(temp), "GITHUB_PATH": str(temp / "path"), "GITHUB_BASE_REF": "main",
+           "GITHUB_STEP_SUMMARY": str(temp / "summary"), **expand(job_env)}
+    status, log = 0, ""
+    for index, step in enumerate(step for step in steps if "run" in step):
+        if status and "always()" not in step.get("if", ""):
+            continue
+        env["PATH"] = ":".join((temp / "path").read_text().split() + [os.environ["PATH"]])
+        result = shell(step["run"], {**env, **expand(step.get("env", {}))})
+        status, log = status or result.returncode, log + result.stdout
+        if status and index == 0:
+            break
+    return status, log
+
+
+def run(job, variable=None):
+    if system == "action":
+        inputs = {key: entry["default"] for key, entry in job["inputs"].items()}
+        inputs.update(release=url, paths="dev\nprod\n", compare="origin/main...HEAD")
+        return run_github(job["runs"]["steps"], {}, {f"inputs.{k}": v for k, v in inputs.items()})
+    if system == "github":
+        job = job["jobs"]["haplan"]
+        return run_github(job["steps"], job["env"], {"vars.HAPLAN_RELEASE": variable})
+    job = job["haplan"]
+    assert any("merge_request_event" in rule["if"] for rule in job["rules"])
+    env = {**job["variables"], "CI_PROJECT_DIR": str(work), "TMPDIR": str(temp),
+           "CI_MERGE_REQUEST_DIFF_BASE_SHA": git("rev-parse", "origin/main").strip()}
+    result = shell("\n".join(job["before_script"] + job["script"]),
+                   {**env, **({"HAPLAN_RELEASE": variable} if variable else {})})
+    return result.returncode, result.stdout
+
+
+def expect(result, status, text=""):
+    assert result[0] == status and text in result[1], result
+
+
+git("init", "-b", "main")
+commit("a: 2, b: 2, c: 1")
+git("update-ref", "refs/remotes/origin/main", "HEAD")
+if system == "action":
+    job = yaml.safe_load((repository / "action.yml").read_text())
+else:
+    job, remark = generate()
+    assert "HAPLAN_RELEASE" in remark and "--from" in remark, remark
+    expect(run(job), 2, "variable HAPLAN_RELEASE")
+    expect(run(job, variable=url + "/"), 0)
+    job, remark = generate("--from", url)
+    assert not remark, remark
+expect(run(job), 0)
+# `check` fails this change, and only `diff` fails the next two.
+commit("a: 1, b: 1")
+expect(run(job), 1, "requirement-unmet")
+commit("a: 1, b: 1, c: 1")
+expect(run(job), 1)
+commit("a: 2, b: 2, c: 1", requirements="[]")
+expect(run(job), 1)
+commit("a: 2, b: 2, c: 1")
+expect(run(job), 0)
+with next(dist.glob("*.tar.gz")).open("ab") as archive:
+    archive.write(b"x")
+expect(run(job), 1, "FAILED")
+print("passed")
