@@ -60,7 +60,7 @@ import Testing
 
       """
     let found = try findings(text, profile: .prod).filter { $0.rule == "lb-single-instance" }
-    #expect(found.map(\.severity) == [.note])
+    #expect(found.map(\.severity) == [.warning])
   }
 
   @Test func aDatabaseHasNoQuorum() throws {
@@ -72,7 +72,7 @@ import Testing
     #expect(try findings(text, profile: .prod).map(\.rule) == [])
   }
 
-  @Test func machinesThatBalanceByThemselvesMayNameOneOfThem() throws {
+  @Test func nodeLocalLoadBalancingDoesNotCoverExternalClients() throws {
     let nodes = (1...3).map {
       "- {hostname: cp-\($0), ipAddress: 10.0.0.\($0), controlPlane: true}"
     }
@@ -84,6 +84,6 @@ import Testing
 
       """
     let found = try findings(text).filter { $0.rule == "control-plane-endpoint-is-a-node" }
-    #expect(found.map(\.severity) == [.note])
+    #expect(found.map(\.severity) == [.warning])
   }
 }

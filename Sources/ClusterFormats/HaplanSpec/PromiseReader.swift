@@ -8,8 +8,11 @@ package struct PromiseReader {
 
   package init() {}
 
+  /// The shape of `requirements`, for other documents that have the same key.
+  package static var requirementsShape: Shape { ClusterSchema.requirements }
+
   /// `requirements`; `nil` where they are no mapping.
-  mutating func requirements(_ node: DataNode?) -> Requirements? {
+  package mutating func requirements(_ node: DataNode?) -> Requirements? {
     guard let node, node.kind == .mapping else { return nil }
     return Requirements(
       survive: survive(node["survive"]),

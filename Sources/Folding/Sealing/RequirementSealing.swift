@@ -1,10 +1,10 @@
-internal import ClusterModel
+package import ClusterModel
 internal import Syntax
 
 extension Requirements {
   /// The same, with classes called as what stands there has them: `1 Zone` and `1 zones` are of the
   /// level `zone`.
-  func calling(_ levels: [String]) -> Requirements {
+  package func calling(_ levels: [String]) -> Requirements {
     let names = levels + FailureClass.names
     func bare(_ name: String) -> String {
       let name = name.lowercased()

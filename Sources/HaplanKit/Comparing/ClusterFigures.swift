@@ -151,7 +151,7 @@ struct ClusterFigures {
   }
 
   /// At most two digits after the point, and none that are zero.
-  private static func short(_ number: Double) -> String {
+  static func short(_ number: Double) -> String {
     let hundredths = (number * 100).rounded() / 100
     return hundredths == hundredths.rounded() && hundredths.magnitude < 1e15
       ? String(Int(hundredths)) : String(hundredths)

@@ -1,4 +1,5 @@
 internal import ClusterModel
+internal import FaultTolerance
 package import Reporting
 internal import Rules
 internal import Syntax
@@ -11,11 +12,13 @@ package struct Comparison {
     package let report: CheckReport
     /// What the names of its paths begin with, and the other side's do not.
     let root: String
+    let settings: RuleSettings
 
     package init(_ reading: Reading, options: Options, root: String) {
       self.reading = reading
       report = Checking.report(of: reading, options: options)
       self.root = InputGatherer.trimmed(root)
+      settings = RuleSettings(options, reading)
     }
   }
 
@@ -45,18 +48,44 @@ package struct Comparison {
   private func entry(_ name: String, _ before: Cluster?, _ after: Cluster?) -> DiffReport.Entry {
     let old = before.map { ClusterFigures($0, besides: after) }
     let new = after.map { ClusterFigures($0, besides: before) }
-    let facts = old.flatMap { old in new.map { Self.facts(old, $0) } } ?? []
+    var facts = old.flatMap { old in new.map { Self.facts(old, $0) } } ?? []
+    if let before, let after {
+      facts += Self.domainFacts(before, after) + policyFacts(before, after)
+    }
+    let acceptance = Acceptance(base: base, before, head: head, after)
     let (fresh, gone) = findings(before?.name, after?.name)
     let isSummaryChanged = old?.claims(below: base.root) != new?.claims(below: head.root)
+    let isSame = facts.isEmpty && !isSummaryChanged && fresh.allSatisfy { $0.severity < .warning }
     let change: DiffReport.Entry.Change =
       before == nil
       ? .added
       : after == nil
-        ? .removed : facts.isEmpty && !isSummaryChanged ? .same : .changed
+        ? .removed : isSame ? .same : .changed
     return .init(
       name: name, change: change, before: old?.summary, after: new?.summary,
       isSummaryChanged: isSummaryChanged,
-      facts: facts, fresh: fresh, gone: gone)
+      facts: acceptance.marking(facts), fresh: fresh, gone: gone,
+      suppressed: acceptance.findings.map { Self.remark($0, head) })
+  }
+
+  private func policyFacts(_ before: Cluster, _ after: Cluster) -> [DiffReport.Fact] {
+    RequirementChanges.facts(from: before.stated.requirements, to: after.stated.requirements)
+      + RequirementChanges.facts(
+        fromProfile: base.settings.chosenProfile(of: before), to: head.settings.profile(of: after))
+  }
+
+  /// Returns a fact for each failure-domain type in which the cluster moves into, or out of, a single
+  /// domain. Two zones and one zone both tolerate no failure, but two survive the loss of one of them.
+  private static func domainFacts(_ before: Cluster, _ after: Cluster) -> [DiffReport.Fact] {
+    before.levels.filter(after.levels.contains).compactMap { level in
+      let counts = [before, after].map { cluster in
+        Set(cluster.places.filter { $0.level == level }.flatMap(\.names)).count
+      }
+      guard counts.contains(1), counts[0] != counts[1] else { return nil }
+      return .init(
+        name: "domains", title: "\(Words.plural(level)) in use", failureClass: .domain(level),
+        before: "\(counts[0])", after: "\(counts[1])", direction: counts[1] == 1 ? .worse : .better)
+    }
   }
 
   // MARK: Figures
@@ -112,7 +141,16 @@ package struct Comparison {
     Self.cancel(&old, &new) { left, right in
       left.rule == right.rule && left.message == right.message && left.severity >= right.severity
     }
+    // A finding that is only suppressed now has not been resolved.
+    var hidden = head.report.suppressed.map(\.finding).filter { $0.cluster == after }
+    Self.cancel(&old, &hidden) { $0.rule == $1.rule && $0.message == $1.message }
     Self.cancel(&old, &new) { $0.rule == $1.rule && $0.severity >= $1.severity }
+    // Going from one zone to two replaces the general finding with a specific one for the same risk.
+    Self.cancel(&old, &new) { left, right in
+      left.rule == OutageCause.fallbackRule && left.severity >= right.severity
+        && right.category == .failureDomain
+        && OutageCause.canExplain(right.rule, lossOf: .domain(""))
+    }
     return (new.map { Self.remark($0, head) }, old.map { Self.remark($0, base) })
   }
 

@@ -36,11 +36,12 @@ package enum Revision {
   }
 
   /// The files below these paths (all below the current folder where there is none), as inputs of a
-  /// walk, and their texts.
+  /// walk, and their texts. Each input has the `.haplan.yaml` of the same revision.
   package static func inputs(
-    of commit: String, below paths: [String]
+    of commit: String, below paths: [String], configuration choice: ConfigurationChoice
   ) throws(Refusal) -> (list: InputList, texts: [String: [UInt8]]) {
-    let tree = try git(["ls-tree", "-r", "-l", "-z", commit, "--"] + paths)
+    let wanted = (paths.isEmpty ? ["."] : paths) + (try configurationPaths(above: paths))
+    let tree = try git(["ls-tree", "-r", "-l", "-z", commit, "--"] + wanted)
     var names: [(path: String, hash: ArraySlice<UInt8>)] = []
     var list = InputList()
     for line in tree.split(separator: 0) {
@@ -62,12 +63,46 @@ package enum Revision {
     var texts: [String: [UInt8]] = [:]
     for (name, blob) in zip(names, blobs) where !blob.prefix(4096).contains(0) {
       texts[name.path] = blob
-      guard !ConfigurationFinder.isName(PathName.base(name.path)) else { continue }
-      let file = SourceFile(
-        id: FileID(UInt32(list.inputs.count)), path: name.path, bytes: blob)
-      list.inputs.append(.init(file: file, origin: .walked(folder: "."), configuration: nil))
     }
+    var finder = ConfigurationFinder(choice, revision: texts)
+    for (path, _) in names where !ConfigurationFinder.isName(PathName.base(path)) {
+      let configuration = finder.configuration(inFolder: PathName.folder(of: path) ?? ".")
+      guard let bytes = texts[path], !isExcluded(path, by: configuration, paths, &finder) else {
+        continue
+      }
+      let file = SourceFile(id: FileID(UInt32(list.inputs.count)), path: path, bytes: bytes)
+      list.inputs.append(
+        .init(file: file, origin: .walked(folder: "."), configuration: configuration))
+    }
+    list.faults = finder.faults
     return (list, texts)
+  }
+
+  /// Returns whether `exclude` skips a file. As in a scan, it does not apply to the given paths.
+  private static func isExcluded(
+    _ path: String, by configuration: Configuration?, _ given: [String],
+    _ finder: inout ConfigurationFinder
+  ) -> Bool {
+    guard let configuration, !configuration.excluded.isEmpty else { return false }
+    let file = finder.absolute(path)
+    let isGiven = (given.isEmpty ? ["."] : given).map { finder.absolute($0) }.contains {
+      $0 == file || file.hasPrefix("\($0)/") && configuration.excludes(allOf: $0)
+    }
+    return !isGiven
+      && (configuration.excludes(file, isFolder: false)
+        || configuration.excludes(allOf: PathName.folder(of: file) ?? "/"))
+  }
+
+  /// Returns the places in the repository where a config for these paths could be.
+  private static func configurationPaths(above paths: [String]) throws(Refusal) -> [String] {
+    let up = try git(["rev-parse", "--show-cdup"]).prefix { $0 > 0x20 }
+    var finder = ConfigurationFinder(.none)
+    let top = finder.absolute(String(decoding: up, as: UTF8.self) + ".")
+    let starts = (paths.isEmpty ? ["."] : paths).map { finder.absolute($0) }
+    let folders = Set(starts.flatMap(PathName.foldersUp)).filter { "\($0)/".hasPrefix("\(top)/") }
+    return folders.sorted().flatMap { folder in
+      ConfigurationFinder.fileNames.map { "\(folder)/\($0)" }
+    }
   }
 
   /// The bytes of objects, in one call.

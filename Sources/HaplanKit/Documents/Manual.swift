@@ -106,6 +106,11 @@ package enum Manual {
         exclude: [vendor/]
         fail-on: warning
         baseline: haplan-baseline.json
+        requirements: {survive: [1 machine]}
+        overrides:
+          - paths: [prod/]
+            profile: prod
+            requirements: {survive: [1 zone]}
         """) + ["", "## Reference"] + schema("config") + [
         "", "## Suppressing a finding", "",
         wrapped(

@@ -9,6 +9,8 @@ package struct Options: Sendable {
   package var standardInputName: String?
   /// `nil`: as the documents say, else chosen by whether high availability is claimed.
   package var profile: Profile?
+  /// Failures that every cluster must survive, in addition to its other requirements.
+  package var survive: [Requirements.Survive] = []
   /// Templated and foreign files met in a folder are problems too.
   package var isStrict = false
   package var allowsEmpty = false

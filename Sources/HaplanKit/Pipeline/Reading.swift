@@ -105,6 +105,7 @@ extension Reading {
     reading.assemble(&readings, options: options)
     reading.gather(readings, isStrict: options.isStrict)
     reading.inputs = readings
+    reading.applyPolicy(options)
     reading.noteRefusals(options)
     if reading.models.isEmpty, let open = readings.first(where: { !$0.notes.isEmpty }) {
       reading.remarks.append("\(open.file.path): \(open.notes[0])")

@@ -1,4 +1,3 @@
-package import ClusterModel
 package import Rules
 internal import Syntax
 
@@ -27,16 +26,30 @@ package struct Configuration: Sendable {
     didSet { exclusions = IgnorePatterns(text: Array(excluded.joined(separator: "\n").utf8)) }
   }
   private var exclusions = IgnorePatterns(text: [])
-  /// For clusters whose documents ask for none.
-  package var profile: Profile?
+  /// The policy for all clusters.
+  var policy = Policy()
+  var overrides: [PolicyOverride] = []
+  /// The text of the file, which the locations of requirements refer to.
+  let bytes: [UInt8]
   /// From which severity on findings fail a run: a name of one, or `never`.
   package var failOn: String?
   /// The file of accepted findings, by a path that the current folder knows.
   package var baseline: String?
 
-  init(path: String, folder: String) {
-    self.path = path
+  init(_ file: SourceFile, folder: String) {
+    path = file.path
+    bytes = file.bytes
     self.folder = folder
+  }
+
+  /// Whether the config sets requirements, or treats some clusters differently from others.
+  var hasClusterPolicy: Bool { policy.requirements != nil || !overrides.isEmpty }
+
+  /// Returns the policies for a cluster with these files (absolute paths), the most general first.
+  /// Their requirements add up, and the last profile wins.
+  func policies(forFiles paths: [String]) -> [Policy] {
+    let paths = overrides.isEmpty ? [] : paths.compactMap(below)
+    return [policy] + overrides.filter { paths.contains(where: $0.matches) }.map(\.policy)
   }
 
   /// The configuration of the first input, which decides what holds for a whole run; `nil` where there
@@ -76,7 +89,8 @@ package struct Configuration: Sendable {
       || folders.contains { $0 != "." && patterns.verdict(path: $0, isFolder: true) == true }
   }
 
-  private func below(_ path: String) -> String? {
+  /// Returns an absolute path relative to the config's directory; `nil` if it is outside.
+  func below(_ path: String) -> String? {
     path.hasPrefix("\(folder)/") ? String(path.dropFirst(folder.count + 1)) : nil
   }
 }

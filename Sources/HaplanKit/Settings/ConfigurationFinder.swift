@@ -30,7 +30,21 @@ package struct ConfigurationFinder {
   private var chosen: Configuration??
   package private(set) var faults: [Fault] = []
 
+  /// The config files of a git revision, by absolute path; `nil` to search the disk.
+  private var revision: [String: [UInt8]]?
+
   package init(_ choice: ConfigurationChoice) { self.choice = choice }
+
+  /// Creates a finder that searches the files of a git revision, given by relative path.
+  init(_ choice: ConfigurationChoice, revision texts: [String: [UInt8]]) {
+    self.choice = choice
+    guard choice == .nearest else { return }
+    var files: [String: [UInt8]] = [:]
+    for (path, bytes) in texts where Self.isName(PathName.base(path)) {
+      files[absolute(path)] = bytes
+    }
+    revision = files
+  }
 
   /// The configuration for the inputs of a folder as paths name it; `nil` where there is none.
   package mutating func configuration(inFolder folder: String) -> Configuration? {
@@ -79,10 +93,10 @@ package struct ConfigurationFinder {
       }
       passed.append(folder)
       let base = folder == "/" ? "" : folder
-      let path = Self.fileNames.lazy.map { "\(base)/\($0)" }.first {
-        System.kind(of: $0) == .file
+      let path = Self.fileNames.map { "\(base)/\($0)" }.first { path in
+        revision.map { $0[path] != nil } ?? (System.kind(of: path) == .file)
       }
-      if let path, folder == start || !System.isOpenToAll(folder) {
+      if let path, revision != nil || folder == start || !System.isOpenToAll(folder) {
         found = load(path, shown: shown(path), folder: base)
         break
       }
@@ -103,7 +117,8 @@ package struct ConfigurationFinder {
 
   private mutating func load(_ path: String, shown: String, folder: String) -> Configuration? {
     do throws(System.Failure) {
-      let bytes = try System.read(path, limit: Self.mostBytes)
+      let bytes =
+        if let text = revision?[path] { text } else { try System.read(path, limit: Self.mostBytes) }
       let file = SourceFile(id: FileID(0), path: shown, bytes: bytes)
       let (configuration, problems) = ConfigurationReader.read(file, folder: folder)
       if !problems.isEmpty { faults.append(Fault(file: file, problems: problems)) }

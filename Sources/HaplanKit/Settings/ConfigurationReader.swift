@@ -1,5 +1,4 @@
 internal import ClusterFormats
-internal import ClusterModel
 internal import Rules
 internal import Syntax
 
@@ -21,7 +20,7 @@ struct ConfigurationReader {
   private mutating func read() -> Configuration {
     let parsed = YAMLParser.parse(file)
     problems = parsed.problems
-    var configuration = Configuration(path: file.path, folder: folder)
+    var configuration = Configuration(file, folder: folder)
     guard let root = parsed.documents.first?.root, !root.isNull, problems.isEmpty else {
       return configuration
     }
@@ -42,7 +41,10 @@ struct ConfigurationReader {
     configuration.selected = names(root["select"])
     configuration.ignored = names(root["ignore"])
     configuration.excluded = root["exclude"].map { $0.items.map(\.text) } ?? []
-    configuration.profile = root["profile"].flatMap { Profile(rawValue: $0.text) }
+    configuration.policy = Policy(root, problems: &problems)
+    for entry in root["overrides"].map({ Array($0.items) }) ?? [] {
+      configuration.overrides.append(PolicyOverride(entry, problems: &problems))
+    }
     configuration.failOn = root["fail-on"]?.text
     configuration.baseline = root["baseline"].map { besides(file.path, $0.text) }
     return configuration

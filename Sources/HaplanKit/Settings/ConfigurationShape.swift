@@ -1,4 +1,3 @@
-internal import ClusterModel
 internal import Rules
 internal import Syntax
 
@@ -28,8 +27,17 @@ enum ConfigurationShape {
       .init(
         "baseline", .text(example: "haplan-baseline.json"),
         "Baseline file, relative to this directory. Create it with `check --write-baseline`."),
+    ] + Policy.keys + [
       .init(
-        "profile", .choice(["auto"] + Profile.allCases.map(\.rawValue)),
-        "Strictness profile for clusters that do not set their own.", example: "prod"),
+        "overrides", .list(of: override),
+        "Profiles and requirements for some clusters. Every entry that matches applies.")
     ])
+
+  private static let override = Shape.object(
+    "A policy for the clusters that have a file in one of the paths.",
+    [
+      .init(
+        "paths", .list(of: .text(example: "prod/")), isRequired: true,
+        "Files or directories, as .gitignore patterns.")
+    ] + Policy.keys)
 }

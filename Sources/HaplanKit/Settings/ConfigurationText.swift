@@ -1,4 +1,3 @@
-internal import ClusterModel
 internal import Reporting
 internal import Rules
 internal import Syntax
@@ -34,12 +33,25 @@ package enum ConfigurationText {
       }
     }
     lines += list("exclude", configuration.excluded.map(YAMLText.singleQuoted))
-    if let profile = configuration.profile { lines.append("profile: \(profile.rawValue)") }
+    lines += self.lines(of: configuration.policy, indent: "")
     if let failOn = configuration.failOn { lines.append("fail-on: \(failOn)") }
     if let baseline = configuration.baseline {
       lines.append("baseline: \(YAMLText.singleQuoted(baseline))")
     }
+    let below = configuration.below(finder.absolute(path))
+    let overrides = configuration.overrides.filter { isFolder || below.map($0.matches) == true }
+    if !overrides.isEmpty { lines.append("overrides:") }
+    for entry in overrides {
+      lines += list("  - paths", entry.paths.map(YAMLText.singleQuoted))
+      lines += self.lines(of: entry.policy, indent: "    ")
+    }
     return (lines.joined(separator: "\n") + "\n", [])
+  }
+
+  private static func lines(of policy: Policy, indent: String) -> [String] {
+    var lines = policy.profileName.map { ["\(indent)profile: \($0)"] } ?? []
+    if let text = policy.requirementsText { lines.append("\(indent)requirements: \(text)") }
+    return lines
   }
 
   private static func list(_ key: String, _ items: [String]) -> [String] {

@@ -52,11 +52,25 @@ struct RuleSettings: Sendable {
 
   /// The profile of a cluster: the command line's, its own, the configuration's, the automatic one.
   func profile(of cluster: Cluster) -> Profile {
-    if let profile = options.profile { return profile }
-    let configured = cluster.files.lazy.compactMap { configurations[$0]?.profile }.first
-    guard cluster.stated.profile == nil, let configured else {
-      return ProfileChoice.profile(of: cluster)
-    }
-    return configured
+    chosenProfile(of: cluster) ?? ProfileChoice.profile(of: cluster)
   }
+
+  /// Returns the profile that a flag, the cluster or a config sets; `nil` if it is automatic.
+  func chosenProfile(of cluster: Cluster) -> Profile? {
+    if let profile = options.profile { return profile }
+    if let own = cluster.stated.profile { return own.value }
+    return policies(for: cluster).lazy.compactMap(\.policies.profile).first
+  }
+
+  /// Returns the configs that cover a cluster's files, each with its policies for that cluster.
+  func policies(for cluster: Cluster) -> [(configuration: Configuration, policies: [Policy])] {
+    guard !isUniform else { return [] }
+    var seen: Set<String> = []
+    let paths = paths(of: cluster)
+    return cluster.files.compactMap { configurations[$0] }
+      .filter { seen.insert($0.path).inserted }.map { ($0, $0.policies(forFiles: paths)) }
+  }
+
+  /// Returns the absolute paths of the cluster's files that have a config.
+  func paths(of cluster: Cluster) -> [String] { cluster.files.compactMap { paths[$0] } }
 }

@@ -5,7 +5,9 @@ package enum DiffJSON {
   /// What the report says, in the shape of `schema diff-report`.
   package static var form: JSONForm<DiffReport> {
     .report("The output of haplan diff -o json.") {
-      $0.key("worse", .boolean, "Whether anything got worse.") { $0.isWorse }
+      $0.key("worse", .boolean, "Whether there is a regression that is not accepted.") {
+        $0.isWorse
+      }
       $0.key("clusters", .list(of: cluster), "The clusters of both sides, by name.") { $0.entries }
     }
   }
@@ -35,6 +37,9 @@ package enum DiffJSON {
         .object("The findings that changed.") {
           $0.key("new", .list(of: finding), "Findings that are new or more severe.") { $0.fresh }
           $0.key("gone", .list(of: finding), "Findings that no longer occur.") { $0.gone }
+          $0.key("suppressed", .list(of: finding), "New findings that are suppressed.") {
+            $0.suppressed
+          }
         }
       ) { $0 }
     }
@@ -48,6 +53,9 @@ package enum DiffJSON {
       $0.key("before", .text, "The old value.") { $0.before }
       $0.key("after", .text, "The new value.") { $0.after }
       $0.key("change", .word, "Whether the new value is better or worse.") { $0.direction }
+      $0.key("accepted", .boolean, "Whether a suppression accepts this regression.") {
+        $0.isAccepted
+      }
     }
   }
 

@@ -6,6 +6,7 @@ package enum DiffMarkdown {
   package static func render(_ report: DiffReport) -> [UInt8] {
     var lines = ["## haplan: \(report.summary)"]
     for entry in report.entries where !entry.isSilent { lines += [""] + block(entry) }
+    if let help = report.help { lines += ["", help] }
     return Array((lines.joined(separator: "\n") + "\n").utf8)
   }
 
@@ -19,13 +20,16 @@ package enum DiffMarkdown {
     if !entry.facts.isEmpty {
       lines += ["| | Before | After | |", "|---|---|---|---|"]
       lines += entry.folded.map { fact in
-        let word = fact.direction == .worse ? "**worse**" : fact.direction.rawValue
+        let word =
+          fact.isRegression
+          ? "**worse**" : fact.isAccepted ? "worse (accepted)" : fact.direction.rawValue
         return "| \(escaped(fact.title)) | \(escaped(fact.before)) | \(escaped(fact.after)) | "
           + "\(word) |"
       }
       lines.append("")
     }
-    lines += list("New findings", entry.fresh) + list("Resolved findings", entry.gone)
+    lines += list("New findings", entry.fresh) + list("New, suppressed findings", entry.suppressed)
+    lines += list("Resolved findings", entry.gone)
     while lines.last?.isEmpty == true { lines.removeLast() }
     return lines
   }

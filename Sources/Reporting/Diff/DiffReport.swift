@@ -20,6 +20,11 @@ package struct DiffReport {
     package var before: String
     package var after: String
     package let direction: Direction
+    /// Whether the fact is worse, and a suppression that the change adds accepts that.
+    package var isAccepted = false
+
+    /// Whether the fact makes `diff` fail.
+    var isRegression: Bool { direction == .worse && !isAccepted }
 
     package init(
       name: String, title: String, service: Service? = nil, failureClass: FailureClass? = nil,
@@ -67,10 +72,12 @@ package struct DiffReport {
     /// Findings that were not there before, or were less severe.
     package let fresh: [Remark]
     package let gone: [Remark]
+    /// New findings that are suppressed or in the baseline.
+    package let suppressed: [Remark]
 
     package init(
       name: String, change: Change, before: Summary?, after: Summary?, isSummaryChanged: Bool,
-      facts: [Fact], fresh: [Remark], gone: [Remark]
+      facts: [Fact], fresh: [Remark], gone: [Remark], suppressed: [Remark] = []
     ) {
       self.name = name
       self.change = change
@@ -80,6 +87,7 @@ package struct DiffReport {
       self.facts = facts
       self.fresh = fresh
       self.gone = gone
+      self.suppressed = suppressed
     }
 
     /// The summaries to show; none if they match. The old one is shown without its advice.
@@ -93,20 +101,23 @@ package struct DiffReport {
       }
     }
 
-    /// A figure is worse, or there is a new error or warning.
+    /// Whether a regression is not accepted, or there is a new error or warning.
     package var isWorse: Bool {
-      facts.contains { $0.direction == .worse } || fresh.contains { $0.severity >= .warning }
+      facts.contains(where: \.isRegression) || fresh.contains { $0.severity >= .warning }
     }
 
     /// The facts for people: those that say the same of several services are one.
     var folded: [Fact] {
-      struct Key: Hashable { let subject, before, after: String }
+      struct Key: Hashable {
+        let subject, before, after: String
+        let isAccepted: Bool
+      }
       func key(_ fact: Fact) -> Key {
         let ending = fact.service.map { ": \($0.spoken)" } ?? ""
         let subject = fact.title.hasSuffix(ending) ? fact.title.dropLast(ending.count) : ""
         return Key(
           subject: subject.isEmpty ? fact.title : String(subject), before: fact.before,
-          after: fact.after)
+          after: fact.after, isAccepted: fact.isAccepted)
       }
       let groups = Dictionary(grouping: facts, by: key)
       return facts.map(key).uniqued.flatMap { key -> [Fact] in
@@ -123,7 +134,7 @@ package struct DiffReport {
 
     /// Whether there is something to say.
     package var isSilent: Bool {
-      change == .same && facts.isEmpty && fresh.isEmpty && gone.isEmpty
+      change == .same && facts.isEmpty && fresh.isEmpty && gone.isEmpty && suppressed.isEmpty
     }
 
     /// ` (new)`, ` (removed)`, or nothing.
@@ -152,6 +163,18 @@ package struct DiffReport {
     let parts = counts.enumerated().map { index, part in
       "\(index == 0 && isClusters ? Wording.counted(part.0, "cluster") : String(part.0)) \(part.1)"
     }
-    return (parts + (worse == 0 && other > 0 ? ["no regressions"] : [])).joined(separator: ", ")
+    let isAccepted = entries.contains {
+      !$0.suppressed.isEmpty || $0.facts.contains(where: \.isAccepted)
+    }
+    let verdict = isAccepted ? "all regressions accepted" : "no regressions"
+    return (parts + (worse == 0 && other > 0 ? [verdict] : [])).joined(separator: ", ")
+  }
+
+  /// How to accept a deliberate regression; `nil` if there is none to accept.
+  var help: String? {
+    guard entries.contains(where: { $0.facts.contains(where: \.isRegression) }) else { return nil }
+    return entries.contains { $0.fresh.contains { $0.severity >= .warning } }
+      ? "If this is deliberate, suppress the new findings: `haplan check --add-ignore`."
+      : "If this is deliberate, add `# haplan: ignore[regression] REASON` to the cluster's config."
   }
 }

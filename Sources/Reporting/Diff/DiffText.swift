@@ -8,6 +8,7 @@ package enum DiffText {
     for entry in report.entries where !entry.isSilent {
       lines += block(entry, terminal) + [""]
     }
+    if let help = report.help { lines += terminal.paragraph(help) }
     lines.append(report.summary)
     return Array((lines.joined(separator: "\n") + "\n").utf8)
   }
@@ -27,10 +28,12 @@ package enum DiffText {
     }
     for fact in entry.folded {
       let role: Theme.Role =
-        fact.direction == .worse ? .error : fact.direction == .better ? .fix : .note
-      add(fact.direction.rawValue, role, "\(fact.title): \(fact.before) → \(fact.after)")
+        fact.isRegression ? .error : fact.direction == .better ? .fix : .note
+      let change = "\(fact.before) → \(fact.after)\(fact.isAccepted ? " (accepted)" : "")"
+      add(fact.direction.rawValue, role, "\(fact.title): \(change)")
     }
     for remark in entry.fresh { add("new", .error, self.remark(remark)) }
+    for remark in entry.suppressed { add("new", .note, "\(self.remark(remark)) (suppressed)") }
     for remark in entry.gone { add("gone", .fix, self.remark(remark)) }
     return lines
   }

@@ -2,6 +2,9 @@ package import Syntax
 
 /// Findings that an author accepts, where the input says so.
 package struct Suppression: Sendable {
+  /// The name that accepts a cluster's regressions in `diff`, in the change that adds the comment.
+  package static let regression = "regression"
+
   /// A rule as the author names it.
   package struct Name: Sendable {
     package let rule: String

@@ -72,13 +72,21 @@ package struct SuppressionReview {
         let (suppression, names) = (entry.suppression, entry.suppression.names)
         let idle = names.indices.filter { index in
           entry.isExpired
-            || !entry.used.contains(index)
+            || !entry.used.contains(index) && names[index].rule != Suppression.regression
               && (wasAsked(names[index].rule, id) || Catalog.rule(named: names[index].rule) == nil)
         }
         let about = entry.isExpired ? ExpiredSuppression.about : UnusedSuppression.about
         guard entry.isExpired || names.isEmpty || !idle.isEmpty,
           let severity = profileGrade(about, id)
         else { return nil }
+        if !entry.isExpired, let typo = SuppressionTypo.find(in: suppression, of: reviewed.file) {
+          // The author meant to suppress something, so the comment is corrected, not removed.
+          let fix = Finding.FixEdits(title: typo.help, safety: .unsafe, edits: typo.edits)
+          return Finding(
+            rule: about.name, category: about.category, severity: severity, message: typo.message,
+            label: nil, notes: [], help: typo.help, cluster: nil, span: suppression.span,
+            related: [], fixes: typo.edits.isEmpty ? [] : [fix])
+        }
         let edits = suppression.removal(of: idle, in: reviewed.file, reviewed.lines)
         let title = "remove the \(entry.isExpired ? "expired" : "unused") suppression"
         return Finding(
@@ -102,7 +110,8 @@ extension Suppression {
     }
   }
 
-  fileprivate func isExpired(today: () -> CalendarDay) -> Bool {
+  /// Returns whether the `until=` date has passed or is invalid.
+  package func isExpired(today: () -> CalendarDay) -> Bool {
     switch limit {
     case .never: false
     case .until(let day): today() > day
@@ -124,7 +133,6 @@ extension Suppression {
   }
 
   fileprivate func idleMessage(_ idle: [Int]) -> String {
-    guard !names.isEmpty else { return "this suppression names no rule, so it has no effect" }
     let unknown = idle.map { names[$0].rule }.filter { Catalog.rule(named: $0) == nil }
     if let first = unknown.first { return "this suppression names the unknown rule `\(first)`" }
     let list = idle.map { names[$0].rule }.joined(separator: ", ")

@@ -1,5 +1,7 @@
 import ArgumentParser
+import ClusterModel
 import HaplanKit
+import Planning
 import Reporting
 import Rules
 import Syntax
@@ -25,6 +27,7 @@ struct Check: ParsableCommand {
         haplan check cluster.yaml
         haplan check /etc/systemd/system/kube-apiserver.service
         haplan check --profile prod --fail-on warning .
+        haplan check --survive '1 zone' clusters/
         haplan check --kubernetes-version 1.37 .   check before an upgrade
         haplan check --diff . | git apply
         haplan check -o json kubeadm.yaml | jq '.findings[].rule'
@@ -35,6 +38,11 @@ struct Check: ParsableCommand {
 
   @Option(help: "Exit 1 on findings of this severity or higher (default: error).")
   var failOn: FailOn?
+
+  @Option(
+    help: "Require every cluster to survive these failures: '1 zone + 1 node'. Repeatable.",
+    transform: PlanFlag.survive)
+  var survive: [Requirements.Survive] = []
 
   @Option(
     help: "Run only these rules or categories (comma-separated).",
@@ -131,6 +139,7 @@ struct Check: ParsableCommand {
     request.newBaseline = writeBaseline
     request.baseline = baseline
     request.failOn = failOn
+    request.input.options.survive = survive
     request.input.options.kubernetesVersion = kubernetesVersion
     request.reports = try report.map(Self.extraReport)
     request.input.options.selected = try Self.names(select)

@@ -1,6 +1,7 @@
 import ArgumentParser
 import HaplanKit
 import Reporting
+import Syntax
 
 struct Diff: ParsableCommand {
   static let configuration = CommandConfiguration(
@@ -12,9 +13,12 @@ struct Diff: ParsableCommand {
         haplan diff --rev main...HEAD -- clusters/
         haplan diff --rev HEAD -o markdown      compare HEAD with the working tree
 
+      To accept a deliberate regression, suppress its finding in the same change. If it has no \
+      finding, add the comment `# haplan: ignore[regression] REASON` to the cluster's config.
+
       EXIT STATUS
-        0  no regressions
-        1  fault tolerance regressed, or there is a new error or warning
+        0  no regressions, or all are accepted
+        1  fault tolerance or a requirement was reduced, or there is a new error or warning
         2  the command failed, or an input is invalid
       """)
 
@@ -67,32 +71,49 @@ struct Diff: ParsableCommand {
   private func sides(
     _ request: InputRequest
   ) throws -> (base: Comparison.Side, head: Comparison.Side) {
-    func side(_ path: String) throws -> Comparison.Side {
+    func side(_ path: String, isHead: Bool) throws -> Comparison.Side {
       var request = request
       request.options.paths = [path]
-      return Comparison.Side(try request.read(), options: request.options, root: path)
+      let options = isHead ? try withBaseline(request.options) : request.options
+      return Comparison.Side(try request.read(), options: options, root: path)
     }
-    return (try side(request.options.paths[0]), try side(request.options.paths[1]))
+    let paths = request.options.paths
+    return (try side(paths[0], isHead: false), try side(paths[1], isHead: true))
   }
 
   private func sides(
     of range: String, _ request: InputRequest
   ) throws -> (base: Comparison.Side, head: Comparison.Side) {
     let ends = try Revision.ends(of: range)
-    let base = try side(at: ends.base, request)
-    if let head = ends.head { return (base, try side(at: head, request)) }
-    let tree = Reading.read(request.options)
-    guard tree.faults.isEmpty else { throw Output.tell(tree.faults) }
-    for remark in tree.remarks { Output.remark(remark) }
-    return (base, Comparison.Side(tree, options: request.options, root: "."))
+    let old = try reading(at: ends.base, request)
+    // The change under review may be the one that repairs the config.
+    for fault in old.faults {
+      Output.remark("\(ends.base.prefix(12)): ignored \(fault.file.path), which is invalid")
+    }
+    let new = try ends.head.map { try reading(at: $0, request) } ?? Reading.read(request.options)
+    guard new.faults.isEmpty else { throw Output.tell(new.faults) }
+    for remark in ends.head == nil ? new.remarks : [] { Output.remark(remark) }
+    return (
+      Comparison.Side(old, options: request.options, root: "."),
+      Comparison.Side(new, options: try withBaseline(request.options), root: ".")
+    )
   }
 
-  private func side(
-    at commit: String, _ request: InputRequest
-  ) throws(Refusal) -> Comparison.Side {
-    let (list, texts) = try Revision.inputs(of: commit, below: request.options.paths)
+  private func reading(at commit: String, _ request: InputRequest) throws(Refusal) -> Reading {
+    let (list, texts) = try Revision.inputs(
+      of: commit, below: request.options.paths, configuration: request.options.configuration)
     let reading = Reading.read(list, options: request.options, texts: texts, isClosed: true)
     for remark in reading.remarks { Output.remark("\(commit.prefix(12)): \(remark)") }
-    return Comparison.Side(reading, options: request.options, root: ".")
+    return reading
+  }
+
+  /// Adds the baseline that the config in the working tree names, as `check` does.
+  private func withBaseline(_ options: Options) throws(ExitStatus) -> Options {
+    guard let path = Configuration.ofRun(options)?.baseline else { return options }
+    let (baseline, fault) = Baseline.read(path)
+    if let fault { throw Output.tell([fault]) }
+    var options = options
+    options.baseline = baseline
+    return options
   }
 }

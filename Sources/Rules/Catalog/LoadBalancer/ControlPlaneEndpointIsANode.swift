@@ -3,7 +3,7 @@ import Syntax
 
 struct ControlPlaneEndpointIsANode: Rule {
   private static let kubeadm = Grade.warning.only("without a haplan spec")
-  private static let nodeLocal = Grade.advice.only("if nodes use node-local load balancing")
+  private static let nodeLocal = Grade.warning.only("if nodes use node-local load balancing")
 
   static let about = RuleAbout(
     name: "control-plane-endpoint-is-a-node", category: .loadBalancer,

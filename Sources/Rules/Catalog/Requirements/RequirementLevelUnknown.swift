@@ -3,8 +3,10 @@ import FaultTolerance
 import Syntax
 
 struct RequirementLevelUnknown: Rule {
+  private static let misspelled = Grade.refused.only("the name is not a known failure-domain type")
+
   static let about = RuleAbout(
-    name: "requirement-level-unknown", category: .requirements, grades: [.warning],
+    name: "requirement-level-unknown", category: .requirements, grades: [.flaw, misspelled],
     summary: "A requirement cannot be checked because failure domains or assumptions are missing.",
     rationale: """
       A zone requirement can be checked only if the zone of each machine is known. If no node, etcd \
@@ -16,7 +18,7 @@ struct RequirementLevelUnknown: Rule {
       Set the failure domain under `domains` on each node, or correct its name in the requirement. \
       For an availability requirement, set failure rates under `assumptions`.
       """,
-    sources: ["the requirements in the cluster spec"],
+    sources: ["the requirements in the cluster spec, in .haplan.yaml, or from --survive"],
     examples: [
       .bad(
         ExampleCluster.spec(
@@ -40,19 +42,39 @@ struct RequirementLevelUnknown: Rule {
     guard let requirements = view.cluster.stated.requirements else { return [] }
     let hasBalancers = !view.cluster.balancers.isEmpty
     return requirements.unjudged(view.cluster.levels, hasBalancers: hasBalancers).map { entry in
-      var violation = Violation(
-        "requirement \"\(entry.failures.described)\" cannot be checked: \(entry.reason)",
-        at: entry.span)
-      violation.label = "no \(entry.level) is defined"
-      let known = view.cluster.levels
-      violation.help =
-        entry.level == FailureClass.loadBalancer.name
-        ? "add the load balancers under `loadBalancers`"
-        : "set `domains.\(entry.level)` on each node"
-          + (known.isEmpty ? "" : ", or require \(known.joined(separator: " or ")) instead")
-      violation.subject = RequirementUnmet.subject(at: entry.span)
-      return violation
+      let isOwn = view.isOwn(requirementAt: entry.span)
+      return LevelName.isPlausible(entry.level, in: view.cluster, isOwn: isOwn)
+        ? missing(entry, view) : unknown(entry, view)
     } + [availability(requirements, view)].compactMap(\.self)
+  }
+
+  private func missing(_ entry: Requirements.Unjudged, _ view: ClusterView) -> Violation {
+    var violation = view.violation(
+      "requirement \"\(entry.failures.described)\" cannot be checked: \(entry.reason)",
+      ofRequirementAt: entry.span)
+    violation.label = "no \(entry.level) is defined"
+    violation.help =
+      entry.level == FailureClass.loadBalancer.name
+      ? "add the load balancers under `loadBalancers`" : help(entry.level, view.cluster)
+    return violation
+  }
+
+  private func unknown(_ entry: Requirements.Unjudged, _ view: ClusterView) -> Violation {
+    let meant = LevelName.suggestion(for: entry.level, in: view.cluster)
+    var violation = view.violation(
+      "unknown failure domain \"\(entry.level)\" in requirement \"\(entry.failures.described)\""
+        + (meant.map { "; did you mean \"\($0)\"?" } ?? ""), ofRequirementAt: entry.span)
+    violation.help =
+      meant.map { "write `\($0)` instead of `\(entry.level)`" } ?? help(entry.level, view.cluster)
+    violation.grade = Self.misspelled
+    return violation
+  }
+
+  private func help(_ level: String, _ cluster: Cluster) -> String {
+    let known = cluster.levels.joined(separator: " or ")
+    return
+      "set `domains.\(level)` on each node\(cluster.formats.contains(.haplan) ? "" : " in a spec")"
+      + (known.isEmpty ? "" : ", or require \(known) instead")
   }
 
   private func availability(_ requirements: Requirements, _ view: ClusterView) -> Violation? {
@@ -67,8 +89,9 @@ struct RequirementLevelUnknown: Rule {
       assessment.status(of: .apiWrite).reason
       ?? (assumptions == nil
         ? "no failure rates are set" : "the failure rates apply to nothing in this cluster")
-    var violation = Violation(
-      "the availability requirement for api-write cannot be checked: \(reason)", at: limit.span)
+    var violation = view.violation(
+      "the availability requirement for api-write cannot be checked: \(reason)",
+      ofRequirementAt: limit.span)
     violation.help = "set failure rates for nodes, load balancers or zones under `assumptions`"
     return violation
   }

@@ -11,8 +11,8 @@ struct RequirementUnmet: Rule {
       The finding lists the failures that violate the requirement.
       """,
     remedy: "Change the topology to meet the requirement, or relax the requirement.",
-    sources: ["the requirements in the cluster spec"],
-    standsInFor: ["requirement-level-unknown"],
+    sources: ["the requirements in the cluster spec, in .haplan.yaml, or from --survive"],
+    standsInFor: ["requirement-level-unknown", "requirement-unproven"],
     examples: [
       .bad(
         ExampleCluster.spec(
@@ -77,10 +77,9 @@ struct RequirementUnmet: Rule {
       guard let latest = view.assessment.takeover(of: component).latestSeconds,
         latest > Double(limit.value) / 1e9
       else { continue }
-      var violation = Violation(
+      var violation = view.violation(
         "takeover requirement of \(GoDuration.format(limit.value)) is not met: \(component.program) "
-          + "can take \(seconds(latest)) to fail over", at: limit.span)
-      violation.subject = Self.subject(at: limit.span)
+          + "can take \(seconds(latest)) to fail over", ofRequirementAt: limit.span)
       violation.help = "shorten --leader-elect-lease-duration on every \(component.program)"
       return violation
     }
@@ -90,9 +89,10 @@ struct RequirementUnmet: Rule {
   private func violation(
     _ message: String, at span: Span, _ witness: [Element], _ view: ClusterView
   ) -> Violation {
-    var violation = Violation(message, at: span)
-    violation.related = witness.compactMap { place(of: $0, view.cluster) }
-    violation.subject = Self.subject(at: span)
+    var violation = view.violation(message, ofRequirementAt: span)
+    violation.related += witness.compactMap { element in
+      view.cluster.place(of: element).map { .init(spoken([element]), at: $0) }
+    }
     let isSeen = [view.cluster.controlPlaneBasis, view.cluster.etcd.basis].contains(.seen)
     if !witness.isEmpty, isSeen { violation.basis = .seen }
     guard let improvement = view.assessment.improvement, let best = improvement.best else {
@@ -106,31 +106,6 @@ struct RequirementUnmet: Rule {
       step.change.machine?.span.map { .init(step.text, at: $0) }
     }
     return violation
-  }
-
-  /// What rules on one entry are about, so that one of them can stand in for another.
-  static func subject(at span: Span) -> String { "requirement \(span.start)" }
-
-  /// Where an element of a witness is stated.
-  private func place(of element: Element, _ cluster: Cluster) -> Violation.Related? {
-    let name = element.name
-    let span: Span? =
-      switch element.failureClass {
-      case .etcdMember: cluster.etcd.members.first { $0.name == name }?.span
-      case .loadBalancer: cluster.balancers.first { $0.name == name }?.span
-      case .node, .machine, .apiServer, .controllerManager, .scheduler:
-        cluster.nodes.first { $0.name == name }?.span
-          ?? cluster.balancers.first { $0.name == name }?.span
-      case .domain(let level): domainPlace(level, name, cluster)
-      }
-    return span.map { .init(spoken([element]), at: $0) }
-  }
-
-  private func domainPlace(_ level: String, _ name: String, _ cluster: Cluster) -> Span? {
-    let places =
-      cluster.nodes.flatMap(\.domains) + cluster.etcd.members.flatMap(\.domains)
-      + cluster.balancers.flatMap(\.domains)
-    return places.first { $0.level == level && $0.names.contains(name) }?.span
   }
 
   private func spoken(_ witness: [Element]) -> String {

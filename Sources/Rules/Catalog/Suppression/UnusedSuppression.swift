@@ -19,6 +19,11 @@ struct UnusedSuppression: Rule {
           "controlPlane:", "  ⟦# haplan: ignore[etcd-two-members] third node due in May⟧",
           "  count: 3", "etcd: stacked"),
         fixed: ExampleCluster.spec("controlPlane:", "  count: 3", "etcd: stacked")),
+      .bad(
+        ExampleCluster.spec(
+          "controlPlane:", "  ⟦# haplan: ignore etcd-two-members third node due in May⟧",
+          "  count: 2", "etcd: stacked"),
+        becomes: "# haplan: ignore[etcd-two-members] third node due in May"),
       .good(
         ExampleCluster.spec(
           "controlPlane:", "  # haplan: ignore[etcd-two-members] third node due in May",

@@ -1,0 +1,75 @@
+internal import ClusterModel
+internal import Reporting
+internal import Rules
+internal import Syntax
+
+/// Decides which regressions of one cluster the change itself accepts. A suppression that was
+/// already there accepts nothing new: otherwise one comment would disable `diff` for good.
+struct Acceptance {
+  /// The findings that the change introduces and suppresses.
+  let findings: [Finding]
+  /// Whether the change adds a `# haplan: ignore[regression]` comment for the cluster.
+  let coversAll: Bool
+
+  init(base: Comparison.Side, _ before: Cluster?, head: Comparison.Side, _ after: Cluster?) {
+    let known = (base.report.findings + base.report.suppressed.map(\.finding))
+      .filter { $0.cluster != nil && $0.cluster == before?.name }
+    findings = head.report.suppressed.map(\.finding).filter { finding in
+      finding.cluster != nil && finding.cluster == after?.name
+        && !known.contains { $0.rule == finding.rule && $0.message == finding.message }
+    }
+    let old = Self.comments(base, before)
+    coversAll = before != nil && !Self.comments(head, after).isSubset(of: old)
+  }
+
+  /// Returns the facts, with the accepted regressions marked.
+  func marking(_ facts: [DiffReport.Fact]) -> [DiffReport.Fact] {
+    facts.map { fact in
+      var fact = fact
+      fact.isAccepted =
+        fact.direction == .worse && (coversAll || findings.contains { explains($0, fact) })
+      return fact
+    }
+  }
+
+  private func explains(_ finding: Finding, _ fact: DiffReport.Fact) -> Bool {
+    func explains(lossOf failureClass: FailureClass) -> Bool {
+      OutageCause.canExplain(finding.rule, lossOf: failureClass)
+        || finding.rule == OutageCause.fallbackRule || finding.rule == "requirement-unmet"
+    }
+    switch fact.name {
+    case "tolerance", "domains":
+      let failureClass = fact.failureClass ?? .machine
+      // Findings about failure domains say nothing of a smaller, but still redundant, cluster.
+      let isRedundant = fact.after != "0" && !fact.after.hasSuffix(" 0") && fact.name != "domains"
+      return isRedundant
+        ? finding.rule == "requirement-unmet" || OutageCause.canExplain(finding.rule, lossOf: .node)
+        : explains(lossOf: failureClass)
+    case "etcdTolerates": return finding.category == .quorum || finding.rule == "requirement-unmet"
+    // These follow from the tolerances, each of which needs its own explanation.
+    case "singlePointsOfFailure", "downtimeMinutesPerYear": return explains(lossOf: .domain(""))
+    case "status", "missing": return finding.severity == .error
+    default:
+      let isTiming = [.leaderElection, .etcdTiming, .requirements].contains(finding.category)
+      return isTiming && fact.name.hasSuffix(".latestSeconds")
+    }
+  }
+
+  /// Returns the text of the `ignore[regression]` comments in a cluster's files and configs.
+  private static func comments(_ side: Comparison.Side, _ cluster: Cluster?) -> Set<String> {
+    guard let cluster else { return [] }
+    let configurations = side.settings.policies(for: cluster).map(\.configuration).map {
+      SourceFile(id: FileID(0), path: $0.path, bytes: $0.bytes)
+    }
+    var comments: Set<String> = []
+    for file in cluster.files.compactMap(side.reading.file) + configurations {
+      for suppression in SuppressionScan.suppressions(in: file)
+      where suppression.names.contains(where: { $0.rule == Suppression.regression })
+        && !suppression.isExpired(today: { CalendarDay(daysSince1970: System.daysSince1970) })
+      {
+        comments.insert(file.text(suppression.span))
+      }
+    }
+    return comments
+  }
+}

@@ -1,0 +1,69 @@
+internal import ClusterModel
+internal import FaultTolerance
+internal import Reporting
+internal import Syntax
+
+/// Compares what is required of a cluster. Dropping a requirement weakens the gate itself, so it is
+/// a regression even if the topology is the same.
+enum RequirementChanges {
+  /// Returns a fact for each requirement that was dropped, relaxed, added or tightened.
+  static func facts(from old: Requirements?, to new: Requirements?) -> [DiffReport.Fact] {
+    let (before, after) = (old?.allSurvived ?? [], new?.allSurvived ?? [])
+    let dropped = before.filter { entry in !after.contains { implies($0, entry) } }
+    let added = after.filter { entry in !before.contains { implies($0, entry) } }
+    func fact(_ entry: Requirements.Survive, isDropped: Bool) -> DiffReport.Fact {
+      let service = entry.service == .controlPlane ? "" : " for \(entry.service.rawValue)"
+      return .init(
+        name: "requirement", title: "requirement \"\(entry.failures.described)\"\(service)",
+        service: entry.service, before: isDropped ? "required" : "not required",
+        after: isDropped ? "dropped" : "required", direction: isDropped ? .worse : .changed)
+    }
+    let limits = [
+      limit(
+        "requirement.availability", "downtime limit", old?.unavailability, new?.unavailability
+      ) { "\(ClusterFigures.short($0 * Requirements.minutesPerYear)) min/year" },
+      limit(
+        "requirement.controllerTakeover", "takeover limit", old?.controllerTakeover,
+        new?.controllerTakeover
+      ) { GoDuration.format($0) },
+    ]
+    return dropped.map { fact($0, isDropped: true) } + added.map { fact($0, isDropped: false) }
+      + limits.compactMap(\.self)
+  }
+
+  /// Returns a fact if a profile that was set explicitly has become less strict.
+  static func facts(fromProfile old: Profile?, to new: Profile) -> [DiffReport.Fact] {
+    guard let old, Profile.allCases.drop(while: { $0 != new }).dropFirst().contains(old) else {
+      return []
+    }
+    return [
+      .init(
+        name: "profile", title: "profile", before: old.rawValue, after: new.rawValue,
+        direction: .worse)
+    ]
+  }
+
+  /// Returns whether every cluster that meets `strong` also meets `weak`.
+  private static func implies(_ strong: Requirements.Survive, _ weak: Requirements.Survive) -> Bool
+  {
+    guard strong.service == weak.service || strong.service == .controlPlane else { return false }
+    var spare = Dictionary(strong.failures.map { ($0.failureClass, $0.count) }, uniquingKeysWith: +)
+    for failures in weak.failures {
+      spare[failures.failureClass, default: 0] -= failures.count
+    }
+    // Every node is a machine.
+    spare[.machine, default: 0] += min(0, spare.removeValue(forKey: .node) ?? 0)
+    return spare.values.allSatisfy { $0 >= 0 }
+  }
+
+  private static func limit<Value: Comparable>(
+    _ name: String, _ title: String, _ old: Located<Value>?, _ new: Located<Value>?,
+    text: (Value) -> String
+  ) -> DiffReport.Fact? {
+    guard old?.value != new?.value else { return nil }
+    let isRelaxed = old.map { old in new.map { $0.value > old.value } ?? true } ?? false
+    return .init(
+      name: name, title: title, before: old.map { text($0.value) } ?? "none",
+      after: new.map { text($0.value) } ?? "none", direction: isRelaxed ? .worse : .changed)
+  }
+}

@@ -1,0 +1,184 @@
+import ClusterModel
+import FaultTolerance
+import Syntax
+
+/// Reports the `x` summaries that no other rule accounts for, so that none passes silently.
+struct SinglePointOfFailure: Rule {
+  static let about = RuleAbout(
+    name: "single-point-of-failure", category: .failureDomain, grades: [.warning],
+    summary: "Losing one machine or failure domain takes the control plane down.",
+    rationale: """
+      Replicas protect only against the failures that they do not share: three nodes in one zone, \
+      or on one datastore, fail together. This rule gives every summary marked `x` a finding. It \
+      stays silent if a more specific rule, or an unmet requirement, reports the same cause.
+      """,
+    remedy: """
+      Run `haplan improve` for the smallest change. If the risk is accepted, suppress the finding \
+      and give the reason.
+      """,
+    sources: ["kubernetes.io, Running in multiple zones"],
+    examples: [
+      .bad(ExampleCluster.spec("controlPlane: {zones: {⟦a: 3⟧}}", "etcd: stacked")),
+      .bad(
+        ExampleCluster.spec(
+          "controlPlane: {zones: {a: 1, b: 1, c: 1}}", "etcd: stacked", "loadBalancers:",
+          "  - {name: lb-1, kind: haproxy, vip: 10.0.0.4, domains: {zone: ⟦a⟧}}",
+          "  - {name: lb-2, kind: haproxy, vip: 10.0.0.4, domains: {zone: a}}")),
+      .good(ExampleCluster.spec("controlPlane: {zones: {a: 1, b: 1, c: 1}}", "etcd: stacked")),
+    ])
+
+  func violations(in view: ClusterView) -> [Violation] {
+    let (cluster, assessment) = (view.cluster, view.assessment)
+    guard assessment.standing == .fatal else { return [] }
+    guard let points = assessment.singlePointsOfFailure(of: .controlPlane) else {
+      return outage(view)
+    }
+    let machines = points.filter { $0.failureClass == .machine }
+    if !machines.isEmpty { return [violation(machines, view)].compactMap(\.self) }
+    return cluster.levels.compactMap { level in
+      let total = assessment.elements(of: .domain(level)).count
+      // As in the summary, the only region is no news if the cluster is spread over zones.
+      guard level == cluster.mainLevel || total > 1 else { return nil }
+      return violation(points.filter { $0.failureClass == .domain(level) }, view)
+    }
+  }
+
+  // MARK: Single points
+
+  /// Returns the violation for single points of one type, unless others report all of them.
+  private func violation(_ points: [Element], _ view: ClusterView) -> Violation? {
+    guard let failureClass = points.first?.failureClass, !isRequired(points, view) else {
+      return nil
+    }
+    let isMachine = failureClass == .machine
+    let ofEtcd = points.filter { view.assessment.afterFailing([$0])[.etcdQuorum] == .down }
+    let others = points.filter { !ofEtcd.contains($0) }
+    let causes: [(cause: OutageCause, points: [Element])] = [
+      (isMachine ? .etcdMachine : .etcdDomain, ofEtcd),
+      (isMachine ? .otherMachine : .otherDomain, others),
+    ]
+    let open = causes.filter { !$0.points.isEmpty && !isReported($0.cause, failureClass, view) }
+      .flatMap(\.points)
+    guard let first = open.first, !(isMachine && isDueToRefusal(view)) else { return nil }
+    let names = open.map(\.name)
+    let shown = names.count > 3 ? names.prefix(2) + ["\(names.count - 2) more"] : names
+    let subject =
+      isMachine ? "" : "\(open.count == 1 ? failureClass.name : Words.plural(failureClass.name)) "
+    let balancers = ofEtcd.contains(first) ? nil : placeOfAllBalancers(in: first, view.cluster)
+    var violation = Violation(
+      "\(subject)\(Words.listed(shown)) \(open.count == 1 ? "is" : "are each") a single point of "
+        + "failure", at: balancers ?? view.cluster.place(of: first) ?? view.cluster.anchor)
+    violation.label = "losing \(first.name) \(effect(ofLosing: first, view.assessment))"
+    violation.help = help(first, view)
+    if balancers != nil {
+      violation.notes = ["every load balancer is in \(failureClass.name) \(first.name)"]
+      violation.help = "move a load balancer to another \(failureClass.name)"
+    }
+    violation.basis = view.cluster.controlPlaneBasis
+    // kind runs everything on one host, and nobody chose its layout.
+    violation.isAboutDefault = view.cluster.formats.contains(.kind)
+    return violation
+  }
+
+  /// Returns where the first load balancer is put in a failure domain, if all of them are in it.
+  private func placeOfAllBalancers(in domain: Element, _ cluster: Cluster) -> Span? {
+    let places = cluster.balancers.map { balancer in
+      cluster.places(balancer.domains, on: balancer.node).first {
+        $0.level == domain.failureClass.name && $0.names == [domain.name]
+      }
+    }
+    return places.contains { $0 == nil } ? nil : places.first??.span
+  }
+
+  private func effect(ofLosing point: Element, _ assessment: Assessment) -> String {
+    let states = assessment.afterFailing([point])
+    return switch Service.allCases.first(where: { states[$0] == .down }) {
+    case .etcdQuorum: "loses etcd quorum"
+    case .apiWrite: "makes the API unavailable"
+    case .nodeHeartbeats: "cuts kubelets off from the API"
+    case .scheduling: "stops scheduling"
+    case .reconciliation: "stops the controllers"
+    case .controlPlane, nil: "takes the control plane down"
+    }
+  }
+
+  private func help(_ point: Element, _ view: ClusterView) -> String {
+    let name = point.failureClass.name
+    let command = "run `haplan improve --survive '1 \(name)'` for the smallest change"
+    let isOnly = view.assessment.elements(of: point.failureClass).count == 1
+    guard point.failureClass != .machine, isOnly else { return command }
+    return "spread the control plane over 3 \(Words.plural(name)); \(command)"
+  }
+
+  // MARK: Other findings for the same cause
+
+  /// Returns whether requirement-unmet reports the loss of one of these points.
+  private func isRequired(_ points: [Element], _ view: ClusterView) -> Bool {
+    (view.cluster.stated.requirements?.allSurvived ?? []).contains { entry in
+      guard
+        case .fails(let witness) = view.assessment.survives(entry.failures, service: entry.service),
+        witness.count == 1
+      else { return false }
+      return points.contains { point in
+        point == witness[0] || point.failureClass == .machine && point.name == witness[0].name
+      }
+    }
+  }
+
+  /// Returns whether another rule reports this cause, at least as severely as this rule would. The
+  /// rules are run here, so that ignoring one of them does not make this rule take its place.
+  private func isReported(
+    _ cause: OutageCause, _ failureClass: FailureClass, _ view: ClusterView
+  ) -> Bool {
+    let least = Grade.warning.severity(in: view.profile) ?? .note
+    let places = Set(view.cluster.places.filter { $0.level == failureClass.name }.map(\.span))
+    return Catalog.rules.contains { rule in
+      let about = rule.about
+      guard cause.isNamed(by: about, isError: about.grades.contains { $0.prod == .error }) else {
+        return false
+      }
+      return rule.mistakes(in: view).contains { violation in
+        let grade = violation.grade ?? about.grades.first
+        return cause.isNamed(by: about, isError: grade?.prod == .error)
+          && grade?.severity(in: view.profile).map { $0 >= least } == true
+          && (failureClass == .machine || places.contains(violation.span))
+      }
+    }
+  }
+
+  /// Returns whether a component rejects its config, which is always an error or an input problem.
+  private func hasRefusal(_ cluster: Cluster) -> Bool {
+    !cluster.refused.isEmpty
+      || cluster.balancers.contains { $0.isRefused || $0.kubeVIP?.isRefused == true }
+  }
+
+  /// Returns whether no machine would be a single point of failure if every component started.
+  private func isDueToRefusal(_ view: ClusterView) -> Bool {
+    let cluster = view.cluster
+    guard hasRefusal(cluster) else { return false }
+    let started = cluster.with(balancers: cluster.balancers.map { $0.starting() }, refused: [])
+    let row = Assessment(started).tolerance(of: .controlPlane, against: .machine)
+    return row?.figures?.guaranteed != 0
+  }
+
+  // MARK: An outage
+
+  /// Returns a violation for a control plane that is down, unless another rule reports an error.
+  private func outage(_ view: ClusterView) -> [Violation] {
+    let isReported =
+      hasRefusal(view.cluster)
+      || Catalog.rules.contains { rule in
+        rule != Self.self
+          && rule.mistakes(in: view).contains {
+            ($0.grade ?? rule.about.grades.first)?.prod == .error
+          }
+      }
+    let service = Service.allCases.first { view.assessment.status(of: $0) == .down }
+    guard !isReported, let service else { return [] }
+    var violation = Violation(
+      "the control plane is down with this config (unavailable: \(service.spoken))",
+      at: view.cluster.controlPlaneStatedAt ?? view.cluster.anchor)
+    violation.help = "run `haplan table` to see which components are missing"
+    return [violation]
+  }
+}

@@ -1,0 +1,88 @@
+import ClusterModel
+import FaultTolerance
+import Syntax
+
+struct RequirementUnproven: Rule {
+  static let about = RuleAbout(
+    name: "requirement-unproven", category: .requirements, grades: [.flaw],
+    summary: "A requirement can be neither confirmed nor refuted, because a fact is missing.",
+    rationale: """
+      A requirement that was not verified must not look like one that is met. For example, two \
+      load balancers without a zone may both be in the same zone.
+      """,
+    remedy: "Provide the fact that the finding names.",
+    sources: ["the requirements in the cluster spec, in .haplan.yaml, or from --survive"],
+    examples: [
+      .bad(
+        ExampleCluster.spec(
+          "controlPlane: {zones: {a: 1, b: 1, c: 1}}", "etcd: stacked",
+          "loadBalancers: {count: 2, kind: haproxy, vip: 10.0.0.4}",
+          "requirements: {survive: [1 machine, ⟦1 zone⟧]}")),
+      .good(
+        ExampleCluster.spec(
+          "controlPlane: {zones: {a: 1, b: 1, c: 1}}", "etcd: stacked", "loadBalancers:",
+          "  - {name: lb-1, kind: haproxy, vip: 10.0.0.4, domains: {zone: a}}",
+          "  - {name: lb-2, kind: haproxy, vip: 10.0.0.4, domains: {zone: b}}",
+          "requirements: {survive: [1 machine, 1 zone]}")),
+    ])
+
+  func violations(in view: ClusterView) -> [Violation] {
+    let cluster = view.cluster
+    guard let requirements = cluster.stated.requirements else { return [] }
+    // requirement-level-unknown reports these.
+    let undefined = requirements.unjudged(cluster.levels, hasBalancers: !cluster.balancers.isEmpty)
+    return requirements.allSurvived.filter { entry in !undefined.contains { $0.span == entry.span }
+    }
+    .compactMap { survive($0, view) } + [takeover(requirements, view)].compactMap(\.self)
+  }
+
+  private func survive(_ entry: Requirements.Survive, _ view: ClusterView) -> Violation? {
+    let assessment = view.assessment
+    guard case .unknown(let reason) = assessment.survives(entry.failures, service: entry.service)
+    else { return nil }
+    var (missing, help) = (reason, Self.missingTopologyHelp(view.cluster))
+    let level = entry.failures.map(\.className).first { !assessment.unplaced(at: $0).isEmpty }
+    if let level, assessment.status(of: entry.service) == .works {
+      let names = assessment.unplaced(at: level).map(\.name)
+      let shown = names.count > 4 ? names.prefix(3) + ["\(names.count - 3) more"] : names
+      missing = "\(Words.listed(shown)) \(names.count == 1 ? "has" : "have") no \(level)"
+      help = "set the \(level) of \(Words.listed(shown)) (`domains.\(level)` in a spec)"
+    }
+    var violation = view.violation(
+      "requirement \"\(entry.failures.described)\" cannot be proven: \(missing)",
+      ofRequirementAt: entry.span)
+    violation.help = help
+    return violation
+  }
+
+  private func takeover(_ requirements: Requirements, _ view: ClusterView) -> Violation? {
+    guard let limit = requirements.controllerTakeover,
+      view.assessment.status(of: .controlPlane) != .down,
+      let component = [Component.controllerManager, .scheduler].first(where: {
+        view.assessment.takeover(of: $0).latestSeconds == nil
+      })
+    else { return nil }
+    let isAlone =
+      view.cluster.isControlPlaneComplete && view.cluster.invocations(of: component).count == 1
+    var violation = view.violation(
+      "takeover requirement of \(GoDuration.format(limit.value)) cannot be proven: "
+        + (isAlone
+          ? "\(component.program) has no standby"
+          : "the leader election timings of \(component.program) are unknown"),
+      ofRequirementAt: limit.span)
+    violation.help =
+      isAlone
+      ? "run \(component.program) on at least 2 nodes"
+      : "add the manifest or flags of \(component.program), with leader election enabled"
+    return violation
+  }
+
+  private static func missingTopologyHelp(_ cluster: Cluster) -> String {
+    if cluster.stated.controlPlaneRunner != nil {
+      return "exempt managed control planes from the requirement, or suppress this finding"
+    }
+    return cluster.isControlPlaneComplete
+      ? "add the missing config, or state the fact in a spec; `haplan table` lists all unknowns"
+      : "pass --control-planes N, or add a file that lists the control-plane nodes"
+  }
+}

@@ -1,0 +1,61 @@
+package import ClusterModel
+
+/// The rules whose findings account for a single point of failure.
+package enum OutageCause: CaseIterable, Sendable {
+  /// Losing one machine loses etcd quorum.
+  case etcdMachine
+  /// Losing one machine cuts off the API, the scheduler or the controllers.
+  case otherMachine
+  /// Losing one failure domain loses etcd quorum.
+  case etcdDomain
+  /// Losing one failure domain cuts off the API, the scheduler or the controllers.
+  case otherDomain
+
+  /// The name of the rule that reports whatever no other rule accounts for.
+  package static var fallbackRule: String { SinglePointOfFailure.about.name }
+
+  /// The rules that name this cause at any severity.
+  private var rules: Set<String> {
+    switch self {
+    case .etcdMachine:
+      [
+        "etcd-single-member", "etcd-stale-member", "etcd-learner-counted", "servers-join-nobody",
+        "duplicate-host-identity", "kops-instance-group-multi-zone",
+      ]
+    case .otherMachine:
+      [
+        "apiserver-single", "workers-on-one-api-server", "controllers-on-one-api-server",
+        "control-plane-endpoint-is-a-node", "lb-backend-missing", "duplicate-host-identity",
+        // The API servers also need the etcd clusters of --etcd-servers-overrides.
+        "etcd-single-member", "etcd-two-members",
+      ]
+    case .etcdDomain: ["two-zone-control-plane", "etcd-domain-loses-quorum"]
+    case .otherDomain: ["apiserver-domain-concentration"]
+    }
+  }
+
+  /// The categories in which any error is taken for this cause.
+  private var categories: Set<Category> {
+    switch self {
+    case .etcdMachine: [.quorum]
+    case .otherMachine: [.etcdEndpoints, .apiServer, .loadBalancer]
+    case .etcdDomain, .otherDomain: []
+    }
+  }
+
+  /// Returns whether a rule's finding can name this cause. `isError` is whether the finding is an
+  /// error in the prod profile.
+  func isNamed(by about: RuleAbout, isError: Bool) -> Bool {
+    rules.contains(about.name) || isError && categories.contains(about.category)
+  }
+
+  /// Returns whether a finding of this rule can account for a lower tolerance of these failures.
+  package static func canExplain(_ rule: String, lossOf failureClass: FailureClass) -> Bool {
+    guard let about = Catalog.rule(named: rule)?.about else { return false }
+    let isError = about.grades.contains { $0.prod == .error }
+    // A machine that is a single point of failure makes its failure domains one too.
+    let causes: [OutageCause] =
+      if case .domain = failureClass { allCases } else { [.etcdMachine, .otherMachine] }
+    return causes.contains { $0.isNamed(by: about, isError: isError) }
+  }
+}

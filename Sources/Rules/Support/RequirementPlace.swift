@@ -1,0 +1,23 @@
+import ClusterModel
+import Syntax
+
+extension ClusterView {
+  /// Returns whether the requirement at `span` is in the cluster's own files, not in a policy.
+  func isOwn(requirementAt span: Span) -> Bool { cluster.files.contains(span.file) }
+
+  /// Returns a violation of the requirement written at `span`. A policy covers many clusters, so its
+  /// violations are reported, and can be suppressed, in the cluster's own files.
+  func violation(_ message: String, ofRequirementAt span: Span) -> Violation {
+    let isOwn = isOwn(requirementAt: span)
+    var violation = Violation(
+      message, at: isOwn ? span : cluster.controlPlaneStatedAt ?? cluster.anchor)
+    // Rules about the same requirement can stand in for each other.
+    violation.subject = "requirement \(span.file.rawValue):\(span.start)"
+    if file(span.file) == nil {
+      violation.notes = ["required by --survive"]
+    } else if !isOwn {
+      violation.related = [.init("required here", at: span)]
+    }
+    return violation
+  }
+}
