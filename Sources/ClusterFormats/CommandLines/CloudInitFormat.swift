@@ -128,6 +128,7 @@ package enum CloudInitFormat: Format {
     }?["contents"]?["inline"]
     let name = [root["hostname"], root["fqdn"], installer?["identity"]?["hostname"], hostFile].lazy
       .compactMap { $0?.located }.first
+    if let rejection = ScriptLimit.rejection(of: [commands], in: input.file) { return rejection }
     var reader = ScriptReader(input, on: name)
     reader.readScript(commands, isPage: false, besides: files(in: root, of: input))
     (result.problems, result.template) = (result.problems + reader.problems, reader.template)

@@ -42,6 +42,7 @@ package enum CommandLineFormat: Format {
   }
 
   package static func read(_ input: FormatInput) -> ReadResult {
+    if ScriptLimit.isLargeOutput(input) { return ReadResult() }
     var reader = ScriptReader(input)
     let text = MappedText(input.file)
     let isProgram = input.file.bytes.starts(with: "#!".utf8)
@@ -50,8 +51,19 @@ package enum CommandLineFormat: Format {
       ? [] : MarkdownFences.find(text, isAsciiDoc: ["adoc", "asciidoc"].contains(input.ending))
     let indented = input.isPage ? IndentedCode.find(text, besides: fences.map(\.range)) : []
     let shown = fences.filter { !isDrawing($0) }.map(\.content)
+    let blocks = shown + indented
+    let scripts = fences.isEmpty && indented.isEmpty ? [text] : blocks
+    if let rejection = ScriptLimit.rejection(of: scripts, in: input.file) { return rejection }
     if input.isPage { reader.otherFiles = WrittenFile.shown(by: shown, in: input.file) }
-    for block in shown + indented { reader.readBlock(block) }
+    for (index, block) in blocks.enumerated() {
+      reader.readBlock(block)
+      // Counting only at powers of two keeps the loop linear.
+      if index > MachineLimit.most, index.nonzeroBitCount == 1,
+        let rejection = MachineLimit.rejection(of: reader.allParts(isPage: false))
+      {
+        return rejection
+      }
+    }
     if fences.isEmpty, indented.isEmpty { reader.readScript(text, isPage: !isProgram) }
     // What a script fills in, it may mend.
     let problems = reader.problems.filter { problem in

@@ -30,14 +30,15 @@ struct PageSentence {
     // Between blocks: a `#` in one is a comment.
     var isOutside = fences < 2
     let limit = max(0, end - Self.farthest)
-    while isBlock, !tells, end > limit {
+    let needsHeading = isBlock && !tells
+    while needsHeading, end > limit {
       let start = file.bytes[..<(end - 1)].lastIndex(of: 0x0A).map { $0 + 1 } ?? 0
       let line = file.bytes[start..<end]
       end = start
       if line.starts(with: "```".utf8) || line.starts(with: "~~~".utf8) { isOutside.toggle() }
-      guard isOutside, ["#", "**", "=="].contains(where: { line.starts(with: $0.utf8) }) else {
-        continue
-      }
+      guard isOutside,
+        line.starts(with: "#".utf8) || line.starts(with: "**".utf8) || line.starts(with: "==".utf8)
+      else { continue }
       isHeading = true
       if line.count <= Self.longest { read(file.text(line.indices)) }
       break

@@ -52,6 +52,7 @@ package enum Formats {
   /// where a format knows the file as its own; else it is nobody's, and `input.documents` tells
   /// what is wrong with it.
   package static func read(_ input: FormatInput) -> ReadResult {
+    if ScriptLimit.isExceeded(by: input) { return ScriptLimit.rejection(of: input.file) }
     var result = readText(input)
     if !input.isPage { addAnswers(to: &result, of: input) }
     MachineHeadings.note(in: &result.parts, of: input)
@@ -81,6 +82,7 @@ package enum Formats {
       if plain.isFaultless { return plain }
     }
     var result = readWhole(input)
+    if result.exceedsLimit { return result }
     if !input.isPage, let text = PlainText.of(input.file, insteadOf: result) {
       let plain = readText(input.with(text))
       if plain.isAnswer { return plain }
@@ -126,7 +128,8 @@ package enum Formats {
   /// Adds what blocks of a text show of which nothing was read: commands and files stand beside what a running
   /// cluster answered.
   private static func addAnswers(to result: inout ReadResult, of input: FormatInput) {
-    guard result.isRecognised, input.contains("```"), !input.file.bytes.starts(with: "#!".utf8)
+    guard result.isRecognised, !result.exceedsLimit, input.contains("```"),
+      !input.file.bytes.starts(with: "#!".utf8)
     else { return }
     for text in PastedText.texts(of: input.file) {
       let range = (text.file.bytes.firstIndex { $0 > 0x20 } ?? 0)..<text.file.bytes.count
@@ -198,6 +201,8 @@ package enum Formats {
       // What a page shows stands in its code blocks; it is no document itself.
       if input.isPage, format != CommandLineFormat.self { continue }
       result.merge(format.read(input))
+      if result.exceedsLimit { return result }
+      if let rejection = MachineLimit.rejection(of: result.parts) { return rejection }
     }
     for index in result.parts.indices {
       ConfigurationVersions.mark(filesOf: &result.parts[index], besides: input)

@@ -18,6 +18,8 @@ package struct ReadResult: Sendable {
   package var template: InputProblem?
   /// What was left out, and why, for `--verbose`.
   package var notes: [String] = []
+  /// Whether the file exceeds a limit, so that no other way of reading it is tried.
+  var exceedsLimit = false
 
   package init() {}
 
@@ -98,6 +100,7 @@ package struct ReadResult: Sendable {
     if parts.isEmpty { parts = other.parts } else { parts += other.parts }
     for problem in other.problems where !problems.contains(problem) { problems.append(problem) }
     isRecognised = isRecognised || other.isRecognised
+    exceedsLimit = exceedsLimit || other.exceedsLimit
     if template == nil { template = other.template }
     notes += other.notes
   }

@@ -157,9 +157,15 @@ package struct Fixer {
     fix.edits.lazy.compactMap { refusal(path($0.span.file)) ?? reasonToKeep($0.span.file) }.first
   }
 
+  /// Only part of a filtered dump is in memory, so it cannot be written back.
+  private func reasonOfSize(_ id: FileID) -> String? {
+    result.reading.file(id)?.sourceMap == nil ? nil : "the file is too large to edit"
+  }
+
   /// What the API server told of its pods changes nothing when it is edited: only there a pod of the
   /// control plane has the name of its node.
   private func reasonToKeep(_ id: FileID) -> String? {
+    if let reason = reasonOfSize(id) { return reason }
     guard let bytes = result.reading.file(id)?.bytes,
       ByteSearch.contains("nodeName: ", in: bytes)
         || ByteSearch.contains("\"nodeName\":", in: bytes),
@@ -245,7 +251,7 @@ package struct Fixer {
   private func skipped(_ finding: Finding) -> FixResult.Entry? {
     if case .accept = way {
       guard finding.category != .suppression else { return nil }
-      let refusal = refusal(path(finding.span.file))
+      let refusal = refusal(path(finding.span.file)) ?? reasonOfSize(finding.span.file)
       return entry(
         finding, IgnoreComments.fix([]), reason: refusal ?? "a comment cannot be added here",
         isRefused: refusal != nil)

@@ -9,7 +9,7 @@ enum ProgramSource {
     go swift py pyi pyx rb rs c h cc cpp cxx hpp hh m mm java kt kts scala groovy gradle cs fs vb js \
     jsx mjs cjs ts tsx vue svelte php pl pm t lua r jl ex exs erl hrl hs elm clj cljs ml mli nim zig \
     d dart pas tcl el lisp scm rkt sol asm s f90 ps1 psm1 psd1 bat cmd vbs awk sed vim jsonnet \
-    libsonnet cue nix dhall star bzl rego cmake mk proto thrift graphql sql css scss sass less html \
+    libsonnet cue k nix dhall star bzl rego cmake mk proto thrift graphql sql css scss sass less html \
     htm xhtml xml xsd xsl svg drawio ipynb tex po pot csv tsv lock sum mod map snap diff patch log \
     png jpg jpeg gif ico webp bmp pdf woff woff2 ttf otf eot mp3 mp4 mov webm wasm so a o class jar \
     pp mts cts pyw fsx fsi bicep robot njk twig liquid ftl astro hcl coffee \
@@ -50,7 +50,17 @@ enum ProgramSource {
     if bytes.starts(with: "#!".utf8) { return isScript(bytes) }
     let ending = name.fields(at: ".").dropFirst().last?.lowercased()
     guard let ending, !texts.contains(ending) else { return false }
-    return strings.contains { ByteSearch.contains($0, in: bytes) }
+    return isGeneratedCode(bytes) && ending != "tfvars"
+      || strings.contains { ByteSearch.contains($0, in: bytes) }
+  }
+
+  /// Returns whether the first 2 KiB have a code generator's notice. Config is often generated too, so
+  /// the file must also start with a docstring or a comment in the syntax of a programming language.
+  private static func isGeneratedCode(_ bytes: [UInt8]) -> Bool {
+    let head = Array(bytes.prefix(2048))
+    let notices: [StaticString] = ["DO NOT EDIT", "@generated", "auto-generated", "utogenerated"]
+    return ["\"\"\"", "//", "/*", "-- ", "(*"].contains { head.starts(with: $0.utf8) }
+      && notices.contains { ByteSearch.contains($0, in: head) }
   }
 
   private static func isScript(_ bytes: [UInt8]) -> Bool {

@@ -35,6 +35,7 @@ struct EmittedCluster {
     self.request = request
     self.tools = tools
     placement = candidate.placement
+    try Self.validateFrontAddresses(of: request, tools)
     let planned = PlannedCluster(candidate.placement, request)
     var net = DocumentationNet.controlPlane
     for node in planned.nodes {
@@ -63,6 +64,9 @@ struct EmittedCluster {
         "`\(name)` is not a valid machine name; use only letters, digits, `-` and `.`")
     }
     if let address {
+      guard isHost(address) else {
+        throw Refusal("address `\(address)` of \(name) is not a valid IP address or DNS name")
+      }
       return Machine(
         name: name, zone: zone, address: EmittedAddress(text: address, open: nil))
     }
@@ -73,6 +77,28 @@ struct EmittedCluster {
     }
     return Machine(
       name: name, zone: zone, address: EmittedAddress(text: made, open: "address of \(name)"))
+  }
+
+  private static func validateFrontAddresses(
+    of request: PlanRequest, _ tools: [ArtifactTool]
+  ) throws(Refusal) {
+    if let endpoint = request.endpoint, HostPort.parse(endpoint).map({ isHost($0.host) }) != true {
+      throw Refusal(
+        "endpoint `\(endpoint)` is not valid; use an IP address or DNS name with an optional port, "
+          + "such as k8s.example:6443")
+    }
+    guard let vip = request.virtualAddress, IPAddress.parse(vip) == nil else { return }
+    // Only keepalived needs an IP address. The other tools also accept a name.
+    if tools.contains(.keepalived) || !isHost(vip) {
+      throw Refusal("virtualAddress `\(vip)` is not a valid IP address")
+    }
+  }
+
+  /// Returns whether a string is an IP address or a DNS name. `10.0.0.300` is neither.
+  private static func isHost(_ text: String) -> Bool {
+    if IPAddress.parse(text) != nil { return true }
+    return isHostName(text) && !text.contains("..")
+      && text.split(separator: ".").last?.allSatisfy(\.isNumber) == false
   }
 
   /// A name that is a folder, a host, and a word in every format.
@@ -102,10 +128,7 @@ struct EmittedCluster {
 
   /// `host:port` where kubelets and clients connect.
   var endpoint: (text: String, mark: String) {
-    if let settled = request.endpoint {
-      let hasPort = HostPort.parse(settled)?.port != nil
-      return (hasPort ? settled : "\(settled):\(StandardPort.apiServer)", "")
-    }
+    if let host = endpointHost { return (HostPort(host: host, port: endpointPort).text, "") }
     if let address = sharedAddress ?? balancers.first?.address {
       return ("\(address.host):\(StandardPort.apiServer)", EmittedAddress.mark(address))
     }

@@ -35,6 +35,10 @@ struct ShellReader {
   /// Bodies that are read again at most, and words of one loop.
   private static let mostRepeats = 64
   private static let mostValues = 16
+  /// Reading this many bytes of a loop body again counts as another repeat.
+  private static let bytesPerRepeat = 8192
+  /// Bounds the memory for a command inside another format. Script files have a lower, reported limit.
+  private static let mostWords = 1_000_000
 
   init(_ lexer: ShellLexer) {
     self.lexer = lexer
@@ -42,9 +46,12 @@ struct ShellReader {
   }
 
   mutating func read() {
+    var count = 0
     while true {
-      switch lexer.next() {
-      case .words(let words, let span): take(words, span)
+      switch count > Self.mostWords ? .end : lexer.next() {
+      case .words(let words, let span):
+        count += words.count
+        take(words, span)
       case .newline:
         finish()
         isConditional = false
@@ -52,7 +59,9 @@ struct ShellReader {
       case .separator(let mark):
         finish(isPiped: mark == "|" || mark == "|&")
         isConditional = mark == "&&" || mark == "||"
-      case .redirection(let operation): redirect(operation)
+      case .redirection(let operation):
+        count += 1
+        redirect(operation)
       case .open: openParenthesis()
       case .close: closeParenthesis()
       case .end:
@@ -195,9 +204,13 @@ struct ShellReader {
       script.heredocs.count == loop.heredocs, pending.isEmpty,
       script.commands.count > loop.commands, repeats < Self.mostRepeats
     else { return false }
+    let cost = (lexer.offset - loop.start) / Self.bytesPerRepeat
+    guard loop.isRepeating || repeats + cost * (loop.values.count + 1) < Self.mostRepeats else {
+      return false
+    }
     if !loop.isRepeating { script.commands.removeSubrange(loop.commands...) }
     loop.isRepeating = true
-    repeats += 1
+    repeats += 1 + cost
     loops.append(loop)
     lexer.variables = loop.variables
     lexer.variables[loop.name] = value

@@ -8,14 +8,18 @@ public final class SourceFile: Sendable {
   public let name: String
   /// What variables hold that a shell puts into the text when it writes it; `nil` where none does.
   public let variables: [String: MappedText]?
+  /// The original positions if `bytes` is only the kept part of a large input, which cannot be edited.
+  public let sourceMap: SourceMap?
 
   public init(
-    id: FileID, path: String, bytes: [UInt8], variables: [String: MappedText]? = nil
+    id: FileID, path: String, bytes: [UInt8], variables: [String: MappedText]? = nil,
+    sourceMap: SourceMap? = nil
   ) {
     self.id = id
     self.path = path
     self.bytes = bytes
     self.variables = variables
+    self.sourceMap = sourceMap
     name = PathName.base(path)
   }
 

@@ -57,7 +57,8 @@ package struct Fingerprints {
 
   /// Returns the source line that a span starts on, without whitespace.
   private func line(of span: Span) -> String {
-    let range = files.lines(span.file).range(ofLine: files.start(of: span).line)
+    let lines = files.lines(span.file)
+    let range = lines.range(ofLine: lines.position(of: Int(span.start)).line)
     return String((files.file(span.file)?.text(range) ?? "").filter { $0 != " " && $0 != "\t" })
   }
 

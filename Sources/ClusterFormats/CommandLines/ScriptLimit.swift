@@ -1,0 +1,63 @@
+internal import Syntax
+
+/// Limits the text that is parsed as shell commands, since each word takes up to 500 bytes of memory.
+package enum ScriptLimit {
+  static let mostWords = 500_000
+  /// Command output with more words than this is not searched for commands as well.
+  private static let mostWordsOfOutput = 50_000
+
+  /// The reason that follows a file name in a message.
+  package static let reason = "has more than \(mostWords) words, the limit for a script"
+
+  /// Returns whether the whole file would be parsed as a script, and is too large for that.
+  package static func isExceeded(by input: FormatInput) -> Bool {
+    guard input.file.bytes.count > mostWords, !input.isPage,
+      isScript(input) || !input.contains("```") && !isOutput(input),
+      CommandLineFormat.claim(input) != .none || ArgumentFileFormat.claim(input) != .none
+    else { return false }
+    return wordCount(input.file.bytes) > mostWords
+  }
+
+  /// Returns whether the file is a large table, log or dump that another format reads.
+  static func isLargeOutput(_ input: FormatInput) -> Bool {
+    input.file.bytes.count > mostWordsOfOutput && !input.isPage && !isScript(input)
+      && !input.contains("```") && isOutput(input)
+      && wordCount(input.file.bytes) > (input.hasObjects ? mostWords : mostWordsOfOutput)
+  }
+
+  /// Returns a rejection if the texts together exceed the limit.
+  static func rejection(of texts: [MappedText], in file: SourceFile) -> ReadResult? {
+    guard file.bytes.count > mostWords else { return nil }
+    return texts.reduce(0) { $0 + wordCount($1.bytes) } > mostWords ? rejection(of: file) : nil
+  }
+
+  static func rejection(of file: SourceFile) -> ReadResult {
+    ReadResult(exceeding: InputProblem("the file \(reason)", nil))
+  }
+
+  private static func isScript(_ input: FormatInput) -> Bool {
+    input.file.bytes.starts(with: "#!".utf8) || ["sh", "bash"].contains(input.ending)
+  }
+
+  private static func isOutput(_ input: FormatInput) -> Bool {
+    let formats: [any Format.Type] = [
+      NodeTableFormat.self, DescribeFormat.self, ServiceLogFormat.self,
+    ]
+    return input.hasObjects || formats.contains { $0.claim(input) != .none }
+  }
+
+  /// Counts words, and stops just past the limit. Operators, variables and escapes also start a word.
+  private static func wordCount(_ bytes: [UInt8]) -> Int {
+    var (count, isInWord) = (0, false)
+    for byte in bytes {
+      switch Unicode.Scalar(byte) {
+      case " ", "\t", "\n", "\r", ";", "|", "&", "(", ")", "<", ">", "$", "\\": isInWord = false
+      default:
+        if !isInWord { count += 1 }
+        if count > mostWords { return count }
+        isInWord = true
+      }
+    }
+    return count
+  }
+}
