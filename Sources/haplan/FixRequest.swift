@@ -24,6 +24,10 @@ struct FixRequest {
   ) throws(ExitStatus) -> (reading: Reading, report: CheckReport, isWhole: Bool) {
     let standardInput = input.standardInputPath
     let list = Reading.gather(input.options)
+    if let standardInput, list.isFiltered(standardInput) {
+      Output.remark("\(standardInput) is too large to edit")
+      throw .impossible
+    }
     let result = try fix(input, list) { path in
       path == standardInput ? nil : FixedFiles.refusal(of: path)
     }

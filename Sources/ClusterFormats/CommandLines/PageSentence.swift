@@ -31,11 +31,14 @@ struct PageSentence {
     var isOutside = fences < 2
     let limit = max(0, end - Self.farthest)
     let needsHeading = isBlock && !tells
-    while needsHeading, end > limit {
+    while needsHeading, end > limit, fences < Self.mostFences {
       let start = file.bytes[..<(end - 1)].lastIndex(of: 0x0A).map { $0 + 1 } ?? 0
       let line = file.bytes[start..<end]
       end = start
-      if line.starts(with: "```".utf8) || line.starts(with: "~~~".utf8) { isOutside.toggle() }
+      if line.starts(with: "```".utf8) || line.starts(with: "~~~".utf8) {
+        isOutside.toggle()
+        fences += 1
+      }
       guard isOutside,
         line.starts(with: "#".utf8) || line.starts(with: "**".utf8) || line.starts(with: "==".utf8)
       else { continue }
@@ -94,6 +97,8 @@ struct PageSentence {
   private static let longest = 300
   /// Bytes above a block in which its heading is looked for.
   private static let farthest = 1 << 14
+  /// The maximum number of fence lines between a block and its heading.
+  private static let mostFences = 40
 
   private static let nouns: [Substring] = ["master", "server", "node", "machine", "controller"]
   private static let things: Set<Substring> = [

@@ -136,8 +136,9 @@ struct ListFilter {
   private mutating func keepYAMLLine(_ raw: RawBytes, from start: Int, isLast: Bool) -> Int? {
     let end = raw.nextLine(after: start)
     guard isLast || raw[end - 1] == 0x0A else { return nil }
+    let key = raw.matches(start..<end, "\u{FEFF}*") ? start + 3 : start
     isInItems =
-      raw.matches(start..<end, "items:*") && raw.isLineEnd(at: raw.skippingSpaces(from: start + 6))
+      raw.matches(key..<end, "items:*") && raw.isLineEnd(at: raw.skippingSpaces(from: key + 6))
     text.append(start..<end, of: raw)
     return end
   }

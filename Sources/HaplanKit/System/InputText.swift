@@ -87,3 +87,10 @@ struct InputText {
     System.Failure(message: "\(message): \(String(cString: strerror(errno)))")
   }
 }
+
+extension InputList {
+  /// Returns whether only part of an input is in memory.
+  package func isFiltered(_ path: String) -> Bool {
+    inputs.contains { $0.file.path == path && $0.file.sourceMap != nil }
+  }
+}

@@ -43,10 +43,22 @@ package final class FileTexts {
   }
 
   /// Where a span begins.
-  func start(of span: Span) -> Position { lines(span.file).position(of: Int(span.start)) }
+  func start(of span: Span) -> Position { position(of: Int(span.start), in: span.file) }
 
   /// Where a span ends.
-  func end(of span: Span) -> Position { lines(span.file).position(of: Int(span.end)) }
+  func end(of span: Span) -> Position {
+    position(of: Int(span.end), in: span.file, isEnd: span.end > span.start)
+  }
+
+  /// Returns the number to print for a line of `lines(id)`, which differs if the input was filtered.
+  func originalLine(_ line: Int, in id: FileID) -> Int {
+    position(of: lines(id).range(ofLine: line).lowerBound, in: id).line
+  }
+
+  private func position(of offset: Int, in id: FileID, isEnd: Bool = false) -> Position {
+    file(id)?.sourceMap?.position(of: offset, in: lines(id), isEnd: isEnd)
+      ?? lines(id).position(of: offset)
+  }
 
   /// `path:line:column` of a span's start.
   package func place(_ span: Span) -> String {

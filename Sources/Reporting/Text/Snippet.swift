@@ -29,7 +29,7 @@ struct Snippet {
   ) -> [String] {
     let shown = marks.prefix(mostMarks).map { PlacedMark($0, files) }
     guard let primary = shown.first else { return [] }
-    let last = shown.map(\.lastLine).max() ?? 1
+    let last = shown.map { files.originalLine($0.lastLine, in: $0.file) }.max() ?? 1
     let gutter = String(last).count
     let snippet = Snippet(
       files: files, theme: theme, role: role, gutter: gutter, room: width - gutter - 3)
@@ -114,7 +114,7 @@ struct Snippet {
         bytes, line: range, focus: focus?.range.lowerBound ?? range.lowerBound, width: room)
       let here = rest.filter { display.shows($0.range.lowerBound) || $0 == focus }
       rest.removeAll { here.contains($0) }
-      lines.append("\(numbered(number)) \(display.text)".trimmedEnd)
+      lines.append("\(numbered(files.originalLine(number, in: file))) \(display.text)".trimmedEnd)
       lines += Underline(here, on: display, width: room).lines(theme, role).map {
         "\(pad)\(bar) \($0)"
       }

@@ -57,7 +57,8 @@ import Testing
       kind: PlanRequest
       spec:
         zones: [{name: a, machines: [{name: m1, address: "\(address)"}]}, {name: b}, {name: c}]
-        survive: {zone: 1}
+        survive: [{zone: 1}]
+        loadBalancers: 2
         virtualAddress: \(vip)
         endpoint: "\(endpoint)"
       """)
