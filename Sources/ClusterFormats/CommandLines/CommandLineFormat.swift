@@ -55,13 +55,10 @@ package enum CommandLineFormat: Format {
     let scripts = fences.isEmpty && indented.isEmpty ? [text] : blocks
     if let rejection = ScriptLimit.rejection(of: scripts, in: input.file) { return rejection }
     if input.isPage { reader.otherFiles = WrittenFile.shown(by: shown, in: input.file) }
-    for (index, block) in blocks.enumerated() {
+    for block in blocks {
       reader.readBlock(block)
-      // Counting only at powers of two keeps the loop linear.
-      if index > MachineLimit.most, index.nonzeroBitCount == 1,
-        let rejection = MachineLimit.rejection(of: reader.allParts(isPage: false))
-      {
-        return rejection
+      if let place = reader.excessServer {
+        return ReadResult(exceeding: MachineLimit.problem(at: place))
       }
     }
     if fences.isEmpty, indented.isEmpty { reader.readScript(text, isPage: !isProgram) }

@@ -49,6 +49,9 @@ struct ScriptReader {
 
   private var file: SourceFile { input.file }
 
+  /// The first server beyond the machine limit.
+  var excessServer: Span? { servers.dropFirst(MachineLimit.most).first?.anchor }
+
   /// A code block of a page: a unit or a document as a file shows it, else commands as a shell gets
   /// them.
   mutating func readBlock(_ text: MappedText) {

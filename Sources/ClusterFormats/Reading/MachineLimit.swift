@@ -1,4 +1,4 @@
-internal import ClusterModel
+package import ClusterModel
 package import Syntax
 
 /// Rejects inputs with more control-plane machines than haplan evaluates.
@@ -9,6 +9,11 @@ package enum MachineLimit {
   /// Returns the problem of an input that exceeds the limit.
   package static func problem(at span: Span?) -> InputProblem {
     InputProblem("the number of control-plane machines exceeds the limit of \(most)", span)
+  }
+
+  /// Returns whether a cluster exceeds the limit, which several files can do together.
+  package static func isExceeded(by cluster: Cluster) -> Bool {
+    max(cluster.controlPlaneNodes.count, cluster.etcd.members.count) > most
   }
 
   /// Returns a rejection if the parts of one file exceed the limit, in one list or as one part each.

@@ -26,6 +26,7 @@ package struct InputGatherer {
     let path: String
     let origin: InputList.Origin
     let bytes: [UInt8]
+    let sourceMap: SourceMap?
     var copy: Copy?
     var isLink = false
   }
@@ -53,9 +54,7 @@ package struct InputGatherer {
   private mutating func add(_ path: String, standardInputName: String) {
     if path == "-" {
       do throws(System.Failure) {
-        take(
-          standardInputName, .named,
-          try System.read(descriptor: 0, limit: SyntaxLimits.fileBytes))
+        take(standardInputName, .named, try InputText.read(descriptor: 0))
       } catch {
         list.unreadable.append((standardInputName, error.message))
       }
@@ -74,7 +73,7 @@ package struct InputGatherer {
   private mutating func ask(_ path: String) {
     do throws(System.Failure) {
       let cluster = try LiveCluster.read(path, live)
-      take(cluster.path, .named, cluster.bytes)
+      take(cluster.path, .named, InputText(bytes: cluster.bytes))
       list.remarks += cluster.remarks
     } catch {
       list.unreadable.append((path, error.message))
@@ -87,7 +86,7 @@ package struct InputGatherer {
       if System.Temporary.isName(PathName.base(path)) {
         throw System.Failure(message: "is a temporary file from an interrupted run: delete it")
       }
-      take(path, origin, try System.read(path, limit: SyntaxLimits.fileBytes))
+      take(path, origin, try InputText.read(path))
     } catch {
       seen.insert(path)
       list.unreadable.append((path, error.message))
@@ -95,14 +94,14 @@ package struct InputGatherer {
   }
 
   private mutating func take(
-    _ path: String, _ origin: InputList.Origin, _ bytes: [UInt8], copy: Copy? = nil,
+    _ path: String, _ origin: InputList.Origin, _ text: InputText, copy: Copy? = nil,
     isLink: Bool = false
   ) {
     guard seen.insert(path).inserted else { return }
     found.append(
       Found(
-        path: path, origin: origin, bytes: TextEncoding.utf8(bytes) ?? bytes, copy: copy,
-        isLink: isLink))
+        path: path, origin: origin, bytes: TextEncoding.utf8(text.bytes) ?? text.bytes,
+        sourceMap: text.sourceMap, copy: copy, isLink: isLink))
   }
 
   /// Keeps the backup marker only on files whose original exists. keepalived calls the
@@ -149,7 +148,8 @@ package struct InputGatherer {
     settleCopies()
     found.sort { ByteSearch.isOrdered($0.path, $1.path) }
     for (index, item) in found.enumerated() {
-      let file = SourceFile(id: FileID(UInt32(index)), path: item.path, bytes: item.bytes)
+      let file = SourceFile(
+        id: FileID(UInt32(index)), path: item.path, bytes: item.bytes, sourceMap: item.sourceMap)
       let configuration = finder.configuration(inFolder: PathName.folder(of: item.path) ?? ".")
       list.inputs.append(
         .init(file: file, origin: item.origin, copy: item.copy, configuration: configuration))
@@ -273,7 +273,8 @@ package struct InputGatherer {
     else { return }
     guard !seen.contains(path) else { return }
     do throws(System.Failure) {
-      let bytes = try System.read(path, limit: SyntaxLimits.fileBytes)
+      let text = try InputText.read(path)
+      let bytes = text.bytes
       let isBinary = ByteSearch.firstIndex(of: 0, in: bytes).map { $0 < 4096 } ?? false
       if copy == nil, let reason = Description.reason(path, bytes, isBinary: isBinary) {
         list.leftOut.append((path, reason))
@@ -281,7 +282,12 @@ package struct InputGatherer {
       if isBinary ? TextEncoding.utf8(bytes) == nil : ProgramSource.isProgram(name, bytes) {
         return
       }
-      take(path, .walked(folder: root), bytes, copy: copy, isLink: isLink)
+      if ScriptLimit.isExceeded(
+        by: FormatInput(SourceFile(id: FileID(0), path: path, bytes: bytes)))
+      {
+        throw System.Failure(message: ScriptLimit.reason)
+      }
+      take(path, .walked(folder: root), text, copy: copy, isLink: isLink)
     } catch {
       if copy == nil { list.leftOut.append((path, error.message)) }
     }

@@ -55,11 +55,13 @@ extension Reading {
     settings.currentFolder = System.currentFolderName
     settings.otherFiles = readings.filter { !$0.isRecognised }.map(\.file)
     let assembly = Assembly(documents, options: settings) { [files] in files[$0] }
-    for problem in assembly.problems {
+    let oversized = (assembly.clusters + assembly.fragments).filter(MachineLimit.isExceeded)
+    for problem in assembly.problems + oversized.map({ MachineLimit.problem(at: $0.anchor) }) {
       let index = readings.firstIndex { $0.file.id == problem.span?.file }
       if let index { readings[index].problems.append(problem) }
     }
-    (describedClusters, fragments) = (assembly.clusters, assembly.fragments)
+    describedClusters = assembly.clusters.filter { !MachineLimit.isExceeded(by: $0) }
+    fragments = assembly.fragments.filter { !MachineLimit.isExceeded(by: $0) }
     machines = assembly.machines
     record(assembly, readings)
     readings.removeAll { reading in

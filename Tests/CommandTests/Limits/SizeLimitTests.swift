@@ -13,12 +13,23 @@ import Testing
         "NAME STATUS ROLES AGE VERSION\n"
           + (0...1000).map { "m\($0) Ready control-plane 1d v1.33.0\n" }.joined()
       case "hosts.csv": "hostname,role\n" + (0...1000).map { "m\($0),control-plane\n" }.joined()
-      default: String(repeating: "```sh\nk3s server\n```\n", count: 3000)
+      default: String(repeating: "```sh\nk3s server\n```\n", count: 1001)
       }
     let folder = try Folder()
     try folder.write(name, text)
     let result = try Haplan.run(["check", name, "-o", "json"], cwd: folder.url)
     #expect(result.status == 2)
+    #expect(try result.problems().map { $0["message"] as? String } == [Self.tooMany])
+  }
+
+  @Test func `the limit also applies to machines from several files`() throws {
+    let folder = try Folder()
+    for half in 0..<2 {
+      let rows = (0...500).map { "m\(half)-\($0) Ready control-plane 1d v1.33.0\n" }
+      try folder.write("\(half).txt", "NAME STATUS ROLES AGE VERSION\n" + rows.joined())
+    }
+    let result = try Haplan.run(
+      ["check", "--merge", "0.txt", "1.txt", "-o", "json"], cwd: folder.url)
     #expect(try result.problems().map { $0["message"] as? String } == [Self.tooMany])
   }
 
