@@ -1,3 +1,4 @@
+internal import ClusterFormats
 internal import Syntax
 
 /// The keys of a document, a section for each mapping in it, from the shape by which it is checked or
