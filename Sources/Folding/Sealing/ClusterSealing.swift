@@ -143,6 +143,7 @@ struct ClusterSealer {
     facts.answering = documents.flatMap(\.part.stated.answering)
     facts.leader = strongest { $0.part.stated.leader }
     facts.keyRings = documents.flatMap(\.part.stated.keyRings)
+    facts.servingNames = documents.flatMap(\.part.stated.servingNames)
     facts.separate = separate
     facts.hosts = documents.flatMap { $0.part.stated.hosts }
     facts.marks = documents.flatMap { $0.part.stated.marks }

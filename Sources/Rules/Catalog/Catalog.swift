@@ -21,6 +21,7 @@ package enum Catalog {
     ControllersOnOneAPIServer.self,
     DuplicateHostIdentity.self,
     EncryptionKeysDiffer.self,
+    EndpointNotInTLSSAN.self,
     EndpointReconcilerMixed.self,
     EndpointReconcilerTypeUnknown.self,
     EtcdAdvertiseClientURLsMissing.self,

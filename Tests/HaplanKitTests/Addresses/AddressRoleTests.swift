@@ -42,6 +42,22 @@ import Testing
     #expect(fixture.machinesTolerated == 1 && fixture.rules == [])
   }
 
+  @Test(arguments: [
+    ("10.0.0.9:6443", "tls-san: [10.0.0.9]", false),
+    ("10.0.0.9:6443", "tls-san: a.lan,10.0.0.9", false),
+    ("api.k8s.lan:6443", "tls-san: ['*.k8s.lan']", false),
+    ("10.0.0.9:6443", "tls-san: ['${VIP}']", false),
+    ("10.0.0.9:6443", "tls-san-security: false", false),
+    ("api.k8s.lan:6443", "tls-san: [10.0.0.9]", true), ("10.0.0.9:6443", "token: abc", true),
+  ])
+  func `tls-san must cover the endpoint`(endpoint: String, line: String, isMissing: Bool) throws {
+    let fixture = try AddressFixture([
+      "cluster.yaml": AddressFixture.spec(endpoint: endpoint, Self.kubeVIP),
+      "m1/config.yaml": "cluster-init: true\nnode-ip: 10.0.0.1\n\(line)\n",
+    ])
+    #expect(fixture.rules.contains("endpoint-not-in-tls-san") == isMissing)
+  }
+
   @Test func `servers that advertise their load balancer still join`() throws {
     var files: [String: String] = [:]
     for number in 1...3 {

@@ -1,0 +1,75 @@
+import ClusterModel
+import Syntax
+
+struct EndpointNotInTLSSAN: Rule {
+  static let about = RuleAbout(
+    name: "endpoint-not-in-tls-san", category: .loadBalancer, grades: [.flaw],
+    summary: "The endpoint or VIP is missing from tls-san in k3s or RKE2.",
+    rationale: """
+      A k3s or RKE2 server's certificate covers only its own name and addresses, plus the entries in \
+      tls-san. Clients that connect through any other address fail with "x509: certificate is valid \
+      for ..., not ...".
+      """,
+    remedy: "Add the endpoint's name or address to tls-san on every server, and restart each one.",
+    sources: [
+      "docs.k3s.io, Cluster load balancer", "docs.rke2.io, High availability",
+      "k3s pkg/cli/server/server.go",
+    ],
+    examples: [
+      .bad(server("⟦tls-san⟧: [10.0.0.8]"), file: "m1/config.yaml", beside: beside),
+      .good(server("tls-san: [10.0.0.9]"), file: "m1/config.yaml", beside: beside),
+    ])
+
+  private static let beside = ["cluster.yaml": ExampleAddresses.behindVIP()]
+
+  private static func server(_ line: String) -> String {
+    "cluster-init: true\nnode-ip: 10.0.0.1\n\(line)\n"
+  }
+
+  func violations(in view: ClusterView) -> [Violation] {
+    let cluster = view.cluster
+    let servers = cluster.stated.servingNames
+    // A load balancer that terminates TLS presents its own certificate.
+    guard !servers.isEmpty, cluster.balancers.allSatisfy({ $0.endsTLS == nil }) else { return [] }
+    let fronts = fronts(cluster)
+    let lacking = servers.filter { server in
+      !fronts.contains { server.mayCover(AddressRoles.key($0.value)) }
+        && !(cluster.endpoint == nil && hasOtherName(server, cluster))
+    }
+    guard let front = fronts.first, let first = lacking.first,
+      lacking.count == servers.count || !servers.allSatisfy(\.isShared)
+    else { return [] }
+    let host = AddressRoles.key(front.value)
+    let noun = cluster.endpoint == nil ? "load balancer address" : "endpoint"
+    var violation = Violation(
+      "tls-san does not include the \(noun) \(host), so clients that use it reject the certificate",
+      at: first.span)
+    violation.related =
+      [.init("clients connect here", at: front.span)]
+      + lacking.dropFirst().map { .init("also missing here", at: $0.span) }
+    violation.help = "add \(host) to tls-san on every server"
+    return [violation]
+  }
+
+  /// Returns the addresses of which clients use one: the endpoint, or else those of the load balancers.
+  private func fronts(_ cluster: Cluster) -> [Located<String>] {
+    if let endpoint = cluster.endpoint {
+      switch AddressRoles(cluster)[endpoint.value] {
+      case .loopback, .node: return []
+      case .shared, .balancerMachine, .unknown: return [endpoint]
+      }
+    }
+    return cluster.balancers.filter { $0.kind != .nodeLocal }.flatMap { balancer in
+      let own = balancer.node == nil && balancer.kind != .kubeVIP ? balancer.address : nil
+      return [balancer.vip ?? own].compactMap(\.self) + balancer.vrrp.flatMap(\.addresses)
+    }
+  }
+
+  /// Returns whether tls-san has a DNS name that may resolve to the load balancer.
+  private func hasOtherName(_ server: ServingNames, _ cluster: Cluster) -> Bool {
+    let roles = AddressRoles(cluster)
+    return (server.extra ?? []).contains {
+      IPAddress.parse($0.value) == nil && roles[$0.value] == .unknown
+    }
+  }
+}
