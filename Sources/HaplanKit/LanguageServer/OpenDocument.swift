@@ -16,6 +16,7 @@ struct OpenDocument {
   private let report: CheckReport
   private let list: InputList
   private let options: Options
+  private var redactor = Redactor()
 
   /// Checks a text in place of the file at its path, with the others of the workspace. A file that is not
   /// haplan's is nobody's.
@@ -33,6 +34,7 @@ struct OpenDocument {
     self.options = options
     reading = Reading.read(list, options: options, texts: texts)
     report = Checking.report(of: reading, options: options)
+    redactor.learn(reading)
   }
 
   // MARK: Places
@@ -99,7 +101,7 @@ struct OpenDocument {
   private func diagnostics(
     _ uri: String, _ version: Int?, _ file: SourceFile, _ more: [InputProblem]
   ) -> JSONValue {
-    let problems = more + reading.problems.filter { $0.path == file.path }.map(\.problem)
+    let problems = more + report.problems.problems.filter { $0.path == file.path }.map(\.problem)
     let findings = report.findings.filter { $0.span.file == file.id }
     let diagnostics =
       problems.map { problem -> JSONValue in
@@ -157,14 +159,14 @@ struct OpenDocument {
     }
     let all = wants("source.fixAll.haplan") ? fixed() : nil
     guard let all, all != bytes else { return actions }
-    let edit: JSONValue = [
-      "range": value(of: 0..<bytes.count, in: file),
-      "newText": .text(String(decoding: all, as: UTF8.self)),
-    ]
+    let edits = report.files.narrowed(UnifiedDiff.edits(of: file, to: all)).map {
+      edit -> JSONValue in
+      ["range": value(of: edit.span.range, in: file), "newText": .text(edit.replacement)]
+    }
     return actions + [
       [
         "title": "Apply all safe fixes", "kind": "source.fixAll.haplan",
-        "edit": ["changes": .object([(uri, .list([edit]))])],
+        "edit": ["changes": .object([(uri, .list(edits))])],
       ]
     ]
   }
@@ -178,7 +180,9 @@ struct OpenDocument {
   }
 
   private func action(_ fix: Finding.FixEdits, for finding: Finding) -> JSONValue {
-    let byFile = Dictionary(grouping: fix.edits, by: \.span.file).sorted { $0.key < $1.key }
+    let byFile = Dictionary(grouping: report.files.narrowed(fix.edits), by: \.span.file).sorted {
+      $0.key < $1.key
+    }
     let changes = byFile.compactMap { id, edits -> (key: String, value: JSONValue)? in
       guard let other = reading.file(id) else { return nil }
       let edits = edits.map { edit -> JSONValue in
@@ -200,7 +204,7 @@ struct OpenDocument {
       let start = Int(cluster.anchor.start)
       return [
         "range": value(of: start..<start, in: file),
-        "command": ["title": .text(Assessment(cluster).verdict), "command": ""],
+        "command": ["title": .text(redactor.message(Assessment(cluster).verdict)), "command": ""],
       ]
     }
   }
@@ -218,7 +222,8 @@ struct OpenDocument {
     }
     let key = KeyHelp(path: path, bytes: bytes)?.text(line: line, character: character)
     let clusters = reading.clusters.filter { $0.files.contains(id) }
-    let text = [key].compactMap(\.self) + blocks + clusters.map(Self.tolerance)
+    let text =
+      [key].compactMap(\.self) + blocks + clusters.map(Self.tolerance).map(redactor.message)
     if text.isEmpty { return nil }
     return [
       "contents": ["kind": "markdown", "value": .text(text.joined(separator: "\n\n---\n\n"))]

@@ -7,12 +7,6 @@ package struct ConfigurationFinder {
   package struct Fault: Sendable {
     package let file: SourceFile
     package let problems: [InputProblem]
-
-    /// As `check` prints a problem.
-    package var text: [UInt8] {
-      let all = problems.map { ProblemReport.Problem(path: file.path, problem: $0) }
-      return CheckText.renderProblems(of: ProblemReport(problems: all, files: [file]))
-    }
   }
 
   /// The names of a configuration, the first before the second.

@@ -23,9 +23,11 @@ package struct InputsReport: Sendable {
     package let value: String
     package let span: Span
 
+    /// Masks secrets in `value`. The name of a flag's fact ends in `--flag`.
     package init(name: String, value: String, span: Span) {
       self.name = name
-      self.value = value
+      let flag = name.split(separator: " --").dropFirst().last ?? ""
+      self.value = Redactor.value(value, ofFlag: String(flag))
       self.span = span
     }
   }

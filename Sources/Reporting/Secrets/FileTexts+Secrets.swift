@@ -28,7 +28,7 @@ extension FileTexts {
   }
 
   /// Returns whether a file contains a secret.
-  package func hasSecrets(_ id: FileID) -> Bool { !secrets(id).ranges.isEmpty }
+  func hasSecrets(_ id: FileID) -> Bool { !secrets(id).ranges.isEmpty }
 
   /// Returns the finding with its texts masked. Its edits keep the real bytes.
   func redacted(_ finding: Finding) -> Finding {

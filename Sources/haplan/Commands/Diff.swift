@@ -62,7 +62,7 @@ struct Diff: ParsableCommand {
     var hasProblems = false
     for side in [base, head] where !side.report.problems.isEmpty {
       hasProblems = true
-      Output.say(CheckText.renderProblems(of: side.report.problems))
+      Output.tell(side.report.problems)
     }
     if hasProblems { throw ExitStatus.impossible }
     if report.isWorse { throw ExitStatus.found }
@@ -103,6 +103,7 @@ struct Diff: ParsableCommand {
     let (list, texts) = try Revision.inputs(
       of: commit, below: request.options.paths, configuration: request.options.configuration)
     let reading = Reading.read(list, options: request.options, texts: texts, isClosed: true)
+    Output.hideSecrets(of: reading)
     for remark in reading.remarks { Output.remark("\(commit.prefix(12)): \(remark)") }
     return reading
   }

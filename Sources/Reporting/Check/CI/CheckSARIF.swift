@@ -114,7 +114,7 @@ package struct CheckSARIF {
         "message": ["text": .text(related.message)],
       ]
     }
-    let fixes = finding.fixes.filter { !$0.edits.isEmpty }.map(fix)
+    let fixes = finding.fixes.filter { !files.publishedEdits(of: $0).isEmpty }.map(fix)
     return [
       "ruleId": .text(finding.rule), "ruleIndex": indices[finding.rule].map(JSONValue.integer),
       "level": .text(finding.severity.rawValue), "message": ["text": "\(finding.message)\(help)"],
@@ -132,7 +132,9 @@ package struct CheckSARIF {
 
   private func fix(_ fix: Finding.FixEdits) -> JSONValue {
     let safety = fix.safety == .safe ? "" : " (\(fix.safety.rawValue))"
-    let byFile = Dictionary(grouping: fix.edits, by: \.span.file).sorted { $0.key < $1.key }
+    let byFile = Dictionary(grouping: files.publishedEdits(of: fix), by: \.span.file).sorted {
+      $0.key < $1.key
+    }
     let changes = byFile.map { file, edits -> JSONValue in
       let replacements = edits.map { edit -> JSONValue in
         let text = edit.replacement

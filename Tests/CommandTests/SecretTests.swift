@@ -1,0 +1,130 @@
+import Foundation
+import Testing
+
+/// Plants a marker secret in every format, on and next to lines with findings and syntax errors.
+@Suite struct SecretTests {
+  /// Short and lowercase, so that only its context identifies it as a secret.
+  private static let marker = "zqxj7"
+
+  /// Writes the files of the fixture, and returns their texts by path.
+  @discardableResult
+  private static func plant(in folder: Folder) throws -> [String: String] {
+    let fixture = Haplan.root.appendingPathComponent("Tests/CommandTests/Fixtures/secrets.txt")
+    let all = try String(contentsOf: fixture, encoding: .utf8).replacing("MARKER", with: marker)
+    var texts: [String: String] = [:]
+    for part in all.split(separator: "== ") {
+      let path = String(part.prefix { $0 != "\n" })
+      texts[path] = String(part.dropFirst(path.count + 1))
+      try folder.write(path, texts[path] ?? "")
+    }
+    return texts
+  }
+
+  private static func expectClean(_ text: String, _ what: String) {
+    let leaks = text.split(separator: "\n").filter { $0.lowercased().contains(marker) }
+    #expect(leaks.isEmpty, "\(what)")
+  }
+
+  private static let commands = [
+    ("check -v .", "text concise json sarif junit github gitlab checkstyle markdown html"),
+    ("check page/setup.md", "text json"), ("table .", "text markdown json csv html"),
+    ("table unit", "openpsa"), ("diagram unit", "mermaid dot svg"), ("report .", "html"),
+    ("inputs .", "text json"), ("convert .", "yaml"), ("convert unit", "json"),
+    ("status .", "text json prometheus"), ("improve .", "text json yaml"),
+    ("what-if --fail e1 unit", "text json"), ("can-drain e1 unit", "text json"),
+    ("diff unit kubeadm", "text markdown json"), ("migrate unit spec", "text markdown json"),
+    ("plan unit", "text json yaml"),
+  ].flatMap { command, formats in formats.split(separator: " ").map { "\(command) -o \($0)" } }
+
+  @Test(arguments: commands)
+  func `no command prints the marker`(_ command: String) throws {
+    let folder = try Folder()
+    try Self.plant(in: folder)
+    let result = try Haplan.run(command.split(separator: " ").map(String.init), cwd: folder.url)
+    #expect(result.status <= 2 && !result.stderr.contains("Usage:"), "\(result.stderr)")
+    #expect(!(result.stdout + result.stderr).isEmpty)
+    Self.expectClean(result.stdout + result.stderr, command)
+  }
+
+  @Test func `every format is quoted with its secrets masked`() throws {
+    let folder = try Folder()
+    let paths = try Self.plant(in: folder).keys.sorted()
+    for (directory, files) in Dictionary(grouping: paths, by: { $0.prefix { $0 != "/" } }) {
+      let arguments = files.count > 1 ? [String(directory)] : files
+      let result = try Haplan.run(["check"] + arguments, cwd: folder.url)
+      Self.expectClean(result.stdout + result.stderr, String(directory))
+      #expect(result.stdout.contains("*****"), "\(directory)")
+      if directory == "k3s" {
+        #expect(result.stdout.contains("| token: \"******\"\n  |         ^^^^^^\n"))
+      }
+    }
+  }
+
+  @Test func `--fix keeps the real bytes, and a baseline has none`() throws {
+    let folder = try Folder()
+    let texts = try Self.plant(in: folder)
+    _ = try Haplan.run(["check", "--write-baseline", "baseline.json", "."], cwd: folder.url)
+    Self.expectClean(try folder.read("baseline.json"), "baseline")
+    let result = try Haplan.run(["check", "--fix", "unit/etcd.service"], cwd: folder.url)
+    Self.expectClean(result.stdout + result.stderr, "--fix")
+    let fixed = texts["unit/etcd.service"]?.replacing("heartbeat_", with: "heartbeat-")
+    #expect(try folder.read("unit/etcd.service") == fixed)
+    let piped = try Haplan.run(
+      ["check", "--fix", "--stdin-filename", "etcd.service", "-"],
+      text: texts["unit/etcd.service"] ?? "", cwd: folder.url)
+    #expect(piped.stdout == fixed)
+  }
+
+  @Test(arguments: ["git apply --unidiff-zero", "patch -p1"])
+  func `a patch has no secret in its context, and still applies`(_ tool: String) throws {
+    let folder = try Folder()
+    let texts = try Self.plant(in: folder)
+    let diff = try Haplan.run(["check", "--diff", "unit/etcd.service"], cwd: folder.url)
+    Self.expectClean(diff.stdout + diff.stderr, "--diff")
+    #expect(diff.stderr.contains("--unidiff-zero"))
+    let applied = try Haplan.shell(tool, [], stdin: Data(diff.stdout.utf8), cwd: folder.url)
+    #expect(applied.status == 0, "\(applied.stdout)\(applied.stderr)")
+    #expect(
+      try folder.read("unit/etcd.service")
+        == texts["unit/etcd.service"]?.replacing("heartbeat_", with: "heartbeat-"))
+  }
+
+  @Test func `a patch that changes a line with a secret says so`() throws {
+    let folder = try Folder()
+    try Self.plant(in: folder)
+    let diff = try Haplan.run(["check", "--diff", "talos"], cwd: folder.url)
+    #expect(diff.stdout.contains(Self.marker))
+    #expect(diff.stderr.contains("the patch contains a secret"))
+    let context = diff.stdout.split(separator: "\n").filter { $0.hasPrefix(" ") }
+    Self.expectClean(context.joined(separator: "\n") + diff.stderr, "context")
+  }
+
+  @Test func `the language server does not send the marker`() throws {
+    let folder = try Folder()
+    var messages: [[String: Any]] = [["id": 0, "method": "initialize", "params": [String: Any]()]]
+    let (start, end) = (["line": 0, "character": 0], ["line": 99, "character": 0])
+    for (path, text) in try Self.plant(in: folder).sorted(by: <) {
+      let uri = "file://\(folder.file(path).path)"
+      let opened = ["textDocument": ["uri": uri, "version": 1, "text": text] as [String: Any]]
+      messages.append(["method": "textDocument/didOpen", "params": opened])
+      let parameters: [String: Any] = [
+        "textDocument": ["uri": uri], "position": start, "range": ["start": start, "end": end],
+      ]
+      for method in ["codeAction", "codeLens", "hover"] {
+        messages.append(
+          ["id": messages.count, "method": "textDocument/\(method)", "params": parameters])
+      }
+    }
+    var input = Data()
+    for message in messages {
+      let body = try JSONSerialization.data(
+        withJSONObject: message.merging(["jsonrpc": "2.0"]) { $1 })
+      input += Data("Content-Length: \(body.count)\r\n\r\n".utf8) + body
+    }
+    let output = try Haplan.run(["lsp"], stdin: input, cwd: folder.url).stdout
+    for expected in ["input-problem", "quickfix", "source.fixAll.haplan", "*****"] {
+      #expect(output.contains(expected), "\(expected)")
+    }
+    Self.expectClean(output.replacing("\r\n", with: "\n"), "lsp")
+  }
+}
