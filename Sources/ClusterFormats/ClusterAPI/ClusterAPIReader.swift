@@ -136,8 +136,9 @@ struct ClusterAPIReader {
     if template != nil {
       reader.readSettings(spec, into: &part)
     } else {
+      let scope = namespace.flatMap { $0.isFilledScalar ? "\($0.text)/" : nil } ?? ""
       facts.addGap(
-        "ClusterClass/\(name?.text ?? "")",
+        "\(scope)ClusterClass/\(name?.text ?? "")",
         "ClusterClass `\(name?.text.prefix(60) ?? "")` is not in the input, so the "
           + "control plane's configuration is unknown", name?.valueSpan ?? reader.place)
     }

@@ -52,13 +52,30 @@ enum Patches {
     return documents.filter { !isClass($0) }.map { document in
       var document = document
       for (index, gap) in document.gaps.enumerated().reversed() {
-        let own = classes.first { $0.part.identities.contains { $0.hasSuffix("/\(gap.fact)") } }
-        guard let own else { continue }
+        guard let own = definition(gap.fact, for: document, among: classes) else { continue }
         document.attached.append(own)
         document.gaps.remove(at: index)
       }
       return document
     }
+  }
+
+  /// Returns the class that `[NAMESPACE/]ClusterClass/NAME` refers to. The namespace defaults to the
+  /// cluster's. A manifest without a namespace can be applied to any, so it is the fallback.
+  private static func definition(
+    _ reference: String, for cluster: Document, among classes: [Document]
+  ) -> Document? {
+    func steps(_ text: String) -> [Substring] {
+      text.split(separator: "/", omittingEmptySubsequences: false)
+    }
+    let path = steps(reference)
+    let name = path.suffix(2).joined(separator: "/")
+    let own = cluster.part.identities.first.flatMap { steps($0).dropFirst().first } ?? ""
+    let namespace = path.count > 2 ? path[0] : own
+    let endings = ["/\(namespace)/\(name)", "//\(name)"] + (namespace.isEmpty ? ["/\(name)"] : [])
+    return endings.compactMap { ending in
+      classes.first { $0.part.identities.contains { $0.hasSuffix(ending) } }
+    }.first
   }
 
   private static func lay(_ patch: ClusterPart, over part: inout ClusterPart) {

@@ -66,7 +66,7 @@ struct Evidence {
     let headline = assessment.verdict
     let gaps = cluster.gaps.filter { gap in
       // The datastore has a line of its own, and the version affects no tolerance by itself.
-      let isCovered = gap.fact == "etcd" && cluster.otherStore != nil
+      let isCovered = gap.fact == "etcd" && cluster.otherStore != nil || gap.fact == "dqlite"
       return !isCovered && gap.fact != "kubernetesVersion" && !headline.contains(gap.message)
     }
     let messages = gaps.map(\.message).uniqued

@@ -293,5 +293,7 @@ import Testing
       "Cluster", "web", in: "green",
       "topology: {classRef: {name: base\(namespace)}, controlPlane: {replicas: 3}}")
     #expect(try findings(Self.shortLease, [("all.yaml", classes + cluster)]).isEmpty != isShort)
+    let apart = [("classes.yaml", classes), ("web.yaml", cluster)]
+    #expect(try findings(Self.shortLease, apart).isEmpty != isShort)
   }
 }
