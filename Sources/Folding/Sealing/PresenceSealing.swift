@@ -6,6 +6,7 @@ extension ClusterSealer {
   mutating func sealPresence(
     _ stated: inout StatedFacts, etcd: EtcdCluster, overrides: [EtcdCluster], servers: [APIServer]
   ) {
+    stated.presence.promoter = mergedPresence.promoter
     guard stated.outages != nil || !stated.answering.isEmpty || !stated.serving.isEmpty else {
       return
     }

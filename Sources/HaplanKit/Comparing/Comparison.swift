@@ -51,6 +51,7 @@ package struct Comparison {
     var facts = old.flatMap { old in new.map { Self.facts(old, $0) } } ?? []
     if let before, let after {
       facts += Self.domainFacts(before, after) + policyFacts(before, after)
+      facts += KopsMemberMoves.facts(from: before, to: after)
     }
     let acceptance = Acceptance(base: base, before, head: head, after)
     let (fresh, gone) = findings(before?.name, after?.name)

@@ -216,6 +216,44 @@ import Testing
     #expect(try [count("roundrobin"), count("rr")] == [1, 0])
   }
 
+  @Test func `Talos promotes its own learners`() throws {
+    let rows = (1...3).map {
+      "10.4.0.1   a\($0)00000000000001   t\($0)         https://10.4.0.\($0):2380   "
+        + "https://10.4.0.\($0):2379   \($0 == 3)\n"
+    }
+    let header =
+      "NODE       ID                 HOSTNAME   PEER URLS               CLIENT URLS             LEARNER\n"
+    let found = try findings("etcd-learner-counted", [("members.txt", header + rows.joined())])
+    #expect(found.map { $0.help?.contains("talosctl logs etcd") } == [true])
+  }
+
+  // MARK: kOps
+
+  private func kops(zones: [String]) throws -> Comparison.Side {
+    let members = zones.indices.map { "{name: e\($0), instanceGroup: g\($0)}" }
+    let groups = zones.enumerated().map {
+      "kind: InstanceGroup\nmetadata: {name: g\($0)}\nspec: {role: Master, zones: [\($1)]}"
+    }
+    let cluster = """
+      kind: Cluster
+      metadata: {name: k.example}
+      spec: {etcdClusters: [{name: main, etcdMembers: [\(members.joined(separator: ", "))]}]}
+      """
+    let text = ([cluster] + groups).map { "---\napiVersion: kops.k8s.io/v1alpha2\n\($0)\n" }
+    let checked = try CheckedFolder.check([("cluster.yaml", text.joined())])
+    return Comparison.Side(checked.reading, options: Options(), root: checked.folder)
+  }
+
+  @Test func `editing a kOps zone in place strands the member's volume`() throws {
+    func moves(to zones: [String]) throws -> [DiffReport.Direction] {
+      try Comparison.report(from: kops(zones: ["a", "b", "c"]), to: kops(zones: zones))
+        .entries.flatMap(\.facts).filter { $0.name == "memberZone" }.map(\.direction)
+    }
+    #expect(try moves(to: ["a", "b", "c"]) == [])
+    #expect(try moves(to: ["a", "b", "d"]) == [.changed])
+    #expect(try moves(to: ["a", "e", "d"]) == [.worse, .worse])
+  }
+
   // MARK: Ansible
 
   private func electionTimeouts(_ sections: String, _ files: Files = []) throws -> Set<String?> {

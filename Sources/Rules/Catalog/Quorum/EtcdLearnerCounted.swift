@@ -74,7 +74,7 @@ struct EtcdLearnerCounted: Rule {
       "OpenShift": "oc logs -n openshift-etcd-operator deploy/etcd-operator",
     ]
     let installer =
-      cluster.stated.shutBy?.value ?? cluster.formats.compactMap { byFormat[$0] }.first
+      cluster.stated.presence.promoter ?? cluster.formats.compactMap { byFormat[$0] }.first
     guard let installer, let command = logs[installer] else { return nil }
     return "check that \(learner.name) is running and can reach the other members (`\(command)`); "
       + "\(installer) promotes a learner automatically once it has caught up"
