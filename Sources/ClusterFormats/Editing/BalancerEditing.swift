@@ -81,7 +81,8 @@ package enum BalancerEditing {
   private static func terraformEdits(
     _ change: BalancerChange, of balancer: LoadBalancer, file: SourceFile
   ) -> [TextEdit]? {
-    guard case .encryptChecks = change, case .stated(.http, let span) = balancer.check?.kind
+    guard case .encryptChecks = change, case .stated(.http, let span) = balancer.check?.kind,
+      span.file == file.id
     else { return nil }
     // As the resource has it, and `HTTP:6443/readyz`.
     let text = file.text(span)

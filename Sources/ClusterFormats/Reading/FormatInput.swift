@@ -70,6 +70,12 @@ package final class FormatInput {
     return files
   }
 
+  /// The Terraform modules of the run, which are read before any single file.
+  var terraform: TerraformWorkspace? { companions?.terraform }
+
+  /// Records files that contributed to the facts of this one.
+  func note(companions ids: Set<FileID>) { readWith.formUnion(ids.subtracting([file.id])) }
+
   /// A file that includes itself is still one of its own.
   private func note(_ companion: SourceFile) {
     if companion.id != file.id { readWith.insert(companion.id) }
@@ -155,9 +161,13 @@ package protocol Companions: AnyObject {
   func file(_ path: String) -> SourceFile?
   func files(inFolder folder: String, ending: String) -> [SourceFile]
   func names(inFolder folder: String) -> (files: [String], folders: [String])
+  var terraform: TerraformWorkspace? { get }
 }
 
 extension Companions {
+  /// Without a workspace, each Terraform file is read by itself.
+  package var terraform: TerraformWorkspace? { nil }
+
   /// No folder is known.
   package func names(inFolder folder: String) -> (files: [String], folders: [String]) { ([], []) }
 }

@@ -1,60 +1,64 @@
 internal import ClusterModel
 internal import Syntax
 
-/// Terraform files that make a managed balancer in front of API servers, or the machines of a whole cluster: what
-/// is written out of it. What is computed is unknown.
+/// Terraform and OpenTofu configurations, variable files and state that create control-plane
+/// machines, or a managed load balancer in front of the API servers.
 package enum TerraformFormat: Format {
   package static func claim(_ input: FormatInput) -> Claim {
-    guard input.mayBeConfiguration, mayBalance(input) || TerraformMachines.mayTell(input),
+    if let result = input.terraform?.results[input.file.id] {
+      return result.isRecognised ? .possible : .none
+    }
+    if TerraformState.isCandidate(input) { return .possible }
+    // `kube.tf.example` is read too, but only load balancers are recognized under any other name.
+    let isNamed = [".tf", ".tofu"].contains(where: input.file.name.contains)
+    guard input.mayBeConfiguration, isNamed || input.contains("resource \""),
       !input.file.bytes.starts(with: "#!".utf8), !input.contains("```")
     else { return .none }
-    return .possible
+    let words = TerraformWords([input.file])
+    return words.mayHaveBalancer || isNamed && words.mayHaveMachines ? .possible : .none
   }
-
-  private static func mayBalance(_ input: FormatInput) -> Bool {
-    input.contains("resource \"") && types.contains { input.file.bytes.contains($0) }
-  }
-
-  private static let types: [StaticString] = [
-    "aws_lb", "aws_elb", "aws_alb", "azurerm_lb", "google_compute_", "hcloud_load_balancer",
-    "digitalocean_loadbalancer", "openstack_lb_",
-  ]
 
   package static func read(_ input: FormatInput) -> ReadResult {
-    var result = ReadResult()
-    let parsed = HCLFile(input.file)
-    let resources = TerraformResources(parsed.body)
-    let reader = TerraformReader(resources: resources)
-    let all = reader.balancers
-    let facts = FactReader(input, isRunnable: false)
-    var machines = TerraformMachines(facts: facts)
-    result.parts = machines.parts(of: parsed.body)
-    result.isRecognised = !result.parts.isEmpty
-    guard let first = all.first else {
-      // What is broken may be what stands before the API.
-      if !result.isRecognised, !parsed.problems.isEmpty, input.contains("6443"), mayBalance(input) {
-        result.isRecognised = true
-        result.problems = parsed.problems
-      }
+    let id = input.file.id
+    if let workspace = input.terraform, let result = workspace.results[id] {
+      input.note(companions: workspace.contributors[id] ?? [])
       return result
     }
-    result.isRecognised = true
-    let balancers = result.limited(all, place: \.span)
-    result.problems +=
-      parsed.problems
-      + resources.repeats.prefix(SyntaxLimits.problems).map {
-        InputProblem("\($0.address) is defined twice, which Terraform rejects", $0.name.span)
-      }
-    var part = ClusterPart(format: .terraform, anchor: first.span, isWhole: false)
-    part.balancers = balancers
-    part.gaps = balancers.filter { $0.backends == nil || $0.mayHaveMoreBackends }.map { balancer in
-      Gap(
-        about: "load-balancer:\(balancer.name)", fact: "backends",
-        message: "the backends of \(balancer.name) are unknown because Terraform computes them",
-        span: balancer.span)
+    guard TerraformState.isCandidate(input) else {
+      return TerraformWorkspace(alone: input.file).results[id] ?? ReadResult()
     }
-    result.parts.append(part)
+    let directory = TerraformLoader.directory(of: input.file)
+    guard !input.isNamed, input.terraform?.countedDirectories.contains(directory) == true else {
+      return TerraformState.read(input)
+    }
+    var result = ReadResult()
+    result.isRecognised = true
+    result.notes = ["ignored this Terraform state, because the configuration gives the machines"]
     return result
+  }
+}
+
+extension ReadResult {
+  /// Adds a part for each file of a module that defines load balancers for the API.
+  mutating func addBalancers(of body: HCLBody) {
+    let resources = TerraformResources(body)
+    let balancers = limited(TerraformReader(resources: resources).balancers, place: \.span)
+    guard !balancers.isEmpty else { return }
+    isRecognised = true
+    problems += resources.repeats.prefix(SyntaxLimits.problems).map {
+      InputProblem("\($0.address) is defined twice, which Terraform rejects", $0.name.span)
+    }
+    for first in balancers.uniqued(by: \.span.file) {
+      var part = ClusterPart(format: .terraform, anchor: first.span, isWhole: false)
+      part.balancers = balancers.filter { $0.span.file == first.span.file }
+      part.gaps = part.balancers.filter { $0.backends == nil || $0.mayHaveMoreBackends }.map {
+        Gap(
+          about: "load-balancer:\($0.name)", fact: "backends",
+          message: "the backends of \($0.name) are unknown because Terraform computes them",
+          span: $0.span)
+      }
+      parts.append(part)
+    }
   }
 }
 
@@ -103,7 +107,8 @@ struct TerraformReader {
       }
     }
     guard let first = known.first, let last = known.last else { return }
-    fact.backends = Located(known, first.entry.union(last.entry))
+    let isOneFile = first.entry.file == last.entry.file
+    fact.backends = Located(known, isOneFile ? first.entry.union(last.entry) : first.entry)
   }
 
   /// A literal address, or the machine that is referred to.

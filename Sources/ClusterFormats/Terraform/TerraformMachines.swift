@@ -4,7 +4,7 @@ internal import Syntax
 /// The machines of a control plane that Terraform makes: a list of them, pools as kube-hetzner's, or their number.
 /// The attribute's name tells what they are, or each says it itself: `machine_type = "controlplane"`.
 struct TerraformMachines {
-  private typealias Setting = (key: Located<String>, value: HCLValue)
+  typealias Setting = (key: Located<String>, value: HCLValue)
 
   /// What a machine is there for.
   private enum Role { case controlPlane, etcd, balancer }
@@ -13,6 +13,8 @@ struct TerraformMachines {
   private static let lists = [
     "s", "nodes", "vms", "machines", "hosts", "instances", "servers", "ips", "nodeips", "nodepools",
   ]
+  /// Words that distinguish the node that bootstraps a cluster from the nodes that join it.
+  private static let ordinals = ["first", "initial", "additional", "other", "join"]
   private static let counts = ["s", "nodes", "instances", "size", "replicas"]
   private static let roles = ["machine_type", "node_type", "k3s_type", "role", "node_role", "type"]
   /// How the types of resources end that are machines.
@@ -28,59 +30,65 @@ struct TerraformMachines {
   /// Whether balancers are machines of one's own, of which the file says what memory they have: a cloud's have none.
   private var hasBalancerMachines = false
 
-  init(facts: FactReader) { self.facts = facts }
+  private let words: TerraformWords
 
-  static func mayTell(_ input: FormatInput) -> Bool {
-    // `kube.tf.example`
-    [".tf", ".tofu"].contains(where: input.file.name.contains)
-      && input.contains(oneOf: "control", "master", "MASTER", "cp_", "k3s_type", "server_")
+  init(facts: FactReader, words: TerraformWords) {
+    self.facts = facts
+    self.words = words
   }
 
-  /// One part for each cluster. What the variables of a module are by default says nothing of a cluster, nor does
-  /// it where a file beside sets them.
-  mutating func parts(of body: HCLBody) -> [ClusterPart] {
-    guard Self.mayTell(facts.input) else { return [] }
-    let names = body.all("variable").compactMap(\.labels.first) + body.attributes.map(\.name)
+  /// Returns the effective value of each variable, under the name that best describes it.
+  mutating func settings(
+    of variables: [HCLBody.Block], _ arguments: [HCLBody.Attribute], in scope: TerraformScope
+  ) -> [Setting] {
+    let names = (arguments.reversed().map(\.name) + variables.compactMap(\.labels.first))
+      .uniqued(by: \.value)
     hasBalancerMachines = names.contains { name in
       let rest = kind(of: name.value, for: .balancer) ?? ""
       return ["memory", "ram", "config"].contains(where: rest.contains)
     }
-    let folder = facts.input.folder
-    let set = facts.input.companionsInFolder(folder, ".tfvars")
-      .filter { file in !["example", "sample"].contains(where: file.name.contains) }
-      .map { HCLFile($0).body }
-    let variables = folder.contains("modules/") || isModule ? [] : body.all("variable")
-    let defaults = variables.compactMap { variable -> Setting? in
-      guard let name = variable.labels.first, let value = variable.body["default"] else {
-        return nil
-      }
-      if set.contains(where: { $0[name.value] != nil }) { return nil }
-      // `node_count`, the "Number of control plane nodes"
-      let told = variable.body["description"]?.text.map { text in
-        text.map { $0.replacing(" ", with: "_") }
-      }
-      let names = value.int == nil ? [] : [name, told].compactMap(\.self)
-      return (names.first { kind(of: $0.value) != nil } ?? name, value)
+    let descriptions = Dictionary(
+      variables.map { ($0.labels.first?.value, $0.body["description"]?.text) }
+    ) { first, _ in first }
+    return names.compactMap { name in
+      guard let value = scope.variable(name.value) else { return nil }
+      // `node_count` may be described as the "Number of control plane nodes".
+      let described = descriptions[name.value]??.value.replacing(" ", with: "_")
+      let aliases = value.int == nil ? [] : [name.value, described].compactMap(\.self)
+      return (Located(aliases.first { kind(of: $0) != nil } ?? name.value, name.span), value)
     }
-    let blocks = body.blocks.filter { ["module", "locals", "resource"].contains($0.type.value) }
-    let settings = [(nil, body)] + blocks.map { ($0.labels.last, $0.body) }
-    let listed =
-      settings.flatMap { parts(of: $1.attributes.map { ($0.name, $0.value) }, in: $0) }
-      + parts(of: defaults, in: nil)
-    return listed.isEmpty
-      ? [made(by: body.all("resource")) ?? sign(in: body)].compactMap(\.self) : listed
   }
 
-  /// Whether the folder above takes this one for a module.
-  private var isModule: Bool {
-    let folder = String(facts.input.folder.dropLast())
-    guard !folder.isEmpty else { return false }
-    let above = PathName.folder(of: folder) ?? "."
-    return facts.input.companionsInFolder(above, ".tf").contains { file in
-      HCLFile(file).body.all("module").contains {
-        $0.body["source"]?.text?.value == "./\(PathName.base(folder))"
-      }
+  /// Returns the clusters that variables, locals and resource arguments list or count.
+  func listed(in body: HCLBody, variables: [Setting], label: Located<String>?) -> [ClusterPart] {
+    guard words.mayHaveMachines else { return [] }
+    func settings(_ attributes: [HCLBody.Attribute]) -> [Setting] {
+      attributes.map { ($0.name, $0.value) }
     }
+    let locals = body.all("locals").flatMap(\.body.attributes).reversed().uniqued(by: \.name.value)
+    let found =
+      parts(of: variables, in: label) + parts(of: settings(locals.reversed()), in: label)
+      + body.all("resource").flatMap { parts(of: settings($0.body.attributes), in: $0.labels.last) }
+    return found.uniqued(by: \.countOrigin)
+  }
+
+  /// Returns the cluster that the machine resources of a configuration create.
+  func created(in body: HCLBody) -> ClusterPart? {
+    words.mayHaveMachines ? made(by: body.all("resource")) ?? sign(in: body) : nil
+  }
+
+  /// Returns the cluster of the resource instances in a state or plan, which lists them all.
+  func existing(_ instances: [HCLBody.Block]) -> ClusterPart? {
+    func list(_ role: Role) -> HostList { made(by: instances, for: role, isState: true).list }
+    let nodes = list(.controlPlane)
+    return nodes.entries.first.map {
+      part(of: nodes, list(.etcd), list(.balancer), isComplete: true, at: $0.place, from: $0.place)
+    }
+  }
+
+  /// Returns whether a name refers to one role of a cluster, such as `masters`.
+  func namesRole(_ name: String) -> Bool {
+    [Role.controlPlane, .etcd].contains { kind(of: name, for: $0) != nil }
   }
 
   /// The machines that resources make which are called after the control plane. Nobody knows how many there are
@@ -89,7 +97,10 @@ struct TerraformMachines {
     let (masters, isOpen) = made(by: resources, for: .controlPlane)
     let etcd = made(by: resources, for: .etcd)
     guard let first = masters.entries.first else { return nil }
-    let isOne = masters.entries.count == 1 && first.label?.value.contains(where: \.isNumber) == true
+    let label = first.label?.value ?? ""
+    let isOne =
+      masters.entries.count == 1
+      && (label.contains(where: \.isNumber) || Self.ordinals.contains(where: label.contains))
     return isOpen || isOne || etcd.isOpen
       ? sign(at: first.place)
       : part(
@@ -97,29 +108,43 @@ struct TerraformMachines {
         at: first.place, from: first.place)
   }
 
-  private func made(by resources: [HCLBody.Block], for role: Role) -> (list: HostList, isOpen: Bool)
-  {
+  private func made(
+    by resources: [HCLBody.Block], for role: Role, isState: Bool = false
+  ) -> (list: HostList, isOpen: Bool) {
     var list = HostList(field: "resource")
     var isOpen = false
     for resource in resources where resource.labels.count == 2 {
-      let label = resource.labels[1]
+      let (label, body) = (resource.labels[1], resource.body)
       guard Self.machines.contains(where: resource.labels[0].value.hasSuffix),
         !["db", "rds"].contains(where: resource.labels[0].value.contains),
         let rest = kind(of: label.value, for: role)?.filter(\.isLetter)
       else { continue }
-      // `master_bootstrap` is one more, `jenkins_master` none.
-      guard Self.areMachines(rest) else {
+      // `master_bootstrap` may be one more node, but `jenkins_master` is not.
+      guard Self.areMachines(rest) || Self.ordinals.contains(where: rest.contains) else {
         isOpen = true
         continue
       }
-      let count = resource.body["count"]
-      isOpen = isOpen || resource.body["for_each"] != nil || count != nil && count?.int == nil
-      _ = list.add(Located(count?.int?.value ?? 1, label.span), named: label.value) { entry in
-        if count == nil { entry.label = label }
-        entry.domains = domains(resource.body.attributes.map { ($0.name, $0.value) })
+      isOpen = isOpen || body.instanceCount == nil
+      let isSingle = body["count"] == nil && body["for_each"] == nil
+      let name = isState ? body["name"]?.text.flatMap { $0.value.isEmpty ? nil : $0 } : nil
+      let keys = Self.keys(of: body["for_each"])
+      var index = 0
+      _ = list.add(Located(body.instanceCount ?? 1, label.span), named: label.value) { entry in
+        if isSingle { entry.label = name ?? label }
+        if keys.indices.contains(index) { entry.label = keys[index] }
+        index += 1
+        entry.domains = domains(body.attributes.map { ($0.name, $0.value) })
+        let address = TerraformMachine.address(in: body)
+        if isState, let address { entry.addresses = [address] }
       }
     }
     return (list, isOpen)
+  }
+
+  /// Returns the keys of the instances that `for_each` creates.
+  private static func keys(of value: HCLValue?) -> [Located<String>] {
+    if case .object(let fields, _) = value { return fields.map(\.key) }
+    return value?.items.compactMap(\.text) ?? []
   }
 
   /// Whether what a name says besides the control plane means its machines: `masters`, `master_node`.
@@ -148,7 +173,7 @@ struct TerraformMachines {
   }
 
   /// What settings say of one cluster, else what each has inside: a workspace's, an environment's.
-  private func parts(of settings: [Setting], in label: Located<String>?) -> [ClusterPart] {
+  func parts(of settings: [Setting], in label: Located<String>?) -> [ClusterPart] {
     if let part = part(of: settings, in: label) { return [part] }
     var inner = settings.flatMap { setting in
       guard case .object(let fields, _) = setting.value else { return [ClusterPart]() }
@@ -187,7 +212,7 @@ struct TerraformMachines {
   ) -> ClusterPart {
     var part = ClusterPart(format: .terraform, anchor: anchor, isWhole: true)
     let members = etcd?.entries ?? []
-    let hasEtcd = !members.isEmpty || !hasDatastore
+    let hasEtcd = !members.isEmpty || !words.hasDatastore
     var list = HostList(field: masters.field)
     for (entries, isControlPlane) in [(masters.entries, true), (members, false)] {
       for var entry in entries {
@@ -212,20 +237,11 @@ struct TerraformMachines {
       part.stated.otherDatastore = Located("another datastore", place)
     }
     if isTool { part.identities = ["terraform/\(place.start)"] }
-    if isTool || facts.input.contains(oneOf: "talos", "k3s", "rke2") {
+    if isTool || words.hasNodeLocalBalancing {
       part.stated.kubeletPath = Located(.everyServer, place)
       part.addAnonymousRefusal()
     }
-    facts.give(to: &part)
     return part
-  }
-
-  /// Whether a file of the folder gives k3s a database.
-  private var hasDatastore: Bool {
-    guard facts.input.contains("k3s") else { return false }
-    let files = facts.input.companionsInFolder(facts.input.folder, ".tf") + [facts.input.file]
-    let words: [StaticString] = ["datastore_endpoint", "datastore-endpoint", "storage_endpoint"]
-    return files.contains { file in words.contains(where: file.bytes.contains) }
   }
 
   /// The machines of a role that a setting has, and whether these are all; `nil` where it has none.
@@ -269,7 +285,7 @@ struct TerraformMachines {
     let roles =
       switch role {
       case .controlPlane:
-        ["controlplane"] + (isOfKubernetes ? ["controller", "master", "cp"] : [])
+        ["controlplane"] + (words.isAboutKubernetes ? ["controller", "master", "cp"] : [])
       case .etcd: ["etcd"]
       case .balancer: ["loadbalancer", "haproxy", "elb", "lb"]
       }
@@ -289,7 +305,7 @@ struct TerraformMachines {
     // k3s and RKE2 have servers and agents.
     let isServers =
       role == .controlPlane && setting.value.int != nil
-      && facts.input.contains(oneOf: "k3s", "rke2") && facts.input.contains("agent_")
+      && words.callsNodesServers
     let name =
       isServers ? setting.key.value.replacing("server", with: "master") : setting.key.value
     guard let rest = kind(of: name, for: role) else { return false }
@@ -304,11 +320,6 @@ struct TerraformMachines {
       || counted != rest && Self.areMachines(counted.replacing("of", with: ""))
   }
 
-  /// Whether `master` means nothing but a machine of Kubernetes.
-  private var isOfKubernetes: Bool {
-    facts.input.contains(oneOf: "kube", "Kube", "KUBE", "k8s", "k3s", "rke2", "talos", "Talos")
-  }
-
   /// Whether a machine's field says that it is of the control plane.
   private func saysRole(_ field: Setting) -> Bool {
     if case .bool(let isTrue) = field.value {
@@ -316,7 +327,8 @@ struct TerraformMachines {
     }
     guard Self.roles.contains(field.key.value), let role = field.value.text else { return false }
     return ["controlplane", "control-plane", "control_plane"].contains(role.value)
-      || isOfKubernetes && field.key.value != "type" && ["master", "server"].contains(role.value)
+      || words.isAboutKubernetes && field.key.value != "type"
+        && ["master", "server"].contains(role.value)
   }
 
   /// What a value lists, with its names; one pool of machines, or their number.

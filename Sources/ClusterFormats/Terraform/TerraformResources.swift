@@ -34,7 +34,7 @@ struct TerraformResource {
   var isCounted: Bool { body["count"] != nil || body["for_each"] != nil }
 }
 
-/// The resources of one file.
+/// The resources of one module.
 struct TerraformResources {
   /// Resources whose address is taken, which Terraform refuses: they are left out.
   let repeats: [TerraformResource]
@@ -90,12 +90,16 @@ struct TerraformMachine {
 
   init(address: Located<String>) { self.address = address }
 
+  /// Returns the IP address that the attributes of a machine resource give.
+  static func address(in body: HCLBody) -> Located<String>? {
+    ["private_ip", "private_ip_address", "ipv4_address", "access_ip_v4", "ip"].lazy
+      .compactMap { body[$0]?.text }.first { IPAddress.parse($0.value) != nil }
+  }
+
   /// `aws_instance`, `google_compute_instance`, `hcloud_server`, `openstack_compute_instance_v2`;
   /// `nil` where no address is written out.
   init?(_ resource: TerraformResource) {
-    let addresses = ["private_ip", "private_ip_address", "ipv4_address", "access_ip_v4", "ip"]
-    let known = addresses.lazy.compactMap { resource.text($0) }
-    guard let address = known.first(where: { IPAddress.parse($0.value) != nil }) else { return nil }
+    guard let address = Self.address(in: resource.body) else { return nil }
     self.address = address
     name = resource.name
     // Hetzner's locations are what others call zones.

@@ -26,6 +26,8 @@ final class FileCache: @unchecked Sendable {
   private let texts: [String: [UInt8]]
   /// Whether `texts` is all that there is.
   private let isClosed: Bool
+  /// The Terraform modules of the inputs. They span files, so they are read first and only once.
+  fileprivate private(set) var terraform: TerraformWorkspace?
 
   init(_ inputs: [SourceFile], texts: [String: [UInt8]] = [:], isClosed: Bool = false) {
     self.isClosed = isClosed
@@ -34,6 +36,8 @@ final class FileCache: @unchecked Sendable {
     self.texts = texts
     pthread_mutex_init(lock, nil)
     pthread_cond_init(hasTurn, nil)
+    terraform = TerraformWorkspace(
+      inputs: inputs, companions: CompanionFiles(cache: self, input: 0))
   }
 
   deinit {
@@ -122,6 +126,8 @@ private final class CompanionFiles: Companions {
     self.cache = cache
     self.input = input
   }
+
+  var terraform: TerraformWorkspace? { cache.terraform }
 
   func file(_ path: String) -> SourceFile? { cache.file(path, for: input) }
 

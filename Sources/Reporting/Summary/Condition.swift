@@ -77,7 +77,8 @@ extension Cluster {
 
   /// The command output that lists all control-plane nodes.
   private var countingCommand: String {
-    isOfK0s ? memberCommand(orPods: false) : "the output of `kubectl get nodes -o yaml`"
+    if formats.contains(.terraform) { return "the output of `terraform show -json`" }
+    return isOfK0s ? memberCommand(orPods: false) : "the output of `kubectl get nodes -o yaml`"
   }
 
   /// Its controllers are no nodes where they run no workloads.

@@ -13,6 +13,8 @@ package enum GapHints {
       let isK0s = cluster?.stated.versions.contains { $0.version.value.contains("+k0s") } == true
       return (isK0s ? "`k0s etcd member-list` on a controller, k0sctl.yaml" : "an inventory")
         + ", or a haplan spec with `controlPlane.nodes`"
+    case "count" where cluster?.formats.contains(.terraform) == true:
+      return "the output of `terraform show -json`"
     case "count":
       return "an inventory, `kubectl get nodes -o yaml`, or a haplan spec with `controlPlane.nodes`"
     case "members":

@@ -6,9 +6,12 @@ public struct HCLFile: Sendable {
   public private(set) var problems: [InputProblem] = []
   /// The texts of heredocs: the lines between `<<EOT` and the word alone.
   public private(set) var heredocs: [Span] = []
+  /// Whether the file has too many tokens, so that its end was skipped.
+  public let isTruncated: Bool
 
   public init(_ file: SourceFile) {
     var parser = HCLParser(file)
+    isTruncated = !parser.problems.isEmpty
     heredocs = parser.heredocs
     body = parser.readBody(depth: 0, closes: false)
     problems = parser.problems
@@ -104,7 +107,7 @@ private struct HCLParser {
     if `is`("=") || `is`(":") {
       place += 1
       body.attributes.append(
-        HCLBody.Attribute(name: name(first), value: readValue(depth: depth)))
+        HCLBody.Attribute(name(first), readValue(depth: depth)))
       return
     }
     var labels: [Located<String>] = []
@@ -123,8 +126,8 @@ private struct HCLParser {
     let end = tokens[place - 1].range.upperBound
     body.blocks.append(
       HCLBody.Block(
-        type: name(first), labels: labels, body: inner,
-        span: span(first.range.lowerBound..<end)))
+        name(first).value, labels, inner, typeSpan: name(first).span,
+        at: span(first.range.lowerBound..<end)))
   }
 
   /// An identifier, or a string without its quotes.

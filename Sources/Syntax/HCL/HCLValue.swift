@@ -50,6 +50,11 @@ public struct HCLBody: Sendable {
   public struct Attribute: Sendable {
     public let name: Located<String>
     public let value: HCLValue
+
+    public init(_ name: Located<String>, _ value: HCLValue) {
+      self.name = name
+      self.value = value
+    }
   }
 
   /// `type "label" { … }`.
@@ -58,12 +63,26 @@ public struct HCLBody: Sendable {
     public let labels: [Located<String>]
     public let body: HCLBody
     public let span: Span
+
+    public init(
+      _ type: String, _ labels: [Located<String>], _ body: HCLBody, typeSpan: Span, at span: Span
+    ) {
+      self.type = Located(type, typeSpan)
+      self.labels = labels
+      self.body = body
+      self.span = span
+    }
   }
 
   /// In order of writing.
   public internal(set) var attributes: [Attribute] = []
   /// In order of writing.
   public internal(set) var blocks: [Block] = []
+
+  public init(attributes: [Attribute] = [], blocks: [Block] = []) {
+    self.attributes = attributes
+    self.blocks = blocks
+  }
 
   /// The value of an attribute.
   public subscript(name: String) -> HCLValue? { attributes.last { $0.name.value == name }?.value }

@@ -1,0 +1,158 @@
+internal import ClusterModel
+package import Syntax
+
+/// The Terraform files of a run, read as Terraform reads them: each directory once, as one module,
+/// and a module that another one calls only through its callers.
+package struct TerraformWorkspace: Sendable {
+  /// The result for each input that belongs to a module.
+  private(set) var results: [FileID: ReadResult] = [:]
+  /// For each input that has a result, the other files that contributed to it.
+  private(set) var contributors: [FileID: Set<FileID>] = [:]
+  /// The directories whose configuration gives a number of control-plane machines.
+  private(set) var countedDirectories: Set<String> = []
+
+  /// Reads the modules that `inputs` belong to; `companions` provides their remaining files.
+  package init(inputs: [SourceFile], companions: (any Companions)?) {
+    let own = inputs.filter { TerraformModule.FileKind(name: $0.name) != nil }
+    guard !own.isEmpty else { return }
+    let loader = TerraformLoader(inputs: own, companions: companions)
+    let modules = loader.directories.compactMap(loader.module)
+    let called = Set(
+      modules.flatMap { module in
+        module.body.all("module").compactMap(module.directory).filter { $0 != module.directory }
+      })
+    for file in own { results[file.id] = ReadResult() }
+    for module in modules {
+      let isRoot = !called.contains(module.directory)
+      add(module, inputs: loader.inputs(in: module.directory), isRoot: isRoot, loader: loader)
+    }
+  }
+
+  /// Reads one text by itself, such as standard input or `kube.tf.example`.
+  init(alone file: SourceFile) {
+    let module = TerraformModule(directory: TerraformLoader.directory(of: file), files: [file])
+    add(module, inputs: [file], isRoot: true, loader: TerraformLoader(inputs: [], companions: nil))
+  }
+
+  private mutating func add(
+    _ module: TerraformModule, inputs: [SourceFile], isRoot: Bool, loader: TerraformLoader
+  ) {
+    guard let first = inputs.first else { return }
+    let ids = Set(inputs.map(\.id))
+    let facts = FactReader(FormatInput(first), isRunnable: false)
+    let root = TerraformRoot(module, inputs: ids, facts: facts, loader: loader)
+    var found = ReadResult(parts: isRoot ? root.clusters() : [])
+    if found.parts.contains(where: { $0.nodesStatedAt != nil }) {
+      countedDirectories.insert(module.directory)
+    }
+    found.addBalancers(of: root.resources(isRoot: isRoot))
+    // A fact belongs to the file that states it, unless only another file was passed.
+    func owner(_ span: Span?) -> FileID {
+      span.flatMap { ids.contains($0.file) ? $0.file : nil } ?? first.id
+    }
+    var owners: Set<FileID> = []
+    for part in found.parts {
+      results[owner(part.anchor), default: ReadResult()].merge(ReadResult(parts: [part]))
+      owners.insert(owner(part.anchor))
+    }
+    var problems = found.problems + facts.problems
+    let balancerFiles = Set(found.parts.flatMap(\.balancers).map(\.span.file))
+    for file in inputs where balancerFiles.contains(file.id) || hidesFacts(file, of: module) {
+      problems += module.problems[file.id] ?? []
+    }
+    for problem in problems {
+      results[owner(problem.span), default: ReadResult()].problems.append(problem)
+      results[owner(problem.span)]?.isRecognised = true
+    }
+    // One owner is enough to account for the other files, and keeps the work linear.
+    if let owner = inputs.first(where: { owners.contains($0.id) }) {
+      contributors[owner.id] = root.filesRead.subtracting(owners)
+    }
+  }
+
+  /// Returns whether the part of a file that could not be parsed may describe the control plane.
+  private func hidesFacts(_ file: SourceFile, of module: TerraformModule) -> Bool {
+    guard module.problems[file.id]?.isEmpty == false else { return false }
+    let words = TerraformWords([file])
+    if module.truncated.contains(file.id) { return words.mayHaveMachines || words.mayHaveBalancer }
+    let hasFacts = results[file.id]?.parts.isEmpty == false
+    return !hasFacts && words.mayHaveBalancer && file.bytes.contains("6443")
+  }
+}
+
+/// Loads each directory at most once, and only if it may describe a control plane.
+final class TerraformLoader {
+  /// The directories of the inputs, in order.
+  let directories: [String]
+  private let inputsByDirectory: [String: [SourceFile]]
+  private let companions: (any Companions)?
+  private var modules: [String: TerraformModule?] = [:]
+
+  init(inputs: [SourceFile], companions: (any Companions)?) {
+    directories = inputs.map(Self.directory).uniqued
+    inputsByDirectory = Dictionary(grouping: inputs, by: Self.directory)
+    self.companions = companions
+  }
+
+  static func directory(of file: SourceFile) -> String {
+    TerraformModule.normalized(PathName.folder(of: file.path) ?? ".")
+  }
+
+  func inputs(in directory: String) -> [SourceFile] { inputsByDirectory[directory] ?? [] }
+
+  func module(in directory: String) -> TerraformModule? {
+    if let known = modules[directory] { return known }
+    let own = inputs(in: directory)
+    let names = Set(own.map(\.name))
+    let others = (companions?.names(inFolder: directory).files ?? [])
+      .filter { !names.contains($0) && TerraformModule.FileKind(name: $0) != nil }
+      .compactMap { companions?.file(directory == "." ? $0 : "\(directory)/\($0)") }
+    let files = (own + others).sorted { ByteSearch.isOrdered($0.name, $1.name) }
+    let words = TerraformWords(files)
+    let isRelevant = words.mayHaveMachines || words.mayHaveBalancer || words.callsLocalModule
+    let module = isRelevant ? TerraformModule(directory: directory, files: files) : nil
+    modules[directory] = module
+    return module
+  }
+}
+
+/// The keywords in a set of Terraform files that decide how names are interpreted.
+struct TerraformWords {
+  private(set) var mayHaveMachines = false
+  private(set) var mayHaveBalancer = false
+  private(set) var callsLocalModule = false
+  /// Whether `master` means a Kubernetes machine.
+  private(set) var isAboutKubernetes = false
+  /// Whether the distribution's kubelets know every API server.
+  private(set) var hasNodeLocalBalancing = false
+  private var hasServers = false
+  private var hasAgents = false
+  private var hasK3s = false
+  private var hasDatastoreFlag = false
+
+  private static let balancerTypes: [StaticString] = [
+    "aws_lb", "aws_elb", "aws_alb", "azurerm_lb", "google_compute_", "hcloud_load_balancer",
+    "digitalocean_loadbalancer", "openstack_lb_",
+  ]
+
+  init(_ files: [SourceFile]) {
+    func has(_ words: StaticString...) -> Bool {
+      files.contains { words.contains(where: $0.bytes.contains) }
+    }
+    mayHaveMachines = has("control", "master", "MASTER", "cp_", "k3s_type", "server_")
+    mayHaveBalancer = files.contains { file in
+      file.bytes.contains("resource") && Self.balancerTypes.contains(where: file.bytes.contains)
+    }
+    callsLocalModule = has("\"./", "\"..") && has("module")
+    guard mayHaveMachines || callsLocalModule else { return }
+    isAboutKubernetes = has("kube", "Kube", "KUBE", "k8s", "k3s", "rke2", "talos", "Talos")
+    hasNodeLocalBalancing = has("talos", "k3s", "rke2")
+    (hasServers, hasAgents, hasK3s) = (has("k3s", "rke2"), has("agent_"), has("k3s"))
+    hasDatastoreFlag = has("datastore_endpoint", "datastore-endpoint", "storage_endpoint")
+  }
+
+  /// Whether `server` means a control-plane node, as it does in k3s and RKE2.
+  var callsNodesServers: Bool { hasServers && hasAgents }
+  /// Whether k3s is given an external database.
+  var hasDatastore: Bool { hasK3s && hasDatastoreFlag }
+}
