@@ -26,6 +26,7 @@ package enum OutageCause: CaseIterable, Sendable {
       [
         "apiserver-single", "workers-on-one-api-server", "controllers-on-one-api-server",
         "control-plane-endpoint-is-a-node", "lb-backend-missing", "duplicate-host-identity",
+        "control-plane-endpoint-is-one-lb", "kube-vip-lease-through-vip",
         // The API servers also need the etcd clusters of --etcd-servers-overrides.
         "etcd-single-member", "etcd-two-members",
       ]
