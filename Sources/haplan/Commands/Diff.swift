@@ -91,6 +91,7 @@ struct Diff: ParsableCommand {
       Output.remark("\(ends.base.prefix(12)): ignored \(fault.file.path), which is invalid")
     }
     let new = try ends.head.map { try reading(at: $0, request) } ?? Reading.read(request.options)
+    Output.hideSecrets(of: new)
     guard new.faults.isEmpty else { throw Output.tell(new.faults) }
     for remark in ends.head == nil ? new.remarks : [] { Output.remark(remark) }
     return (
