@@ -279,7 +279,8 @@ package enum ClusterSchema {
     [
       .init(
         "survive", survive,
-        "Failures that the control plane must survive. See `haplan explain survive`."),
+        "Failures that the control plane must survive. See `haplan explain survive`.",
+        example: "[1 zone]"),
       .init(
         "duringMaintenance", failures, "Failures to survive while any one node is drained.",
         example: "{node: 1}"),

@@ -39,7 +39,13 @@ extension MigrationContext {
   private var newMachines: [MigrationElement] {
     let problem = sides.problem
     let isNew = problem.servers.map { $0.before == nil } + problem.members.map { $0.before == nil }
-    let all = Array(zip(sides.servers + sides.members, isNew))
+    // A machine that replaces another has a new name, which only the server's own name shows.
+    let servers = sides.servers.map { server in
+      var machine = server
+      machine.node = server.name
+      return machine
+    }
+    let all = Array(zip(servers + sides.members, isNew))
     let old = all.filter { !$0.1 }.map(\.0) + from.nodes.map { MigrationElement($0) }
     return all.filter(\.1).map(\.0).filter { new in
       !old.contains { $0.host == new.host && !$0.domains.differ(from: new.domains) }

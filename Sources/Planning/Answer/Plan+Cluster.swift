@@ -26,7 +26,7 @@ extension Plan {
     let nowhere = Span(FileID(0), 0, 0)
     func said<Value>(_ value: Value) -> Located<Value> { Located(value, nowhere) }
     func places(_ zone: String) -> [DomainPlace] {
-      [DomainPlace(level: request.level, names: [zone], span: nowhere)]
+      request.hasDomains ? [DomainPlace(level: request.level, names: [zone], span: nowhere)] : []
     }
     let planned = PlannedCluster(placement, request)
     var part = ClusterPart(format: .haplan, anchor: nowhere, isWhole: true)

@@ -45,8 +45,10 @@ package struct PlanYAML {
     return lines + controlPlane + etcd + balancers + sources + requirements + assumptions
   }
 
-  private func place(_ zone: String) -> String {
-    "domains: {\(YAMLText.scalar(request.level)): \(YAMLText.scalar(zone))}"
+  /// Appends a machine's failure domain to the keys of its entry, which end with a comma and a space.
+  private func entry(_ keys: String, in zone: String) -> String {
+    guard request.hasDomains else { return "{\(keys.dropLast(2))}" }
+    return "{\(keys)domains: {\(YAMLText.scalar(request.level)): \(YAMLText.scalar(zone))}}"
   }
 
   /// `address: 10.0.0.10, `, or nothing.
@@ -71,8 +73,8 @@ package struct PlanYAML {
       + ["    etcdEndpoints: \(placement.endpoints(in: request).rawValue)", "    nodes:"]
       + cluster.nodes.map { node in
         let address = address(of: node)
-        return "      - {name: \(YAMLText.scalar(node.name)), \(text(address))"
-          + "\(place(node.zone))}\(EmittedAddress.mark(address))"
+        let keys = "name: \(YAMLText.scalar(node.name)), \(text(address))"
+        return "      - \(entry(keys, in: node.zone))\(EmittedAddress.mark(address))"
       }
   }
 
@@ -86,10 +88,10 @@ package struct PlanYAML {
     }
     for member in cluster.members {
       let address = address(of: member)
-      lines.append(
-        "      - {name: \(YAMLText.scalar(member.name)), "
-          + (address.map { "clientURL: \"\(EmittedAddress.clientURL($0.text))\", " } ?? "")
-          + "\(place(member.zone))}\(EmittedAddress.mark(address))")
+      let keys =
+        "name: \(YAMLText.scalar(member.name)), "
+        + (address.map { "clientURL: \"\(EmittedAddress.clientURL($0.text))\", " } ?? "")
+      lines.append("      - \(entry(keys, in: member.zone))\(EmittedAddress.mark(address))")
     }
     return lines
   }
@@ -106,8 +108,8 @@ package struct PlanYAML {
       + cluster.balancers.map { balancer in
         let own = address(of: balancer)
         let vip = shared.map { "vip: \(YAMLText.scalar($0.text)), " } ?? ""
-        return "    - {name: \(YAMLText.scalar(balancer.name)), kind: \(kind), \(text(own))\(vip)"
-          + "\(place(balancer.zone))}\(EmittedAddress.mark(own, shared))"
+        let keys = "name: \(YAMLText.scalar(balancer.name)), kind: \(kind), \(text(own))\(vip)"
+        return "    - \(entry(keys, in: balancer.zone))\(EmittedAddress.mark(own, shared))"
       }
   }
 

@@ -150,6 +150,6 @@ package enum ClusterPlanRequest {
       cluster.nodes.flatMap(\.domains) + cluster.etcd.members.flatMap(\.domains)
       + cluster.balancers.flatMap(\.domains)
     let names = places.filter { $0.level == level }.flatMap(\.names).uniqued
-    return names.isEmpty ? ["one"] : names
+    return names.isEmpty ? [PlanRequest.placeholderZone] : names
   }
 }

@@ -94,6 +94,14 @@ package struct PlanRequest: Sendable {
   /// The kind of the load balancers that the plan places.
   var balancerKind = LoadBalancer.Kind.haproxy
 
+  /// Whether the zones are real failure domains, rather than the placeholder for a cluster without any.
+  var hasDomains: Bool {
+    existing?.levels.isEmpty != true || zones.map(\.name) != [Self.placeholderZone]
+  }
+
+  /// The name of the only zone of a cluster that has no failure domains.
+  static let placeholderZone = "one"
+
   /// The entries of `survive` that the user stated.
   var required: [Requirements.Survive] { survive.filter { !assumed.contains($0) } }
 

@@ -54,6 +54,12 @@ import Testing
     #expect(text.contains("no changes needed") && text.contains("Nothing to do"), "\(text)")
   }
 
+  @Test func `plan invents no zone`() throws {
+    let spec = Specs.spec(named: "flat", "controlPlane: {count: 3}", "etcd: stacked")
+    let text = try run(spec, "plan").text
+    #expect(text.contains("- {name: master-3} etcd: stacked") && !text.contains("zone"), "\(text)")
+  }
+
   @Test func `improve confirms a combined requirement`() throws {
     let text = try run(Self.stretched, "improve", "--survive", "1 site + 1 node").text
     #expect(text.contains("can then survive the loss of 1 site plus 1 node"), "\(text)")
@@ -72,6 +78,8 @@ import Testing
     #expect(
       steps.prefix(3).allSatisfy { $0.hasPrefix("provision") && $0.contains(" rack r") }, "\(steps)"
     )
+    // The replacements of cp2 and cp3 need names of their own.
+    #expect(steps.prefix(3).map { $0.split(separator: " ")[1] } == ["cp4", "cp5", "lb2"])
     #expect(
       steps.filter { $0.contains("load-balancer") } == [
         "add-load-balancer lb2 rack r2", "remove-load-balancer lb2 rack r1",

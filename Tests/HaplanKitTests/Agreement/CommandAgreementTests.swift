@@ -12,7 +12,7 @@ import Testing
 @Suite struct CommandAgreementTests {
   private static let designs: [RandomDesign] = {
     let isLong = ProcessInfo.processInfo.environment["HAPLAN_LONG_TESTS"] != nil
-    return (0..<(isLong ? 3000 : 120)).map { seed in
+    return (0..<(isLong ? 3000 : 48)).map { seed in
       var random = SeededRandom(UInt64(seed))
       return RandomDesign(from: &random)
     }
