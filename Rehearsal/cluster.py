@@ -1,0 +1,164 @@
+"""Three stacked control-plane nodes behind HAProxy. Only the kubelets are simulated."""
+
+import base64
+import http.client
+import json
+import os
+import ssl
+import threading
+import time
+from typing import Any, Optional
+
+from sandbox import WORK, Machine, SetupError, wait_for
+
+TOKEN = base64.b16encode(os.urandom(16)).decode()
+TLS = ssl._create_unverified_context()
+ETCD_QUOTA = 64 << 20
+
+
+def request(host: str, port: int, method: str, path: str, body: Any = None,
+            seconds: float = 3) -> Optional[bytes]:
+    """Returns the body of a successful response, or None."""
+    connection = (http.client.HTTPSConnection(host, port, timeout=seconds, context=TLS)
+                  if port == 6443 else http.client.HTTPConnection(host, port, timeout=seconds))
+    headers = {"Content-Type": f"application/{'merge-patch+' if method == 'PATCH' else ''}json"}
+    if port == 6443:
+        headers["Authorization"] = f"Bearer {TOKEN}"
+    try:
+        connection.request(method, path, None if body is None else json.dumps(body), headers)
+        response = connection.getresponse()
+        return response.read() if response.status < 300 else None
+    except (OSError, http.client.HTTPException):
+        return None
+    finally:
+        connection.close()
+
+
+def kubeconfig(name: str, host: str) -> str:
+    path = WORK / f"{name}.kubeconfig"
+    path.write_text(json.dumps({
+        "apiVersion": "v1", "kind": "Config", "current-context": "rehearsal",
+        "clusters": [{"name": "c", "cluster": {
+            "server": f"https://{host}:6443", "insecure-skip-tls-verify": True}}],
+        "users": [{"name": "u", "user": {"token": TOKEN}}],
+        "contexts": [{"name": "rehearsal", "context": {"cluster": "c", "user": "u"}}]}))
+    return str(path)
+
+
+class Cluster:
+    def __init__(self, lists_all_members: bool) -> None:
+        self.nodes = [Machine(f"m{n}", f"198.18.0.{n}") for n in (1, 2, 3)]
+        self.balancer = Machine("lb", "198.18.0.10")
+        self.lists_all_members = lists_all_members
+        self.kubeconfig = kubeconfig("admin", self.balancer.address)
+        (WORK / "tokens").write_text(f"{TOKEN},rehearsal,rehearsal,system:masters\n")
+        # A P-256 private key in SEC 1 form is a fixed frame around a random number.
+        key = bytes.fromhex("3031020101042001") + os.urandom(31) + bytes.fromhex("a00a06082a8648ce3d030107")
+        label = "EC PRIVATE KEY-----"
+        (WORK / "sa.key").write_text(f"-----BEGIN {label}\n{base64.encodebytes(key).decode()}-----END {label}\n")
+        self.start_balancer()
+        for programs in (["etcd", "kube-apiserver"], ["kube-scheduler", "kube-controller-manager"]):
+            for node in self.nodes:
+                for program in programs:
+                    node.start(program, *self.flags(node)[program])
+            if not wait_for(lambda: all(self.probe(n, "kube-apiserver") for n in self.nodes), 180):
+                raise SetupError("the API servers did not become ready")
+        if not wait_for(lambda: self.write() and self.scheduler_lease().get("holderIdentity"), 90):
+            raise SetupError("no scheduler became the leader")
+        for node in self.nodes:
+            self.register(node)
+
+    def flags(self, node: Machine) -> dict[str, list[str]]:
+        own, local = f"http://{node.address}", "http://127.0.0.1:2379"
+        members = ",".join(f"http://{n.address}:2379" for n in self.nodes)
+        elector = [f"--kubeconfig={kubeconfig(node.name, node.address)}", "--secure-port=0"]
+        return {
+            "etcd": [
+                f"--name={node.name}", f"--data-dir={WORK}/{node.name}", "--pre-vote=true",
+                f"--listen-client-urls={own}:2379,{local}", f"--advertise-client-urls={own}:2379",
+                f"--listen-peer-urls={own}:2380", f"--initial-advertise-peer-urls={own}:2380",
+                "--initial-cluster=" + ",".join(f"{n.name}=http://{n.address}:2380" for n in self.nodes),
+                f"--quota-backend-bytes={ETCD_QUOTA}"],
+            "kube-apiserver": [
+                f"--etcd-servers={members if self.lists_all_members else local}",
+                f"--advertise-address={node.address}", f"--cert-dir={WORK}/{node.name}-certs",
+                f"--token-auth-file={WORK}/tokens", "--authorization-mode=RBAC",
+                "--service-account-issuer=https://rehearsal.invalid",
+                f"--service-account-key-file={WORK}/sa.key",
+                f"--service-account-signing-key-file={WORK}/sa.key",
+                "--disable-admission-plugins=ServiceAccount"],
+            "kube-scheduler": elector,
+            "kube-controller-manager": elector + ["--controllers=serviceaccount-controller"],
+        }
+
+    def start_balancer(self) -> None:
+        (WORK / "haproxy.cfg").write_text("\n".join([
+            "global", "  maxconn 200", "listen api", "  bind :6443", "  mode tcp",
+            "  timeout connect 2s", "  timeout check 2s", "  timeout client 1h", "  timeout server 1h",
+            "  option httpchk GET /readyz",
+            "  default-server check check-ssl verify none inter 2s fall 3 on-marked-down shutdown-sessions",
+            *(f"  server {n.name} {n.address}:6443" for n in self.nodes), ""]))
+        self.balancer.start("haproxy", "-db", "-f", str(WORK / "haproxy.cfg"))
+
+    def api(self, method: str, path: str, body: Any = None, seconds: float = 3) -> Optional[bytes]:
+        return request(self.balancer.address, 6443, method, path, body, seconds)
+
+    def write(self) -> bool:
+        """Returns whether a write through the load balancer succeeds."""
+        patch = {"metadata": {"annotations": {"rehearsal": str(time.time())}}}
+        return self.api("PATCH", "/api/v1/namespaces/default", patch) is not None
+
+    def scheduler_lease(self) -> dict[str, Any]:
+        """Reads the lease from an API server directly, so that it works without the load balancer."""
+        node = next(n for n in self.nodes if n.is_on)
+        body = request(node.address, 6443, "GET",
+                       "/apis/coordination.k8s.io/v1/namespaces/kube-system/leases/kube-scheduler")
+        return json.loads(body)["spec"] if body else {}
+
+    def put(self, node: Machine, size: int) -> bool:
+        """Writes `size` bytes to etcd through the member on a node."""
+        body = {"key": base64.b64encode(b"/filler").decode(), "value": base64.b64encode(os.urandom(size)).decode()}
+        return request(node.address, 2379, "POST", "/v3/kv/put", body, 10) is not None
+
+    def etcd_status(self, node: Machine) -> dict[str, Any]:
+        return json.loads(request(node.address, 2379, "POST", "/v3/maintenance/status", {}, 10) or "{}")
+
+    def probe(self, node: Machine, program: str) -> bool:
+        """Runs kubeadm's readiness probe. A linearizable read takes the place of etcd's /readyz."""
+        if program == "etcd":
+            return request(node.address, 2379, "POST", "/v3/kv/range", {"key": "AA=="}, 15) is not None
+        return request(node.address, 6443, "GET", "/readyz", seconds=15) is not None
+
+    def register(self, node: Machine) -> None:
+        """Creates the Node and its mirror pods, as a kubelet does. The Node stays Ready forever."""
+        def create(path: str, body: dict[str, Any], status: dict[str, Any]) -> None:
+            own = f"{path}/{body['metadata']['name']}"
+            if not wait_for(lambda: (self.api("POST", path, body, 10) or self.api("GET", own))
+                            and self.api("PATCH", f"{own}/status", {"status": status}, 10), 30):
+                raise SetupError(f"could not create {own}")
+
+        ready = {"conditions": [{"type": "Ready", "status": "True"}]}
+        labels = {"node-role.kubernetes.io/control-plane": "", "kubernetes.io/hostname": node.name}
+        create("/api/v1/nodes", {"metadata": {"name": node.name, "labels": labels}},
+               {**ready, "addresses": [{"type": "InternalIP", "address": node.address}]})
+        for program, flags in self.flags(node).items():
+            create("/api/v1/namespaces/kube-system/pods", {
+                "metadata": {"name": f"{program}-{node.name}",
+                             "labels": {"component": program, "tier": "control-plane"},
+                             "annotations": {"kubernetes.io/config.mirror": "rehearsal"}},
+                "spec": {"nodeName": node.name, "hostNetwork": True, "containers": [
+                    {"name": program, "image": f"registry.k8s.io/{program}", "command": [program, *flags]}]},
+            }, {**ready, "phase": "Running", "hostIP": node.address, "podIP": node.address})
+        for program in ("etcd", "kube-apiserver"):
+            threading.Thread(target=self.report_readiness, args=(node, program), daemon=True).start()
+
+    def report_readiness(self, node: Machine, program: str) -> None:
+        """Probes every second, and reports a pod as not ready after 3 failures in a row."""
+        failures, reported = 0, True
+        while node.is_on:
+            failures = 0 if self.probe(node, program) else failures + 1
+            if node.is_on and reported != (failures < 3):
+                status = {"status": {"conditions": [{"type": "Ready", "status": str(failures < 3)}]}}
+                if self.api("PATCH", f"/api/v1/namespaces/kube-system/pods/{program}-{node.name}/status", status):
+                    reported = failures < 3
+            time.sleep(1)
