@@ -6,6 +6,7 @@ import subprocess
 import sys
 import time
 import traceback
+from concurrent.futures import ThreadPoolExecutor
 from typing import Callable
 
 import sandbox
@@ -83,11 +84,18 @@ def blind_window() -> bool:
     cluster = Cluster(lists_all_members=True)
     cluster.nodes[2].freeze("etcd")
     start = time.monotonic()
-    last_yes = 0.0
-    while time.monotonic() - start < 75:
+    yeses: list[float] = []
+
+    def ask() -> None:
         if can_drain(cluster, start):
-            last_yes = time.monotonic() - start
-    print(f"  last false yes: {last_yes:.0f} s after the fault" if last_yes else "  no false yes")
+            yeses.append(time.monotonic() - start)
+
+    # Requests that reach the frozen member hang, so no question waits for the one before it.
+    with ThreadPoolExecutor(16) as pool:
+        while time.monotonic() - start < 60:
+            pool.submit(ask)
+            time.sleep(3)
+    print(f"  {len(yeses)} false yeses" + (f", the last {max(yeses):.0f} s after the fault" if yeses else ""))
     return not can_drain(cluster, start)
 
 
