@@ -58,7 +58,7 @@ import Testing
     let text = Self.dump(secrets: 17, isJSON: false)
     try folder.write("dump.yaml", text)
     let result = try Haplan.run(["check", "."], cwd: folder.url)
-    #expect(result.stdout.contains("dump.yaml:98:") && result.stdout.contains(" 98 | "))
+    #expect(result.stdout.contains("dump.yaml:98:") && result.stdout.contains("\n98 | "))
     let ignored = try Haplan.run(["check", "dump.yaml", "--add-ignore"], cwd: folder.url)
     #expect(ignored.stderr.contains("too large to edit"))
     #expect(try folder.read("dump.yaml").utf8.count == text.utf8.count)
