@@ -12,7 +12,8 @@ package final class Assessment {
 
   private(set) lazy var model = SystemModel(cluster, gone: gone)
   private(set) lazy var eventsByElement = Dictionary(
-    model.classes.flatMap(\.elements).map { ($0.element, $0.event) },
+    model.classes.flatMap(\.elements).map { ($0.element, $0.event) }
+      + model.inventory.workers.map { (Element(.node, $0.key), $0.value) },
     uniquingKeysWith: { first, _ in first })
   private var statuses: [Service: ServiceStatus] = [:]
   private var rows: [Service: [ToleranceRow]] = [:]

@@ -62,6 +62,8 @@ public struct StatedFacts: Sendable {
   public var keyRings: [KeyRing] = []
   /// The hosts in the certificate of each k3s or RKE2 server.
   public var servingNames: [ServingNames] = []
+  /// The webhooks, certificates and other things that the control plane needs.
+  public var dependencies: [Dependency] = []
   /// Whether a proposed change has moved the endpoint from one load balancer to a VIP.
   public var isEndpointShared = false
   /// Every entry of the documents' lists of hosts, repeats included.

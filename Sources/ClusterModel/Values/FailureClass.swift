@@ -5,6 +5,8 @@ public enum FailureClass: Hashable, Sendable {
   case machine
   /// A level of failure domains.
   case domain(String)
+  /// The dependencies of one kind.
+  case dependency(Dependency.Kind)
 
   /// The names of all but the levels, in the order of reports; no level may have one of them.
   public static let names = named.map(\.name)
@@ -13,7 +15,9 @@ public enum FailureClass: Hashable, Sendable {
   ]
 
   public init(_ name: String) {
-    self = Self.named.first { $0.name == name } ?? .domain(name)
+    self =
+      Self.named.first { $0.name == name } ?? Dependency.Kind(rawValue: name).map(Self.dependency)
+      ?? .domain(name)
   }
 
   /// As reports and requirements have it.
@@ -27,6 +31,7 @@ public enum FailureClass: Hashable, Sendable {
     case .loadBalancer: "load-balancer"
     case .machine: "machine"
     case .domain(let level): level
+    case .dependency(let kind): kind.rawValue
     }
   }
 }

@@ -30,6 +30,7 @@ struct SpreadTest {
         case .apiServer: losses.single[.serves, default: 0] += failure.count
         case .loadBalancer: balancers += failure.count
         case .controllerManager, .scheduler: break
+        case .dependency: break
         case .domain(let level): if level == estate.level { losses.domains += failure.count }
         }
       }

@@ -55,6 +55,9 @@ extension Inventory {
         put(event, on: balancer.node, balancer.domains)
       }
     }
+    for host in cluster.dependencyHosts {
+      if let event = workers[host.name] { put(event, on: nil, host.domains) }
+    }
     return Array(zip(places, events)) + loose
   }
 }

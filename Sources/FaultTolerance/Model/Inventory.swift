@@ -16,6 +16,9 @@ struct Inventory {
   /// The balancer's own machine; `nil` where it has none.
   private(set) var hosts: [Int?] = []
   private(set) var domains: [String: [String: Int]] = [:]
+  private(set) var dependencies: [Int] = []
+  /// The machines that only run dependencies, by name.
+  private(set) var workers: [String: Int] = [:]
 
   init(_ cluster: Cluster) {
     nodes = cluster.nodes.map { add(.node, $0.name) }
@@ -26,7 +29,9 @@ struct Inventory {
     controllerManagers = cluster.controllerManagers.map { add(.controllerManager, $0.name) }
     schedulers = cluster.schedulers.map { add(.scheduler, $0.name) }
     addBalancers(cluster)
-    for place in cluster.places {
+    for host in cluster.dependencyHosts { workers[host.name] = add(.machine, host.name) }
+    dependencies = cluster.dependencies.map { add(.dependency($0.kind), $0.name) }
+    for place in cluster.places + cluster.dependencyPlaces {
       for name in place.names where domains[place.level]?[name] == nil {
         domains[place.level, default: [:]][name] = events.count
         events.append(Element(.domain(place.level), name))
@@ -78,7 +83,7 @@ struct Inventory {
       (.controllerManager, controllerManagers), (.scheduler, schedulers),
       // Sections of one program have one event.
       (.loadBalancer, balancers.compactMap(\.self).uniqued),
-      (.machine, nodes + hosts.compactMap(\.self).uniqued),
+      (.machine, nodes + hosts.compactMap(\.self).uniqued + workers.values),
     ]
     var classes = numbers.map { failureClass, numbers in
       ElementClass(failureClass, numbers.map { (events[$0].name, $0) })
@@ -86,6 +91,10 @@ struct Inventory {
     for level in cluster.levels {
       classes.append(
         ElementClass(.domain(level), (domains[level] ?? [:]).map { ($0.key, $0.value) }))
+    }
+    for kind in Dependency.Kind.allCases where !dependencies.isEmpty {
+      let own = dependencies.filter { events[$0].failureClass == .dependency(kind) }
+      classes.append(ElementClass(.dependency(kind), own.map { (events[$0].name, $0) }))
     }
     return classes.filter { !$0.elements.isEmpty }
   }

@@ -31,6 +31,10 @@ final class SystemModel {
   /// True when the VIP is lost because no remaining kube-vip can reach its lease.
   var leaseUnreachable = Formula.never
   private(set) var nodesDown: [Formula] = []
+  /// The condition under which each worker that runs a dependency is down, by name.
+  private(set) var workersDown: [String: Formula] = [:]
+  /// The condition under which each dependency is down.
+  private(set) var dependenciesDown: [Formula] = []
   /// By etcd cluster, the main one first, then member.
   private(set) var membersDown: [[Formula]] = []
   private(set) var balancersDown: [Formula] = []
@@ -41,7 +45,7 @@ final class SystemModel {
   /// What has no name at a level, though it stands somewhere, by level.
   private(set) var unplaced: [String: [(element: Element, span: Span)]] = [:]
   /// What is not there, whatever else happens.
-  private let gone: Set<Element>
+  let gone: Set<Element>
   /// Any domain of a suspect level.
   private var suspectDown: [String: Formula] = [:]
   /// Base events in an order that keeps what stands together, together: small diagrams.
@@ -81,9 +85,9 @@ final class SystemModel {
   }
 
   /// Falls when one level of the places has fallen whole: names of one level are redundant feeds.
-  private func down(_ places: [DomainPlace]) -> Formula {
+  func down(_ places: [DomainPlace]) -> Formula {
     formulas.any(
-      of: places.map { place in
+      of: places.filter { inventory.domains[$0.level] != nil }.map { place in
         let events = place.names.compactMap { inventory.domains[place.level]?[$0] }
         return formulas.all(of: events.map { formulas.event($0) })
       })
@@ -103,7 +107,7 @@ final class SystemModel {
   }
 
   /// What falls with the node, or never where the machine is not known.
-  private func down(node: Int?) -> Formula { node.map { nodesDown[$0] } ?? .never }
+  func down(node: Int?) -> Formula { node.map { nodesDown[$0] } ?? .never }
 
   private func buildMachines() {
     nodesDown = zip(cluster.nodes, inventory.nodes).map { node, event in
@@ -111,6 +115,12 @@ final class SystemModel {
       let suspect = node.isControlPlane ? suspects(event, node.span, own: node.domains) : .never
       return formulas.any(of: [failed(event), down(node.domains), suspect])
     }
+    for host in cluster.dependencyHosts {
+      guard let event = inventory.workers[host.name] else { continue }
+      let suspect = suspects(event, cluster.dependencies[host.dependency].span, own: host.domains)
+      workersDown[host.name] = formulas.any(of: [failed(event), down(host.domains), suspect])
+    }
+    dependenciesDown = cluster.dependencies.indices.map { down(dependency: $0) }
     membersDown = zip(cluster.etcdClusters, inventory.members).map { etcd, events in
       zip(etcd.members, events).map(downMember)
     }
@@ -128,6 +138,7 @@ final class SystemModel {
     let suspect = suspects(event, member.span, own: member.domains, node: member.node)
     return formulas.any(of: [
       failed(event), down(node: member.node), down(member.domains), suspect,
+      lacksDependency(.etcd, name: member.name, node: member.node),
     ])
   }
 
@@ -150,6 +161,7 @@ final class SystemModel {
       }
       return formulas.any(of: [
         failed(event), down(node: server.node),
+        lacksDependency(.apiServer, name: server.name, node: server.node),
         cluster.otherStore == nil ? formulas.all(of: voters.map { membersDown[0][$0] }) : .never,
       ])
     }
@@ -163,7 +175,10 @@ final class SystemModel {
           elector.foreignServer == nil && elector.path == .endpoint
           ? door : cluster.server(of: elector).map { serversDown[$0] } ?? .always
         guard cluster.starts(elector.invocation) else { return .always }
-        return formulas.any(of: [failed(event), down(node: elector.node), path])
+        let component: Component =
+          self.events[event].failureClass == .scheduler ? .scheduler : .controllerManager
+        let lacking = lacksDependency(component, name: elector.name, node: elector.node)
+        return formulas.any(of: [failed(event), down(node: elector.node), path, lacking])
       })
   }
 
@@ -180,6 +195,7 @@ final class SystemModel {
     add(inventory.controllerManagers, cluster.controllerManagers.map { down(node: $0.node) })
     add(inventory.schedulers, cluster.schedulers.map { down(node: $0.node) })
     add(inventory.balancers, balancersDown)
+    add(inventory.dependencies, dependenciesDown)
     return lost
   }
 

@@ -90,6 +90,7 @@ extension SystemModel {
   }
 
   private func set(_ service: Service, unknown reason: String?, _ formula: Formula) {
+    let formula = formulas.any(of: [formula, lacksDependency(service)])
     failing[service] = reason.map { .unknown($0) } ?? .when(formula)
   }
 

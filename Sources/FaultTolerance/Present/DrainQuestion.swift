@@ -75,6 +75,16 @@ extension Assessment {
         + "output of `etcdctl member list`")
   }
 
+  /// Returns the outage of the dependencies that would lose their last replica with these machines.
+  private func dependencyOutage(afterFailing elements: [Element]) -> Outcome? {
+    let before = lostDependencies(afterFailing: []).map(\.element)
+    let lost = lostDependencies(afterFailing: elements).filter { !before.contains($0.element) }
+    return lost.isEmpty
+      ? nil
+      : Outcome(
+        service: .controlPlane, status: .down, why: lost.outageSentence, recovery: lost.recovery)
+  }
+
   /// Components that are already down count, and so do cordoned machines.
   private func mayGoDown(
     _ machines: [String], leaving spare: Int, in present: Assessment
@@ -90,6 +100,7 @@ extension Assessment {
     if let outcome = first(present.outcomes(afterFailing: [])) { return .isDown(outcome) }
     let outcomes = present.outcomes(afterFailing: elements)
     if let outcome = first(outcomes) { return .no(outcome) }
+    if let outcome = present.dependencyOutage(afterFailing: elements) { return .no(outcome) }
     if let reason = outcomes.lazy.compactMap(\.status.reason).first { return .unknown(reason) }
     if let doubt = present.doubt(afterFailing: elements) { return .unknown(doubt.sentence) }
     if spare > 0 {

@@ -74,6 +74,7 @@ package struct FailureMatrix {
     addMachines()
     if let balancers = self.balancers { addCounts(of: balancers, movesLeader: false) }
     for level in cluster.levels { addDomains(of: level) }
+    addDependencies()
     addMaintenance()
     addRequirements()
   }
@@ -145,6 +146,16 @@ package struct FailureMatrix {
       figures.weakestCut != nil, count <= figures.guaranteed
     else { return [] }
     return [.init(kind: group.kind, count: figures.guaranteed - count)]
+  }
+
+  /// Adds a row for each worker and dependency whose loss takes a service down. A dependency that expires
+  /// fails on its date, and has no row here.
+  private mutating func addDependencies() {
+    let lasting = cluster.dependencies.filter { $0.expires == nil }.map(\.element)
+    for element in assessment.workers + lasting
+    where assessment.afterFailing([element])[.controlPlane] == .down {
+      addEach(of: [(element, contents: [], movesLeader: false)])
+    }
   }
 
   // MARK: Maintenance and requirements

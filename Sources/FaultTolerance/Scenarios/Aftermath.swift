@@ -42,6 +42,7 @@ extension Remaining {
   fileprivate func count(after status: ServiceStatus) -> Aftermath.Count? {
     if case .unknown = status { return nil }
     guard status == .down else { return voters(of: 0) }
+    guard dependencies(stopping: .controlPlane).isEmpty else { return nil }
     return stores(of: .apiWrite).lazy.compactMap(voters).first { $0.left < $0.needed } ?? closedDoor
   }
 

@@ -7,4 +7,6 @@ package struct Outcome: Sendable, Hashable {
   /// The witness, as a sentence without a full stop: which members remain of which quorum, which
   /// API server serves through what.
   package let why: String
+  /// The imperative that ends the outage, if it is stuck until an operator acts.
+  package var recovery: String?
 }

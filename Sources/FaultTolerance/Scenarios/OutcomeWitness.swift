@@ -8,6 +8,11 @@ extension Remaining {
 
   func outcome(of service: Service) -> Outcome {
     let status = status(of: service)
+    let causes = dependencies(stopping: service)
+    guard causes.isEmpty else {
+      return Outcome(
+        service: service, status: status, why: causes.outageSentence, recovery: causes.recovery)
+    }
     let why =
       switch status {
       case .unknown(let reason): reason

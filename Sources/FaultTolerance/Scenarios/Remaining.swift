@@ -7,7 +7,7 @@ struct Remaining {
   let states: FormulaStates
   /// API servers that serve, lost quorum apart, which stops all of them.
   let serving: [Int]
-  private let failed: Set<Int>
+  let failed: Set<Int>
 
   init(_ model: SystemModel, failed: Set<Int>) {
     self.model = model
@@ -90,6 +90,8 @@ struct Remaining {
     if isDown(node: server.node) { return "is down" }
     if !cluster.starts(server.invocation) { return "rejects its flags" }
     if hasFailed(.apiServer, server.name) { return "has failed" }
+    let lacking = model.lacksDependency(.apiServer, name: server.name, node: server.node)
+    if model.formulas.isDown(lacking, failed: failed) { return "lacks a dependency" }
     return "lists no voting etcd member that is up"
   }
 
@@ -101,8 +103,11 @@ struct Remaining {
   }
 
   func isUp(_ elector: Elector, _ kind: FailureClass) -> Bool {
-    !isDown(node: elector.node) && !hasFailed(kind, elector.name)
+    let component: Component = kind == .scheduler ? .scheduler : .controllerManager
+    let names = [elector.name] + (elector.node.map { [cluster.nodes[$0].name] } ?? [])
+    return !isDown(node: elector.node) && !hasFailed(kind, elector.name)
       && cluster.starts(elector.invocation)
+      && !lostDependencies.contains { $0.isNeeded(by: component, named: names) }
   }
 
   /// Whether it is up and reaches an API server by its own path.

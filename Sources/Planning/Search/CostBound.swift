@@ -25,7 +25,7 @@ enum CostBound {
       entry.failures.reduce(0) { sum, failure in
         switch failure.failureClass {
         case .node, .machine, .etcdMember, .domain: sum + failure.count
-        case .apiServer, .controllerManager, .scheduler, .loadBalancer: sum
+        case .apiServer, .controllerManager, .scheduler, .loadBalancer, .dependency: sum
         }
       }
     }

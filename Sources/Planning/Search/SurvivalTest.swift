@@ -58,6 +58,7 @@ struct SurvivalTest {
       case .loadBalancer: failures.balancers += failure.count
       case .machine: failures.machines += failure.count
       case .domain: failures.zones += failure.count
+      case .dependency: break
       }
     }
     return failures

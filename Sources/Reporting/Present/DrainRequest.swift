@@ -55,7 +55,9 @@ package struct DrainRequest {
   /// Returns the answer for machines that the assessed cluster knows by these names.
   func answer(for machines: [String], _ assessment: Assessment) -> DrainReport {
     let cluster = assessment.cluster
-    let asked = machines.filter { !cluster.stated.workerNames.contains($0) }
+    let asked = machines.filter {
+      !cluster.stated.workerNames.contains($0) || assessment.workers.contains(Element(.machine, $0))
+    }
     if asked.isEmpty {
       if let failure = cluster.failedRequests.first(where: \.concernsWorkers) {
         return .blocked(by: failure)

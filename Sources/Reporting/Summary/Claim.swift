@@ -129,7 +129,9 @@ struct Claim {
   }
 
   private var outageCause: String {
-    unstarted.map { "\($0) will not start" } ?? Wording.stopped(firstServiceDown ?? .controlPlane)
+    if let cause = assessment.dependencies(stopping: .controlPlane).first { return cause.failure }
+    return unstarted.map { "\($0) will not start" }
+      ?? Wording.stopped(firstServiceDown ?? .controlPlane)
   }
 
   /// The component that rejects its configuration, if that is why the control plane is down.

@@ -25,13 +25,15 @@ struct LossTable {
     let sign: String
     /// Whether the service is up, but a share of its requests fails.
     var isDegraded = false
+    /// Whether the service stays down until an operator acts.
+    var isStuck = false
 
     var word: String {
       switch outcome {
       case .works, .worksIfElsewhere: isDegraded ? "degraded" : "up"
       case .unknown: "unknown"
       case .mayFail: "may fail"
-      case .down: "down"
+      case .down: isStuck ? "stuck" : "down"
       }
     }
   }
@@ -86,7 +88,7 @@ struct LossTable {
           let remark = Self.remark(column, row, assessment)
           return Answer(
             outcome: row.outcomes[column.rawValue], sign: remark.flatMap { signs[$0] } ?? "",
-            isDegraded: remark == .misrouted)
+            isDegraded: remark == .misrouted, isStuck: Self.isStuck(row, assessment))
         })
     }
     groups = sorted.map { ($0.group, $0.rows.map(row)) }
@@ -99,6 +101,13 @@ struct LossTable {
   private static func group(of row: FailureMatrix.Row) -> Group {
     if row.outcomes.contains(where: \.isBad) { return row.failure.isSingle ? .fatal : .tooMuch }
     return row.outcomes.contains(.unknown) ? .unknown : .survived
+  }
+
+  private static func isStuck(_ row: FailureMatrix.Row, _ assessment: Assessment) -> Bool {
+    guard case .each(let elements, _) = row.failure else { return false }
+    return elements.allSatisfy {
+      assessment.dependencies(stopping: .controlPlane, afterFailing: [$0]).recovery != nil
+    }
   }
 
   // MARK: Footnotes
@@ -195,6 +204,9 @@ struct LossTable {
     case .each(let elements, _):
       let names = Wording.listed(elements.map(\.name), "or")
       if case .domain(let level)? = elements.first?.failureClass { return "\(level) \(names)" }
+      if case .dependency(let kind)? = elements.first?.failureClass {
+        return "\(kind.noun) \(names)"
+      }
       return names
     case .maintenance(let kind):
       return "1 \(Wording.noun(of: kind)) while another is in maintenance"

@@ -42,6 +42,7 @@ package enum Wording {
     case .apiServer: "API server"
     case .controllerManager: "controller manager"
     case .loadBalancer: "load balancer"
+    case .dependency(let kind): kind.noun
     case .node, .scheduler, .machine, .domain: failureClass.name
     }
   }

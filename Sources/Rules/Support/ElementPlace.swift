@@ -11,6 +11,7 @@ extension Cluster {
     case .loadBalancer: balancers.first { $0.name == name }?.span
     case .node, .machine, .apiServer, .controllerManager, .scheduler:
       nodes.first { $0.name == name }?.span ?? balancers.first { $0.name == name }?.span
+    case .dependency: dependencies.first { $0.element == element }?.span
     case .domain(let level): places.first { $0.level == level && $0.names.contains(name) }?.span
     }
   }
