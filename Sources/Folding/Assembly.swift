@@ -46,9 +46,11 @@ package struct Assembly {
     }
     let merged = candidates.map { CommonFiles.settle(Answers.latest($0.documents)) }
     let models = zip(merged, Self.names(of: candidates)).map { documents, name in
-      Cluster(
+      let declared = documents.lazy.compactMap(\.part.stated.declaration?.machines?.value).first
+      return Cluster(
         sealing: documents, name: name,
-        assuming: options.controlPlanes ?? Self.provisionedMachines(documents), file: file)
+        assuming: options.controlPlanes ?? declared ?? Self.provisionedMachines(documents),
+        file: file)
     }
     let hasCompleteCluster = models.contains(where: CandidateFilter.hasStatedSize)
     for (index, model) in models.enumerated() {
@@ -91,10 +93,12 @@ package struct Assembly {
       return Partition.merged(documents, by: .merge, currentFolder: folder).map { [$0] } ?? []
     }
     let paths = DeclaredPaths(options.declared)
-    var declared = options.declared.map(\.documents)
+    var declared = options.declared.map { _ in [Document]() }
     let undeclared = documents.filter { document in
       let owners = paths.clusters(containing: document.path)
-      for owner in owners { declared[owner].append(document) }
+      for owner in owners where (document.declaredOwner ?? owner) == owner {
+        declared[owner].append(document)
+      }
       return owners.isEmpty
     }
     let partition = Partition(undeclared, currentFolder: folder)
@@ -114,8 +118,12 @@ package struct Assembly {
           + "check them as one cluster")
     }
     return resolved.flatMap(Partition.placingMachines)
-      + zip(options.declared, declared).compactMap {
-        Partition.merged($1, name: $0.name, by: .declared, currentFolder: folder)
+      + zip(options.declared, declared).map { cluster, documents in
+        let merged = Partition.merged(documents, by: .declared, currentFolder: folder)
+        let own = merged?.documents ?? []
+        return Candidate(
+          cluster.declaration?.applied(to: own) ?? own, name: cluster.name,
+          path: merged?.path ?? cluster.name)
       }
   }
 

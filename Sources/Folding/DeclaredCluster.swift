@@ -1,3 +1,4 @@
+package import ClusterModel
 internal import Syntax
 
 /// A cluster whose files the user has listed. Those files form exactly this cluster, and no rule
@@ -7,23 +8,32 @@ package struct DeclaredCluster: Sendable {
   /// Files and directories, spelled as the inputs' paths are, without a trailing slash. A listed
   /// file is always used. Backups and documentation in a listed directory are still ignored.
   package let paths: [String]
+  /// Further files, which are treated as if they were in a listed directory.
+  package let scannedFiles: [String]
   /// Facts from the declaration itself, which are merged with those of the files.
-  package let documents: [Document]
+  package let declaration: Declaration?
 
-  package init(name: String, paths: [String], documents: [Document] = []) {
+  package init(
+    name: String, paths: [String], scannedFiles: [String] = [], declaration: Declaration? = nil
+  ) {
     self.name = name
     self.paths = paths
-    self.documents = documents
+    self.scannedFiles = scannedFiles
+    self.declaration = declaration
   }
 }
 
 /// Finds the declared clusters that a path belongs to.
 struct DeclaredPaths {
   private var clustersByPath: [String: [Int]] = [:]
+  private let listed: Set<String>
 
   init(_ clusters: [DeclaredCluster]) {
+    listed = Set(clusters.flatMap(\.paths))
     for (index, cluster) in clusters.enumerated() {
-      for path in cluster.paths { clustersByPath[path, default: []].append(index) }
+      for path in cluster.paths + cluster.scannedFiles {
+        clustersByPath[path, default: []].append(index)
+      }
     }
   }
 
@@ -34,5 +44,5 @@ struct DeclaredPaths {
   }
 
   /// Whether a cluster lists the file itself.
-  func lists(_ path: String) -> Bool { clustersByPath[path] != nil }
+  func lists(_ path: String) -> Bool { listed.contains(path) }
 }

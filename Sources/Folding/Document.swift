@@ -31,6 +31,10 @@ package struct Document: Sendable {
   var link = AssemblyRule.primary
   /// The number of control-plane machines that Terraform creates for this document's cluster.
   var provisionedCount: Int?
+  /// The origin of `provisionedCount`.
+  var provisionedSource: CountSource?
+  /// The index of the only declared cluster that may use the document, if it was read for that one.
+  package var declaredOwner: Int?
 
   /// `path` is that of its file, `root` the folder that was given and walked, `file` its file where the
   /// part's place is in another, which it includes.

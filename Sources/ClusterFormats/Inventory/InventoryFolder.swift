@@ -28,7 +28,8 @@ enum InventoryFolder {
       && (steps.count == 1 || !ignored.contains(steps[steps.count - 1]))
   }
 
-  private static func read(_ file: SourceFile) -> Inventory? {
+  /// Returns the inventory in a file, or `nil` if it has another format.
+  static func read(_ file: SourceFile) -> Inventory? {
     if AnsibleInventoryFormat.isSections(file) { return INIInventoryReader.read(file).inventory }
     guard let root = YAMLParser.parse(file).documents.first?.root, root.kind == .mapping,
       root["apiVersion"] == nil,

@@ -57,7 +57,10 @@ package enum AnsibleInventoryFormat: Format {
     return first?.first == UInt8(ascii: "[")
   }
 
-  package static func read(_ input: FormatInput) -> ReadResult {
+  package static func read(_ input: FormatInput) -> ReadResult { read(input, groups: nil) }
+
+  /// Reads an inventory. The `declared` groups replace those that would be detected by name.
+  package static func read(_ input: FormatInput, groups declared: DeclaredGroups?) -> ReadResult {
     var result = ReadResult()
     if isOfPlugin(input) {
       result.notes = [
@@ -68,7 +71,7 @@ package enum AnsibleInventoryFormat: Format {
     }
     var inventory: Inventory
     var places: [Span] = []
-    if hasSection(input.file) || isOfTool(input) && isSections(input.file) {
+    if hasSection(input.file) || (declared != nil || isOfTool(input)) && isSections(input.file) {
       let reader = INIInventoryReader.read(input.file)
       inventory = reader.inventory
       result.problems = reader.problems
@@ -84,7 +87,7 @@ package enum AnsibleInventoryFormat: Format {
       places = [root.span]
     }
     let others = InventoryFolder.others(beside: input)
-    if inventory.hasControlPlane {
+    if inventory.hasControlPlane || declared?.controlPlane.contains(where: inventory.has) == true {
       // One that has its own is another cluster's.
       for other in others where !other.hasControlPlane { inventory.merge(other) }
     } else if others.contains(where: \.hasControlPlane) {
@@ -92,15 +95,17 @@ package enum AnsibleInventoryFormat: Format {
       result.notes = ["read together with its inventory"]
       return result
     }
-    let misspelt = inventory.mendGroups()
+    let misspelt = declared == nil ? inventory.mendGroups() : []
     if result.problems.isEmpty { result.problems = misspelt }
     let files = VariableFiles(input)
     if Inventory.hasRoles(input) { inventory.addGroups(byRolesIn: files) }
-    guard let groups = InventoryGroups(inventory, files: files) else {
+    guard let groups = InventoryGroups(inventory, files: files, declared: declared) else {
       return places.isEmpty ? ReadResult() : broken(input)
     }
     result.isRecognised = true
-    for (name, inventory) in inventory.clusters(with: groups.controlPlane) {
+    let clusters =
+      groups.isDeclared ? [(nil, inventory)] : inventory.clusters(with: groups.controlPlane)
+    for (name, inventory) in clusters {
       let own = name == nil ? groups : InventoryGroups(inventory, files: files) ?? groups
       var reader = KubesprayReader(inventory, groups: own, files: files, input: input)
       var part = reader.read()

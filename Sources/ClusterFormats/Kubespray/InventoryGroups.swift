@@ -91,9 +91,40 @@ struct InventoryGroups {
   /// Whether the servers are RKE2's, where they are its or k3s'.
   private(set) var isRKE2 = false
   /// The names that the inventory has of each.
-  let controlPlane: [String]
-  let etcd: [String]
-  let workers: [String]
+  private(set) var controlPlane: [String]
+  private(set) var etcd: [String]
+  private(set) var workers: [String]
+  private var declared: DeclaredGroups?
+
+  /// Whether the user has named the control-plane groups.
+  var isDeclared: Bool { declared?.controlPlane.isEmpty == false }
+  /// Whether the user has named the etcd groups.
+  var isEtcdDeclared: Bool { declared?.etcd.isEmpty == false }
+
+  /// Detects the groups that the user has not named.
+  init?(_ inventory: Inventory, files: VariableFiles, declared: DeclaredGroups?) {
+    let detected = InventoryGroups(inventory, files: files)
+    let named = declared?.controlPlane.filter(inventory.has) ?? []
+    guard let groups = detected ?? (named.isEmpty ? nil : InventoryGroups(any: inventory, files))
+    else { return nil }
+    self = groups
+    guard let declared else { return }
+    self.declared = declared
+    if isDeclared { controlPlane = named }
+    etcd = isEtcdDeclared ? declared.etcd.filter(inventory.has) : etcd.filter(declared.covers)
+    workers = workers.filter(declared.covers)
+  }
+
+  /// Detects what it can in an inventory whose control-plane group has no known name.
+  private init(any inventory: Inventory, _ files: VariableFiles) {
+    let names = inventory.groups.map(\.name)
+    let words = names + inventory.variableNames(files)
+    tool = words.contains(where: Self.isOfK3s) ? .k3s : .other
+    isRKE2 = words.contains { $0.hasPrefix("rke2") }
+    controlPlane = []
+    etcd = tool == .k3s ? [] : names.filter { Self.ownEtcd.contains(Self.bare($0)) }
+    workers = names.filter(Self.isWorkers)
+  }
 
   /// `nil` where the groups are not those of a cluster: `masters` alone may be anything's.
   /// `files` has the variables beside it.
@@ -171,7 +202,7 @@ struct InventoryGroups {
       let isApart =
         words == ["ha"] && !inventory.hosts(of: name).contains { masters.contains($0.value) }
       return (isApart || !Self.balancers.isDisjoint(with: words))
-        && Self.webWords.isDisjoint(with: words)
+        && Self.webWords.isDisjoint(with: words) && declared?.covers(name) != false
     }
     let own = names.filter { name in
       (Self.marks + ["api", "master"]).contains { name.contains($0) }

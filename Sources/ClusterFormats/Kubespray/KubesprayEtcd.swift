@@ -6,7 +6,7 @@ extension KubesprayReader {
   /// etcd.
   mutating func readEtcd() {
     part.etcdAnchor = groups.etcd.compactMap({ inventory[$0]?.span }).first ?? part.anchor
-    switch groups.tool {
+    switch groups.isEtcdDeclared ? .other : groups.tool {
     case .k3s: return readServers()
     case .k0s: return part.setStacked(at: part.anchor)
     case .microk8s: return part.setDqlite(at: part.anchor)

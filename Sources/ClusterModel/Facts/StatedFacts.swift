@@ -72,6 +72,12 @@ public struct StatedFacts: Sendable {
   public var marks: [TextMark] = []
   /// Where kubeadm is told both of a local and of an external etcd.
   public var localAndExternal: (local: Span, external: Span)?
+  /// The entry of `clusters` in `.haplan.yaml` that declares the cluster.
+  public var declaration: Declaration?
+  /// The origin of the control-plane node count, if that is a guess.
+  public var countSource: CountSource?
+  /// The name that earlier releases gave the cluster, which stored tables and baselines may use.
+  public var formerName: String?
 
   public init() {}
 

@@ -27,11 +27,13 @@ extension Cluster {
     sealer.gatherNodes()
     sealer.separate = sealer.separateServers()
     sealer.completeNodes(assuming: machines)
+    sealer.noteDeclaredCount()
     sealer.gatherFlagSets()
     sealer.adoptBackendZones()
     sealer.noteNodeConflicts()
     sealer.noteFlagConflicts()
-    let endpoint = sealer.settleEndpoint()
+    let found = sealer.settleEndpoint()
+    let endpoint = sealer.declaredEndpoint(overriding: found)
     let lists = sealer.endpointLists
     let etcd = sealer.sealEtcd(lists)
     var overrides = sealer.sealOverrides()
@@ -149,6 +151,8 @@ struct ClusterSealer {
     facts.hosts = documents.flatMap { $0.part.stated.hosts }
     facts.marks = documents.flatMap { $0.part.stated.marks }
     facts.localAndExternal = strongest { $0.part.stated.localAndExternal }
+    facts.declaration = declaration
+    facts.countSource = countSource
     return facts
   }
 

@@ -20,15 +20,7 @@ extension ClusterSealer {
 
   /// Whether control-plane nodes are known, and nothing tells where their state is.
   var isEtcdUntold: Bool {
-    nodes.contains(where: \.isControlPlane)
-      && !documents.contains { document in
-        let part = document.part
-        if part.countsMembersOnly { return false }
-        return part.memberList != .partial || !part.members.isEmpty || part.topology != nil
-          || part.endpointList != nil || part.stated.otherDatastore != nil
-          || part.stated.controlPlaneRunner != nil
-          || part.flagSets.contains { $0.component == .etcd || $0.flag("etcd-servers") != nil }
-      }
+    nodes.contains(where: \.isControlPlane) && !documents.contains(where: \.part.locatesEtcd)
   }
 
   /// Whether there may be control-plane nodes that were not seen: somebody else's are never counted.
@@ -41,6 +33,11 @@ extension ClusterSealer {
     if let place = nodesStatedAt {
       number = (.stated, place)
       adoptMemberAddresses()
+      // The files have the nodes, but may lack their zones.
+      let declared = declaration?.machines?.value
+      if let declared, declared.zones.count == nodes.count(where: \.isControlPlane) {
+        assume(declared)
+      }
       return
     }
     guard mayHaveMore else { return }
@@ -354,9 +351,11 @@ extension ClusterSealer {
 
   /// Machines beyond those that are known, and zones for those that have none.
   private mutating func assume(_ machines: AssumedMachines) {
+    func hasZone(_ index: Int) -> Bool { nodes[index].domains.contains { $0.level == "zone" } }
     var zones = machines.zones
     let known = nodes.indices.filter { nodes[$0].isControlPlane }
-    for index in known {
+    // Nodes that have a zone take their places first.
+    for index in known.filter(hasZone) + known.filter({ !hasZone($0) }) {
       let own = nodes[index].domains.first { $0.level == "zone" }?.names.first
       if let place = zones.firstIndex(where: { $0 == own }) ?? zones.indices.first {
         let zone = zones.remove(at: place)
@@ -390,7 +389,7 @@ extension Node {
 
 extension ClusterPart {
   /// Whether it tells how many members etcd has, and nothing of where they are.
-  fileprivate var countsMembersOnly: Bool {
+  var countsMembersOnly: Bool {
     isLive && topology == nil && nodes.isEmpty && flagSets.isEmpty && !members.isEmpty
       && members.allSatisfy { $0.node == nil && $0.clientURLs.isEmpty && $0.peerURLs.isEmpty }
   }

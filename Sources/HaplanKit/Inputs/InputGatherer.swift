@@ -51,6 +51,28 @@ package struct InputGatherer {
     return gatherer.finish()
   }
 
+  /// Reads the paths under `clusters` that a scan has skipped, such as those in .gitignore.
+  private mutating func addDeclaredPaths(below root: String) {
+    guard let configuration = finder.configuration(inFolder: root) else { return }
+    let top = finder.absolute(root)
+    for listed in configuration.clusters.flatMap(\.paths) {
+      let absolute = finder.absolute(configuration.path(of: listed.value))
+      guard absolute.hasPrefix("\(top)/") else { continue }
+      let below = String(absolute.dropFirst(top.count + 1))
+      let path = root == "." ? below : "\(root)/\(below)"
+      let count = found.count
+      switch System.kind(of: path) {
+      case .file: read(path, .walked(folder: root))
+      case .folder where !found.contains(where: { $0.path.hasPrefix("\(path)/") }):
+        walk(path, root: root, depth: 0, ignores: [])
+      default: continue
+      }
+      guard found.count > count else { continue }
+      list.testData.removeAll { "\(path)/".hasPrefix("\($0)/") }
+      list.remarks.removeAll { $0.hasPrefix("skipped \(path):") }
+    }
+  }
+
   private mutating func add(_ path: String, standardInputName: String) {
     if path == "-" {
       do throws(System.Failure) {
@@ -65,6 +87,7 @@ package struct InputGatherer {
       isWanted =
         finder.configuration(inFolder: folder)?.excludes(allOf: finder.absolute(folder)) ?? false
       walk(folder, root: folder, depth: 0, ignores: ignoresAbove(folder))
+      addDeclaredPaths(below: folder)
     } else {
       read(path, .named)
     }

@@ -29,13 +29,16 @@ struct FileReading: Sendable {
 
   /// Reads the inputs, several at a time.
   static func read(
-    _ inputs: [InputList.Input], options: Options, cache: FileCache
+    _ inputs: [InputList.Input], uses: [FileID: Declarations.Use] = [:], options: Options,
+    cache: FileCache
   ) -> [FileReading] {
     let isStrict = options.isStrict
     var readings = Parallel.map(count: inputs.count, jobs: options.jobs) { index in
-      cache.withCompanions(of: index) { read(inputs[index], isStrict: isStrict, companions: $0) }
+      cache.withCompanions(of: index) {
+        read(inputs[index], use: uses[inputs[index].file.id], isStrict: isStrict, companions: $0)
+      }
     }
-    readFrontPage(&readings, cache: cache)
+    if uses.isEmpty { readFrontPage(&readings, cache: cache) }
     return readings
   }
 
@@ -75,9 +78,33 @@ struct FileReading: Sendable {
     if !page.documents.isEmpty { readings[index] = page }
   }
 
+  /// Reads an input once for each declared cluster, if they select different inventory groups.
+  private static func read(
+    _ input: InputList.Input, use: Declarations.Use?, isStrict: Bool, companions: any Companions
+  ) -> FileReading {
+    func reading(_ groups: DeclaredGroups?) -> FileReading {
+      read(input, isStrict: isStrict, use: use, groups: groups, companions: companions)
+    }
+    guard let use, use.groups.values.contains(where: { $0 != nil }) else { return reading(nil) }
+    var merged: FileReading?
+    for (owner, groups) in use.groups.sorted(by: { $0.key < $1.key }) {
+      var own = reading(groups)
+      for index in own.documents.indices { own.documents[index].declaredOwner = owner }
+      if let earlier = merged {
+        own.documents = earlier.documents + own.documents
+        own.problems = earlier.problems + own.problems.filter { !earlier.problems.contains($0) }
+        own.isRecognised = own.isRecognised || earlier.isRecognised
+        own.isForeign = own.isForeign && earlier.isForeign
+      }
+      merged = own
+    }
+    return merged ?? reading(nil)
+  }
+
   /// Reads one input; what is a problem depends on whether the user named the file.
   private static func read(
-    _ input: InputList.Input, isStrict: Bool, isFront: Bool = false, companions: any Companions
+    _ input: InputList.Input, isStrict: Bool, isFront: Bool = false, use: Declarations.Use? = nil,
+    groups: DeclaredGroups? = nil, companions: any Companions
   ) -> FileReading {
     var reading = FileReading(file: input.file, origin: input.origin, backup: input.copy)
     let isNamed = input.origin == .named || isStrict
@@ -91,9 +118,13 @@ struct FileReading: Sendable {
     }
     if !isNamed, isSavedReport(input.file) { return reading }
     let formatInput = FormatInput(input.file, companions: companions)
-    formatInput.isNamed = input.origin == .named
-    var result = Formats.read(formatInput)
-    if formatInput.isPage, isFront || input.origin == .named {
+    // A file that is listed under `clusters` is as authoritative as one passed by name.
+    let root = use?.isListed == true ? nil : input.origin.root.map { use?.directory ?? $0 }
+    formatInput.isNamed = root == nil
+    var result =
+      groups.map { AnsibleInventoryFormat.read(formatInput, groups: $0) }
+      ?? Formats.read(formatInput)
+    if formatInput.isPage, isFront || root == nil {
       let isRecognised = result.isRecognised
       result = Formats.readPage(formatInput, result)
       if isFront {
@@ -124,7 +155,7 @@ struct FileReading: Sendable {
     if result.isRecognised, !isNamed, result.template == nil {
       result.template = template(formatInput, result)
     }
-    reading.limit = authorityLimit(of: formatInput, result, root: input.origin.root)
+    reading.limit = authorityLimit(of: formatInput, result, root: root)
     let parts = result.template == nil ? result.parts : result.parts.map(\.unrendered)
     reading.documents = parts.map { [limit = reading.limit] part in
       var part = part

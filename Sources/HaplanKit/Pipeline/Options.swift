@@ -1,5 +1,4 @@
 package import ClusterModel
-internal import Folding
 package import Rules
 
 /// What a run is asked for, whatever the command.
@@ -16,8 +15,6 @@ package struct Options: Sendable {
   package var allowsEmpty = false
   /// Everything given is one cluster.
   package var merges = false
-  /// The clusters whose files the user has listed.
-  var declaredClusters: [DeclaredCluster] = []
   /// Clusters are taken to be of this version of Kubernetes, whatever documents say.
   package var kubernetesVersion: String?
   /// The control-plane machines of clusters of which no document says how many there are.

@@ -43,14 +43,16 @@ extension Reading {
   }
 
   /// Assembles the clusters, and removes the files that turn out to belong to something else.
-  mutating func assemble(_ readings: inout [FileReading], options: Options) {
+  mutating func assemble(
+    _ readings: inout [FileReading], declared: [DeclaredCluster], options: Options
+  ) {
     var documents = readings.flatMap(\.documents)
     if let version = options.kubernetesVersion {
       documents = documents.map { $0.upgraded(to: version) }
     }
     var settings = Assembly.Options()
     settings.merges = options.merges
-    settings.declared = options.declaredClusters
+    settings.declared = declared
     settings.controlPlanes = options.controlPlanes
     settings.currentFolder = System.currentFolderName
     settings.otherFiles = readings.filter { !$0.isRecognised }.map(\.file)

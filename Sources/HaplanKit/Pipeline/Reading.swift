@@ -93,8 +93,13 @@ extension Reading {
     }
     let cache = FileCache(list.files, texts: texts, isClosed: isClosed)
     reading.namedFiles = Set(list.inputs.filter { $0.origin == .named }.map(\.file.id))
-    var readings = FileReading.read(list.inputs, options: options, cache: cache)
-    reading.select(&readings, declared: options.declaredClusters, testData: list.testData)
+    let declared = Declarations(options.merges ? [] : list.inputs, cache: cache, isClosed: isClosed)
+    reading.faults += declared.faults
+    reading.remarks += declared.remarks
+    reading.configurations.merge(declared.configurations) { $1 }
+    var readings = FileReading.read(
+      list.inputs, uses: declared.uses, options: options, cache: cache)
+    reading.select(&readings, declared: declared.clusters, testData: list.testData)
     FileReading.readSources(&readings, cache: cache)
     reading.files = cache.files
     reading.leaveNeighbours(&readings, isStrict: options.isStrict)
@@ -102,9 +107,10 @@ extension Reading {
     var companions: Set<FileID> = []
     for reading in readings where !reading.isForeign { companions.formUnion(reading.readWith) }
     readings.removeAll { $0.isForeign && companions.contains($0.file.id) }
-    reading.assemble(&readings, options: options)
+    reading.assemble(&readings, declared: declared.clusters, options: options)
     reading.gather(readings, isStrict: options.isStrict)
     reading.inputs = readings
+    reading.noteUnused(declared)
     reading.applyPolicy(options)
     reading.noteRefusals(options)
     if reading.models.isEmpty, let open = readings.first(where: { !$0.notes.isEmpty }) {

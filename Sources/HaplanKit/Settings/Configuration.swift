@@ -29,6 +29,7 @@ package struct Configuration: Sendable {
   /// The policy for all clusters.
   var policy = Policy()
   var overrides: [PolicyOverride] = []
+  var clusters: [ClusterEntry] = []
   /// The text of the file, which the locations of requirements refer to.
   let bytes: [UInt8]
   /// From which severity on findings fail a run: a name of one, or `never`.
@@ -43,7 +44,9 @@ package struct Configuration: Sendable {
   }
 
   /// Whether the config sets requirements, or treats some clusters differently from others.
-  var hasClusterPolicy: Bool { policy.requirements != nil || !overrides.isEmpty }
+  var hasClusterPolicy: Bool {
+    policy.requirements != nil || !overrides.isEmpty || !clusters.isEmpty
+  }
 
   /// Returns the policies for a cluster with these files (absolute paths), the most general first.
   /// Their requirements add up, and the last profile wins.

@@ -45,6 +45,15 @@ struct ConfigurationReader {
     for entry in root["overrides"].map({ Array($0.items) }) ?? [] {
       configuration.overrides.append(PolicyOverride(entry, problems: &problems))
     }
+    var taken: Set<String> = []
+    for node in root["clusters"].map({ Array($0.items) }) ?? [] {
+      let entry = ClusterEntry(node, problems: &problems)
+      if !taken.insert(entry.name.value).inserted {
+        problems.append(
+          InputProblem("duplicate cluster name `\(entry.name.value)`", entry.name.span))
+      }
+      configuration.clusters.append(entry)
+    }
     configuration.failOn = root["fail-on"]?.text
     configuration.baseline = root["baseline"].map { besides(file.path, $0.text) }
     return configuration

@@ -30,7 +30,10 @@ enum ConfigurationShape {
     ] + Policy.keys + [
       .init(
         "overrides", .list(of: override),
-        "Profiles and requirements for some clusters. Every entry that matches applies.")
+        "Profiles and requirements for some clusters. Every entry that matches applies."),
+      .init(
+        "clusters", .list(of: ClusterEntry.shape),
+        "Clusters and their files, in place of automatic detection. `haplan init` writes a draft."),
     ])
 
   private static let override = Shape.object(

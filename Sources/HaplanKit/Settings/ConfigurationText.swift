@@ -45,6 +45,11 @@ package enum ConfigurationText {
       lines += list("  - paths", entry.paths.map(YAMLText.singleQuoted))
       lines += self.lines(of: entry.policy, indent: "    ")
     }
+    if !configuration.clusters.isEmpty { lines.append("clusters:") }
+    for entry in configuration.clusters {
+      lines += entry.lines.enumerated().map { ($0 == 0 ? "  - " : "    ") + $1 }
+      lines += self.lines(of: entry.policy, indent: "    ")
+    }
     return (lines.joined(separator: "\n") + "\n", [])
   }
 

@@ -32,7 +32,8 @@ struct Policy: Sendable {
     problems += reader.problems
   }
 
-  private static func flowText(_ node: DataNode) -> String {
+  /// Returns a value as one line of YAML.
+  static func flowText(_ node: DataNode) -> String {
     switch node.kind {
     case .mapping:
       let entries = node.entries.map { "\(flowText($0.key)): \(flowText($0.value))" }

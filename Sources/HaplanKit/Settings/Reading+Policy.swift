@@ -11,6 +11,10 @@ extension Reading {
     let settings = RuleSettings(options, self)
     let flags = Self.requirements(ofFlags: options.survive)
     var numbers: [String: FileID] = [:]
+    // A config that declares clusters is among the files already.
+    for id in models.compactMap(\.stated.declaration?.name.span.file) {
+      if let path = file(id)?.path { numbers[path] = id }
+    }
     // A fragment may be all there is of a real cluster, so it is covered too. An example is not.
     let examples = Set(inputs.filter { $0.limit <= .sample }.map(\.file.id))
     let count = describedClusters.count

@@ -67,8 +67,14 @@ struct RuleSettings: Sendable {
     guard !isUniform else { return [] }
     var seen: Set<String> = []
     let paths = paths(of: cluster)
-    return cluster.files.compactMap { configurations[$0] }
-      .filter { seen.insert($0.path).inserted }.map { ($0, $0.policies(forFiles: paths)) }
+    let declared = cluster.stated.declaration?.name
+    let declaring = declared.flatMap { configurations[$0.span.file] }
+    let all = [declaring].compactMap(\.self) + cluster.files.compactMap { configurations[$0] }
+    return all.filter { seen.insert($0.path).inserted }.map { configuration in
+      let entries = configuration.path == declaring?.path ? configuration.clusters : []
+      let own = entries.filter { $0.name.value == declared?.value }.map(\.policy)
+      return (configuration, configuration.policies(forFiles: paths) + own)
+    }
   }
 
   /// Returns the absolute paths of the cluster's files that have a config.

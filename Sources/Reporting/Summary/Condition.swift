@@ -38,6 +38,7 @@ extension Cluster {
         settle: "\(countingCommand), or --control-planes \(count)",
         step: "to confirm, pass --control-planes \(count) or add \(countingCommand)")
     case .assumed:
+      if stated.declaration?.machines?.value.zones.count == count { return nil }
       let nodes = Wording.counted(count, "control-plane node")
       return Condition(
         assuming:

@@ -80,6 +80,9 @@ struct Evidence {
       assumed.append("\(store) stays available")
       return
     }
+    if cluster.stated.declaration?.assumesStackedEtcd == true {
+      assumed.append("etcd runs on each control-plane node")
+    }
     // With stacked etcd, assuming only the local member is the cautious choice.
     let isAssumed = cluster.apiServers.contains { server in
       if case .assumed = server.servers.source { true } else { false }

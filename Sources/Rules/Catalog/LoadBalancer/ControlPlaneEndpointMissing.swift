@@ -51,7 +51,9 @@ struct ControlPlaneEndpointMissing: Rule {
 
   func violations(in view: ClusterView) -> [Violation] {
     let cluster = view.cluster
-    guard cluster.formats.contains(.kubeadm), cluster.endpoint == nil,
+    guard cluster.formats.contains(.kubeadm),
+      // kubeadm does not read the endpoint in .haplan.yaml.
+      cluster.endpoint == nil || cluster.endpoint == cluster.stated.declaration?.endpoint,
       cluster.apiServers.count >= 2,
       // Older ones know no further control planes: each is started by itself.
       cluster.version.map({ $0 >= KubernetesVersion(major: 1, minor: 12, patch: nil) }) ?? true,

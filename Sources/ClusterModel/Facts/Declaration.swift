@@ -1,0 +1,16 @@
+public import Syntax
+
+/// The facts that an entry of `clusters` in `.haplan.yaml` states about its cluster.
+public struct Declaration: Sendable {
+  public let name: Located<String>
+  /// The number of control-plane nodes, and their zones.
+  public var machines: Located<AssumedMachines>?
+  /// The address that clients connect to.
+  public var endpoint: Located<String>?
+  /// Whether the entry names the inventory group of the control-plane nodes.
+  public var namesGroup = false
+  /// Whether etcd is assumed to be stacked, because no file says where it runs.
+  public var assumesStackedEtcd = false
+
+  public init(name: Located<String>) { self.name = name }
+}
