@@ -29,7 +29,8 @@ let package = Package(
   name: "haplan",
   products: [.executable(name: "haplan", targets: ["haplan"])],
   dependencies: [
-    .package(url: "https://github.com/apple/swift-argument-parser", from: "1.8.2")
+    .package(url: "https://github.com/apple/swift-argument-parser", from: "1.8.2"),
+    .package(url: "https://github.com/apple/swift-asn1", from: "1.7.4"),
   ],
   targets: [
     .systemLibrary(
@@ -38,7 +39,9 @@ let package = Package(
     .systemLibrary(name: "CSystem"),
     module("Syntax", ["CLibYAML"]),
     module("ClusterModel", ["Syntax"]),
-    module("ClusterFormats", ["ClusterModel", "Syntax"]),
+    module(
+      "ClusterFormats",
+      ["ClusterModel", "Syntax", .product(name: "SwiftASN1", package: "swift-asn1")]),
     module("Folding", ["ClusterModel", "Syntax"]),
     module("Reliability"),
     module("FaultTolerance", ["Reliability", "ClusterModel", "Syntax"]),

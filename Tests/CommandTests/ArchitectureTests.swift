@@ -6,7 +6,7 @@ import Testing
   static let arrows: [String: Set<String>] = [
     "Syntax": ["CLibYAML"],
     "ClusterModel": ["Syntax"],
-    "ClusterFormats": ["ClusterModel", "Syntax"],
+    "ClusterFormats": ["ClusterModel", "Syntax", "SwiftASN1"],
     "Folding": ["ClusterModel", "Syntax"],
     "Reliability": [],
     "FaultTolerance": ["Reliability", "ClusterModel", "Syntax"],
