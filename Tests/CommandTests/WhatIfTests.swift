@@ -34,8 +34,8 @@ import Testing
         "control-plane",
       ])
     #expect(list.allSatisfy { $0["status"] == "works" })
-    #expect(list[0]["why"] == "2 of 3 voters up (etcd-1, etcd-2), quorum 2")
-    #expect(list[1]["why"] == "2 of 3 voters up, quorum 2; master-1 serves through lb-2")
+    #expect(list[0]["why"] == "2 of 3 etcd members up (etcd-1, etcd-2), quorum 2")
+    #expect(list[1]["why"] == "2 of 3 etcd members up, quorum 2; master-1 is serving through lb-2")
     #expect(cluster["leftToLose"] as? [String: Int] == ["node": 0, "load-balancer": 0, "zone": 0])
   }
 
@@ -47,7 +47,7 @@ import Testing
       "etcd: stacked")
     let text = try ask("--fail", "zone=a", of: spec).stdout
     #expect(
-      text.contains("\n? m3 may stand there too; then etcd quorum would be down: 1 of 3 voters"),
+      text.contains("\n? m3 may be there too, which would take down etcd quorum: 1 of 3"),
       "\(text)")
     let sure = try ask("--fail", "node=m1", "-o", "json", of: spec)
     #expect(try clusters(sure)[0]["doubt"] == nil)
