@@ -13,7 +13,7 @@ package enum PlanAcceptance {
   private static let reasons = [
     "lb-single-instance": one, "etcd-single-member": one, "apiserver-single": one,
     "two-zone-control-plane": domain, "etcd-domain-loses-quorum": domain,
-    "apiserver-domain-concentration": domain,
+    "apiserver-domain-concentration": domain, "single-point-of-failure": domain,
     "etcd-too-many-members": "as planned: the requirements call for this many members",
   ]
 

@@ -74,7 +74,7 @@ import Testing
     let check = try Haplan.run(["check", path]).stdout
     #expect(check.contains("help: m\(advice)"), "\(check)")
     let table = try Haplan.run(["table", "-o", "markdown", path]).stdout
-    #expect(table.contains("M\(advice)"), "\(table)")
+    #expect(table.contains("m\(advice)"), "\(table)")
     let text = try Haplan.run(["improve", path]).stdout
     #expect(text.contains("move lb-2 from zone a to zone b"), "\(text)")
     #expect(text.contains("move master-2 from zone a to new zone c"))
