@@ -1,7 +1,7 @@
 internal import ClusterModel
 internal import Syntax
 
-/// What `aws elbv2 describe-target-health` and `describe-load-balancers` print.
+/// The output of `aws elbv2 describe-target-health` and `describe-load-balancers`.
 package enum AWSFormat: Format {
   package static func claim(_ input: FormatInput) -> Claim {
     input.looksLikeJSON
@@ -15,7 +15,7 @@ package enum AWSFormat: Format {
   }
 }
 
-/// Reads dumps.
+/// Reads load balancers and their targets from AWS CLI output.
 struct AWSReader {
   private let facts: FactReader
   private var parts: [ClusterPart] = []
@@ -31,7 +31,7 @@ struct AWSReader {
     return reader.parts.isEmpty ? nil : reader.parts
   }
 
-  /// One group's targets: the group is not named in them.
+  /// Reads the targets of one target group. The output does not name the group.
   private mutating func readTargets(_ targets: [DataNode], _ root: DataNode) {
     var found = targets.compactMap(backend)
     Self.takeOut(&found)
@@ -41,7 +41,7 @@ struct AWSReader {
     else { return }
     var fact = BalancerFact(.cloud, "", at: list.span)
     fact.backends = Located(found, list.span)
-    // Instances that are named by their numbers may be any machine.
+    // A target listed by instance ID could be any machine.
     fact.mayHaveMoreBackends = found.contains { backend in
       let host = HostPort.parse(backend.text.value)?.host ?? ""
       return IPAddress.parse(host) == nil
@@ -49,7 +49,8 @@ struct AWSReader {
     add(fact, at: list.span)
   }
 
-  /// Targets that get no connections; unhealthy ones do where no other is left ("fail open").
+  /// Disables the targets that receive no traffic. If no healthy target is left, the load balancer
+  /// fails open and routes to the unhealthy ones.
   private static func takeOut(_ targets: inout [BackendFact]) {
     let gone: Set<String> = ["draining", "unused", "unhealthy", "unhealthy.draining"]
     let isOpen = !targets.contains { $0.state.map { !gone.contains($0.value) } ?? true }
@@ -69,13 +70,14 @@ struct AWSReader {
       text: id.map { HostPort(host: $0, port: port).text }, entry: item.span)
     backend.state = facts.scalar(item["TargetHealth"]?["State"], "State")
     backend.zone = facts.scalar(target["AvailabilityZone"], "AvailabilityZone").flatMap {
-      // Addresses outside the network have no zone.
+      // AWS reports `all` for an address outside the VPC.
       $0.value == "all" ? nil : $0
     }
     return backend
   }
 
-  /// Those that their names tell to be the API's; a single one is taken to be it.
+  /// Reads the load balancers whose names suggest the Kubernetes API. A lone load balancer is
+  /// assumed to serve the API.
   private mutating func readBalancers(_ balancers: [DataNode]) {
     let all = balancers.filter { $0.kind == .mapping }
     for item in all {

@@ -1,8 +1,8 @@
 internal import ClusterModel
 internal import Syntax
 
-/// Objects of Cluster API, v1alpha3 to v1beta2: Cluster, the control planes of its providers, their
-/// infrastructure and workers. Those that refer to each other are one cluster.
+/// Cluster API objects, v1alpha3 to v1beta2: Clusters, control planes, infrastructure and workers.
+/// Objects that refer to each other form one cluster.
 package enum ClusterAPIFormat: Format {
   package static func claim(_ input: FormatInput) -> Claim {
     let outline = input.outline
@@ -20,21 +20,21 @@ package enum ClusterAPIFormat: Format {
       [root] + (Kustomization.isOne(input) ? Kustomization.patches(in: root, of: input.file) : [])
     }
     var result = ClusterAPIReader(documents, in: input.file).result
-    // Commands and files for the machines hold templates of cloud-init: only a broken syntax tells
-    // that the objects themselves are to be rendered.
+    // Embedded commands and files contain cloud-init templates, so only a syntax error shows that
+    // the manifest itself is a template.
     result.addSyntaxProblems(of: input, claim: claim(input), documents: [])
     return result
   }
 }
 
-/// Patches that a Kustomization has in itself: parts of objects, or single operations on a control plane
-/// (JSON Patch).
+/// Reads the inline patches of a Kustomization: partial objects, and JSON Patch operations on a
+/// control plane.
 enum Kustomization {
   static func isOne(_ input: FormatInput) -> Bool {
     input.file.name.hasPrefix("kustomization.") && input.contains("ControlPlane")
   }
 
-  /// The objects that the patches are of, with what these say alone.
+  /// Returns each patch as a partial object that holds only the patched fields.
   static func patches(in document: DataNode, of file: SourceFile) -> [DataNode] {
     let items = ["patches", "patchesJson6902"].flatMap { document[$0]?.children ?? [] }
     return items.flatMap { item -> [DataNode] in
@@ -46,7 +46,7 @@ enum Kustomization {
     }
   }
 
-  /// The control plane with the value that an operation sets.
+  /// Returns a control-plane object that holds only the value that a JSON Patch operation sets.
   private static func object(
     _ target: DataNode?, _ operation: DataNode, _ file: SourceFile
   ) -> DataNode? {
@@ -54,7 +54,7 @@ enum Kustomization {
       let path = operation["path"], let value = operation["value"], path.text.hasPrefix("/spec/"),
       operation["op"]?.text != "test"
     else { return nil }
-    // A number, or `-` for the end, is a place in a list.
+    // A number, or `-` for the end, is a list index.
     let keys = path.text.fields(at: "/").map { $0 == "-" || Int($0) != nil ? "[" : "{\"\($0)\": " }
     let version = keys.contains("[") || value.kind == .sequence ? "v1beta2" : "v1beta1"
     var text = MappedText(anchor: kind.valueSpan)

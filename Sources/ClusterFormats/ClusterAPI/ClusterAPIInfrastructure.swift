@@ -1,15 +1,15 @@
 internal import ClusterModel
 internal import Syntax
 
-/// Reads what an infrastructure provider's cluster object says: the endpoint, the balancer that the
-/// provider makes, failure domains.
+/// Reads the endpoint, the managed load balancer and the failure domains from an infrastructure
+/// provider's cluster object.
 enum ClusterAPIInfrastructure {
   static func read(
     _ object: ClusterAPIObject, into part: inout ClusterPart, facts: FactReader
   ) {
     guard let spec = facts.mapping(object.node["spec"], "spec") else { return }
     part.endpoint = part.endpoint ?? endpoint(of: spec, facts: facts)
-    // Names take the place of Linode's balancer (api/v1alpha2/linodecluster_types.go).
+    // Linode can use DNS records instead of a load balancer (api/v1alpha2/linodecluster_types.go).
     let type = object.kind == "LinodeCluster" ? spec["network"]?.located("loadBalancerType") : nil
     let isNamed = type?.value == "dns"
     guard let span = isNamed ? type?.span : balancer(object, spec) else { return }
@@ -22,11 +22,11 @@ enum ClusterAPIInfrastructure {
 
   private static func balancer(_ object: ClusterAPIObject, _ spec: DataNode) -> Span? {
     switch object.kind {
-    // They always put a balancer of the cloud in front.
+    // These providers always create a cloud load balancer.
     case "LinodeCluster", "AzureCluster", "GCPCluster", "DOCluster", "OCICluster":
       return object.place
     case "AWSCluster", "HetznerCluster":
-      // api/v1beta2/awscluster_types.go: classic unless it says otherwise; `disabled` is none.
+      // The type defaults to classic, and `disabled` means none (api/v1beta2/awscluster_types.go).
       let entry = spec.entry("controlPlaneLoadBalancer")
       let isOff =
         entry?.value["loadBalancerType"]?.text == "disabled"
@@ -41,7 +41,7 @@ enum ClusterAPIInfrastructure {
     }
   }
 
-  /// `controlPlaneEndpoint`: a host and a port, once the provider or the author has filled them in.
+  /// Returns `controlPlaneEndpoint` as `host:port`, or `nil` if the host is not set yet.
   static func endpoint(of spec: DataNode?, facts: FactReader) -> Located<String>? {
     guard let endpoint = facts.mapping(spec?["controlPlaneEndpoint"], "controlPlaneEndpoint"),
       let host = facts.fact(endpoint["host"], "controlPlaneEndpoint.host")
@@ -52,7 +52,7 @@ enum ClusterAPIInfrastructure {
     return Located(port.map { "\(text):\($0.value)" } ?? text, host.span)
   }
 
-  /// The failure domains for control planes: a mapping up to v1beta1, a list in v1beta2.
+  /// Returns the control-plane failure domains: a mapping up to v1beta1, a list in v1beta2.
   static func domains(_ node: DataNode?) -> [DomainPlace] {
     guard let domains = node?["failureDomains"], !domains.isNull else { return [] }
     func place(_ name: DataNode?, _ settings: DataNode) -> DomainPlace? {

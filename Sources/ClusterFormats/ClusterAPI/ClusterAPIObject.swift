@@ -1,14 +1,14 @@
 internal import ClusterModel
 internal import Syntax
 
-/// One object of Cluster API, as far as it tells which it is.
+/// A Cluster API object and the fields that identify it.
 struct ClusterAPIObject {
   static let group = "cluster.x-k8s.io/"
   static let controlPlaneGroup = "controlplane.cluster.x-k8s.io/"
   static let infrastructureGroup = "infrastructure.cluster.x-k8s.io/"
 
   let node: DataNode
-  /// As written, placeholders too: within a file they are as good as names.
+  /// The name as written. A placeholder works as a name within one file.
   let rawName: String
   /// The namespace; empty for `default`.
   let namespace: String
@@ -16,10 +16,10 @@ struct ClusterAPIObject {
   let statesNamespace: Bool
   let apiVersion: String
   let kind: String
-  /// The kind's place: the nearest place for the object as a whole.
+  /// The span of `kind`, which locates the whole object in diagnostics.
   let place: Span
 
-  /// `nil` where the document is none of Cluster API's.
+  /// Returns `nil` if the document is not a Cluster API object.
   init?(_ node: DataNode) {
     guard node.kind == .mapping, let version = node["apiVersion"], version.kind == .scalar,
       let kind = node["kind"], kind.kind == .scalar
@@ -51,13 +51,13 @@ struct ClusterAPIObject {
   var isWorkers: Bool {
     apiVersion.hasPrefix(Self.group) && (kind == "MachineDeployment" || kind == "MachinePool")
   }
-  /// A machine of the control plane, as the label says that the controllers put there.
+  /// Whether this is a Machine with the control-plane label that the controllers set.
   var isControlPlaneMachine: Bool {
     kind == "Machine" && apiVersion.hasPrefix(Self.group)
       && node["metadata"]?["labels"]?["cluster.x-k8s.io/control-plane"] != nil
   }
 
-  /// Whether it lacks what each such object has.
+  /// Whether the object lacks the references that every complete object of its kind has.
   var isPatch: Bool {
     func lacks(_ keys: String...) -> Bool { keys.allSatisfy { spec?[$0] == nil } }
     guard isCluster else {
@@ -85,7 +85,7 @@ struct ClusterAPIObject {
     return exact.isEmpty ? candidates.filter { isOpen || !$0.statesNamespace } : exact
   }
 
-  /// The identity of an object of this kind and name; none where the name is to be filled in.
+  /// Returns the identity of the named object, or nothing if the name is a placeholder.
   static func identity(_ kind: String, _ name: String, namespace: String) -> [String] {
     guard !name.isEmpty, !Placeholder.isUnknown(name), !Placeholder.isUnknown(namespace) else {
       return []
@@ -95,20 +95,20 @@ struct ClusterAPIObject {
 
   var identity: [String] { Self.identity(kind, rawName, namespace: namespace) }
 
-  /// Whether lists of arguments are lists of name and value: the second beta has them from kubeadm's
+  /// Whether `extraArgs` is a list of names and values. v1beta2 takes that form from kubeadm
   /// v1beta4 (bootstrap/kubeadm/api/v1beta2).
   var listsArguments: Bool { apiVersion.hasSuffix("/v1beta2") }
 }
 
-/// The Cluster API objects of a file, found by what refers to them.
+/// The Cluster API objects of a file, indexed for resolving references.
 struct ClusterAPIObjects {
   let clusters: [ClusterAPIObject]
   let controlPlanes: [ClusterAPIObject]
   let classes: [ClusterAPIObject]
   private let byKey: [String: [ClusterAPIObject]]
-  /// By the cluster that they name.
+  /// The worker groups, keyed by cluster name.
   private let workers: [String?: [ClusterAPIObject]]
-  /// Those of the control plane.
+  /// The control-plane Machines, keyed by cluster name.
   private let machines: [String?: [ClusterAPIObject]]
 
   init(_ all: [ClusterAPIObject]) {
@@ -150,8 +150,8 @@ struct ClusterAPIObjects {
     cluster.reachable(machines[cluster.rawName] ?? [])
   }
 
-  /// The machine groups of workers that name the cluster; in a file of one cluster also those that
-  /// name none.
+  /// Returns the cluster's worker groups. If the file has only one cluster, this includes the
+  /// groups that name no cluster.
   func workers(of cluster: ClusterAPIObject) -> [ClusterAPIObject] {
     cluster.reachable(
       (workers[cluster.rawName] ?? []) + (clusters.count == 1 ? workers[nil] ?? [] : []))

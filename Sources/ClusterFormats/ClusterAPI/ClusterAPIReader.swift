@@ -1,7 +1,7 @@
 internal import ClusterModel
 internal import Syntax
 
-/// Reads the Cluster API objects of one file into a part for each cluster.
+/// Reads the Cluster API objects of one file into one fragment per cluster.
 struct ClusterAPIReader {
   private let facts: FactReader
   private let objects: ClusterAPIObjects
@@ -11,7 +11,7 @@ struct ClusterAPIReader {
     objects = ClusterAPIObjects(documents.flatMap(\.objects).compactMap(ClusterAPIObject.init))
   }
 
-  /// The parts, and what is wrong with the objects.
+  /// The fragments, and the problems found in the objects.
   var result: ReadResult {
     let planes = objects.clusters.map(controlPlane)
     let used = Set(planes.compactMap { $0?.place })
@@ -28,7 +28,7 @@ struct ClusterAPIReader {
     return result
   }
 
-  /// The control plane that a Cluster refers to, else the only one in the file.
+  /// Returns the control plane that a Cluster refers to, or else the only one in the file.
   private func controlPlane(of cluster: ClusterAPIObject) -> ClusterAPIObject? {
     let reference = cluster.spec?["controlPlaneRef"]
     if let named = objects.object(namedBy: reference, in: cluster), named.isControlPlane {
@@ -70,7 +70,8 @@ struct ClusterAPIReader {
     return part
   }
 
-  /// A control plane whose Cluster is in another file, or nowhere: a template or a patch.
+  /// Returns the fragment for a control plane whose Cluster is not in this file, such as a template
+  /// or a patch.
   private func part(ofControlPlane plane: ClusterAPIObject) -> ClusterPart {
     var part = ClusterPart(format: .clusterAPI, anchor: plane.place, isWhole: true)
     let label = plane.node["metadata"]?["labels"]?["cluster.x-k8s.io/cluster-name"]
@@ -95,11 +96,11 @@ struct ClusterAPIReader {
     }
     readMachines(of: cluster, into: &part)
     let domains = places.lazy.map(ClusterAPIInfrastructure.domains).first { !$0.isEmpty }
-    // util/failuredomains, PickFewest.
+    // Cluster API puts each machine in the emptiest domain (util/failuredomains, `PickFewest`).
     part.spread(over: domains ?? [])
   }
 
-  /// Machines of a dump take the place of those that are only counted, where all are there.
+  /// Replaces the nodes generated from `replicas` with the actual Machines, if all are present.
   private func readMachines(of cluster: ClusterAPIObject, into part: inout ClusterPart) {
     let machines = objects.machines(of: cluster)
     guard !machines.isEmpty, part.nodes.isEmpty || part.nodes.count == machines.count else {
@@ -119,8 +120,8 @@ struct ClusterAPIReader {
 
   // MARK: Topologies
 
-  /// The control plane of a topology made from a ClusterClass, with the settings of the class's template
-  /// where the file has it.
+  /// Reads the control plane of a managed topology, with the settings of its ClusterClass template
+  /// if the file has it.
   private func readTopology(of cluster: ClusterAPIObject, into part: inout ClusterPart) {
     guard let entry = cluster.spec?.entry("topology"),
       let topology = facts.mapping(entry.value, "topology")
@@ -157,14 +158,14 @@ struct ClusterAPIReader {
       listsArguments: template?.listsArguments ?? true)
   }
 
-  /// The control plane's template of a class.
+  /// Returns the control-plane template of a ClusterClass.
   private func template(of definition: ClusterAPIObject) -> ClusterAPIObject? {
     let plane = definition.spec?["controlPlane"]
     let template = objects.object(namedBy: plane?["templateRef"] ?? plane?["ref"], in: definition)
     return template?.kind.hasSuffix("ControlPlaneTemplate") == true ? template : nil
   }
 
-  /// What a class says of the control planes that clusters of other files make from it.
+  /// Returns a ClusterClass's control-plane settings, for Clusters that are defined in other files.
   private func part(ofClass definition: ClusterAPIObject) -> ClusterPart? {
     guard let template = template(of: definition) else { return nil }
     var part = ClusterPart(format: .clusterAPI, anchor: definition.place, isWhole: false)
@@ -177,7 +178,8 @@ struct ClusterAPIReader {
 
   // MARK: Workers
 
-  /// The workers of MachineDeployments and MachinePools: a sum where every one of them is known.
+  /// Reads MachineDeployments and MachinePools. The worker count is set only if every size is
+  /// known.
   private func readWorkers(of cluster: ClusterAPIObject, into part: inout ClusterPart) {
     var sizes = objects.workers(of: cluster).map { readWorkers($0, into: &part) }
     let classes = cluster.spec?["topology"]?["workers"]

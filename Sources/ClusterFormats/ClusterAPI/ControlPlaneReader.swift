@@ -1,19 +1,18 @@
 internal import ClusterModel
 internal import Syntax
 
-/// Reads a control plane of Cluster API: how many machines it has, what runs on them, and how they
-/// are replaced.
+/// Reads a Cluster API control plane: its replicas, component settings and rollout strategy.
 struct ControlPlaneReader {
   let facts: FactReader
-  /// The nearest place for the object as a whole.
+  /// The span that locates the whole object in diagnostics.
   let place: Span
-  /// What its machines are called before the number.
+  /// The prefix of the generated machine names.
   let base: String
-  /// `KubeadmControlPlane` and the like; empty where it is not known.
+  /// The object's kind, such as `KubeadmControlPlane`, or empty if unknown.
   let kind: String
   let listsArguments: Bool
 
-  /// Control planes whose programs run in another cluster or as a cloud's service.
+  /// The kinds whose components run in another cluster or as a managed service.
   private static let hosted: Set<String> = [
     "K0smotronControlPlane", "KamajiControlPlane", "HostedControlPlane", "NestedControlPlane",
     "AWSManagedControlPlane", "AzureManagedControlPlane", "AzureASOManagedControlPlane",
@@ -47,7 +46,7 @@ struct ControlPlaneReader {
     reader.readFiles(spec, into: &part)
   }
 
-  /// Nodes, one for each replica. Without a number there may be a patch that has it.
+  /// Adds one node per replica. If `replicas` is missing, adds none, because a patch may set it.
   func readReplicas(_ node: DataNode?, into part: inout ClusterPart) {
     let replicas = facts.number(node, "replicas")
     let name = Located(base, place)
@@ -58,7 +57,7 @@ struct ControlPlaneReader {
     if let replicas { _ = part.setNodes(replicas, "replicas", named: base, from: 1, facts) }
   }
 
-  /// `rolloutStrategy` up to v1beta1, `rollout.strategy` from v1beta2 on.
+  /// Reads `rolloutStrategy` (up to v1beta1) or `rollout.strategy` (v1beta2 and later).
   func readRollout(_ spec: DataNode?, into part: inout ClusterPart) {
     let strategy = spec?["rolloutStrategy"] ?? spec?["rollout"]?["strategy"]
     guard let strategy, strategy.kind == .mapping,
@@ -68,7 +67,7 @@ struct ControlPlaneReader {
     part.machineGroups[index].maxSurge = surge
   }
 
-  /// What runs on the machines.
+  /// Reads the provider-specific component and datastore settings.
   func readSettings(_ spec: DataNode?, into part: inout ClusterPart) {
     switch kind {
     case "KubeadmControlPlane": readKubeadm(spec, into: &part)
@@ -88,8 +87,7 @@ struct ControlPlaneReader {
     }
   }
 
-  /// One member on each machine, which its API server uses. RKE2, k3s, k0s and Talos, whose machines
-  /// are such, let nobody ask the API server without a name.
+  /// Records stacked etcd. RKE2, k3s, k0s and Talos, which call this, also disable anonymous auth.
   func setStacked(at span: Span, _ part: inout ClusterPart) {
     part.flagSets.insert(
       FlagSet.derived(
@@ -113,7 +111,7 @@ struct ControlPlaneReader {
     }
     KubeadmClusterReader.read(
       settings, version: version, anchor: entry?.key.span ?? place, into: &part, facts: facts)
-    // The Cluster's own count before them (bootstrap/kubeadm reconcileTopLevelObjectSettings).
+    // The Cluster's values take precedence (bootstrap/kubeadm `reconcileTopLevelObjectSettings`).
     part.name = name
     part.endpoint = endpoint ?? part.endpoint
   }
@@ -156,7 +154,7 @@ struct ControlPlaneReader {
 }
 
 extension FactReader {
-  /// What an object's machines are called after; where its name is to be filled in, by its kind.
+  /// Returns the object's name, or `control-plane` if the name is missing or a placeholder.
   func nameText(_ object: DataNode) -> String {
     guard let name = object["metadata"]?.located("name"), !Placeholder.isUnknown(name.value) else {
       return "control-plane"
@@ -166,7 +164,7 @@ extension FactReader {
 }
 
 extension ControlPlaneReader {
-  /// `k0sConfigSpec.k0s`: a ClusterConfig of k0s.
+  /// Reads `k0sConfigSpec.k0s`, which is a k0s ClusterConfig.
   func readK0s(_ spec: DataNode?, into part: inout ClusterPart) {
     let config = facts.mapping(spec?["k0sConfigSpec"], "k0sConfigSpec")
     let k0s = facts.mapping(config?["k0s"], "k0sConfigSpec.k0s")
@@ -182,7 +180,7 @@ extension ControlPlaneReader {
     }
     let storage = facts.mapping(settings?["storage"], "k0s.spec.storage")
     let type = facts.fact(storage?["type"], "k0s.spec.storage.type")
-    // etcd is what k0s takes where nothing is said (pkg/apis/k0s/v1beta1/storage.go).
+    // k0s defaults to etcd (pkg/apis/k0s/v1beta1/storage.go).
     if let type, type.value != "etcd" {
       part.stated.otherDatastore = type
       return facts.addGap(
@@ -199,8 +197,8 @@ extension ControlPlaneReader {
     setStacked(at: type?.span ?? place, &part)
   }
 
-  /// Files that the control plane's machines get: a manifest of kube-vip among them holds the
-  /// address on each of them. Without a number of machines nobody can say on how many.
+  /// Reads the files that are written to the control-plane nodes. A kube-vip manifest adds a VIP
+  /// holder on each node, so it adds none if the number of nodes is unknown.
   func readFiles(_ spec: DataNode?, into part: inout ClusterPart) {
     let places = [spec, spec?["kubeadmConfigSpec"], spec?["k0sConfigSpec"]]
     for item in places.flatMap({ $0?["files"]?.children ?? [] }) {
@@ -213,7 +211,7 @@ extension ControlPlaneReader {
       guard path.contains("kube-vip") else { continue }
       let own = FactReader(facts.input, isRunnable: true)
       let parts = documents.flatMap { KubeVIPReader.read($0, own) ?? [] }
-      // The machines may render the manifest first: what breaks its syntax is no problem here.
+      // Syntax errors are ignored, because the manifest may be a template that the node renders.
       facts.add(own.problems)
       for found in parts { addVirtualAddress(found, to: &part) }
     }

@@ -1,12 +1,12 @@
 internal import ClusterModel
 internal import Syntax
 
-/// What a machine is given at its first start: files that are written, and commands that run then. So
-/// does cloud-init's `#cloud-config` (cloudinit/config/cc_write_files.py, cc_runcmd.py); Butane and
-/// Ansible's `copy` write files in the same way.
+/// First-boot configuration: files to write and commands to run. Covers cloud-init's
+/// `#cloud-config` (cloudinit/config/cc_write_files.py, cc_runcmd.py), as well as Butane and
+/// Ansible's `copy`, which write files the same way.
 package enum CloudInitFormat: Format {
   package static func claim(_ input: FormatInput) -> Claim {
-    // What a page shows stands in its code blocks, and what a script or Terraform writes is read there.
+    // Other formats extract the configs that are embedded in documentation, scripts and Terraform.
     if input.isPage || input.isShellScript || ["tf", "tofu"].contains(input.ending) {
       return .none
     }
@@ -22,7 +22,7 @@ package enum CloudInitFormat: Format {
     return isTold && input.contains("#cloud-config") || isButane || isPlaybook ? .possible : .none
   }
 
-  /// The files that a description writes, wherever in it that stands.
+  /// Returns the files that the document writes, at any depth.
   private static func files(in node: DataNode, of input: FormatInput) -> [WrittenFile] {
     let content =
       node["content"] ?? node["contents"]?["inline"] ?? node["contents"] ?? node["block"]
@@ -33,7 +33,7 @@ package enum CloudInitFormat: Format {
     guard node["encoding"] == nil, content.isVerbatim,
       let first = content.mappedText.places.first
     else { return [WrittenFile(path: path, places: [])] }
-    // With the blanks before it, which all of its lines have.
+    // Include the first line's indentation, so that all lines are indented alike.
     let bytes = input.file.bytes
     var start = Int(first.start)
     while start > 0, bytes[start - 1] == 0x20 { start -= 1 }
@@ -44,7 +44,8 @@ package enum CloudInitFormat: Format {
     ]
   }
 
-  /// The commands of a play that begin a control plane on a machine which they name, as in a lab.
+  /// Returns a playbook's `kubeadm init` commands that have a literal address, as is common in
+  /// labs.
   private static func beginnings(in node: DataNode) -> [DataNode] {
     let own = node.entries.map(\.value).filter {
       $0.kind == .scalar && $0.text.hasPrefix("kubeadm init") && $0.text.contains("-address")
@@ -53,8 +54,8 @@ package enum CloudInitFormat: Format {
     return own + (node.entries.map(\.value) + node.items).flatMap(beginnings)
   }
 
-  /// The installer of k3s where a unit runs it, from its address or as one of the files that come from there: with
-  /// the unit's variables before the shell.
+  /// Returns the k3s install command that a unit runs, with the unit's environment variables. The
+  /// unit may fetch the installer itself, or run one of `files` that is downloaded from get.k3s.io.
   private static func installation(
     in unit: DataNode, besides files: some Sequence<DataNode>
   ) -> MappedText {
@@ -87,20 +88,20 @@ package enum CloudInitFormat: Format {
     if isOurs || input.contains("kubeadm"), !input.documents.problems.isEmpty {
       result.isRecognised = true
       result.addSyntaxProblems(of: input, claim: .possible, documents: [])
-      // Of two keys in a play Ansible takes the last, with a warning.
+      // Ansible only warns about duplicate keys, and uses the last one.
       let isPlay = input.documents.documents.first?.root.kind == .sequence
       if isPlay { result.problems.removeAll { !$0.related.isEmpty } }
       result.isRecognised = !isPlay || !result.problems.isEmpty
     }
     guard let document = input.documents.documents.first?.root else { return result }
-    // Ubuntu's installer has that of the machine in its own.
+    // Ubuntu's autoinstall config nests the cloud-config under `user-data`.
     let installer = document["autoinstall"]
     let root = installer?["user-data"] ?? document
     var commands = MappedText(anchor: root.span)
     let started = ["bootcmd", "runcmd"].flatMap { root[$0]?.children ?? [] }
     for item in started + beginnings(in: root) {
       for word in item.kind == .sequence ? Array(item.items) : [item] where word.kind == .scalar {
-        // A list is a command's words, of which the last may be a shell's script.
+        // A list holds the words of a command, and the last word may be a shell script.
         let mark = word.text.contains(" ") ? "\n" : " "
         commands.append(mark.utf8, from: word.span)
         commands.append(word.mappedText)
@@ -114,7 +115,7 @@ package enum CloudInitFormat: Format {
       commands.append("\n".utf8, from: name.span)
       commands.append(installation(in: unit, besides: root["storage"]?["files"]?.children ?? []))
     }
-    // Kairos starts k3s with these.
+    // Kairos passes these arguments to k3s.
     if let arguments = root["k3s"]?.entry("args") {
       commands.append("k3s server".utf8, from: arguments.key.span)
       for word in arguments.value.children where word.kind == .scalar {
@@ -137,7 +138,7 @@ package enum CloudInitFormat: Format {
       if !result.parts[index].isWhole, result.parts[index].machineHint == nil {
         result.parts[index].machineHint = name
       }
-      // Ansible fills in what a play writes.
+      // Ansible renders the `{{ }}` expressions in the files that a playbook writes.
       guard document.kind == .sequence else { continue }
       result.parts[index].stated.marks.removeAll {
         $0.kind == .placeholder && $0.text.contains("{{")

@@ -1,7 +1,7 @@
 internal import ClusterModel
 internal import Syntax
 
-/// Command lines of components in shell scripts and pages, and the units that scripts write.
+/// Component command lines in shell scripts and documentation, and the units that scripts write.
 package enum CommandLineFormat: Format {
   package static func claim(_ input: FormatInput) -> Claim {
     if CloudInitFormat.claim(input) != .none { return .none }
@@ -10,7 +10,7 @@ package enum CommandLineFormat: Format {
         input.isPage || !SystemdUnitFormat.hasSection(input.file)
       else { return .none }
     }
-    // Objects of a script or a page stand in its blocks; those of a data file are its own.
+    // Scripts and documentation embed objects in blocks. Other formats read those of a data file.
     let hasBlocks = input.hasObjects && !hasDataEnding(input)
     if !hasBlocks, ProcessListFormat.claim(input) != .none { return .none }
     return hasBlocks || hasNames(input.file.bytes)
@@ -19,24 +19,24 @@ package enum CommandLineFormat: Format {
       ? .possible : .none
   }
 
-  /// Whether a text names a program whose command lines are read.
+  /// Returns whether the text mentions a supported program.
   private static func hasNames(_ bytes: [UInt8]) -> Bool {
     ComponentNames.appear(in: bytes) || K3sCommand.appears(in: bytes) || bytes.contains("kubeadm")
       || InstallCommand.appears(in: bytes)
   }
 
-  /// Whether the commands of a block, or the files that it shows, may tell of a control plane.
+  /// Returns whether a code block may describe a control plane.
   static func mayTell(_ block: MappedText) -> Bool {
     hasNames(block.bytes) || EmbeddedFiles.mayTell(block.bytes)
   }
 
-  /// Files that are data by their ending hold no command lines of their own.
+  /// Returns whether the file extension indicates data or source code rather than shell commands.
   private static func hasDataEnding(_ input: FormatInput) -> Bool {
     ["yaml", "yml", "json", "service", "conf", "ini", "cfg", "tf", "go", "py", "swift", "c"]
       .contains(input.ending)
   }
 
-  /// Whether a block is the text of a picture, whose words name programs and run none.
+  /// Returns whether a code block is a diagram, which names programs without running them.
   private static func isDrawing(_ fence: MarkdownFence) -> Bool {
     ["mermaid", "dot", "graphviz", "plantuml", "ditaa"].contains { fence.info.hasPrefix($0) }
   }
@@ -62,7 +62,7 @@ package enum CommandLineFormat: Format {
       }
     }
     if fences.isEmpty, indented.isEmpty { reader.readScript(text, isPage: !isProgram) }
-    // What a script fills in, it may mend.
+    // A line with a variable may be valid once the shell has expanded it.
     let problems = reader.problems.filter { problem in
       guard !input.isPage, let place = problem.span else { return false }
       let line = input.file.line(at: Int(place.start))
@@ -70,7 +70,7 @@ package enum CommandLineFormat: Format {
     }
     var result = ReadResult(parts: reader.allParts(isPage: input.isPage))
     if result.isRecognised { result.problems = problems }
-    // What a page shows may be refused where nobody says it.
+    // Documentation may show an invalid config on purpose, so do not report it as rejected.
     for part in result.parts.indices where input.isPage {
       for place in result.parts[part].balancers.indices
       where result.parts[part].balancers[place].mismatch?.value == .refused {

@@ -1,7 +1,7 @@
 internal import ClusterModel
 internal import Syntax
 
-/// Compose files: each service is what `docker run` starts with the same options, and is read as that.
+/// Compose files. Each service is read as the equivalent `docker run` command.
 package enum ComposeFormat: Format {
   package static func claim(_ input: FormatInput) -> Claim {
     input.outline.has(key: "services") && !input.outline.has(key: "nodes")
@@ -14,7 +14,7 @@ package enum ComposeFormat: Format {
     for (name, service) in input.documents.documents.first?.root["services"]?.mergedEntries ?? [] {
       reader.readScript(command(name, service), isPage: false)
     }
-    // An application's own etcd has no others beside it.
+    // A single-member etcd probably belongs to an application.
     return ReadResult(parts: reader.allParts(isPage: false).filter { $0.members.count != 1 })
   }
 
@@ -24,7 +24,7 @@ package enum ComposeFormat: Format {
       text.append(head.utf8, from: name.span)
       text.append(value.mappedText)
     }
-    /// As one word, whatever stands in it.
+    /// Appends the value as one shell-quoted word.
     func add(_ head: String, quoted value: DataNode) {
       text.append("\(head)'".utf8, from: name.span)
       let value = value.mappedText

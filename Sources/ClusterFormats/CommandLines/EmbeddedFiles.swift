@@ -1,11 +1,10 @@
 internal import ClusterModel
 internal import Syntax
 
-/// Files that a script writes or a page shows, as files of their own: all else is blank, so that
-/// every byte keeps its place.
+/// Extracts the files embedded in a script or in documentation. The surrounding text is blanked
+/// out, so that byte offsets still match the original file.
 struct EmbeddedFiles {
-  /// Bytes that are copied at most for one script, so that thousands of heredocs cost no more than
-  /// a few large files.
+  /// The maximum number of bytes copied per script, which bounds the cost of thousands of heredocs.
   static let mostBytes = 1 << 24
 
   private let file: SourceFile
@@ -13,7 +12,7 @@ struct EmbeddedFiles {
 
   init(of file: SourceFile) { self.file = file }
 
-  /// What a script writes as a file, without what follows its last place; `nil` beyond the budget.
+  /// Returns a written file as a source file that ends at its last span, or `nil` if over budget.
   mutating func file(of item: WrittenFile) -> SourceFile? {
     guard let text = text(of: item) else { return nil }
     return SourceFile(id: text.id, path: text.path, bytes: text.bytes, variables: item.variables)
@@ -29,7 +28,7 @@ struct EmbeddedFiles {
     budget -= last.upperBound
     if ranges.count == 1 {
       let text = joined(file.excerpt(last, path: path), last)
-      // `---` divides documents only at the margin.
+      // `---` separates YAML documents only in the first column.
       let isIndented = [" ---\n", "\t---\n", "\n\t"].contains {
         ByteSearch.contains($0, in: text.bytes)
       }
@@ -38,14 +37,15 @@ struct EmbeddedFiles {
     var bytes = [UInt8](repeating: 0x20, count: last.upperBound)
     for range in ranges {
       bytes.replaceSubrange(range, with: file.bytes[range])
-      // What stood beside it were quotation marks or blanks.
+      // The neighboring bytes were quotes or spaces, so they can become line breaks.
       if range.lowerBound > 0 { bytes[range.lowerBound - 1] = 0x0A }
       if range.upperBound < bytes.count { bytes[range.upperBound] = 0x0A }
     }
     return joined(SourceFile(id: file.id, path: path ?? file.path, bytes: bytes), last)
   }
 
-  /// The text with each command whose output the shell puts in as one word: `$(… | awk '{print $5'})`.
+  /// Returns the text with each command substitution, such as `$(… | awk '{print $5}')`, turned
+  /// into a single word.
   private func joined(_ text: SourceFile, _ range: Range<Int>) -> SourceFile {
     guard ByteSearch.contains("$(", in: text.bytes) else { return text }
     var bytes = text.bytes
@@ -61,19 +61,20 @@ struct EmbeddedFiles {
     return SourceFile(id: text.id, path: text.path, bytes: bytes)
   }
 
-  /// What documents that a page shows say.
+  /// Reads the documents in a code block.
   mutating func read(shown text: MappedText) -> ReadResult {
     read(WrittenFile(path: nil, places: [text.span], text: text))
   }
 
-  /// What documents that a script writes say, and what is wrong with them, which a shell may yet mend.
+  /// Reads the documents in a written file. Shell expansion may still resolve the reported
+  /// problems.
   mutating func read(_ item: WrittenFile) -> ReadResult {
     var result = ReadResult()
     guard Self.mayTell(item.text?.bytes ?? []), let file = file(of: item) else { return result }
     let input = FormatInput(file)
     for format in Formats.asked(about: input)
     where !Self.excluded.contains(where: { $0 == format })
-      // What a page shows of them is an example; what a script writes is there.
+      // In documentation, these formats are only examples. They count if a script writes them.
       && (item.path != nil || !Self.files.contains { $0 == format }) && format.claim(input) != .none
     {
       result.merge(format.read(input))
@@ -81,7 +82,7 @@ struct EmbeddedFiles {
     return result
   }
 
-  /// Whether a text has one of the words that every document that is read has.
+  /// Returns whether the text contains a keyword of any supported format.
   static func mayTell(_ bytes: [UInt8]) -> Bool {
     telling.contains { ByteSearch.contains($0, in: bytes) }
   }
@@ -94,7 +95,7 @@ struct EmbeddedFiles {
     "ETCD_INITIAL_CLUSTER",
   ]
 
-  /// Formats of lines, which are read as such or never stand in a script.
+  /// The line-based formats that are read separately or are never embedded in a script.
   private static let excluded: [any Format.Type] = [
     SystemdUnitFormat.self, CommandLineFormat.self, CloudInitFormat.self, ProcessListFormat.self,
     ServiceLogFormat.self, InspectFormat.self, ArgumentFileFormat.self, EtcdMembersFormat.self,

@@ -1,13 +1,13 @@
 internal import ClusterModel
 internal import Syntax
 
-/// The other members as the log of one names them: all of them when it takes up its data, and later those that it
-/// no longer reaches (etcd server/etcdserver/api/membership, rafthttp).
+/// The peers named in an etcd member's log: all members at startup, and later the unreachable ones
+/// (etcd server/etcdserver/api/membership, rafthttp).
 struct EtcdPeers {
   private var members: [MemberFact] = []
-  /// By number: where a member is that was not reached last.
+  /// The URLs of the peers that were last seen unreachable, keyed by member ID.
   private var lost: [String: Located<String>] = [:]
-  /// Whether the log goes on behind the last that it names: it may have been cut among them.
+  /// Whether the log continues after the last membership record. If not, the list may be truncated.
   private var isWhole = true
 
   init(_ file: SourceFile) {
@@ -46,7 +46,7 @@ struct EtcdPeers {
     }
   }
 
-  /// What they say of the cluster; `nil` for nothing.
+  /// The fragment for these members, or `nil` if the log names none.
   var part: ClusterPart? {
     let silent = lost.sorted { $0.key < $1.key }.compactMap { id, place -> Located<String>? in
       let url = members.first { $0.id == id }?.peerURLs.first?.value ?? place.value
@@ -54,7 +54,7 @@ struct EtcdPeers {
     }
     let known = members.isEmpty ? silent.map { MemberFact(peers: [$0], at: $0.span) } : members
     var part = EtcdMembersReader.part(of: known, isComplete: isWhole && !members.isEmpty)
-    // Who answers is not told.
+    // The log names only the unreachable peers, so there may be more members.
     if members.isEmpty { part?.memberList = .open }
     if !silent.isEmpty {
       part?.stated.outages = silent.map { Outage(.etcdMember, $0.value, .silent, at: $0.span) }

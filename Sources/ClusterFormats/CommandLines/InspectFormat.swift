@@ -1,8 +1,8 @@
 internal import ClusterModel
 internal import Syntax
 
-/// What `docker inspect`, `crictl inspect` and `ctr containers info` print of a container: its command among
-/// much else; or that command alone, as `kubectl -o jsonpath` gives it.
+/// A container's command in the output of `docker inspect`, `crictl inspect` or `ctr containers
+/// info`, or on its own as `kubectl -o jsonpath` prints it.
 package enum InspectFormat: Format {
   package static func claim(_ input: FormatInput) -> Claim {
     let isContainer =

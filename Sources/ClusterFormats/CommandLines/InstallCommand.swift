@@ -1,8 +1,8 @@
 internal import ClusterModel
 internal import Syntax
 
-/// Commands of tools that make a whole cluster, or give machines their parts in it: `sealos run`,
-/// `kops create cluster`, `k3d cluster create`, `talosctl apply-config`.
+/// A command that creates a cluster or assigns roles to machines: `sealos run`, `kops create
+/// cluster`, `k3d cluster create` or `talosctl apply-config`.
 struct InstallCommand {
   private let words: [Word]
   private let program: String
@@ -11,14 +11,14 @@ struct InstallCommand {
     "sealos": ["run"], "kops": ["create"], "k3d": ["create"], "talosctl": ["apply-config", "gen"],
   ]
 
-  /// Whether a text may hold one.
+  /// Returns whether the text may contain such a command.
   static func appears(in bytes: [UInt8]) -> Bool {
     bytes.contains("sealos run") || bytes.contains("kops create") || bytes.contains("k3d cluster")
       || bytes.contains("talosctl apply") || bytes.contains("talosctl gen config")
       || bytes.contains("--controlplane")
   }
 
-  /// `nil` for any other command.
+  /// Returns `nil` for any other command.
   init?(_ command: ShellCommand) {
     program = command.program
     words = command.arguments
@@ -26,7 +26,7 @@ struct InstallCommand {
     else { return nil }
   }
 
-  /// The values of a flag, which commas divide.
+  /// Returns the comma-separated values of a flag.
   private func values(_ names: String...) -> [Located<String>] {
     for (index, word) in words.enumerated() {
       let halves = word.text.string.split(separator: "=", maxSplits: 1).map(String.init)
@@ -39,7 +39,7 @@ struct InstallCommand {
     return []
   }
 
-  /// Adds the machines that it makes.
+  /// Adds the machines that the command creates.
   private func add(to list: inout HostList) {
     func add(_ hosts: [Located<String>], isMaster: Bool) {
       for host in hosts where !Placeholder.isUnknown(host.value) && !host.value.contains("$") {
@@ -65,7 +65,7 @@ struct InstallCommand {
         values("--control-plane-count", "--master-count", "--servers", "-s").first
         .flatMap { count in Int(count.value).map { Located($0, count.span) } }
         ?? zones.first.map { Located(zones.count, $0.span) }
-      // One server of k3d is somebody's laptop.
+      // A single k3d server is a development cluster.
       guard let count, count.value > 1 else { return }
       let known = zones.allSatisfy { !$0.value.contains("$") } ? zones : []
       var number = 0
@@ -77,7 +77,7 @@ struct InstallCommand {
     }
   }
 
-  /// Talos' cluster of `talosctl gen config NAME URL`, of however many machines.
+  /// A marker for the Talos cluster of `talosctl gen config NAME URL`, whose size is unknown.
   private var sign: ClusterPart? {
     guard let place = words.firstIndex(where: { $0.text.string == "config" }),
       program == "talosctl",
@@ -91,7 +91,7 @@ struct InstallCommand {
     return part
   }
 
-  /// The cluster of a script's commands; `nil` where they tell of no control plane.
+  /// Returns the cluster that the commands create, or `nil` if they define no control plane.
   static func part(of commands: [InstallCommand], in input: FormatInput) -> ClusterPart? {
     var list = HostList(field: "the script")
     for command in commands { command.add(to: &list) }
@@ -103,7 +103,7 @@ struct InstallCommand {
     list.addNodes(to: &part, facts: facts, statedAt: first.place)
     list.addMembers(to: &part, statedAt: first.place)
     part.endpointPolicy = Located(.local, first.place)
-    // A machine may be told twice.
+    // A script may list a machine twice, which is not a duplicate host.
     part.stated.hosts = []
     facts.give(to: &part)
     return part

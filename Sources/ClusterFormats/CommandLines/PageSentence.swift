@@ -1,18 +1,19 @@
 internal import Syntax
 
-/// The line above a block or a command, which says on which machines it is for.
+/// The line above a code block or command that says which machines to run it on.
 struct PageSentence {
   private var words: [Substring] = []
-  /// Those that it names. The second server is `master-2`.
+  /// The machines that the line names. "The second server" becomes `master-2`.
   private(set) var machines: [String] = []
-  /// Whether it names none, and only tells which of all they are.
+  /// Whether the machines are identified only by ordinal, not by name.
   private(set) var isCounted = false
   private var isHeading = false
 
-  /// The nearest line above a place; above a block whose line tells of no machine, its heading.
+  /// Reads the nearest line above `place`. For a code block, falls back to the section heading if
+  /// that line mentions no machine.
   init(above place: Span, in file: SourceFile, isBlock: Bool = false) {
     var end = min(Int(place.start), file.bytes.count)
-    // The block's own, and that of another one above it.
+    // Stop at the second fence, which closes the previous block.
     var fences = 0
     while end > 0, fences < 2 {
       let start = file.bytes[..<(end - 1)].lastIndex(of: 0x0A).map { $0 + 1 } ?? 0
@@ -27,7 +28,7 @@ struct PageSentence {
         break
       }
     }
-    // Between blocks: a `#` in one is a comment.
+    // Headings occur only between blocks. Inside a block, `#` starts a comment.
     var isOutside = fences < 2
     let limit = max(0, end - Self.farthest)
     let needsHeading = isBlock && !tells
@@ -50,11 +51,12 @@ struct PageSentence {
 
   private mutating func read(_ line: String) {
     let text = line.lowercased().replacing("(", with: " which ")
-    // Without the number of an item.
+    // Drop list item numbers.
     let all = Self.numbered(
       text.split { !$0.isLetter && !$0.isNumber && $0 != "-" && $0 != "." }
         .filter { $0.last != "." || Int($0.dropLast()) == nil })
-    // `On m2, which joins m1:`, `m2 (Ubuntu24, eth0):`, not `The first (m1):`
+    // Cut `On m2, which joins m1:` and `m2 (Ubuntu24, eth0):` after `m2`, but not `The first
+    // (m1):`.
     let relation = all.indices.first { index in
       Self.relations.contains(all[index])
         && all[..<index].contains {
@@ -67,7 +69,7 @@ struct PageSentence {
     if isCounted { machines = counted.map { "master-\($0)" } }
   }
 
-  /// `master 2`, `masters 2 and 3` and `master 2-3` are machines.
+  /// Turns `master 2`, `masters 2 and 3` and `master 2-3` into machine names.
   private static func numbered(_ words: [Substring]) -> [Substring] {
     var result: [Substring] = []
     var noun: Substring?
@@ -93,9 +95,9 @@ struct PageSentence {
     return result
   }
 
-  /// Bytes of a line that may name machines; a paragraph does not.
+  /// The maximum length in bytes of a line that names machines. A longer line is a paragraph.
   private static let longest = 300
-  /// Bytes above a block in which its heading is looked for.
+  /// The maximum number of bytes between a block and its heading.
   private static let farthest = 1 << 14
   /// The maximum number of fence lines between a block and its heading.
   private static let mostFences = 40
@@ -108,7 +110,7 @@ struct PageSentence {
   ]
   private static let relations: Set<Substring> = ["which", "joins", "joining", "to", "via", "from"]
 
-  /// Words that tell one of several, and which it is; 0 where that is not said.
+  /// Ordinal words and their positions, or 0 if the position is unspecified.
   private static let orders: [Substring: Int] = [
     "first": 1, "second": 2, "third": 3, "fourth": 4, "fifth": 5, "last": 0, "next": 0, "one": 0,
     "1st": 1, "2nd": 2, "3rd": 3,
@@ -133,16 +135,17 @@ struct PageSentence {
     "add", "install", "start", "initialise", "initialize", "bootstrap", "cluster", "kubernetes",
     "auf", "dem", "den", "und",
   ])
-  /// `# step1` is no machine.
+  /// Prefixes of numbered words that are not machine names, such as `step1`.
   static let steps = ["step", "part", "stage", "phase", "setup", "script", "install", "test"]
 
-  /// Whether a word may be a machine's name: `cp-2`.
+  /// Returns whether a word looks like a machine name, such as `cp-2`.
   private static func isMachine(_ word: Substring) -> Bool {
     word.first?.isLetter == true && word.contains(where: \.isNumber) && !programs.contains(word)
       && !word.hasPrefix("v1") && !steps.contains(where: word.hasPrefix)
   }
 
-  /// `Second and third server`, `On the other two servers`: which of all they are, where it says nothing else.
+  /// The positions meant by `Second and third server` or `On the other two servers`. Empty if the
+  /// line says anything more.
   private var counted: [Int] {
     let rest = words.filter { !Self.further.contains($0) && Self.orders[$0] == nil }
     let own = words.compactMap { Self.orders[$0] }
@@ -154,7 +157,7 @@ struct PageSentence {
     return Array(2...(number + 1))
   }
 
-  /// Whether it has nothing but names: `# m1`, `On m2 and m3:`.
+  /// Whether the line only lists machines, as in `# m1` or `On m2 and m3:`.
   var isOfNames: Bool {
     !machines.isEmpty
       && (!counted.isEmpty
@@ -162,13 +165,14 @@ struct PageSentence {
       && !machines.contains { $0.contains(".") || $0.last?.isNumber != true }
   }
 
-  /// Whether it speaks of machines at all.
+  /// Whether the line refers to any machine.
   private var tells: Bool {
     !machines.isEmpty || namesSeveral || words.contains { Self.orders[$0] != nil }
   }
 
-  /// `On cp-2 and cp-3:`, `On the other servers:`; not `On the first of the servers:`. A heading that has
-  /// `servers` alone is of what the page is about.
+  /// Whether the line refers to several machines, as in `On cp-2 and cp-3:` or `On the other
+  /// servers:`, but not `On the first of the servers:`. A bare `servers` in a heading is only a
+  /// topic.
   var namesSeveral: Bool {
     let orders = words.count { Self.orders[$0] != nil }
     if orders > 0 || !machines.isEmpty { return orders > 1 || machines.count > 1 }

@@ -1,9 +1,10 @@
 internal import ClusterModel
 internal import Syntax
 
-/// What a page says of one server in two places: its configuration, and the command that installs it.
+/// Merges the two halves in which documentation describes a server: its config and its install
+/// command.
 extension ClusterPart {
-  /// Whether it joins another server.
+  /// Whether this server joins another server.
   var joins: Bool {
     switch stated.start?.value {
     case .joins, .asksInVain, .differs: true
@@ -11,7 +12,7 @@ extension ClusterPart {
     }
   }
 
-  /// Whether it begins a cluster, as a server of RKE2 does that is only installed.
+  /// Whether this server bootstraps a cluster, as RKE2 does when it is installed without a config.
   var beginsCluster: Bool {
     switch stated.start?.value {
     case .lacks, .isSingle: true
@@ -21,18 +22,19 @@ extension ClusterPart {
     }
   }
 
-  /// Whether a command says itself how the server comes to its cluster; else its configuration does.
+  /// Whether the command itself, rather than the config, specifies bootstrapping or joining.
   private var saysStart: Bool {
     joins || stated.start?.value == .founds && stated.start?.span != anchor
   }
 
-  /// Whether a page may go on with the same server.
+  /// Returns whether `other` may describe the same server. `isShown` is true if `other` is the
+  /// config.
   func isSame(as other: ClusterPart, on machine: String?, isShown: Bool) -> Bool {
     let isHere = machine == nil || machineHint == nil || machineHint?.value == machine
     return isHere && (joins == other.joins || !(isShown ? self : other).saysStart)
   }
 
-  /// Adds the other half.
+  /// Merges in the other half. `isShown` is true if `other` is the config.
   mutating func take(_ other: ClusterPart, isShown: Bool) {
     let (shown, command) = isShown ? (other, self) : (self, other)
     let isByCommand = command.memberList == .onEachNode && !shown.joins

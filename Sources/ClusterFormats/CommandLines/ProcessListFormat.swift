@@ -1,7 +1,8 @@
 internal import ClusterModel
 internal import Syntax
 
-/// Lists of processes: `ps aux`, `ps -ef`, `systemctl status`, and without flags `ss -ltnp` and `docker ps`.
+/// Process listings: `ps aux`, `ps -ef` and `systemctl status`, as well as `ss -ltnp` and `docker
+/// ps`, which show no flags.
 package enum ProcessListFormat: Format {
   package static func claim(_ input: FormatInput) -> Claim {
     guard !input.looksLikeJSON, !input.looksLikeScript, !input.isPage,
@@ -14,7 +15,7 @@ package enum ProcessListFormat: Format {
     } ? .possible : .none
   }
 
-  /// Lines that may stand above the first process.
+  /// The maximum number of lines that are searched for the first process.
   private static let longestHead = 2000
 
   package static func read(_ input: FormatInput) -> ReadResult {
@@ -23,7 +24,7 @@ package enum ProcessListFormat: Format {
     }
     var parts = file.lines.compactMap { RunningCommand.running(in: $0, of: file) }
     for words in file.lines.lazy.compactMap({ RunningCommand.ended(in: $0, of: file) }) {
-      // What ended where it runs again says nothing.
+      // Ignore an exited process if the machine has a running one.
       guard var part = RunningCommand.part(of: words, in: file),
         !parts.contains(where: { $0.machineHint?.value == part.machineHint?.value }),
         parts.isEmpty || part.machineHint != nil

@@ -1,31 +1,31 @@
 internal import Syntax
 
-/// A command of a script, and the machine that runs it where that is another one: what a script hands to
-/// `ssh` or to a further shell, as words or as a heredoc, is read like its own commands.
+/// A script command and the host that it runs on. Commands passed to `ssh` or a subshell, as
+/// arguments or in a heredoc, are read like the script's own.
 struct RemoteCommand {
   let command: ShellCommand
-  /// What feeds it.
+  /// The preceding command, which may be piped into this one.
   let source: ShellCommand?
   let host: Host?
-  /// Whether another command of the script has it among its own words.
+  /// Whether the command is nested in another command.
   let isInner: Bool
-  /// Whether it only hands on what follows it here.
+  /// Whether the command only wraps the nested commands that follow it in the list.
   var isCarrier = false
   /// The heredocs that it reads.
   let input: [Heredoc]
-  /// The command that writes what it says to a file: itself, or one behind pipes.
+  /// The command that writes this command's output to a file: itself, or one later in the pipeline.
   let writer: ShellCommand?
 
   struct Host {
     let located: Located<String>
-    /// Whether it is one machine: a loop's variable stands for several.
+    /// Whether the host is a single known machine, unlike a loop variable.
     let isKnown: Bool
   }
 
-  /// Shells within shells.
+  /// The maximum nesting depth of shells.
   private static let deepest = 4
 
-  /// What runs a command on another machine, and the words behind it that name none.
+  /// The programs that run a command on another machine. Their arguments in `others` are not hosts.
   private static let programs: Set<String> = [
     "ssh", "sshpass", "multipass", "vagrant", "gcloud", "limactl", "lxc", "incus",
   ]
@@ -33,7 +33,7 @@ struct RemoteCommand {
     "sudo", "exec", "shell", "compute", "ssh", "sh", "bash", "su", "-", "--",
   ]
 
-  /// The commands of a script in order, each followed by those that it hands on.
+  /// Returns a script's commands in order, each followed by its nested commands.
   static func all(
     in script: ShellScript, on host: Host? = nil, reading input: [Heredoc] = [], depth: Int = 0
   ) -> [RemoteCommand] {
@@ -66,7 +66,7 @@ struct RemoteCommand {
         }
         inner.append(ShellScript(text))
       }
-      // What `cat > FILE` reads is the file, what a shell reads are commands.
+      // A heredoc is file content for `cat > FILE`, but commands for a shell.
       let isData = inner.contains { $0.commands.contains { $0.outputFile != nil } }
       if isRemote || ["sh", "bash"].contains(command.program), !isData {
         inner += own.map { ShellScript($0.body) }
@@ -89,10 +89,11 @@ struct RemoteCommand {
     return script.commands[index]
   }
 
-  /// Options of ssh that have a value behind them.
+  /// The ssh options that take a value.
   private static let valued = Set("BbcDEeFIiJLlmOopQRSWw")
 
-  /// `cp1` of `ssh -i key core@cp1 …` and of `multipass exec cp1 -- …`, and the words behind it.
+  /// Returns the host and the remaining words of `ssh -i key core@cp1 …` or `multipass exec cp1 --
+  /// …`.
   private static func target(in words: [Word]) -> (host: Host, rest: ArraySlice<Word>)? {
     var rest = words.dropFirst()
     let isSSH = words.first?.program.hasPrefix("ssh") == true

@@ -1,10 +1,10 @@
 internal import ClusterModel
 internal import Syntax
 
-/// The command lines of running programs as tools list them: `ps`, `systemctl status`, `kubectl describe`.
-/// Their words stand between blanks; there is no shell that would read them.
+/// Parses the command lines that `ps`, `systemctl status` and `kubectl describe` print. Words are
+/// split on whitespace, without shell quoting.
 enum RunningCommand {
-  /// Where the command begins in a line of a list of processes; `nil` in any other line.
+  /// Returns the offset of the command in a line of a process listing, or `nil` for any other line.
   static func start(in line: Range<Int>, of file: SourceFile) -> Int? {
     if let place = behindBranch(line, file) { return place }
     let words = words(line, file)
@@ -12,7 +12,7 @@ enum RunningCommand {
       words.indices.contains(index)
         && file.bytes[words[index]].allSatisfy { $0.isDigit || $0 == 0x2E }
     }
-    // `pgrep -a` has nothing but the number before the command, `ps ax` and that of BusyBox few columns.
+    // `pgrep -a` prints only the PID before the command. `ps ax` and BusyBox add a few columns.
     if words.count > 2, isNumber(0), !isNumber(1) {
       return words.indices.dropFirst().prefix(5).first { index in
         let name = file.text(words[index]).split(separator: "/").last.map(String.init) ?? ""
@@ -22,7 +22,7 @@ enum RunningCommand {
       }.map { words[$0].lowerBound }
     }
     guard isNumber(1) else { return nil }
-    // `ps aux` has shares of processor and memory behind the number, `ps -ef` the parent's.
+    // The PID is followed by CPU and memory usage in `ps aux`, and by the parent PID in `ps -ef`.
     let column =
       isNumber(2) && isNumber(3) && isNumber(4) && isNumber(5) ? 10 : isNumber(2) ? 7 : nil
     guard var column, words.indices.contains(column) else { return nil }
@@ -31,7 +31,8 @@ enum RunningCommand {
     return words[column].lowerBound
   }
 
-  /// `└─1234 /usr/bin/etcd …`, as systemd draws the processes of a unit.
+  /// Returns the offset of the command in a line of systemd's process tree: `└─1234 /usr/bin/etcd
+  /// …`.
   private static func behindBranch(_ line: Range<Int>, _ file: SourceFile) -> Int? {
     let mark = Array("─".utf8)
     let bytes = file.bytes[line]
@@ -43,8 +44,8 @@ enum RunningCommand {
     return command.first
   }
 
-  /// The command that systemd ran last, of a unit that is down: `Process: 812 ExecStart=/usr/bin/etcd …
-  /// (code=exited)`, or `argv[]=/usr/bin/etcd … ; ignore_errors=no` of `systemctl show`.
+  /// Returns the words of a stopped unit's last command: `Process: 812 ExecStart=/usr/bin/etcd …
+  /// (code=exited)`, or `argv[]=/usr/bin/etcd … ; ignore_errors=no` from `systemctl show`.
   static func ended(in line: Range<Int>, of file: SourceFile) -> [Range<Int>]? {
     let words = words(line, file)
     let mark = words.firstIndex { word in
@@ -61,10 +62,11 @@ enum RunningCommand {
     return [place + 1..<words[mark].upperBound] + rest
   }
 
-  /// The part of the machine on which a line of a list of processes shows a program of the control plane.
+  /// Returns the node fragment for a line of a process listing that shows a control-plane
+  /// component.
   static func running(in line: Range<Int>, of file: SourceFile) -> ClusterPart? {
     guard let start = start(in: line, of: file),
-      // systemd puts a name with blanks into quotes.
+      // systemd quotes a name that contains spaces.
       var part = Self.part(
         of: words(start..<line.upperBound, file).map { word in
           let isQuote = { (place: Int) in file.bytes[place] == UInt8(ascii: "\"") }
@@ -76,9 +78,9 @@ enum RunningCommand {
     return part
   }
 
-  /// The same of a line that names a program without its flags: `users:(("etcd",pid=812,fd=7))`, `812/etcd`,
-  /// `etcd.service`, or a container behind its number that no pod is named with. Long names are cut. `k0s status`
-  /// says what its machine is.
+  /// Returns the node fragment for a line that names a component without its flags, such as
+  /// `users:(("etcd",pid=812,fd=7))`, `812/etcd`, `etcd.service`, a container that is not named
+  /// after a pod, or the role in `k0s status`. Long names may be truncated.
   static func seen(in line: Range<Int>, of file: SourceFile) -> ClusterPart? {
     let text = file.text(line)
     let isK0s = text == "Role: controller" && !file.bytes.contains("SingleNode: true")
@@ -98,26 +100,26 @@ enum RunningCommand {
         program, format: .commandLine, at: file.span(line), known: [],
         absence: .isUnknown("the listing does not show flags"))
       var part = ComponentFacts.part(of: [set.running], file: file)
-      // As installers have it, where nothing says otherwise.
+      // Assume the local etcd member, which is the installers' default.
       part.endpointPolicy = Located(.local, file.span(line))
       if isK0s { part.stated.shutBy = Located("k0s", file.span(line)) }
       return part
     }
   }
 
-  /// The words between blanks.
+  /// Returns the ranges of the whitespace-separated words.
   static func words(_ line: Range<Int>, _ file: SourceFile) -> [Range<Int>] {
     file.bytes[line].indices.split { file.bytes[$0].isWhitespace }.map { word in
       (word.first ?? line.lowerBound)..<((word.last ?? line.lowerBound) + 1)
     }
   }
 
-  /// The part of the machine that runs it; `nil` where it is none of the control plane's.
+  /// Returns the node fragment for a command, or `nil` if it runs no control-plane component.
   static func part(of ranges: [Range<Int>], in file: SourceFile) -> ClusterPart? {
     part(of: ranges.map { Word(file, $0) }, in: file)
   }
 
-  /// The same of words that are known as such.
+  /// Returns the node fragment for a command that is already split into words.
   static func part(of words: [Word], in file: SourceFile) -> ClusterPart? {
     let input = FormatInput(file)
     if let server = K3sCommand(words) { return server.part(in: input, isTitle: true) }
@@ -133,10 +135,10 @@ enum RunningCommand {
     return ComponentFacts.part(of: CommandLayers(set, facts: facts))
   }
 
-  /// What is known of a command whose end is missing; `nil` where nothing says that it is.
+  /// Returns the reliable flags of a truncated command, or `nil` if the command looks complete.
   static func cutOff(_ set: FlagSet, isMarked: Bool = false) -> FlagSet? {
     let isPart = isMarked || set.flags.last.map(isPart) == true
-    // It would not run without.
+    // The component could not run without these flags.
     let lacks =
       set.component == .apiServer && set.flag("etcd-servers") == nil
       || set.component == .etcd && set.flag("initial-cluster") != nil && set.flag("name") == nil
@@ -144,8 +146,7 @@ enum RunningCommand {
     return (isPart ? set.withoutLast : set).withAbsence(.isUnknown("the command line is truncated"))
   }
 
-  /// Whether a flag is only the beginning of one, since no program runs with it: `ps` cuts lines at the
-  /// edge of the terminal without a mark.
+  /// Returns whether a flag looks truncated. `ps` silently cuts lines at the terminal width.
   private static func isPart(_ flag: Flag) -> Bool {
     guard let text = flag.text else { return false }
     if flag.isBare { return !ArgumentReader.isBoolean(flag.name) }
@@ -158,7 +159,7 @@ enum RunningCommand {
     return port.isEmpty || port != self.port(first) && self.port(first).hasPrefix(port)
   }
 
-  /// Behind the last colon of a URL; empty where it has no port.
+  /// Returns the URL's port, or an empty string if it has none.
   private static func port(_ url: Substring) -> Substring {
     let end = url.split(separator: ":", omittingEmptySubsequences: false).last ?? ""
     return end.allSatisfy(\.isNumber) ? end : ""
@@ -166,7 +167,7 @@ enum RunningCommand {
 }
 
 extension Word {
-  /// A word as it stands in a file.
+  /// Creates a word from a literal range of a file.
   init(_ file: SourceFile, _ range: Range<Int>) {
     self.init(MappedText(file, range), span: file.span(range))
   }

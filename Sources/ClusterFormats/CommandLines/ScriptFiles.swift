@@ -1,7 +1,7 @@
 internal import Syntax
 
-/// The files that a script puts on machines, and those beside it that it speaks of, for the units and
-/// commands in it that read them.
+/// The files that a script's units and commands can read: those that the script writes, and sibling
+/// files that it mentions.
 final class ScriptFiles: Companions {
   private struct Place: Hashable {
     let host: String?
@@ -12,11 +12,11 @@ final class ScriptFiles: Companions {
   private let beside: FormatInput
   private var embedded: EmbeddedFiles
   private var files: [WrittenFile] = []
-  /// By machine and last component.
+  /// Indices into `files`, keyed by host and base name.
   private var byName: [Place: [Int]] = [:]
   private var known: [Int: SourceFile?] = [:]
   private var isMentioned: [String: Bool] = [:]
-  /// The machine whose files are asked for.
+  /// The host whose files are looked up.
   var host: String?
 
   init(_ written: [WrittenFile], in script: SourceFile, beside: FormatInput) {
@@ -41,17 +41,18 @@ final class ScriptFiles: Companions {
     }
   }
 
-  /// The places of the files that were asked for.
+  /// The spans of the files that have been looked up.
   var read: Set<Span> { Set(known.keys.flatMap { files[$0].places }) }
 
-  /// Whether it puts a configuration of k3s or RKE2 there.
+  /// Returns whether the script writes a k3s or RKE2 config on the current host.
   func configures(_ program: String) -> Bool {
     files.contains {
       $0.host == host && $0.path?.contains("rancher/\(program)/config.yaml") == true
     }
   }
 
-  /// Whether something that it puts there may name the server that k3s or RKE2 joins, and is not seen.
+  /// Returns whether a written file names a server for k3s or RKE2 to join, or might do so because
+  /// its content is unknown.
   func mayJoin(_ program: String) -> Bool {
     files.indices.contains { index in
       guard files[index].host == host, let path = files[index].path else { return false }
@@ -82,7 +83,7 @@ final class ScriptFiles: Companions {
       .compactMap(text)
   }
 
-  /// `nil` where it is not seen.
+  /// Returns the file's content, or `nil` if it is unknown.
   private func text(of index: Int) -> SourceFile? {
     if let file = known[index] { return file }
     let item = files[index]

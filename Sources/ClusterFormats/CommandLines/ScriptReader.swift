@@ -1,45 +1,45 @@
 internal import ClusterModel
 internal import Syntax
 
-/// Reads the command lines, units and documents of one script or page.
+/// Reads the command lines, units and embedded documents of one script or documentation file.
 struct ScriptReader {
   let input: FormatInput
-  /// The machine that all of it is for.
+  /// The machine that the whole script runs on, if known.
   private let machine: Located<String>?
   private var parts: [ClusterPart] = []
-  /// Servers of k3s, RKE2 and k0s.
+  /// The k3s, RKE2 and k0s servers.
   private var servers: [ClusterPart] = []
-  /// A server of which a loop starts nobody knows how many.
+  /// A server that is started an unknown number of times, for example in a loop.
   private var looped: ClusterPart?
-  /// Servers in branches and functions, of which a machine gets one.
+  /// The servers started in branches or functions. A machine runs only one of them.
   private var choices: [ClusterPart] = []
-  /// What of the control plane is started in branches, on a machine that nobody names.
+  /// The roles already started in a branch on an unnamed machine.
   private var branched: Set<String> = []
-  /// The block of a page that is read.
+  /// The code block that is being read.
   private var block: Span?
-  /// Whether the last server was read of a file that the page shows, or of a command.
+  /// Whether the last server came from a config listing rather than from a command.
   private var isLastShown: Bool?
-  /// A page tells in one block how the first control plane begins, in others how more join it.
+  /// Collected across blocks, because documentation shows `init` and `join` separately.
   private var kubeadmCommands: [KubeadmCommand] = []
-  /// Whether some commands of a page are for no machine in particular, and others for the first one.
+  /// Whether a documented command names no machine. `isCounted` is set if one names it by ordinal.
   private var isForAny = false
   private var isCounted = false
   private var installCommands: [InstallCommand] = []
   private var documents: EmbeddedFiles
   private var earlier: ShellScript?
-  /// Files that other blocks of the page show or write.
+  /// The files that other code blocks show or write.
   var otherFiles: [WrittenFile] = []
-  /// Blocks behind that one that say nothing, but may set variables.
+  /// The irrelevant blocks since `earlier`, which may still set variables.
   private var passed: [MappedText] = []
-  /// Lines of lists of processes.
+  /// The process listing lines seen so far.
   private var processes: Set<String> = []
-  /// What is wrong with the files that it writes, and whether they are templates.
+  /// The problems in the files that the script writes.
   private(set) var problems: [InputProblem] = []
   private(set) var template: InputProblem?
-  /// Whether it may set variables that etcd reads.
+  /// Whether the script may set etcd environment variables.
   private let mentionsVariables: Bool
 
-  /// `machine` is the one that all of it is for, where that is known.
+  /// Creates a reader. `machine` is the machine that the whole script runs on, if known.
   init(_ input: FormatInput, on machine: Located<String>? = nil) {
     self.input = input
     self.machine = machine
@@ -52,8 +52,7 @@ struct ScriptReader {
   /// The first server beyond the machine limit.
   var excessServer: Span? { servers.dropFirst(MachineLimit.most).first?.anchor }
 
-  /// A code block of a page: a unit or a document as a file shows it, else commands as a shell gets
-  /// them.
+  /// Reads a code block as a unit or a config file if it is one, and otherwise as shell commands.
   mutating func readBlock(_ text: MappedText) {
     guard CommandLineFormat.mayTell(text) else {
       passed.append(text)
@@ -79,8 +78,8 @@ struct ScriptReader {
     for text in printed { parts += documents.read(shown: text).parts }
   }
 
-  /// What `cat kubeadm.yaml` printed in the middle of a block: from each `apiVersion` to the next line that is
-  /// none of a document's.
+  /// Returns the YAML that a command such as `cat kubeadm.yaml` printed within a block: from each
+  /// `apiVersion` to the next line that is not YAML.
   private func printedDocuments(_ text: MappedText) -> [MappedText] {
     guard !ByteSearch.contains("<<", in: text.bytes) else { return [] }
     var found: [MappedText] = []
@@ -99,17 +98,17 @@ struct ScriptReader {
     return found + (start.map { [text.slice($0..<text.count)] } ?? [])
   }
 
-  /// All that was found, once everything is read. A page that starts several clusters of k3s shows ways
-  /// to do so, and no machines.
+  /// Returns all fragments once reading is done. If documentation bootstraps several k3s clusters,
+  /// they are alternatives rather than real machines, and are dropped.
   consuming func allParts(isPage: Bool) -> [ClusterPart] {
-    // Nobody knows on how many machines each is chosen.
+    // It is unknown how many machines take each branch.
     let begun = (servers + choices + [looped].compactMap(\.self)).count(where: \.beginsCluster)
     if choices.count > 1 { looped = looped ?? choices[0] } else { servers += choices }
     if let looped {
       if servers.isEmpty { servers = [looped] }
       servers[0].stated.isPartialView = true
     }
-    // Beside machines that are named, one that is not is a further one.
+    // If some servers are named, each unnamed server is another machine.
     if machine == nil, servers.contains(where: { $0.machineHint != nil }) {
       for index in servers.indices where servers[index].machineHint == nil {
         let name = PathName.stem(file.path) + (index == 0 ? "" : "-\(index + 1)")
@@ -124,7 +123,8 @@ struct ScriptReader {
       + [isPage ? nil : InstallCommand.part(of: installCommands, in: input)].compactMap(\.self)
   }
 
-  /// The machine that a script is called after: `cp-1.sh`, not `step-1.sh` or a history of `july25`.
+  /// The machine that the script is named after: `cp-1.sh`, but not `step-1.sh` or a shell history
+  /// named `july25`.
   private var namesake: Located<String>? {
     let name = PathName.stem(file.path)
     guard file.bytes.starts(with: "#!".utf8), name.first?.isLetter == true,
@@ -134,8 +134,8 @@ struct ScriptReader {
     return Located(name, Span(file.id, 0, 0))
   }
 
-  /// Without servers of k3s and RKE2 that start a cluster once more on the same machine: an upgrade runs the
-  /// installer again, flags say what a file can, and there are several ways to begin.
+  /// Drops the k3s and RKE2 servers that bootstrap again on the same machine. Such repeats are
+  /// upgrades, flags that repeat a config file, or alternative ways to install.
   private static func withoutRepeats(_ parts: [ClusterPart]) -> [ClusterPart] {
     var machines: Set<String> = []
     return parts.filter { part in
@@ -147,7 +147,8 @@ struct ScriptReader {
     }
   }
 
-  /// `written` are files that are on the machine before its commands run, as cloud-init writes them.
+  /// Reads shell commands. `written` holds the files that exist before they run, such as
+  /// cloud-init's `write_files`.
   mutating func readScript(_ text: MappedText, isPage: Bool, besides written: [WrittenFile] = []) {
     for text in passed { earlier = ShellScript(text, after: earlier) }
     passed = []
@@ -164,7 +165,7 @@ struct ScriptReader {
       }
     }
     installCommands += commands.compactMap { InstallCommand($0.command) }
-    // RKE2's installer brings both: the unit that is started tells which one it is for.
+    // RKE2's installer installs both units, so the unit that is started decides the role.
     let isAgent =
       ByteSearch.contains("rke2-agent", in: text.bytes)
       && !ByteSearch.contains("rke2-server", in: text.bytes)
@@ -188,7 +189,7 @@ struct ScriptReader {
       } else if !item.isCarrier, let controller = K0sCommand(command.words) {
         add(controller.part(in: input), of: item)
       } else if !item.isInner, let part = part(of: command, input, isShown: isPage) {
-        // Of several in branches that name no machine, one is started.
+        // Of the branches that start a role on an unnamed machine, only one runs.
         let isOpen =
           command.isInBranch && part.machineHint == nil
           && part.flagSets.allSatisfy { $0.flag("name")?.text == nil }
@@ -197,13 +198,13 @@ struct ScriptReader {
         if !isOpen || isNew { parts.append(part) }
       }
     }
-    // What is installed already is only given its configuration, and started.
+    // A preinstalled server is only configured and started.
     let own = ScriptFiles(texts, in: file, beside: self.input)
     for item in commands where !hosts.contains(item.host?.located.value) {
       files.host = item.host?.located.value
       own.host = files.host
       guard let server = K3sCommand(starting: item.command), own.configures(server.tool),
-        // A unit that is written, too, says itself what it starts.
+        // If the script also writes the unit, the unit defines the command.
         !texts.contains(where: { $0.text != nil && PathName.stem($0.path ?? "") == server.unit }),
         hosts.insert(files.host).inserted
       else { continue }
@@ -212,7 +213,7 @@ struct ScriptReader {
     var units = UnitPartReader(input)
     for item in texts {
       guard let text = item.text, unitStart(text) != nil else { continue }
-      // A script that is written writes it.
+      // This file is itself a script that writes the unit.
       if ByteSearch.contains("<<", in: text.bytes) {
         readScript(text, isPage: false)
       } else {
@@ -221,7 +222,7 @@ struct ScriptReader {
     }
     problems += units.problems
     let read = files.read
-    // What a unit reads is no part by itself.
+    // A file that a unit reads is not a separate fragment.
     let taken = Set(otherFiles.flatMap(\.places)).intersection(read)
     parts.removeAll { part in taken.contains { $0.range.contains(Int(part.anchor.start)) } }
     if block != nil { otherFiles += texts }
@@ -238,16 +239,16 @@ struct ScriptReader {
     }
   }
 
-  /// Signs that some machine gets an agent, whose configuration no server reads.
+  /// Markers of an agent install. No server reads an agent's config.
   private static let agents: [StaticString] = [
     "rke2-agent", "k3s-agent", "_TYPE=agent", "k3s agent", "rke2 agent", "- agent", "K3S_URL",
   ]
 
-  /// Adds a server, on the machine that it is started on.
+  /// Adds a server on each machine that runs the command.
   private mutating func add(_ part: ClusterPart?, of item: RemoteCommand) {
     guard let part else { return }
     let machines = machines(of: item)
-    // The page may say above the block that it is for several machines, a script above the command.
+    // The text above the block, or a comment above the command, may name several machines.
     let isForSeveral =
       (block != nil || part.joins) && sentence(above: item.command.span)?.namesSeveral == true
     guard item.host?.isKnown != false, !isForSeveral || machines.count > 1 else {
@@ -261,7 +262,7 @@ struct ScriptReader {
     }
   }
 
-  /// Adds a server whose configuration a page shows.
+  /// Adds a server from a config listing in documentation.
   private mutating func add(shown part: ClusterPart) {
     let sentence = sentence(above: part.anchor)
     let names = sentence?.isOfNames == true ? sentence?.machines ?? [] : []
@@ -272,8 +273,8 @@ struct ScriptReader {
     }
   }
 
-  /// Adds a server on each of some machines. A page that shows a configuration and how the program is
-  /// installed tells of one machine, in whichever order.
+  /// Adds a server on each machine. In documentation, a config and an adjacent install command
+  /// describe the same server, in either order.
   private mutating func add(
     _ part: ClusterPart, on machines: [Located<String>?], isShown: Bool
   ) {
@@ -296,7 +297,7 @@ struct ScriptReader {
     }
   }
 
-  /// What is said above a block, or in a comment above a command of a script.
+  /// Returns the text above the current block, or the comment above a script command.
   private func sentence(above place: Span) -> PageSentence? {
     if let block { return PageSentence(above: block, in: file, isBlock: true) }
     let line = file.line(at: Int(place.start))
@@ -306,15 +307,16 @@ struct ScriptReader {
     return PageSentence(above: file.span(line), in: file)
   }
 
-  /// The machines that run it, `nil` for one that nobody names: what it is handed to, what the prompt names
-  /// before it, or what stands alone above it, as in `# m1` and `On m2 and m3:`.
+  /// Returns the machines that run a command, with `nil` for an unnamed one. The name comes from
+  /// the remote host, the shell prompt, or a preceding line such as `# m1` or `On m2 and m3:`.
   private mutating func machines(of item: RemoteCommand) -> [Located<String>?] {
     guard item.host == nil, let first = item.command.words.first else {
       return [item.host?.located]
     }
     let line = file.line(at: Int(first.span.start))
     if let name = file.host(inPromptOf: line) { return [name] }
-    // Where each of several has a line of its own, the names are not those of one.
+    // Similar adjacent lines are one command per machine, so the names do not all apply to this
+    // one.
     let isOwn = [line.lowerBound - 1, line.upperBound + 1].contains { place in
       place > 0
         && file.bytes[file.line(at: place)].prefix(12).elementsEqual(
@@ -330,7 +332,7 @@ struct ScriptReader {
     return above.machines.map { Located($0, first.span) }
   }
 
-  /// Where the first section of a unit begins: a line `[Unit]` or `[Service]`.
+  /// Returns the offset of the first `[Unit]` or `[Service]` line.
   private func unitStart(_ text: MappedText) -> Int? {
     text.bytes.lines().first { line in
       let bytes = text.bytes[line].drop(while: \.isBlank)
@@ -338,18 +340,18 @@ struct ScriptReader {
     }?.lowerBound
   }
 
-  /// A Procfile names each of its commands: `etcd1: bin/etcd …`.
+  /// Whether the file is a Procfile, which labels each command: `etcd1: bin/etcd …`.
   private var isProcfile: Bool { PathName.base(file.path).hasPrefix("Procfile") }
 
   private mutating func part(
     of command: ShellCommand, _ input: FormatInput, isShown: Bool
   ) -> ClusterPart? {
     guard Self.mayRunComponent(command), Self.startsProgram(command) else { return nil }
-    // Of a list of processes, whose first column may be a user `etcd`.
+    // In a process listing, a leading `etcd` may be the user name.
     if let first = command.words.first {
       let line = file.line(at: Int(first.span.start))
       if RunningCommand.start(in: line, of: file) != nil {
-        // One that is printed again, with its number and the time of its start, is the same.
+        // An identical line, with the same PID and start time, is the same process.
         guard processes.insert(file.text(line)).inserted else { return nil }
         return RunningCommand.running(in: line, of: file)
       }
@@ -357,7 +359,7 @@ struct ScriptReader {
     guard
       let found = ComponentCommand.find(in: Array(command.words[(isProcfile ? 1 : 0)...])),
       !found.variables.isEmpty
-        // Others make a program answer a question and end.
+        // With these flags, the program prints information and exits.
         || found.arguments.contains(where: {
           $0.isFlag && !["--version", "--version:", "--help", "-h", "-v"].contains($0.text)
         })
@@ -377,7 +379,7 @@ struct ScriptReader {
     return ComponentFacts.part(of: CommandLayers(set, environment: environment, facts: facts))
   }
 
-  /// A look at the bytes, which most commands of a script fail.
+  /// A cheap filter that rules out most commands.
   private static func mayRunComponent(_ command: ShellCommand) -> Bool {
     command.words.contains { word in
       ByteSearch.contains("etcd", in: word.text.bytes)
@@ -385,7 +387,7 @@ struct ScriptReader {
     }
   }
 
-  /// Whether a program named behind `--` is started by this very command: a container runtime does,
+  /// Returns whether the command starts the program named after `--`. A container runtime does, but
   /// `kubectl exec` does not.
   private static func startsProgram(_ command: ShellCommand) -> Bool {
     runtimes.contains(command.program) || !command.arguments.contains { $0.value == "--" }

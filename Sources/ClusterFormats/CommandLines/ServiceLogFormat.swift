@@ -1,15 +1,15 @@
 internal import ClusterModel
 internal import Syntax
 
-/// What programs of the control plane log of their own flags when they start, in a journal or as `kubectl
-/// logs` gives it: etcd's `Running: ` and `starting an etcd server`, its older lines, `Running kube-apiserver …`
-/// of k3s and RKE2, and `FLAG: --etcd-servers="[…]"`; and whom etcd counts as members and no longer reaches. The
-/// rest of a log is no setting.
+/// The flags that components log at startup, in journal or `kubectl logs` output. Reads etcd's
+/// `Running: ` and `starting an etcd server` records and their older forms, `Running kube-apiserver
+/// …` from k3s and RKE2, `FLAG: --etcd-servers="[…]"`, and etcd's records of members and
+/// unreachable peers. Other lines are ignored.
 package enum ServiceLogFormat: Format {
   private static let starting = "starting an etcd server"
   private static let executing = "\"Running: \",\"args\":"
   private static let running = "msg=\"Running kube-"
-  /// What stands before a flag's value: in a list of flags, and in etcd's older lines.
+  /// The text that precedes a flag's value, in a flag dump or in etcd's older log format.
   private static let marks: [(text: String, flag: String, program: Component)] = [
     ("--etcd-servers=", "etcd-servers", .apiServer),
     ("--advertise-address=", "advertise-address", .apiServer),
@@ -29,7 +29,7 @@ package enum ServiceLogFormat: Format {
       && ProcessListFormat.claim(input) == .none ? .possible : .none
   }
 
-  /// Whether a text is nothing but flags, as `grep` prints them of a unit or a manifest.
+  /// Returns whether the text contains only flags, as when `grep` extracts them from a manifest.
   private static func areFlags(_ input: FormatInput) -> Bool {
     input.contains(oneOf: "--etcd-servers=", "--initial-cluster=")
       && Component(rawValue: input.file.name) == nil
@@ -42,7 +42,7 @@ package enum ServiceLogFormat: Format {
 
   package static func read(_ input: FormatInput) -> ReadResult {
     let file = input.file
-    // By machine and program, since a journal may tell of several starts.
+    // Keyed by host and program, because a journal may record several starts.
     var commands: [String: (host: Located<String>?, words: [Word])] = [:]
     var telling: Set<String?> = []
     for line in file.lines {
@@ -61,7 +61,7 @@ package enum ServiceLogFormat: Format {
         let tellsMembers = words.contains { word in
           word.text.string.prefix { $0 != "=" } == "--initial-cluster"
         }
-        // Where a member has its data already, only the first of its two records tells them.
+        // If the member already has data, only the first of its two records lists the members.
         if tellsMembers || !telling.contains(host?.value) {
           add([Word("etcd", at: line, file)] + words, to: .etcd, isAll: true)
         }
@@ -96,7 +96,7 @@ package enum ServiceLogFormat: Format {
     return ReadResult(parts: parts + [EtcdPeers(file).part].compactMap(\.self))
   }
 
-  /// The flags for members in etcd's record of its start.
+  /// Returns the membership flags in etcd's startup record.
   private static func startWords(_ line: Range<Int>, _ file: SourceFile) -> [Word] {
     guard let start = file.bytes[line].firstIndex(of: UInt8(ascii: "{")) else { return [] }
     let root = JSONParser.parse(file.excerpt(start..<line.upperBound)).documents.first?.root
@@ -115,14 +115,14 @@ package enum ServiceLogFormat: Format {
     }
   }
 
-  /// The machine that journald names before `etcd[812]:`.
+  /// Returns the host name that journald prints before `etcd[812]:`.
   private static func host(of line: Range<Int>, _ file: SourceFile) -> Located<String>? {
     let words = RunningCommand.words(line, file).prefix(6)
     let tag = words.firstIndex { file.bytes[$0].reversed().starts(with: ":]".utf8) }
     return tag.flatMap { $0 > 0 ? file.located(words[$0 - 1]) : nil }
   }
 
-  /// How many bytes end with the first such word.
+  /// Returns the byte offset just past the first occurrence of `word`.
   private static func offset(behind word: String, in text: String) -> Int {
     text.firstRange(of: word).map { text.utf8.distance(from: text.startIndex, to: $0.upperBound) }
       ?? 0
@@ -130,7 +130,7 @@ package enum ServiceLogFormat: Format {
 }
 
 extension Word {
-  /// A word that a line of a log says.
+  /// Creates a word that is located at a log line.
   fileprivate init(_ text: String, at line: Range<Int>, _ file: SourceFile) {
     let span = file.span(line)
     var mapped = MappedText(anchor: span)

@@ -1,24 +1,25 @@
 internal import ClusterModel
 internal import Syntax
 
-/// A file that a script, or what a machine is given when it starts, puts there.
+/// A file that a script or a first-boot config writes.
 struct WrittenFile {
-  /// `nil`: that cannot be seen.
+  /// The destination path, or `nil` if unknown.
   let path: String?
-  /// The machine, where it is another one than the script's own.
+  /// The remote host, or `nil` for the machine that runs the script.
   var host: String?
-  /// Where its text stands as it is; none where it comes from elsewhere.
+  /// The spans of the literal content. Empty if the content comes from elsewhere.
   var places: [Span]
-  /// The text, where it stands in one place.
+  /// The content, if it is contiguous.
   var text: MappedText?
-  /// What the shell that writes it puts in for variables.
+  /// The values that the shell substitutes for variables in the content.
   var variables: [String: MappedText]?
-  /// The file that it is a copy of.
+  /// The path that the file is copied from.
   var source: String?
-  /// Whether it goes on with what is there.
+  /// Whether the content is appended to an existing file.
   var isAddition = false
 
-  /// Those that blocks of a page show once, each called by the last path in the line above it.
+  /// Returns the files that code blocks show, each named by the last path in the line above it. A
+  /// path that is shown more than once is skipped.
   static func shown(by blocks: [MappedText], in file: SourceFile) -> [WrittenFile] {
     let files = blocks.compactMap { block -> WrittenFile? in
       let start = Int(block.span.start)
@@ -34,7 +35,7 @@ struct WrittenFile {
     return files.filter { counts[$0.path] == 1 }
   }
 
-  /// What it says, of the machine that it is written to.
+  /// Returns the fragment, assigned to the host that the file is written to.
   func placing(_ part: ClusterPart) -> ClusterPart {
     guard part.machineHint == nil, let host, !host.contains("$") else { return part }
     var part = part
@@ -42,7 +43,7 @@ struct WrittenFile {
     return part
   }
 
-  /// The files that commands write, in order.
+  /// Returns the files that the commands write, in order.
   static func all(by commands: [RemoteCommand]) -> [WrittenFile] {
     commands.flatMap { item -> [WrittenFile] in
       let command = item.command
@@ -61,7 +62,7 @@ struct WrittenFile {
           isAddition: isAddition)
       }
       if !item.input.isEmpty, !item.isInner || target != nil {
-        // What a script sets to nothing is for others to fill in.
+        // A variable that is set to an empty string is a placeholder.
         return item.input.map { input in
           file([input.bodySpan], input.body, input.variables?.filter { !$0.value.isEmpty })
         }
@@ -71,7 +72,7 @@ struct WrittenFile {
       guard ["echo", "printf"].contains(command.program) else { return [file([], nil)] }
       let words = command.arguments.drop { $0.text.bytes.first == UInt8(ascii: "-") }
       guard let first = words.first, let last = words.last else { return [] }
-      // Without its quotation marks.
+      // Exclude the quotes.
       let isWhole = words.count == 1 && first.isQuoted && first.span.range.count > 2
       let span =
         isWhole
@@ -81,7 +82,7 @@ struct WrittenFile {
     }
   }
 
-  /// The files as they are when all is written: pieces of one behind each other.
+  /// Returns the files with appended content merged into the first write.
   static func joined(_ files: [WrittenFile]) -> [WrittenFile] {
     files.reduce(into: []) { all, file in
       let first = all.firstIndex { $0.path == file.path && $0.host == file.host }
@@ -93,7 +94,8 @@ struct WrittenFile {
     }
   }
 
-  /// `scp config.yaml core@cp2:/etc/…`, `curl -o FILE …`: what comes from elsewhere.
+  /// Returns the file that a copy or download creates: `scp config.yaml core@cp2:/etc/…`, `curl -o
+  /// FILE …`.
   private static func copy(by command: ShellCommand, on host: String?) -> WrittenFile? {
     let words = command.arguments.map(\.text.string)
     var path: String?

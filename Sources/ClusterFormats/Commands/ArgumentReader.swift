@@ -1,13 +1,14 @@
 internal import ClusterModel
 internal import Syntax
 
-/// Reads a program's arguments as Go's flag packages do: `--x=v`, `--x v`, `-x v`, bare booleans;
-/// underscores are dashes. What the program refuses is read as it was meant, and marked.
+/// Parses arguments as Go's flag packages do: `--x=v`, `--x v`, `-x v` and bare Booleans, with
+/// underscores treated as dashes. An argument that the program would reject is marked, and read as
+/// intended.
 struct ArgumentReader {
   let component: Component
   let facts: FactReader
   private(set) var flags: [Flag] = []
-  /// Why further flags may be given that are not seen.
+  /// The reason that there may be more flags than are visible.
   private(set) var incompleteness: String?
 
   mutating func read(_ words: ArraySlice<CommandWord>) {
@@ -19,7 +20,7 @@ struct ArgumentReader {
         continue
       }
       if word.text == "--" { return }
-      // What is left of a `$(hostname -s)` that no shell has filled in.
+      // This is the tail of an unexpanded `$(hostname -s)`.
       if word.unknown == nil, word.text.hasSuffix(")"), !word.text.contains("(") {
         refuse(word, .noFlag)
         continue
@@ -77,7 +78,7 @@ struct ArgumentReader {
   /// The most words that a placeholder in brackets can have.
   private static let longestPlaceholder = 12
 
-  /// A word that is no flag: a variable may hold some.
+  /// Reads a word that is not a flag. If it is a variable, it may expand to flags.
   private mutating func readOther(_ word: CommandWord) {
     if let unknown = word.unknown {
       incompleteness = incompleteness ?? unknown
@@ -92,8 +93,8 @@ struct ArgumentReader {
     facts.mark(Located(word.text, word.span), .refusedArgument(component, fault))
   }
 
-  /// What keeps the program from knowing a flag that is written so: etcd has Go's own flags,
-  /// Kubernetes' programs have pflag's, and of one letter `-v` and `-h` alone.
+  /// Returns why the program would reject the flag's spelling. etcd uses Go's `flag` package.
+  /// Kubernetes components use pflag, and have only the short flags `-v` and `-h`.
   private func fault(of word: CommandWord) -> RefusedArgument? {
     guard word.unknown == nil else { return nil }
     let name = word.text.prefix { $0 != "=" }
@@ -120,7 +121,7 @@ struct ArgumentReader {
   private func pair(_ word: CommandWord, _ next: CommandWord) -> Flag {
     Flag(
       name: word.name,
-      // `--name = value`: what was meant stands behind it.
+      // In `--name = value`, the next word is `=` rather than the intended value.
       value: next.text == "="
         ? .unknown("the flag has spaces around `=`") : value(next, next.text, next.span),
       nameSpan: word.span, valueSpan: next.span, entrySpan: word.entrySpan.union(next.entrySpan))
@@ -131,7 +132,7 @@ struct ArgumentReader {
     return facts.flagValue(Located(text, span))
   }
 
-  /// Whether a flag without `=` stands alone whatever follows it.
+  /// Returns whether the flag is Boolean, and so never takes the next word as its value.
   static func isBoolean(_ name: String) -> Bool {
     booleans.contains(name) || name.hasPrefix("enable-") && name != "enable-admission-plugins"
   }
@@ -167,12 +168,12 @@ struct ArgumentReader {
 }
 
 extension CommandWord {
-  /// A number below zero, which no flag is called like: the word after a flag is its value.
+  /// Whether the word is a negative number, and so a value rather than a flag.
   fileprivate var isNegative: Bool {
     let bytes = text.utf8.dropFirst()
     return bytes.first.map { $0.isDigit || $0 == UInt8(ascii: ".") } ?? false
   }
 
-  /// The flag's name: what stands before `=`, without dashes, underscores as dashes.
+  /// The normalized flag name before `=`.
   fileprivate var name: String { FlagName.normalise(text.prefix { $0 != "=" && $0 != " " }) }
 }

@@ -2,8 +2,7 @@ internal import ClusterModel
 internal import Syntax
 
 extension ClusterPart {
-  /// Adds flags that are written as `name=value` texts in a list, or as one such text: what RKE2
-  /// and k3s hand on to a component.
+  /// Adds flags from a `name=value` string or a list of them, as RKE2 and k3s pass to a component.
   mutating func add(
     assignments entry: (key: DataNode, value: DataNode)?, _ name: String, of component: Component,
     _ facts: FactReader, absence: FlagSet.Absence = .isDefault
@@ -27,7 +26,7 @@ extension FactReader {
     let bare = text.drop { $0 == "-" }
     guard !bare.isEmpty else { return nil }
     let start = Int(span.start) + text.utf8.count - bare.utf8.count
-    // Places inside the text hold only where it stands in the file as it is.
+    // Offsets into the string are valid only if it appears verbatim in the file.
     let isVerbatim = file.text(span) == text
     let blank = bare.contains("=") ? nil : bare.firstIndex(of: " ")
     if blank != nil {

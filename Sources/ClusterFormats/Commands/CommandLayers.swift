@@ -1,23 +1,24 @@
 internal import ClusterModel
 internal import Syntax
 
-/// What a component's command line and the files and variables that its program reads make
-/// together: flag sets laid over one another, the later over the earlier.
+/// A component's flag sets from its command line, config files and environment variables. Later
+/// sets override earlier ones.
 struct CommandLayers {
   private(set) var sets: [FlagSet]
   /// The flags of the command line alone.
   let own: FlagSet
-  /// The files that were read for it, beside its own.
+  /// The config files that were read in addition to the one that holds the command.
   private(set) var files: [SourceFile] = []
-  /// Files that the program reads and that were not given.
+  /// The files that the component reads but that are not in the input.
   private(set) var gaps: [Gap] = []
-  /// An API server's keys that the others have to have, where their files are given.
+  /// The keys that all API servers must share, if the key files are in the input.
   private(set) var keyRings: [KeyRing] = []
-  /// Whether it runs the cluster's own component, not a second scheduler beside that.
+  /// Whether this is the cluster's own component rather than a secondary scheduler.
   private(set) var isOfCluster = true
   let facts: FactReader
 
-  /// - Parameter environment: what variables of the program give it.
+  /// Creates the layers for a command line. `environment` holds the flags set by environment
+  /// variables.
   init(_ set: FlagSet, environment: FlagSet? = nil, facts: FactReader) {
     own = set
     sets = [set]
@@ -26,7 +27,7 @@ struct CommandLayers {
     case .etcd: addEtcd(environment)
     case .scheduler: addScheduler()
     case .apiServer, .controllerManager:
-      // OpenShift's operators put most settings into a file, the endpoints of etcd too.
+      // OpenShift's operators put most settings into a file, including the etcd endpoints.
       if let path = set.flag("openshift-config")?.text {
         sets = [set.withAbsence(.isUnknown("more flags are set in \(path)"))]
       }
@@ -41,7 +42,8 @@ struct CommandLayers {
     if set.component.electsLeader { addKubeconfig() }
   }
 
-  /// An AuthenticationConfiguration that shuts out who asks without a name, which no flag beside it may say.
+  /// Adds `anonymous-auth=false` if the AuthenticationConfiguration disables anonymous auth. The
+  /// flag itself cannot be combined with that setting.
   private mutating func addAnonymousAccess() {
     guard let file = own.flag("authentication-config")?.text.flatMap(facts.input.environmentFile),
       let setting = FormatInput(file).documents.documents.lazy
@@ -55,7 +57,7 @@ struct CommandLayers {
     files.append(file)
   }
 
-  /// `--master` counts before the kubeconfig's address.
+  /// Adds the kubeconfig's server address, unless `--master` overrides it.
   private mutating func addKubeconfig() {
     let path = own.flag("kubeconfig")?.text ?? files.lazy.compactMap(Kubeconfig.path).first
     guard own.flag("master") == nil, let file = path.flatMap(facts.input.environmentFile),
@@ -65,8 +67,9 @@ struct CommandLayers {
     files.append(file)
   }
 
-  /// A configuration file silences flags and variables; without one, variables give what no flag
-  /// does (etcd server/etcdmain/config.go `parse`, pkg/flags `SetFlagsFromEnv`).
+  /// Adds etcd's layers. With a config file, etcd ignores flags and environment variables. Without
+  /// one, flags override variables (server/etcdmain/config.go `parse`, pkg/flags
+  /// `SetFlagsFromEnv`).
   private mutating func addEtcd(_ environment: FlagSet?) {
     let name = "config-file"
     guard let flag = own.flag(name) ?? environment?.flag(name) else {
@@ -92,10 +95,10 @@ struct CommandLayers {
     addGap("etcd reads its configuration only from \(path)", file: path)
   }
 
-  /// Flags of leader election count before the file (cmd/kube-scheduler/app/options
-  /// `ApplyLeaderElectionTo`).
+  /// Adds the scheduler's config file. Leader election flags override it
+  /// (cmd/kube-scheduler/app/options `ApplyLeaderElectionTo`).
   private mutating func addScheduler() {
-    // The flag went with 1.23.
+    // The flag was removed in 1.23.
     let version = own.version.flatMap { KubernetesVersion.parse($0.value) }
     if let name = own.flag("scheduler-name")?.text,
       version.map({ $0 < KubernetesVersion(major: 1, minor: 23, patch: nil) }) ?? true

@@ -1,6 +1,6 @@
 internal import Syntax
 
-/// One word of a command line as its program gets it, its text decoded once.
+/// One word of a command line as the program receives it, with its decoded text cached.
 struct CommandWord {
   let word: Word
   let text: String
@@ -10,17 +10,18 @@ struct CommandWord {
     text = word.text.string
   }
 
-  /// The word's text in the file, without quotes around all of it.
+  /// The span of the word's text, excluding enclosing quotes.
   var span: Span { word.text.isEmpty && word.isQuoted ? word.span : word.text.span }
 
-  /// All of it: with its quotes, or the list item.
+  /// The span of the whole word, including its quotes or list item.
   var entrySpan: Span { word.useSite ?? word.span }
 
-  /// Why the text is not all known, such as the variable in it; `nil` where it is.
+  /// The reason that the text is not fully known, such as an unset variable, or `nil` if it is
+  /// known.
   var unknown: String? {
     word.unknowns.first.map { part in
       let text = word.text.string(part.range).prefix(60)
-      // The kubelet writes variables so; to a shell it is a command's output.
+      // `$(NAME)` is a variable to the kubelet, but a command substitution to a shell.
       guard case .variable = part.kind, text.hasPrefix("$(") else {
         return "`\(PlaceholderWords.written(String(text)))` has no value in the input"
       }
@@ -31,10 +32,10 @@ struct CommandWord {
   /// The word's last path component: `etcd` of `/usr/local/bin/etcd`.
   var baseName: Substring { text.split(separator: "/").last ?? "" }
 
-  /// `[other options]`, `...`, `…`: a page leaves flags out.
+  /// Whether the word marks omitted flags in documentation: `[other options]`, `...` or `…`.
   var isEllipsis: Bool { text.hasPrefix("[") || text == "..." || text == "…" }
 
-  /// A unit's next heading, which a backslash above it makes an argument.
+  /// Whether the word is a unit section header, which a stray backslash turns into an argument.
   var isHeading: Bool { ["[Install]", "[Unit]", "[Service]"].contains(text) }
 
   var isFlag: Bool { text.utf8.count > 1 && text.utf8.first == UInt8(ascii: "-") }

@@ -1,22 +1,22 @@
 internal import ClusterModel
 internal import Syntax
 
-/// The command that runs a component: its program and what the program is given.
+/// The program and arguments that run a component.
 struct ComponentCommand {
   let component: Component
-  /// The word that names the program, or the nearest place where only an image tells.
+  /// The span of the program name, or the nearest span if only the image identifies the component.
   let program: Span
   let arguments: [CommandWord]
-  /// All words of the command that runs it; one of a script's, where a shell is started with one.
+  /// All words of the command. If a shell script starts the component, these are from the script.
   private(set) var words: [Word] = []
   private(set) var isInScript = false
-  /// The image in which a container runs it.
+  /// The container image, if the component runs in a container.
   private(set) var image: Located<String>?
-  /// What the container that it runs in is given.
+  /// The container's environment variables.
   private(set) var variables: [EnvironmentAssignment] = []
 
-  /// The component that a command line runs, by itself or by the script that it gives to a shell.
-  /// - Parameter variables: what such a script finds in its environment.
+  /// Returns the component that a command line runs, directly or through a shell script.
+  /// - Parameter variables: The environment of that script.
   static func find(
     in words: [Word], variables: [String: MappedText] = [:]
   ) -> ComponentCommand? {
@@ -37,9 +37,9 @@ struct ComponentCommand {
     return command
   }
 
-  /// The component that a command line runs: its program is the first word, or stands behind
-  /// assignments and programs that run another, such as `exec`, `nice` or `hyperkube`. `etcd` as
-  /// the end of a path that some other program is given is no component.
+  /// Returns the component that a command line runs. The program is the first word after any
+  /// assignments and wrappers such as `exec`, `nice` or `hyperkube`. A path that ends in `etcd`
+  /// does not count if it is another program's argument.
   private static func find(in words: [CommandWord]) -> ComponentCommand? {
     if let (image, inner) = ContainerCommand.inner(of: words) {
       var command = find(in: Array(inner))
@@ -53,7 +53,7 @@ struct ComponentCommand {
         continue
       }
       guard mayFollow else { continue }
-      // The folder of a program may be a variable; its name is not.
+      // The program's directory may be a variable, but its name is literal.
       if word.isFlag || word.text.contains("=") { continue }
       let rest = Array(words[(index + 1)...])
       let name = String(word.baseName.prefix { $0 != ":" })
@@ -69,7 +69,8 @@ struct ComponentCommand {
     return nil
   }
 
-  /// Proxies in front of etcd, in the same program (server/etcdmain/main.go), up to 3.5 also by a flag.
+  /// Returns whether the etcd binary runs as a proxy (server/etcdmain/main.go). Up to 3.5,
+  /// `--proxy` also selects that mode.
   private static func isProxy(_ arguments: [CommandWord]) -> Bool {
     if ["gateway", "grpc-proxy"].contains(arguments.first?.text) { return true }
     let flag = arguments.firstIndex { $0.text.hasPrefix("--proxy=") || $0.text == "--proxy" }
@@ -79,12 +80,12 @@ struct ComponentCommand {
     return ["on", "readonly"].contains(value ?? next)
   }
 
-  /// CoreOS ran etcd by a wrapper, and its second version under another name.
+  /// Returns the component for a program name, including CoreOS's `etcd-wrapper` and `etcd2`.
   private static func component(of name: String) -> Component? {
     name == "etcd-wrapper" || name == "etcd2" ? .etcd : Component(rawValue: name)
   }
 
-  /// Programs and words of a shell that run the command which follows them and their own flags.
+  /// The programs and shell keywords that run the command after their own flags.
   private static let runners: Set<String> = [
     "chrt", "command", "dumb-init", "env", "exec", "hyperkube", "ionice", "nice", "nohup",
     "numactl", "setsid", "start", "sudo", "taskset", "then", "do", "else", "time", "timeout",
@@ -100,7 +101,7 @@ struct ComponentCommand {
       component: component, program: word.span, arguments: Array(words.dropFirst()))
   }
 
-  /// The command's flags. A word that is not known may hold further flags.
+  /// Returns the command's flags. An unresolved word may expand to more flags.
   func flagSet(
     style: FlagSet.Style, format: FormatName, facts: FactReader
   ) -> FlagSet {
@@ -114,10 +115,10 @@ struct ComponentCommand {
   }
 }
 
-/// `docker run [options] image command`: what a container runtime is told to start.
+/// Parses `docker run [options] image command` and its equivalents.
 enum ContainerCommand {
-  /// The words that run in the container; `nil` for another command. Where the image runs a component by
-  /// itself, its word stands for the program.
+  /// Returns the image and the container's command, or `nil` for any other command. If the image's
+  /// entrypoint runs the component, the image name serves as the program.
   static func inner(
     of words: [CommandWord]
   ) -> (image: CommandWord, command: ArraySlice<CommandWord>)? {
@@ -136,7 +137,7 @@ enum ContainerCommand {
     return (image, command.first?.isFlag == true || isSet ? rest : command)
   }
 
-  /// The variables that the container gets: `-e NAME=value`, `--env=NAME=value`.
+  /// Returns the container's environment variables: `-e NAME=value` or `--env=NAME=value`.
   static func variables(of words: [Word]) -> [EnvironmentAssignment] {
     let commands = words.map(CommandWord.init)
     guard inner(of: commands) != nil else { return [] }
@@ -152,7 +153,7 @@ enum ContainerCommand {
 
   fileprivate static let runtimes: Set<String> = ["docker", "podman", "nerdctl"]
 
-  /// Options without a value, of which the short ones stand together.
+  /// Returns whether an option takes no value. Short options can be combined.
   private static func isSwitch(_ text: String) -> Bool {
     text.hasPrefix("--")
       ? switches.contains(String(text.dropFirst(2)))

@@ -1,11 +1,10 @@
 internal import ClusterModel
 internal import Syntax
 
-/// What a component's flags say of its machine and of the cluster, whatever kind of file has them:
-/// manifests, units and scripts read a command line with this.
+/// Derives node and cluster facts from a component's flags, for manifests, units and scripts alike.
 enum ComponentFacts {
-  /// The part of one machine that a command and the files which its program reads make; `nil` where it
-  /// runs another scheduler than the cluster's own.
+  /// Returns the node fragment for a command and its config files, or `nil` for a secondary
+  /// scheduler.
   static func part(of command: CommandLayers) -> ClusterPart? {
     guard command.isOfCluster else { return nil }
     var part = ClusterPart(format: command.own.format, anchor: command.own.anchor, isWhole: false)
@@ -14,7 +13,7 @@ enum ComponentFacts {
     return part
   }
 
-  /// The part of one machine that flag sets make, the later laid over the earlier.
+  /// Returns the node fragment for flag sets, of which later ones override earlier ones.
   static func part(of layers: [FlagSet], file: SourceFile) -> ClusterPart {
     let format = layers.last?.format ?? .commandLine
     let anchor = layers.last?.anchor ?? Span(file.id, 0, 0)
@@ -23,7 +22,7 @@ enum ComponentFacts {
     return part
   }
 
-  /// Adds a command, and what its files say, to the part of its machine.
+  /// Adds a command and its config files to a node fragment.
   static func add(_ command: CommandLayers, to part: inout ClusterPart) {
     let file = command.facts.file
     add(command.sets, to: &part, files: [file] + command.files)
@@ -57,7 +56,7 @@ enum ComponentFacts {
     }
   }
 
-  /// `--master` at a loopback address is the API server beside it.
+  /// Records a connection to the local API server if `--master` is a loopback address.
   private static func addElector(_ set: FlagSet, to part: inout ClusterPart) {
     guard let text = located(set.flag("master")),
       let host = host(of: text.value),
@@ -73,7 +72,7 @@ enum ComponentFacts {
     let flag = set.flag(InitialCluster.flag)
     let file = flag.flatMap { flag in files.first { $0.id == flag.valueSpan.file } }
     guard let flag, let initial = InitialCluster(flag, in: file) else {
-      // How many there are is known before their addresses are.
+      // The number of members can be known even if their addresses are not.
       let open = flag.map { file?.text($0.valueSpan).split(separator: ",") ?? [] } ?? []
       let isList = Set(open).count > 1 && open.allSatisfy { $0.contains("=") && $0.contains("://") }
       part.members += isList ? open.map { _ in MemberFact(at: set.anchor) } : [own]
@@ -82,7 +81,7 @@ enum ComponentFacts {
       }
       return
     }
-    // A name twice is one member with two URLs.
+    // A repeated name is one member with several URLs.
     var members = initial.entries.map { MemberFact(name: $0.name, peers: $0.urls, at: $0.span) }
     let index = members.firstIndex { member in
       if let name = own.name { return member.name?.value == name.value }
@@ -92,19 +91,19 @@ enum ComponentFacts {
       members[index].clientURLs = own.clientURLs
       members[index].listenURLs = own.listenURLs
     } else {
-      // The program would refuse to start; its rule needs both, so nothing is dropped here.
+      // etcd would fail to start. The rule for that needs both names, so nothing is dropped here.
       if members.isEmpty { members.append(own) }
     }
     part.members += members
-    // kubeadm's list stops at the machines that had joined by then; a list of one is a default.
+    // kubeadm lists only the members that had joined so far, and a list of one is the default.
     let state = set.flag("initial-cluster-state")
     let isNew = state.map { $0.text == "new" } ?? (set.absence == .isDefault)
-    // One that does not find itself there never starts with it.
+    // A member that is missing from the list cannot start with it.
     let isOwn = index != nil || own.name == nil
     if members.count >= 2, isNew, isOwn { part.memberList = .complete(initial.span) }
   }
 
-  /// The member that the command line itself runs.
+  /// Returns the member that this command line runs.
   private static func ownMember(_ set: FlagSet, _ files: [SourceFile]) -> MemberFact {
     var member = MemberFact(
       name: located(set.flag("name")),
@@ -116,7 +115,7 @@ enum ComponentFacts {
     return member
   }
 
-  /// The URLs of the first of the flags that names another machine's way to it.
+  /// Returns the URLs of the first flag that has a specific (non-wildcard) address.
   private static func urls(
     _ set: FlagSet, _ names: [String], _ files: [SourceFile]
   ) -> [Located<String>] {
@@ -132,8 +131,8 @@ enum ComponentFacts {
     return []
   }
 
-  /// The address that names the member's machine: that of most of its URLs, as one may be copied from
-  /// another's file; else its name.
+  /// Returns the host that most of the member's URLs use, or else the member's name. The majority
+  /// decides because one URL may have been copied from another member's config.
   private static func hint(of member: MemberFact) -> Located<String>? {
     let hosts = (member.clientURLs + member.peerURLs + member.listenURLs).compactMap { url in
       host(of: url.value).flatMap { HostEntry.isSpecific($0) ? place(of: $0, in: url) : nil }
@@ -142,7 +141,7 @@ enum ComponentFacts {
     return hosts.max { count($0) < count($1) } ?? member.name
   }
 
-  /// A URL's host with its own place, where the URL stands in the file as it is.
+  /// Returns the host with its exact span if the URL appears verbatim, or else with the URL's span.
   private static func place(of host: String, in url: Located<String>) -> Located<String> {
     let text = url.value
     guard url.span.range.count == text.utf8.count, let range = text.firstRange(of: host) else {

@@ -1,16 +1,16 @@
 internal import ClusterModel
 internal import Syntax
 
-/// Marks the versions of the files that programs are configured with: not every release reads each.
+/// Marks the API versions of component config files, because not every release supports each one.
 enum ConfigurationVersions {
-  /// Flags that name such a file.
+  /// The flags that name a versioned config file.
   private static let files = [
     "admission-control-config-file", "audit-policy-file", "authentication-config",
     "authorization-config", "egress-selector-config-file", "encryption-provider-config",
     "leader-migration-config", "tracing-config-file",
   ]
 
-  /// Marks those of the files beside an input that the programs of a part are given.
+  /// Marks the versions of the sibling files that a fragment's flags refer to.
   static func mark(filesOf part: inout ClusterPart, besides input: FormatInput) {
     for set in part.flagSets where [.apiServer, .controllerManager].contains(set.component) {
       for name in files {
@@ -29,7 +29,7 @@ enum ConfigurationVersions {
     }
   }
 
-  /// Marks that of one document.
+  /// Marks the version of one document.
   static func mark(_ root: DataNode?, _ facts: FactReader) {
     guard let version = root?.located("apiVersion"), let kind = root?.located("kind") else {
       return
@@ -37,7 +37,7 @@ enum ConfigurationVersions {
     facts.mark(version.map { "\($0) \(kind.value)" }, .configurationVersion)
   }
 
-  /// Plugins that keep the keys of an EncryptionConfiguration speak a version of their own.
+  /// Marks the KMS plugins of an EncryptionConfiguration, which have their own API version.
   private static func markPlugins(_ root: DataNode, _ facts: FactReader) {
     for provider in (root["resources"]?.children ?? []).flatMap({ $0["providers"]?.children ?? [] })
     {

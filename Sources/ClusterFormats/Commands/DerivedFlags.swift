@@ -2,12 +2,12 @@ internal import ClusterModel
 internal import Syntax
 
 extension Flag {
-  /// One that has no place of its own: that of what decides it.
+  /// Creates a flag that is not written out, located at the setting that implies it.
   init(_ name: String, _ value: Value, at span: Span) {
     self.init(name: name, value: value, nameSpan: span, valueSpan: span, entrySpan: span)
   }
 
-  /// One that an entry of a mapping sets.
+  /// Creates a flag from a mapping entry.
   init(_ name: String, _ value: Value, in entry: (key: DataNode, value: DataNode)) {
     self.init(
       name: name, value: value, nameSpan: entry.key.valueSpan, valueSpan: entry.value.valueSpan,
@@ -16,7 +16,7 @@ extension Flag {
 }
 
 extension ClusterPart {
-  /// Adds flags that the tool of the document gives to a component of its own accord.
+  /// Adds flags that the installer sets implicitly.
   mutating func addDerived(
     _ component: Component, _ known: [(String, String)], at span: Span? = nil,
     absence: FlagSet.Absence = .isDefault
@@ -27,9 +27,9 @@ extension ClusterPart {
 }
 
 extension FlagSet {
-  /// Flags that a tool gives to a component of its own accord, so that their absence from its settings
-  /// is not taken for the program's own default; stated at the place that the tool's settings have.
-  /// `perMachine`: those that differ between machines, and are not known.
+  /// Returns the flags that an installer sets implicitly, so that the component's own defaults are
+  /// not assumed for them. `span` locates the installer's settings, and `perMachine` names the
+  /// flags whose values are unknown because they differ between machines.
   static func derived(
     _ component: Component, format: FormatName, tool: String = "", at span: Span,
     known: [(String, String)], perMachine: [String] = [], absence: Absence = .isDefault
@@ -42,7 +42,8 @@ extension FlagSet {
       style: .derived, anchor: span, format: format)
   }
 
-  /// Those of etcd where a tool starts each member itself, with certificates of its own.
+  /// Returns the implicit etcd flags of an installer that manages the members and their
+  /// certificates.
   static func derivedMember(
     format: FormatName, tool: String, at span: Span, known: [(String, String)] = []
   ) -> FlagSet {

@@ -1,10 +1,10 @@
 internal import ClusterModel
 internal import Syntax
 
-/// The file of `--encryption-provider-config`. The first provider writes, each one reads
-/// (apiserver pkg/server/options/encryptionconfig).
+/// Reads the `--encryption-provider-config` file. The first provider encrypts, and every provider
+/// can decrypt (apiserver pkg/server/options/encryptionconfig).
 enum EncryptionConfig {
-  /// The keys for Secrets; `nil` where the file has none for them, or where they are yet to be filled in.
+  /// Returns the keys for Secrets, or `nil` if there are none or they are placeholders.
   static func keys(of set: FlagSet, _ input: FormatInput) -> KeyRing? {
     guard let flag = set.flag("encryption-provider-config"),
       let file = flag.text.flatMap(input.environmentFile)
@@ -27,7 +27,7 @@ enum EncryptionConfig {
       known: Set(keys.map(\.secret)))
   }
 
-  /// The keys of one provider, in their order; a plugin is its own key.
+  /// Returns one provider's keys in order. A provider without keys, such as KMS, counts as one key.
   private static func keys(of provider: DataNode) -> [(name: String, secret: String)] {
     guard provider.kind == .mapping, let entry = provider.entries.first(where: { _ in true }) else {
       return []

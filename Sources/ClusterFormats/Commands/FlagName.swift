@@ -1,9 +1,9 @@
-/// Names of flags as programs compare them.
+/// Normalizes flag names for comparison.
 package enum FlagName {
-  /// Without dashes before it, underscores as dashes.
+  /// Returns the name without leading dashes, and with underscores replaced by dashes.
   package static func normalise(_ name: some StringProtocol) -> String {
     let bytes = name.utf8
-    // Nearly every name is what it should be.
+    // Fast path: nearly every name is already normalized.
     let isPlain = bytes.withContiguousStorageIfAvailable { bytes in
       bytes.first != UInt8(ascii: "-") && bytes.allSatisfy { $0 != UInt8(ascii: "_") }
     }
