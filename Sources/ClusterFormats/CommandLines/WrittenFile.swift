@@ -84,8 +84,10 @@ struct WrittenFile {
 
   /// Returns the files with appended content merged into the first write.
   static func joined(_ files: [WrittenFile]) -> [WrittenFile] {
-    files.reduce(into: []) { all, file in
-      let first = all.firstIndex { $0.path == file.path && $0.host == file.host }
+    var firsts: [[String?]: Int] = [:]
+    return files.reduce(into: []) { all, file in
+      let first = firsts[[file.path, file.host]]
+      if first == nil { firsts[[file.path, file.host]] = all.count }
       if file.isAddition, file.path != nil, let first {
         all[first].places += file.places
       } else {
