@@ -141,6 +141,7 @@ package enum Manual {
         "| variable | description |", "|---|---|",
         "| `HAPLAN_CONFIG` | Configuration file to use instead of the nearest one. |",
         "| `HAPLAN_PROFILE` | Strictness [profile](profiles.md): auto, lab, standard or prod. |",
+        "| `HAPLAN_SETTLE_SECONDS` | Minimum duration of `can-drain`'s lease check (default: 10). |",
         "| `NO_COLOR`, `FORCE_COLOR` | Disable or force colored output. |",
         "| `COLUMNS` | Width of text output. |",
       ]

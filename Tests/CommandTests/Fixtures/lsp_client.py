@@ -132,7 +132,7 @@ assert only["result"] == [], only
 # Lens and hover say what the cluster survives.
 lenses = client.request("textDocument/codeLens", {"textDocument": document})["result"]
 assert len(lenses) == 1, lenses
-assert "with that mended: survives any 1 machine" in lenses[0]["command"]["title"], lenses
+assert "down: kube-controller-manager will not start" in lenses[0]["command"]["title"], lenses
 hover = client.request("textDocument/hover", {
     "textDocument": document, "position": position(text, at + 1)})["result"]["contents"]
 assert hover["kind"] == "markdown"
