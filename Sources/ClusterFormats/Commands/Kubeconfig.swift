@@ -1,10 +1,9 @@
 internal import ClusterModel
 internal import Syntax
 
-/// A kubeconfig of a scheduler, a controller manager or a kubelet: where it leads.
+/// Reads the API server address from the kubeconfig of a scheduler, controller manager or kubelet.
 enum Kubeconfig {
-  /// The address of the current context's cluster, as the flag `--master` that would say the same;
-  /// `nil` where the file has none.
+  /// Returns the server address as the equivalent `--master` flag, or `nil` if the file has none.
   static func layer(of file: SourceFile, for set: FlagSet, _ facts: FactReader) -> FlagSet? {
     guard let root = FormatInput(file).documents.documents.first?.root,
       let server = server(in: root)
@@ -15,7 +14,7 @@ enum Kubeconfig {
       anchor: set.anchor, format: set.format)
   }
 
-  /// The address of the current context's cluster.
+  /// Returns the server address of the current context's cluster.
   static func server(in root: DataNode) -> Located<String>? {
     let context = named(root["current-context"]?.text, in: root["contexts"])?["context"]
     let clusters = root["clusters"]
@@ -23,7 +22,7 @@ enum Kubeconfig {
     return cluster?["cluster"]?.located("server")
   }
 
-  /// Whether a file is a kubelet's: by its name, or that of its user.
+  /// Returns whether the file name or the user name identifies a kubelet's kubeconfig.
   static func isOfKubelet(_ input: FormatInput) -> Bool {
     input.outline.has(kind: "Config")
       && (["kubelet.conf", "kubelet.kubeconfig"].contains(input.file.name)
@@ -31,7 +30,7 @@ enum Kubeconfig {
       && !input.looksLikeScript
   }
 
-  /// The path that a scheduler's configuration file gives.
+  /// Returns the kubeconfig path in a scheduler's config file.
   static func path(in configuration: SourceFile) -> String? {
     FormatInput(configuration).documents.documents.lazy
       .compactMap { $0.root["clientConnection"]?["kubeconfig"]?.text }.first

@@ -1,8 +1,7 @@
 internal import ClusterModel
 internal import Syntax
 
-/// What tools tell the kubelets of their machines. One that does not start leaves its machine without
-/// static pods, and so without a control plane.
+/// Kubelet settings matter because a kubelet that fails to start runs no control-plane static pods.
 extension ClusterPart {
   private static let kubeletFiles = [
     "/var/lib/kubelet/kubeadm-flags.env", "/etc/systemd/system/kubelet.service",
@@ -10,7 +9,7 @@ extension ClusterPart {
     "/etc/sysconfig/kubelet",
   ]
 
-  /// Marks the flags of the kubelet that starts a machine's manifests, in the files beside them.
+  /// Marks the kubelet flags in the files next to a node's static pod manifests.
   mutating func markKubelet(besides input: FormatInput) {
     guard format == .staticPod, flagSets.contains(where: { $0.component == .apiServer }) else {
       return
@@ -32,7 +31,7 @@ extension ClusterPart {
 }
 
 extension FactReader {
-  /// Marks flags: a mapping, a list of name and value, or texts `name=value`.
+  /// Marks kubelet flags given as a mapping, a list of names and values, or `name=value` strings.
   func markKubelet(flags node: DataNode?) {
     guard let node else { return }
     for (name, value) in node.entries where name.kind == .scalar {
@@ -93,7 +92,8 @@ extension FactReader {
     text: containerRuntimeEndpoint imageServiceEndpoint
     """)
 
-  /// Marks what a KubeletConfiguration says in vain, or what keeps the kubelet from starting.
+  /// Marks the KubeletConfiguration fields that are ignored or that prevent the kubelet from
+  /// starting.
   func markKubelet(configuration node: DataNode) {
     let names = Self.fields.names
     for (key, value) in node.entries where key.kind == .scalar {
@@ -104,7 +104,7 @@ extension FactReader {
         }
         continue
       }
-      // A later release may have more.
+      // Mark only likely typos, because a later release may add fields.
       guard let field = names.first(where: { Spelling.isWithin(2, $0, key.text) }) else {
         continue
       }
@@ -123,7 +123,7 @@ extension FactReader {
     markKubelet(gates: node["featureGates"])
   }
 
-  /// Marks feature gates, as its configuration file has them.
+  /// Marks the feature gates of a KubeletConfiguration.
   func markKubelet(gates node: DataNode?) {
     guard let node else { return }
     for (name, value) in node.entries where name.kind == .scalar {

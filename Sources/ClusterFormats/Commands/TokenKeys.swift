@@ -1,10 +1,10 @@
 internal import ClusterModel
 internal import Syntax
 
-/// The keys of service accounts' tokens, as PEM files have them. A private key and its public one are the
-/// same here: by the number that both contain.
+/// Reads service account keys from PEM files. A key is identified by its public part, so a private
+/// key matches its public key.
 enum TokenKeys {
-  /// The keys of an API server; `nil` where a file is not given, or holds something else.
+  /// Returns an API server's keys, or `nil` if a key file is missing or holds no key.
   static func keys(of set: FlagSet, _ input: FormatInput) -> KeyRing? {
     func keys(_ flag: Flag) -> [String]? {
       flag.text.flatMap(input.environmentFile).map { self.keys(in: $0.bytes) }
@@ -18,7 +18,7 @@ enum TokenKeys {
       .tokens, name: Located("its key", first.valueSpan), own: own, known: Set(known.joined()))
   }
 
-  /// Of each PEM block the modulus of an RSA key, or the point of an elliptic one.
+  /// Returns the RSA modulus or the elliptic curve point of each PEM block.
   static func keys(in text: [UInt8]) -> [String] {
     var keys: [String] = []
     var block: [UInt8]?
@@ -39,10 +39,11 @@ enum TokenKeys {
     return keys
   }
 
-  /// Keys nest no deeper.
+  /// The maximum DER nesting depth.
   private static let mostLevels = 16
 
-  /// The first number of DER that is longer than any other part of a key, or the first uncompressed point.
+  /// Returns the first DER integer that is long enough to be a modulus, or the first uncompressed
+  /// point.
   private static func publicPart(
     of bytes: ArraySlice<UInt8>, level: Int = 1
   ) -> ArraySlice<UInt8>? {
@@ -61,7 +62,7 @@ enum TokenKeys {
       switch tag {
       case 0x02 where length > 64: return content
       case 0x03 where length > 64 && content.dropFirst().first == 0x04: return content
-      // A sequence, a tagged part, and texts that may hold a key.
+      // Sequences, context-specific tags, octet strings and bit strings may contain the key.
       case 0x30, 0xa0, 0xa1, 0x04:
         if let key = publicPart(of: content, level: level + 1) { return key }
       case 0x03: if let key = publicPart(of: content.dropFirst(), level: level + 1) { return key }

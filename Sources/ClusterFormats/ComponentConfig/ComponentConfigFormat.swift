@@ -1,9 +1,9 @@
 internal import ClusterModel
 internal import Syntax
 
-/// `KubeSchedulerConfiguration`, from v1alpha1 to v1, and the kubeconfigs of kubelets. No other component
-/// reads such a file.
-/// `KubeControllerManagerConfiguration` is a type inside of its program, which has no `--config`.
+/// `KubeSchedulerConfiguration`, v1alpha1 to v1, and kubelet kubeconfigs.
+/// `KubeControllerManagerConfiguration` is skipped, because kube-controller-manager uses that type
+/// only internally and has no `--config` flag.
 package enum ComponentConfigFormat: Format {
   package static func claim(_ input: FormatInput) -> Claim {
     let isTold = input.outline.contains { ComponentConfigReader.kinds.contains($0.kind) }
@@ -31,7 +31,7 @@ package enum ComponentConfigFormat: Format {
     }
   }
 
-  /// A scheduler's configuration in a file; `nil` where it is none that can be read.
+  /// Returns the scheduler config in a file, or `nil` if there is no valid one.
   static func document(in file: SourceFile) -> DataNode? {
     let documents = FormatInput(file).documents
     guard documents.problems.isEmpty else { return nil }
@@ -42,7 +42,7 @@ package enum ComponentConfigFormat: Format {
 }
 
 extension ClusterPart {
-  /// What tells of one machine's kubelet which API server it asks.
+  /// Returns a node fragment that records which API server the kubelet connects to.
   static func ofKubelet(asking server: Located<String>, _ format: FormatName) -> ClusterPart {
     var part = ClusterPart(format: format, anchor: server.span, isWhole: false)
     part.stated.kubeletServer = server
@@ -50,7 +50,7 @@ extension ClusterPart {
   }
 }
 
-/// Reads the leader election of a scheduler's configuration file as the flags that it stands for
+/// Reads a scheduler config's leader election settings as the equivalent flags
 /// (k8s.io/component-base config/v1alpha1 `LeaderElectionConfiguration`).
 struct ComponentConfigReader {
   static let scheduler = "KubeSchedulerConfiguration"
@@ -58,7 +58,7 @@ struct ComponentConfigReader {
 
   let facts: FactReader
 
-  /// Fields of `leaderElection`, and the flags that set the same.
+  /// The equivalent flag for each `leaderElection` field.
   static let flags = [
     "leaderElect": "leader-elect",
     "leaseDuration": LeaderElection.Timing.lease.flag,
@@ -69,21 +69,20 @@ struct ComponentConfigReader {
     "resourceNamespace": "leader-elect-resource-namespace",
   ]
 
-  /// The field that a flag's value stands in; `nil` where the file has none.
+  /// Returns the field that is equivalent to a flag, if any.
   static func field(of flag: String) -> String? { flags.first { $0.value == flag }?.key }
 
-  /// Whether one of the profiles is the default one, which schedules the pods that ask for no other:
-  /// else it is a second scheduler beside the cluster's own
+  /// Returns whether the config has the default profile. Without it, this is a secondary scheduler
   /// (pkg/scheduler/apis/config/v1/defaults.go).
   static func isOfCluster(_ root: DataNode) -> Bool {
     let profiles = root["profiles"]?.children ?? []
-    // Before there were profiles, one name stood at the top.
+    // Versions without profiles have a top-level `schedulerName`.
     let names = profiles.isEmpty ? [root["schedulerName"]] : profiles.map { $0["schedulerName"] }
     return names.contains { $0.map { $0.isNull || $0.text == "default-scheduler" } ?? true }
   }
 
-  /// The flags of a document. A field that is left out, or null, or a duration of nothing, has the
-  /// default of the flag (`RecommendedDefaultLeaderElectionConfiguration`).
+  /// Returns the document's flags. A missing field, null or a zero duration means the flag's
+  /// default (`RecommendedDefaultLeaderElectionConfiguration`).
   func read(_ root: DataNode) -> FlagSet {
     ConfigurationVersions.mark(root, facts)
     let version = root["apiVersion"]?.text ?? ""
@@ -95,7 +94,7 @@ struct ComponentConfigReader {
           "kube-scheduler has no field `\(entry.key.text)` in v1; remove it", entry.key.valueSpan)
       }
     }
-    // In another case the program refuses it; what was meant is plain.
+    // kube-scheduler rejects the capitalized key, but the intent is clear.
     let entry = ["leaderElection", "LeaderElection"].lazy.compactMap(root.entry).first
     var flags: [Flag] = []
     if let section = facts.mapping(entry?.value, "leaderElection") {
@@ -109,7 +108,7 @@ struct ComponentConfigReader {
   }
 
   private func flag(_ key: DataNode, _ value: DataNode) -> Flag? {
-    // What is misspelt is a problem already, and shows what was meant.
+    // A typo has already been reported, so read the field that was meant.
     let field = Spelling.nearest(to: key.text, among: Self.flags.keys.sorted()) ?? key.text
     guard let name = Self.flags[key.text] ?? Self.flags[field],
       let text = facts.scalar(value, key.text)

@@ -1,22 +1,22 @@
 internal import ClusterModel
 internal import Syntax
 
-/// A pod of the control plane, as a table or an object names it: `etcd-m1` on its machine.
+/// A control-plane pod, such as `etcd-m1`, from a table row or a Pod object.
 struct ComponentPod {
   let component: Component
   let machine: Located<String>
-  /// That of its machine, whose network it uses.
+  /// The pod's IP, which is the node's because the pod uses the host network.
   private var address: Located<String>?
   private(set) var isRunning: Bool
-  /// Whether it says itself whether it runs: a dump that was tidied up does not.
+  /// Whether the input includes the pod's status. A cleaned-up dump does not.
   private(set) var tellsState = true
   /// The secondary etcd cluster that the pod belongs to, such as kOps's `events`.
   private(set) var store: String?
 
-  /// `nil` where the pod is something else.
+  /// Returns `nil` if the row is not a control-plane pod.
   init?(_ row: TextTable.Row) {
-    // `crictl ps` names the pod beside its container, `docker ps` in the container's name, and that of
-    // the pod itself.
+    // `crictl ps` has a pod column. `docker ps` embeds the pod name in the container name, and also
+    // lists the sandbox container as `POD`.
     let container = row["NAMES"].flatMap { name -> Located<String>? in
       let parts = name.value.split(separator: "_")
       return parts.count > 3 && parts[0] == "k8s" && parts[1] != "POD"
@@ -32,7 +32,7 @@ struct ComponentPod {
     guard let name = row["POD"] ?? container ?? row["NAME"] else { return nil }
     let bare = name.value.hasPrefix("pod/") ? String(name.value.dropFirst(4)) : name.value
     guard let (component, rest, store) = Self.split(bare) else { return nil }
-    // Jobs, exporters and etcds of applications are called so too.
+    // Jobs, exporters and applications' own etcd pods can have similar names.
     let space = row["NAMESPACE"]?.value ?? "kube-system"
     guard space == "kube-system" || space.hasPrefix("openshift-"),
       row["NODE"].map({ HostName.areOne($0.value, rest) }) ?? true
@@ -49,7 +49,7 @@ struct ComponentPod {
       && (["Running", "Ready"].contains(status) || status.hasPrefix("Up "))
   }
 
-  /// A pod that the kubelet of a machine runs of its own accord, as the API server tells it.
+  /// Reads a static pod from its mirror Pod object.
   init?(_ object: DataNode) {
     guard object["kind"]?.text == "Pod", let name = object["metadata"]?["name"]?.text,
       let machine = object["spec"]?.located("nodeName"), let status = object["status"],
@@ -65,8 +65,8 @@ struct ComponentPod {
       && (status["phase"]?.text ?? "Running") == "Running"
   }
 
-  /// The program, and the machine that a static pod's name ends with. kOps calls etcd's pods by their
-  /// manager, and has further ones for events; OpenShift guards its pods with others.
+  /// Splits a static pod's name into component and node name. kOps names etcd pods `etcd-manager-*`
+  /// and runs secondary etcd clusters. OpenShift's guard pods are skipped.
   private static func split(_ name: String) -> (Component, String, store: String?)? {
     for store in ["events", "leases"] where name.hasPrefix("etcd-manager-\(store)-") {
       return (.etcd, String(name.dropFirst("etcd-manager-\(store)-".count)), store)
@@ -89,7 +89,7 @@ struct ComponentPod {
     }
   }
 
-  /// What is missing with it, where it does not run.
+  /// The outage, if the pod is not running.
   var outage: Outage? {
     let cause = store.map(Outage.Cause.silentStore) ?? .silent
     return isRunning ? nil : Outage(failureClass, machine.value, cause, at: machine.span)
@@ -103,15 +103,15 @@ struct ComponentPod {
   /// Whether it runs a member of the main etcd cluster.
   var isMember: Bool { component == .etcd && store == nil }
 
-  /// Whether what stands for the machine may be what a controller puts behind its pods' names.
+  /// Whether the presumed node name may instead be a suffix that a controller generated.
   private var isGenerated: Bool {
     let end = machine.value.split(separator: "-").last ?? ""
     return end.allSatisfy(\.isNumber)
       || end.count == 5 && end.allSatisfy("bcdfghjklmnpqrstvwxz2456789".contains)
   }
 
-  /// One for each program of a machine: beside the container that runs there may be those that ended, and pods
-  /// that are called like one of the control plane's and stand on no machine of it.
+  /// Returns one pod per component and node. Drops exited containers that have a running
+  /// replacement, and pods that are only named like control-plane pods.
   private static func latest(of all: [ComponentPod]) -> [ComponentPod] {
     let programs = Dictionary(grouping: all, by: \.machine.value)
       .mapValues { Set($0.map(\.component)).count }
@@ -130,7 +130,7 @@ struct ComponentPod {
     }
   }
 
-  /// The nodes' part with what their pods tell, or one of the machines that pods name.
+  /// Adds the pods' facts to the nodes' fragment, or creates a fragment from the pods' nodes.
   static func add(_ found: [ComponentPod], to part: ClusterPart?) -> ClusterPart? {
     let pods = latest(of: found)
     guard let first = pods.first else { return part }
@@ -147,10 +147,10 @@ struct ComponentPod {
     }
     let members = pods.filter(\.isMember)
     let masters = Set(result.nodes.map(\.name))
-    // `crictl ps` tells of one of several masters.
+    // `crictl ps` shows only one of the control-plane nodes.
     let isGlimpse = masters.count > 1 && Set(pods.map(\.machine.value)).count == 1
     let areOnMasters = members.allSatisfy { masters.contains($0.machine.value) }
-    // With `-o wide` pods alone tell their machines, of which one may have lost its API server.
+    // With `-o wide`, the pods alone identify all nodes, even one that has lost its API server.
     let areAll = masters.isEmpty || part == nil && pods.contains { $0.address != nil }
     if result.members.isEmpty, !isGlimpse, let place = members.first?.machine.span,
       areAll || areOnMasters
@@ -174,8 +174,9 @@ struct ComponentPod {
 }
 
 extension ClusterPart {
-  /// Where kube-vip's manifest lies on some masters alone, the address of the control plane has nowhere else
-  /// to go. The pods of a DaemonSet have other names, and may be for Services.
+  /// Records the VIP holders if only some control-plane nodes run a kube-vip static pod, because
+  /// the VIP cannot move to the others. DaemonSet pods are named differently and may serve only
+  /// Services.
   mutating func noteAddressHolders(_ pods: [TextTable.Row]) {
     let holders = nodes.filter { node in
       pods.contains { $0["NAME"]?.value == "kube-vip-\(node.name)" }

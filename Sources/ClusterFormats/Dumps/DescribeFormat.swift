@@ -1,8 +1,8 @@
 internal import ClusterModel
 internal import Syntax
 
-/// What `kubectl describe` prints of nodes, of pods that run the control plane, and of the Service
-/// `kubernetes` and its endpoints.
+/// The output of `kubectl describe` for nodes, control-plane pods, and the `kubernetes` Service and
+/// its endpoints.
 package enum DescribeFormat: Format {
   package static func claim(_ input: FormatInput) -> Claim {
     guard input.contains("Name:"), !input.looksLikeJSON, !input.looksLikeScript else {
@@ -26,7 +26,7 @@ package enum DescribeFormat: Format {
     return ReadResult(parts: [part].compactMap(\.self) + others)
   }
 
-  /// Where API servers are.
+  /// Returns the API server addresses of the `kubernetes` Service.
   private static func servers(_ object: DescribedObject) -> ClusterPart? {
     guard object["Name"]?.value == "kubernetes" else { return nil }
     let subsets = object.below("Subsets").first { $0.value.hasPrefix("Addresses:") }
@@ -54,7 +54,7 @@ package enum DescribeFormat: Format {
         record.read(passed: String(words[0]))
         continue
       }
-      // Behind the times, whose words have three letters.
+      // The reason follows the timestamps, whose words have three letters.
       let reason = words.dropFirst(2).first { $0.count > 3 && $0.allSatisfy(\.isLetter) }
       record.read(failed: String(words[0]), reason: reason.map(String.init), since: nil)
     }
@@ -65,7 +65,7 @@ package enum DescribeFormat: Format {
     return record
   }
 
-  /// The pods of the control plane that a node lists.
+  /// Returns the control-plane pods that a node lists.
   private static func pods(on node: DescribedObject) -> [ComponentPod] {
     node.below("Non-terminated Pods").compactMap { line in
       let words = line.value.split(separator: " ")
@@ -79,7 +79,7 @@ package enum DescribeFormat: Format {
     }
   }
 
-  /// A part for each container that runs a component, of the machine that the pod stands on.
+  /// Returns a node fragment for each container that runs a component.
   private static func pod(_ object: DescribedObject, _ file: SourceFile) -> [ClusterPart] {
     object.commands.compactMap { image, words in
       guard var part = RunningCommand.part(of: words, in: file) else { return nil }
@@ -97,13 +97,13 @@ package enum DescribeFormat: Format {
   }
 }
 
-/// One object of `kubectl describe`: `Key:   value` at the margin, further values below the first, and
-/// blocks that are indented.
+/// One object in `kubectl describe` output: unindented `Key:   value` lines, each optionally
+/// followed by more values or an indented block.
 struct DescribedObject {
   private struct Entry {
     let key: String
     let value: Located<String>?
-    /// The lines below it, as they stand, without their indent.
+    /// The indented lines below the key, trimmed.
     var lines: [(indent: Int, text: Located<String>)] = []
   }
 
@@ -112,7 +112,7 @@ struct DescribedObject {
 
   private init(_ file: SourceFile) { self.file = file }
 
-  /// Each begins with its name.
+  /// Returns the objects in a file. Each starts with a `Name:` line.
   static func all(in file: SourceFile) -> [DescribedObject] {
     var objects: [DescribedObject] = []
     for line in file.lines {
@@ -139,23 +139,22 @@ struct DescribedObject {
     }
   }
 
-  /// The value beside a key.
+  /// The value on the key's own line.
   subscript(key: String) -> Located<String>? { entries.first { $0.key == key }?.value }
 
-  /// The value beside a key, and those below it.
+  /// Returns the value on the key's line and the values below it.
   func values(_ key: String) -> [Located<String>] {
     entries.filter { $0.key == key }.flatMap {
       [$0.value].compactMap(\.self) + $0.lines.map(\.text)
     }
   }
 
-  /// The lines below a key.
+  /// Returns the lines below a key.
   func below(_ key: String) -> [Located<String>] {
     entries.filter { $0.key == key }.flatMap(\.lines).map(\.text)
   }
 
-  /// The words of each container's command and arguments, which stand one below the other, with its
-  /// image.
+  /// The image of each container, and the words of its command and arguments.
   var commands: [(image: Located<String>?, words: [Range<Int>])] {
     var commands: [(image: Located<String>?, words: [Range<Int>])] = []
     var image: Located<String>?

@@ -1,8 +1,8 @@
 internal import ClusterModel
 internal import Syntax
 
-/// Who keeps the state of a MicroK8s cluster: dqlite's `cluster.yaml`, which each node has, and what
-/// `microk8s status` prints.
+/// The dqlite members of a MicroK8s cluster, from `cluster.yaml` or the output of `microk8s
+/// status`.
 package enum DqliteFormat: Format {
   package static func claim(_ input: FormatInput) -> Claim {
     isStatus(input) || isList(input) ? .possible : .none
@@ -30,9 +30,10 @@ package enum DqliteFormat: Format {
     return ReadResult(parts: [part])
   }
 
-  /// Role 0 votes, 1 stands by, 2 is a spare (go-dqlite client/store.go).
+  /// Returns the members in YAML. Role 0 is voter, 1 standby and 2 spare (go-dqlite
+  /// client/store.go).
   private static func list(_ root: DataNode?) -> [(address: Located<String>, isVoter: Bool)] {
-    // `microk8s status --format yaml` has them below its own keys.
+    // `microk8s status --format yaml` nests the list.
     let items = root?["high-availability"]?["nodes"] ?? root
     return (items?.children ?? []).compactMap { item in
       let role = item["Role"] ?? item["role"]
@@ -49,7 +50,7 @@ package enum DqliteFormat: Format {
       guard isVoter || text.contains("datastore standby nodes:") else { return [] }
       return RunningCommand.words(line, file).dropFirst(3).compactMap { range in
         let word = file.located(range)
-        // `none`, and what follows where a script looks for the line.
+        // Skip `none`, and the rest of a script line that searches for this text.
         guard HostPort.parse(word.value)?.port != nil else { return nil }
         return (host(of: word), isVoter)
       }

@@ -1,20 +1,19 @@
 internal import ClusterModel
 internal import Syntax
 
-/// What one member of etcd says of itself, as `endpoint status` has it: beside the others' answers it tells
-/// who is no part of the cluster, or no longer follows it.
+/// One member's `endpoint status`. Comparing statuses reveals split clusters and lagging members.
 struct EtcdAnswer {
   let endpoint: Located<String>
-  /// Whether it leads.
+  /// Whether the member is the leader.
   let leads: Bool
   let term: Int?
-  /// How far its log goes.
+  /// The member's Raft index.
   let index: Int?
   var isLearner = false
-  /// The member's ID, which tells two endpoints of one member from two members.
+  /// The member's ID, which distinguishes two endpoints of one member from two members.
   var id: String?
   var clusterID: String?
-  /// How far it has applied its log.
+  /// The member's applied Raft index.
   var appliedIndex: Int?
 
   /// Members are queried one after another, so an earlier answer can trail a later one by several seconds of
@@ -47,7 +46,8 @@ struct EtcdAnswer {
   /// Returns whether the answers come from more than one cluster.
   static func areApart(_ answers: [EtcdAnswer]) -> Bool { clusterCount(answers) > 1 }
 
-  /// Lists of several machines that each name a member of its own alone, as one part; `nil` for others.
+  /// Merges member lists that each contain a single, different member into one split-cluster
+  /// fragment. Returns `nil` for any other lists.
   static func apart(_ lists: [ClusterPart]) -> ClusterPart? {
     let members = lists.flatMap(\.members)
     guard lists.count > 1, Set(members.map(\.id)).count == lists.count, var part = lists.first,
@@ -64,7 +64,7 @@ struct EtcdAnswer {
       "etcd is split into \(count) separate clusters, each with its own leader and data", at: place)
   }
 
-  /// What the answers tell together.
+  /// Returns the outages that the statuses reveal: a split cluster, or members that lag behind.
   static func outages(_ answers: [EtcdAnswer]) -> [Outage] {
     if areApart(answers), let first = answers.first(where: \.leads) ?? answers.first {
       return [leadingAlone(clusterCount(answers), at: first.endpoint.span)]
@@ -86,12 +86,12 @@ struct EtcdAnswer {
   }
 }
 
-/// Names and addresses that somebody blacked out before showing an output: `xxxx`, `<redacted>`, `10.x.x.x`.
-/// Equal ones are not one.
+/// Handles redacted names and addresses, such as `xxxx`, `<redacted>` or `10.x.x.x`. Two equal
+/// redactions need not be the same host.
 enum HiddenName {
   private static let words = ["redacted", "hidden", "masked", "censored", "removed"]
 
-  /// A name, or the host of a URL, with the number of its line in place of what hides it.
+  /// Returns the name or URL, made unique with its row number if the host is redacted.
   static func told(_ text: Located<String>, _ number: Int) -> Located<String> {
     text.map { text in
       let start = text.firstRange(of: "://")?.upperBound ?? text.startIndex
@@ -102,7 +102,7 @@ enum HiddenName {
     }
   }
 
-  /// Whether something stands for a name that is not shown.
+  /// Returns whether the name is redacted.
   static func hides(_ name: Substring) -> Bool {
     let labels = name.split(separator: ".")
     let isWord = name.first.map { "<[(".contains($0) } ?? false

@@ -1,8 +1,8 @@
 internal import ClusterModel
 internal import Syntax
 
-/// What `etcdctl member list`, `endpoint status` and `endpoint health` print, in any of their formats,
-/// what etcd's gateway answers, and the lists of Talos and k0s.
+/// The output of `etcdctl member list`, `endpoint status` and `endpoint health` in any format, the
+/// responses of etcd's gRPC gateway, and the member lists of Talos and k0s.
 package enum EtcdMembersFormat: Format {
   package static func claim(_ input: FormatInput) -> Claim {
     if input.looksLikeJSON, input.outline.contains(where: isTelling) { return .possible }
@@ -19,7 +19,7 @@ package enum EtcdMembersFormat: Format {
       || input.contains("PEER ADDRESS") && input.contains("JOINED")
   }
 
-  /// What `talosctl etcd status` prints: a line for each node that is asked.
+  /// Reads `talosctl etcd status`, which prints one line per queried node.
   private static func talosStatus(_ file: SourceFile) -> ClusterPart? {
     let rows = TextTable.tables(in: file) { $0.contains("RAFT APPLIED INDEX") }.flatMap(\.rows)
     let members = rows.compactMap { row -> MemberFact? in
@@ -50,8 +50,8 @@ package enum EtcdMembersFormat: Format {
     return part
   }
 
-  /// What `talosctl etcd members` prints, where every node that is asked tells all members, and `kubectl get
-  /// etcdmembers` of k0s.
+  /// Reads k0s's `kubectl get etcdmembers`, or `talosctl etcd members`, in which each queried node
+  /// lists all members.
   private static func talosMembers(_ file: SourceFile) -> ClusterPart? {
     let rows = TextTable.tables(in: file) { headings in
       headings.contains("PEER URLS") || headings.contains("PEER ADDRESS")
@@ -81,12 +81,12 @@ package enum EtcdMembersFormat: Format {
   package static func read(_ input: FormatInput) -> ReadResult {
     var result = ReadResult()
     let asksAll = input.isPrinted(with: "--cluster")
-    // With `2>&1` a warning in JSON stands above a text.
+    // With `2>&1`, a JSON warning can precede plain text output.
     let isJSON =
       input.looksLikeJSON && input.outline.contains(where: isTelling)
       && !input.file.bytes.starts(with: "{\"level\"".utf8)
     if isJSON {
-      // Those that do not answer are told above it, and missing in the list.
+      // Unreachable members are reported above the JSON and are missing from the list.
       let asksAll = asksAll && !input.contains("Failed to get the status of endpoint")
       result.parts = input.documents.documents.compactMap {
         EtcdMembersReader(asksAll: asksAll).read($0.root)
@@ -102,7 +102,7 @@ package enum EtcdMembersFormat: Format {
       result.template = input.template
     }
     let isBroken = isJSON && input.contains("peerURLs") && !input.documents.problems.isEmpty
-    // Half a list would pass for the whole.
+    // A partial list would be mistaken for the whole cluster.
     if isBroken { result.parts = [] }
     result.isRecognised = !result.parts.isEmpty || isBroken
     if result.isRecognised, isJSON { result.problems += input.documents.problems }
@@ -110,8 +110,8 @@ package enum EtcdMembersFormat: Format {
   }
 }
 
-/// What etcdctl printed by etcd's second API: `ID: name=… peerURLs=… clientURLs=… isLeader=…` of
-/// `member list`, and the lines of `cluster-health`, which asks every member (etcdctl/ctlv2/command).
+/// Reads etcdctl v2 output: the `ID: name=… peerURLs=… clientURLs=… isLeader=…` lines of `member
+/// list`, and `cluster-health`, which queries every member (etcdctl/ctlv2/command).
 struct OldMembersText {
   private var members: [MemberFact] = []
   private var outages: [Outage] = []

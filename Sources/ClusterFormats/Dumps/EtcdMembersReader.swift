@@ -1,13 +1,13 @@
 internal import ClusterModel
 internal import Syntax
 
-/// Reads members of etcd from JSON. Numbers of members need 64 bits, and come as numbers, as texts
-/// (from the gateway), or rounded by what they went through: they are read as they are written.
+/// Reads etcd members from JSON. Member IDs are read from their source text, because they need 64
+/// bits and may be numbers, strings (from the gateway), or rounded by another tool.
 struct EtcdMembersReader {
-  /// Whether answers are those of all members: `endpoint status --cluster`.
+  /// Whether all members were queried, as with `endpoint status --cluster`.
   let asksAll: Bool
 
-  /// The part that a document makes; `nil` where it is none of etcd's.
+  /// Returns the fragment for a document, or `nil` if it is not etcd output.
   func read(_ root: DataNode) -> ClusterPart? {
     if let members = root["members"], members.kind != .scalar {
       return members.kind == .sequence ? readMembers(members.children) : readMap(members)
@@ -49,11 +49,10 @@ struct EtcdMembersReader {
     return part
   }
 
-  /// Whether answers may be those of all members: an even number is what is left of an odd one, where
-  /// one does not answer.
+  /// Returns whether all members may have responded. An even count suggests that one is missing.
   static func mayBeAll(_ answers: [MemberFact]) -> Bool { answers.count % 2 == 1 }
 
-  /// The part that members of a running cluster make; `nil` where there are none.
+  /// Returns the fragment for the members of a running cluster, or `nil` if there are none.
   static func part(of members: [MemberFact], isComplete: Bool) -> ClusterPart? {
     guard let first = members.first else { return nil }
     var part = ClusterPart(format: .etcdctl, anchor: first.span, isWhole: false)
@@ -64,13 +63,13 @@ struct EtcdMembersReader {
     return part
   }
 
-  /// A member list: it is complete.
+  /// Reads a member list, which is always complete.
   private func readMembers(_ objects: [DataNode]) -> ClusterPart? {
     guard objects.allSatisfy({ $0["peerURLs"] != nil }) else { return nil }
     return Self.part(of: objects.map(member), isComplete: true)
   }
 
-  /// What `k0s etcd member-list` prints: peer URLs by name, of members that stand on controllers.
+  /// Reads `k0s etcd member-list`: the peer URLs of stacked members, keyed by name.
   private func readMap(_ map: DataNode) -> ClusterPart? {
     let members = map.entries.compactMap { name, value -> MemberFact? in
       guard let url = value.located, EndpointURL.parse(url.value) != nil else { return nil }
@@ -83,7 +82,7 @@ struct EtcdMembersReader {
     return part
   }
 
-  /// What `etcdctl endpoint health` prints: who is healthy answers.
+  /// Reads the output of `etcdctl endpoint health`.
   private func readHealth(_ answers: [DataNode]) -> ClusterPart? {
     let endpoints = answers.enumerated().compactMap { index, answer -> (Located<String>, Bool)? in
       guard let isHealthy = answer["health"]?.bool() else { return nil }
@@ -103,7 +102,7 @@ struct EtcdMembersReader {
     return part
   }
 
-  /// Whether an endpoint is every machine's own.
+  /// Returns whether an endpoint is a loopback address.
   static func isLocal(_ endpoint: Located<String>) -> Bool {
     let host = EndpointURL.parse(endpoint.value)?.host ?? HostPort.parse(endpoint.value)?.host
     return host.map { $0 == "localhost" || IPAddress.isLoopback($0) } ?? false
@@ -116,12 +115,12 @@ struct EtcdMembersReader {
     return MemberFact(
       id: (object["ID"] ?? object["id"])?.located.map { Self.hexadecimal($0.value) }, name: name,
       peers: peers, clients: clients, isLearner: object["isLearner"]?.bool() ?? false,
-      // etcd knows name and client URLs of a member once it has started.
+      // etcd lists a member's name and client URLs only once it has started.
       isStarted: name != nil || !clients.isEmpty, at: name?.span ?? peers.first?.span ?? object.span
     )
   }
 
-  /// One answer of `endpoint status`: a member that answers there. Others may not have been asked.
+  /// Returns the member in one `endpoint status` entry. Other members may not have been queried.
   private func status(_ object: DataNode) -> MemberFact? {
     let status = Self.status(of: object)
     guard status["raftTerm"] != nil || status["leader"] != nil else { return nil }
@@ -136,14 +135,16 @@ struct EtcdMembersReader {
     answer["Status"] ?? answer["status"] ?? answer
   }
 
-  /// The number as etcdctl takes it; as it is where it is no whole number.
+  /// Returns a decimal member ID in the hexadecimal form that etcdctl accepts. Other text is
+  /// unchanged.
   static func hexadecimal(_ number: String) -> String {
     UInt64(number).map { String($0, radix: 16) } ?? number
   }
 }
 
 extension MemberFact {
-  /// Told by the number of its line where its name or its addresses are blacked out.
+  /// Returns the member without a redacted name, and with redacted hosts replaced by its row
+  /// number.
   fileprivate func numbered(_ number: Int) -> MemberFact {
     var member = self
     if let name, HiddenName.hides(name.value[...]) { member.name = nil }
@@ -152,7 +153,7 @@ extension MemberFact {
     return member
   }
 
-  /// A member with what is known of it; `node` is the machine that it stands on.
+  /// Creates a member. `node` is the machine that it runs on.
   init(
     id: String? = nil, name: Located<String>? = nil, node: Located<String>? = nil,
     peers: [Located<String>?] = [], clients: [Located<String>?] = [], isLearner: Bool = false,
@@ -165,11 +166,11 @@ extension MemberFact {
   }
 }
 
-/// What keeps an etcd whose members all run from taking writes, as its members tell: an alarm, which goes
-/// for all of them until somebody takes it back, or that there is no leader (etcd server/etcdserver/apply).
+/// Conditions in which etcd rejects writes although all members run: a missing leader, or an alarm,
+/// which applies to the whole cluster until it is disarmed (etcd server/etcdserver/apply).
 enum EtcdTrouble {
-  /// `NOSPACE` of `memberID:… alarm:NOSPACE`, as `alarm list` prints it, and `endpoint status` among its
-  /// errors; `endpoint health` has `Active Alarm(s): NOSPACE`.
+  /// Returns the name of the alarm in a line. `alarm list` and `endpoint status` print `memberID:…
+  /// alarm:NOSPACE`, and `endpoint health` prints `Active Alarm(s): NOSPACE`.
   static func alarm(in text: Located<String>) -> Located<String>? {
     ["NOSPACE", "CORRUPT"].first { name in
       ["alarm:\(name)", "Alarm(s): \(name)"].contains(where: text.value.contains)
@@ -179,12 +180,12 @@ enum EtcdTrouble {
   /// Returns whether an error in `endpoint status` says that the member has no leader.
   static func isLeaderless(_ error: Located<String>) -> Bool { error.value.contains("no leader") }
 
-  /// `isAll`: every member that answered sees no leader.
+  /// Returns the resulting outages. `isAll` is true if no responding member has a leader.
   static func outages(
     alarm: Located<String>?, leaderless: [Located<String>], isAll: Bool
   ) -> [Outage] {
     if let alarm {
-      // Disarmed alone, it comes back (etcd.io docs op-guide/maintenance, space quota).
+      // The alarm returns if it is only disarmed (etcd.io docs op-guide/maintenance, space quota).
       let (state, work) =
         alarm.value == "NOSPACE"
         ? ("is full", "`etcdctl compact`, `etcdctl defrag` and ")

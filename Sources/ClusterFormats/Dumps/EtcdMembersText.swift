@@ -1,11 +1,10 @@
 internal import ClusterModel
 internal import Syntax
 
-/// Reads members of etcd from the texts that etcdctl prints for people: values between commas, a
-/// table, or a line for each value (`-w fields`). What else stands there, such as a warning on standard
-/// error, is read past.
+/// Reads etcd members from etcdctl's text formats: comma-separated values, tables and `-w fields`.
+/// Other lines, such as warnings from standard error, are skipped.
 struct EtcdMembersText {
-  /// How many lines may stand above the first that is etcdctl's.
+  /// The maximum number of lines that are searched for etcdctl output.
   private static let longestHead = 40
 
   private let file: SourceFile
@@ -14,30 +13,30 @@ struct EtcdMembersText {
   private var statuses: [MemberFact] = []
   private var answers: [EtcdAnswer] = []
   private var versions: [RunningVersion] = []
-  /// Where the member answered that leads.
+  /// The leader's endpoint.
   private var leader: Located<String>?
-  /// Endpoints that answered when they were asked for their health.
+  /// The endpoints that passed a health check.
   private var healthy: [Located<String>] = []
-  /// Endpoints that were asked and did not answer.
+  /// The endpoints that were queried and did not respond.
   private var silent: [Located<String>] = []
-  /// Endpoints whose health was told.
+  /// The endpoints that have a health check result.
   private var checked: Set<String> = []
-  /// What keeps etcd from taking writes, and where members see no leader.
+  /// The active alarm, if any.
   private var alarm: Located<String>?
   private var leaderless: [Located<String>] = []
   /// The other outages that JSON output inside the text shows.
   private var embedded: [Outage] = []
   private var isInterrupted = false
-  /// What was printed before: a command that is given again begins anew.
+  /// The fragments from earlier runs of the command in the same file.
   private var earlier: [ClusterPart] = []
-  /// Rows of members that cannot be read: who is left out may change the quorum.
+  /// The member rows that could not be read. A skipped member may change the quorum.
   private(set) var problems: [InputProblem] = []
-  /// The lines of one record so far, by their keys.
+  /// The values of the current `-w fields` record, by key.
   private var record: [String: [Located<String>]] = [:]
 
   private let asksAll: Bool
 
-  /// `asksAll`: answers of endpoints are those of all members.
+  /// Reads a file. `asksAll` is true if all members were queried.
   init(_ broken: SourceFile, asksAll: Bool) {
     let file = BrokenLines.joined(broken) { line in
       let bytes = broken.bytes[line].drop(while: \.isWhitespace)
@@ -54,7 +53,7 @@ struct EtcdMembersText {
         if let found = EtcdTrouble.alarm(in: text) {
           alarm = isDisarmed ? nil : found
         } else {
-          // It prints what it took back.
+          // `alarm disarm` prints the alarms that it cleared.
           isDisarmed = text.value.hasSuffix("alarm disarm")
         }
       }
@@ -68,7 +67,7 @@ struct EtcdMembersText {
         versions += answer.stated.versions
         leader = leader ?? answer.stated.leader
       } else if let endpoint = Self.silentEndpoint(line, file) {
-        // They are told before the others' answers.
+        // Failures are printed before the statuses, so this line starts a new run.
         if !statuses.isEmpty { begin() }
         silent.append(endpoint)
       } else if let (told, isHealthy) = Self.health(line, file) {
@@ -95,7 +94,7 @@ struct EtcdMembersText {
     (healthy, silent, checked, alarm, leaderless, answers) = ([], [], [], nil, [], [])
   }
 
-  /// Whether one of the first lines is etcdctl's.
+  /// Returns whether one of the first lines is etcdctl output.
   static func isTelling(_ file: SourceFile) -> Bool {
     let mayHaveAlarm = file.bytes.contains(" alarm:")
     guard
@@ -114,10 +113,10 @@ struct EtcdMembersText {
     }
   }
 
-  /// What was read.
+  /// The fragments that were read.
   var parts: [ClusterPart] { EtcdAnswer.apart(answered).map { [$0] } ?? answered }
 
-  /// A member list is complete, answers tell only of who was asked.
+  /// The fragments so far. A member list is complete, but statuses cover only the queried members.
   private var answered: [ClusterPart] {
     var list = EtcdMembersReader.part(of: self.members, isComplete: true)
     list?.topology = topology
@@ -129,7 +128,7 @@ struct EtcdMembersText {
     let answering = statuses.flatMap(\.clientURLs)
     var known = Set(answering.map(\.value))
     let asked = statuses + members(at: silent.filter { known.insert($0.value).inserted })
-    // Those that do not answer are told on standard error, which a copy may lack.
+    // Unreachable members are reported on standard error, which a saved copy may lack.
     let areAll =
       asksAll && !EtcdAnswer.areApart(self.answers)
       && (!silent.isEmpty || EtcdMembersReader.mayBeAll(asked))
@@ -151,7 +150,7 @@ struct EtcdMembersText {
     return earlier + [list, answers].compactMap(\.self)
   }
 
-  /// An answer in JSON, of which a line of a log stands above it.
+  /// Reads a line of JSON output, which can follow a log line.
   private static func json(_ line: Range<Int>, _ file: SourceFile) -> ClusterPart? {
     guard "[{".utf8.contains(file.bytes[line.lowerBound]),
       ["\"Endpoint\"", "\"endpoint\"", "\"members\""].contains(where: {
@@ -170,8 +169,8 @@ struct EtcdMembersText {
     return file.located(start..<end)
   }
 
-  /// `https://10.0.0.3:2379 is unhealthy: …`, also without `https://`, or the row of a table with the endpoint,
-  /// whether it is healthy and how long that took.
+  /// Reads `https://10.0.0.3:2379 is unhealthy: …`, with or without the scheme, or a table row of
+  /// endpoint, health and duration.
   private static func health(
     _ line: Range<Int>, _ file: SourceFile
   ) -> (endpoint: Located<String>, isHealthy: Bool)? {
@@ -190,21 +189,23 @@ struct EtcdMembersText {
     return (fields[0], fields[1].value == "true")
   }
 
-  /// Whether somebody wrote a remark between two lines: above it stands no empty one, and no command in it.
+  /// Returns whether a line is a comment within the output: it follows no empty line and contains
+  /// no command.
   private static func isRemark(_ line: Range<Int>, _ file: SourceFile) -> Bool {
     file.bytes[line.lowerBound] == UInt8(ascii: "#")
       && file.bytes[safe: line.lowerBound - 2] != 0x0A
       && !ByteSearch.contains("etcdctl", in: Array(file.bytes[line]))
   }
 
-  // MARK: One line for a member
+  // MARK: One line per member
 
   private mutating func read(_ fields: [Located<String>]) {
-    // The headings of a further table, as of another cluster.
+    // A second header starts a new table, possibly of another cluster.
     let isNewList = fields.count > 4 && fields[0].value == "ID" && !members.isEmpty
     let isNewStatus = fields.count > 5 && fields[0].value == "ENDPOINT" && !statuses.isEmpty
     if isNewList || isNewStatus { begin() }
-    // A prompt or a title between two lists; the rest of a wrapped line has neither blank nor colon.
+    // A prompt or a title separates two lists. A wrapped line's remainder has no space or final
+    // colon.
     let isText = fields.count == 1 && (fields[0].value.contains(" ") || fields[0].value.last == ":")
     defer { isInterrupted = isText || isInterrupted && !Self.isMember(fields) }
     if Self.isMember(fields) {
@@ -213,13 +214,13 @@ struct EtcdMembersText {
       let name = fields[2].value.isEmpty ? nil : fields[2]
       members.append(
         MemberFact(
-          // The last of a line that was cut off is none.
+          // If the row is truncated, its last field is incomplete.
           id: fields[0].value, name: name, peers: fields.count > 4 ? fields[3].pieces : [],
           clients: fields.count > 4 ? fields[4].pieces : [],
           isLearner: fields.count > 5 && fields[5].value.prefix { $0 != " " } == "true",
           isStarted: fields[1].value == "started", at: (name ?? fields[0]).span))
     } else if Self.isStatus(fields) {
-      // On each machine it is asked at the same address.
+      // Compare IDs too, because each node may have been queried at the same local address.
       let isRepeated = statuses.contains {
         $0.clientURLs.first?.value == fields[0].value && $0.id == fields[1].value
       }
@@ -230,7 +231,7 @@ struct EtcdMembersText {
       } else if fields.contains(where: { $0.value.hasPrefix("etcdserver:") }) {
         silent.append(endpoint)
       }
-      // Whether it leads, then from 3.4 on whether it learns.
+      // The Boolean columns are IS LEADER and, since 3.4, IS LEARNER.
       let truths = fields.drop { !Self.isTruth($0) }.map(\.value)
       let numbers = truths.drop { ["true", "false"].contains($0) }.map { Int($0) }
       take(
@@ -246,19 +247,19 @@ struct EtcdMembersText {
     }
   }
 
-  /// `ID, started, name, peer URLs, client URLs, learner`.
+  /// Returns whether the fields are `ID, started, name, peer URLs, client URLs, learner`.
   private static func isMember(_ fields: [Located<String>]) -> Bool {
     fields.count >= 4 && isNumber(fields[0].value)
       && (fields[1].value == "started" || fields[1].value == "unstarted")
   }
 
-  /// `endpoint, ID, version, …, whether it leads, …`.
+  /// Returns whether the fields are `endpoint, ID, version, …, is leader, …`.
   private static func isStatus(_ fields: [Located<String>]) -> Bool {
     fields.count >= 6 && isNumber(fields[1].value) && fields[0].value.contains(":")
       && fields[3...].contains(where: isTruth)
   }
 
-  /// What stands for the number of a member in a row that is one otherwise.
+  /// Returns the malformed member ID in an otherwise valid row.
   private static func oddNumber(in fields: [Located<String>]) -> Located<String>? {
     if fields.count >= 4, ["started", "unstarted"].contains(fields[1].value) { return fields[0] }
     let isStatus =
@@ -275,9 +276,9 @@ struct EtcdMembersText {
       && text.allSatisfy { $0.isASCII && $0.isHexDigit }
   }
 
-  // MARK: One line for each value
+  // MARK: One line per value
 
-  /// Takes the lines of one member or of one endpoint's answer.
+  /// Adds the member or endpoint status in the current record, and clears the record.
   private mutating func takeRecord() {
     let values = record.compactMapValues(\.first)
     let isLearner = values["IsLearner"]?.value == "true"
@@ -315,7 +316,7 @@ struct EtcdMembersText {
     versions += [version.map { RunningVersion(.etcd, of: endpoint.value, $0) }].compactMap(\.self)
   }
 
-  /// `"Key" : value`; a text without its quotes.
+  /// Parses `"Key" : value`, and removes the quotes around a string value.
   private static func entry(_ line: Range<Int>, _ file: SourceFile) -> (String, Located<String>)? {
     let bytes = file.bytes
     guard bytes[line.lowerBound] == UInt8(ascii: "\""),
@@ -331,16 +332,16 @@ struct EtcdMembersText {
 
   // MARK: Lines
 
-  /// Byte ranges of the lines that are not empty.
+  /// Returns the byte ranges of the non-empty lines.
   private static func lines(of file: SourceFile) -> [Range<Int>] {
     file.lines.map { trimmed($0, file) }.filter { !$0.isEmpty }
   }
 
-  /// What stands between the values of a table: a bar, from etcdctl 3.7 on a drawn one.
+  /// The column separators: `|`, or a box-drawing character since etcdctl 3.7.
   private static let bars = [Array("|".utf8), Array("│".utf8)]
 
-  /// The values of a line: between bars of a table, else between commas and blanks. A list of URLs
-  /// has commas without blanks.
+  /// Splits a line at table bars, or else at each comma that precedes a space. The commas in a list
+  /// of URLs have no space.
   private static func fields(_ line: Range<Int>, _ file: SourceFile) -> [Located<String>] {
     let bytes = file.bytes
     let bar = bars.first { bytes[line].starts(with: $0) }
@@ -372,7 +373,7 @@ struct EtcdMembersText {
   private static func trimmed(_ range: Range<Int>, _ file: SourceFile) -> Range<Int> {
     func isBlank(_ place: Int) -> Bool {
       switch file.bytes[place] {
-      // A page has no-break spaces, of two bytes.
+      // Text pasted from a web page has two-byte no-break spaces.
       case 0xC2: file.bytes[safe: place + 1] == 0xA0
       case 0xA0: file.bytes[safe: place - 1] == 0xC2
       case let byte: byte.isWhitespace

@@ -1,8 +1,8 @@
 internal import ClusterModel
 internal import Syntax
 
-/// Objects by which distributions tell etcd's members inside the cluster: k0s's `EtcdMember`, OpenShift's
-/// ConfigMap `etcd-endpoints`, and the pods of kOps's etcd-manager.
+/// Kubernetes objects that list etcd members: k0s's `EtcdMember`, OpenShift's `etcd-endpoints`
+/// ConfigMap, and the pods of kOps's etcd-manager.
 package enum EtcdObjectsFormat: Format {
   package static func claim(_ input: FormatInput) -> Claim {
     let isTold = input.contains(oneOf: "EtcdMember", "etcd-endpoints", "etcd-manager-main")
@@ -32,7 +32,7 @@ package enum EtcdObjectsFormat: Format {
     return part
   }
 
-  /// A member that has left says so (k0s pkg/apis/etcd/v1beta1).
+  /// Returns the member, unless its `Joined` condition is false (k0s pkg/apis/etcd/v1beta1).
   private static func ofK0s(_ object: DataNode) -> MemberFact? {
     let joined = object["status"]?["conditions"]?.children.first { $0["type"]?.text == "Joined" }
     guard joined?["status"]?.text != "False", let name = object["metadata"]?.located("name") else {
@@ -44,7 +44,7 @@ package enum EtcdObjectsFormat: Format {
       peers: [address?.map { "https://\(HostPort(host: $0, port: 2380).text)" }], at: name.span)
   }
 
-  /// Addresses of voters, by their numbers.
+  /// Returns the voting members from a mapping of member IDs to addresses.
   private static func ofOpenShift(_ data: DataNode?) -> [MemberFact] {
     (data?.entries.map(\.value) ?? []).filter { IPAddress.parse($0.text) != nil }.map { address in
       MemberFact(node: Located(address.text, address.valueSpan), at: address.valueSpan)

@@ -1,8 +1,9 @@
 internal import ClusterModel
 internal import Syntax
 
-/// What OpenShift's operator says of etcd, in `oc get clusteroperators`, in the conditions of its objects and in
-/// their descriptions: `2 of 3 members are available, m1 is unhealthy` (cluster-etcd-operator pkg/etcdcli).
+/// The status message of OpenShift's etcd operator, such as `2 of 3 members are available, m1 is
+/// unhealthy`. It appears in `oc get clusteroperators`, in object conditions and in `describe`
+/// output (cluster-etcd-operator pkg/etcdcli).
 package enum EtcdOperatorFormat: Format {
   private static let mark: StaticString = " members are available"
 
@@ -15,7 +16,7 @@ package enum EtcdOperatorFormat: Format {
 
   package static func read(_ input: FormatInput) -> ReadResult {
     let file = input.file
-    // It is said in several conditions, and the last paste counts.
+    // Several conditions repeat the message. The last one wins.
     let lines = file.lines.filter { Array(file.bytes[$0]).contains(mark) }
     guard let line = lines.last else { return ReadResult() }
     let words = RunningCommand.words(line, file).map(file.located)

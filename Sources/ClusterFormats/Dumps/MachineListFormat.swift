@@ -1,7 +1,7 @@
 internal import ClusterModel
 internal import Syntax
 
-/// Lists of machines with their roles that people keep themselves, in a page or a spreadsheet.
+/// Hand-maintained tables of machines and roles, in documentation or a spreadsheet.
 package enum MachineListFormat: Format {
   package static func claim(_ input: FormatInput) -> Claim {
     !input.looksLikeJSON && !input.looksLikeScript && !input.hasObjects
@@ -19,14 +19,15 @@ package enum MachineListFormat: Format {
       var part = ClusterPart.nodes(
         rows.flatMap { nodes(zip(names, TextTable.cells(of: $0, in: file, by: mark))) },
         isList: true)
-      // It tells what there is, and may not know what is up.
+      // Without a status column, the table says nothing about which machines are up.
       if !names.contains("STATUS") { part?.stated.outages = nil }
       return part
     }
     return ReadResult(parts: parts)
   }
 
-  /// Columns for machines and their roles, as kubectl calls them, and what divides them; not of its own tables.
+  /// Returns a header's columns, translated to kubectl's names, and its separator. Returns `nil`
+  /// for kubectl's own tables and for any other line.
   private static func headings(
     in line: Range<Int>, _ file: SourceFile
   ) -> (names: [String], mark: UInt8?)? {
@@ -36,7 +37,7 @@ package enum MachineListFormat: Format {
       let cells = TextTable.cells(of: line, in: file, by: mark).map(\.value)
       return (cells.map { columns[$0.lowercased()] ?? "" }, cells.contains("NAME") ? 0 : mark)
     }.first { names, mark in
-      // In a sentence most words are none.
+      // In a sentence, most words are not column names.
       mark != 0 && (names.contains("NAME") || names.contains("COUNT")) && names.contains("ROLES")
         && (mark != nil || names.count(where: \.isEmpty) * 2 <= names.count)
     }
@@ -61,15 +62,16 @@ package enum MachineListFormat: Format {
     ("worker", ["worker", "node", "agent", "kubelet", "节点"]),
   ]
 
-  /// The machines of a row, which may count them or name several. `Control Plane + etcd` are two roles; none
-  /// for what has no role, as a balancer and MySQL's master.
+  /// Returns the machines in a row, which may give a count or several names. `Control Plane + etcd`
+  /// is two roles. Rows without a Kubernetes role, such as a load balancer or a MySQL master, are
+  /// skipped.
   private static func nodes(_ cells: some Sequence<(String, Located<String>)>) -> [NodeRecord] {
     let told = cells.filter { !$1.value.isEmpty }.map { ($0, $1) }
     let words = told.filter { $0.0 == "ROLES" }.map { $1.value.lowercased() }.joined(separator: " ")
     var row = Dictionary(told) { first, _ in first }
     let found = roles.filter { $1.contains(where: words.contains) }.map(\.0)
     row["ROLES"] = row["ROLES"]?.map { _ in found.joined(separator: ",") }
-    // `object({…})` is a type of Terraform's.
+    // `object({…})` is a Terraform type.
     guard let role = found.first, let cell = row["NAME"] ?? row["COUNT"],
       !["sql", "({"].contains(where: words.contains)
     else { return [] }

@@ -1,8 +1,8 @@
 internal import ClusterModel
 internal import Syntax
 
-/// What `kubectl get nodes -o yaml` or `-o json` prints: a list of nodes, or one of them, also where
-/// a tool left `kind` and `apiVersion` out.
+/// The output of `kubectl get nodes -o yaml` or `-o json`: a list or a single node, with or without
+/// `kind` and `apiVersion`.
 package enum NodeDumpFormat: Format {
   package static func claim(_ input: FormatInput) -> Claim {
     let isTold = input.outline.contains { document in
@@ -25,7 +25,8 @@ package enum NodeDumpFormat: Format {
     ReadResult(input, claim: claim(input), documents: parts)
   }
 
-  /// A list tells all nodes of its cluster; a node by itself only that it is there.
+  /// Reads a document. A list has all nodes of the cluster, whereas a single node may be one of
+  /// many.
   private static func parts(of root: DataNode, _ facts: FactReader) -> [ClusterPart]? {
     // `jq .items` prints the list alone.
     let items = root.kind == .sequence ? root : root["items"]
@@ -35,7 +36,7 @@ package enum NodeDumpFormat: Format {
     let records = nodes.compactMap { node in
       facts.fact(node["metadata"]?["name"], "metadata.name").map { NodeRecord(node, name: $0) }
     }
-    // What somebody wrote to make a node tells of no cluster: an edge, a machine of a test.
+    // A hand-written Node, such as an edge device or a test fixture, does not describe a cluster.
     let isTold =
       records.isEmpty || list != nil
       || root["status"]?["conditions"] ?? root["metadata"]?["uid"] != nil
@@ -49,7 +50,7 @@ package enum NodeDumpFormat: Format {
     return [part]
   }
 
-  /// Whether an object is a node: by its kind, else by what only a node's status has.
+  /// Returns whether an object is a node, by its kind or else by `status.nodeInfo`.
   private static func isNode(_ object: DataNode, isInNodeList: Bool) -> Bool {
     guard object["metadata"]?.kind == .mapping else { return false }
     if let kind = object["kind"], !kind.isNull { return kind.textEquals("Node") }

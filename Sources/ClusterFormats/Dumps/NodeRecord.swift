@@ -1,32 +1,32 @@
 internal import ClusterModel
 internal import Syntax
 
-/// What `kubectl` says of one node, whatever it was printed as.
+/// A node as `kubectl` reports it, in any output format.
 struct NodeRecord {
   var name: Located<String>
   /// Whether the control plane runs on it.
   var isControlPlane = false
-  /// The place that says that a member of etcd runs on it.
+  /// The span that shows that the node runs an etcd member.
   var etcdRole: Span?
-  /// Whether a member of OpenShift's etcd runs on it alone, beside those on the masters
+  /// Whether the node is an OpenShift arbiter, which runs only an additional etcd member
   /// (openshift/enhancements, arbiter-clusters.md).
   var isArbiter = false
-  /// Whether dqlite keeps the state in etcd's place.
+  /// Whether the node runs MicroK8s, which uses dqlite instead of etcd.
   var isOfMicroK8s = false
-  /// Whether that member is there and has no vote.
+  /// Whether the node's etcd member is a learner.
   var isLearner = false
   var domains: [DomainPlace] = []
-  /// The best first.
+  /// The node's addresses, in order of preference.
   var addresses: [Located<String>] = []
-  /// The service that runs the cluster's control plane, out of sight.
+  /// The managed service that runs the control plane.
   var manager: Located<String>?
   /// The version of its kubelet.
   var kubelet: Located<String>?
   /// The operating system's name.
   var system: Located<String>?
-  /// `nil` where it is ready.
+  /// The reason that the node is unavailable, if any.
   var outage: Outage.Cause?
-  /// Whether its member does not answer, though the node is ready.
+  /// Whether the node's etcd member is unresponsive, even if the node is Ready.
   var isMemberSilent = false
   /// Whether the input states that the node is Ready.
   var isReady = false
@@ -37,19 +37,19 @@ struct NodeRecord {
 
   init(name: Located<String>) { self.name = name }
 
-  /// What labels, roles and taints call a role (k8s.io/kubernetes cmd/kubeadm/app/constants; RKE writes
-  /// `controlplane`).
+  /// The control-plane role names in labels and taints (k8s.io/kubernetes
+  /// cmd/kubeadm/app/constants). RKE uses `controlplane`.
   static let controlPlaneRoles: Set<String> = ["control-plane", "master", "controlplane"]
   static let rolePrefix = "node-role.kubernetes.io/"
 
-  /// Takes in a label as `kubectl` writes it for people, `key=value`.
+  /// Reads a label in `key=value` form.
   mutating func read(label: Located<String>) {
     let halves = label.value.split(separator: "=", maxSplits: 1, omittingEmptySubsequences: false)
     guard halves.count == 2 else { return }
     read(label: String(halves[0]), label.map { _ in String(halves[1]) }, at: label.span)
   }
 
-  /// Takes in a label.
+  /// Reads a label's role, failure domain or managed service.
   mutating func read(label key: String, _ value: Located<String>, at place: Span) {
     if key.hasPrefix(Self.rolePrefix), value.value != "false" {
       take(role: String(key.dropFirst(Self.rolePrefix.count)), at: place)
@@ -74,7 +74,7 @@ struct NodeRecord {
     if role == "etcd" || isArbiter { etcdRole = place }
   }
 
-  /// The well-known labels of places, widest first, the older names behind the newer
+  /// The well-known topology labels, widest domain first, each followed by its deprecated name
   /// (k8s.io/api/core/v1 well_known_labels.go).
   static let levels = ["region", "zone"].map { level in
     (
@@ -83,7 +83,7 @@ struct NodeRecord {
     )
   }
 
-  /// Labels that services write which run the control plane themselves.
+  /// The label prefixes of managed Kubernetes services.
   private static let managers = [
     "eks.amazonaws.com/": "EKS", "alpha.eksctl.io/": "EKS", "cloud.google.com/gke-": "GKE",
     "kubernetes.azure.com/": "AKS", "doks.digitalocean.com/": "DigitalOcean",
@@ -93,7 +93,7 @@ struct NodeRecord {
     "kubernetes.civo.com/": "Civo",
   ]
 
-  /// The service whose build of the kubelet it runs, or that names its machines so.
+  /// The managed service that the kubelet version or the node name suggests.
   fileprivate var builder: Located<String>? {
     let version = kubelet?.value ?? ""
     let service =
@@ -102,8 +102,8 @@ struct NodeRecord {
     return service.map { Located($0, (kubelet ?? name).span) }
   }
 
-  /// A distribution that answers nobody without a name (k3s pkg/daemons/control/server.go, Talos
-  /// control_plane_static_pod.go, k0s pkg/component/controller/apiserver.go).
+  /// The node's distribution, if it disables anonymous auth (k3s pkg/daemons/control/server.go,
+  /// Talos control_plane_static_pod.go, k0s pkg/component/controller/apiserver.go).
   fileprivate var shutBy: Located<String>? {
     let builds = ["+k3s": "k3s", "+rke2": "RKE2", "+k0s": "k0s"]
     let build = kubelet.flatMap { kubelet in
@@ -112,7 +112,7 @@ struct NodeRecord {
     return build ?? system.flatMap { $0.value.hasPrefix("Talos") ? Located("Talos", $0.span) : nil }
   }
 
-  /// Whether its kubelet is OpenShift's, which is called by a commit: `v1.29.11+148a389`.
+  /// Whether the kubelet version ends in a commit hash, as OpenShift's do: `v1.29.11+148a389`.
   fileprivate var isOfOpenShift: Bool {
     let build = kubelet?.value.split(separator: "+").dropFirst().first ?? ""
     return build.count >= 7 && build.allSatisfy(\.isHexDigit)
@@ -125,8 +125,8 @@ struct NodeRecord {
 }
 
 extension ClusterPart {
-  /// The part that nodes of one answer make. `isList`: the answer tells all nodes of the cluster; a node
-  /// by itself says only that it is there.
+  /// Returns the fragment for the nodes in one command's output. `isList` is true if the output
+  /// lists all nodes of the cluster.
   static func nodes(_ records: [NodeRecord], isList: Bool) -> ClusterPart? {
     guard let first = records.first else { return nil }
     var records = records
@@ -139,7 +139,7 @@ extension ClusterPart {
     part.isLive = true
     part.stated.levels = NodeRecord.levels.map(\.level)
     let masters = records.filter(\.isControlPlane)
-    // Such builds also run where people have the masters themselves, as with EKS Anywhere.
+    // Such builds also run in self-managed clusters, such as EKS Anywhere.
     part.stated.controlPlaneRunner =
       records.lazy.compactMap(\.manager).first
       ?? (masters.isEmpty ? records.lazy.compactMap(\.builder).first : nil)
@@ -155,7 +155,7 @@ extension ClusterPart {
     if isList, masters.isEmpty {
       part.gaps.append(hidden(part.stated.controlPlaneRunner, at: first.name.span))
     } else if isList, part.stated.shutBy?.value != "k0s" {
-      // Controllers of k0s that run no workloads are no nodes.
+      // k0s is excluded because controllers that run no workloads do not register as nodes.
       part.nodesStatedAt = masters.first?.name.span
       let workers = records.count - masters.count
       if workers > 0 { part.stated.workers = Located(workers, first.name.span) }
@@ -163,15 +163,15 @@ extension ClusterPart {
     for record in records {
       guard let version = record.kubelet else { continue }
       part.stated.versions.append(RunningVersion(.kubelet, of: record.name.value, version))
-      // One program is kubelet and API server there.
+      // These distributions ship the kubelet and the API server in one binary.
       let isOne = ["+k3s", "+rke2", "+k0s"].contains { version.value.contains($0) }
       if record.isControlPlane, isOne {
         part.stated.versions.append(RunningVersion(.apiServer, of: record.name.value, version))
       }
     }
     part.addEtcd(records, isComplete: isList)
-    // Talos and OpenShift run a member on every machine of the control plane, and no role tells. Where
-    // OpenShift has two, they may fence each other.
+    // Talos and OpenShift run etcd on every control-plane node, without an etcd role label.
+    // Two-node OpenShift is excluded because it may use fencing.
     let isOfOpenShift = masters.count > 2 && masters.allSatisfy(\.isOfOpenShift)
     if part.stated.shutBy?.value == "Talos" || isOfOpenShift, part.members.isEmpty,
       let first = masters.first
@@ -182,7 +182,7 @@ extension ClusterPart {
     if isList, let first = masters.first, first.isOfMicroK8s {
       part.setDqlite(at: first.name.span)
     }
-    // Servers of k3s that are no members share a datastore: alone, one would have its own.
+    // Several k3s servers without the etcd role must share an external datastore.
     if let first = masters.first, masters.count > 1, part.members.isEmpty,
       masters.allSatisfy({ $0.kubelet?.value.contains("+k3s") == true })
     {
@@ -224,7 +224,7 @@ extension ClusterPart {
       && records.contains { $0.etcdRole != nil || $0.isOfMicroK8s }
   }
 
-  /// Where API servers are at the moment; `nil` where nothing is said of it.
+  /// Returns a fragment with the addresses of the running API servers, or `nil` if there are none.
   static func serving(_ addresses: [Located<String>]) -> ClusterPart? {
     guard let first = addresses.first else { return nil }
     var part = ClusterPart(format: .nodeDump, anchor: first.span, isWhole: false)
@@ -233,7 +233,7 @@ extension ClusterPart {
     return part
   }
 
-  /// Members of etcd, where the nodes' roles tell them (RKE2, k3s with embedded etcd, RKE).
+  /// Adds the etcd members that node roles identify (RKE2, k3s with embedded etcd, RKE).
   private mutating func addEtcd(_ records: [NodeRecord], isComplete: Bool) {
     let hosts = records.filter { $0.etcdRole != nil }
     guard let anchor = hosts.first?.name.span else { return }
@@ -255,7 +255,7 @@ extension ClusterPart {
     if isComplete { memberList = .complete(anchor) }
   }
 
-  /// A list without a control-plane node: somebody else runs the control plane.
+  /// Returns the missing fact for a list without control-plane nodes, as in a managed cluster.
   private static func hidden(_ manager: Located<String>?, at span: Span) -> Gap {
     let message =
       manager.map { "the control plane is managed by \($0.value) and cannot be inspected" }
@@ -265,7 +265,7 @@ extension ClusterPart {
 }
 
 extension NodeRecord {
-  /// What the API server tells of a node.
+  /// Reads a Node object.
   init(_ object: DataNode, name: Located<String>) {
     self.init(name: name)
     if let labels = object["metadata"]?["labels"] {
@@ -276,12 +276,12 @@ extension NodeRecord {
     for taint in object["spec"]?["taints"]?.children ?? [] {
       let key = taint["key"]?.text ?? ""
       let role = String(key.dropFirst(Self.rolePrefix.count))
-      // The taint that goes with the role.
+      // The taint implies the role, even without the label.
       if key.hasPrefix(Self.rolePrefix), Self.controlPlaneRoles.contains(role) {
         isControlPlane = true
       }
     }
-    // The address that other machines of the cluster use first, then all others.
+    // The address that other nodes use comes first.
     let types = ["InternalIP", "ExternalIP", "Hostname", "InternalDNS", "ExternalDNS"]
     let entries = object["status"]?["addresses"]?.children ?? []
     addresses = types.flatMap { type in
@@ -308,8 +308,8 @@ extension NodeRecord {
     if condition == "EtcdIsVoter" { isVoter = true }
   }
 
-  /// A condition that is not true: readiness, and what k3s and RKE2 say of the node's member (k3s
-  /// pkg/etcd/etcd.go).
+  /// Records a condition that is not true: `Ready`, or the `EtcdIsVoter` condition of k3s and RKE2
+  /// (k3s pkg/etcd/etcd.go).
   mutating func read(failed condition: String?, reason: String?, since: String?) {
     switch condition {
     case "Ready": outage = .notReady(since: since)

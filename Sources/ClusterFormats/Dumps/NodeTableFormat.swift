@@ -1,11 +1,13 @@
 internal import ClusterModel
 internal import Syntax
 
-/// What `kubectl get nodes` and `kubectl get pods` print for people, also together, with `-o wide`,
-/// `--show-labels` or `-L topology.kubernetes.io/zone`, also without their headings, and
-/// `kubectl get endpoints kubernetes`, `kubectl get leases` and `talosctl get members`; the control planes and
-/// machines of Cluster API, also as `clusterctl describe cluster` draws them; `kops validate cluster`,
-/// `kops get ig`, `k3d node list`; on one machine `crictl ps`, `docker ps`.
+/// Tables that cluster tools print, alone or several in one file:
+/// - `kubectl get nodes` and `kubectl get pods`, including `-o wide`, `--show-labels`, `-L
+///   topology.kubernetes.io/zone` and `--no-headers`
+/// - `kubectl get endpoints kubernetes`, `kubectl get leases` and `talosctl get members`
+/// - Cluster API control planes and machines, including `clusterctl describe cluster`
+/// - `kops validate cluster`, `kops get ig` and `k3d node list`
+/// - `crictl ps` and `docker ps` on a single node
 package enum NodeTableFormat: Format {
   package static func claim(_ input: FormatInput) -> Claim {
     let isPod = input.contains(oneOf: "kube-apiserver-", "etcd-")
@@ -32,13 +34,13 @@ package enum NodeTableFormat: Format {
     return input.looksLikeJSON || input.looksLikeScript ? .none : .possible
   }
 
-  /// What `talosctl get members -o yaml` says of each.
+  /// The resource type in `talosctl get members -o yaml`.
   private static let talosMembers: StaticString = "Members.cluster.talos.dev"
 
-  /// What the name of each API server's own lease begins with.
+  /// The name prefix of API server identity leases.
   private static let identityLease: StaticString = "apiserver-"
 
-  /// Headings that tell what a table is about.
+  /// The headings that identify a supported table.
   private static let telling: Set<String> = [
     "ROLES", "RESTARTS", "ENDPOINTS", "HOLDER", "MACHINE TYPE", "POD", "POD ID", "NAMES", "NODE",
     "TAINTS", "API SERVER AVAILABLE", "PROVIDERID", "MESSAGE", "ROLE", "NODE NAME",
@@ -60,7 +62,7 @@ package enum NodeTableFormat: Format {
     return ReadResult(parts: answers(tables).flatMap { parts(of: $0, in: input) })
   }
 
-  /// Tables that were printed together: one that tells the same again begins anew.
+  /// Groups the tables into snapshots. A table that repeats nodes or components starts a new one.
   private static func answers(_ tables: [TextTable]) -> [[TextTable]] {
     var answers: [[TextTable]] = []
     var told: Set<String> = []
@@ -109,7 +111,7 @@ package enum NodeTableFormat: Format {
       .filter { $0.value.hasPrefix("\(identityLease)") }.map { Located("", $0.span) }
     var running = ComponentPod.add(pods, to: part)
     running?.noteAddressHolders(podRows)
-    // Where pods of the control plane name their machines, the others run none of it.
+    // If control-plane pods name their nodes, the remaining nodes are workers.
     if nodes.isEmpty, running?.nodes.count ?? 0 > 1 {
       let all = Set(podRows.compactMap { $0["NODE"]?.value })
       running?.stated.workerNames = all.subtracting(pods.map(\.machine.value))
@@ -119,13 +121,13 @@ package enum NodeTableFormat: Format {
     ].compactMap(\.self)
   }
 
-  /// Each node once: with `--watch` a line follows for each change.
+  /// Returns the latest record of each node, because `--watch` prints a line per change.
   private static func latest(_ nodes: [NodeRecord]) -> [NodeRecord] {
     let latest = Dictionary(nodes.map { ($0.name.value, $0) }) { $1 }
     return nodes.map(\.name.value).uniqued.compactMap { latest[$0] }
   }
 
-  /// The headings that stood above a row of nodes, pods or API servers.
+  /// Infers the missing header for a row of nodes, pods or API server endpoints.
   private static func headings(above cells: [String]) -> [String]? {
     if cells.count == 3, cells[0] == "kubernetes", cells[1].contains(":6443") {
       return ["NAME", "ENDPOINTS", "AGE"]
@@ -154,8 +156,8 @@ package enum NodeTableFormat: Format {
     return nil
   }
 
-  /// Of `10.0.0.1:6443,10.0.0.2:6443 + 1 more...` those that are named, and an empty one for each that is
-  /// only counted.
+  /// Returns the addresses in `10.0.0.1:6443,10.0.0.2:6443 + 1 more...`, with an empty string for
+  /// each omitted one.
   static func addresses(_ cell: Located<String>) -> [Located<String>] {
     let named = cell.pieces.compactMap { piece -> Located<String>? in
       let text = piece.value.prefix { $0 != " " }
@@ -174,7 +176,7 @@ package enum NodeTableFormat: Format {
   }
 
   static func node(_ row: TextTable.Row, number: Int = 0) -> NodeRecord? {
-    // `10:05` between two tables is no node.
+    // A stray line between tables, such as `10:05`, is not a node.
     guard let name = row["NAME"], row.count > 1 else { return nil }
     let bare = name.map { name in
       let name = name.drop { "# ".contains($0) }
@@ -210,13 +212,13 @@ package enum NodeTableFormat: Format {
   }
 }
 
-/// Tables that tell of a control plane's machines without naming its nodes' roles.
+/// Tables that list control-plane machines without node roles.
 extension NodeTableFormat {
-  /// More replicas are no control plane.
+  /// The largest plausible number of control-plane replicas.
   static let mostReplicas = 100
 
-  /// Returns a node for each replica in `kubectl get kubeadmcontrolplane`, v1beta1 or v1beta2. The table does
-  /// not name the replicas that are not ready, so the last ones stand for them.
+  /// Returns a node for each replica in `kubectl get kubeadmcontrolplane`, v1beta1 or v1beta2. The
+  /// table does not say which replicas are not ready, so the last ones are marked.
   static func replicas(_ row: TextTable.Row) -> [NodeRecord] {
     func number(_ heading: String) -> Int? {
       row[heading].flatMap { Int($0.value) }.flatMap { (0...mostReplicas).contains($0) ? $0 : nil }
@@ -235,8 +237,8 @@ extension NodeTableFormat {
     }
   }
 
-  /// `clusterctl describe cluster`: below the control plane its machines, and `3 Machines...` for those that are
-  /// alike (Cluster API cmd/clusterctl/cmd/describe_cluster.go).
+  /// Returns the machines in the tree of `clusterctl describe cluster`, which collapses similar
+  /// ones into `3 Machines...` (Cluster API cmd/clusterctl/cmd/describe_cluster.go).
   static func drawn(_ rows: [TextTable.Row]) -> [NodeRecord] {
     var isBelow = false
     return rows.flatMap { row -> [NodeRecord] in
@@ -260,8 +262,9 @@ extension NodeTableFormat {
     }
   }
 
-  /// `kops validate cluster` lists instance groups, and below them nodes; `kops get ig` the groups alone. With
-  /// `talosctl get members` each node that is asked names all.
+  /// Returns the nodes in an installer's table. `kops validate cluster` lists instance groups and
+  /// then nodes, and `kops get ig` only groups. `talosctl get members` repeats all nodes for each
+  /// queried one.
   static func toolNodes(_ rows: [TextTable.Row]) -> [NodeRecord] {
     let nodes = rows.filter { $0["READY"] != nil }
     return (nodes.isEmpty ? rows : nodes).flatMap { row -> [NodeRecord] in
@@ -276,7 +279,7 @@ extension NodeTableFormat {
         record.isControlPlane =
           ["controlplane", "master", "server"].contains(role) || role.contains("control-plane")
         record.system = row["OPERATING SYSTEM"]
-        // `exited` of k3d, `Exited (0) 2 hours ago` of docker
+        // k3d prints `exited`, and Docker prints `Exited (0) 2 hours ago`.
         let isStopped = row["STATUS"]?.value.lowercased().hasPrefix("exited") == true
         record.isReady = row["READY"]?.value == "True"
         if isStopped || row["READY"]?.value == "False" { record.outage = .notReady(since: nil) }
@@ -285,7 +288,7 @@ extension NodeTableFormat {
     }.uniqued(by: \.name.value)
   }
 
-  /// `kubectl get machines`: those of a control plane are called so.
+  /// Reads a row of `kubectl get machines`, and infers the control-plane role from the name.
   static func machine(_ row: TextTable.Row) -> NodeRecord? {
     guard let name = row["NAME"] else { return nil }
     var record = NodeRecord(name: row["NODENAME"] ?? row["NODE NAME"] ?? name)
@@ -299,9 +302,9 @@ extension NodeTableFormat {
     return record
   }
 
-  /// `kubectl get componentstatuses`: one for each member of etcd that an API server is told of.
+  /// Reads `kubectl get componentstatuses`, which lists each etcd endpoint of one API server.
   static func members(_ components: [(name: Located<String>, isHealthy: Bool)]) -> ClusterPart? {
-    // Asked again, the last answer counts.
+    // If the command was repeated, the last result wins.
     let members = Array(
       components.reversed().filter { $0.name.value.hasPrefix("etcd-") }.uniqued(by: \.name.value)
         .reversed())
@@ -309,7 +312,7 @@ extension NodeTableFormat {
     var part = ClusterPart(format: .nodeDump, anchor: first.name.span, isWhole: false)
     part.isLive = true
     part.members = members.map { MemberFact(name: $0.name, at: $0.name.span) }
-    // An API server beside its own member is told of that one alone.
+    // An API server that uses only its local member lists just that one.
     if members.count > 1 { part.memberList = .complete(first.name.span) }
     part.stated.presence.sightings = members.filter(\.isHealthy).map {
       Sighting(.etcdMember, $0.name.value, .reportedHealthy)

@@ -1,8 +1,8 @@
 internal import ClusterModel
 internal import Syntax
 
-/// Objects that tell what is there at the moment: the API servers' identity leases, the endpoints of the
-/// Service `kubernetes`, whether the control plane's pods are ready, and the statuses of components.
+/// Objects that show what is running now: API server identity leases, the endpoints of the
+/// `kubernetes` Service, control-plane pods and component statuses.
 package enum PresenceFormat: Format {
   package static func claim(_ input: FormatInput) -> Claim {
     let kinds = [
@@ -43,7 +43,7 @@ package enum PresenceFormat: Format {
     }
     let pods = objects.compactMap(ComponentPod.init)
     let stopped = pods.compactMap(\.outage)
-    // One pod alone says nothing of the others.
+    // The pods of a single node say nothing about the other nodes.
     let told = Set(pods.filter(\.tellsState).map(\.machine.value)).count > 1 ? pods : []
     guard
       let place = leases.first?.renewTime.span ?? serving.first?.span ?? stopped.first?.span
@@ -52,7 +52,7 @@ package enum PresenceFormat: Format {
     var part = ClusterPart(format: .nodeDump, anchor: place, isWhole: false)
     part.isLive = true
     part.stated.serving = serving
-    // A member without a pod is silent, where others have one.
+    // If other members have a running pod, one without is considered down.
     part.stated.answering = pods.filter { $0.isMember && $0.isRunning }.map(\.machine)
     part.stated.leasing = leases.map { Located($0.host, $0.renewTime.span) }
     part.stated.outages = stopped

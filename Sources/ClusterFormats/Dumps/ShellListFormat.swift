@@ -1,10 +1,10 @@
 internal import ClusterModel
 internal import Syntax
 
-/// Control planes that variables of a shell installer list: `MASTERS=(10.0.0.1 10.0.0.2 …)`,
-/// `MASTER1_IP=10.0.0.1`, `server0="master1:10.0.0.1"`.
+/// Control-plane nodes listed in an install script's variables: `MASTERS=(10.0.0.1 10.0.0.2 …)`,
+/// `MASTER1_IP=10.0.0.1` or `server0="master1:10.0.0.1"`.
 package enum ShellListFormat: Format {
-  /// Two may be those that join a first one, and one is no list.
+  /// The minimum list size. A list of two may hold only the nodes that join the first.
   private static let least = 3
 
   package static func claim(_ input: FormatInput) -> Claim {
@@ -17,7 +17,7 @@ package enum ShellListFormat: Format {
   package static func read(_ input: FormatInput) -> ReadResult {
     let file = input.file
     var lists: [(name: String, rows: [TextTable.Row])] = []
-    /// The array whose end has not come yet.
+    /// The name of the array that is still being read.
     var open: String?
     for line in file.lines where line.count < 2000 {
       var words = file.bytes[line].split { $0.isWhitespace || "\"',;".utf8.contains($0) }
@@ -66,8 +66,8 @@ package enum ShellListFormat: Format {
     return ReadResult(parts: [part].compactMap(\.self))
   }
 
-  /// A machine as `10.0.0.1`, `master1:10.0.0.1` or `[master1]=10.0.0.1`; `nil` where neither its name nor
-  /// the variable's (`master_ips`, `etcd_nodes`) tells what it runs.
+  /// Parses `10.0.0.1`, `master1:10.0.0.1` or `[master1]=10.0.0.1`. Returns `nil` if neither the
+  /// host name nor the variable name (`master_ips`, `etcd_nodes`) indicates a role.
   private static func row(
     _ word: ArraySlice<UInt8>, of list: String, _ file: SourceFile
   ) -> TextTable.Row? {

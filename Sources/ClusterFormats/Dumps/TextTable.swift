@@ -1,23 +1,23 @@
 internal import Syntax
 
-/// The tables in a text that kubectl prints for people: a line of headings in capitals, then a line for
-/// each object, cells below their headings. Pastes may have lost blanks between cells.
+/// A kubectl-style table: an uppercase header followed by one row per object. Pasted tables may
+/// have lost their alignment.
 struct TextTable {
-  /// One object, by the headings.
+  /// One object's cells, keyed by heading.
   typealias Row = [String: Located<String>]
 
   let headings: [String]
   var rows: [Row] = []
-  /// Whether no line has these headings.
+  /// Whether the header is missing and was inferred.
   var isImplied = false
-  /// Whether it says itself that rows were left out, as `...` and `[14 more nodes]` do.
+  /// Whether the table shows that rows were omitted, as with `...` or `[14 more nodes]`.
   var isCut = false
 
-  /// More lines are not looked at: far more nodes and pods than Kubernetes supports.
+  /// The maximum number of lines read, far more than the nodes and pods that Kubernetes supports.
   private static let mostLines = 500_000
 
-  /// The tables whose headings are wanted, in order. `implied`: the headings that a row must have had,
-  /// where `grep` or `--no-headers` took them away.
+  /// Returns the tables whose headings `wanted` accepts, in order. `implied` infers the headings of
+  /// a row whose header `grep` or `--no-headers` removed.
   static func tables(
     in file: SourceFile, wanted: ([String]) -> Bool, implied: ([String]) -> [String]? = { _ in nil }
   ) -> [TextTable] {
@@ -25,7 +25,7 @@ struct TextTable {
     var columns: [Cell]?
     for line in file.lines.prefix(mostLines) {
       var words = cells(of: line, in: file)
-      // k9s marks the column by which it sorts, and shows what fits on the screen.
+      // k9s marks its sort column, and shows only the rows that fit on the screen.
       let sorted = words.firstIndex { $0.text.hasSuffix("↑") }
       if let sorted { words[sorted].text.removeLast() }
       let names = words.map(\.text)
@@ -61,12 +61,12 @@ struct TextTable {
   private struct Cell {
     var range: Range<Int>
     var text: String
-    /// Letters before it in its line: bytes that begin none do not count.
+    /// The cell's offset in its line, in Unicode scalars.
     let column: Int
-    /// Its words, where one blank divides them.
+    /// The cell's words, if it has several that single spaces separate.
     var words: [Cell] = []
 
-    /// It and what stands behind it.
+    /// Returns this cell extended to include the next one.
     func with(_ next: Cell, in file: SourceFile) -> Cell {
       let range = range.lowerBound..<next.range.upperBound
       let own = words.isEmpty ? [self] : words
@@ -84,7 +84,8 @@ struct TextTable {
     "more", "others", "omitted", "snip", "snipped", "cut", "truncated", "skipped", "removed",
   ]
 
-  /// What a line says of rows that were left out: that they are workers, or nothing; `nil` for a row.
+  /// Returns `workers` if the line says that workers were omitted, an empty string for any other
+  /// omission, and `nil` for an ordinary row.
   private static func omission(_ cells: [String]) -> String? {
     let text = cells.joined(separator: " ").lowercased()
     guard cells.count < 5, text.utf8.count < 60 else { return nil }
@@ -98,8 +99,8 @@ struct TextTable {
     word.utf8.allSatisfy { $0.isUppercase || "- %/".utf8.contains($0) }
   }
 
-  /// The cells of a line: what two blanks or a tab divide, else every word; what stands in brackets goes
-  /// with the word before it (`2 (3h ago)`).
+  /// Splits a line at tabs and runs of spaces or, if it has none, at single spaces. Text in
+  /// parentheses stays with the preceding word, as in `2 (3h ago)`.
   private static func cells(of line: Range<Int>, in file: SourceFile) -> [Cell] {
     let marked = marked(line, file)
     if !marked.isEmpty { return marked }
@@ -143,8 +144,7 @@ struct TextTable {
     return cells
   }
 
-  /// The cells of a table of Markdown or Jira, between bars, and of comma-separated values; of a line that
-  /// only rules a table off, none.
+  /// Returns the cells of a Markdown, Jira or CSV row. Returns none for a rule or any other line.
   private static func marked(_ line: Range<Int>, _ file: SourceFile) -> [Cell] {
     let bytes = file.bytes[line]
     let isBarred = bytes.first == UInt8(ascii: "|")
@@ -157,7 +157,8 @@ struct TextTable {
     }
   }
 
-  /// What a mark divides, without quotes, blanks and emphasis around it; `nil`: what blanks do.
+  /// Splits a line at `mark`, and trims quotes, spaces and emphasis. If `mark` is `nil`, splits at
+  /// whitespace.
   static func cells(
     of line: Range<Int>, in file: SourceFile, by mark: UInt8?
   ) -> [Located<String>] {
@@ -180,8 +181,8 @@ struct TextTable {
     }
   }
 
-  /// How many bytes of a blank begin at a place: a plain one, a no-break space of a page, the frame of a
-  /// screen, or a colour that a terminal was told.
+  /// Returns the byte length of the separator at an offset: whitespace, a no-break space, a
+  /// box-drawing border or an ANSI color code.
   private static func blank(at place: Int, in line: Range<Int>, _ file: SourceFile) -> Int {
     let bytes = file.bytes
     if bytes[place].isWhitespace { return 1 }
@@ -197,13 +198,13 @@ struct TextTable {
     return range.count > (first == 0xC2 ? 2 : 1) || first == 0x09
   }
 
-  /// Whether a bracket is open in it.
+  /// Returns whether the text has an unclosed parenthesis.
   private static func isOpen(_ text: String) -> Bool {
     text.contains("(") && !text.contains(")")
   }
 
-  /// By their places where each cell begins below its heading, since cells may be empty; else by their
-  /// order.
+  /// Adds a row. Aligned cells are matched to headings by column, because some may be empty.
+  /// Otherwise they are matched in order.
   private mutating func add(
     _ cells: [Cell], below columns: [Cell], _ line: Range<Int>, _ file: SourceFile
   ) {
@@ -220,8 +221,8 @@ struct TextTable {
     rows.append(row)
   }
 
-  /// The cells of a row in which somebody wrote a longer word over another, so that one blank is left
-  /// behind it; `nil` where that does not give a cell for each heading.
+  /// Splits cells that ran together because someone edited in a longer word. Returns `nil` unless
+  /// that yields one cell per heading.
   private func apart(_ cells: [Cell]) -> [Cell]? {
     guard cells.count < headings.count, cells.contains(where: { !$0.words.isEmpty }) else {
       return nil

@@ -1,9 +1,9 @@
 package import ClusterModel
 package import Syntax
 
-/// Writes changes of balancers in the hand of the format that states them.
+/// Edits a load balancer's config in its own format and style.
 package enum BalancerEditing {
-  /// The edits of one change; `nil` where the format cannot carry it.
+  /// Returns the edits for a change, or `nil` if the format cannot express it.
   package static func edits(
     _ change: BalancerChange, of balancer: LoadBalancer, file: SourceFile,
     configs: BalancerConfigs = BalancerConfigs()
@@ -19,7 +19,7 @@ package enum BalancerEditing {
     }
   }
 
-  /// Backends of a haplan spec are a list of texts.
+  /// Returns the edits for a haplan spec, whose backends are a list of strings.
   private static func specEdits(
     _ change: BalancerChange, of balancer: LoadBalancer, file: SourceFile
   ) -> [TextEdit]? {
@@ -37,8 +37,8 @@ package enum BalancerEditing {
     }
   }
 
-  /// Appends items to the list that stands at a place: in brackets, or from its first item to its
-  /// last in a block. `nil` where the text cannot carry them.
+  /// Returns edits that append items to a flow or block list, or `nil` if that is not safe. For a
+  /// block list, `range` runs from the first item to the last.
   private static func add(
     _ items: [String], toListAt range: Range<Int>, _ text: EditedText
   ) -> [TextEdit]? {
@@ -64,8 +64,8 @@ package enum BalancerEditing {
     return [text.newLines(lines.map { "\(prefix)- \($0)" }, below: range.upperBound)]
   }
 
-  /// Takes the item at a place away, with its line where it stands alone on one. `nil` where the
-  /// text cannot carry it.
+  /// Returns edits that remove an item, and its line if it is alone there, or `nil` if that is not
+  /// safe.
   private static func remove(itemAt item: Range<Int>, _ text: EditedText) -> [TextEdit]? {
     let isQuoted = text.quote(around: item) != nil
     let range = isQuoted ? (item.lowerBound - 1)..<(item.upperBound + 1) : item
@@ -76,22 +76,22 @@ package enum BalancerEditing {
     return cut == range ? nil : [TextEdit(text.span(cut), "")]
   }
 
-  /// The checks of Terraform's balancers. What stands behind them is made by other resources, which
-  /// are nobody's to add or take away here.
+  /// Returns the edits for a Terraform health check. Backends come from other resources, and are
+  /// not edited.
   private static func terraformEdits(
     _ change: BalancerChange, of balancer: LoadBalancer, file: SourceFile
   ) -> [TextEdit]? {
     guard case .encryptChecks = change, case .stated(.http, let span) = balancer.check?.kind,
       span.file == file.id
     else { return nil }
-    // As the resource has it, and `HTTP:6443/readyz`.
+    // Keep the original capitalization. Classic ELBs use the form `HTTP:6443/readyz`.
     let text = file.text(span)
     let protocols = ["HTTP": "HTTPS", "Http": "Https", "http": "https"]
     let new = protocols[text] ?? (text.hasPrefix("HTTP:") ? "HTTPS:" + text.dropFirst(5) : nil)
     return new.map { [TextEdit(span, $0)] }
   }
 
-  /// The port that most backends have; where as many have another, the API server's own, else the lower.
+  /// Returns the most common port. Ties go to the standard API server port, then to the lower port.
   static func usualPort(_ ports: [Int?]) -> Int? {
     let counts = Dictionary(grouping: ports.compactMap(\.self)) { $0 }.mapValues(\.count)
     return counts.max { one, other in
@@ -102,8 +102,8 @@ package enum BalancerEditing {
     }?.key
   }
 
-  /// A name for a new backend in the manner of those that are there: the machine's own, unless
-  /// theirs are numbered under another word (`cp1`, `cp2`), which is then carried on.
+  /// Returns a name for a new backend: the machine's name, or the next in sequence if the existing
+  /// backends are numbered with another prefix (`cp1`, `cp2`).
   static func label(for name: String, besides labels: [String]) -> String {
     let stems = Set(labels.map { String($0.prefix($0.count - trailingDigits($0).count)) })
     guard let stem = stems.first, stems.count == 1, !stem.isEmpty, !name.hasPrefix(stem),
@@ -128,22 +128,21 @@ package enum BalancerEditing {
 }
 
 extension LoadBalancer {
-  /// All that a configuration has of one backend; `nil` where it has none of that number.
+  /// Returns the range of a backend's whole entry, or `nil` if the index is out of range.
   func entry(ofBackend index: Int) -> Range<Int>? {
     listedBackends.indices.contains(index) ? listedBackends[index].fact.entry.range : nil
   }
 }
 
-/// What the edits of one run are made in: each configuration of a balancer is read once, however many
-/// findings its sections have.
+/// A cache of parsed load balancer configs, so that each file is parsed once per run.
 package final class BalancerConfigs {
   private var pools: [FileID: (bySpan: [Span: HAProxyPool], isFragment: Bool)] = [:]
   private var blocks: [FileID: [Span: BlockConfig.Directive]] = [:]
 
   package init() {}
 
-  /// A pool of haproxy by the place of its name, and whether defaults that are not seen here say more
-  /// of it.
+  /// Returns the HAProxy pool whose name is at `span`, and whether it depends on defaults outside
+  /// this file.
   func pool(at span: Span, in file: SourceFile) -> (HAProxyPool, isFragment: Bool)? {
     if pools[file.id] == nil {
       let layers = HAProxyLayers(HAProxyConfig(file))
@@ -153,7 +152,7 @@ package final class BalancerConfigs {
     return pools[file.id].flatMap { known in known.bySpan[span].map { ($0, known.isFragment) } }
   }
 
-  /// An `upstream` of nginx or a `virtual_server` of keepalived by the place of its first argument.
+  /// Returns the nginx `upstream` or keepalived `virtual_server` whose first argument is at `span`.
   func block(
     _ name: String, at span: Span, in file: SourceFile, _ dialect: BlockConfig.Dialect
   ) -> BlockConfig.Directive? {

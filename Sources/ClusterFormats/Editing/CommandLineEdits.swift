@@ -1,13 +1,12 @@
 internal import ClusterModel
 internal import Syntax
 
-/// Edits of flags that are words of a command line in a unit or a script, where a backslash at the
-/// end of a line goes on with the next.
+/// Edits the flags of a command line in a unit or script, preserving backslash continuations.
 struct CommandLineEdits {
   let set: FlagSet
   let text: EditedText
 
-  /// Adds a word after the last flag: on a line of its own where that has one.
+  /// Adds a flag after the last one, on its own line if the last flag has its own line.
   func add(_ name: String, _ value: String) -> [TextEdit]? {
     guard ShellText.isSafe(value) else { return nil }
     let last = set.lastFlag?.entrySpan ?? set.anchor
@@ -25,18 +24,18 @@ struct CommandLineEdits {
     return [text.insertion(at: text.line(at: end).upperBound, "\(line) \(rest)")]
   }
 
-  /// Takes words of this file away, each with its line where it stands alone on one. A word that a
-  /// variable holds goes from where the variable gets it.
+  /// Removes flags from this file, along with lines that become empty. A flag that comes from a
+  /// variable is removed from the variable's definition.
   func remove(_ flags: [Flag]) -> [TextEdit]? {
     let places = flags.compactMap(place)
     let edits = places.compactMap { remove($0, among: places) }
     return edits.count == flags.count ? edits.withoutOverlap : nil
   }
 
-  /// All of a word where it is written; `nil` where it is written in pieces.
+  /// Returns the range of the whole flag, or `nil` if it is not contiguous.
   private func place(of flag: Flag) -> Range<Int>? {
     let entry = flag.entrySpan
-    // The value may be a variable's, in a file of its own: `--name=${ETCD_NAME}`.
+    // The value may come from a variable in another file: `--name=${ETCD_NAME}`.
     let isOwn =
       entry.file == flag.nameSpan.file && entry.start <= flag.nameSpan.start
       && flag.nameSpan.end <= entry.end
@@ -54,7 +53,8 @@ struct CommandLineEdits {
     return between == "=" || !between.isEmpty && between.allSatisfy { $0 == " " || $0 == "\t" }
   }
 
-  /// What ends the line above in order to go on: a backslash, two in a text that a shell halves.
+  /// Returns the previous line's continuation: one backslash, or two in text that a shell
+  /// unescapes.
   private func continuation(before offset: Int) -> String {
     let start = text.line(at: offset).lowerBound
     guard start > 0 else { return "\\" }
@@ -74,7 +74,7 @@ struct CommandLineEdits {
     if isFirst, rest.isEmpty {
       return removeLast(range, to: text.line(at: range.upperBound).upperBound, among: going)
     }
-    // The quotes of a variable's value stay.
+    // Keep the closing quote of a variable's value.
     if isFirst, rest == "\"" || rest == "'" {
       return removeLast(range, to: range.upperBound, among: going)
     }
@@ -89,7 +89,7 @@ struct CommandLineEdits {
     return TextEdit(text.span(start..<range.upperBound), "")
   }
 
-  /// The last line goes with the backslash of the nearest line before that stays.
+  /// Removes a command's last line, and the backslash of the nearest remaining line above it.
   private func removeLast(
     _ range: Range<Int>, to end: Int, among going: [Range<Int>]
   ) -> TextEdit? {

@@ -1,7 +1,7 @@
 internal import ClusterModel
 package import Syntax
 
-/// A file as edits see it: its lines, and what stands around a place.
+/// A source file with helpers for inspecting and editing the text around an offset.
 struct EditedText {
   let file: SourceFile
   let isJSON: Bool
@@ -19,9 +19,9 @@ struct EditedText {
     TextEdit(Span(file.id, offset, offset), text)
   }
 
-  /// The line's bytes around an offset, without its line break.
+  /// Returns the range of the line that contains an offset, excluding the line break.
   func line(at offset: Int) -> Range<Int> {
-    // Looked for around the place: a map of all lines for each of many edits would cost too much.
+    // Search locally, because building a line map for each edit would be too slow.
     let feed = UInt8(ascii: "\n")
     let offset = min(max(offset, file.byteOrderMarkLength), bytes.count)
     let start = bytes[..<offset].lastIndex(of: feed).map { $0 + 1 } ?? file.byteOrderMarkLength
@@ -29,14 +29,14 @@ struct EditedText {
     return start..<(end > start && bytes[end - 1] == UInt8(ascii: "\r") ? end - 1 : end)
   }
 
-  /// The end of the line, its line break included.
+  /// Returns the offset just past the line break.
   func endOfLine(at offset: Int) -> Int {
     bytes[min(max(offset, 0), bytes.count)...].firstIndex(of: UInt8(ascii: "\n")).map { $0 + 1 }
       ?? bytes.count
   }
 
-  /// The line break in use where a line is: its own, of a last line without one that of the line
-  /// before.
+  /// Returns the line's own line break, or the previous line's if this is an unterminated last
+  /// line.
   func lineBreak(at offset: Int) -> String {
     var end = endOfLine(at: offset)
     if end == bytes.count, bytes.last != UInt8(ascii: "\n") { end = line(at: offset).lowerBound }
@@ -44,27 +44,27 @@ struct EditedText {
     return isPair ? "\r\n" : "\n"
   }
 
-  /// What stands on the line before an offset.
+  /// Returns the line's text before an offset.
   func prefix(of offset: Int) -> String { file.text(line(at: offset).lowerBound..<offset) }
 
-  /// What stands on the line from an offset on.
+  /// Returns the line's text from an offset onward.
   func suffix(of offset: Int) -> String {
     file.text(offset..<max(offset, line(at: offset).upperBound))
   }
 
-  /// Whether nothing but blanks and a comment follows on the line.
+  /// Returns whether only whitespace and a comment follow on the line.
   func endsLine(at offset: Int) -> Bool {
     let rest = suffix(of: offset).drop { $0 == " " || $0 == "\t" }
     return rest.isEmpty || rest.hasPrefix("#")
   }
 
-  /// Lines of their own below the one that an offset is on.
+  /// Returns an edit that inserts lines below the line at an offset.
   func newLines(_ lines: [String], below offset: Int) -> TextEdit {
     let lineBreak = lineBreak(at: offset)
     return insertion(at: line(at: offset).upperBound, lines.map { lineBreak + $0 }.joined())
   }
 
-  /// The quotes that a value stands in; `nil` for none.
+  /// Returns the quote character that encloses a range, if any.
   func quote(around range: Range<Int>) -> UInt8? {
     guard let before = bytes[safe: range.lowerBound - 1], bytes.indices.contains(range.upperBound),
       before == bytes[range.upperBound], before.isQuote
@@ -72,8 +72,8 @@ struct EditedText {
     return before
   }
 
-  /// The quotes in which a further value stands among others: those of the last one that is of its
-  /// kind, a text or what looks like a number or a truth.
+  /// Returns the quote character for a new value, copied from the last value of the same kind: a
+  /// string, or one that looks like a number or Boolean.
   func quote(besides flags: [Flag], for value: String) -> UInt8? {
     let isNumber = ScalarText.resolves(value)
     let alike = flags.last { flag in
@@ -85,15 +85,16 @@ struct EditedText {
     return quote(around: alike.valueSpan.range)
   }
 
-  /// Takes all lines of a range away, each with its break.
+  /// Returns an edit that removes all lines of a range, including their line breaks.
   func withoutLines(of range: Range<Int>) -> TextEdit {
     TextEdit(span(line(at: range.lowerBound).lowerBound..<endOfLine(at: range.upperBound)), "")
   }
 
-  /// The quote that stands at a place.
+  /// Returns the quote character at an offset, if any.
   func quote(at offset: Int) -> UInt8? { bytes[safe: offset].flatMap { $0.isQuote ? $0 : nil } }
 
-  /// Takes the whole line around a range away; of a last line without a break, the break before it.
+  /// Returns an edit that removes the line around a range. For an unterminated last line, it
+  /// removes the preceding line break.
   func withoutLine(of range: Range<Int>) -> TextEdit {
     let start = line(at: range.lowerBound).lowerBound
     let end = endOfLine(at: range.upperBound)
@@ -103,8 +104,8 @@ struct EditedText {
     return TextEdit(span(line(at: start - 1).upperBound..<end), "")
   }
 
-  /// Puts an item or an entry behind the last one in brackets: on a line of its own where that has
-  /// one, below the blanks and the comment behind it.
+  /// Returns edits that append an entry to a flow collection. If the last entry has its own line,
+  /// the new one goes on the next line, after any trailing comment.
   func addition(_ entry: String, behind last: Range<Int>) -> [TextEdit] {
     let end = last.upperBound
     let prefix = prefix(of: last.lowerBound)
@@ -115,8 +116,8 @@ struct EditedText {
     return [insertion(at: end, ","), insertion(at: endOfLine, line)]
   }
 
-  /// A range of one item or entry among others in a flow list or mapping, with the comma that goes
-  /// when it goes, and the blanks beside it.
+  /// Returns the range of a flow collection entry, extended over the comma and whitespace to remove
+  /// with it.
   func withComma(_ range: Range<Int>) -> Range<Int> {
     var end = range.upperBound
     while end < bytes.count, bytes[end].isWhitespace { end += 1 }
@@ -131,20 +132,20 @@ struct EditedText {
     return (start - 1)..<range.upperBound
   }
 
-  /// Writes `[]` or `{}` as the value of a key whose block is taken away.
+  /// Returns an edit that writes `[]` or `{}` as the value of a key whose block is removed.
   func emptied(after key: Span, _ value: String) -> TextEdit? {
     guard let colon = colon(after: key), endsLine(at: colon + 1) else { return nil }
     return insertion(at: colon + 1, " \(value)")
   }
 
-  /// Whether a key's value is written in brackets or braces.
+  /// Returns whether a key's value is a flow collection.
   func isFlow(after key: Span) -> Bool {
     guard let colon = colon(after: key) else { return false }
     let value = bytes[(colon + 1)...].first { !$0.isWhitespace }
     return value == UInt8(ascii: "{") || value == UInt8(ascii: "[")
   }
 
-  /// Whether flags are the entries of a mapping that is written in lines.
+  /// Returns whether the flags are the entries of a block mapping.
   func isBlockMapping(_ set: FlagSet) -> Bool {
     guard case .mapping = set.style, set.anchor.file == file.id, colon(after: set.anchor) != nil
     else { return false }
@@ -163,7 +164,7 @@ extension [UInt8] {
 }
 
 extension [TextEdit] {
-  /// The edits in order; `nil` where two of them overlap. Deletions that share bytes are one.
+  /// The sorted edits, with overlapping deletions merged, or `nil` if any other edits overlap.
   package var withoutOverlap: [TextEdit]? {
     var result: [TextEdit] = []
     for edit in sorted(by: { $0.span < $1.span }) {
@@ -179,7 +180,7 @@ extension [TextEdit] {
 }
 
 extension Span {
-  /// Whether two places of one file share bytes, or one lies inside the other.
+  /// Returns whether two spans share bytes, or one is inside the other.
   package func overlaps(_ other: Span) -> Bool {
     file == other.file && start < other.end && other.start < end
   }

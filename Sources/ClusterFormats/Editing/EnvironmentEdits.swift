@@ -1,12 +1,12 @@
 internal import ClusterModel
 internal import Syntax
 
-/// Edits of flags that are variables of an environment file, one assignment a line.
+/// Edits flags that are set in an environment file, one assignment per line.
 struct EnvironmentEdits {
   let set: FlagSet
   let text: EditedText
 
-  /// Adds a line behind the last variable, in its hand.
+  /// Adds an assignment after the last one, with the same quoting.
   func add(_ name: String, _ value: String) -> [TextEdit]? {
     guard ShellText.isSafe(value), let last = set.lastFlag, isAlone(last.entrySpan.range) else {
       return nil
@@ -17,13 +17,14 @@ struct EnvironmentEdits {
     return [text.newLines([line], below: range.upperBound)]
   }
 
-  /// Takes variables away with their lines.
+  /// Removes the variables and their lines.
   func remove(_ flags: [Flag]) -> [TextEdit]? {
     let ranges = flags.map(\.entrySpan.range)
     return ranges.allSatisfy(isAlone) ? ranges.map(text.withoutLines).withoutOverlap : nil
   }
 
-  /// Whether nothing else stands on its lines: it may be one word of a unit's line.
+  /// Returns whether an assignment has its lines to itself. In a unit, it may be one word of a
+  /// line.
   private func isAlone(_ range: Range<Int>) -> Bool {
     text.prefix(of: range.lowerBound).allSatisfy(\.isWhitespace)
       && text.suffix(of: range.upperBound).allSatisfy(\.isWhitespace)

@@ -1,11 +1,11 @@
 package import ClusterModel
 package import Syntax
 
-/// Writes flags where a document states them, in the document's own hand. Nothing else of the file
-/// changes; `nil` where the document cannot carry the change. Whoever applies the edits reads the
-/// file again and compares.
+/// Edits flags in place, preserving the file's style and all other text. Each function returns
+/// `nil` if the file cannot express the change. The caller verifies the edits by reading the file
+/// again.
 package enum FlagEditing {
-  /// The edits that give a flag a value: in its place, else after the set's last flag.
+  /// Returns edits that change a flag's value, or add the flag after the last one.
   package static func set(
     _ name: String, to value: String, in set: FlagSet, file: SourceFile
   ) -> [TextEdit]? {
@@ -34,15 +34,15 @@ package enum FlagEditing {
     }
   }
 
-  /// The edits that take flags away, every time that they are written in the file.
+  /// Returns edits that remove every occurrence of the flags from the file.
   package static func remove(
     _ names: String..., from set: FlagSet, file: SourceFile
   ) -> [TextEdit]? {
     remove(Set(names), from: set, file: file)
   }
 
-  /// The same of any number of flags, in one go: the last line of a command goes with the backslash of
-  /// the one above that stays.
+  /// Returns edits that remove a set of flags together, so that no continuation backslash is left
+  /// dangling.
   package static func remove(
     _ names: Set<String>, from set: FlagSet, file: SourceFile
   ) -> [TextEdit]? {
@@ -59,7 +59,7 @@ package enum FlagEditing {
     }
   }
 
-  /// Whether name and value are one text, not two items after one another.
+  /// Returns whether the name and value are one string rather than two list items.
   private static func hasOneText(_ flag: Flag) -> Bool {
     flag.nameSpan.end + 1 == flag.valueSpan.start
   }
@@ -91,7 +91,7 @@ package enum FlagEditing {
     return [TextEdit(Span(flag.nameSpan.file, end, end), "=\(value)")]
   }
 
-  /// A scalar of its own: within its quotes where it has some.
+  /// Replaces a value that is a scalar of its own, keeping any quotes.
   private static func replaceScalar(
     _ flag: Flag, _ value: String, of set: FlagSet, mustBeText: Bool, _ text: EditedText
   ) -> [TextEdit]? {
@@ -99,7 +99,7 @@ package enum FlagEditing {
     if let quote = text.quote(around: range) {
       return ScalarText.fits(value, in: quote) ? [TextEdit(flag.valueSpan, value)] : nil
     }
-    // A comma in the old plain value shows that it stands in no flow collection.
+    // A comma in the old plain value proves that it is not in a flow collection.
     let isBlock =
       !text.isJSON
       && (text.file.text(flag.valueSpan).contains(",") || text.isBlockMapping(set))
@@ -108,18 +108,18 @@ package enum FlagEditing {
     return [TextEdit(flag.valueSpan, needsBlank ? " \(written)" : written)]
   }
 
-  /// Control characters are in no flag's value.
+  /// Returns whether the value is free of control characters.
   private static func isWritable(_ value: String) -> Bool {
     value.unicodeScalars.allSatisfy { $0.value >= 0x20 && !(0x7F..<0xA0).contains($0.value) }
   }
 }
 
 extension FlagSet {
-  /// The flag that stands last in the text.
+  /// The flag that appears last in the file.
   var lastFlag: Flag? { flags.max { $0.entrySpan.end < $1.entrySpan.end } }
 
-  /// How its document calls a flag: by its own name, but kOps by fields, and environments by
-  /// variables.
+  /// Returns the flag's name in this file: a field name for kOps, a variable name in an environment
+  /// list, and otherwise the flag's own name.
   func spelling(of flag: String) -> String {
     if style == .variableList { return EtcdEnvironment.variable(of: flag) }
     return format == .kops ? KopsFields.field(of: flag) : flag

@@ -1,13 +1,13 @@
 internal import Syntax
 
-/// Takes items or entries out of a flow list or mapping.
+/// Removes entries from a flow list or mapping.
 struct FlowRemoval {
   let text: EditedText
-  /// What goes.
+  /// The ranges of the entries to remove.
   let ranges: [Range<Int>]
 
-  /// One that stands on a line of its own goes with its line; of the last one the comma goes that
-  /// stands behind the one before it.
+  /// The edits. An entry that has its own line is removed with that line. Removing the last entry
+  /// also removes the preceding comma.
   var edits: [TextEdit] {
     ranges.flatMap { range -> [TextEdit] in
       let end = endWithComma(range)
@@ -19,15 +19,15 @@ struct FlowRemoval {
     }
   }
 
-  /// Behind the comma on the same line, if there is one.
+  /// Returns the end of the entry, including a following comma on the same line.
   private func endWithComma(_ range: Range<Int>) -> Int {
     var end = range.upperBound
     while let byte = text.bytes[safe: end], byte.isBlank { end += 1 }
     return text.bytes[safe: end] == UInt8(ascii: ",") ? end + 1 : range.upperBound
   }
 
-  /// Whether nothing else stands on the line, a comment apart; a comma on a line further down is
-  /// left to the other way.
+  /// Returns whether the entry is alone on its line, apart from a comment. Returns false if its
+  /// comma is on a later line, which `withComma` handles.
   private func ownsLine(_ range: Range<Int>, _ end: Int) -> Bool {
     let isOneLine = text.line(at: range.lowerBound) == text.line(at: max(range.upperBound, 1) - 1)
     guard isOneLine, text.prefix(of: range.lowerBound).allSatisfy(\.isWhitespace),
@@ -37,8 +37,7 @@ struct FlowRemoval {
     return end > range.upperBound || rest.first { !$0.isWhitespace } != UInt8(ascii: ",")
   }
 
-  /// The comma that ends the nearest line above that stays and says something; `nil` where it ends
-  /// otherwise.
+  /// Returns the offset of the comma that ends the nearest remaining non-empty line above, if any.
   private func commaBefore(_ start: Int) -> Int? {
     var start = start
     while start > 0 {
@@ -52,8 +51,8 @@ struct FlowRemoval {
     return nil
   }
 
-  /// Where a line's comment begins, else its end: `#` at the beginning or behind a blank, outside
-  /// quotes.
+  /// Returns the start of the line's comment, or else its end. A comment starts at an unquoted `#`
+  /// that begins the line or follows whitespace.
   private func endOfCode(_ line: Range<Int>) -> Int {
     var quote: UInt8?
     var before = UInt8(ascii: " ")
@@ -71,7 +70,7 @@ struct FlowRemoval {
     return line.upperBound
   }
 
-  /// Whether a quote behind this byte begins a text: inside a word it is part of it.
+  /// Returns whether a quote after this byte opens a string. Within a word, a quote is literal.
   private static func opensValue(_ byte: UInt8) -> Bool {
     byte.isWhitespace || [UInt8]("[{,:".utf8).contains(byte)
   }

@@ -1,12 +1,12 @@
 internal import ClusterModel
 internal import Syntax
 
-/// Edits of flags that are items of a list: `--name=value`, or `{name, value}`.
+/// Edits flags that are list items: `--name=value` or `{name, value}`.
 struct ListEdits {
   let set: FlagSet
   let text: EditedText
 
-  /// Gives `--name=value` another value.
+  /// Replaces the value in `--name=value`.
   func replaceItem(_ flag: Flag, _ value: String) -> [TextEdit]? {
     let entry = flag.entrySpan.range
     if let quote = text.quote(at: entry.lowerBound) {
@@ -22,7 +22,7 @@ struct ListEdits {
     return [TextEdit(flag.entrySpan, item)]
   }
 
-  /// Adds an item after the last flag, else after the program.
+  /// Adds an item after the last flag, or else after the program.
   func add(_ name: String, _ value: String) -> [TextEdit]? {
     let range = last
     let isBlock = isBlock(range)
@@ -38,7 +38,7 @@ struct ListEdits {
     return text.addition(items.joined(separator: separator), behind: range)
   }
 
-  /// Takes items away; a list that would be left without any is written as `[]`.
+  /// Removes items. A list that becomes empty is written as `[]`.
   func remove(_ flags: [Flag]) -> [TextEdit]? {
     var edits: [TextEdit] = []
     var flow: [Range<Int>] = []
@@ -62,7 +62,7 @@ struct ListEdits {
     return edits.withoutOverlap
   }
 
-  /// `--name=value`, or name and value one after the other where the last flag is so written.
+  /// Returns `--name=value`, or separate name and value items if the last flag is written that way.
   private func items(
     _ name: String, _ value: String, after last: Range<Int>, isFlow: Bool, lineBreak: String
   ) -> [String] {
@@ -97,12 +97,12 @@ struct ListEdits {
     return "name: \(name)\(lineBreak)\(String(indent))value: \(written)"
   }
 
-  /// Whether an item stands on a line of its own behind a dash.
+  /// Returns whether an item is a block list entry, which follows a dash.
   private func isBlock(_ range: Range<Int>) -> Bool {
     text.prefix(of: range.lowerBound).filter { !$0.isWhitespace } == "-"
   }
 
-  /// The item to add behind: the last flag, else the program, with its quotes.
+  /// The range to insert after: the last flag, or else the program including its quotes.
   private var last: Range<Int> {
     if let flag = self.set.lastFlag { return flag.entrySpan.range }
     let anchor = set.anchor.range

@@ -1,7 +1,7 @@
 internal import ClusterModel
 internal import Syntax
 
-/// Edits of flags that are entries of a mapping: `name: value`.
+/// Edits flags that are mapping entries: `name: value`.
 struct MappingEdits {
   let set: FlagSet
   let text: EditedText
@@ -23,7 +23,7 @@ struct MappingEdits {
     return [text.newLines([indent + entry], below: range.upperBound)]
   }
 
-  /// Takes entries away; a mapping that would be left without any is written as `{}`.
+  /// Removes entries. A mapping that becomes empty is written as `{}`.
   func remove(_ flags: [Flag]) -> [TextEdit]? {
     if isFlow {
       return FlowRemoval(text: text, ranges: flags.map(\.entrySpan.range)).edits.withoutOverlap
@@ -46,16 +46,15 @@ struct MappingEdits {
   private var isFlow: Bool { text.isJSON || text.isFlow(after: set.anchor) }
 }
 
-/// Edits of flags that fields of other names set: variables of an inventory, fields of a tool's
-/// document.
+/// Edits flags that are set through differently named fields, such as inventory variables.
 struct FieldEdits {
   let set: FlagSet
   /// The field of each flag.
   let names: [String: String]
   let text: EditedText
 
-  /// Adds a field behind the last one of the file, in its hand: `name: value`, or `name=value` where
-  /// that is how the last one is written. `nil` for a flag that has no field.
+  /// Adds a field after the file's last one, as `name: value` or `name=value` to match it. Returns
+  /// `nil` if the flag has no field.
   func add(_ name: String, _ value: String) -> [TextEdit]? {
     guard let field = names[name], let last = last else { return nil }
     let between = text.file.text(Int(last.nameSpan.end)..<Int(last.valueSpan.start))
@@ -73,7 +72,7 @@ struct FieldEdits {
       .max { $0.entrySpan.end < $1.entrySpan.end }
   }
 
-  /// A line of a section of variables; behind a host the line is full of others.
+  /// Adds a line to a variables section. Returns `nil` if the last variable is on a host's line.
   private func addLine(_ entry: String, after last: Flag) -> [TextEdit]? {
     guard text.prefix(of: last.nameSpan.range.lowerBound).allSatisfy(\.isWhitespace) else {
       return nil

@@ -1,8 +1,8 @@
 internal import ClusterModel
 internal import Syntax
 
-/// Files that hold the arguments of one component, a flag a line, and are called like it: MicroK8s keeps
-/// them in `args/` (microk8s-resources/default-args).
+/// Files that are named after a component and hold its flags, one per line, as in MicroK8s's
+/// `args/` directory (microk8s-resources/default-args).
 package enum ArgumentFileFormat: Format {
   package static func claim(_ input: FormatInput) -> Claim {
     guard Component(rawValue: input.file.name) != nil, !input.looksLikeScript else { return .none }
@@ -19,7 +19,7 @@ package enum ArgumentFileFormat: Format {
     var reader = ArgumentReader(component: component, facts: facts)
     reader.read(words[...])
     let place = Span(input.file.id, input.file.byteOrderMarkLength, input.file.bytes.count)
-    // A socket of dqlite stands in etcd's place: who its members are, others tell.
+    // A Unix socket means dqlite instead of etcd. Other files list its members.
     let socket = reader.flags.first {
       $0.name == "etcd-servers" && input.file.text($0.valueSpan).contains("unix:")
     }

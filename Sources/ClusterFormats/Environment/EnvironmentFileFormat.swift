@@ -1,14 +1,13 @@
 internal import ClusterModel
 internal import Syntax
 
-/// Environment files of control-plane units, given without the unit: variables that etcd reads, and
-/// variables that hold flags of a Kubernetes component. Where their unit is given too, it reads
-/// them.
+/// Environment files that hold etcd variables or a Kubernetes component's flags. If the input
+/// includes the unit that uses the file, the unit's reader reads it instead.
 package enum EnvironmentFileFormat: Format {
   package static func claim(_ input: FormatInput) -> Claim {
     guard !input.looksLikeJSON, !input.outline.hasObjects, !["yaml", "yml"].contains(input.ending),
       input.contains("ETCD_") || input.contains("KUBE_"), !input.looksLikeScript,
-      // An application's containers read such a file, and may have an etcd among them.
+      // A `.env` file usually belongs to an application, which may have its own etcd.
       !input.file.name.hasPrefix(".env") || input.contains("ETCD_INITIAL_CLUSTER=")
     else { return .none }
     return EnvironmentVariables(input.file).isTelling ? .certain : .none
@@ -33,7 +32,7 @@ package enum EnvironmentFileFormat: Format {
 
 /// The variables of an environment file, and the components that they are for.
 struct EnvironmentVariables {
-  /// Variables of which one is enough to tell that a file is etcd's.
+  /// The variables that each identify an etcd environment file.
   private static let telling: Set<String> = [
     "ETCD_INITIAL_CLUSTER", "ETCD_INITIAL_CLUSTER_STATE", "ETCD_LISTEN_PEER_URLS",
     "ETCD_LISTEN_CLIENT_URLS", "ETCD_ADVERTISE_CLIENT_URLS", "ETCD_INITIAL_ADVERTISE_PEER_URLS",
@@ -44,19 +43,20 @@ struct EnvironmentVariables {
 
   init(_ file: SourceFile) { assignments = EnvironmentAssignment.read(file: MappedText(file)) }
 
-  /// Whether a control-plane unit reads such a file.
+  /// Whether the file configures a control-plane component.
   var isTelling: Bool {
     assignments.contains { Self.telling.contains($0.name) || Self.holdsFlags($0) }
   }
 
-  /// `KUBE_…` with flags in it, or empty: the files of the RPM packages and their likes.
+  /// Returns whether a `KUBE_…` variable holds flags or is an empty `_ARGS`, as in the RPM
+  /// packages.
   private static func holdsFlags(_ assignment: EnvironmentAssignment) -> Bool {
     guard assignment.name.hasPrefix("KUBE_") else { return false }
     let text = assignment.value.string.drop { $0 == " " || $0 == "\n" || $0 == "\\" }
     return text.hasPrefix("--") || (text.isEmpty && assignment.name.hasSuffix("_ARGS"))
   }
 
-  /// The flags of each component. What else the unit gives is not known.
+  /// Returns each component's flags. The unit may set more.
   func flagSets(facts: FactReader) -> [FlagSet] {
     let absence = FlagSet.Absence.isUnknown("the unit that reads this file may set more flags")
     var sets: [FlagSet] = []
@@ -80,13 +80,13 @@ struct EnvironmentVariables {
     return sets
   }
 
-  /// The words as systemd splits a variable that stands alone, quotes inside it as a shell's.
+  /// Splits a value into words as systemd splits `$NAME`, with shell-style quoting.
   private static func words(_ assignment: EnvironmentAssignment) -> [CommandWord] {
     (ShellScript(assignment.value).commands.first?.words ?? []).map(CommandWord.init)
   }
 
-  /// The component whose flags a variable holds, by the names that the RPM packages and the common
-  /// guides use; `nil` for what several share, such as KUBE_LOGTOSTDERR.
+  /// Returns the component that a variable configures, going by the names in the RPM packages and
+  /// common guides. Returns `nil` for a shared variable, such as `KUBE_LOGTOSTDERR`.
   private static func component(of name: String) -> Component? {
     guard name.hasPrefix("KUBE_") else { return nil }
     if name.contains("CONTROLLER") { return .controllerManager }

@@ -5,7 +5,7 @@ internal import Syntax
 enum EtcdEnvironment {
   private static let prefix = "ETCD_"
 
-  /// The flag that a variable stands for; `nil` for other variables.
+  /// Returns the flag that a variable sets, or `nil` if it is not an etcd variable.
   static func flag(of variable: String) -> String? {
     guard variable.hasPrefix(prefix), variable != "ETCD_VERSION" else { return nil }
     let name = variable.dropFirst(prefix.count)
@@ -15,33 +15,34 @@ enum EtcdEnvironment {
     return name.lowercased().replacing("_", with: "-")
   }
 
-  /// The variable that stands for a flag.
+  /// Returns the variable that sets a flag.
   static func variable(of flag: String) -> String {
     prefix + flag.uppercased().replacing("-", with: "_")
   }
 
-  /// Whether a command line or its script may set one: `env ETCD_NAME=m1 etcd`.
+  /// Returns whether a command may set an etcd variable, as in `env ETCD_NAME=m1 etcd`.
   static func mayBeSet(in words: [Word]) -> Bool {
     words.contains { ByteSearch.contains("ETCD_", in: $0.text.bytes) }
   }
 
-  /// The flags of an etcd some of whose variables are not known: what no flag gives may stand there.
+  /// Returns the etcd flag set with absent flags marked unknown, because a variable may set them.
   static func leavingOpen(_ set: FlagSet, _ reason: String) -> FlagSet {
     guard set.component == .etcd, set.absence == .isDefault else { return set }
     return set.withAbsence(.isUnknown("etcd also reads environment variables, \(reason)"))
   }
 
-  /// A number below zero is a value like others.
+  /// Returns whether a value starts with a flag rather than a negative number.
   private static func holdsFlags(_ text: String) -> Bool {
     let bytes = text.utf8
     guard bytes.first == UInt8(ascii: "-") else { return false }
     return bytes.dropFirst().first.map { !$0.isDigit } ?? true
   }
 
-  /// The flags that variables give, also those that the command line gives too; `nil` for none.
-  /// An empty variable gives nothing, and one that holds flags is put into the command line by its
-  /// unit. Beside a flag an empty one stops etcd all the same: it looks at the name alone, from 3.4 on
-  /// (pkg/flags/flag.go, verifyEnv).
+  /// Returns the flags that the variables set, including those also on the command line, or `nil`
+  /// if there are none.
+  /// A variable that holds flags is skipped, because the unit expands it into the command line. An
+  /// empty variable is skipped unless its flag is also set: since 3.4, that conflict stops etcd
+  /// whatever the value (pkg/flags/flag.go, `verifyEnv`).
   static func flagSet(
     of variables: [EnvironmentAssignment], besides command: FlagSet? = nil, facts: FactReader
   ) -> FlagSet? {
@@ -59,7 +60,7 @@ enum EtcdEnvironment {
       format: .environmentFile)
   }
 
-  /// The same of a list of variables, `{name, value}`, as containers and tools have it.
+  /// Returns the flags that a list of `{name, value}` variables sets, as in a container's `env`.
   static func flagSet(
     ofList entry: (key: DataNode, value: DataNode)?, besides command: FlagSet? = nil,
     format: FormatName, facts: FactReader

@@ -1,19 +1,19 @@
 internal import ClusterModel
 internal import Syntax
 
-/// Envoy's bootstrap with static clusters of API servers.
+/// An Envoy bootstrap config with static clusters of API servers.
 package enum EnvoyFormat: Format {
   package static func claim(_ input: FormatInput) -> Claim {
     input.outline.has(key: "static_resources") && input.contains("clusters") ? .certain : .none
   }
 
   package static func read(_ input: FormatInput) -> ReadResult {
-    // Envoy is used for anything: a broken bootstrap is ours only where it names an API server.
+    // Envoy has many uses, so report a broken config only if it mentions an API server.
     ReadResult(input, claim: .possible, isRunnable: true, documents: EnvoyReader.read)
   }
 }
 
-/// Reads bootstraps.
+/// Reads the load balancers in a bootstrap config.
 struct EnvoyReader {
   private let facts: FactReader
 
@@ -34,15 +34,15 @@ struct EnvoyReader {
     return [part]
   }
 
-  /// What stands in front of a cluster.
+  /// A listener's filter chain that routes to a cluster.
   private struct Door {
     let address: Located<String>
-    /// `tcp_proxy` cuts a quiet connection after an hour; 0 is never.
+    /// The `tcp_proxy` idle timeout. It defaults to one hour, and 0 disables it.
     let idleTimeout: Fact<Int64>
     let endsTLS: Located<String>?
   }
 
-  /// The listeners' chains that lead to each cluster, by the cluster's name.
+  /// Returns the filter chains that route to each cluster, keyed by cluster name.
   private func listeners(of resources: DataNode) -> [String: [Door]] {
     var doors: [String: [Door]] = [:]
     for listener in resources["listeners"]?.children ?? [] {
@@ -105,7 +105,7 @@ struct EnvoyReader {
     return fact
   }
 
-  /// `load_assignment.endpoints[].lb_endpoints[]`, or `hosts` of old versions.
+  /// Returns the backends in `load_assignment.endpoints[].lb_endpoints[]` or the legacy `hosts`.
   private func endpoints(of cluster: DataNode, _ check: HealthCheck) -> [BackendFact] {
     var found: [BackendFact] = []
     for group in cluster["load_assignment"]?["endpoints"]?.children ?? [] {
@@ -115,7 +115,7 @@ struct EnvoyReader {
         if let status = item["health_status"], status.kind == .scalar {
           backend.isDisabled = ["UNHEALTHY", "DRAINING"].contains(status.text)
         }
-        // Another port, or another address, than the one that connections go to.
+        // The health check may probe a different port or address than the traffic uses.
         if let config = item["endpoint"]?["health_check_config"], config.kind == .mapping {
           var own = check
           own.port = config["port_value"].map(port) ?? own.port
@@ -133,8 +133,8 @@ struct EnvoyReader {
     return found
   }
 
-  /// Envoy checks nothing unless `health_checks` says so; of those it wants every value written
-  /// (config.core.v3.HealthCheck).
+  /// Returns the cluster's health check. Envoy runs none by default, and the timing fields of
+  /// `health_checks` are required (config.core.v3.HealthCheck).
   private func check(of cluster: DataNode, _ name: Span) -> HealthCheck {
     guard let item = cluster["health_checks"]?.children.first, item.kind == .mapping else {
       let isWatched = cluster["outlier_detection"] != nil
@@ -153,7 +153,7 @@ struct EnvoyReader {
       span: item.span)
     if let timeout = item["timeout"] { check.timeout = duration(timeout) }
     if let other = item["alt_port"] { check.port = port(other) }
-    // Below `healthy_panic_threshold`, half of the hosts, Envoy sends to all.
+    // Below `healthy_panic_threshold`, 50% by default, Envoy routes to all hosts.
     let threshold = cluster["common_lb_config"]?["healthy_panic_threshold"]?["value"]
     check.failsOpen = threshold?.int() != 0
     check.quickest = "interval: 1s, timeout: 2s, unhealthy_threshold: 3"
@@ -167,21 +167,22 @@ struct EnvoyReader {
           ?? .unknown("the health check has no method")
       }
       check.expectation = Self.expectation(of: http)
-      // What is added to a request, and a certificate, may tell who asks.
+      // Added headers or a client certificate may authenticate the probe.
       check.isAnonymous =
         http["request_headers_to_add"] == nil && !Self.showsCertificate(cluster)
     }
     return check
   }
 
-  /// Envoy takes 200 alone where nothing is said (config.core.v3.HealthCheck.HttpHealthCheck).
+  /// Returns the accepted statuses, by default only 200
+  /// (config.core.v3.HealthCheck.HttpHealthCheck).
   private static func expectation(of http: DataNode) -> Expectation {
     guard http["receive"] == nil else { return .unknown }
     guard let ranges = http["expected_statuses"] else { return Expectation(statuses: [200...200]) }
     guard ranges.kind == .sequence else { return .unknown }
     var statuses: [ClosedRange<Int>] = []
     for range in ranges.items {
-      // The end is not among them.
+      // The end of the range is exclusive.
       guard let start = range["start"]?.int(), let end = range["end"]?.int(), start < end else {
         return .unknown
       }

@@ -1,7 +1,7 @@
 internal import ClusterModel
 internal import Syntax
 
-/// Configuration files of etcd, `etcd --config-file`: YAML or JSON, one member each.
+/// The YAML or JSON file of `etcd --config-file`, which configures one member.
 package enum EtcdConfigFormat: Format {
   package static func claim(_ input: FormatInput) -> Claim {
     let isTold = input.outline.contains {
@@ -17,7 +17,7 @@ package enum EtcdConfigFormat: Format {
     }
   }
 
-  /// The flags that a configuration file sets; `nil` where it is none that can be read.
+  /// Returns the flags that a config file sets, or `nil` if the file is invalid.
   static func layers(of file: SourceFile, facts: FactReader) -> [FlagSet]? {
     let own = FactReader(FormatInput(file), isRunnable: true)
     let documents = own.input.documents
@@ -29,18 +29,18 @@ package enum EtcdConfigFormat: Format {
   }
 }
 
-/// Reads etcd's configuration file into the flags that its keys stand for. With such a file etcd
-/// looks at no other flag and no variable (server/etcdmain/config.go `parse`).
+/// Reads an etcd config file as the equivalent flags. With such a file, etcd ignores all other
+/// flags and environment variables (server/etcdmain/config.go `parse`).
 struct EtcdConfigReader {
   let facts: FactReader
 
-  /// Whether a document is a configuration of etcd.
+  /// Returns whether a document is an etcd config.
   static func recognises(_ root: DataNode) -> Bool {
     root.kind == .mapping && EtcdConfigKeys.areTelling(root.entries.map(\.key.text))
   }
 
-  /// The flags of a document: those of its sections, then those at its top, which an edit may add
-  /// to.
+  /// Returns the flags of the nested sections, followed by the top-level flags, which fixes can
+  /// extend.
   func read(_ root: DataNode) -> [FlagSet] {
     var top: [Flag] = []
     var nested: [Flag] = []
@@ -55,10 +55,10 @@ struct EtcdConfigReader {
       }
     }
     let anchor = top.first?.nameSpan ?? root.span
-    // RKE2 and k3s write the file anew at each start, for the etcd that they bring.
+    // RKE2 and k3s regenerate this file for their embedded etcd at every start.
     let isWritten = root["data-dir"]?.text.contains("/rancher/") == true
     if isWritten {
-      // Its timings are theirs, and nobody's choice.
+      // The distribution chose these timings, not the user.
       let timings = [EtcdTiming.heartbeatFlag, EtcdTiming.electionFlag]
       top = top.map { timings.contains($0.name) ? Flag($0.name, $0.value, at: anchor) : $0 }
     }
@@ -78,7 +78,7 @@ struct EtcdConfigReader {
       }
       return nil
     }
-    // An empty value is none, and quotes may hold an empty text.
+    // Null and the empty string both leave the setting unset.
     guard !value.isNull, !value.text.isEmpty else { return nil }
     if let form = Self.types.fault(in: value, of: name) {
       facts.report(
@@ -105,8 +105,8 @@ struct EtcdConfigReader {
     list: log-outputs cipher-suites
     """)
 
-  /// A number that no flag could have, as etcd gets it: the loader makes JSON of it, in which 100.0
-  /// and 1e2 are 100.
+  /// Returns a number that is not valid as a flag value in the form that etcd sees. The loader
+  /// converts YAML to JSON, which turns 100.0 and 1e2 into 100.
   private func number(_ name: String, _ value: DataNode) -> String? {
     guard EtcdConfigKeys.numbers.contains(name), EtcdTiming.milliseconds(value.text) == nil,
       !value.isString
@@ -115,7 +115,7 @@ struct EtcdConfigReader {
     return Double(value.text.filter { $0 != "_" }).flatMap { Int(exactly: $0) }.map { String($0) }
   }
 
-  /// A duration, which etcd takes from its file as a number of nanoseconds.
+  /// Returns a duration with its unit, because the file gives it as a number of nanoseconds.
   private func nanoseconds(_ name: String, _ value: DataNode) -> String? {
     guard !EtcdConfigKeys.numbers.contains(name), !name.hasPrefix("proxy-"), !value.isString,
       ["-interval", "-timeout", "-duration", "-time"].contains(where: name.hasSuffix)
@@ -128,7 +128,7 @@ struct EtcdConfigReader {
 /// The keys of etcd's `--config-file`: those of its flags, and two sections for TLS (etcd
 /// server/embed/config.go `Config`, `configJSON`, `securityConfig`).
 enum EtcdConfigKeys {
-  /// Keys that tell a configuration of etcd from other YAML; one of them must be there.
+  /// The keys that distinguish an etcd config from other YAML.
   private static let telling = texts.subtracting(common).union(numbers).union(sections.keys)
     .union(["strict-reconfig-check"])
 
@@ -140,28 +140,28 @@ enum EtcdConfigKeys {
     "log-outputs", "listen-metrics-urls", "enable-v2", "debug",
   ]
 
-  /// Keys whose value etcd takes as a number: a quoted one it refuses.
+  /// The keys that take a number. etcd rejects a quoted value.
   static let numbers: Set<String> = ["heartbeat-interval", "election-timeout"]
 
-  /// Keys whose value etcd takes as true or false: a quoted one it refuses.
+  /// The keys that take a Boolean. etcd rejects a quoted value.
   static let booleans: Set<String> = [
     "strict-reconfig-check", "force-new-cluster", "unsafe-no-fsync", "pre-vote",
   ]
 
-  /// Keys whose value etcd takes as one text: a list it refuses.
+  /// The keys that take a single string. etcd rejects a list.
   static let texts: Set<String> = [
     "name", "advertise-client-urls", "initial-advertise-peer-urls", "initial-cluster",
     "initial-cluster-state", "initial-cluster-token", "listen-client-urls", "listen-peer-urls",
     "discovery", "discovery-srv",
   ]
 
-  /// The sections for TLS, with what their keys' flags have before them.
+  /// The TLS sections, and the flag prefix for the keys of each.
   static let sections = ["client-transport-security": "", "peer-transport-security": "peer-"]
 
-  /// Whether these are the keys of an etcd configuration: one that tells it, and another one.
+  /// Returns whether the keys identify an etcd config: a distinctive key plus another known one.
   static func areTelling(_ keys: [String]) -> Bool {
     let told = keys.filter(telling.contains)
-    // A line of etcd's log has its settings, too.
+    // etcd's log records contain its settings too.
     let others = ["apiVersion", "kind", "msg"]
     guard !told.isEmpty, !others.contains(where: keys.contains) else { return false }
     return told.count + keys.filter(common.contains).count >= 2
