@@ -1,11 +1,10 @@
 internal import Syntax
 
-/// Lines that count on some machines alone: `@lb-1 priority 101`, and `@^lb-1 priority 100` on all
-/// others. keepalived compares the first part of its machine's name (keepalived.conf(5), conditional
-/// configuration).
+/// Resolves conditional lines: `@lb-1 priority 101` applies only on lb-1, and `@^lb-1 priority 100`
+/// everywhere else. keepalived compares the first label of the hostname (keepalived.conf(5)).
 enum KeepalivedConditions {
-  /// The directives that count on the machine whose folder a file lies in. Where that is none of those
-  /// that the lines name, what they set is not known: such a line stays, and what it sets has no value.
+  /// Returns the directives that apply to the machine named by a directory in `path`. If no
+  /// directory matches a condition, conditional lines are kept and their settings have no value.
   static func resolve(
     _ directives: [BlockConfig.Directive], path: String
   ) -> [BlockConfig.Directive] {

@@ -1,13 +1,13 @@
 internal import ClusterModel
 internal import Syntax
 
-/// Edits of one `virtual_server` of a keepalived configuration, as its author would write them.
+/// Builds edits to one keepalived `virtual_server` that match the style of the file.
 struct KeepalivedEdits {
   private let balancer: LoadBalancer
   private let servers: [BlockConfig.Directive]
   private let text: EditedText
 
-  /// `nil` where the file has no such virtual server.
+  /// Returns `nil` if the file has no such virtual server.
   init?(balancer: LoadBalancer, file: SourceFile, configs: BalancerConfigs) {
     self.balancer = balancer
     text = EditedText(file)
@@ -24,12 +24,12 @@ struct KeepalivedEdits {
     }
   }
 
-  /// Below the last `real_server`, a block like the first sibling in use, with another address wherever it
-  /// has its own.
+  /// Appends a copy of the first `real_server` on the usual port for each new backend, with the
+  /// address replaced throughout.
   private func add(_ new: [BalancerChange.NewBackend]) -> [TextEdit]? {
     func port(_ server: BlockConfig.Directive) -> Int? { server.port.flatMap { Int($0.text) } }
     let usual = BalancerEditing.usualPort(servers.map(port))
-    // What is asked under other names than the address, each server has for itself.
+    // If the checks have per-server targets other than the address, a block cannot be copied.
     let asked = servers.map { Self.asked($0, of: $0.argument?.text ?? "") }.filter { !$0.isEmpty }
     guard let last = servers.last, Set(asked).count < 2,
       let sibling = servers.first(where: { port($0) == usual }), let host = sibling.argument
@@ -45,14 +45,14 @@ struct KeepalivedEdits {
     return [text.newLines(added, below: end)]
   }
 
-  /// Whom the checks of a server ask, without its own address.
+  /// Returns the targets of a server's health checks, with the server's own address removed.
   private static func asked(_ block: BlockConfig.Directive, of host: String) -> String {
     let own = ["misc_path", "connect_ip"].contains(block.name) ? block.argument?.text ?? "" : ""
     return replace(host, in: own, with: "")
       + (block.children ?? []).map { asked($0, of: host) }.joined()
   }
 
-  /// Puts an address in the place of another, which may begin a longer one.
+  /// Replaces `host` with `new`, except where `host` is part of a longer address.
   private static func replace(_ host: String, in text: String, with new: String) -> String {
     guard !host.isEmpty else { return text }
     var result = ""
@@ -66,7 +66,7 @@ struct KeepalivedEdits {
     return result + rest
   }
 
-  /// The whole block goes, with its lines.
+  /// Deletes the lines of a backend's `real_server` block.
   private func remove(_ index: Int) -> [TextEdit]? {
     guard let range = balancer.entry(ofBackend: index),
       text.prefix(of: range.lowerBound).allSatisfy(\.isWhitespace),

@@ -1,7 +1,7 @@
 internal import ClusterModel
 internal import Syntax
 
-/// keepalived configurations: virtual addresses (`vrrp_instance`), and LVS balancing of API servers
+/// The keepalived.conf format: virtual IPs (`vrrp_instance`) and LVS load balancing of API servers
 /// (`virtual_server`).
 package enum KeepalivedFormat: Format {
   package static func claim(_ input: FormatInput) -> Claim {
@@ -23,25 +23,25 @@ package enum KeepalivedFormat: Format {
   }
 }
 
-/// Reads one configuration.
+/// Reads one keepalived configuration file.
 struct KeepalivedReader {
-  /// Blocks under the names that are meant.
+  /// The top-level blocks, with misspelled names corrected.
   private let directives: [BlockConfig.Directive]
   private let misnamed: [InputProblem]
   private var facts: FactReader
   /// `vrrp_script` and `vrrp_track_process` blocks by name.
   private var scripts: [String: BlockConfig.Directive] = [:]
   private var processes: [String: BlockConfig.Directive] = [:]
-  /// Whether other files, which may define scripts, belong to it.
+  /// Whether scripts may be defined in other files.
   private let isIncluding: Bool
-  /// `vrrp_sync_group` blocks with what they watch, and the lines of `global_defs`.
+  /// The `vrrp_sync_group` blocks and the directives in `global_defs`.
   private let groups: [BlockConfig.Directive]
   private let global: [BlockConfig.Directive]
   /// `$NAME=value` lines, by name.
   private var variables: [String: String] = [:]
 
   init(_ input: FormatInput, directives all: [BlockConfig.Directive]) {
-    // A forgotten brace leaves blocks inside of another.
+    // A missing closing brace nests top-level blocks inside another block.
     let blocks = ["vrrp_instance", "vrrp_script", "virtual_server"]
     let flat = all.flatMap { block in
       [block] + (block.children ?? []).filter { blocks.contains($0.name) && $0.children != nil }
@@ -61,7 +61,7 @@ struct KeepalivedReader {
     groups = directives.filter { $0.name == "vrrp_sync_group" && $0.children != nil }
     global = directives.filter { $0.name == "global_defs" }.flatMap { $0.children ?? [] }
     facts = FactReader(input, isRunnable: true)
-    // A piece that defines nothing else has its scripts in another file.
+    // A fragment with neither global_defs nor scripts has its scripts in another file.
     isIncluding =
       directives.contains { $0.name.hasPrefix("include") }
       || !directives.contains { ["global_defs", "vrrp_script"].contains($0.name) }
@@ -78,7 +78,7 @@ struct KeepalivedReader {
     }
   }
 
-  /// Misspelt lines, also `priority: 150` and `priority=150`, which keepalived does not know and leaves out.
+  /// The problems for lines that keepalived ignores, including `priority: 150` and `priority=150`.
   var misspelt: [InputProblem] {
     misnamed
       + directives.problems { block in
@@ -90,7 +90,7 @@ struct KeepalivedReader {
           return own
         }
         let children = block.children ?? []
-        // `@lb1 priority 150` leaves open what it sets.
+        // An unresolved condition such as `@lb1 priority 150` leaves its setting without a value.
         let open = Set(children.filter { $0.name.hasPrefix("@") }.compactMap(\.argument?.text))
         return own
           + children.filter { !$0.name.hasPrefix("@") && !open.contains($0.name) }
@@ -108,7 +108,7 @@ struct KeepalivedReader {
       "keepalived does not recognize `\(name.prefix(60))` and ignores the line", directive.nameSpan)
   }
 
-  /// Scripts and processes that no file defines.
+  /// Returns a problem for the first tracked script or process that is not defined.
   private func refusedValue(of directive: BlockConfig.Directive) -> InputProblem? {
     let isProcess = directive.name == "track_process"
     guard isProcess || directive.name == "track_script", !isIncluding else { return nil }
@@ -125,10 +125,10 @@ struct KeepalivedReader {
     }.first
   }
 
-  /// `nil` where nothing is about virtual addresses or API servers.
+  /// Returns the cluster fragment, or `nil` if the file has no VIP and fronts no API servers.
   mutating func part() -> ClusterPart? {
     let instances = directives.filter { block in
-      // Its package brings a file with this address, which is nobody's.
+      // Skip the sample configuration that ships with the keepalived package.
       block.name == "vrrp_instance" && block.children != nil
         && block.last("virtual_ipaddress")?.children?.first?.name != "192.168.200.16"
     }
@@ -139,7 +139,7 @@ struct KeepalivedReader {
     var part = ClusterPart(format: .keepalived, anchor: anchor, isWhole: false)
     for block in virtualServers { facts.markUnknownSchedulers(in: block) }
     var vrrp = instances.map { instance($0) }
-    // One that is in FAULT takes its group along.
+    // An instance that enters FAULT takes its whole sync group with it.
     for group in groups.map(Self.members) where group.count > 1 {
       let own = vrrp.indices.filter { group.contains(vrrp[$0].name.value) }
       guard own.contains(where: { vrrp[$0].watchesService }) else { continue }
@@ -190,18 +190,18 @@ struct KeepalivedReader {
     return instance
   }
 
-  /// The instances of a `vrrp_sync_group`, by name.
+  /// Returns the names of the instances in a `vrrp_sync_group`.
   private static func members(of group: BlockConfig.Directive) -> Set<String> {
     Set(group.all("group").flatMap { $0.children ?? [] }.flatMap(\.words).map(\.text))
   }
 
-  /// keepalived removes a group of one (vrrp_sync.c).
+  /// Whether a sync group disables weighted tracking. keepalived drops groups of one (vrrp_sync.c).
   private static func ignoresWeights(_ group: BlockConfig.Directive) -> Bool {
     members(of: group).count > 1 && group.last("sync_group_tracking_weight") == nil
       && group.last("global_tracking") == nil
   }
 
-  /// "ignoring tracked script with weights due to SYNC group" (vrrp.c).
+  /// Removes weighted scripts: "ignoring tracked script with weights due to SYNC group" (vrrp.c).
   private func leaveOutWeights(of instance: inout VRRPInstance) {
     let ignored = instance.scripts.filter { ($0.weight.value ?? 0) != 0 }
     guard let first = ignored.first else { return }
@@ -210,8 +210,8 @@ struct KeepalivedReader {
     instance.watchesService = instance.watchesMore || !instance.scripts.isEmpty
   }
 
-  /// Version 3 of the protocol, which IPv6 needs, has no passwords, and strict mode takes none: `-t`
-  /// says "Ignoring".
+  /// Whether keepalived uses the password. VRRPv3, which IPv6 requires, has no authentication, and
+  /// strict mode ignores it (`keepalived -t` prints "Ignoring").
   private func checksPasswords(
     _ children: [BlockConfig.Directive], _ instance: VRRPInstance
   ) -> Bool {
@@ -230,7 +230,7 @@ struct KeepalivedReader {
       && !instance.addresses.contains { $0.value.contains(":") }
   }
 
-  /// From 2.4 on; the two modes of a migration take adverts without a signature too.
+  /// Reads `auth_hmac` (keepalived 2.4+). Its two migration modes also accept unsigned adverts.
   private static func signature(_ block: BlockConfig.Directive) -> Fact<String> {
     let mode = block.last("mode")?.argument?.text ?? "enforce"
     return mode == "enforce"
@@ -266,7 +266,7 @@ struct KeepalivedReader {
       instance.watchesService = instance.watchesService || !children.isEmpty
       instance.scripts += children.map { script($0, scripts) }
     case "track_process":
-      // Without a weight, which is 0 then, the instance goes to FAULT.
+      // The default weight is 0, which puts the instance into FAULT when the process exits.
       let watched = (directive.children ?? []).filter { isIncluding || processes[$0.name] != nil }
         .map { script($0, processes) }
       if watched.isEmpty, directive.children?.isEmpty == false { return }
@@ -301,8 +301,8 @@ struct KeepalivedReader {
     return found
   }
 
-  /// keepalived looks at the first eight bytes of a password. The block's word is the place, so that
-  /// no report shows the password.
+  /// Returns the type and the first eight bytes of the password, which is all keepalived compares.
+  /// The span points at the block name so that no report shows the password.
   private mutating func authentication(_ block: BlockConfig.Directive) -> Fact<String> {
     let type = block.last("auth_type")?.argument?.text.uppercased() ?? "PASS"
     let place = block.nameSpan
@@ -313,7 +313,7 @@ struct KeepalivedReader {
     return .stated("\(type) \(String(decoding: text.value.utf8.prefix(8), as: UTF8.self))", place)
   }
 
-  /// `chk_haproxy`, `chk_haproxy weight -20`, with what its `vrrp_script` says.
+  /// Resolves a `track_script` entry such as `chk_haproxy weight -20` against its definition.
   private mutating func script(
     _ directive: BlockConfig.Directive, _ blocks: [String: BlockConfig.Directive]
   ) -> VRRPScript {
@@ -341,7 +341,7 @@ struct KeepalivedReader {
     return script
   }
 
-  /// `weight -20`; `reverse` turns success and failure around.
+  /// Parses `weight -20`. The weight is unknown with `reverse`, which swaps success and failure.
   private mutating func weight(_ words: [ConfigWord]) -> Fact<Int> {
     if words.contains(where: { $0.text == "reverse" }) {
       return .unknown("the script is tracked with `reverse`")
@@ -364,13 +364,13 @@ struct KeepalivedReader {
     Int(text).flatMap { range.contains($0) ? $0 : nil }
   }
 
-  /// Seconds, also with a fraction.
+  /// Converts seconds, which may be fractional, to milliseconds.
   static func milliseconds(_ text: String) -> Int64? {
     guard let seconds = Double(text), seconds >= 0, seconds < 1_000_000 else { return nil }
     return Int64((seconds * 1000).rounded())
   }
 
-  /// keepalived puts in what a word that is one variable stands for.
+  /// Expands a word that consists of a single `$NAME` variable, as keepalived does.
   private func value(of word: ConfigWord) -> Located<String>? {
     guard word.text.hasPrefix("$") else { return nil }
     let name = word.text.dropFirst().filter { $0 != "{" && $0 != "}" }
@@ -379,7 +379,7 @@ struct KeepalivedReader {
 
   mutating func known(_ word: ConfigWord) -> Located<String>? {
     if let value = value(of: word) { return facts.isUnknown(value) ? nil : value }
-    // `<--STATE-->`: a mark that begins with dashes.
+    // Catch placeholders that start with dashes, such as `<--STATE-->`.
     let isMarked = word.text.hasPrefix("<") && word.text.contains(">")
     if isMarked { facts.mark(word.located) }
     return isMarked || facts.isUnknown(word.located) ? nil : word.located

@@ -1,14 +1,14 @@
 internal import Syntax
 
-/// Lines that keepalived leaves out, or reads otherwise than they are meant, since it does not know a word
-/// or its value (keepalived/vrrp/vrrp_parser.c).
+/// Finds lines that keepalived ignores or misreads because of an unknown keyword or an invalid
+/// value (keepalived/vrrp/vrrp_parser.c).
 enum KeepalivedKeywords {
   private static let ofFile = Keywords(
     "keepalived", " and ignores the block",
     usual:
       "global_defs vrrp_instance vrrp_script vrrp_sync_group virtual_server vrrp_track_process",
     further: "vrrp_track_file virtual_server_group vrrp_track_bfd bfd_instance")
-  /// What may stand in a `virtual_server`, in its servers, in their checks, and in what those ask.
+  /// The keywords of `virtual_server` and its nested blocks, keyed by block type.
   private static let ofServers = [
     "virtual_server": Keywords(
       "keepalived", " and ignores the line",
@@ -59,7 +59,7 @@ enum KeepalivedKeywords {
     "keepalived", " and ignores the line", usual: "auth_type auth_pass")
 
   private static let above0 = ValueForm.number(1...Int.max)
-  /// Names are told from other blocks' words.
+  /// The valid values of each keyword, and what keepalived does with an invalid one.
   private static let values: [String: (form: ValueForm, consequence: String)] = [
     "state": (.choice("MASTER BACKUP"), ", so the instance starts as BACKUP"),
     "virtual_router_id": (.number(1...255), ", so the instance will not start"),
@@ -72,7 +72,7 @@ enum KeepalivedKeywords {
     ),
     "auth_type": (.choice("PASS AH"), ", so authentication is disabled"),
     "interface": (ValueForm("an interface name") { _ in true }, ""),
-    // A mask behind it does no harm.
+    // A trailing prefix length is harmless.
     "unicast_src_ip": (
       ValueForm(ValueForm.address.name) { IPAddress.parse(String($0.prefix { $0 != "/" })) != nil },
       ", and ignores the line"
@@ -92,7 +92,7 @@ enum KeepalivedKeywords {
     "weight": (.number(-253...253), ", so the check does not affect the priority"),
   ]
 
-  /// What a block is meant to be that keepalived does not know, by what only such a block holds.
+  /// Returns the intended name of an unrecognized block, inferred from its contents or spelling.
   static func blockMeant(_ block: BlockConfig.Directive) -> String? {
     let signs = [("virtual_ipaddress", "vrrp_instance"), ("real_server", "virtual_server")]
     guard !["vrrp_instance", "virtual_server"].contains(block.name), !block.name.hasPrefix("@"),
@@ -102,7 +102,7 @@ enum KeepalivedKeywords {
       ?? (block.children == nil ? nil : ofFile.correction(of: block.name))
   }
 
-  /// What is wrong in a `virtual_server`, where it balances API servers.
+  /// Returns the problems in a `virtual_server` that fronts API servers.
   static func problems(ofServer block: BlockConfig.Directive) -> [InputProblem] {
     guard block.all("real_server").contains(where: isOfAPI) || isOfAPI(block) else { return [] }
     return place(block)
@@ -126,7 +126,7 @@ enum KeepalivedKeywords {
     return directive.children?.lazy.compactMap { problem(ofServer: $0, own) }.first
   }
 
-  /// `10.0.0.1:6443` where an address and a port stand apart.
+  /// Reports `10.0.0.1:6443`, because keepalived expects the address and port as separate words.
   private static func place(_ server: BlockConfig.Directive) -> [InputProblem]? {
     guard let word = server.argument, let place = HostPort.parse(word.text), let port = place.port,
       IPAddress.parse(word.text) == nil
@@ -147,7 +147,7 @@ enum KeepalivedKeywords {
     return directive.words.first.flatMap { ofFile.problem($0) }
   }
 
-  /// What a block is nothing without, where no other file may have it.
+  /// Reports a missing required keyword, unless an include, variable or typo could explain it.
   private static func missing(in block: BlockConfig.Directive) -> InputProblem? {
     let needs = [
       "vrrp_instance": ["virtual_router_id", "interface"], "vrrp_script": ["script"],
@@ -188,8 +188,8 @@ enum KeepalivedKeywords {
     }
   }
 
-  /// An address of another family than the first, or an interface without `dev`: both are left out
-  /// (keepalived/vrrp/vrrp_ipaddress.c).
+  /// Reports entries that keepalived ignores: a different IP version than the first address, an
+  /// overlong label, or an interface without `dev` (keepalived/vrrp/vrrp_ipaddress.c).
   private static func foreign(in block: BlockConfig.Directive) -> InputProblem? {
     let addresses = (block.children ?? []).filter {
       $0.name.first?.isHexDigit == true || $0.name.hasPrefix(":")
@@ -217,7 +217,7 @@ enum KeepalivedKeywords {
     }
   }
 
-  /// What stands between the braces of a list of addresses.
+  /// Reports the first invalid entry in an address block, or its missing braces.
   private static func addresses(of block: BlockConfig.Directive) -> InputProblem? {
     guard let children = block.children else {
       return InputProblem("keepalived requires `{` and `}` around the addresses", block.nameSpan)

@@ -2,7 +2,7 @@ internal import ClusterModel
 internal import Syntax
 
 extension BlockConfig.Directive {
-  /// `6443` of `real_server 10.0.0.1 6443`.
+  /// The port argument, such as `6443` in `real_server 10.0.0.1 6443`.
   var port: ConfigWord? { words.dropFirst(2).first }
 }
 
@@ -52,8 +52,9 @@ extension KeepalivedReader {
     ("UDP_CHECK", nil), ("FILE_CHECK", nil),
   ]
 
-  /// keepalived.conf(5): without a checker a real server is always up; `delay_loop` 60 s, `retry` 1,
-  /// `delay_before_retry` 3 s for HTTP_GET and SSL_GET, else 1 s.
+  /// Returns a real server's health check. Without a checker, the server is always up. The defaults
+  /// (keepalived.conf(5)) are `delay_loop` 60 s, `retry` 1, and `delay_before_retry` 3 s for
+  /// HTTP_GET and SSL_GET or 1 s otherwise.
   private mutating func check(
     of real: BlockConfig.Directive, in server: BlockConfig.Directive
   ) -> HealthCheck {
@@ -88,7 +89,7 @@ extension KeepalivedReader {
     return check
   }
 
-  /// `status_code 200-299 403`; a digest is of one answer alone. Without either, 2xx.
+  /// Parses `status_code 200-299 403` (default: 2xx). A digest or regex cannot be evaluated.
   private static func expectation(of url: BlockConfig.Directive) -> Expectation {
     if url.last("digest") != nil || url.last("regex") != nil { return .unknown }
     guard let codes = url.last("status_code")?.arguments.map(\.text) else {
@@ -110,8 +111,9 @@ extension KeepalivedReader {
     return word.map { value($0) { Self.number($0, in: 0...1_000_000) } } ?? .defaulted(1)
   }
 
-  /// What `curl -f https://127.0.0.1:6443/readyz` asks of the API server on its machine; it fails where an
-  /// answer has a status of 400 or more. `nil` for other scripts, and where it says who asks.
+  /// Returns the health check performed by a script like `curl -f https://127.0.0.1:6443/readyz`,
+  /// which fails on status 400 or higher. Returns `nil` for other scripts, and for requests with
+  /// credentials or a custom method.
   static func request(of script: BlockConfig.Directive) -> HealthCheck? {
     let words = script.arguments.flatMap { $0.text.split(separator: " ") }
     let letters = words.filter { $0.hasPrefix("-") && !$0.hasPrefix("--") }.joined()

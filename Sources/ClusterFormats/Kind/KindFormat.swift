@@ -1,7 +1,7 @@
 internal import ClusterModel
 internal import Syntax
 
-/// Configurations of kind: its nodes' roles, and the patches of kubeadm's configuration in them.
+/// The kind cluster config format: node roles and embedded kubeadm config patches.
 package enum KindFormat: Format {
   static let group = "kind.x-k8s.io/"
 
@@ -17,7 +17,7 @@ package enum KindFormat: Format {
     }
   }
 
-  /// Whether kustomize makes the configuration out of the file: it wants names that kind refuses.
+  /// Whether the file is a kustomize base, which needs `metadata` that kind itself rejects.
   private static func isBase(_ input: FormatInput) -> Bool {
     input.outline.has(key: "metadata")
       && input.companionNames(inFolder: PathName.folder(of: input.file.path) ?? ".").files.contains
@@ -27,12 +27,12 @@ package enum KindFormat: Format {
   }
 }
 
-/// Reads one configuration of kind. Its loader knows every key and refuses the others
+/// Reads one kind cluster config. kind's loader rejects unknown keys
 /// (pkg/internal/apis/config/encoding/load.go).
 struct KindReader {
   let facts: FactReader
 
-  /// Whether kustomize reads the file first.
+  /// Whether kustomize processes the file before kind reads it.
   let isBase: Bool
 
   func read(_ document: DataNode) -> ClusterPart? {
@@ -61,13 +61,13 @@ struct KindReader {
     }
     readPatches(document, into: &part)
     readNodes(document, named: name, into: &part)
-    // `kind create cluster --name` counts before the file.
+    // The node names are provisional because `kind create cluster --name` overrides the file.
     for index in part.nodes.indices { part.nodes[index].isStandIn = true }
     addDoor(named: name, to: &part)
     return part
   }
 
-  /// Without nodes there is one (pkg/apis/config/v1alpha4/default.go).
+  /// Reads `nodes`, which defaults to one control-plane node (pkg/apis/config/v1alpha4/default.go).
   private func readNodes(
     _ document: DataNode, named name: String, into part: inout ClusterPart
   ) {
@@ -105,8 +105,8 @@ struct KindReader {
     if let first = workers.first { part.stated.workers = Located(workers.count, first) }
   }
 
-  /// Two or more control planes get a balancer of kind's own in a container: an haproxy, from 0.32 on
-  /// Envoy.
+  /// Adds the load balancer container that kind runs for two or more control-plane nodes (HAProxy,
+  /// or Envoy since kind 0.32).
   private func addDoor(named name: String, to part: inout ClusterPart) {
     guard part.nodes.count > 1, let span = part.nodesStatedAt else { return }
     let host = "\(name)-external-load-balancer"
@@ -115,14 +115,15 @@ struct KindReader {
     part.endpoint = Located("\(host):6443", span)
   }
 
-  /// Patches are texts that hold parts of kubeadm's documents.
+  /// Applies `kubeadmConfigPatches`, which are strings that contain partial kubeadm documents.
   private func readPatches(_ node: DataNode, into part: inout ClusterPart) {
     for patch in facts.items(node["kubeadmConfigPatches"], "kubeadmConfigPatches") ?? [] {
       let parsed = YAMLParser.parse(patch.mappedText, in: facts.file)
       facts.add(parsed.problems)
       for document in parsed.documents.map(\.root)
       where document["kind"]?.text == "ClusterConfiguration" {
-        // kind patches what it makes: v1beta3 from Kubernetes 1.23 on (pkg/cluster/internal/kubeadm).
+        // kind generates v1beta3 since Kubernetes 1.23 (pkg/cluster/internal/kubeadm), so a v1beta2
+        // patch matches nothing.
         let version = document.located("apiVersion")
         let isOld =
           part.kubernetesVersion.flatMap { KubernetesVersion.parse($0.value) }

@@ -1,8 +1,8 @@
 internal import ClusterModel
 internal import Syntax
 
-/// Reads what a Cluster of kOps says: its etcd members, the machines that they name, subnets, the
-/// way to the API servers, versions and settings.
+/// Reads a kOps Cluster: its etcd members and their instance groups, subnets, API endpoint, version
+/// and component settings.
 struct KopsClusterReader {
   private let spec: DataNode
   private var part: ClusterPart
@@ -22,7 +22,7 @@ struct KopsClusterReader {
     part.kubernetesVersion = facts.fact(spec["kubernetesVersion"], "kubernetesVersion")
     part.stated.levels = ["zone"]
     let api = facts.mapping(spec["api"], "api")
-    // v1alpha2 has it beside `api`, v1alpha3 within (pkg/apis/kops/v1alpha2/conversion.go).
+    // v1alpha3 moved this field into `api` (pkg/apis/kops/v1alpha2/conversion.go).
     part.endpoint =
       facts.fact(spec["masterPublicName"], "masterPublicName")
       ?? facts.fact(api?["publicName"], "api.publicName")
@@ -39,7 +39,7 @@ struct KopsClusterReader {
     part.stated.balancersStatedAt = span
   }
 
-  /// InstanceGroups name subnets; these stand in zones, regional ones in none.
+  /// Records each subnet's zone, since InstanceGroups refer to subnets. Regional subnets have none.
   private mutating func readSubnets() {
     let networking = facts.mapping(spec["networking"], "networking")
     let list = spec["subnets"] ?? networking?["subnets"]
@@ -80,7 +80,7 @@ struct KopsClusterReader {
     _ cluster: DataNode, _ entry: (key: DataNode, value: DataNode)?, _ path: String, _ place: Span
   ) {
     part.topology = Located(.stacked, place)
-    // Each API server is given its own machine's member (pkg/model/components/apiserver.go).
+    // Each API server uses only its local etcd member (pkg/model/components/apiserver.go).
     part.endpointPolicy = Located(.local, place)
     addDefaults(at: place)
     readSettings(of: cluster, path)
@@ -99,7 +99,7 @@ struct KopsClusterReader {
     part.nodesStatedAt = place
   }
 
-  /// The flags that kOps and etcd-manager give to the programs of their own accord.
+  /// Adds the flags that kOps and etcd-manager set by default.
   private mutating func addDefaults(at span: Span) {
     let folder = "/srv/kubernetes/kube-apiserver"
     part.flagSets += [
@@ -112,12 +112,12 @@ struct KopsClusterReader {
           // pkg/model/components/apiserver.go.
           ("anonymous-auth", "false"),
         ], perMachine: ["advertise-address"]),
-      // etcd-manager sets the rest of what a member needs when it starts it.
+      // etcd-manager sets the remaining flags when it starts the member.
       FlagSet.derivedMember(format: .kops, tool: "etcd-manager", at: span),
     ]
   }
 
-  /// etcd's own settings: the environment that etcd-manager hands on.
+  /// Reads etcd's settings from the environment variables that etcd-manager passes to it.
   private mutating func readSettings(of cluster: DataNode, _ path: String) {
     let manager = facts.mapping(cluster["manager"], "\(path).manager")
     // etcd-manager supports neither (pkg/model/components/etcdmanager/model.go).
@@ -151,7 +151,7 @@ struct KopsClusterReader {
     part.overrides.append(override)
   }
 
-  /// The members, and whether each of them is known.
+  /// Returns the members and whether all of them could be read.
   private mutating func members(
     _ entry: (key: DataNode, value: DataNode)?, _ path: String
   ) -> ([MemberFact], isComplete: Bool)? {

@@ -1,10 +1,10 @@
 internal import ClusterModel
 internal import Syntax
 
-/// The settings of components as kOps writes them: fields in camelCase, each of which is a flag
+/// Maps between the camelCase component fields of kOps and command-line flags
 /// (pkg/apis/kops/componentconfig.go).
 enum KopsFields {
-  /// Fields whose flag is not their own name with dashes.
+  /// The fields whose flag is not simply the field name in kebab case.
   private static let irregular: [String: String] = [
     "logFormat": "logging-format", "logLevel": "v",
     "compactionInterval": "etcd-compaction-interval", "etcdCAFile": "etcd-cafile",
@@ -21,7 +21,7 @@ enum KopsFields {
     "leaderElectRenewDeadlineDuration": "leader-elect-renew-deadline",
   ]
 
-  /// Fields that are no flags.
+  /// The fields that do not correspond to a flag.
   private static let others: Set<String> = [
     "image", "disableBasicAuth", "appendAdmissionPlugins", "additionalServiceAccountIssuers",
     "cpuRequest", "cpuLimit", "memoryRequest", "memoryLimit", "env", "usePolicyConfigMap",
@@ -31,13 +31,13 @@ enum KopsFields {
   private static let fields = Dictionary(
     irregular.map { ($0.value, $0.key) }, uniquingKeysWith: { first, _ in first })
 
-  /// The flag of a field; `nil` where it is none.
+  /// Returns the flag that a field sets, if any.
   static func flag(of field: String) -> String? {
     if let name = irregular[field] { return name }
     return others.contains(field) ? nil : dashed(field)
   }
 
-  /// The field of a flag.
+  /// Returns the field that sets a flag.
   static func field(of flag: String) -> String {
     if let field = fields[flag] { return field }
     let words = flag.split(separator: "-")
@@ -51,7 +51,7 @@ enum KopsFields {
 
   private static let acronyms = ["CA", "IP", "TTL", "CIDR", "RBAC", "RC", "GC", "API"]
 
-  /// `nodeCIDRMaskSize` as `node-cidr-mask-size`: a run of capitals is one word.
+  /// Converts `nodeCIDRMaskSize` to `node-cidr-mask-size`, treating a run of capitals as one word.
   private static func dashed(_ field: String) -> String {
     var result = ""
     let letters = Array(field)
@@ -66,7 +66,7 @@ enum KopsFields {
     return result
   }
 
-  /// The flags of one component's settings; those of its leader election stand one level deeper.
+  /// Returns a component's flags, including those nested under `leaderElection`.
   static func flagSets(
     _ settings: DataNode, key: DataNode, component: Component, facts: FactReader
   ) -> [FlagSet] {
@@ -75,8 +75,8 @@ enum KopsFields {
       let node = facts.mapping(election.value, "\(key.text).leaderElection")
     {
       if component == .controllerManager {
-        // kOps writes its own over it (pkg/model/components/kubecontrollermanager.go), which says no more
-        // than that it elects.
+        // kOps overwrites this block with `leaderElect: true`
+        // (pkg/model/components/kubecontrollermanager.go).
         if node.entries.contains(where: { $0.key.text != "leaderElect" || $0.value.bool() == false }
         ) {
           facts.mark(
@@ -108,7 +108,7 @@ enum KopsFields {
       format: .kops)
   }
 
-  /// A list is written with commas, a mapping as `key=value` with commas; deeper ones are no flags.
+  /// Formats a flag value: a list as `a,b` and a mapping as `k=v,k=v`. Nested values are dropped.
   private static func text(of node: DataNode) -> String? {
     switch node.kind {
     case .scalar: node.text

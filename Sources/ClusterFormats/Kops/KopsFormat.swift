@@ -1,10 +1,10 @@
 internal import ClusterModel
 internal import Syntax
 
-/// Cluster and InstanceGroup objects of kOps, v1alpha2 and v1alpha3. Those of one cluster are one,
-/// in one file or in several.
+/// The kOps Cluster and InstanceGroup format (v1alpha2 and v1alpha3). The objects of one cluster
+/// are merged, even across files.
 package enum KopsFormat: Format {
-  /// The API groups: the second was the first one's name up to kOps 1.16 (pkg/apis/kops/register.go).
+  /// The API groups. `kops/` was used up to kOps 1.16 (pkg/apis/kops/register.go).
   static let groups = ["kops.k8s.io/", "kops/"]
   static let kinds = ["Cluster", "InstanceGroup"]
 
@@ -25,7 +25,7 @@ package enum KopsFormat: Format {
   }
 }
 
-/// Reads the kOps documents of one file into a part for each cluster that they speak of.
+/// Reads the kOps documents in one file into one fragment per cluster.
 struct KopsReader {
   let facts: FactReader
 
@@ -33,14 +33,14 @@ struct KopsReader {
     let clusters = objects.filter { $0["kind"]?.text == "Cluster" }
     let groups = objects.filter { $0["kind"]?.text == "InstanceGroup" }
     var parts: [ClusterPart] = []
-    // Without a label, or with one that still has to be filled in, they are under `nil`.
+    // Groups whose cluster label is missing or a placeholder are keyed by `nil`.
     var rest = Dictionary(grouping: groups) { Self.label(of: $0)?.value }
     for cluster in clusters {
       let metadata = facts.mapping(cluster["metadata"], "metadata")
       let name = facts.fact(metadata?["name"], "metadata.name")
       var own = name.flatMap { rest.removeValue(forKey: $0.value) } ?? []
-      // In a file of one cluster a label may be left out; where that cluster's own name is not
-      // known, all groups are its own.
+      // The label is optional in a single-cluster file. If the cluster's name is unknown, every
+      // group is assumed to belong to it.
       if clusters.count == 1 {
         own += rest.removeValue(forKey: nil) ?? []
         if name == nil { (own, rest) = (groups, [:]) }
@@ -57,13 +57,13 @@ struct KopsReader {
     group["metadata"]?["labels"]?.known("kops.k8s.io/cluster")
   }
 
-  /// None where the name is to be filled in.
+  /// Returns the identities that link a cluster across files, or none for a placeholder name.
   private static func identities(of cluster: String?) -> [String] {
     guard let cluster, !Placeholder.isUnknown(cluster) else { return [] }
     return ["kops/Cluster/\(cluster)"]
   }
 
-  /// The part of a cluster, or of InstanceGroups whose Cluster is in another file.
+  /// Returns the fragment for a Cluster, or for InstanceGroups whose Cluster is in another file.
   private func part(
     of cluster: DataNode?, named name: Located<String>?, _ groups: [DataNode]
   ) -> ClusterPart {

@@ -1,14 +1,14 @@
 internal import ClusterModel
 internal import Syntax
 
-/// Reads an InstanceGroup of kOps: a scaling group of masters, of API servers, or of workers.
+/// Reads a kOps InstanceGroup of control-plane nodes, API servers or workers.
 enum KopsGroupReader {
-  /// v1alpha2 says `Master`, v1alpha3 `ControlPlane` (pkg/apis/kops/v1alpha2/conversion.go).
+  /// The roles by name. v1alpha3 renamed `Master` to `ControlPlane` (v1alpha2/conversion.go).
   private static let roles: [String: MachineGroup.Role] = [
     "Master": .controlPlane, "ControlPlane": .controlPlane, "APIServer": .apiServers,
     "Node": .workers,
   ]
-  /// Further roles, which say nothing of the control plane's machines.
+  /// The valid roles that are irrelevant to the control plane.
   private static let others: Set<String> = ["Bastion"]
 
   static func read(_ document: DataNode, into part: inout ClusterPart, facts: FactReader) {
@@ -23,7 +23,7 @@ enum KopsGroupReader {
     group.smallest = facts.number(spec["minSize"], "minSize")
     group.largest = facts.number(spec["maxSize"], "maxSize")
     group.places = facts.zones(spec["zones"])
-    // A regional subnet says nothing beside zones (pkg/apis/kops/model/utils.go,
+    // Subnets determine the zones only if `zones` is empty (pkg/apis/kops/model/utils.go,
     // FindZonesForInstanceGroup).
     if group.places.isEmpty {
       group.unresolved = (facts.items(spec["subnets"], "subnets") ?? []).compactMap {
@@ -46,11 +46,11 @@ enum KopsGroupReader {
   private static func addMachines(of group: MachineGroup, to part: inout ClusterPart) {
     switch group.role {
     case .controlPlane:
-      // One group is one machine: kOps refuses more (ValidateInstanceGroup).
+      // kOps allows only one machine per control-plane group (ValidateInstanceGroup).
       let isKnown = part.nodes.contains { $0.group == group.name.value }
       if !isKnown { part.nodes.append(node(named: group.name.value, group)) }
     case .apiServers:
-      // A group that scales is counted with the fewest machines that it may have.
+      // An autoscaling group counts as its minimum size.
       guard let size = group.smallest ?? group.largest,
         size.value <= ClusterSchema.mostOfAnything
       else { return }
@@ -58,7 +58,7 @@ enum KopsGroupReader {
         let suffix = size.value > 1 ? "-\(number)" : ""
         var node = node(named: group.name.value + suffix, group)
         node.components = [.apiServer]
-        // It reaches every member by its name (nodeup/pkg/model/kube_apiserver.go).
+        // These nodes connect to every etcd member by name (nodeup/pkg/model/kube_apiserver.go).
         node.endpointPolicy = Located(.all, group.span)
         part.nodes.append(node)
       }

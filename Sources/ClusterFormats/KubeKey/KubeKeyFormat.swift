@@ -1,7 +1,7 @@
 internal import ClusterModel
 internal import Syntax
 
-/// KubeKey's clusters: `Cluster` up to its third version, `Inventory` from the fourth on.
+/// The KubeKey format: `Cluster` up to KubeKey 3, and `Inventory` since KubeKey 4.
 package enum KubeKeyFormat: Format {
   static let group = "kubekey.kubesphere.io/"
 
@@ -21,16 +21,15 @@ package enum KubeKeyFormat: Format {
   }
 }
 
-/// KubeKey's settings from its fourth version on, `Config`: how etcd runs, and how the API servers are
-/// reached. Its hosts stand in an `Inventory`, in the same file or one beside it
-/// (builtin/core/roles/defaults).
+/// The `Config` document of KubeKey 4, which sets the etcd deployment type and the API endpoint
+/// (builtin/core/roles/defaults). Its hosts are in an `Inventory` in the same file or directory.
 struct KubeKeyConfig {
   static let kind = "Config"
 
   private let spec: DataNode
   private let facts: FactReader
 
-  /// The settings that belong to an inventory; `nil` where there are none, or several.
+  /// Finds the `Config` for an inventory. Returns `nil` unless there is exactly one.
   init?(for input: FormatInput) {
     func documents(_ input: FormatInput) -> [(DataNode, FormatInput)] {
       guard input.outline.has(kind: Self.kind, of: KubeKeyFormat.group) else { return [] }
@@ -50,13 +49,13 @@ struct KubeKeyConfig {
     facts = FactReader(found[0].1, isRunnable: false)
   }
 
-  /// Adds them to what the inventory says.
+  /// Adds the settings to the inventory's fragment.
   func add(to part: inout ClusterPart) {
     let kubernetes = facts.mapping(spec["kubernetes"], "kubernetes")
     part.kubernetesVersion = facts.fact(kubernetes?["kube_version"], "kubernetes.kube_version")
     let type = facts.fact(spec["etcd"]?["deployment_type"], "etcd.deployment_type")
     if let type, type.value == "internal" {
-      // kubeadm's static pods, whatever the group etcd has.
+      // etcd runs as kubeadm static pods, regardless of the `etcd` group.
       part.members = []
       part.etcdHosts = []
       part.etcdAnchor = type.span
@@ -79,7 +78,8 @@ struct KubeKeyConfig {
       part.endpoint = address.withPort(port)
       if part.nodesStatedAt != nil { part.stated.balancersStatedAt = span }
     default:
-      // `local`: each worker's hosts file leads to the first master, or to a balancer of the user's.
+      // With `local`, each worker's /etc/hosts points at the user's load balancer or, without one,
+      // at the first control-plane node.
       let name = "control_plane_endpoint.local.address"
       if let address = facts.fact(node?["local"]?["address"], name) {
         part.endpoint = address.withPort(port)

@@ -1,12 +1,12 @@
 internal import ClusterModel
 internal import Syntax
 
-/// Reads one document of KubeKey's.
+/// Reads one KubeKey document.
 struct KubeKeyReader {
   let spec: DataNode?
   var part: ClusterPart
   var facts: FactReader
-  /// Every host by its name.
+  /// The hosts, keyed by name.
   var hosts: [String: HostEntry] = [:]
 
   static func read(_ root: DataNode, _ facts: FactReader) -> [ClusterPart]? {
@@ -51,7 +51,7 @@ struct KubeKeyReader {
     var list = HostList(field: "spec.hosts")
     for item in items {
       guard let name = item.located("name"), var entry = hosts[name.value] else { continue }
-      // Each entry keeps its own place and addresses, so that a repeated name shows.
+      // Each entry keeps its own span and addresses so that duplicate names can be reported.
       if entry.place != name.span {
         let again = self.entry(item, name)
         entry.name = name
@@ -73,20 +73,19 @@ struct KubeKeyReader {
     if hosts[name.value] == nil { hosts[name.value] = entry(host, name) }
   }
 
-  /// `internalAddress` may have a version 6 address behind a comma.
+  /// Builds a host entry. `internalAddress` may have an IPv6 address after a comma.
   private func entry(_ host: DataNode, _ name: Located<String>) -> HostEntry {
     var entry = HostEntry(place: name.span)
     entry.name = name
     let inner = host.known("internalAddress")
     entry.add(address: inner?.pieces.first)
-    // Behind one address a port of each tells machines apart.
+    // Hosts with a custom SSH port may share one address.
     entry.add(address: host.known("address"), isOwn: (host["port"]?.text ?? "22") == "22")
     entry.domains = HostEntry.domains(host["labels"])
     return entry
   }
 
-  /// Gives the hosts of a group their role; the place of the group, where every one of them is
-  /// known and there is one at all.
+  /// Assigns a role to a group's hosts. Returns the group's span if it is nonempty and fully known.
   private mutating func assign(
     _ group: (key: DataNode, value: DataNode)?, _ field: String,
     _ role: (inout HostEntry) -> Void
@@ -108,7 +107,7 @@ struct KubeKeyReader {
             "`\(host.prefix(60))` is in group \(group.key.text) but is not listed in `hosts`",
             text.span
           )
-          // A range may be too long; one that is named is meant.
+          // Keep a host that is named explicitly, but not one from a range that may overshoot.
           if host != text.value { continue }
           entry.name = text
         }
@@ -119,8 +118,8 @@ struct KubeKeyReader {
     return isKnown ? group.key.span : nil
   }
 
-  /// `node[1:3]`: numbers without padding behind what stands before the bracket, and nothing behind
-  /// them (apis/kubekey/v1alpha2/cluster_types.go, getHostsRange).
+  /// Expands a range such as `node[1:3]`. KubeKey does not pad the numbers and drops any suffix
+  /// (apis/kubekey/v1alpha2/cluster_types.go, getHostsRange).
   private mutating func expand(_ text: Located<String>) -> [String] {
     guard text.value.contains("["), text.value.contains("]"), text.value.contains(":") else {
       return [text.value]
@@ -139,9 +138,9 @@ struct KubeKeyReader {
 }
 
 extension KubeKeyReader {
-  // MARK: From version 4 on
+  // MARK: KubeKey 4 and later
 
-  /// `spec.hosts` by name, and `spec.groups` of hosts and of other groups.
+  /// Reads `spec.hosts`, which is keyed by name, and `spec.groups`, which may be nested.
   private mutating func readInventory() {
     guard let spec = facts.mapping(spec, "spec") else { return }
     let machines = facts.mapping(spec["hosts"], "spec.hosts")
@@ -172,14 +171,14 @@ extension KubeKeyReader {
     list.addMembers(to: &part, statedAt: etcd)
   }
 
-  /// Gives the hosts of a group and of the groups in it their role. A host named in a group alone is
-  /// as good as one among the hosts.
+  /// Assigns a role to the hosts of a group and its subgroups. A host that appears only in a group
+  /// is treated as if it were listed in `spec.hosts`.
   private mutating func assignGroup(
     _ groups: DataNode, _ name: String, _ role: (inout HostEntry) -> Void
   ) -> Span? {
     var names = [name]
     var places: [Span?] = []
-    // Each group once: one may hold another that holds it.
+    // Visit each group once, because groups may contain each other.
     for index in 0..<groups.count where names.indices.contains(index) {
       guard let group = groups.entry(names[index]),
         let body = facts.mapping(group.value, names[index])
@@ -196,8 +195,8 @@ extension KubeKeyReader {
     return places.contains(nil) ? nil : places.first ?? nil
   }
 
-  /// `etcd.type`: KubeKey's own units on the hosts of the group (the default), kubeadm's static pods,
-  /// or somebody else's (apis/kubekey/v1alpha2/etcd_types.go, default.go).
+  /// Reads `etcd.type`: systemd units on the hosts of the `etcd` group (the default), kubeadm
+  /// static pods, or an external cluster (apis/kubekey/v1alpha2/etcd_types.go, default.go).
   mutating func readEtcd(
     _ list: HostList, _ etcd: (key: DataNode, value: DataNode)?, _ place: Span?
   ) {
@@ -233,8 +232,8 @@ extension KubeKeyReader {
       at: part.etcdAnchor ?? part.anchor, absence: .isUnknown("KubeKey sets additional flags"))
   }
 
-  /// haproxy on every worker, kube-vip on the control-plane nodes, or an address of somebody else's
-  /// balancer; with none of them the first node's (default.go, SetDefaultLBCfg).
+  /// Reads the API endpoint: HAProxy on every worker, kube-vip on the control-plane nodes, or an
+  /// external load balancer. The default is the first node (default.go, SetDefaultLBCfg).
   mutating func readFrontDoor(_ node: DataNode?) {
     let settings = facts.mapping(node, "controlPlaneEndpoint")
     let kind = facts.fact(
@@ -261,7 +260,7 @@ extension KubeKeyReader {
     part.endpoint = host.withPort(port)
   }
 
-  /// `apiserverArgs` and the like: items `name=value`.
+  /// Reads `apiserverArgs` and its siblings, which are lists of `name=value`.
   mutating func readFlags(_ spec: DataNode) {
     let kubernetes = facts.mapping(spec["kubernetes"], "kubernetes")
     for (key, component) in [

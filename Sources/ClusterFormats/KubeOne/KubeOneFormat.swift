@@ -1,7 +1,7 @@
 internal import ClusterModel
 internal import Syntax
 
-/// KubeOne's clusters, whose hosts may be in Terraform's output instead.
+/// The KubeOne manifest format. The hosts may come from Terraform output instead of the manifest.
 package enum KubeOneFormat: Format {
   static let groups = ["kubeone.k8c.io/", "kubeone.io/"]
 
@@ -15,8 +15,8 @@ package enum KubeOneFormat: Format {
   }
 }
 
-/// Reads one `KubeOneCluster`. KubeOne installs with kubeadm: etcd is on the control-plane hosts, and
-/// each API server has its own member.
+/// Reads one `KubeOneCluster`. KubeOne uses kubeadm, so etcd is stacked and each API server uses
+/// its local member.
 struct KubeOneReader {
   private let root: DataNode
   private var part: ClusterPart
@@ -73,11 +73,11 @@ struct KubeOneReader {
       }
     }
     list.addNodes(to: &part, facts: facts, statedAt: place)
-    // Machines of a machine controller may be workers too.
+    // The worker count is unknown because machine-controller may create more workers.
     part.stated.workers = nil
   }
 
-  /// `nodeSets` (KubeOne 1.13): machines that KubeOne makes itself, each set with its number.
+  /// Reads `nodeSets` (KubeOne 1.13), the machines that KubeOne provisions. Returns whether any exist.
   private mutating func readNodeSets(_ controlPlane: DataNode?) -> Bool {
     guard let field = controlPlane?.entry("nodeSets"),
       let sets = facts.items(field.value, "controlPlane.nodeSets"), !sets.isEmpty
@@ -103,7 +103,7 @@ struct KubeOneReader {
     entry.place = inner?.span ?? outer?.span ?? host.span
     entry.name = facts.known(host["hostname"], "\(name).hostname")
     entry.add(address: inner)
-    // Behind one address a port of each tells machines apart.
+    // Hosts with a custom SSH port may share one address.
     entry.add(address: outer, isOwn: (host["sshPort"]?.text ?? "22") == "22")
     entry.domains = HostEntry.domains(host["labels"])
     return entry
@@ -113,7 +113,8 @@ struct KubeOneReader {
     let endpoint = facts.mapping(root["apiEndpoint"], "apiEndpoint")
     guard let host = facts.fact(endpoint?["host"], "apiEndpoint.host") else {
       guard part.nodes.count > 1, endpoint?["host"] == nil else { return }
-      // The first host's public address (pkg/apis/kubeone/v1beta2/defaults.go, SetDefaults_APIEndpoints).
+      // The default is the first host's public address (pkg/apis/kubeone/v1beta2/defaults.go,
+      // SetDefaults_APIEndpoints).
       let first = root["controlPlane"]?["hosts"]?.item(0)
       let key = first?.located("publicAddress") == nil ? "privateAddress" : "publicAddress"
       if let address = first?.known(key) { part.endpoint = address.withPort("6443") }
@@ -130,7 +131,7 @@ struct KubeOneReader {
   private mutating func readFlags() {
     let components = facts.mapping(root["controlPlaneComponents"], "controlPlaneComponents")
     for (key, component) in ClusterSpecReader.componentKeys {
-      // kubeadm's manifests have it (cmd/kubeadm/app/phases/controlplane/manifests.go).
+      // kubeadm enables leader election (cmd/kubeadm/app/phases/controlplane/manifests.go).
       if component.electsLeader { part.addDerived(component, [("leader-elect", "true")]) }
       part.add(
         mapping: components?[key]?.entry("flags"), "controlPlaneComponents.\(key).flags",

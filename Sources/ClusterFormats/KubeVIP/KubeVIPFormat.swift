@@ -1,8 +1,8 @@
 internal import ClusterModel
 internal import Syntax
 
-/// kube-vip as a pod on control-plane nodes, static or of a DaemonSet, where it holds the control
-/// plane's address. One that serves Services alone is nobody's.
+/// The manifests of kube-vip static pods and DaemonSets that hold the control-plane VIP. Instances
+/// that only handle Services are ignored.
 package enum KubeVIPFormat: Format {
   package static func claim(_ input: FormatInput) -> Claim {
     guard ["Pod", "DaemonSet", "List", "PodList"].contains(where: { input.outline.has(kind: $0) }),
@@ -20,14 +20,14 @@ package enum KubeVIPFormat: Format {
   }
 }
 
-/// Reads the pods of one file.
+/// Reads the kube-vip containers in one file.
 struct KubeVIPReader {
-  /// Beyond these a timing is no lease's: the arithmetic on them cannot overflow.
+  /// The accepted range of lease timings, chosen so that arithmetic on them cannot overflow.
   private static let seconds: ClosedRange<Int64> = -10_000_000...10_000_000
 
   private let facts: FactReader
 
-  /// The parts of a pod or a DaemonSet: one for each of its containers that is kube-vip.
+  /// Returns one fragment for each kube-vip container in a Pod or DaemonSet.
   static func read(_ object: DataNode, _ facts: FactReader) -> [ClusterPart]? {
     let kind = object["kind"]?.text ?? "Pod"
     let template = kind == "DaemonSet" ? object["spec"]?["template"] : object
@@ -88,7 +88,7 @@ struct KubeVIPReader {
     return part
   }
 
-  /// What kube-vip reads (pkg/kubevip/config_envvar.go); it leaves out what else stands there.
+  /// The environment variables that kube-vip reads (pkg/kubevip/config_envvar.go).
   private static let names = Keywords(
     "kube-vip",
     usual: """
@@ -100,7 +100,7 @@ struct KubeVIPReader {
       vip_arpRate vip_ddns cp_detect svc_namespace svc_leasename bgp_peeras bgp_peerpass bgp_routerid \
       vip_servicesinterface vip_leaseannotations vip_loglevel bgp_peeraddress
       """)
-  /// It ends at start-up where it cannot read these (`ParseEnvironment`).
+  /// The variables that make kube-vip exit at startup if they do not parse (`ParseEnvironment`).
   private static let numbers: Set<String> = [
     "vip_leaseduration", "vip_renewdeadline", "vip_retryperiod", "port", "lb_port",
   ]
@@ -111,7 +111,7 @@ struct KubeVIPReader {
 
   private func examine(_ name: DataNode, _ value: DataNode) {
     let text = value.text
-    // A shell takes the backslashes of `\"true\"` away.
+    // Skip values such as `\"true\"`, which a shell unescapes first.
     guard value.kind == .scalar, !text.isEmpty, !text.contains("\\"), !ValueForm.isOpen(text)
     else { return }
     let word = ConfigWord(text: name.text, span: name.valueSpan)
@@ -126,7 +126,7 @@ struct KubeVIPReader {
     }
   }
 
-  /// Values by name; the last of one name counts. Those that come from elsewhere are left out.
+  /// Returns the `env` values by name. The last duplicate wins, and `valueFrom` entries are skipped.
   private func environment(of container: DataNode) -> [String: DataNode] {
     var values: [String: DataNode] = [:]
     for entry in facts.items(container["env"], "env") ?? [] {
@@ -141,8 +141,8 @@ struct KubeVIPReader {
     return values
   }
 
-  /// The timings of the version that the image's tag names; `nil` where it names none, or where
-  /// arguments set them.
+  /// Returns the default timings for the image's version, or `nil` if the version is unknown or
+  /// command-line arguments set the timings.
   private static func standard(
     of container: DataNode
   ) -> (lease: Int64, renewDeadline: Int64, retryPeriod: Int64)? {
@@ -179,7 +179,7 @@ struct KubeVIPReader {
     return GoBool.parse(text.value).map { .stated($0, text.span) } ?? .unknown("`\(text.value)`")
   }
 
-  /// The host's kubeconfig among the volumes.
+  /// Returns the path of the kubeconfig that is mounted from the host.
   private func kubeconfig(of spec: DataNode) -> Located<String>? {
     (facts.items(spec["volumes"], "volumes") ?? []).compactMap { $0["hostPath"]?.located("path") }
       .first { $0.value.hasSuffix("admin.conf") || $0.value.contains("kubeconfig") }

@@ -1,23 +1,23 @@
 internal import ClusterModel
 internal import Syntax
 
-/// Reads `extraArgs`: a mapping up to v1beta3, a list of `{name, value}` from v1beta4 on. The other
-/// shape is a problem, and is read all the same.
+/// Reads `extraArgs`, which is a mapping up to v1beta3 and a list of `{name, value}` since v1beta4.
+/// The wrong shape is reported but still read.
 struct KubeadmArguments {
   let facts: FactReader
-  /// The field, for messages.
+  /// The field name to use in messages.
   let name: String
   let listsArguments: Bool
-  /// Whether a value may be a list, of which each item is given to the program: Talos from 1.13 on.
+  /// Whether a value may be a list that repeats the flag for each item (Talos 1.13 and later).
   var takesLists = false
 
-  /// Adds the flags of a field to a part.
+  /// Adds the flags in `entry` to the fragment.
   func add(
     _ entry: (key: DataNode, value: DataNode), of component: Component, to part: inout ClusterPart,
     machines: FlagSet.Machines = .all, format: FormatName? = nil
   ) {
     let node = entry.value
-    // Lists of values are read, and cannot be written.
+    // List values can be read, but fixes cannot edit them.
     let hasLists = takesLists && node.entries.contains { $0.value.kind == .sequence }
     part.add(
       read(node), of: component,
@@ -36,7 +36,7 @@ struct KubeadmArguments {
     case .sequence:
       if !listsArguments, node.count > 0 {
         reportShape("must be a mapping\(takesLists ? "" : " before v1beta4")", node)
-        // Texts alone have neither name nor value: one mistake.
+        // A list of plain strings is a single mistake, so do not report each item.
         if node.items.allSatisfy({ $0.kind == .scalar }) { return [] }
       }
       return node.items.compactMap(item)
@@ -47,7 +47,7 @@ struct KubeadmArguments {
     }
   }
 
-  /// Once for a file: it is of one version, and so are all of its arguments.
+  /// Reports the wrong shape once per file, since all of its arguments share one API version.
   private func reportShape(_ fault: String, _ node: DataNode) {
     guard facts.toldShapes.insert(listsArguments).inserted else { return }
     facts.report("\(name) \(fault)", node.span)
@@ -93,7 +93,7 @@ struct KubeadmArguments {
     return flag
   }
 
-  /// kubeadm's values are texts: a bare `true` or `15` is refused by its decoder, not by that of Talos.
+  /// Reports an unquoted `true` or `15`, which kubeadm's decoder rejects (Talos accepts it).
   private func checkIsText(_ value: DataNode, _ key: DataNode) {
     guard value.style == .plain, value.bool() != nil || value.int() != nil else { return }
     facts.report(

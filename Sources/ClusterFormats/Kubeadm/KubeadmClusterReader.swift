@@ -1,13 +1,13 @@
 internal import ClusterModel
 internal import Syntax
 
-/// Reads what a ClusterConfiguration, or a MasterConfiguration before there was one, says of the
-/// cluster as a whole. Of the number of machines it says nothing.
+/// Reads the cluster-wide settings in a ClusterConfiguration or its predecessor,
+/// MasterConfiguration. Neither specifies the number of nodes.
 struct KubeadmClusterReader {
-  /// `nil` where a tool that runs kubeadm says nothing of its own: all is as kubeadm has it.
+  /// The document, or `nil` if a tool runs kubeadm with all of its defaults.
   let document: DataNode?
   let version: KubeadmVersion
-  /// The document's kind: the nearest place for what it does not say.
+  /// The span of the document's `kind`, which is the location reported for defaulted settings.
   let anchor: Span
   let facts: FactReader
   var part: ClusterPart
@@ -19,7 +19,7 @@ struct KubeadmClusterReader {
     var reader = KubeadmClusterReader(
       document: document, version: version, anchor: anchor, facts: facts,
       part: ClusterPart(format: part.format, anchor: anchor, isWhole: part.isWhole))
-    // What is read so far changes hands, and is not copied.
+    // Swap the fragment in and out to avoid copying it.
     swap(&reader.part, &part)
     reader.readFields()
     reader.readComponents()
@@ -36,7 +36,7 @@ struct KubeadmClusterReader {
       ?? facts.fact(api?["controlPlaneEndpoint"], "api.controlPlaneEndpoint") ?? part.endpoint
   }
 
-  /// A version; a label such as `stable-1` is one that only kubeadm can look up.
+  /// Reads `kubernetesVersion`. A label such as `stable-1` can only be resolved by kubeadm.
   private mutating func readVersion() {
     guard let text = facts.fact(document?["kubernetesVersion"], "kubernetesVersion") else { return }
     let bytes = text.value.utf8
@@ -44,7 +44,7 @@ struct KubeadmClusterReader {
     if let first, first.isDigit, bytes.contains(UInt8(ascii: ".")) {
       part.kubernetesVersion = text
     } else if let version = KubernetesVersion.parse(text.value) {
-      // `stable-1.33` is its newest patch.
+      // `stable-1.33` means the latest patch release of 1.33.
       part.kubernetesVersion = text.map { _ in "v\(version.major).\(version.minor)" }
     } else {
       facts.addGap(
@@ -59,7 +59,7 @@ struct KubeadmClusterReader {
       if let entry = settings?.entry("extraArgs") {
         addFlags(entry, "\(key).extraArgs", component)
       } else if version < .v1beta1, let entry = document?.entry("\(key)ExtraArgs") {
-        // Later versions do not know these keys, and kubeadm only warns of a key it does not know.
+        // Later API versions dropped these keys, and kubeadm ignores them with a warning.
         addFlags(entry, "\(key)ExtraArgs", component)
       }
     }
@@ -86,7 +86,7 @@ struct KubeadmClusterReader {
     } else if let external {
       part.topology = Located(.external, external.key.span)
     } else {
-      // kubeadm runs a member beside each API server where nothing else is said
+      // kubeadm defaults to stacked etcd
       // (cmd/kubeadm/app/apis/kubeadm, SetDefaults_Etcd).
       part.setStacked(at: place)
     }
@@ -104,7 +104,7 @@ struct KubeadmClusterReader {
     }
   }
 
-  /// An entry that is there and not null.
+  /// Returns the entry for `key` unless it is missing or null.
   private func entry(_ key: String, of node: DataNode?) -> (key: DataNode, value: DataNode)? {
     guard let entry = node?.entry(key), !entry.value.isNull else { return nil }
     return (entry.key, entry.value)
@@ -114,7 +114,7 @@ struct KubeadmClusterReader {
     guard let local = facts.mapping(node, "etcd.local") else { return }
     if let entry = local.entry("extraArgs") {
       addFlags(entry, "etcd.local.extraArgs", .etcd)
-      // kubeadm hands the names on as they are.
+      // kubeadm passes flag names through unchanged, and etcd rejects underscores.
       for flag in part.flagSets.last?.flags ?? [] {
         let text = facts.file.text(flag.nameSpan)
         guard text.contains("_"), !Placeholder.isUnknown(text) else { continue }
@@ -122,7 +122,8 @@ struct KubeadmClusterReader {
       }
       addServers(entry.key.span)
     }
-    // From v1beta4 on (cmd/kubeadm/app/phases/etcd/local.go, MergeKubeadmEnvVars); flags count first.
+    // `extraEnvs` exists since v1beta4, and flags take precedence over it
+    // (cmd/kubeadm/app/phases/etcd/local.go, MergeKubeadmEnvVars).
     guard version >= .v1beta4, let entry = local.entry("extraEnvs"),
       facts.items(entry.value, "etcd.local.extraEnvs") != nil
     else { return }
@@ -135,9 +136,9 @@ struct KubeadmClusterReader {
     }
   }
 
-  /// Every API server is given the URLs that members advertise
-  /// (cmd/kubeadm/app/phases/controlplane/manifests.go, getAPIServerCommand), unless its own arguments
-  /// say otherwise. Before control planes could join, each had a configuration with its own.
+  /// Derives the default `--etcd-servers` from etcd's `advertise-client-urls`, as kubeadm does
+  /// (cmd/kubeadm/app/phases/controlplane/manifests.go, getAPIServerCommand). Before v1alpha3,
+  /// control-plane nodes could not join, so each had its own configuration and URLs.
   private mutating func addServers(_ place: Span) {
     guard version >= .v1alpha3, let set = part.flagSets.last, set.component == .etcd,
       var servers = set.flag("advertise-client-urls")
@@ -172,7 +173,7 @@ struct KubeadmClusterReader {
         anchor: external.span, format: .kubeadm), at: 0)
   }
 
-  /// Whether every endpoint is known; only then is the list a fact.
+  /// Records the external etcd endpoints if all of them are known, and returns whether they are.
   private mutating func readEndpoints(_ external: DataNode) -> Bool {
     let name = "etcd.external.endpoints"
     let items = external["endpoints"]?.children ?? []
@@ -184,9 +185,9 @@ struct KubeadmClusterReader {
     return true
   }
 
-  /// A patch lies over what is there: its arguments over the others, its etcd in place of the
-  /// local. `isOfGo`: its keys are the names of Go's fields, of which a tool writes more than kubeadm
-  /// has.
+  /// Applies a ClusterConfiguration patch. Its arguments override existing ones, and its external
+  /// etcd replaces the local one. Pass `isOfGo` to skip key validation if the keys are Go field
+  /// names, which include fields that kubeadm does not have.
   static func lay(
     _ document: DataNode, over part: inout ClusterPart, facts: FactReader, isOfGo: Bool = false
   ) {
@@ -222,9 +223,8 @@ struct KubeadmClusterReader {
   }
 }
 
-/// The flags that kubeadm itself gives to the components where etcd is local, so that their absence
-/// from `extraArgs` is not taken for the programs' own defaults. Those that differ between machines
-/// are unknown.
+/// The flags that kubeadm sets when etcd is local. A flag that is absent from `extraArgs` has this
+/// value rather than the component's default. Per-node values are unknown.
 enum KubeadmDefaults {
   /// cmd/kubeadm/app/phases/controlplane/manifests.go, getAPIServerCommand.
   static func apiServer(at span: Span) -> FlagSet {

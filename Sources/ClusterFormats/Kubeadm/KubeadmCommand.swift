@@ -1,23 +1,23 @@
 internal import ClusterModel
 internal import Syntax
 
-/// `kubeadm init …` and `kubeadm join … --control-plane` of a script that sets up machines: each makes one
-/// control plane, with etcd beside it.
+/// A `kubeadm init` or `kubeadm join --control-plane` command in a script. Each one creates a
+/// control-plane node with stacked etcd.
 struct KubeadmCommand {
-  /// The host that `ssh` runs it on.
+  /// The host on which `ssh` runs the command.
   private var host: Located<String>?
   private let place: Span
   private let isFirst: Bool
   private let arguments: [Located<String>]
 
-  /// The same command, run by a host.
+  /// Returns a copy of the command that runs on `host`.
   func run(on host: Located<String>?) -> KubeadmCommand {
     var command = self
     command.host = host ?? self.host
     return command
   }
 
-  /// The command in a line of a script; `nil` for one that makes no control plane.
+  /// Returns the kubeadm command in `words`, or `nil` if it creates no control-plane node.
   static func find(in words: [Word], of file: SourceFile) -> KubeadmCommand? {
     guard let place = words.firstIndex(where: { $0.program == "kubeadm" }),
       words.indices.contains(place + 1),
@@ -28,7 +28,7 @@ struct KubeadmCommand {
       ["--control-plane", "--experimental-control-plane"].contains($0.value)
     }
     let task = words[place + 1].text.string
-    // `kubeadm init` prints how others join.
+    // The output of `kubeadm init` contains a sample join command, which reveals the endpoint.
     if task == "join", ByteSearch.contains("has initialized successfully", in: file.bytes),
       let endpoint = arguments.first, !ByteSearch.contains("kubeadm init -", in: file.bytes)
     {
@@ -36,12 +36,12 @@ struct KubeadmCommand {
       return KubeadmCommand(
         host: made(in: file).first, place: words[place].span, isFirst: true, arguments: [option])
     }
-    // A sentence may name it, too.
+    // Distinguish a command from prose that mentions `kubeadm init`.
     let isRun =
       arguments.first.map { $0.value.hasPrefix("-") || $0.value.hasPrefix("$") }
       ?? words[..<place].allSatisfy { $0.program == "sudo" }
     guard task == "init" && isRun || task == "join" && isMaster,
-      // A phase is done once more on a machine that is there, and a dry run makes none.
+      // A phase reruns on an existing node, and a dry run creates nothing.
       arguments.first?.value != "phase",
       !arguments.contains(where: { $0.value.hasPrefix("--dry-run") })
     else { return nil }
@@ -49,7 +49,7 @@ struct KubeadmCommand {
       place: words[place].span, isFirst: task == "init", arguments: arguments)
   }
 
-  /// The machines that `kubeadm join` says it made control planes, where a text is its output.
+  /// Returns a command for each control-plane node that joined, according to kubeadm's output.
   static func joined(in file: SourceFile) -> [KubeadmCommand] {
     let isBegun = ByteSearch.contains("has initialized successfully", in: file.bytes)
     return made(in: file).dropFirst(isBegun ? 1 : 0).map {
@@ -57,7 +57,7 @@ struct KubeadmCommand {
     }
   }
 
-  /// `[mark-control-plane] Marking the node m1 as control-plane by adding the labels …`
+  /// Returns the node names in output lines like `Marking the node m1 as control-plane`.
   private static func made(in file: SourceFile) -> [Located<String>] {
     guard ByteSearch.contains("Marking the node ", in: file.bytes) else { return [] }
     return file.lines.compactMap { line in
@@ -68,19 +68,19 @@ struct KubeadmCommand {
 
   private func value(_ name: String) -> Located<String>? { arguments.value(of: "--\(name)") }
 
-  /// What tells its machine from others.
+  /// The name or address that identifies the command's node.
   private var machine: Located<String>? {
     [value("node-name"), value("apiserver-advertise-address"), host].lazy.compactMap(\.self)
       .first { !Placeholder.isUnknown($0.value) && !$0.value.contains("$") }
   }
 
-  /// The machines that a script sets up. Where it shows how others join, for any machine, the first one
-  /// is all that is known; one that is told by a file stands there. `machine` is the one that they are for,
-  /// where that is known.
+  /// Returns a fragment for each node that a script sets up. If the script only shows a generic
+  /// join command, only the first node is known, and `--config` leaves that node to its config
+  /// file. `machine` is the machine that the script runs on, if known.
   static func parts(of all: [KubeadmCommand], on machine: Located<String>?, isPage: Bool)
     -> [ClusterPart]
   {
-    // Where one machine is set up again, the first try was reset.
+    // If a machine is initialized again, assume that the earlier attempt was reset.
     let commands = all.indices.filter { index in
       !all[index].isFirst
         || !all[(index + 1)...].contains {
@@ -128,7 +128,7 @@ struct KubeadmCommand {
 }
 
 extension [Located<String>] {
-  /// What an option among these words is given: behind `=`, else the next word.
+  /// Returns the value of an option written as `--option=value` or `--option value`.
   func value(of option: String) -> Located<String>? {
     for (index, word) in enumerated() {
       if word.value == option, index + 1 < count { return self[index + 1] }

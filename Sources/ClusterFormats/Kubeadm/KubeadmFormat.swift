@@ -1,12 +1,12 @@
 internal import ClusterModel
 internal import Syntax
 
-/// kubeadm's configuration files, from v1alpha1 to v1beta4. All kubeadm documents of one file are
-/// one cluster.
+/// The kubeadm configuration format, v1alpha1 to v1beta4. All kubeadm documents in a file describe
+/// the same cluster.
 package enum KubeadmFormat: Format {
   package static func claim(_ input: FormatInput) -> Claim {
     if input.outline.has(group: KubeadmKind.group) {
-      // sealos and sealer lay what stands beside their cluster over what they have kubeadm do.
+      // Next to a sealos or sealer Cluster, kubeadm documents are patches that `SealosFormat` reads.
       let isTheirs = SealosFormat.groups.contains { input.outline.has(kind: "Cluster", of: $0) }
       if isTheirs { return .none }
       return input.looksLikeScript ? .possible : .certain
@@ -23,17 +23,17 @@ package enum KubeadmFormat: Format {
   }
 }
 
-/// Reads the kubeadm documents of one file into one part.
+/// Reads the kubeadm documents in one file into one fragment.
 struct KubeadmReader {
   let facts: FactReader
   private var part: ClusterPart?
-  /// The first document of each kind that kubeadm reads once.
+  /// The first document of each kind that kubeadm allows only once.
   private var firsts: [KubeadmKind: Span] = [:]
-  /// The documents that are kubeadm's, whether they say something of use or not.
+  /// The spans of all kubeadm documents, including those that contribute no facts.
   private(set) var documents: [Span] = []
   init(facts: FactReader) { self.facts = facts }
 
-  /// Reads a document, where it is one of kubeadm's, or the object that holds one in a cluster.
+  /// Reads a kubeadm document or a `kubeadm-config` ConfigMap, and ignores anything else.
   mutating func read(_ document: DataNode) {
     if document.kind == .mapping, document["kind"]?.text.hasSuffix("List") == true {
       for item in document["items"]?.children ?? [] where Self.data(of: item) != nil {
@@ -53,8 +53,8 @@ struct KubeadmReader {
     }
   }
 
-  /// The `data` of the object `kubeadm-config`, in which kubeadm keeps its configuration inside a
-  /// cluster; `nil` where the document is something else.
+  /// Returns the `data` of the `kubeadm-config` ConfigMap, in which kubeadm stores its
+  /// configuration, or `nil` for any other document.
   private static func data(of document: DataNode) -> DataNode? {
     guard document.kind == .mapping, document["kind"]?.text == "ConfigMap",
       document["metadata"]?["name"]?.text == "kubeadm-config", let data = document["data"],
@@ -68,13 +68,13 @@ struct KubeadmReader {
       apiVersion.kind == .scalar
     else { return }
     guard apiVersion.text.hasPrefix(KubeadmKind.group) else {
-      // kubeadm hands these on, and knows their versions.
+      // kubeadm passes these documents through, but validates their API versions.
       let kind = document["kind"]?.text
       if ["KubeletConfiguration", "KubeProxyConfiguration"].contains(kind) {
         ConfigurationVersions.mark(document, facts)
       }
       if kind == "KubeletConfiguration" { facts.markKubelet(configuration: document) }
-      // Without it kube-vip and MetalLB share their address with every machine.
+      // Without strictARP, every node answers ARP requests for a kube-vip or MetalLB address.
       if kind == "KubeProxyConfiguration", let ipvs = document["ipvs"], ipvs["strictARP"] == nil {
         for (key, _) in ipvs.entries where key.text.lowercased() == "strictarp" {
           facts.mark(Located(key.text, key.valueSpan), .ignoredKey(meant: ["strictARP"]))
@@ -86,7 +86,7 @@ struct KubeadmReader {
     guard let (kind, version) = identify(document, apiVersion) else { return }
     let isKnown = KubeadmVersion(of: apiVersion.text) != nil
     if isKnown { ConfigurationVersions.mark(document, facts) }
-    // Two kinds are two documents with no `---` between them.
+    // Two `kind` keys mean that the `---` between two documents is missing.
     let isOne = document.entries.count { $0.key.text == "kind" } == 1
     if isKnown, isOne, version >= .v1beta1 {
       KubeadmKeys(facts: facts, version: version).check(document, kind.rawValue)
@@ -107,10 +107,10 @@ struct KubeadmReader {
     }
   }
 
-  /// The part of all documents read.
+  /// Returns the fragment built from the documents read so far.
   mutating func parts() -> [ClusterPart] {
     guard var part = part.take() else {
-      // A worker's configuration is no cluster's, and has to be right too.
+      // A worker's configuration describes no cluster, but its invalid values are still reported.
       for mark in facts.takeMarks() {
         guard case .refusedValue = mark.kind else { continue }
         facts.report(
@@ -125,8 +125,8 @@ struct KubeadmReader {
     return [part]
   }
 
-  /// The member that `kubeadm init phase etcd local` makes for others' API servers: no other is told to
-  /// begin with several members.
+  /// Returns an etcd-only fragment if the file is meant for `kubeadm init phase etcd local` on an
+  /// external etcd host. Only such files list several members in `initial-cluster`.
   private func memberAlone(_ part: ClusterPart) -> ClusterPart? {
     let etcd = part.flagSets.filter { $0.component == .etcd }
     guard part.isWhole, part.endpoint == nil,
@@ -139,7 +139,7 @@ struct KubeadmReader {
     _ document: DataNode, _ apiVersion: DataNode
   ) -> (KubeadmKind, KubeadmVersion)? {
     var known = KubeadmVersion(of: apiVersion.text)
-    // `kubeadm.k8s.io/$(VERSION)` is one of the last two, which differ in the form of arguments.
+    // Assume that `kubeadm.k8s.io/$(VERSION)` is v1beta3 or v1beta4, depending on `extraArgs`.
     if known == nil, facts.isUnknown(Located(apiVersion.text, apiVersion.valueSpan)) {
       known = KubeadmClusterReader.hasLists(document) ? .v1beta4 : .v1beta3
     }
@@ -166,7 +166,7 @@ struct KubeadmReader {
     return (kind, version)
   }
 
-  /// The part that the file's documents share; a ClusterConfiguration makes it a whole cluster.
+  /// Updates the file's fragment. A ClusterConfiguration makes the fragment cluster-scoped.
   private mutating func withPart(
     isWhole: Bool, anchor: Span, _ body: (inout ClusterPart, FactReader) -> Void
   ) {
@@ -207,9 +207,9 @@ extension KubeadmReader {
 
   private mutating func readJoin(_ document: DataNode) {
     let place = document["kind"]?.valueSpan ?? document.span
-    // A misspelt one is ignored, and shows what was meant.
+    // kubeadm ignores a miscapitalized key, but the intent is clear.
     let misspelt = document.entries.first { $0.key.text.lowercased() == "controlplane" }
-    // What belongs into it shows that it was meant, too.
+    // The same goes for keys that belong under `controlPlane`.
     let misplaced = document.entry("localAPIEndpoint") ?? document.entry("certificateKey")
     guard
       let entry = document.entry("controlPlane") ?? misspelt
@@ -228,7 +228,7 @@ extension KubeadmReader {
     }
   }
 
-  /// What ties a machine that joins to the cluster that it joins: the endpoint of both.
+  /// Returns the identity that links a joining node to its cluster, based on their shared endpoint.
   private static func identity(of endpoint: Located<String>) -> String? {
     guard let parsed = HostPort.parse(endpoint.value) else { return nil }
     return "kubeadm/\(parsed.host.lowercased()):\(parsed.port ?? 6443)"

@@ -1,8 +1,8 @@
 internal import ClusterModel
 internal import Syntax
 
-/// The keys that kubeadm knows, by where they stand, in v1beta1 to v1beta4. Of another it warns and goes
-/// on without it (cmd/kubeadm/app/util/config/strict).
+/// Validates keys against kubeadm's v1beta1 to v1beta4 APIs. kubeadm ignores unknown keys with a
+/// warning (cmd/kubeadm/app/util/config/strict).
 struct KubeadmKeys {
   private static let known: [String: [String]] = [
     "ClusterConfiguration": """
@@ -56,14 +56,14 @@ struct KubeadmKeys {
 
   private static let volume = "name hostPath mountPath readOnly pathType"
 
-  /// The keys of items, by the list that they stand in, whatever has it.
+  /// The keys of list items, keyed by the name of the list, wherever it appears.
   private static let ofItems = [
     "extraArgs": "name value", "kubeletExtraArgs": "name value",
     "extraEnvs": "name value valueFrom",
     "taints": "key value effect timeAdded",
   ].mapValues { $0.split(separator: " ").map(String.init) }
 
-  /// Keys that have another place from a version on.
+  /// The keys that moved, with the version that moved them and their new path.
   private static let moved: [String: (since: KubeadmVersion, place: String)] = [
     "timeoutForControlPlane": (
       .v1beta4, "InitConfiguration.timeouts.controlPlaneComponentHealthCheck"
@@ -82,7 +82,7 @@ struct KubeadmKeys {
     "nodeName": (.v1beta1, "InitConfiguration.nodeRegistration.name"),
   ]
 
-  /// The versions with which keys came.
+  /// The version that introduced each newer key.
   private static let newer: [String: KubeadmVersion] = [
     "certificateValidityPeriod": .v1beta4, "caCertificateValidityPeriod": .v1beta4,
     "encryptionAlgorithm": .v1beta4, "extraEnvs": .v1beta4, "proxy": .v1beta4,
@@ -95,11 +95,11 @@ struct KubeadmKeys {
 
   let facts: FactReader
   let version: KubeadmVersion
-  /// Whether kubeadm itself reads the keys: Cluster API has its own versions of them.
+  /// Whether kubeadm reads the keys directly. Cluster API has its own variants of these types.
   var isOfKubeadm = true
 
-  /// Marks the keys of a mapping, and of those in it, that kubeadm ignores; those of Cluster API only where
-  /// it is certain what they were meant to be.
+  /// Recursively marks the keys that kubeadm ignores. For Cluster API, marks only those whose
+  /// intended key is known.
   func check(_ node: DataNode, _ path: String, isItem: Bool = false) {
     for item in node.children { check(item, path, isItem: true) }
     let own = isItem ? path.fields(at: ".").last.flatMap { Self.ofItems[String($0)] } : nil
@@ -122,7 +122,7 @@ struct KubeadmKeys {
       } else {
         let meant = meaning(of: key, among: keys)
         if own != nil, node[keys[0]] == nil { continue }
-        // What marks any object is nobody's mistake, and a template or an odd character another one.
+        // `metadata` is harmless, and templates and unusual characters are reported elsewhere.
         let isOdd = isOfKubeadm && key != "metadata" && key.utf8.allSatisfy(\.isNamePart)
         if !meant.isEmpty || isOdd {
           let isThere = meant.contains { node[$0] != nil }
@@ -132,7 +132,7 @@ struct KubeadmKeys {
     }
   }
 
-  /// One way to know the API server, and something to know it by (ValidateDiscovery).
+  /// Requires a single discovery method, and a CA hash or opt-out for a token (ValidateDiscovery).
   private func checkDiscovery(_ node: DataNode) {
     guard let token = node.entry("bootstrapToken"), !token.value.isNull else { return }
     let place = Located(token.key.text, token.key.valueSpan)
@@ -145,8 +145,8 @@ struct KubeadmKeys {
     }
   }
 
-  /// Each node has a /24 or /64 of the pods' network, unless the controller manager is told otherwise
-  /// (ValidatePodSubnetNodeMask).
+  /// Checks that the pod subnet can be split into per-node /24 or /64 ranges, unless controller
+  /// manager flags change the allocation (ValidatePodSubnetNodeMask).
   private func checkPodNetwork(_ node: DataNode) {
     let arguments = node["controllerManager"]?["extraArgs"]
     let names =
@@ -190,7 +190,7 @@ struct KubeadmKeys {
     }
   }
 
-  /// The key beside it that it resembles, or the places in which it is one.
+  /// Returns the similarly spelled valid key or, failing that, the paths at which `key` is valid.
   private func meaning(of key: String, among keys: [String]) -> [String] {
     if let near = Spelling.nearest(to: key, among: keys) { return [near] }
     let places = Self.known.filter { $0.value.contains(key) && !$0.key.hasSuffix("Volumes") }

@@ -1,12 +1,12 @@
 internal import Syntax
 
-/// What a document of kubeadm's API group is.
+/// The kind of a document in kubeadm's API group.
 enum KubeadmKind: String, CaseIterable {
   case master = "MasterConfiguration"
   case cluster = "ClusterConfiguration"
   case initialize = "InitConfiguration"
   case join = "JoinConfiguration"
-  /// What `join` was called before v1alpha3.
+  /// The name of `JoinConfiguration` before v1alpha3.
   case node = "NodeConfiguration"
   case status = "ClusterStatus"
   case reset = "ResetConfiguration"
@@ -14,7 +14,7 @@ enum KubeadmKind: String, CaseIterable {
 
   static let group = "kubeadm.k8s.io/"
 
-  /// The versions that know the kind (cmd/kubeadm/app/apis/kubeadm, each version's register.go).
+  /// The API versions that define this kind (register.go in cmd/kubeadm/app/apis/kubeadm/*).
   var versions: [KubeadmVersion] {
     switch self {
     case .master, .node: [.v1alpha1, .v1alpha2]
@@ -29,12 +29,12 @@ enum KubeadmKind: String, CaseIterable {
 enum KubeadmVersion: String, CaseIterable, Comparable {
   case v1alpha1, v1alpha2, v1alpha3, v1beta1, v1beta2, v1beta3, v1beta4
 
-  /// That of an `apiVersion` of kubeadm's group.
+  /// Parses an `apiVersion` such as `kubeadm.k8s.io/v1beta4`.
   init?(of apiVersion: String) {
     self.init(rawValue: String(apiVersion.dropFirst(KubeadmKind.group.count)))
   }
 
-  /// Whether `extraArgs` is a list of `{name, value}`; before, it is a mapping.
+  /// Whether `extraArgs` is a list of `{name, value}` rather than a mapping.
   var listsArguments: Bool { self == .v1beta4 }
 
   static func < (left: KubeadmVersion, right: KubeadmVersion) -> Bool {

@@ -1,10 +1,10 @@
 internal import ClusterModel
 internal import Syntax
 
-/// The control-plane nodes that kubeadm documents speak of: the one that each is for. They are only
-/// those that were seen; no document states how many there are.
+/// Reads the control-plane node that each kubeadm document configures. The list may be incomplete,
+/// because only ClusterStatus lists every node.
 extension ClusterPart {
-  /// v1alpha1 and v1alpha2: one document for the cluster and its first node.
+  /// Reads a MasterConfiguration (v1alpha1, v1alpha2), which covers the cluster and its first node.
   mutating func readKubeadm(master document: DataNode, _ facts: FactReader) {
     let api = facts.mapping(document["api"], "api")
     let registration = facts.mapping(document["nodeRegistration"], "nodeRegistration")
@@ -22,7 +22,7 @@ extension ClusterPart {
   mutating func readKubeadm(
     joining document: DataNode, controlPlane: DataNode, _ facts: FactReader
   ) {
-    // v1alpha3 has `controlPlane: true`, and the address beside it.
+    // v1alpha3 has `controlPlane: true`, with the address at the top level.
     let isOld = controlPlane.kind == .scalar && controlPlane.bool() == true
     let settings = isOld ? document : facts.mapping(controlPlane, "controlPlane")
     let local = settings?[isOld ? "apiEndpoint" : "localAPIEndpoint"]
@@ -34,7 +34,7 @@ extension ClusterPart {
       token?["apiServerEndpoint"], "discovery.bootstrapToken.apiServerEndpoint")
   }
 
-  /// Every API server, as kubeadm kept them in the cluster until 1.21.
+  /// Reads a ClusterStatus, in which kubeadm listed every API server until 1.21.
   mutating func readKubeadm(status document: DataNode, _ facts: FactReader) {
     guard let entry = document.entry("apiEndpoints"),
       let endpoints = facts.mapping(entry.value, "apiEndpoints"), endpoints.count > 0
@@ -59,7 +59,7 @@ extension ClusterPart {
       facts.fact(registration?["name"], "nodeRegistration.name"),
       at: facts.fact(local?["advertiseAddress"], "\(name).advertiseAddress"),
       in: HostEntry.domains(arguments?["node-labels"] ?? listed))
-    // Each machine has a port of its own; the others' are not told here.
+    // `bindPort` applies only to this node.
     guard let node, let entry = local?.entry("bindPort"), entry.value.int() != 0,
       let port = facts.fact(entry.value, "\(name).bindPort")
     else { return }
@@ -70,8 +70,8 @@ extension ClusterPart {
         anchor: port.span, format: .kubeadm))
   }
 
-  /// A node without a name is called by its address; one with neither is not counted. Gives the name of
-  /// one that is new.
+  /// Adds a node, named after its address if it has no name. Returns the name, or `nil` if the node
+  /// already exists or has neither a name nor an address.
   @discardableResult
   private mutating func addNode(
     _ name: Located<String>?, at address: Located<String>?, in domains: [DomainPlace] = []

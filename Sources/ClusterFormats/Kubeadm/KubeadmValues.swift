@@ -1,9 +1,9 @@
 internal import ClusterModel
 internal import Syntax
 
-/// Values that kubeadm refuses (cmd/kubeadm/app/apis/kubeadm/validation/validation.go).
+/// Finds values that kubeadm rejects (cmd/kubeadm/app/apis/kubeadm/validation/validation.go).
 enum KubeadmValues {
-  /// What is wrong with the value of a key; `nil` where it is right, or not looked at.
+  /// Returns why kubeadm rejects the value of `key`, or `nil` if it is valid or not checked.
   private static func fault(in node: DataNode, of key: String) -> RefusedValue? {
     let text = node.located?.value
     switch key {
@@ -27,7 +27,7 @@ enum KubeadmValues {
       return node.items.first { _ in true } == nil ? .noEndpoints : nil
     default:
       guard let form = forms[key] else { return nil }
-      // A machine's name and the API server's names are taken in lower case.
+      // kubeadm lowercases node names and API server SANs.
       let isLowered = key == "name" || key == "certSANs"
       return text.flatMap { isOf(form, isLowered ? $0.lowercased() : $0) ? nil : .form(form) }
     }
@@ -48,7 +48,7 @@ enum KubeadmValues {
     "groups": .tokenGroup,
   ]
 
-  /// Fields whose values have more than one part, or no form of their own.
+  /// The expected types of collections and of scalars that have no entry in `forms`.
   private static let types = FieldTypes(
     """
     list: certSANs serverCertSANs peerCertSANs extraVolumes extraEnvs bootstrapTokens skipPhases
@@ -59,7 +59,7 @@ enum KubeadmValues {
     duration: certificateValidityPeriod caCertificateValidityPeriod timeoutForControlPlane
     """)
 
-  /// Keys whose values have more than a form.
+  /// The keys with custom validation in `fault(in:of:)`.
   private static let others = [
     "controlPlaneEndpoint", "apiServerEndpoint", "advertiseAddress", "endpoints", "taints",
   ]
@@ -75,7 +75,7 @@ enum KubeadmValues {
     case .domain: return isDomain(text)
     case .pullPolicy: return ["", "Always", "IfNotPresent", "Never"].contains(text)
     case .duration: return (try? GoDuration.parse(text).get()) != nil
-    // What is much shorter stands for a secret that somebody left out.
+    // A much shorter value is assumed to be a redacted secret.
     case .key:
       let isHex = text.allSatisfy(\.isHexDigit)
       return text.count < (isHex ? 8 : 48) || text.count == 64 && isHex
@@ -103,14 +103,14 @@ enum KubeadmValues {
       return Set(parts.map { $0.contains(":") }).count == parts.count
         && parts.allSatisfy { part in
           guard let bits = IPAddress.hostBits(ofNetwork: String(part)) else { return false }
-          // Ten addresses at least, and no more than 20 bits of them.
+          // The service subnet needs at least 10 addresses and at most 20 host bits.
           return form == .network || (4...20).contains(bits)
         }
     default: return true
     }
   }
 
-  /// The items of a list, or the value alone, that kubeadm refuses, but for those to be filled in.
+  /// Returns the value or list items that kubeadm rejects, skipping placeholders.
   static func faults(in node: DataNode, of key: String) -> [(DataNode, RefusedValue)] {
     if let form = types.fault(in: node, of: key) { return [(node, .form(form))] }
     guard forms[key] != nil || others.contains(key) else { return [] }
@@ -121,7 +121,7 @@ enum KubeadmValues {
     }
   }
 
-  /// Whether it is the beginning of a token, `9a08jv.` or `9a08jv`, and no word in its place.
+  /// Whether `token` is a truncated token, such as `9a08jv.` or `9a08jv`, rather than a placeholder.
   private static func isCut(token: String) -> Bool {
     let halves = token.fields(at: ".", keepsEmpty: true)
     guard halves.count <= 2, let last = halves.last, halves[0].count == 6 else { return false }
@@ -130,7 +130,7 @@ enum KubeadmValues {
       || last.contains(where: \.isNumber) && (!isAlone || last.contains(where: \.isLowercase))
   }
 
-  /// Endpoints of etcd that are no URLs, `10.0.0.1:2379`, or have no port.
+  /// Returns the etcd endpoints that lack a scheme or a port, or that contain a space.
   static func faults(inEndpoints node: DataNode) -> [(DataNode, RefusedValue)] {
     node.children.compactMap { item in
       guard let text = item.located?.value, !Placeholder.isUnknown(text) else { return nil }
@@ -144,9 +144,9 @@ enum KubeadmValues {
     }
   }
 
-  /// A host, or a host and a port from 1 on; hosts are addresses or names in lower case.
+  /// Whether `text` is an IP address or lowercase DNS name, with an optional nonzero port.
   private static func isHostPort(_ text: String) -> Bool {
-    // A colon with nothing behind it is taken for none.
+    // A trailing colon is ignored.
     isHost(HostPort.parse(text)?.host ?? String(text.hasSuffix(":") ? text.dropLast() : text[...]))
   }
 
@@ -159,7 +159,8 @@ enum KubeadmValues {
       && name.fields(at: ".", keepsEmpty: true).allSatisfy(isLabel)
   }
 
-  /// A release, or a label that kubeadm looks up: `v1.34.3`, `stable-1.34` (cmd/kubeadm/app/util/version.go).
+  /// Whether `text` is a release (`v1.34.3`) or a label (`stable-1.34`) that kubeadm accepts
+  /// (cmd/kubeadm/app/util/version.go).
   private static func isVersion(_ text: String) -> Bool {
     if text.contains("://") { return true }
     func isOfNumbers(_ text: Substring) -> Bool {
@@ -174,7 +175,7 @@ enum KubeadmValues {
       return rest.isEmpty || rest.hasPrefix("-") && isOfNumbers(rest.dropFirst())
     }
     let release = name.drop { $0 == "v" }.prefix { $0 != "-" && $0 != "+" }
-    // `1.26.0-00` is a package of Debian's.
+    // `1.26.0-00` is a Debian package version.
     return isOfNumbers(release) && release.count { $0 == "." } == 2 && !name.hasSuffix("-00")
   }
 

@@ -1,8 +1,8 @@
 internal import ClusterModel
 internal import Syntax
 
-/// Ansible inventories of Kubernetes clusters, in sections or in YAML: kubespray's, kubeasz's and
-/// those that name their groups alike. `group_vars` and `host_vars` beside them are read with them.
+/// The Ansible inventory format (INI or YAML) of kubespray, kubeasz and playbooks with similar
+/// group names. Adjacent `group_vars` and `host_vars` are read with the inventory.
 package enum AnsibleInventoryFormat: Format {
   package static func claim(_ input: FormatInput) -> Claim {
     if isOfPlugin(input) { return .possible }
@@ -24,7 +24,7 @@ package enum AnsibleInventoryFormat: Format {
     return (isNamed(input) || hasGroup) && input.contains("hosts") ? .possible : .none
   }
 
-  /// Whether a plugin finds the machines: Ansible wants its file to be called after it, as `aws_ec2.yml`.
+  /// Whether this is a dynamic inventory, which must be named after its plugin (`aws_ec2.yml`).
   private static func isOfPlugin(_ input: FormatInput) -> Bool {
     guard input.outline.has(key: "plugin"), let root = input.documents.documents.first?.root,
       let plugin = root["plugin"]?.text.split(separator: ".").last
@@ -32,7 +32,7 @@ package enum AnsibleInventoryFormat: Format {
     return PathName.stem(input.file.name).hasSuffix(plugin)
   }
 
-  /// Whether it has groups or variables that only clusters of some tools have: k3s, RKE2, k0s, MicroK8s.
+  /// Whether the file has groups or variables specific to k3s, RKE2, k0s or MicroK8s.
   private static func isOfTool(_ input: FormatInput) -> Bool {
     let isSections = isSections(input.file)
     return
@@ -43,8 +43,8 @@ package enum AnsibleInventoryFormat: Format {
       || Inventory.hasRoles(input)) && (isSections || input.contains("hosts:"))
   }
 
-  /// Whether it has sections, above which hosts may stand, and words of somebody who sent it: no key of YAML
-  /// does, and no setting.
+  /// Whether the file is an INI inventory. Ungrouped hosts and prose may precede the first section,
+  /// but YAML keys and `name = value` settings may not.
   static func isSections(_ file: SourceFile) -> Bool {
     let lines = file.bytes.dropFirst(file.byteOrderMarkLength).split(separator: 0x0A)
     let first = lines.lazy.map { $0.drop(while: \.isWhitespace) }.first { line in
@@ -88,7 +88,7 @@ package enum AnsibleInventoryFormat: Format {
     }
     let others = InventoryFolder.others(beside: input)
     if inventory.hasControlPlane || declared?.controlPlane.contains(where: inventory.has) == true {
-      // One that has its own is another cluster's.
+      // An inventory with its own control plane describes another cluster.
       for other in others where !other.hasControlPlane { inventory.merge(other) }
     } else if others.contains(where: \.hasControlPlane) {
       result = ReadResult()
@@ -123,29 +123,29 @@ package enum AnsibleInventoryFormat: Format {
     return result
   }
 
-  /// What there is to say of YAML without the groups of a cluster: what is broken, where they are named.
+  /// Returns only the syntax errors of YAML that names a cluster group but yields no cluster.
   private static func broken(_ input: FormatInput) -> ReadResult {
     var result = ReadResult()
     if isNamed(input) { result.addSyntaxProblems(of: input, claim: .certain, documents: []) }
     return result
   }
 
-  /// Whether a group is called as nothing but such an inventory calls it.
+  /// Whether the file contains a group name that only Kubernetes inventories use.
   private static func isNamed(_ input: FormatInput) -> Bool {
     input.contains(oneOf: "kube_control_plane", "kube-master", "kube_master")
   }
 
-  /// A host that is listed twice is a fact, for which Ansible has a warning alone.
+  /// Whether the problem is a duplicate host, which Ansible only warns about and a rule reports.
   private static func isRepeatedHost(_ problem: InputProblem, _ inventory: Inventory) -> Bool {
     guard let span = problem.span, !problem.related.isEmpty else { return false }
     return inventory.groups.contains { group in group.hosts.contains { $0.span == span } }
   }
 
-  /// Groups that only such an inventory has, beside those that tell it.
+  /// The group names that count as supporting evidence of an inventory.
   private static let others: Set<String> = ["all", "k8s_cluster", "k8s-cluster"]
 
-  /// Whether a file of sections is such an inventory: it has a group that tells it, and a second sign.
-  /// Other programs have a section `[etcd]` too, with settings `name = value`.
+  /// Whether an INI file has a control-plane or etcd group plus a second sign of an inventory.
+  /// Other programs also have an `[etcd]` section, but with `name = value` settings.
   private static func hasSection(_ file: SourceFile) -> Bool {
     let name = file.name.lowercased()
     let isNamed = ["inventory", "hosts", ".ini"].contains { name.contains($0) }

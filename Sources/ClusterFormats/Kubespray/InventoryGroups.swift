@@ -1,26 +1,26 @@
 internal import Syntax
 
-/// The groups of an inventory that make up a cluster, by the names that tools of every age give them.
+/// The control-plane, etcd and worker groups of an inventory, detected by their conventional names.
 struct InventoryGroups {
-  /// Whose names they are: what holds where the inventory says nothing.
+  /// The installer whose naming convention the groups follow, which determines the defaults.
   enum Tool {
     case kubespray, kubeasz, k3s, k0s, microk8s, other
   }
 
-  /// What servers and agents of k3s or RKE2 are called beside what others call theirs
+  /// The additional group names for k3s and RKE2 servers and agents
   /// (k3s-io/k3s-ansible, techno-tim/k3s-ansible, rancherfederal/rke2-ansible, lablabs.rke2).
   private static let k3sServers: Set<String> = ["server", "servers"]
   private static let k3sAgents: Set<String> = ["agent", "agents", "worker", "workers"]
 
-  /// `kube-master` was kubespray's until 2.15 (roles/dynamic_groups still maps it), `kube_master` is
-  /// kubeasz's.
+  /// The standard control-plane group names. kubespray used `kube-master` until 2.15
+  /// (roles/dynamic_groups still maps it), and kubeasz uses `kube_master`.
   static let controlPlane = [
     "kube_control_plane", "kube-master", "kube_master", "masters", "master",
   ]
   static let etcd = ["etcd"]
   static let workers = ["kube_node", "kube-node", "workers", "worker", "nodes", "node"]
 
-  /// What people call them in inventories of their own, behind `kube`, `k8s`, `k3s` or nothing.
+  /// The names used in custom inventories, after an optional prefix such as `kube` or `k8s`.
   private static let ownMasters: Set<String> = [
     "master", "masters", "master_nodes", "control_plane", "control_planes", "control_plane_nodes",
     "controlplane", "controlplanes", "controllers", "controller", "control_node", "control_nodes",
@@ -34,7 +34,7 @@ struct InventoryGroups {
     "etcd", "etcds", "etcd_cluster", "etcd_node", "etcd_nodes", "etcd_servers", "etcd_hosts",
   ]
   private static let marks = ["kubernetes", "kube", "k8s", "k3s", "rke2", "rke", "k0s"]
-  /// The first machine is often in a group of its own.
+  /// The words that mark a separate group for the first node.
   private static let firsts: Set<Substring> = [
     "first", "initial", "init", "primary", "main", "bootstrap", "seed", "lead", "leader",
   ]
@@ -44,31 +44,31 @@ struct InventoryGroups {
     "follower", "followers",
   ]
 
-  /// What people call the machine that Ansible runs on, too.
+  /// The names that may also mean the Ansible control node.
   private static let operators: Set<String> = [
     "controller", "controllers", "control_node", "control_nodes",
   ]
 
-  /// A name without what says that it is of Kubernetes, or who of several is meant.
+  /// Returns a group name without its Kubernetes prefix, ordinal words and trailing numbers.
   private static func bare(_ name: String) -> String {
     let name = name.lowercased()
     // `k8s-masters`, `kubemaster`
     let mark = marks.first(where: name.hasPrefix) ?? ""
     let own = name.dropFirst(mark.count).split { $0 == "-" || $0 == "_" }
-    // `k3s_bootstrap` beside `k3s_servers`, and `master1` beside `master2`.
+    // `k3s_bootstrap` is the first server, and `master1` is equivalent to `master`.
     if own.count == 1, !mark.isEmpty, own.allSatisfy(firsts.contains) { return "master" }
     return own.filter { !firsts.contains($0) && !others.contains($0) }
       .map { String($0.prefix { !$0.isNumber }) }.filter { !$0.isEmpty }.joined(separator: "_")
   }
 
-  /// Groups of control planes without the machine that Ansible runs on.
+  /// Returns the control-plane groups in `names`, excluding the Ansible control node's group.
   private static func masters(_ names: [String], _ inventory: Inventory) -> [String] {
     let others = names.filter { !operators.contains(bare($0)) }
     let areTold = others.contains { !inventory.hosts(of: $0).isEmpty }
     return areTold ? others : names.filter { inventory.hosts(of: $0).map(\.value) != ["localhost"] }
   }
 
-  /// Whether a group is called as the control planes of some inventory are.
+  /// Whether `name` is a conventional name for a control-plane group.
   static func isControlPlane(_ name: String) -> Bool {
     controlPlane.contains(name) || ownMasters.contains(bare(name))
   }
@@ -77,20 +77,20 @@ struct InventoryGroups {
     workers.contains(name) || ownWorkers.contains(bare(name))
   }
 
-  /// Whether a group or a variable is called after k3s or RKE2.
+  /// Whether a group or variable name starts with `k3s` or `rke2`.
   private static func isOfK3s(_ name: String) -> Bool {
     ["k3s", "rke2"].contains { name.lowercased().hasPrefix($0) }
   }
 
-  /// Whether a group is of servers or agents, as `rke2_server_agents` and `rke2_worker_agents` are.
+  /// Whether the first word after the prefix is in `kind`, like `server` in `rke2_server_agents`.
   private static func isOf(_ kind: Set<String>, _ name: String) -> Bool {
     kind.contains(bare(name).prefix { $0 != "_" }.lowercased())
   }
 
   let tool: Tool
-  /// Whether the servers are RKE2's, where they are its or k3s'.
+  /// Whether the servers run RKE2 rather than k3s.
   private(set) var isRKE2 = false
-  /// The names that the inventory has of each.
+  /// The names of the inventory's groups for each role.
   private(set) var controlPlane: [String]
   private(set) var etcd: [String]
   private(set) var workers: [String]
@@ -126,8 +126,8 @@ struct InventoryGroups {
     workers = names.filter(Self.isWorkers)
   }
 
-  /// `nil` where the groups are not those of a cluster: `masters` alone may be anything's.
-  /// `files` has the variables beside it.
+  /// Detects the groups, using the adjacent variable `files` as evidence. Returns `nil` if the
+  /// inventory is not for Kubernetes; a `masters` group alone is not enough.
   init?(_ inventory: Inventory, files: VariableFiles) {
     func known(_ names: [String]) -> [String] { names.filter { inventory[$0] != nil } }
     let usual = known(Self.controlPlane)
@@ -135,20 +135,20 @@ struct InventoryGroups {
     let variables = isNamed ? [] : inventory.variableNames(files)
     let names = inventory.groups.map(\.name)
     let servers = names.filter { Self.isControlPlane($0) || Self.isOf(Self.k3sServers, $0) }
-    // A play that sets up a control plane on servers and agents is for k3s or RKE2.
+    // A playbook that installs a control plane on "servers" and "agents" is for k3s or RKE2.
     if (isNamed ? [] : names + variables).contains(where: Self.isOfK3s)
       || !servers.contains(where: Self.isControlPlane) && !servers.isEmpty
         && names.contains(where: { Self.isOf(Self.k3sAgents, $0) }) && files.areForInstaller
     {
       tool = .k3s
-      // A machine alone is a server, whatever its group is called.
+      // A single host is a server, regardless of its group name.
       let hosts = inventory.groups.flatMap(\.hosts).uniqued(by: \.value)
       let isAlone = hosts.count == 1 && inventory.hostVariables[hosts[0].value] != nil
       controlPlane = Self.masters(isAlone && servers.isEmpty ? names : servers, inventory)
       etcd = []
       workers = names.filter { Self.isWorkers($0) || Self.isOf(Self.k3sAgents, $0) }
       isRKE2 = (controlPlane + variables).contains { $0.hasPrefix("rke2") }
-      // A file of variables has such names too, and no hosts.
+      // A variables file has such names too, but no hosts.
       guard controlPlane.contains(where: { !inventory.hosts(of: $0).isEmpty }) else { return nil }
       return
     }
@@ -172,7 +172,7 @@ struct InventoryGroups {
       tool = .other
       controlPlane = Self.masters(names.filter(Self.isControlPlane), inventory)
       workers = names.filter(Self.isWorkers)
-      // Spark and Jenkins have masters and workers too, and charts settings of a `master`.
+      // Spark and Jenkins also have masters and workers, and Helm values have `master` keys.
       let hosts = controlPlane.flatMap { inventory.hosts(of: $0).map(\.value) }
       let words = names + hosts + inventory.groups.flatMap(\.variables.keys)
       let isOfKubernetes =
@@ -193,12 +193,13 @@ struct InventoryGroups {
     workers = known(Array(Self.workers.prefix(2)))
   }
 
-  /// Groups of balancers: those that speak of the API where any does, as others stand before workers.
+  /// Returns the load balancer groups. Those named after the API or Kubernetes are preferred,
+  /// because the others probably front the workers.
   func balancers(of inventory: Inventory) -> [String] {
     let masters = Set(controlPlane.flatMap(inventory.hosts).map(\.value))
     let names = inventory.groups.map(\.name).filter { name in
       let words = name.lowercased().split { !$0.isLetter }
-      // What makes the API highly available, where these are no masters.
+      // An `ha` group holds load balancers unless it contains control-plane nodes.
       let isApart =
         words == ["ha"] && !inventory.hosts(of: name).contains { masters.contains($0.value) }
       return (isApart || !Self.balancers.isDisjoint(with: words))
@@ -218,8 +219,8 @@ struct InventoryGroups {
     "db",
   ]
 
-  /// Groups that kubespray itself puts hosts in (roles/dynamic_groups/tasks/main.yml), whose
-  /// `group_vars` so apply to them.
+  /// Returns the groups that kubespray adds a host to at run time, whose `group_vars` therefore
+  /// apply to it (roles/dynamic_groups/tasks/main.yml).
   func added(isControlPlane: Bool) -> [String] {
     guard tool == .kubespray else { return [] }
     return isControlPlane ? ["kube_control_plane", "k8s_cluster"] : []

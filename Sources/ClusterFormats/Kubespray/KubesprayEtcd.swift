@@ -2,8 +2,7 @@ internal import ClusterModel
 internal import Syntax
 
 extension KubesprayReader {
-  /// The members: one on each host of the etcd group, or beside each API server where kubeadm runs
-  /// etcd.
+  /// Adds an etcd member for each host in the etcd group, or stacked etcd if kubeadm manages it.
   mutating func readEtcd() {
     part.etcdAnchor = groups.etcd.compactMap({ inventory[$0]?.span }).first ?? part.anchor
     switch groups.isEtcdDeclared ? .other : groups.tool {
@@ -17,7 +16,7 @@ extension KubesprayReader {
       part.setStacked(at: place)
       return
     }
-    // `etcd_hosts` falls back to the control plane where there is no such group
+    // `etcd_hosts` falls back to the control plane if there is no etcd group
     // (roles/kubespray_defaults/defaults/main/main.yml).
     let isAbsent = groups.etcd.isEmpty
     guard !isAbsent || groups.tool != .other else { return }
@@ -37,10 +36,10 @@ extension KubesprayReader {
     }
   }
 
-  /// With several servers the roles start the first with `--cluster-init`; one alone keeps its state in
-  /// SQLite.
+  /// Determines the k3s or RKE2 datastore. With several servers, the playbooks start the first with
+  /// `--cluster-init`. A single k3s server uses SQLite.
   private mutating func readServers() {
-    // Agents balance by themselves between all servers (k3s pkg/agent/loadbalancer).
+    // Agents have a built-in load balancer across all servers (k3s pkg/agent/loadbalancer).
     part.stated.kubeletPath = Located(.everyServer, part.anchor)
     let settings = ["extra_server_args", "server_config_yaml", "k3s_server"].compactMap {
       clusterVariable($0)?.text
@@ -59,8 +58,8 @@ extension KubesprayReader {
     }
   }
 
-  /// Where kubeadm is said to run etcd: `etcd_deployment_type: kubeadm`, or `etcd_kubeadm_enabled`
-  /// up to kubespray 2.16.
+  /// Returns the span of the setting that makes kubeadm manage etcd: `etcd_deployment_type:
+  /// kubeadm`, or `etcd_kubeadm_enabled` up to kubespray 2.16.
   private mutating func kubeadmEtcd() -> Span? {
     guard groups.tool == .kubespray else { return nil }
     if let type = fact("etcd_deployment_type") {
@@ -78,8 +77,8 @@ extension KubesprayReader {
     }
   }
 
-  /// kubespray calls a member `etcd1`, `etcd2`, … in the order of the group where its host does not
-  /// say otherwise; kubeasz calls it by its host.
+  /// Returns the member on `host`. By default, kubespray names members `etcd1`, `etcd2`, … in group
+  /// order, and kubeasz names them after their hosts.
   private func member(_ host: Located<String>, _ index: Int, suffix: String) -> MemberFact {
     let stated = known("etcd_member_name", of: host.value)
     let standard = groups.tool == .kubespray ? "etcd\(index + 1)" : host.value
@@ -87,7 +86,7 @@ extension KubesprayReader {
     return MemberFact(name: name, node: host, at: host.span)
   }
 
-  /// A second cluster on the same hosts for events (`etcd_events_cluster_enabled`).
+  /// Adds the separate etcd cluster for events if `etcd_events_cluster_enabled` is set.
   private mutating func addEvents(_ hosts: [Located<String>], _ place: Span) {
     guard groups.tool == .kubespray, let enabled = fact("etcd_events_cluster_enabled"),
       InventoryVariable.bool(enabled.value) == true

@@ -2,10 +2,10 @@ internal import ClusterModel
 internal import Syntax
 
 extension KubesprayReader {
-  /// Variables that each set one flag, after which they are called. `standard`: kubespray's own
-  /// value; `nil` where that is the program's default too. roles/etcd_defaults/defaults/main.yml,
-  /// roles/kubernetes/control-plane/defaults/main/main.yml and kube-scheduler.yml; how they become
-  /// flags: kubeadm-config.v1beta4.yaml.j2 beside them.
+  /// The variables that each set the flag they are named after. `standard` is kubespray's default,
+  /// or `nil` if it matches the component's. See roles/etcd_defaults/defaults/main.yml, main.yml
+  /// and kube-scheduler.yml in roles/kubernetes/control-plane/defaults/main, and the template
+  /// kubeadm-config.v1beta4.yaml.j2.
   private static let fields:
     [(component: Component, prefix: String, flag: String, standard: String?)] = [
       (.etcd, "etcd", "heartbeat-interval", "250"),
@@ -20,14 +20,14 @@ extension KubesprayReader {
       (.scheduler, "kube_scheduler", "leader-elect-renew-deadline", nil),
     ]
 
-  /// Mappings of flags that kubespray hands on as they are.
+  /// The variables holding mappings of flags that kubespray passes through unchanged.
   private static let arguments: [(variable: String, component: Component)] = [
     ("kube_kubeadm_apiserver_extra_args", .apiServer),
     ("kube_kubeadm_controller_extra_args", .controllerManager),
     ("kube_kubeadm_scheduler_extra_args", .scheduler),
   ]
 
-  /// Lists of what one flag takes.
+  /// The list variables that each set one flag.
   private static let lists: [(variable: String, component: Component, flag: String)] = [
     ("kube_feature_gates", .apiServer, "feature-gates"),
     ("kube_apiserver_feature_gates", .apiServer, "feature-gates"),
@@ -38,8 +38,8 @@ extension KubesprayReader {
     ("authorization_modes", .apiServer, "authorization-mode"),
   ]
 
-  /// The flags that variables set. Where variables stand beside the inventory, what they leave out
-  /// is kubespray's default, and for leader election the program's; without them nobody knows.
+  /// Reads the flags that variables set. If variable files were found, unset flags have kubespray's
+  /// default (the component's, for leader election). Otherwise they are unknown.
   mutating func readFlags() {
     for component in Component.allCases {
       let fields = Self.fields.filter { $0.component == component }
@@ -114,7 +114,7 @@ extension KubesprayReader {
     return Flag(FlagName.normalise(key.text), text, in: (key, node))
   }
 
-  /// `etcd_extra_vars`: variables of etcd's environment, `ETCD_QUOTA_BACKEND_BYTES`.
+  /// Reads `etcd_extra_vars`, which holds environment variables like `ETCD_QUOTA_BACKEND_BYTES`.
   private mutating func readExtraVariables() {
     guard let variable = clusterVariable("etcd_extra_vars"), let mapping = variable.collection,
       mapping.kind == .mapping

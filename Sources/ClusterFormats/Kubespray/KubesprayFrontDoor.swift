@@ -2,7 +2,7 @@ internal import ClusterModel
 internal import Syntax
 
 extension KubesprayReader {
-  /// The address that kube-vip holds on every server (techno-tim/k3s-ansible), or the one that all join.
+  /// Reads the k3s or RKE2 endpoint: a kube-vip VIP (techno-tim/k3s-ansible) or the join address.
   mutating func readServersEndpoint() {
     let address = fact("apiserver_endpoint") ?? fact("api_endpoint") ?? fact("rke2_api_ip")
     guard let address else { return }
@@ -14,7 +14,7 @@ extension KubesprayReader {
     part.addVirtualAddress(address, heldBy: .kubeVIP, at: address.span)
   }
 
-  /// How clients and workers reach the API servers.
+  /// Reads how clients and workers reach the API servers.
   mutating func readFrontDoor() {
     readVirtualAddress()
     if readEndpoints() { return }
@@ -22,15 +22,16 @@ extension KubesprayReader {
       if let mapping = balancer.collection, mapping.kind == .mapping { readBalancer(mapping) }
       guard flag("loadbalancer_apiserver_localhost", default: false) else { return }
     } else {
-      // On unless a balancer is defined (roles/kubespray_defaults/defaults/main/main.yml).
+      // The node-local load balancer is enabled unless an external one is defined
+      // (roles/kubespray_defaults/defaults/main/main.yml).
       guard flag("loadbalancer_apiserver_localhost", default: true) else { return readFirstNode() }
     }
     let place = clusterVariable("loadbalancer_apiserver_localhost")?.nameSpan
     part.balancers.append(BalancerFact(.nodeLocal, "node-local", at: place ?? part.anchor))
   }
 
-  /// `kube_apiserver_endpoint` for clients, and another one for the nodes, which else use that too
-  /// (docs/operations/ha-mode.md).
+  /// Reads `kube_apiserver_endpoint` and the optional internal endpoint for nodes
+  /// (docs/operations/ha-mode.md). Returns whether either is set.
   private mutating func readEndpoints() -> Bool {
     let names = ["kube_apiserver_endpoint", "kube_apiserver_cluster_internal_endpoint"]
     guard let place = names.compactMap({ clusterVariable($0)?.nameSpan }).first else {
@@ -53,8 +54,8 @@ extension KubesprayReader {
     return true
   }
 
-  /// Without any balancer workers go by the first control-plane node (`kube_apiserver_endpoint` in
-  /// roles/kubespray_defaults), and so do clients.
+  /// Sets the endpoint to the first control-plane node, which workers and clients use if there is
+  /// no load balancer (`kube_apiserver_endpoint` in roles/kubespray_defaults).
   private mutating func readFirstNode() {
     guard part.nodes.count > 1, let first = part.nodes.first, part.balancers.isEmpty else { return }
     let place = clusterVariable("loadbalancer_apiserver_localhost")?.nameSpan ?? first.span
@@ -63,8 +64,8 @@ extension KubesprayReader {
     part.endpoint = Located(first.address?.value ?? first.name, place).withPort(port)
   }
 
-  /// `loadbalancer_apiserver`: somebody else's balancer, of which the address alone is known. The
-  /// name that clients use is `apiserver_loadbalancer_domain_name`, which stands for that address.
+  /// Reads `loadbalancer_apiserver`, an external load balancer known only by its address. Clients
+  /// use `apiserver_loadbalancer_domain_name`, which resolves to that address.
   private mutating func readBalancer(_ mapping: DataNode) {
     let address = mapping.located("address").flatMap {
       settled($0, "loadbalancer_apiserver.address")
@@ -77,7 +78,7 @@ extension KubesprayReader {
     part.endpoint = host.withPort(port)
   }
 
-  /// kube-vip on every control-plane node, holding one address (roles/kubernetes/node, kube-vip).
+  /// Reads the VIP that kube-vip holds on the control-plane nodes (roles/kubernetes/node).
   private mutating func readVirtualAddress() {
     guard flag("kube_vip_enabled", default: false),
       flag("kube_vip_controlplane_enabled", default: false),

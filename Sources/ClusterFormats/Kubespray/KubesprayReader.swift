@@ -1,13 +1,12 @@
 internal import ClusterModel
 internal import Syntax
 
-/// States what an inventory says of a cluster: its control-plane nodes, etcd members and workers,
-/// their addresses, and what the variables beside it set.
+/// Builds a cluster fragment from an inventory and its variables: control-plane nodes, etcd
+/// members, workers, addresses and settings.
 struct KubesprayReader {
-  /// The variables that name a host's address, the best first: `access_ip` is what other nodes use,
-  /// `ip` what the programs bind to, `access_ip6` and `ip6` the same of version 6 from 2.28 on
-  /// (roles/network_facts/tasks/main.yaml); where none is given, the address that Ansible connects to
-  /// is the best that is known.
+  /// The variables that give a host's address, in order of preference. Other nodes connect to
+  /// `access_ip`, and components bind to `ip`; 2.28 added their IPv6 variants
+  /// (roles/network_facts/tasks/main.yaml). The address that Ansible connects to is the fallback.
   private static let addressVariables =
     stackVariables.flatMap(\.self) + [
       "ansible_host", "ansible_ssh_host",
@@ -20,10 +19,10 @@ struct KubesprayReader {
   let variables: InventoryVariables
   var facts: FactReader
   var part: ClusterPart
-  /// The control-plane hosts and the etcd hosts that are known, each once.
+  /// The known control-plane and etcd hosts, without duplicates.
   private(set) var controlPlane: [Located<String>] = []
   private(set) var etcd: [Located<String>] = []
-  /// The names of `controlPlane`.
+  /// The names of the hosts in `controlPlane`.
   private(set) var masters: Set<String> = []
 
   init(
@@ -50,7 +49,7 @@ struct KubesprayReader {
     readWorkers()
     readHostLists()
     if groups.tool == .kubespray {
-      // The default is that of the release of kubespray, which nobody says.
+      // The default depends on the kubespray release, which is unknown.
       part.kubernetesVersion = fact("kube_version")
       readFrontDoor()
       readFlags()
@@ -68,7 +67,7 @@ struct KubesprayReader {
     return part
   }
 
-  /// What the roles of k3s, RKE2 and k0s install, by the variables that they want.
+  /// The distribution being installed (k3s, RKE2 or k0s), detected from its role variables.
   private var distribution: Located<String>? {
     let signs = [
       ("rke2_version", "RKE2"), ("rke2_type", "RKE2"), ("k3s_version", "k3s"),
@@ -79,7 +78,7 @@ struct KubesprayReader {
     }.first ?? (groups.tool == .k3s ? Located("k3s", part.anchor) : nil)
   }
 
-  /// Machines that stand in front of the API servers, by the names of their groups.
+  /// Adds the hosts of load balancer groups, which are detected by name.
   private mutating func readBalancers() {
     let names = groups.balancers(of: inventory)
     let hosts = known(names)
@@ -96,16 +95,16 @@ struct KubesprayReader {
     }
   }
 
-  /// The hosts of groups, without those that still have to be filled in.
+  /// Returns the hosts of the given groups, skipping placeholders.
   private func known(_ names: [String]) -> [Located<String>] {
     names.flatMap { inventory.hosts(of: $0) }.uniqued(by: \.value).filter { !isOpen($0) }
   }
 
-  /// Whether a host's name still has to be filled in.
+  /// Whether a host's name is a placeholder.
   private func isOpen(_ host: Located<String>) -> Bool { Placeholder.isUnknown(host.value) }
 
-  /// Where the list of these groups is stated; `nil`, with a gap, where it is empty or is still to
-  /// be filled in.
+  /// Returns the span at which the groups list their hosts. If the list is empty or contains a
+  /// placeholder, records a missing fact and returns `nil`.
   mutating func statedAt(_ names: [String], _ fact: String) -> Span? {
     let all = names.flatMap { inventory.hosts(of: $0) }
     let known = names.compactMap { inventory[$0] }
@@ -141,8 +140,8 @@ struct KubesprayReader {
     }
   }
 
-  /// kubespray's group, where it has no host though others of the inventory have: kubespray refuses
-  /// to start (roles/validate_inventory/tasks/main.yml).
+  /// Returns the span of the control-plane group if it is empty while other groups have hosts,
+  /// which kubespray rejects (roles/validate_inventory/tasks/main.yml).
   private func emptyControlPlane() -> Span? {
     func isEmpty(_ names: [String]) -> Bool {
       names.allSatisfy { inventory.hosts(of: $0).isEmpty }
@@ -153,7 +152,7 @@ struct KubesprayReader {
     return groups.controlPlane.lazy.compactMap { inventory[$0]?.span }.first
   }
 
-  /// A host with its addresses and the zone that its labels name.
+  /// Returns a node with the host's addresses and the failure domains from its labels.
   func node(_ host: Located<String>) -> NodeFact {
     var fact = NodeFact(name: host.value, span: host.span)
     let addresses = addresses(of: host)
@@ -163,7 +162,7 @@ struct KubesprayReader {
     return fact
   }
 
-  /// The known addresses of a host, each once, the best first; a host may be named by its own.
+  /// Returns a host's distinct addresses in order of preference. Its name may itself be an address.
   private func addresses(of host: Located<String>) -> [Located<String>] {
     var result: [Located<String>] = []
     for name in Self.addressVariables {
@@ -176,7 +175,7 @@ struct KubesprayReader {
     return result
   }
 
-  /// Workers that are no control-plane nodes.
+  /// Counts the workers that are not also control-plane nodes.
   private mutating func readWorkers() {
     guard let name = groups.workers.first, let group = inventory[name] else { return }
     let hosts = groups.workers.flatMap { inventory.hosts(of: $0) }
@@ -186,7 +185,7 @@ struct KubesprayReader {
     part.stated.workerNames = names.subtracting(etcd.map(\.value))
   }
 
-  /// Every mention of a host in the groups that matter, before Ansible takes equal ones for one.
+  /// Records every host entry in the cluster's groups, including duplicates that Ansible merges.
   private mutating func readHostLists() {
     var seen: Set<String> = []
     var addressed: Set<String> = []
@@ -203,8 +202,8 @@ struct KubesprayReader {
     }
   }
 
-  /// Addresses that no other host may have; the one that Ansible connects to may be a gateway's
-  /// where hosts differ by port.
+  /// Returns the addresses that must be unique to a host. If the host has an SSH port, the address
+  /// that Ansible connects to may be a shared gateway.
   private func ownAddresses(of host: Located<String>) -> [Located<String>] {
     let own = Self.stackVariables.compactMap { names in
       names.compactMap { known($0, of: host.value) }.last
@@ -215,7 +214,7 @@ struct KubesprayReader {
         variables.variable($0, of: host.value) != nil
       }
     if own.isEmpty { return hasPort ? [] : addresses(of: host) }
-    // Ansible installs both on the machine that it reaches there.
+    // Two hosts with the same `ansible_host` would be installed on the same machine.
     let reached = hasPort ? [] : [known("ansible_host", of: host.value)].compactMap(\.self)
     return (own + reached).filter { HostEntry.isSpecific($0.value) }.uniqued(by: \.value)
   }

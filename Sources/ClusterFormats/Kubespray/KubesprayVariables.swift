@@ -2,12 +2,12 @@ internal import ClusterModel
 internal import Syntax
 
 extension KubesprayReader {
-  /// A variable as a host has it.
+  /// Returns the variable that is in effect for `host`.
   func variable(_ name: String, of host: String) -> InventoryVariable? {
     variables.variable(name, of: host, groups: groups.added(isControlPlane: masters.contains(host)))
   }
 
-  /// A variable's text, where it is known: neither worked out by Ansible nor left to be filled in.
+  /// Returns a variable's value unless it is a Jinja expression or a placeholder.
   func known(_ name: String, of host: String) -> Located<String>? {
     guard let text = variable(name, of: host)?.text,
       !InventoryVariable.isExpression(text.value), !Placeholder.isUnknown(text.value)
@@ -15,14 +15,13 @@ extension KubesprayReader {
     return text
   }
 
-  /// A variable of the whole cluster, as the first control-plane host has it; what cannot be known
-  /// of it is a gap.
+  /// Returns the value of a cluster-wide variable, and records a missing fact if it is unresolved.
   mutating func fact(_ name: String) -> Located<String>? {
     guard let text = clusterVariable(name)?.text else { return nil }
     return settled(text, name)
   }
 
-  /// A variable of the whole cluster.
+  /// Returns a cluster-wide variable as seen by the first control-plane host.
   func clusterVariable(_ name: String) -> InventoryVariable? {
     (controlPlane.first ?? etcd.first).flatMap { variable(name, of: $0.value) }
   }
@@ -39,22 +38,23 @@ extension KubesprayReader {
     return text
   }
 
-  /// Whether a variable of the whole cluster is true; `standard` where nobody says.
+  /// Returns a cluster-wide Boolean variable, or `standard` if it is unset or unknown.
   mutating func flag(_ name: String, default standard: Bool) -> Bool {
     fact(name).flatMap { InventoryVariable.bool($0.value) } ?? standard
   }
 }
 
-/// What playbooks for k3s and RKE2 hand to their servers.
+/// Reads the settings that k3s and RKE2 playbooks pass to their servers.
 extension KubesprayReader {
-  /// Variables that are the text of a command's flags, and those that are a configuration, as text or as
-  /// they stand (k3s-io/k3s-ansible, techno-tim/k3s-ansible; xanmanning.k3s, rancherfederal/rke2-ansible).
+  /// The variables that hold command-line flags, and those that hold a config as a string or a
+  /// mapping (k3s-io/k3s-ansible, techno-tim/k3s-ansible, xanmanning.k3s,
+  /// rancherfederal/rke2-ansible).
   private static let flags = ["extra_server_args", "server_args"]
   private static let configurations = [
     "server_config_yaml", "k3s_server", "rke2_config", "group_rke2_config",
   ]
 
-  /// The version that is installed, and the flags of the components.
+  /// Reads the Kubernetes version and the component flags.
   mutating func readServerVariables() {
     part.kubernetesVersion = ["k3s_version", "k3s_release_version", "rke2_version"].lazy
       .compactMap { [self] in clusterVariable($0)?.text }
@@ -78,7 +78,7 @@ extension KubesprayReader {
       parts.append(reader.part())
     }
     for set in parts.compactMap(\.self).flatMap(\.flagSets) {
-      // Their own defaults are not what somebody wrote.
+      // Skip flag sets that contain only the distribution's defaults.
       guard set.flags.contains(where: { $0.valueSpan != set.anchor }) else { continue }
       part.flagSets.append(
         FlagSet(
