@@ -45,10 +45,10 @@ package struct Assembly {
       ($0.documents[0].part.anchor, $0.path) < ($1.documents[0].part.anchor, $1.path)
     }
     let merged = candidates.map { CommonFiles.settle(Answers.latest($0.documents)) }
-    let models = zip(merged, Self.names(of: candidates)).map { documents, name in
+    let models = zip(merged, ClusterNames.of(candidates)).map { documents, names in
       let declared = documents.lazy.compactMap(\.part.stated.declaration?.machines?.value).first
       return Cluster(
-        sealing: documents, name: name,
+        sealing: documents, name: names.name, formerName: names.former,
         assuming: options.controlPlanes ?? declared ?? Self.provisionedMachines(documents),
         file: file)
     }
@@ -95,7 +95,11 @@ package struct Assembly {
     let paths = DeclaredPaths(options.declared)
     var declared = options.declared.map { _ in [Document]() }
     let undeclared = documents.filter { document in
-      let owners = paths.clusters(containing: document.path)
+      // A spec belongs to the cluster that lists its sources.
+      let own = paths.clusters(containing: document.path)
+      let owners =
+        own.isEmpty
+        ? document.attached.flatMap { paths.clusters(containing: $0.path) }.uniqued : own
       for owner in owners where (document.declaredOwner ?? owner) == owner {
         declared[owner].append(document)
       }
@@ -139,24 +143,6 @@ package struct Assembly {
       else { return true }
       exclusions += candidate.documents.map { Exclusion($0, rule) }
       return false
-    }
-  }
-
-  /// Returns a unique name for each candidate.
-  private static func names(of candidates: [Candidate]) -> [String] {
-    var names = candidates.map { candidate in
-      if candidate.documents[0].link == .declared { return candidate.name }
-      return PathName.liveContext(of: candidate.path)
-        ?? candidate.documents.lazy.compactMap { $0.part.name?.value }.first ?? candidate.name
-    }
-    let counts = Dictionary(names.map { ($0, 1) }, uniquingKeysWith: +)
-    for index in names.indices where counts[names[index], default: 0] > 1 {
-      names[index] += " (\(candidates[index].path))"
-    }
-    var seen: [String: Int] = [:]
-    return names.map { name in
-      seen[name, default: 0] += 1
-      return seen[name] == 1 ? name : "\(name) #\(seen[name, default: 0])"
     }
   }
 

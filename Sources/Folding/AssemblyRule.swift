@@ -10,6 +10,7 @@ package enum AssemblyRule: String, CaseIterable, Sendable {
   case etcdMembers = "etcd-members"
   case clusterDump = "cluster-dump"
   case backends
+  case specMachines = "spec-machines"
   case ansibleRole = "ansible-role"
   case similarPath = "similar-path"
   case onlyCluster = "only-cluster"
@@ -24,6 +25,7 @@ package enum AssemblyRule: String, CaseIterable, Sendable {
   case terraformCount = "terraform-count"
   case marker
   case scriptCopy = "script-copy"
+  case repeatedCommand = "repeated-command"
   case helperScript = "helper-script"
   case alternativeScript = "alternative-script"
   case repeatedPage = "repeated-page"
@@ -58,6 +60,7 @@ package enum AssemblyRule: String, CaseIterable, Sendable {
     case .etcdMembers: "uses etcd members that the cluster lists"
     case .clusterDump: "command output that lists the cluster's machines"
     case .backends: "routes to the cluster's nodes"
+    case .specMachines: "configures a machine that the haplan spec lists"
     case .ansibleRole: "part of an Ansible role next to the inventory"
     case .similarPath: "the path is most similar to the cluster's"
     case .onlyCluster: "there is no other cluster nearby"
@@ -71,6 +74,7 @@ package enum AssemblyRule: String, CaseIterable, Sendable {
     case .terraformCount: "another file describes the machines that Terraform creates"
     case .marker: "another file describes the cluster in more detail"
     case .scriptCopy: "another file has the config or node list that the script contains"
+    case .repeatedCommand: "another file has the same command for the same machine"
     case .helperScript: "the script does not start the control plane that other files describe"
     case .alternativeScript: "another script bootstraps the same node"
     case .repeatedPage: "another page shows the same components"

@@ -203,6 +203,13 @@ struct TerraformMachines {
       // Modules with pools make the cluster too.
       isTool: setting.key.value.hasSuffix("nodepools"))
     part.name = name?.value.isEmpty == false ? name : label
+    // A key that differs from the source text was taken from the variable's description.
+    if setting.key.value.utf8.count == setting.key.span.range.count {
+      part.stated.countSource?.subject = "Terraform value \(setting.key.value)"
+    } else {
+      part.stated.countSource?.subject = "a Terraform variable"
+      part.stated.countSource?.doubts = ["guessed from its name or description"]
+    }
     return part
   }
 
@@ -230,6 +237,7 @@ struct TerraformMachines {
     }
     part.stated.balancersStatedAt = part.balancers.first?.span
     part.stated.workers = nil
+    if isComplete, !isTool { part.stated.countSource = .name("a Terraform resource", at: place) }
     if hasEtcd {
       part.etcdAnchor = place
       part.endpointPolicy = Located(members.isEmpty ? .local : .all, place)

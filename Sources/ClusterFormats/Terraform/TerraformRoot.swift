@@ -97,7 +97,7 @@ final class TerraformRoot {
       }
     }
     let counted = found.filter { !$0.nodes.isEmpty }
-    guard counted.isEmpty else { return counted }
+    guard counted.isEmpty else { return counted.map { $0.notingDefault(in: module) } }
     var made = machines.created(in: body) ?? found.first
     if made?.name == nil { made?.name = label }
     return [made].compactMap(\.self)
@@ -125,4 +125,18 @@ final class TerraformRoot {
 extension ClusterPart {
   /// The location of the value that gives the control-plane machines of a Terraform cluster.
   var countOrigin: Span? { nodesStatedAt ?? nodes.first?.span }
+
+  /// Returns the part, marked if its count is the default of one of the module's variables.
+  fileprivate func notingDefault(in module: TerraformModule) -> ClusterPart {
+    let doubt = "a variable's default"
+    guard let place = nodesStatedAt, stated.countSource?.doubts.contains(doubt) != true,
+      module.body.all("variable").contains(where: {
+        $0.body["default"]?.span.overlaps(place) == true
+      })
+    else { return self }
+    var part = self
+    part.stated.countSource = stated.countSource ?? CountSource(nil, at: place, doubts: [])
+    part.stated.countSource?.doubts.append(doubt)
+    return part
+  }
 }

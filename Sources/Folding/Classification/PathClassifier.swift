@@ -37,6 +37,24 @@ package enum PathClassifier {
     return hasSecondExtension ? PathName.stem(stem) : stem
   }
 
+  /// Returns the nearest directory above a file that is named after neither a tool nor a kind of
+  /// file, such as `prod` for `prod/ansible/inventory/hosts.ini`.
+  static func environmentDirectory(ofFile path: String) -> String? {
+    path.fields(at: "/").dropLast().suffix(4).map(String.init).last { name in
+      !words(in: name).isEmpty && !isLayoutDirectory(name) && !isMachineCollection(name)
+    }
+  }
+
+  /// Whether a name says only that a file or directory holds machines, as `hosts` and `nodes` do.
+  static func isMachineCollection(_ name: String) -> Bool {
+    let words = words(in: name).filter { !$0.allSatisfy(\.isNumber) }
+    return !words.isEmpty && words.allSatisfy(collectionWords.contains)
+  }
+
+  private static let collectionWords: Set<Substring> = [
+    "host", "hosts", "inventory", "inventories", "modules", "nodes", "machines", "servers",
+  ]
+
   private static func fileExtension(of path: String) -> Substring? {
     PathName.base(path).fields(at: ".", keepsEmpty: true).dropFirst().last
   }

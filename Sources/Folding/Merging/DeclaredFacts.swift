@@ -32,7 +32,6 @@ extension Declaration {
       return document
     }
     return document.changed { part in
-      part.stated.countSource = nil
       guard part.nodes.count(where: { !$0.runsEtcdAlone }) != count else { return }
       let names = Set(part.nodes.map(\.name))
       part.nodes = []
@@ -64,7 +63,8 @@ extension ClusterPart {
 extension Document {
   /// The origin of the document's node count; `nil` if it has none or is a declarative format.
   var countSource: CountSource? {
-    guard let span = part.nodesStatedAt else { return nil }
+    // A haplan spec is written for haplan, so it is no guess even among examples.
+    guard let span = part.nodesStatedAt, part.format != .haplan else { return nil }
     let doubt: String? =
       switch part.provenance.limit {
       case .sample: "an example file"
@@ -72,8 +72,9 @@ extension Document {
       case .template: "an unrendered template"
       default: nil
       }
-    guard let doubt else { return part.stated.countSource }
-    var source = part.stated.countSource ?? CountSource(nil, at: span, doubts: [])
+    let own = isScriptList ? .name("a shell variable", at: span) : part.stated.countSource
+    guard let doubt else { return own }
+    var source = own ?? CountSource(nil, at: span, doubts: [])
     source.doubts.append(doubt)
     return source
   }
@@ -107,10 +108,11 @@ extension ClusterSealer {
   }
 
   /// The origin of the node count, unless a declarative format or the user gives it too.
-  var countSource: CountSource? {
+  func countSource(assuming machines: AssumedMachines?) -> CountSource? {
     guard declaration?.machines == nil else { return nil }
     let sources = documents.filter { $0.part.nodesStatedAt != nil }.map(\.countSource)
-    let provisioned = number.basis == .assumed ? first(\.provisionedSource) : nil
+    let provisioned =
+      number.basis == .assumed && machines?.isByTool == true ? first(\.provisionedSource) : nil
     guard !sources.contains(nil), var source = sources.first ?? provisioned,
       let text = file(source.span.file)
     else { return nil }

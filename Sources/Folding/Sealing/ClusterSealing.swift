@@ -19,7 +19,8 @@ extension Cluster {
   /// are. `isSupposed`: what it would be, with a member of etcd on each control-plane node where nothing
   /// tells of etcd.
   convenience init(
-    sealing documents: [Document], name: String, assuming machines: AssumedMachines?,
+    sealing documents: [Document], name: String, formerName: String? = nil,
+    assuming machines: AssumedMachines?,
     isSupposed: Bool = false, file: @escaping (FileID) -> SourceFile?
   ) {
     var sealer = ClusterSealer(documents: documents, isSupposed: isSupposed, file: file)
@@ -47,6 +48,8 @@ extension Cluster {
     let kubernetesVersion = sealer.settleVersion()
     let levels = sealer.levels
     var stated = sealer.statedFacts()
+    stated.countSource = sealer.countSource(assuming: machines)
+    stated.formerName = formerName
     stated.requirements = stated.requirements?.calling(levels)
     sealer.sealPresence(&stated, etcd: etcd, overrides: overrides, servers: apiServers)
     stated.leader = sealer.leader(stated, etcd)
@@ -152,7 +155,6 @@ struct ClusterSealer {
     facts.marks = documents.flatMap { $0.part.stated.marks }
     facts.localAndExternal = strongest { $0.part.stated.localAndExternal }
     facts.declaration = declaration
-    facts.countSource = countSource
     return facts
   }
 

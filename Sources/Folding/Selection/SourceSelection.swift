@@ -14,16 +14,29 @@ package struct SourceSelection {
   /// Selects among `files`. The files of each declared cluster are considered on their own.
   package init(_ files: [InputFile], declared: [DeclaredCluster] = []) {
     let paths = DeclaredPaths(declared)
-    var scopes = [[InputFile]](repeating: [], count: declared.count + 1)
+    // The other files still yield to declared ones, or every example would become a cluster.
+    select(files)
+    guard !declared.isEmpty else { return }
+    let provisioned = documents.values.joined().filter { $0.provisionedCount != nil }
+    var scopes = [[InputFile]](repeating: [], count: declared.count)
+    var owned: Set<FileID> = []
     for file in files {
       let owners = paths.clusters(containing: file.path)
+      if owners.isEmpty { continue }
+      owned.insert(file.id)
+      documents[file.id] = nil
       if paths.lists(file.path) {
         documents[file.id] = file.documents + file.templateDocuments
       } else {
-        for scope in owners.isEmpty ? [declared.count] : owners { scopes[scope].append(file) }
+        for scope in owners { scopes[scope].append(file) }
       }
     }
+    exclusions.removeAll { owned.contains($0.file) }
     for scope in scopes { select(scope) }
+    for document in provisioned where documents[document.file]?.isEmpty == false {
+      documents[document.file]?[0].provisionedCount = document.provisionedCount
+      documents[document.file]?[0].provisionedSource = document.provisionedSource
+    }
   }
 
   private mutating func select(_ all: [InputFile]) {
@@ -48,7 +61,7 @@ package struct SourceSelection {
     let found = rule(documents)
     guard !found.isEmpty else { return documents }
     var result = documents
-    var counts: [Int: [Int?]] = [:]
+    var counts: [Int: [Document]] = [:]
     for item in found {
       let document = documents[item.document]
       exclusions.append(
@@ -56,12 +69,14 @@ package struct SourceSelection {
       guard item.rule == .terraformCount, document.part.provenance.limit != .sample else {
         continue
       }
-      let count = document.part.nodesStatedAt.map { _ in document.part.nodes.count }
-      for index in item.replacements { counts[index, default: []].append(count) }
+      for index in item.replacements { counts[index, default: []].append(document) }
     }
     // Terraform's count still applies to a cluster whose other files do not give one.
     for (index, counts) in counts where counts.count == 1 {
-      result[index].provisionedCount = counts[0]
+      result[index].provisionedCount = counts[0].part.nodesStatedAt.map { _ in
+        counts[0].part.nodes.count
+      }
+      result[index].provisionedSource = counts[0].countSource
     }
     let removed = Set(found.map(\.document))
     return result.indices.filter { !removed.contains($0) }.map { result[$0] }

@@ -16,7 +16,7 @@ enum SupersedingRules {
   /// Each rule sees the documents that the rules before it kept, so no two replace each other.
   static let all: [Rule] = [
     markers, repeatedMarkers, terraformCounts, generatedConfigs, scriptLists,
-    HelperScripts.supersessions,
+    repeatedCommands, HelperScripts.supersessions,
   ]
 
   /// A marker shows only that a control plane exists, so any other description replaces it.
@@ -71,6 +71,39 @@ enum SupersedingRules {
         Supersession(document: index, replacements: $0, rule: .scriptCopy)
       }
     }
+  }
+
+  /// A page, a script and a unit of one machine that have the same command are one component.
+  private static func repeatedCommands(_ documents: [Document]) -> [Supersession] {
+    func rank(_ index: Int) -> Int {
+      documents[index].isPage ? 0 : documents[index].isScript ? 1 : 2
+    }
+    guard documents.indices.contains(where: { rank($0) < 2 }) else { return [] }
+    let commands = documents.indices.filter {
+      let part = documents[$0].part
+      return !part.isWhole && !part.isLive && part.flagSets.contains { !$0.flags.isEmpty }
+    }
+    let groups = Dictionary(grouping: commands) { commandKey(documents[$0]) }.values
+    return groups.flatMap { group -> [Supersession] in
+      // A file that repeats a command starts it on several machines.
+      guard Set(group.map { documents[$0].file }).count == group.count,
+        let best = group.max(by: { rank($0) < rank($1) })
+      else { return [] }
+      return group.filter { rank($0) < rank(best) }.map {
+        Supersession(document: $0, replacements: [best], rule: .repeatedCommand)
+      }
+    }.sorted { $0.document < $1.document }
+  }
+
+  /// Returns a key that is equal for documents with the same flags for the same machine.
+  private static func commandKey(_ document: Document) -> [String] {
+    let flags = document.part.flagSets.flatMap { set in
+      set.flags.map { "\(set.component.program) \($0.name)=\($0.text ?? "")" }
+    }
+    // `m1.sh` and `m2.service` in one directory are two machines.
+    let number = PathName.stem(document.path).filter(\.isNumber)
+    let machine = MachineFolders.machineFolder(of: document).path
+    return [machine, number, document.machine ?? ""] + flags.sorted()
   }
 
   /// Supersedes each weak document by the related documents that are better.

@@ -24,6 +24,11 @@ struct ClusterPairs {
     var new = Self.entries(of: head)
     match(&old, &new) { "\($0.path)\0\($0.own)" }
     match(&old, &new, by: \.own)
+    // `old/hosts.ini` and `new/hosts.ini` are named after the directories that are being compared.
+    match(&old, &new) { entry in
+      let former = entry.cluster.stated.formerName?.prefix { $0 != " " }
+      return "\(entry.path)\0\(former.map(String.init) ?? entry.own)"
+    }
     // One beside one is what the user means to compare, whatever they are called.
     if pairs.isEmpty, old.count == 1, new.count == 1 { match(&old, &new) { _ in "" } }
     pairs += new.map { ($0.shown, nil, $0.cluster) }

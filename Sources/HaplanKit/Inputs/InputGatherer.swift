@@ -53,8 +53,10 @@ package struct InputGatherer {
 
   /// Reads the paths under `clusters` that a scan has skipped, such as those in .gitignore.
   private mutating func addDeclaredPaths(below root: String) {
-    guard let configuration = finder.configuration(inFolder: root) else { return }
+    guard let configuration = finder.configuration(inFolder: root), !configuration.clusters.isEmpty
+    else { return }
     let top = finder.absolute(root)
+    list.declaringScans.append((top, configuration))
     for listed in configuration.clusters.flatMap(\.paths) {
       let absolute = finder.absolute(configuration.path(of: listed.value))
       guard absolute.hasPrefix("\(top)/") else { continue }

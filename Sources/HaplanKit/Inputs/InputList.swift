@@ -44,6 +44,9 @@ package struct InputList: Sendable {
   /// Configurations that say what they must not.
   package var faults: [ConfigurationFinder.Fault] = []
 
+  /// The scanned directories, as absolute paths, whose config declares clusters.
+  var declaringScans: [(root: String, configuration: Configuration)] = []
+
   package init() {}
 
   /// The same inputs with other texts, by path.

@@ -93,7 +93,8 @@ extension Reading {
     }
     let cache = FileCache(list.files, texts: texts, isClosed: isClosed)
     reading.namedFiles = Set(list.inputs.filter { $0.origin == .named }.map(\.file.id))
-    let declared = Declarations(options.merges ? [] : list.inputs, cache: cache, isClosed: isClosed)
+    let declared = Declarations(
+      options.merges ? InputList() : list, cache: cache, isClosed: isClosed)
     reading.faults += declared.faults
     reading.remarks += declared.remarks
     reading.configurations.merge(declared.configurations) { $1 }

@@ -143,6 +143,7 @@ package struct Baseline: Sendable {
     var idle = Dictionary(grouping: entries.filter { !met.contains($0.fingerprint) }) {
       [$0.rule, $0.path]
     }
+    let formerNames = Dictionary(report.clusters.map { ($0.name, $0.formerName) }) { $1 }
     let copies = Dictionary(
       entries.map { ([$0.rule, $0.path, $0.message], 1) }, uniquingKeysWith: +)
     for (index, finding) in report.findings.enumerated() where matches[index].entry == nil {
@@ -151,7 +152,8 @@ package struct Baseline: Sendable {
       let place = idle[own]?.firstIndex { entry in
         let duplicates = copies[[entry.rule, entry.path, entry.message]] ?? 1
         return prints.isLegacy(
-          entry.fingerprint, of: finding, message: entry.message, duplicates: duplicates)
+          entry.fingerprint, of: finding, message: entry.message, duplicates: duplicates,
+          formerName: finding.cluster.flatMap { formerNames[$0] ?? nil })
       }
       if let place { matches[index].entry = idle[own]?.remove(at: place) }
     }

@@ -32,7 +32,7 @@ enum ConfigurationShape {
         "overrides", .list(of: override),
         "Profiles and requirements for some clusters. Every entry that matches applies."),
       .init(
-        "clusters", .list(of: ClusterEntry.shape),
+        "clusters", .nullable(.list(of: ClusterEntry.shape)),
         "Clusters and their files, in place of automatic detection. `haplan init` writes a draft."),
     ])
 

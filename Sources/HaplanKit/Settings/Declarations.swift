@@ -27,14 +27,17 @@ struct Declarations: Sendable {
     let entry: ClusterEntry
     let configuration: Configuration
     var files: [SourceFile] = []
-    /// The paths of the entry that contain no input of this run.
+    /// The paths of the entry that this run does not cover.
     var unmatched: [Located<String>] = []
   }
 
   /// Matches the entries of the inputs' configs. With `isClosed`, the disk is not consulted.
-  init(_ inputs: [InputList.Input], cache: FileCache, isClosed: Bool) {
-    let declaring = inputs.compactMap(\.configuration).filter { !$0.clusters.isEmpty }
-      .uniqued(by: \.path)
+  init(_ list: InputList, cache: FileCache, isClosed: Bool) {
+    let (inputs, scans) = (list.inputs, list.declaringScans)
+    let declaring = (inputs.compactMap(\.configuration) + scans.map(\.configuration)).filter {
+      !$0.clusters.isEmpty
+    }
+    .uniqued(by: \.path)
     guard !declaring.isEmpty else { return }
     var finder = ConfigurationFinder(.none)
     var filesByPath: [String: [SourceFile]] = [:]
@@ -53,14 +56,15 @@ struct Declarations: Sendable {
           for file in files { note(file, at: finder.absolute(file.path), listedAs: path) }
           match.files += files
           guard files.isEmpty else { continue }
-          match.unmatched.append(listed)
+          let isScanned = scans.contains { "\(path)/".hasPrefix("\($0.root)/") }
+          if !isScanned { match.unmatched.append(listed) }
           if !isClosed, System.kind(of: path) == nil {
             let message = "no such file or directory: \(listed.value)"
             report(message + " (paths are relative to this file)", listed.span, in: configuration)
           }
         }
         match.files = match.files.uniqued(by: \.id)
-        if !match.files.isEmpty { matches.append(match) }
+        if match.unmatched.count < entry.paths.count { matches.append(match) }
       }
     }
     var owners: [FileID: Int] = [:]

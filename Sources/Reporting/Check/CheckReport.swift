@@ -131,6 +131,8 @@ package struct ClusterReport {
     self.cluster = cluster
   }
 
+  /// The name that earlier releases gave the cluster, if it differs.
+  package var formerName: String? { cluster.stated.formerName }
   /// The headline of the summary.
   package var verdict: String { summary.headline }
   /// The components that are unavailable right now, if any.

@@ -36,7 +36,8 @@ extension Cluster {
       return Condition(
         assuming: "the \(count) control-plane nodes that were found are all there are",
         settle: "\(countingCommand), or --control-planes \(count)",
-        step: "to confirm, pass --control-planes \(count) or add \(countingCommand)")
+        step: "to confirm, pass --control-planes \(count) or add \(countingCommand)"
+          + declaringCount)
     case .assumed:
       if stated.declaration?.machines?.value.zones.count == count { return nil }
       let nodes = Wording.counted(count, "control-plane node")
@@ -49,7 +50,7 @@ extension Cluster {
       return Condition(
         unknown: "no file gives the number of control-plane nodes",
         settle: "\(countingCommand), or --control-planes 3",
-        step: "pass --control-planes N, or add \(countingCommand)")
+        step: "pass --control-planes N, or add \(countingCommand)" + declaringCount)
     }
   }
 
@@ -74,6 +75,25 @@ extension Cluster {
         ? "the etcd member that was found is the only one"
         : "the \(count) etcd members that were found are all there are",
       settle: command, step: "to confirm, add \(command)")
+  }
+
+  /// The step that confirms or corrects a guessed count; `nil` if the count is no guess.
+  var confirmationStep: String? {
+    stated.countSource.map { source in
+      let isGroup = source.subject?.hasPrefix("group ") == true
+      return
+        "to confirm, set `\(isGroup ? "control-plane-group" : "control-planes")` in .haplan.yaml"
+    }
+  }
+
+  /// Whether `clusters` in .haplan.yaml is the place for missing facts. A spec has keys of its own,
+  /// and the output of a running cluster is better completed with more output.
+  var isDeclarable: Bool {
+    stated.declaration != nil || !formats.contains { [.haplan, .nodeDump, .etcdctl].contains($0) }
+  }
+
+  private var declaringCount: String {
+    isDeclarable ? ", or set `control-planes` in .haplan.yaml" : ""
   }
 
   /// The command output that lists all control-plane nodes.

@@ -46,6 +46,7 @@ struct Evidence {
   }
 
   private mutating func addCounts() {
+    steps += [cluster.confirmationStep].compactMap(\.self)
     for condition in cluster.conditions {
       if let assumption = condition.assumption { assumed.append(assumption) }
       steps.append(condition.step)
@@ -99,6 +100,7 @@ struct Evidence {
       assumed.append(gap.message)
     } else if found.isEmpty {
       unknown.append("how clients reach the API (no load balancer or VIP was found)")
+      if cluster.isDeclarable { return steps.append(clientAccessStep) }
     } else {
       let count = Wording.counted(found.count, "load balancer")
       unknown.append("how clients reach the API (found \(count), but there may be more)")
@@ -108,10 +110,26 @@ struct Evidence {
     addStep(for: gap)
   }
 
+  private var clientAccessStep: String {
+    if cluster.endpoint == nil {
+      return "add the load balancer's config, or set `endpoint` in .haplan.yaml"
+    }
+    return "add the load balancer's config to the cluster's `paths` in .haplan.yaml"
+  }
+
+  /// A zone map places only the control-plane nodes, so other machines need a spec.
+  private var zoneStep: String {
+    let isEnough =
+      cluster.isDeclarable && cluster.nodes.allSatisfy(\.isControlPlane)
+      && cluster.balancers.allSatisfy { $0.node != nil || $0.kind == .nodeLocal }
+    return isEnough
+      ? "set `control-planes` by zone in .haplan.yaml" : GapHints.step(toSet: "zone", in: cluster)
+  }
+
   private mutating func addDomains(_ working: Assessment) {
     guard let level = cluster.mainLevel else {
       unknown.append("zones")
-      steps.append(GapHints.step(toSet: "zone", in: cluster))
+      steps.append(zoneStep)
       return
     }
     let row = working.tolerance(of: .controlPlane, against: .domain(level))

@@ -57,9 +57,11 @@ extension Assessment {
     // A cluster whose client path is unknown may still have a single point of failure there.
     let isUnproven = standing == .sound && !coversClientAccess
     return Summary(
-      standing: isUnproven ? .open : standing, headline: claim.headline, now: presentSentence,
+      standing: isUnproven ? .open : standing, headline: claim.headline,
+      source: cluster.stated.countSource?.text, now: presentSentence,
       onceFixed: claim.onceFixed, hypothetical: claim.hypothetical, assumed: evidence.assumed,
-      unknown: evidence.unknown, next: standing == .fatal ? [] : evidence.next)
+      unknown: evidence.unknown,
+      next: standing == .fatal ? [cluster.confirmationStep].compactMap(\.self) : evidence.next)
   }
 
   /// The headline of the summary.

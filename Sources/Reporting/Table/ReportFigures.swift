@@ -3,21 +3,26 @@ internal import Syntax
 /// Compares the figures of two JSON reports, ignoring sentences and keys that only one report has.
 enum ReportFigures {
   /// Returns a line for each number or Boolean under `etcd` or `services` that differs.
-  static func changes(from old: [UInt8], to new: [UInt8]) -> [String] {
+  static func changes(from old: [UInt8], to new: [UInt8], renamed: [String: String] = [:])
+    -> [String]
+  {
     let current = Dictionary(figures(in: new), uniquingKeysWith: { first, _ in first })
-    return figures(in: old).compactMap { path, value in
+    return figures(in: old, renamed: renamed).compactMap { path, value in
       guard let now = current[path], now != value else { return nil }
       return "\(path): \(value) → \(now)"
     }
   }
 
-  private static func figures(in bytes: [UInt8]) -> [(String, String)] {
+  private static func figures(in bytes: [UInt8], renamed: [String: String] = [:]) -> [(
+    String, String
+  )] {
     let file = SourceFile(id: FileID(0), path: "", bytes: bytes)
     guard let clusters = JSONParser.parse(file).documents.first?.root["clusters"] else { return [] }
     return Array(clusters.items).flatMap { cluster in
       ["etcd", "services"].flatMap { key -> [(String, String)] in
         guard let node = cluster[key] else { return [] }
-        return figures(in: node, at: "cluster \(cluster["name"]?.text ?? ""): \(key)")
+        let name = cluster["name"]?.text ?? ""
+        return figures(in: node, at: "cluster \(renamed[name] ?? name): \(key)")
       }
     }
   }

@@ -1,3 +1,4 @@
+internal import ClusterModel
 internal import FaultTolerance
 
 /// Compares tables that were written earlier with the current results, and updates them.
@@ -37,7 +38,11 @@ package enum TableCheck {
     in text: String, _ report: TableReport
   ) -> (stale: [String], news: [String]) {
     let isJSON = Kind(of: text) == .json
-    var left = written(in: text)
+    let titles = currentTitles(report)
+    var left = written(in: text).map { table in
+      let lines = table.facts.lines.enumerated().map { $0 == 0 ? titles[$1] ?? $1 : $1 }
+      return (facts: TableFacts(lines: lines), layout: table.layout, isEdited: table.isEdited)
+    }
     guard !left.isEmpty || isJSON else {
       return (["no haplan table found; add one with `haplan table -o markdown`"], [])
     }
@@ -66,14 +71,16 @@ package enum TableCheck {
 
   /// Returns whether the text has a table for each cluster in the report, and for no other.
   package static func hasSameClusters(_ text: String, _ report: TableReport) -> Bool {
-    written(in: text).compactMap(\.facts.lines.first).sorted()
+    let titles = currentTitles(report)
+    return written(in: text).compactMap(\.facts.lines.first).map { titles[$0] ?? $0 }.sorted()
       == report.clusters.map(TableFacts.title).sorted()
   }
 
   /// Returns a line for each figure in a JSON report that differs from the current one.
   package static func changedFigures(inReport text: String, _ report: TableReport) -> [String] {
     let current = TableJSON.form(report.files).render(report)
-    return shortened(ReportFigures.changes(from: Array(text.utf8), to: current))
+    return shortened(
+      ReportFigures.changes(from: Array(text.utf8), to: current, renamed: currentNames(report)))
   }
 
   /// Returns the document with its tables, and the overview above them, rewritten. All other text is
@@ -81,8 +88,10 @@ package enum TableCheck {
   package static func renewed(_ text: String, _ report: TableReport) -> String {
     let lineBreak = text.contains("\r\n") ? "\r\n" : "\n"
     let tables = WrittenTable.all(in: text)
+    let titles = currentTitles(report)
     var edits = tables.compactMap { table -> (place: Range<String.Index>, text: String)? in
-      report.clusters.first { TableFacts.title($0) == table.facts.lines.first }.map { assessment in
+      let title = table.facts.lines.first.map { titles[$0] ?? $0 }
+      return report.clusters.first { TableFacts.title($0) == title }.map { assessment in
         (table.place, table.isHTML ? TableHTML.block(assessment) : TableMarkdown.block(assessment))
       }
     }
@@ -109,6 +118,21 @@ package enum TableCheck {
       TableMarkdown.overviewHeaders.contains(String(header))
     else { return nil }
     return header.startIndex..<end.endIndex
+  }
+
+  /// Maps the names that earlier releases gave to clusters to their current names.
+  private static func currentNames(_ report: TableReport) -> [String: String] {
+    var names: [String: String] = [:]
+    for cluster in report.clusters.map(\.cluster) {
+      if let former = cluster.stated.formerName { names[former] = cluster.name }
+    }
+    for assessment in report.clusters { names[assessment.cluster.name] = nil }
+    return names
+  }
+
+  private static func currentTitles(_ report: TableReport) -> [String: String] {
+    func title(_ name: String) -> String { "cluster \(TableFacts.plain(name))" }
+    return Dictionary(currentNames(report).map { (title($0), title($1)) }, uniquingKeysWith: min)
   }
 
   private static func written(

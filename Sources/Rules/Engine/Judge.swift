@@ -53,12 +53,24 @@ package enum Judge {
     let message: String
   }
 
+  /// Returns whether a finding depends on a guessed number of control-plane nodes.
+  private static func restsOnGuess(
+    _ violation: Violation, _ about: RuleAbout, _ cluster: Cluster
+  ) -> Bool {
+    guard let source = cluster.stated.countSource else { return false }
+    // etcd's own config may list the members, whatever the node count is.
+    return about.category == .quorum
+      ? [source.span.file, cluster.anchor.file].contains(violation.span.file)
+      : violation.restsOnCount || about.category == .failureDomain
+  }
+
   private static func judge(
     _ rule: any Rule.Type, _ view: ClusterView, _ loudness: Loudness
   ) -> [Entry] {
     folded(rule.mistakes(in: view), view).compactMap { violation in
       let about = rule.about
-      let grade = (violation.grade ?? about.grades.first)?.severity(in: view.profile)
+      var grade = (violation.grade ?? about.grades.first)?.severity(in: view.profile)
+      if restsOnGuess(violation, about, view.cluster) { grade = grade.map { min($0, .warning) } }
       guard var severity = loudness(about, violation.span.file, grade) else { return nil }
       var violation = violation
       if violation.isAboutDefault { severity = min(severity, .note) }

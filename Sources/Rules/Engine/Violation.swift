@@ -34,7 +34,11 @@ package struct Violation: Sendable {
   /// Nobody wrote the value it is about: never louder than a note.
   package var isAboutDefault = false
   /// On what the number rests that it is about: where that is only what was seen, there may be more.
-  package var basis = Basis.stated
+  package var basis = Basis.stated {
+    didSet { restsOnCount = true }
+  }
+  /// Whether the finding could disappear if the cluster had more control-plane nodes.
+  package var restsOnCount = false
   /// What it is about, for rules that stand in for others: "etcd", an override's name, a machine.
   package var subject: String = ""
   /// What else it is about, where it speaks of several at once.

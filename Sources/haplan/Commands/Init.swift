@@ -6,20 +6,25 @@ extension Starter: ExpressibleByArgument {}
 struct Init: ParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "init",
-    abstract: "Create a starter cluster spec or CI config.",
+    abstract: "Create a starter cluster spec, .haplan.yaml or CI config.",
     discussion: """
       EXAMPLES
         haplan init                    cluster.yaml and its schema for editors
+        haplan init --clusters         only .haplan.yaml, with the clusters that were found
         haplan init --ci pre-commit    .pre-commit-config.yaml
         haplan init --ci github --print
         haplan init --ci gitlab --from https://files.example.com/haplan/v0.1.0
 
       If the current directory already has config for one cluster, the spec lists those files as \
-      its sources. Existing files are never overwritten.
+      its sources. If it has any control-plane config or an Ansible inventory, .haplan.yaml lists the \
+      clusters and marks each guess. Existing files are never overwritten.
       """)
 
   @Option(help: "Create the config for this CI system instead of a spec.")
   var ci: Starter?
+
+  @ArgumentParser.Flag(help: "Create only the `clusters` section of .haplan.yaml.")
+  var clusters = false
 
   @ArgumentParser.Flag(help: "Print the file instead of writing it.")
   var print = false
@@ -31,6 +36,7 @@ struct Init: ParsableCommand {
   var from: String?
 
   func validate() throws {
+    if clusters, ci != nil { throw ValidationError("--clusters cannot be combined with --ci") }
     guard let from else { return }
     if ci?.releaseHelp == nil {
       throw ValidationError("--from requires --ci github or --ci gitlab")
@@ -46,7 +52,7 @@ struct Init: ParsableCommand {
       if let ci {
         [(ci.path, Array(ci.text(release: release).utf8))]
       } else {
-        try spec()
+        try starters()
       }
     defer { if release == nil, let help = ci?.releaseHelp { Output.remark(help) } }
     if print { return try Output.print(files[0].text) }
@@ -62,6 +68,32 @@ struct Init: ParsableCommand {
       Output.remark("wrote \(path)")
     }
     if !isWhole { throw ExitStatus.impossible }
+  }
+
+  /// Returns the spec and the draft of `clusters`, each if it suits the current directory.
+  private func starters() throws -> [(path: String, text: [UInt8])] {
+    let draft = ClusterDraft()
+    let section = [(path: ClusterDraft.path, text: Array(draft.text.utf8))]
+    // A new config would hide the one in a directory above.
+    let existing = Configuration.ofRun(Options())?.path
+    if clusters {
+      guard let existing, !print else { return section }
+      Output.remark(
+        "\(existing) already exists and was not changed; use --print to see the section")
+      throw ExitStatus.impossible
+    }
+    guard draft.isUseful, !print else { return try spec() }
+    if draft.isDeclared, let existing {
+      Output.remark("\(existing) already declares clusters; run `haplan check .`")
+      throw ExitStatus.done
+    }
+    if let existing {
+      Output.remark("to list the clusters in \(existing), run `haplan init --clusters --print`")
+      return try spec()
+    }
+    let spec = Starter.spec(in: ".")
+    // A blank spec would add a cluster that does not exist.
+    return (spec == nil || spec == Starter.blank ? [] : try self.spec()) + section
   }
 
   private func spec() throws -> [(path: String, text: [UInt8])] {

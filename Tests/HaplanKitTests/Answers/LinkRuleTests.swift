@@ -72,6 +72,13 @@ import Testing
     }
 
     """
+  private static let spec = """
+    apiVersion: haplan.dev/v1alpha1
+    kind: Cluster
+    metadata: {name: p}
+    spec: {controlPlane: {count: 3}, etcd: stacked, loadBalancers: [{name: gate1, kind: haproxy}]}
+
+    """
   private static let endpoint = "controlPlaneEndpoint: api.example.org:6443\n"
 
   static let cases: [Case] = [
@@ -112,6 +119,9 @@ import Testing
     Case(
       rule: .backends, context: ["a/hosts.ini": inventory(1)],
       linked: ("edge/haproxy.cfg", haproxy(1)), unlinked: ("edge/haproxy.cfg", haproxy(2))),
+    Case(
+      rule: .specMachines, context: ["spec/cluster.yaml": spec],
+      linked: ("lb/gate1/haproxy.cfg", haproxy(1)), unlinked: ("lb/door1/haproxy.cfg", haproxy(1))),
     Case(
       rule: .ansibleRole, context: ["a/inventory/hosts.ini": inventory(1)],
       linked: ("a/roles/init/files/kubeadm.yaml", kubeadm()),

@@ -19,10 +19,13 @@ package struct Fingerprints {
   /// Returns 32 hex digits derived from the rule, the file, the cluster, the flag and the source
   /// text. Findings that agree in all of these are numbered in report order.
   package mutating func fingerprint(of finding: Finding) -> String {
-    distinct(
-      Self.joined(
-        finding.rule, path(of: finding.span), finding.cluster ?? "", finding.flag ?? "",
-        line(of: finding.span), "v2"))
+    distinct(content(of: finding, cluster: finding.cluster ?? ""))
+  }
+
+  private func content(of finding: Finding, cluster: String) -> String {
+    Self.joined(
+      finding.rule, path(of: finding.span), cluster, finding.flag ?? "", line(of: finding.span),
+      "v2")
   }
 
   /// Returns the fingerprint of an input problem.
@@ -35,16 +38,20 @@ package struct Fingerprints {
   /// message too, so the caller passes the `message` that was stored with the fingerprint, and the
   /// number of `duplicates` that may have shared it.
   package func isLegacy(
-    _ print: String, of finding: Finding, message: String, duplicates: Int
+    _ print: String, of finding: Finding, message: String, duplicates: Int,
+    formerName: String? = nil
   ) -> Bool {
     let isSuffixed = message.hasSuffix(Self.legacySuffix)
     let message = isSuffixed ? String(message.dropLast(Self.legacySuffix.count)) : message
     let (path, line) = (path(of: finding.span), line(of: finding.span))
     // A cluster may have been named after a file or directory at the time.
     let parts = (files.file(finding.span.file)?.path ?? "").split { "/.".contains($0) }
-    return ([finding.cluster ?? "", ""] + parts.map(String.init)).contains { cluster in
-      let content = Self.joined(finding.rule, path, cluster, message, line)
-      return (0..<duplicates + 2).contains { Self.name(of: content, $0) == print }
+    let clusters = [finding.cluster ?? "", formerName ?? ""] + [""] + parts.map(String.init)
+    let contents =
+      clusters.map { Self.joined(finding.rule, path, $0, message, line) }
+      + [formerName].compactMap(\.self).map { content(of: finding, cluster: $0) }
+    return contents.contains { content in
+      (0..<duplicates + 2).contains { Self.name(of: content, $0) == print }
     }
   }
 

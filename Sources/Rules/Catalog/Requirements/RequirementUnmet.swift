@@ -94,6 +94,7 @@ struct RequirementUnmet: Rule {
       view.cluster.place(of: element).map { .init(spoken([element]), at: $0) }
     }
     let isSeen = [view.cluster.controlPlaneBasis, view.cluster.etcd.basis].contains(.seen)
+    violation.restsOnCount = !witness.isEmpty
     if !witness.isEmpty, isSeen { violation.basis = .seen }
     guard let improvement = view.assessment.improvement, let best = improvement.best else {
       let limit = view.assessment.improvement.flatMap(ImprovementWords.limit)

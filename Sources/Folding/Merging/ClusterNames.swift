@@ -1,0 +1,37 @@
+internal import ClusterModel
+internal import Syntax
+
+/// Gives each candidate a unique name.
+enum ClusterNames {
+  /// Returns each candidate's name, and the one that earlier releases used if it differs.
+  static func of(_ candidates: [Candidate]) -> [(name: String, former: String?)] {
+    let names = unique(candidates.map { name(of: $0) }, candidates)
+    let former = unique(candidates.map { name(of: $0, isFormer: true) }, candidates)
+    return zip(names, former).map { ($0, $0 == $1 ? nil : $1) }
+  }
+
+  private static func name(of candidate: Candidate, isFormer: Bool = false) -> String {
+    let documents = candidate.documents
+    if documents[0].link == .declared { return candidate.name }
+    if let context = PathName.liveContext(of: candidate.path) { return context }
+    let stated = documents.lazy.compactMap { document in
+      isFormer && document.part.stated.formerName != nil ? nil : document.part.name?.value
+    }.first
+    if let stated { return stated }
+    let isGeneric =
+      PathClassifier.isMachineCollection(candidate.name)
+      || documents[0].part.format == .terraform && PathClassifier.isLayoutDirectory(candidate.name)
+    guard isGeneric, !isFormer else { return candidate.name }
+    return PathClassifier.environmentDirectory(ofFile: candidate.path) ?? candidate.name
+  }
+
+  private static func unique(_ names: [String], _ candidates: [Candidate]) -> [String] {
+    let counts = Dictionary(names.map { ($0, 1) }, uniquingKeysWith: +)
+    var seen: [String: Int] = [:]
+    return zip(names, candidates).map { name, candidate in
+      let name = counts[name, default: 0] > 1 ? "\(name) (\(candidate.path))" : name
+      seen[name, default: 0] += 1
+      return seen[name] == 1 ? name : "\(name) #\(seen[name, default: 0])"
+    }
+  }
+}
