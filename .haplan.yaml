@@ -1,7 +1,6 @@
-# The examples and the documentation show mistakes on purpose, and tests check each of them.
+# The examples show mistakes and placeholders on purpose, and tests check each of them.
 # `haplan check .` covers two examples that are meant to be copied.
 exclude:
-  - docs/
   - examples/bad/
   - examples/stock/
   - examples/good/*

@@ -38,7 +38,7 @@ extension Reading {
     }
     if let example, readings.allSatisfy({ $0.limit <= .sample || $0.documents.isEmpty }) {
       remarks.append(
-        "\(example.file.path) looks like an example, but is the only control-plane config found")
+        "checked examples such as \(example.file.path), because no other config was found")
     }
   }
 
