@@ -110,6 +110,10 @@ package enum AnsibleInventoryFormat: Format {
       var reader = KubesprayReader(inventory, groups: own, files: files, input: input)
       var part = reader.read()
       part.name = part.name ?? name
+      if part.name == nil, let name = reader.clusterName {
+        part.name = name
+        part.stated.formerName = PathName.stem(input.file.name)
+      }
       result.parts.append(part)
       result.problems += reader.problems
     }

@@ -67,6 +67,14 @@ struct KubesprayReader {
     return part
   }
 
+  /// The value of `cluster_name`, unless it is computed or is kubespray's default.
+  var clusterName: Located<String>? {
+    guard let name = clusterVariable("cluster_name")?.text, !name.value.isEmpty,
+      !InventoryVariable.isExpression(name.value), !Placeholder.isUnknown(name.value)
+    else { return nil }
+    return ["cluster.local", "kubernetes"].contains(name.value) ? nil : name
+  }
+
   /// The distribution being installed (k3s, RKE2 or k0s), detected from its role variables.
   private var distribution: Located<String>? {
     let signs = [
@@ -130,6 +138,11 @@ struct KubesprayReader {
 
   private mutating func readNodes() {
     part.nodesStatedAt = emptyControlPlane() ?? statedAt(groups.controlPlane, "count")
+    // Only kubespray, kubeasz, k0s-ansible and MicroK8s's role prescribe the group's name.
+    if let place = part.nodesStatedAt, [.k3s, .other].contains(groups.tool), !groups.isDeclared {
+      let names = groups.controlPlane.filter { !inventory.hosts(of: $0).isEmpty }
+      part.stated.countSource = .name("group \(names.joined(separator: " + "))", at: place)
+    }
     let hosts = controlPlane.prefix(ClusterSchema.mostOfAnything)
     part.nodes = hosts.map(node)
     for host in hosts {
