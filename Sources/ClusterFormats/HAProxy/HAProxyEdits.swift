@@ -1,15 +1,15 @@
 internal import ClusterModel
 internal import Syntax
 
-/// Edits of one pool of a haproxy configuration, as its author would write them.
+/// Edits one pool of an HAProxy config, in the style of the existing lines.
 struct HAProxyEdits {
   private let pool: HAProxyPool
   private let balancer: LoadBalancer
   private let text: EditedText
-  /// Whether defaults that are not seen here say more of its checks and its mode.
+  /// Whether `defaults` in another file may affect the pool's health checks and mode.
   private let isFragment: Bool
 
-  /// `nil` where the file has no such pool.
+  /// Returns `nil` if the file has no such pool.
   init?(balancer: LoadBalancer, file: SourceFile, configs: BalancerConfigs) {
     guard let (pool, isFragment) = configs.pool(at: balancer.span, in: file) else { return nil }
     self.pool = pool
@@ -23,12 +23,12 @@ struct HAProxyEdits {
     case .addBackends(let new): add(new)
     case .removeBackend(let index):
       isNamed(index) ? nil : balancer.entry(ofBackend: index).map { [text.withoutLine(of: $0)] }
-    // The others depend on all settings that count for the section.
+    // The remaining changes depend on all of the section's effective settings.
     case _ where isFragment: nil
     case .enableChecks: enableChecks()
     case .encryptChecks: encryptChecks()
     case .askReadyz: askReadyz()
-    // A connection, and a handshake where servers have `check-ssl`.
+    // This checks the TCP connection, plus the TLS handshake for servers with `check-ssl`.
     case .askNothing: replaceRequest(with: ["option tcp-check"])
     case .passOn: passOn()
     }
@@ -36,7 +36,7 @@ struct HAProxyEdits {
 
   // MARK: Backends
 
-  /// Whether another line of the section names a server, which then has to stay.
+  /// Returns whether a `use-server` line refers to the server, which then cannot be removed.
   private func isNamed(_ index: Int) -> Bool {
     guard let label = balancer.listedBackends[index].fact.label?.value else { return false }
     return pool.section.lines.contains { line in
@@ -44,7 +44,7 @@ struct HAProxyEdits {
     }
   }
 
-  /// A line below the last `server` line, like that of the last sibling in use.
+  /// Adds `server` lines after the last one, modeled on the last active server.
   private func add(_ new: [BalancerChange.NewBackend]) -> [TextEdit]? {
     let used = pool.servers.filter { $0.options.getsConnections && !$0.options.isBackup }
     let port = BalancerEditing.usualPort(used.map { $0.address?.port })
@@ -66,9 +66,9 @@ struct HAProxyEdits {
     return [text.newLines(added, below: Int(last.line.span.end))]
   }
 
-  /// Options that are one server's alone.
+  /// The options that must be unique to each server.
   private static let ownOptions: Set<String> = ["id", "cookie", "guid"]
-  /// Options that name a machine, which may be one for all.
+  /// The options that name a host, which all servers may or may not share.
   private static let places: Set<String> = [
     "addr", "agent-addr", "verifyhost", "check-sni", "sni", "redir", "track",
   ]
@@ -98,7 +98,7 @@ struct HAProxyEdits {
         } else {
           place = word.span.range.upperBound
         }
-        // In place of another server's check, its own.
+        // Replace `track` with a health check of the new server's own.
         if isOwn, word.text == "track" { line += " check" }
         continue
       }
@@ -113,7 +113,7 @@ struct HAProxyEdits {
     return line
   }
 
-  /// Whether haproxy takes it as the name of a server or a section (`invalid_char` in src/tools.c).
+  /// Returns whether the text is a valid server or section name (`invalid_char` in src/tools.c).
   static func isName(_ text: String) -> Bool {
     !text.isEmpty && text.utf8.allSatisfy { $0.isNamePart || "-.:".utf8.contains($0) }
   }
@@ -137,8 +137,8 @@ struct HAProxyEdits {
     return edits.isEmpty ? nil : edits
   }
 
-  /// Words that make a server's check use TLS without knowing the authority: haproxy refuses a
-  /// check over TLS that says nothing of verifying.
+  /// Returns the options that enable TLS for a health check. Adds `verify none` if needed, because
+  /// HAProxy rejects a TLS check that has neither a CA nor a `verify` setting.
   private func encryption(of server: HAProxyServer) -> String {
     let options = server.options
     let isVerified = options.values["verify"] != nil || options.values["ca-file"] != nil
@@ -157,7 +157,7 @@ struct HAProxyEdits {
 
   private func encryptChecks() -> [TextEdit]? {
     let plain = pool.servers.filter(asksPlainly)
-    // A connect rule decides for itself; one in `defaults` may be other sections' too.
+    // A `connect` rule overrides the server options, and may be shared through `defaults`.
     let isDecided = pool.settings.rules.contains { $0.begins("http-check", "connect") }
     return plain.isEmpty || isDecided ? nil : plain.map(encryptCheck)
   }
@@ -166,7 +166,7 @@ struct HAProxyEdits {
     pool.settings.healthCheck(of: server).kind.value == .http
   }
 
-  /// `GET /readyz` over TLS: in the lines that ask already, else in new ones of the section.
+  /// Switches the health check to `GET /readyz` over TLS, editing the existing request if any.
   private func askReadyz() -> [TextEdit]? {
     guard pool.servers.allSatisfy({ $0.options.checkTLS != false }) else { return nil }
     guard case .http = pool.settings.check, let edit = requestEdits() else { return newRequest() }
@@ -182,8 +182,8 @@ struct HAProxyEdits {
     pool.section.lines.last { $0.begins(first, second) }
   }
 
-  /// `GET` and `/readyz` where the section itself has another method and path; `nil` where it has no
-  /// request of its own.
+  /// Returns edits that change the section's request to `GET /readyz`, or `nil` if it has none of
+  /// its own.
   private func requestEdits() -> [TextEdit]? {
     if let send = ownLine("http-check", "send") {
       let wanted = [("meth", "GET"), ("uri", "/readyz")]
@@ -204,7 +204,7 @@ struct HAProxyEdits {
     }
   }
 
-  /// Lines above the first server, in place of what the section asks now.
+  /// Replaces the section's health check with a new `/readyz` request.
   private func newRequest() -> [TextEdit]? {
     let plain = pool.servers.filter {
       $0.options.isChecked && $0.options.checkTLS == nil && !$0.options.isTLS
@@ -213,8 +213,8 @@ struct HAProxyEdits {
       .flatMap { (plain.map(encryptCheck) + $0).withoutOverlap }
   }
 
-  /// In place of the section's own lines on what is asked: where the first of them stands, else above
-  /// the first server.
+  /// Replaces the section's health check lines or, if it has none, inserts the lines above the
+  /// first server.
   private func replaceRequest(with lines: [String]) -> [TextEdit]? {
     guard let server = pool.servers.first,
       pool.servers.allSatisfy({ $0.options.values["healthcheck"] == nil })
@@ -238,7 +238,8 @@ struct HAProxyEdits {
       || options.contains { line.begins("option", $0) }
   }
 
-  /// haproxy wants one mode of a backend and its frontends; `ssl` of a server is then for checks alone.
+  /// Switches to TLS passthrough. A backend and its frontends must use the same mode, and a
+  /// server's `ssl` is kept only for health checks, as `check-ssl`.
   private func passOn() -> [TextEdit]? {
     let modes = Set(pool.modes.filter { $0.text == "http" }.map(\.span))
     let wrapping = pool.servers.filter(\.options.isTLS).map { server in

@@ -1,8 +1,8 @@
 internal import ClusterModel
 internal import Syntax
 
-/// haproxy configurations that have API servers behind them. Sections for anything else are left
-/// alone; a file with nothing but those is nobody's.
+/// HAProxy configs that route to API servers. Unrelated sections are ignored, and a file with only
+/// those is not recognized.
 package enum HAProxyFormat: Format {
   package static func claim(_ input: FormatInput) -> Claim {
     guard input.mayBeConfiguration, input.contains("server"),
@@ -12,11 +12,11 @@ package enum HAProxyFormat: Format {
     return hasSection(input.file) ? .possible : .none
   }
 
-  /// Whether a line begins one of the sections that hold servers, and does not end as nginx's do.
+  /// Returns whether a line starts a proxy section and does not end like an nginx directive.
   private static func hasSection(_ file: SourceFile) -> Bool {
     file.lines.contains { range in
       let line = file.bytes[range].drop(while: \.isBlank)
-      // Also `Backend masters`, which haproxy refuses.
+      // Ignore case, to detect `Backend masters`, which HAProxy rejects.
       let start = line.prefix(9).map { $0 | 0x20 }
       return ["backend ", "frontend ", "listen "].contains { start.starts(with: $0.utf8) }
         && !";{,".utf8.contains(line.last { $0 > 0x20 } ?? 0)
@@ -43,7 +43,7 @@ package enum HAProxyFormat: Format {
     let own = pools.flatMap(\.sections) + config.sections.filter(\.isOfProxies)
     let refused = HAProxyKeywords.problems(of: own.uniqued(by: \.header.span))
     result.problems += refused
-    // Where a name is refused already, it is the one that nobody has.
+    // An invalid name that is already reported would be reported again as undefined.
     if result.problems.isEmpty, !layers.isFragment {
       result.problems += HAProxyPool.missingTargets(in: config) + pools.compactMap(\.shutDoor)
       result.problems += pools.compactMap(\.settings.refusedStep).uniqued(by: \.span)
@@ -84,8 +84,8 @@ package enum HAProxyFormat: Format {
     return result
   }
 
-  /// What later releases refuse: old words, and a last line without an end, which may be the rest of one
-  /// that was cut off (src/cfgparse.c).
+  /// Returns marks for what newer releases reject: removed keywords, and a missing final newline,
+  /// which HAProxy treats as a truncated file (src/cfgparse.c).
   private static func laterRefusals(of config: HAProxyConfig, _ input: FormatInput) -> [TextMark] {
     var places = HAProxyKeywords.laterRefusals(in: config.sections)
     let bytes = input.file.bytes
@@ -100,7 +100,7 @@ package enum HAProxyFormat: Format {
     }
   }
 
-  /// `haproxy.cfg` beside the folder `conf.d` of a fragment: haproxy reads it first.
+  /// Returns the `haproxy.cfg` next to a fragment's `conf.d` directory, which HAProxy reads first.
   private static func mainFile(of input: FormatInput) -> SourceFile? {
     let folders = input.file.path.split(separator: "/", omittingEmptySubsequences: false).dropLast()
     guard folders.last?.hasSuffix(".d") == true else { return nil }
@@ -119,10 +119,10 @@ package enum HAProxyFormat: Format {
   }
 }
 
-/// Reads pools into balancers.
+/// Converts pools into load balancer facts.
 struct HAProxyReader {
   private let facts: FactReader
-  /// Every port of a machine that the configuration sends to, by its host.
+  /// The ports that the config routes to, keyed by host.
   private var ports: [String: Set<Int>] = [:]
 
   init(_ input: FormatInput, beside pools: [HAProxyPool]) {
@@ -186,12 +186,12 @@ struct HAProxyReader {
   }
 }
 
-/// Which places of a configuration decide for sections that have nothing to do with the API: those of
-/// `defaults`, and of frontends that send to other backends too.
+/// Finds the settings that also affect sections unrelated to the API: those in `defaults`, and in
+/// frontends that also route to other backends.
 struct HAProxySharing {
   private(set) var places: Set<Span> = []
 
-  /// `pools` are the API's.
+  /// Collects the shared settings. `pools` are the pools that serve the API.
   init(_ layers: HAProxyLayers, besides pools: [HAProxyPool]) {
     places.formUnion(layers.foreignDefaults)
     let own = Set(pools.flatMap(\.sections).map(\.header.span))
@@ -210,7 +210,7 @@ struct HAProxySharing {
   ) {
     if let mode = settings.mode { places.insert(mode.span) }
     let hasServers = section.lines.contains { $0.keyword.hasPrefix("server") }
-    // Pages of statistics have no connections that times or checks are for.
+    // Timeouts and health checks do not matter for a stats page.
     guard hasServers || sends else { return }
     places.formUnion(settings.timeouts.values.map(\.span))
     guard hasServers else { return }

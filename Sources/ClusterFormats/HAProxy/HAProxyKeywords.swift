@@ -1,7 +1,7 @@
 internal import Syntax
 
-/// Lines that haproxy refuses for a word it does not know (haproxy -dKall lists those it knows). One is
-/// enough that it does not start.
+/// Finds unknown keywords, any one of which prevents HAProxy from starting. `haproxy -dKall` lists
+/// the valid ones.
 enum HAProxyKeywords {
   private static let global = Keywords(
     "HAProxy",
@@ -16,13 +16,14 @@ enum HAProxyKeywords {
       ssl-default-server-curves ssl-default-server-sigalgs ssl-default-server-client-sigalgs \
       description external-check log-tag no default
       """)
-  /// Lines that 2.0 took, and 2.1 refuses.
+  /// The keywords that 2.0 accepted and 2.1 rejects.
   private static let old = Set(oldLines.split(separator: " "))
   private static let oldLines = """
     redisp redispatch block reqadd reqallow reqdel reqdeny reqiallow reqidel reqideny reqipass reqirep \
     reqitarpit reqpass reqrep reqtarpit rspadd rspdel rspdeny rspidel rspideny rspirep rsprep
     """
-  /// Those of 1.5 to 3.5 (src/cfgparse-listen.c `common_kw_list`, and what is registered for CFG_LISTEN).
+  /// The proxy keywords of 1.5 to 3.5 (src/cfgparse-listen.c `common_kw_list`, and those registered
+  /// for `CFG_LISTEN`).
   private static let lines = Keywords(
     "HAProxy",
     usual: """
@@ -89,7 +90,7 @@ enum HAProxyKeywords {
       strict-maxconn tfo tls-tickets
       """, instead: ["health-check": "check", "chk": "check"], areAll: true)
 
-  /// The problems of sections, each line's first.
+  /// Returns the first problem on each line of the sections.
   static func problems(of sections: [HAProxyConfig.Section]) -> [InputProblem] {
     oldTimeouts(in: sections)
       + sections.problems { section in
@@ -98,7 +99,7 @@ enum HAProxyKeywords {
       }
   }
 
-  /// Servers in a frontend are one mistake.
+  /// Returns the lines to check. Several `server` lines in a frontend count as one mistake.
   private static func linesToJudge(of section: HAProxyConfig.Section) -> [HAProxyConfig.Line] {
     guard section.keyword == "frontend",
       let first = section.lines.firstIndex(where: { $0.keyword == "server" })
@@ -106,7 +107,7 @@ enum HAProxyKeywords {
     return section.lines[...first] + section.lines[first...].filter { $0.keyword != "server" }
   }
 
-  /// Times as 1.3 had them, which people write together.
+  /// Returns one problem for all 1.3-style timeout keywords, which usually appear together.
   private static func oldTimeouts(in sections: [HAProxyConfig.Section]) -> [InputProblem] {
     let words = sections.flatMap(\.lines).map { $0.words[0] }.filter {
       ["contimeout", "clitimeout", "srvtimeout"].contains($0.text)
@@ -119,7 +120,8 @@ enum HAProxyKeywords {
     }
   }
 
-  /// What releases refuse that are not everywhere yet; the first word of each stands for all.
+  /// Returns the first keyword that 2.1 rejects and the first that 2.5 rejects. Older releases are
+  /// still in use.
   static func laterRefusals(
     in sections: [HAProxyConfig.Section]
   ) -> [(what: String, place: Located<String>)] {
@@ -179,7 +181,7 @@ enum HAProxyKeywords {
       return InputProblem(
         "HAProxy does not allow `\(word.text)` in `\(section)`; move it to a backend", word.span)
     }
-    // `httpchk` where `option httpchk` is meant.
+    // For example, `httpchk` instead of `option httpchk`.
     if !lines.has(word.text), options.has(word.text) {
       return InputProblem(
         "HAProxy does not recognize `\(word.text)`; did you mean `option \(word.text)`?", word.span)
@@ -200,7 +202,7 @@ enum HAProxyKeywords {
     return misspelt ?? HAProxyValues.problem(line)
   }
 
-  /// `option tcplog on`; some options take any word.
+  /// Reports an on/off value, as in `option tcplog on`, except for options that accept any word.
   private static func switched(_ words: ArraySlice<ConfigWord>) -> InputProblem? {
     guard let word = words.dropFirst().first,
       ["on", "off", "yes", "no", "true", "false"].contains(word.text),
@@ -211,7 +213,7 @@ enum HAProxyKeywords {
       word.span)
   }
 
-  /// A word that is known, and known elsewhere alone; proxies had `grace` until 2.5.
+  /// Reports a keyword that is valid only in another section. Proxies accepted `grace` until 2.5.
   private static func misplaced(
     _ word: ConfigWord, from other: Keywords, beside own: Keywords, _ place: String
   ) -> InputProblem? {
@@ -219,7 +221,7 @@ enum HAProxyKeywords {
     return InputProblem("HAProxy allows `\(word.text)` only in \(place)", word.span)
   }
 
-  /// Its words have dashes, but for those that are usual.
+  /// Reports a global keyword with an underscore, which only a few proxy keywords have.
   private static func underscored(_ word: ConfigWord) -> InputProblem? {
     guard word.text.contains("_"), !lines.has(word.text), !ValueForm.isOpen(word.text) else {
       return nil
@@ -227,8 +229,8 @@ enum HAProxyKeywords {
     return InputProblem("HAProxy does not recognize `\(word.text.prefix(60))`", word.span)
   }
 
-  /// Those of 1.5 to 3.5 (what is registered by `bind_register_keywords`): words of their own, and
-  /// words with a value.
+  /// The valueless `bind` options of 1.5 to 3.5 (see `bind_register_keywords`). Those that take a
+  /// value are in `valuedOfBinds`.
   private static let ofBinds = Keywords(
     "HAProxy",
     usual: "accept-proxy ssl v4v6 v6only transparent",

@@ -1,25 +1,24 @@
 internal import Syntax
 
-/// The proxies of a configuration, each with what the `defaults` before it, or those that it names,
-/// say.
+/// The proxy sections of a config, each with the settings that it inherits from `defaults`.
 struct HAProxyLayers {
-  /// `frontend`, `backend` and `listen`, in order.
+  /// The `frontend`, `backend` and `listen` sections, in order.
   private(set) var sections: [(section: HAProxyConfig.Section, base: HAProxySettings)] = []
 
-  /// Proxies whose name is taken, which haproxy refuses: they are left out.
+  /// The headers of duplicate proxies, which HAProxy rejects.
   private(set) var repeats: [HAProxyConfig.Line] = []
-  /// Whether other files that haproxy reads before this one say what it lacks.
+  /// Whether the file relies on settings from files that HAProxy reads before it.
   let isFragment: Bool
-  /// Whether it has no `defaults`; others may have been left out where it was copied.
+  /// Whether the file has no `defaults` or `global` section, perhaps because it is an excerpt.
   let isBare: Bool
-  /// The `defaults` of the file before, which other files may have too.
+  /// The `defaults` sections of the main file, which other fragments may share.
   private(set) var foreignDefaults: [Span] = []
   /// Whether a `defaults` section has `tcp-request` rules, which frontends may inherit.
   private(set) var defaultsInspect = false
   private var unnamed: HAProxySettings
   private var named: [String: HAProxySettings] = [:]
 
-  /// `main` is the file that haproxy reads before a fragment: its defaults count on.
+  /// Reads a config. `main` is the file that precedes a fragment, whose defaults still apply.
   init(_ config: HAProxyConfig, after main: HAProxyConfig? = nil) {
     isFragment = Self.isFragment(config)
     isBare = Self.isBare(config)
@@ -40,7 +39,8 @@ struct HAProxyLayers {
       case "frontend", "backend", "listen":
         if !names.insert([section.keyword, section.name]).inserted {
           repeats.append(section.header)
-          // `backend masters` where `default_backend masters` is meant has no servers.
+          // Keep the duplicate if the first had no servers: it probably meant `default_backend
+          // masters`.
           let isMeant =
             repeats.count < SyntaxLimits.problems
             && sections.contains { other, _ in
@@ -70,7 +70,7 @@ struct HAProxyLayers {
     if !section.name.isEmpty { named[section.name] = unnamed }
   }
 
-  /// `defaults api from common`.
+  /// Returns the named defaults that a header such as `defaults api from common` inherits.
   private func base(of section: HAProxyConfig.Section) -> HAProxySettings? {
     let words = section.header.arguments.map(\.text)
     for (word, next) in zip(words, words.dropFirst()) where word == "from" { return named[next] }

@@ -1,46 +1,46 @@
 internal import ClusterModel
 internal import Syntax
 
-/// A `backend` or `listen` section with its servers, and the frontends that send to it.
+/// A `backend` or `listen` section with its servers, and the frontends that route to it.
 struct HAProxyPool {
   let section: HAProxyConfig.Section
   let settings: HAProxySettings
-  /// At most `ClusterSchema.mostOfAnything`.
+  /// The servers, at most `ClusterSchema.mostOfAnything`.
   let servers: [HAProxyServer]
-  /// The first server that is one too many to read.
+  /// The first server beyond the limit.
   let firstUnread: Span?
-  /// `server-template` lines: servers by the thousand, or by a name.
+  /// The `server-template` lines, whose servers cannot be enumerated.
   let templates: [HAProxyConfig.Line]
-  /// Where connections come in: its own `bind` lines, or those of its frontends.
+  /// The listen addresses from its own `bind` lines and those of its frontends.
   let binds: [Located<String>]
   /// Its name and those of its frontends.
   let names: [String]
   /// Its section, and those of its frontends.
   let sections: [HAProxyConfig.Section]
-  /// The words of `mode` that count for it and its frontends.
+  /// The effective `mode` values of the pool and its frontends.
   let modes: [ConfigWord]
-  /// `mode http` of a frontend, where the pool passes on connections.
+  /// A frontend's `mode http`, if the pool is in TCP mode.
   let refusedMode: ConfigWord?
   /// Whether a `bind` line in front of it has `ssl`.
   let acceptsTLS: Bool
-  /// `mode http` of the pool, or `ssl` on a `bind` line in front of it.
+  /// The setting that prevents TLS passthrough: the pool's `mode http`, or `ssl` on a `bind` line.
   let endsTLS: Located<String>?
   private(set) var mismatch: Located<TLSMismatch>?
   /// The fault in the conditions, if no frontend has a working route to the pool.
   private(set) var routeFault: Located<RouteFault>?
   /// Whether it is disabled, or its frontends are.
   private(set) var isOff = false
-  /// The shortest of the frontends' `timeout client` and the pool's `timeout server`; `nil` where one
-  /// of them is not set, which haproxy warns of, and takes as never.
+  /// The shortest of the frontends' `timeout client` and the pool's `timeout server`, or `nil` if
+  /// one is unset. HAProxy warns about an unset timeout and treats it as infinite.
   let idleTimeout: Fact<Int64>?
 
-  /// The section's name, and the place that names it.
+  /// The section's name.
   var name: Located<String> {
     section.header.arguments.first?.located ?? Located(section.keyword, section.header.span)
   }
 
-  /// The pools of a configuration, in order; none that its frontends leave unused, and none that is off beside
-  /// others.
+  /// Returns a config's pools in order. Skips unused pools, and disabled ones unless all are
+  /// disabled.
   static func all(of layers: HAProxyLayers, evenOff: Bool = false) -> [HAProxyPool] {
     var doors: [String: [Door]] = [:]
     var isSending = false
@@ -56,13 +56,13 @@ struct HAProxyPool {
       if door.settings.isDisabled, !evenOff { continue }
       for target in targets { doors[target, default: []].append(door) }
     }
-    // A name may be made for each connection, or be misspelt: it may be any backend's.
+    // An undefined target may be a typo or computed at run time, so it could mean any backend.
     let names = Set(layers.sections.map(\.section.name))
     let areAllKnown = !layers.isFragment && names.isSuperset(of: doors.keys)
     let idle = layers.sections.lazy.map { Door(section: $0, settings: $1.reading($0)) }
       .first { areAllKnown && $0.leadsNowhere }
     let pools = layers.sections.compactMap { section, base -> HAProxyPool? in
-      // Servers in a frontend are refused, and tell what it is meant to be.
+      // HAProxy rejects servers in a frontend, but they show that it was meant as a pool.
       let isDoor = section.keyword == "frontend"
       if isDoor, !section.lines.contains(where: { $0.keyword == "server" }) { return nil }
       var own = doors[section.name] ?? []
@@ -81,7 +81,7 @@ struct HAProxyPool {
     return pools.isEmpty && !evenOff ? all(of: layers, evenOff: true) : pools
   }
 
-  /// A `bind` line that haproxy ignores, in a backend that no frontend sends to.
+  /// The problem if a backend without a frontend has a `bind` line, which HAProxy ignores.
   var shutDoor: InputProblem? {
     guard section.keyword == "backend", sections.count == 1 else { return nil }
     return section.lines.first { $0.keyword == "bind" }.map {
@@ -91,7 +91,8 @@ struct HAProxyPool {
     }
   }
 
-  /// Backends and resolvers that others name and nobody has: haproxy does not start.
+  /// Returns the references to undefined backends, resolvers and ACLs, which stop HAProxy from
+  /// starting.
   static func missingTargets(in config: HAProxyConfig) -> [InputProblem] {
     func names(_ keywords: String...) -> [String] {
       config.sections.filter { keywords.contains($0.keyword) }.map(\.name)
@@ -119,14 +120,14 @@ struct HAProxyPool {
       }
   }
 
-  /// A frontend, or a `listen` section as its own.
+  /// A frontend, or the frontend half of a `listen` section.
   private struct Door {
     let section: HAProxyConfig.Section
     let settings: HAProxySettings
     /// The backends that it names but cannot reach.
     var faults: [String: Located<RouteFault>] = [:]
 
-    /// Whether it is one for the API that names no backend, and answers nobody itself.
+    /// Whether this is an API frontend that has no backend and serves no responses itself.
     var leadsNowhere: Bool {
       let answers = ["server", "stats", "http-request", "redirect", "monitor-uri", "use-fcgi-app"]
       let ports = HAProxyPool.binds(of: section).compactMap { HAProxyAddress($0)?.port }
@@ -136,7 +137,7 @@ struct HAProxyPool {
         && APIPorts.areFronted(targets: [], binds: ports, names: [section.name])
     }
 
-    /// `ssl` on one of its `bind` lines.
+    /// The `ssl` option on one of its `bind` lines, if any.
     var tls: Located<String>? {
       section.lines.lazy.filter { $0.keyword == "bind" }
         .compactMap { $0.arguments.dropFirst().first { $0.text == "ssl" } }.first?.located
@@ -170,13 +171,13 @@ struct HAProxyPool {
         mismatch = Located(.neverRouted, routeFault.span)
       }
     }
-    // For what is passed on as it is, `timeout tunnel` takes the place of both (manual 4.2).
+    // In TCP mode, `timeout tunnel` supersedes both timeouts (configuration manual 4.2).
     idleTimeout =
       (http == nil ? settings.timeout("tunnel") : nil)
       ?? Self.shortest(doors.map { $0.settings.timeout("client") } + [settings.timeout("server")])
   }
 
-  /// Where every way in is alike, and every server.
+  /// Returns the TLS or PROXY protocol mismatch, if it affects all frontends and all servers.
   private static func mismatch(
     _ doors: [Door], _ servers: [HAProxyServer], http: Located<String>?
   ) -> Located<TLSMismatch>? {
@@ -185,7 +186,7 @@ struct HAProxyPool {
       return Located(.announces, word.span)
     }
     let (tls, own) = (doors.compactMap(\.tls), servers.map(\.options.isTLS))
-    // Who comes by port 80 speaks no TLS.
+    // Clients on port 80 are not expected to use TLS.
     let ports = Set(doors.flatMap { binds(of: $0.section) }.map { HAProxyAddress($0)?.port })
     if http != nil, ports == [80], own.allSatisfy(\.self) { return nil }
     guard !doors.isEmpty, tls.isEmpty || tls.count == doors.count, let sends = own.first,
@@ -202,9 +203,9 @@ struct HAProxyPool {
     return Located(mismatch, sign)
   }
 
-  /// Servers for which haproxy does not start: two of one name, one to check without a port, and one to
-  /// which it speaks TLS without being told whom to trust. `isWhole`: no other file may say more;
-  /// `besides` are places that are refused already.
+  /// Returns the server problems that stop HAProxy from starting: a duplicate name, a health check
+  /// without a port, or TLS without a CA. `isWhole` is true if no other file can add settings, and
+  /// `places` are the spans that are already reported.
   func refusedServers(
     isWhole: Bool, isVerifying: Bool, besides places: [Span]
   ) -> [InputProblem] {
@@ -245,7 +246,7 @@ struct HAProxyPool {
     return known.min { ($0.value ?? .max) < ($1.value ?? .max) }
   }
 
-  /// A `default-server` line is for the servers below it.
+  /// Returns a section's servers. A `default-server` line applies only to the servers below it.
   private static func servers(
     of section: HAProxyConfig.Section, _ base: HAProxyServerOptions
   ) -> (servers: [HAProxyServer], firstUnread: Span?) {
@@ -253,7 +254,7 @@ struct HAProxyPool {
     var servers: [HAProxyServer] = []
     for line in section.lines {
       if line.keyword == "default-server" { options.read(line.arguments) }
-      // A misspelt one is named elsewhere, and is there as soon as it is mended.
+      // A misspelled `server` is reported elsewhere. Count it, because the fix will restore it.
       guard
         line.keyword == "server"
           || line.keyword.hasPrefix("s") && Spelling.distance(line.keyword, "server") == 1
@@ -264,7 +265,7 @@ struct HAProxyPool {
     return (servers, nil)
   }
 
-  /// The backends that a frontend sends to; `default_backend` may stand in its defaults.
+  /// Returns the backends that a frontend routes to, including an inherited `default_backend`.
   static func targets(
     of frontend: HAProxyConfig.Section, _ settings: HAProxySettings
   ) -> [String] {
@@ -272,13 +273,13 @@ struct HAProxyPool {
       + [settings.defaultBackend].compactMap(\.self)
   }
 
-  /// Addresses of `bind` lines, one each; also those behind the name, as old versions had them.
+  /// Returns the addresses on `bind` lines, and on the section header as old versions allowed.
   private static func binds(of section: HAProxyConfig.Section) -> [Located<String>] {
     let lines = section.lines.filter { $0.keyword == "bind" }.map(\.arguments)
     let old = section.header.arguments.dropFirst().prefix(1).filter { $0.text.contains(":") }
     return (lines + [old[...]]).flatMap { words -> [Located<String>] in
       guard let word = words.first else { return [] }
-      // `::` is every address of version 4 too.
+      // Without `v6only`, `::` includes all IPv4 addresses.
       let every = words.contains { $0.text == "v6only" } ? ["*"] : ["*", "::"]
       return word.text.split(separator: ",").compactMap { piece in
         HAProxyAddress(Located(String(piece), word.located.span)).map {
@@ -289,7 +290,7 @@ struct HAProxyPool {
   }
 }
 
-/// Names that a section's own lines have to define: those of its conditions, and its table.
+/// Checks that a section defines the ACLs and the stick table that it uses.
 enum HAProxyConditions {
   static func problems(of section: HAProxyConfig.Section) -> [InputProblem] {
     let names = section.lines.filter { $0.keyword == "acl" }.compactMap { $0.arguments.first?.text }
@@ -312,7 +313,7 @@ enum HAProxyConditions {
       }
   }
 
-  /// The names behind `if` and `unless`; what stands in braces defines itself.
+  /// Returns the ACL names after `if` or `unless`, skipping anonymous ACLs in braces.
   private static func conditions(of line: HAProxyConfig.Line) -> [(name: String, place: Span)] {
     guard !["acl", "server", "log-format"].contains(line.keyword),
       let start = line.words.lastIndex(where: {
@@ -328,7 +329,7 @@ enum HAProxyConditions {
     }
   }
 
-  /// `LOCALHOST`, `METH_GET`, `HTTP_1.1`.
+  /// Returns whether the name looks like a predefined ACL: `LOCALHOST`, `METH_GET`, `HTTP_1.1`.
   private static func isPredefined(_ name: String) -> Bool {
     name.allSatisfy { $0.isUppercase || $0.isNumber || "_.".contains($0) }
   }

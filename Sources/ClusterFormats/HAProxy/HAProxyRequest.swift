@@ -1,21 +1,21 @@
 internal import ClusterModel
 internal import Syntax
 
-/// What `option httpchk` and the `http-check` lines beside it ask for. From 2.2 on they are one
-/// sequence: a section that has one of them takes none of its defaults (src/tcpcheck.c,
-/// `proxy_parse_httpcheck_opt` and `proxy_parse_httpcheck`).
+/// The health check request that `option httpchk` and `http-check` lines define. Since 2.2 they
+/// form one ruleset, and a section that has either inherits neither from `defaults`
+/// (src/tcpcheck.c, `proxy_parse_httpcheck_opt` and `proxy_parse_httpcheck`).
 struct HAProxyRequest {
-  /// `http-check connect`, `send`, `expect` and what else is a step.
+  /// The `http-check` steps, such as `connect`, `send` and `expect`.
   private(set) var rules: [HAProxyConfig.Line] = []
-  /// The option, which is a first `send` by itself.
+  /// The `option httpchk` line, which acts as an implicit first `send`.
   private var option: HAProxyConfig.Line?
-  /// Whether a header tells who asks.
+  /// Whether the request has an Authorization header.
   private(set) var namesCaller = false
 
-  /// Steps that are looked at; every server is checked by all of them.
+  /// The maximum number of steps read. It bounds the cost, because each applies to every server.
   static let mostSteps = 100
 
-  /// Settings beside the sequence.
+  /// The `http-check` keywords that are settings rather than steps.
   private static let settings: Set<String> = ["disable-on-404", "send-state"]
 
   mutating func read(_ section: HAProxyConfig.Section) {
@@ -33,7 +33,7 @@ struct HAProxyRequest {
 
   private var send: HAProxyConfig.Line? { rules.first { $0.begins("http-check", "send") } }
 
-  /// Whether anything is asked at all; else the check waits until its time is up.
+  /// Whether a request is sent at all. If not, the health check times out.
   var isSent: Bool { option != nil || send != nil }
 
   /// The path of `http-check send`, else of `option httpchk`, else `/`.
@@ -47,7 +47,7 @@ struct HAProxyRequest {
     return uri.map { .stated($0.text, $0.located.span) } ?? .defaulted("/")
   }
 
-  /// `OPTIONS` where nobody says it, also beside a path alone.
+  /// The HTTP method. It defaults to `OPTIONS`, even if a path is given.
   var method: Fact<String> {
     if let word = send?.words.word(behind: "meth") { return .stated(word.text, word.located.span) }
     let words = option?.words.dropFirst(2) ?? []
@@ -57,14 +57,14 @@ struct HAProxyRequest {
 }
 
 extension [ConfigWord] {
-  /// The word that stands behind the first of this name.
+  /// Returns the word after the first occurrence of `name`.
   func word(behind name: String) -> ConfigWord? {
     zip(self, dropFirst()).first { $0.0.text == name }?.1
   }
 }
 
-/// `http-check expect` rules: `[!] status 200,403`, `string ok` and the like, all of which an answer
-/// must meet (`parse_tcpcheck_expect` in haproxy src/tcpcheck.c).
+/// Evaluates `http-check expect` rules, such as `[!] status 200,403` or `string ok`. A response
+/// must match all of them (`parse_tcpcheck_expect` in src/tcpcheck.c).
 enum HAProxyExpect {
   /// Options before the match; each takes a value.
   static let valued: Set<String> = [
@@ -72,7 +72,7 @@ enum HAProxyExpect {
     "status-code",
   ]
 
-  /// `path` is what is asked for, where it is known.
+  /// Returns the responses that pass all rules. `path` is the probed path, if known.
   static func expectation(of rules: [HAProxyConfig.Line], path: String? = nil) -> Expectation {
     let all = rules.filter { $0.begins("http-check", "expect") }.map { expectation(of: $0, path) }
     guard var expectation = all.first else { return .success }
@@ -85,7 +85,7 @@ enum HAProxyExpect {
     return expectation
   }
 
-  /// Whose whole answer is `ok` (apiserver pkg/server/healthz).
+  /// The paths whose healthy response body is exactly `ok` (apiserver pkg/server/healthz).
   private static let short = ["/readyz", "/livez", "/healthz"]
 
   private static func expectation(of line: HAProxyConfig.Line, _ path: String?) -> Expectation {
@@ -103,11 +103,11 @@ enum HAProxyExpect {
     case "status":
       guard let ranges = Expectation.statuses(pattern) else { return .unknown }
       return Expectation(statuses: isInverse ? complement(of: ranges) : ranges)
-    // No other answer than a ready server's consists of it; the refusal of plain HTTP has no such word.
+    // Only a ready server responds with `ok`. The error for plain HTTP does not contain it.
     case "string" where pattern == "ok" && !isInverse: return Expectation(statuses: [200...200])
     case "string" where pattern == "ok" && path.map(short.contains) == true:
       return Expectation(statuses: [400...599], asksMore: true)
-    // The refusals have longer texts.
+    // Only an error response has a longer body that could match.
     case "string" where !isInverse && path.map(short.contains) == true && !"ok".contains(pattern):
       return Expectation(statuses: [400...599], asksMore: true)
     default: return .unknown

@@ -1,7 +1,7 @@
 internal import ClusterModel
 internal import Syntax
 
-/// The options of a `server` or `default-server` line; a later one counts before an earlier.
+/// The options of a `server` or `default-server` line. Later options override earlier ones.
 struct HAProxyServerOptions {
   /// Options that take a value (haproxy configuration manual 5.2).
   static let valued: Set<String> = [
@@ -20,12 +20,12 @@ struct HAProxyServerOptions {
 
   var values: [String: ConfigWord] = [:]
   private(set) var isChecked = false
-  /// The word that asks for a check, or takes it away.
+  /// The span of `check` or `no-check`.
   private(set) var checkSpan: Span?
-  /// `check-ssl` or `no-check-ssl`.
+  /// True for `check-ssl`, false for `no-check-ssl`, and otherwise `nil`.
   private(set) var checkTLS: Bool?
   private(set) var isTLS = false
-  /// `send-proxy`, `send-proxy-v2`: a header before what clients send.
+  /// The `send-proxy` or `send-proxy-v2` option, which prepends a PROXY protocol header.
   private(set) var announcement: ConfigWord?
   private(set) var isBackup = false
   private(set) var isDisabled = false
@@ -60,13 +60,13 @@ struct HAProxyServerOptions {
     }
   }
 
-  /// Whether another server's check decides.
+  /// Whether the server follows another server's health check.
   var isTracking: Bool { values["track"] != nil }
 
-  /// Weight 0 gets no new connections.
+  /// Whether the server is enabled and has a nonzero weight.
   var getsConnections: Bool { !isDisabled && values["weight"]?.text != "0" }
 
-  /// A time that is stated, in milliseconds, or the program's own.
+  /// Returns a duration option in milliseconds, or HAProxy's default.
   func time(_ name: String, default standard: Int64) -> Fact<Int64> {
     values[name].map { $0.fact(HAProxyTime.milliseconds) } ?? .defaulted(standard)
   }
@@ -80,10 +80,10 @@ struct HAProxyServerOptions {
 struct HAProxyServer {
   let line: HAProxyConfig.Line
   var options: HAProxyServerOptions
-  /// `nil` for what is no address of a machine: a socket, a name left out.
+  /// The network address, or `nil` for another kind, such as a Unix socket.
   let address: HAProxyAddress?
 
-  /// `defaults` are the options of `default-server` lines before it.
+  /// Parses a line. `defaults` holds the options of the preceding `default-server` lines.
   init?(_ line: HAProxyConfig.Line, defaults: HAProxyServerOptions) {
     guard line.words.count >= 3 else { return nil }
     self.line = line
@@ -97,18 +97,19 @@ struct HAProxyServer {
 
 }
 
-/// `10.0.0.1:6443`, `ipv4@10.0.0.1:6443`, `[::1]:6443`, `2001:db8::1:6443`, `m1`, `*:6443`.
+/// An address such as `10.0.0.1:6443`, `ipv4@10.0.0.1:6443`, `[::1]:6443`, `2001:db8::1:6443`, `m1`
+/// or `*:6443`.
 struct HAProxyAddress {
   let host: String
   let port: Int?
   let span: Span
 
-  /// As `HostPort` reads it.
+  /// The address in the form that `HostPort` parses.
   var text: String { HostPort(host: host, port: port).text }
 
   init?(_ word: ConfigWord) { self.init(word.located) }
 
-  /// haproxy takes what stands behind the last colon as the port (`str2sa_range` in src/tools.c).
+  /// Parses an address. The port follows the last colon (`str2sa_range` in src/tools.c).
   init?(_ word: Located<String>) {
     var text = word.value
     if let at = text.firstIndex(of: "@") {
@@ -133,7 +134,7 @@ struct HAProxyAddress {
 
   private static let families: Set<String> = [
     "ip", "ipv4", "ipv6", "tcp", "tcp4", "tcp6", "stream+ip", "stream+ipv4", "stream+ipv6",
-    // From 3.1 on.
+    // Added in 3.1.
     "mptcp", "mptcp4", "mptcp6",
   ]
 

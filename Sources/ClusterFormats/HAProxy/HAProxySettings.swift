@@ -1,34 +1,35 @@
 internal import ClusterModel
 internal import Syntax
 
-/// What the lines of a section, and of the `defaults` before it, say of checks and times.
+/// A section's effective settings, including those inherited from `defaults`.
 struct HAProxySettings {
-  /// What `option …chk` asks for.
+  /// The type of health check that an `option` line selects.
   enum Check {
     case connection
     case http(HAProxyConfig.Line)
     case tls(Span)
     case rules(HAProxyConfig.Line)
-    /// One that haplan does not know: its name.
+    /// An unsupported type, with its name.
     case other(String, Span)
   }
 
-  /// Whether `defaults` of another file, which is not here, may say more.
+  /// Whether a `defaults` section that is not in the input may add settings.
   private let isIncomplete: Bool
-  /// Whether they do, and may say how checks connect.
+  /// Whether the file is known to be a fragment, so that missing defaults may also enable TLS
+  /// checks.
   private let isPiece: Bool
   private(set) var check = Check.connection
-  /// What is asked by `option httpchk` and `http-check …` lines.
+  /// The request that `option httpchk` and the `http-check` lines define.
   private(set) var request = HAProxyRequest()
-  /// `healthcheck` sections by name, which servers may ask by instead (from 3.4 on).
+  /// The `healthcheck` sections by name, which servers can refer to since 3.4.
   var healthchecks: [String: HAProxySettings] = [:]
-  /// `tcp-check …` lines; those of a section count instead of its defaults'.
+  /// The `tcp-check` lines. A section's own lines replace the inherited ones.
   private var talk: [HAProxyConfig.Line] = []
   private(set) var serverOptions = HAProxyServerOptions()
   private(set) var timeouts: [String: ConfigWord] = [:]
   private(set) var mode: ConfigWord?
   private(set) var defaultBackend: String?
-  /// `disabled`: the proxy neither listens nor sends.
+  /// Whether the proxy is `disabled`, and so handles no traffic.
   private(set) var isDisabled = false
 
   init(isIncomplete: Bool = false, isPiece: Bool = false) {
@@ -36,7 +37,7 @@ struct HAProxySettings {
     self.isPiece = isPiece
   }
 
-  /// With what a section says over it.
+  /// Returns these settings overridden by a section's.
   func reading(_ section: HAProxyConfig.Section) -> HAProxySettings {
     var settings = self
     settings.read(section)
@@ -52,7 +53,7 @@ struct HAProxySettings {
       case "option", "type": readOption(line)
       case "no" where line.begins("no", "option"): dropOption(line)
       case "default-server": serverOptions.read(line.arguments)
-      // `5 s` is refused, and means `5s`.
+      // HAProxy rejects `5 s`, but read it as the intended `5s`.
       case "timeout" where line.words.count >= 3:
         timeouts[line.words[1].text] = ConfigWord(
           text: line.words[2...].map(\.text).joined(),
@@ -65,12 +66,12 @@ struct HAProxySettings {
     }
   }
 
-  /// `timeout NAME`, in milliseconds; `nil` where nobody sets it.
+  /// Returns `timeout NAME` in milliseconds, or `nil` if it is not set.
   func timeout(_ name: String) -> Fact<Int64>? {
     timeouts[name].map { $0.fact(HAProxyTime.milliseconds) }
   }
 
-  /// The lines of the sequence that counts.
+  /// The steps of the effective health check.
   var rules: [HAProxyConfig.Line] {
     if case .http = check { request.rules } else { talk }
   }
@@ -94,8 +95,8 @@ struct HAProxySettings {
     }
   }
 
-  /// How one server is checked. Defaults: haproxy configuration manual 5.2, `inter` 2 s, `fall` 3,
-  /// `rise` 2.
+  /// Returns a server's health check. The defaults are `inter 2s`, `fall 3` and `rise 2`
+  /// (configuration manual 5.2).
   func healthCheck(of server: HAProxyServer) -> HealthCheck {
     if let name = server.options.values["healthcheck"] { return check(of: server, by: name) }
     let options = server.options
@@ -107,9 +108,9 @@ struct HAProxySettings {
     if options.values["fastinter"] != nil {
       check.retryInterval = options.time("fastinter", default: 2000)
     }
-    // Where nobody sets it, a check has one interval (manual 4.2, `timeout check`).
+    // The timeout defaults to the interval (configuration manual 4.2, `timeout check`).
     check.timeout = timeout("check") ?? check.interval
-    // Nothing is connected in a few milliseconds.
+    // A connect timeout of a few milliseconds expires first.
     if let connect = timeout("connect"), connect.value.map({ 1..<50 ~= $0 }) == true {
       check.timeout = connect
     }
@@ -117,7 +118,7 @@ struct HAProxySettings {
     if case .stated(let kind, _) = check.kind,
       kind == .http || kind == .https || asksUnchecked(kind)
     {
-      // A section with a request of its own takes none of its defaults.
+      // A section with its own request inherits none from `defaults`.
       check.path = request.isSent ? request.path : known(request.path)
       check.method = request.isSent ? request.method : known(request.method)
       check.isAnonymous = !request.namesCaller && options.values["crt"] == nil
@@ -130,7 +131,7 @@ struct HAProxySettings {
       check.kind = .stated(.tcp, check.span)
       check.isFutile = true
     }
-    // A greeting of TLS inside of TLS is no HTTP either.
+    // `ssl-hello-chk` inside a TLS connection sends a ClientHello, which is not valid HTTP.
     if case .tls = self.check, isServerTLS(options) { check.isFutile = true }
     check.port = port(of: options)
     // A TCP user timeout also ends connections, at a time that is not modeled.
@@ -140,7 +141,7 @@ struct HAProxySettings {
     return check
   }
 
-  /// What a section of that name asks, with the times of the server.
+  /// Returns the check of the named `healthcheck` section, with the server's timings.
   private func check(of server: HAProxyServer, by name: ConfigWord) -> HealthCheck {
     var settings = self
     let section = healthchecks[name.text]
@@ -152,16 +153,16 @@ struct HAProxySettings {
     return settings.healthCheck(of: server)
   }
 
-  /// Whether a server that is not checked would be asked for a path.
+  /// Returns whether the section defines an HTTP check that the server has not enabled.
   private func asksUnchecked(_ kind: HealthCheck.Kind) -> Bool {
     if case .http = check { kind == .none } else { false }
   }
 
-  /// All that a server that speaks TLS ever says in the clear (Go's net/http).
+  /// The only plaintext that a Go TLS server ever sends (net/http).
   private static let refusal =
     "HTTP/1.0 400 Bad Request\r\n\r\nClient sent an HTTP request to an HTTPS server.\n"
 
-  /// Whether `tcp-check expect string` wants a text that no API server sends.
+  /// Whether `tcp-check expect string` waits for text that an API server never sends.
   private var waitsInVain: Bool {
     rules.contains { line in
       let words = line.words.map(\.text)
@@ -172,7 +173,8 @@ struct HAProxySettings {
 
   private static let elsewhere = "the `defaults` section is in another file"
 
-  /// haproxy's own value is not known to count where defaults may stand elsewhere.
+  /// Returns the fact, but treats HAProxy's default as unknown if `defaults` may be in another
+  /// file.
   private func known<Value>(_ fact: Fact<Value>) -> Fact<Value> {
     if isIncomplete, case .defaulted = fact { return .unknown(Self.elsewhere) }
     return fact
@@ -197,7 +199,7 @@ struct HAProxySettings {
     }
   }
 
-  /// `tcp-check` sequences may ask anything: one that sends is not known.
+  /// Returns the kind of a `tcp-check` sequence, which is unknown if it does more than connect.
   private func kindOfRules(
     _ options: HAProxyServerOptions, _ line: HAProxyConfig.Line
   ) -> Fact<HealthCheck.Kind> {
@@ -206,14 +208,14 @@ struct HAProxySettings {
     return .stated(isTLS(options) ? .tls : .tcp, line.span)
   }
 
-  /// `http-check connect` or `tcp-check connect`.
+  /// The `http-check connect` or `tcp-check connect` step.
   private var connect: HAProxyConfig.Line? { rules.first { $0.arguments.first?.text == "connect" } }
 
-  /// Whether checks speak TLS whatever the servers' options say.
+  /// Whether health checks use TLS regardless of the server options.
   var checksByTLS: Bool { connect?.arguments.contains { $0.text == "ssl" } ?? false }
 
-  /// A step that needs another before it: `connect` begins a sequence, and an answer ends a connection
-  /// (src/tcpcheck.c, `tcpcheck_add_http_rule`).
+  /// The problem if the steps are out of order: `connect` must come first, and `send` cannot
+  /// directly follow `expect` (src/tcpcheck.c, `tcpcheck_add_http_rule`).
   var refusedStep: InputProblem? {
     let steps = request.rules.map { ($0.arguments.first?.text ?? "", $0.span) }
       .filter { ["connect", "send", "expect"].contains($0.0) }
@@ -224,19 +226,20 @@ struct HAProxySettings {
     }
   }
 
-  /// The first step of a check that no option asks for.
+  /// The first `http-check` step, if HAProxy ignores it for lack of `option httpchk`.
   var idleStep: Span? {
     guard case .connection = check, !isIncomplete else { return nil }
     return request.rules.first?.span
   }
 
-  /// TLS by the server's options, unless a line decides how checks connect.
+  /// Returns whether the health check uses TLS. A `connect` step overrides the server options.
   private func isTLS(_ options: HAProxyServerOptions) -> Bool {
     guard let words = connect?.words.dropFirst(2).map(\.text) else { return isServerTLS(options) }
     return words.contains("ssl") || (words.contains("default") && isServerTLS(options))
   }
 
-  /// `check-ssl`; else the server's own `ssl`, unless the check goes to another port.
+  /// Returns `check-ssl` if set, or else the server's `ssl` unless the check has its own port or
+  /// address.
   private func isServerTLS(_ options: HAProxyServerOptions) -> Bool {
     options.checkTLS
       ?? (options.isTLS && options.values["port"] == nil && options.values["addr"] == nil)
@@ -249,7 +252,7 @@ struct HAProxySettings {
     return Int(word.text).map { .stated($0, word.located.span) } ?? .unknown("`\(word.text)`")
   }
 
-  /// The line of the option that says what is asked.
+  /// The span of the option that selects the health check type.
   var checkLine: Span? {
     switch check {
     case .http(let line), .rules(let line): line.span
@@ -258,7 +261,7 @@ struct HAProxySettings {
     }
   }
 
-  /// Where the check is stated: its option, else the server's word, else the server.
+  /// Returns the span of the health check's option, or else of `check`, or else of the server.
   private func span(of server: HAProxyServer) -> Span {
     guard server.options.isChecked else { return server.line.words[2].span }
     return checkLine ?? server.options.checkSpan ?? server.line.span

@@ -1,21 +1,22 @@
 internal import Syntax
 
-/// Values that haproxy refuses where it knows the word before them (haproxy configuration manual, and
-/// src/cfgparse-listen.c, src/server.c). One is enough that it does not start.
+/// Finds invalid values of known keywords, any one of which prevents HAProxy from starting
+/// (configuration manual, src/cfgparse-listen.c, src/server.c).
 enum HAProxyValues {
   private static let time = ValueForm("a duration such as 5s") { number(of: $0) != nil }
   private static let someTime = ValueForm("a positive duration such as 2s") {
     number(of: $0).map { $0 > 0 } ?? false
   }
 
-  /// The number of a time. What follows the first letter of its unit gives a warning alone.
+  /// Returns the numeric part of a duration. Junk after the unit's first letter is only a warning.
   private static func number(of time: String) -> Int? {
     let digits = time.prefix { $0.isNumber }
     let unit = time.dropFirst(digits.count).first
     return unit.map { "umshd".contains($0) } ?? true ? Int(digits) : nil
   }
 
-  /// It reads a number up to the first character that is no digit (`atol`).
+  /// Returns the form of a number in a range. HAProxy stops parsing at the first non-digit
+  /// (`atol`).
   private static func number(_ range: ClosedRange<Int>) -> ValueForm {
     ValueForm(ValueForm.number(range).name) { text in
       let digits = text.drop { $0 == "+" }.prefix { $0.isNumber }
@@ -56,7 +57,7 @@ enum HAProxyValues {
     ]
     return known.contains(String($0.prefix { $0 != "(" }))
   }
-  /// What the steps of a check take, each with the number of its values.
+  /// The options of each health check step, with the number of values that each takes.
   private static let steps: [String: (names: [String: Int], usual: String)] = [
     "send": (
       [
@@ -87,13 +88,13 @@ enum HAProxyValues {
       req_ssl_ver shdr ssl_bc
       """)
 
-  /// How many words a line takes at most (`alertif_too_many_args`).
+  /// The maximum number of arguments per keyword (`alertif_too_many_args`).
   private static let most = [
     "daemon": 0, "maxconn": 1, "user": 1, "group": 1, "chroot": 1, "pidfile": 1, "nbthread": 1,
     "mode": 1, "retries": 1, "default_backend": 1, "timeout": 2, "httpchk": 4,
   ]
 
-  /// A word behind the last that a line takes: `retries 3 times`.
+  /// Reports an extra argument, as in `retries 3 times`.
   static func surplus(_ line: HAProxyConfig.Line) -> InputProblem? {
     let name = line.keyword == "option" ? line.arguments.first?.text : line.keyword
     guard let most = most[name ?? ""], let word = line.arguments.dropFirst(most).first,
@@ -104,7 +105,7 @@ enum HAProxyValues {
     )
   }
 
-  /// The first thing that is wrong with the values of a proxy's line.
+  /// Returns the first problem with the values on a proxy's line.
   static func problem(_ line: HAProxyConfig.Line) -> InputProblem? {
     guard let word = line.words.first else { return nil }
     if let problem = surplus(line) { return problem }
@@ -133,7 +134,7 @@ enum HAProxyValues {
       return ValueForm("a facility such as local0") { facilities.contains($0) }
         .problem(of: "HAProxy", word, arguments[1])
     case "log":
-      // What follows the facility, whatever stands before it.
+      // Check the levels after the facility, whatever precedes it.
       return arguments.firstIndex { facilities.contains($0.text) }.flatMap { place in
         arguments[(place + 1)...].lazy.compactMap {
           levels.problem(of: "HAProxy", arguments[place], $0)
@@ -150,7 +151,7 @@ enum HAProxyValues {
     }
   }
 
-  /// The problem with the value of a server's option.
+  /// Returns the problem with a server option's value, if any.
   static func problem(option word: ConfigWord, _ value: ConfigWord?) -> InputProblem? {
     ofServers[word.text]?.problem(of: "HAProxy", word, value)
   }
@@ -205,9 +206,9 @@ enum HAProxyValues {
   }
 }
 
-/// Addresses that haproxy refuses (`str2sa_range` in src/tools.c).
+/// Finds addresses that HAProxy rejects (`str2sa_range` in src/tools.c).
 enum HAProxyPlaces {
-  /// Where a proxy listens: each piece needs a port.
+  /// Checks the comma-separated addresses of a `bind` line, each of which needs a port.
   static func problem(listening word: ConfigWord) -> InputProblem? {
     word.text.split(separator: ",").lazy.compactMap { piece -> InputProblem? in
       guard let address = bare(piece) else { return nil }
@@ -229,7 +230,7 @@ enum HAProxyPlaces {
     return bare(word.text[...]).flatMap { problem($0, word) }
   }
 
-  /// An address without its family; `nil` for sockets, and for what is still to be filled in.
+  /// Returns the address without its family prefix, or `nil` for a socket or a placeholder.
   private static func bare(_ text: Substring) -> Substring? {
     guard !ValueForm.isOpen(String(text)), !text.hasPrefix("/") else { return nil }
     guard let at = text.firstIndex(of: "@") else { return text }

@@ -46,18 +46,18 @@ package enum HaplanFormat: Format {
     }
   }
 
-  /// The `kind` of what `plan` is asked for, which other commands read.
+  /// The `kind` of a plan request, which this format skips.
   package static let planRequest = "PlanRequest"
 }
 
-/// Reads one haplan `Cluster` document into a part: the shorthands expanded, every fact with its
-/// place. What breaks the grammar is a problem; the rest is still read.
+/// Reads a haplan `Cluster` document into a fragment, expanding shorthands. Schema violations are
+/// reported, and the rest is still read.
 struct ClusterSpecReader {
   let document: DataNode
   let facts: FactReader
   var part: ClusterPart
 
-  /// The part of one document of haplan's, whose `kind` is `Cluster`.
+  /// Returns the fragment for a `Cluster` document.
   static func read(_ document: DataNode, _ facts: FactReader) -> ClusterPart {
     var reader = ClusterSpecReader(
       document: document, facts: facts,
@@ -101,8 +101,8 @@ struct ClusterSpecReader {
     if seen.contains(.members) { part.memberList = .partial }
   }
 
-  /// A misspelt class would assume nothing, and nobody would notice. A level that is none of this
-  /// document's may be another file's.
+  /// Reports likely typos in component types, which would otherwise be silently ignored. Other
+  /// unknown names are allowed, because another file may define that failure-domain type.
   private mutating func checkAssumptions(_ node: DataNode?) {
     guard let node, node.kind == .mapping else { return }
     let places =
@@ -117,7 +117,7 @@ struct ClusterSpecReader {
     }
   }
 
-  /// What a list states is only that there are these, where the document says so.
+  /// Marks the lists named in `partial` as incomplete.
   private mutating func takeBack(_ partial: Set<PartialList>) {
     if partial.contains(.nodes) {
       part.nodesStatedAt = nil
@@ -155,7 +155,7 @@ struct ClusterSpecReader {
         list.value.items.first(where: { _ in true }) == nil
         ? list.key.span.union(list.value.span) : list.key.span
       for item in list.value.items { readNode(item) }
-      // Items of which none can be read say nothing of how many nodes there are.
+      // If no item could be read, the number of nodes is unknown rather than zero.
       if part.nodes.isEmpty, list.value.count > 0 { part.nodesStatedAt = nil }
       checkNumbers(in: node, "controlPlane", beside: ("nodes", part.nodes.count, list.key.span))
       checkUnique(part.nodes.map { Located($0.name, $0.span) }, "node")

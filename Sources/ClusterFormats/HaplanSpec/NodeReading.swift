@@ -1,32 +1,32 @@
 package import Syntax
 
 extension DataNode {
-  /// A scalar that says something.
+  /// Whether the node is a scalar that is neither null nor empty.
   package var isFilledScalar: Bool { kind == .scalar && !isNull && !text.isEmpty }
 
-  /// The filled scalar itself, with its place.
+  /// The node's text and span, if it is a non-empty scalar.
   package var located: Located<String>? { isFilledScalar ? Located(text, valueSpan) : nil }
 
-  /// The filled scalar under a key, with its place.
+  /// Returns the non-empty scalar under a key.
   package func located(_ key: String) -> Located<String>? { self[key]?.located }
 
-  /// The same, where it is known.
+  /// Returns the non-empty scalar under a key, unless it is a placeholder.
   func known(_ key: String) -> Located<String>? {
     located(key).flatMap { Placeholder.isUnknown($0.value) ? nil : $0 }
   }
 
-  /// The items of a list; none for other kinds.
+  /// The items of a list, or an empty array for any other node.
   package var children: [DataNode] { kind == .sequence ? Array(items) : [] }
 
-  /// The objects of a document: those of a list, or the one that it is.
+  /// The `items` of a Kubernetes list, or else the document itself.
   var objects: [DataNode] {
     guard let items = self["items"], items.kind == .sequence else { return [self] }
     return items.children
   }
 
-  /// The filled scalar itself, or those of a list.
+  /// The node's value as a list, whether it is written as one scalar or several.
   var oneOrMore: [Located<String>] { located.map { [$0] } ?? texts }
 
-  /// The filled scalars of a list.
+  /// The non-empty scalars of a list.
   var texts: [Located<String>] { children.compactMap(\.located) }
 }

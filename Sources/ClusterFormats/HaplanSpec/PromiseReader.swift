@@ -1,8 +1,7 @@
 package import ClusterModel
 package import Syntax
 
-/// Reads what a document promises and what it assumes: `requirements` and `assumptions` of a cluster,
-/// and the same keys of a plan request.
+/// Reads the `requirements` and `assumptions` of a cluster spec or a plan request.
 package struct PromiseReader {
   package private(set) var problems: [InputProblem] = []
 
@@ -11,7 +10,7 @@ package struct PromiseReader {
   /// The shape of `requirements`, for other documents that have the same key.
   package static var requirementsShape: Shape { ClusterSchema.requirements }
 
-  /// `requirements`; `nil` where they are no mapping.
+  /// Reads `requirements`, or returns `nil` if it is not a mapping.
   package mutating func requirements(_ node: DataNode?) -> Requirements? {
     guard let node, node.kind == .mapping else { return nil }
     return Requirements(
@@ -21,12 +20,12 @@ package struct PromiseReader {
       controllerTakeover: readTakeover(node["controllerTakeover"]))
   }
 
-  /// The entries of `survive`.
+  /// Reads the entries of `survive`.
   package mutating func survive(_ node: DataNode?) -> [Requirements.Survive] {
     (node?.children ?? []).compactMap { readSurvive($0) }
   }
 
-  /// `1 zone + 1 node`, or `{zone: 1, node: 1, of: api-write}`.
+  /// Reads `1 zone + 1 node` or `{zone: 1, node: 1, of: api-write}`.
   private mutating func readSurvive(_ node: DataNode) -> Requirements.Survive? {
     if node.kind == .scalar {
       guard let failures = Self.parseFailures(node.text) else {
@@ -66,7 +65,8 @@ package struct PromiseReader {
     return Requirements.Failures(className: key.text, count: count)
   }
 
-  /// `1 zone + 1 node`, also `any zone and one master`; `nil` where it is not that. Plurals are understood.
+  /// Parses `1 zone + 1 node` or `any zone and one master`, allowing plurals. Returns `nil` for any
+  /// other text.
   package static func parseFailures(_ text: String) -> [Requirements.Failures]? {
     var failures: [Requirements.Failures] = []
     let terms = text.replacing(" and ", with: "+").split(
@@ -88,7 +88,7 @@ package struct PromiseReader {
 
   private static let spokenCounts = ["any": 1, "a": 1, "an": 1, "one": 1, "two": 2, "three": 3]
 
-  /// What people call the classes.
+  /// Informal names for the component types.
   private static let spokenClasses: [String: FailureClass] = [
     "master": .node, "control-plane": .node, "member": .etcdMember, "voter": .etcdMember,
     "balancer": .loadBalancer, "loadbalancer": .loadBalancer, "apiserver": .apiServer,
@@ -99,7 +99,7 @@ package struct PromiseReader {
     return Located(node.entries.compactMap { failure($0.key, $0.value) }, node.span)
   }
 
-  /// `99.95%`, or `{minutesPerYear: 260}`: the greatest unavailability.
+  /// Returns the maximum unavailability that `99.95%` or `{minutesPerYear: 260}` allows.
   package mutating func availability(_ node: DataNode?) -> Located<Double>? {
     guard let node else { return nil }
     if node.kind == .mapping {
@@ -120,8 +120,8 @@ package struct PromiseReader {
     return Located(value, node.span)
   }
 
-  /// 1 − availability of `99.95%`, subtracted in decimals: exact where a binary difference of
-  /// nearly equal numbers is not.
+  /// Returns 1 − availability for a percentage such as `99.95%`. Subtracts in decimal, because
+  /// subtracting nearly equal floating-point numbers loses precision.
   package static func unavailability(ofPercentage text: String) -> Double? {
     guard text.hasSuffix("%") else { return nil }
     let digits = text.dropLast().split(separator: ".", omittingEmptySubsequences: false)
@@ -148,7 +148,7 @@ package struct PromiseReader {
     return Located(value, node.span)
   }
 
-  /// Nanoseconds of a Go duration, which may begin with days: `180d`, `1d12h`.
+  /// Parses a Go duration into nanoseconds, allowing a leading number of days: `180d`, `1d12h`.
   static func duration(_ text: String) -> Int64? {
     guard let d = text.firstIndex(of: "d") else { return try? GoDuration.parse(text).get() }
     guard let days = Double(text[..<d]), days >= 0, days < 100_000 else { return nil }
@@ -159,7 +159,7 @@ package struct PromiseReader {
     return isLong ? nil : sum
   }
 
-  /// `assumptions`; `nil` where they are no mapping.
+  /// Reads `assumptions`, or returns `nil` if it is not a mapping.
   package mutating func assumptions(_ node: DataNode?) -> Assumptions? {
     guard let node, node.kind == .mapping else { return nil }
     var classes: [String: Assumptions.Failing] = [:]
@@ -177,8 +177,8 @@ package struct PromiseReader {
     return Assumptions(classes: classes, elements: elements)
   }
 
-  /// `{unavailability: 0.001}`, `{mtbf: 180d, mttr: 1h}`, or all three where they agree on nothing:
-  /// unavailability = mttr / (mtbf + mttr), mtbf being the mean time up.
+  /// Reads `{unavailability: 0.001}` or `{mtbf: 180d, mttr: 1h}`. An explicit unavailability takes
+  /// precedence. Otherwise it is mttr / (mtbf + mttr), where mtbf is the mean uptime.
   private mutating func readFailing(_ node: DataNode, _ name: String) -> Assumptions.Failing? {
     let nanosecondsPerHour = 3_600_000_000_000.0
     let repair = node["mttr"].flatMap { Self.duration($0.text) }.map {

@@ -1,18 +1,17 @@
 package import Syntax
 
-/// Changes machines in the text of a haplan spec, in whichever form it lists them, and leaves the rest
-/// as it is written.
+/// Adds, moves and removes machines in a haplan spec, preserving its list forms and formatting.
 package struct SpecEditing {
   /// The lists of a spec.
   package enum List: Hashable, CaseIterable, Sendable {
     case nodes, members, balancers
   }
 
-  /// What becomes of one machine; domains are `nil` where none is named.
+  /// A change to one machine. A failure domain is `nil` if it is unspecified.
   package enum Change {
-    /// It stands in another domain, or in one at all.
+    /// Moves the machine to a failure domain, or assigns its first one.
     case stand(String, from: String?, in: String)
-    /// `node`: the control-plane node that a member stands on.
+    /// Adds a machine. For an etcd member, `node` is the control-plane node that it runs on.
     case add(String, to: String?, node: String?)
     case remove(String, from: String?)
   }
@@ -21,7 +20,7 @@ package struct SpecEditing {
   private let text: EditedText
   private let level: String
 
-  /// `nil` where no spec of the file stands there.
+  /// Returns `nil` if the file has no spec at `anchor`.
   package init?(_ file: SourceFile, specAt anchor: Span, level: String?) {
     let roots = FormatInput(file).documents.documents.map(\.root)
     let specs = roots.filter { $0["kind"]?.text == ClusterSchema.kind }.compactMap { $0["spec"] }
@@ -31,12 +30,12 @@ package struct SpecEditing {
     self.level = level ?? "zone"
   }
 
-  /// Whether each entry of a list is written out.
+  /// Returns whether the spec lists the machines individually rather than by count.
   package func isWrittenOut(_ list: List) -> Bool {
     if case .items = form(of: list) { true } else { false }
   }
 
-  /// The edits of one list; `nil` where its text cannot carry them.
+  /// Returns the edits for one list, or `nil` if its form cannot express the changes.
   package func edits(_ list: List, _ changes: [Change]) -> [TextEdit]? {
     guard !changes.isEmpty else { return [] }
     switch form(of: list) {
@@ -67,7 +66,7 @@ package struct SpecEditing {
     if container.kind == .sequence { return .items(container) }
     guard container.kind == .mapping else { return nil }
     let (items, zones, count) = (container[name], container["zones"], container.entry("count"))
-    // Two statements of one number would have to be kept in step.
+    // Give up if the number is stated twice, because both would have to be kept in sync.
     guard [items, zones, count?.value].compactMap(\.self).count == 1 else { return nil }
     if let items, items.kind == .sequence, items.count > 0 { return .items(items) }
     if let zones, zones.kind == .mapping { return .zones(zones) }
@@ -115,7 +114,7 @@ package struct SpecEditing {
     return edits + lines(further, behind: last.key.span.union(last.value.span).range)
   }
 
-  /// `count: 3`, which becomes `zones: {a: 1, b: 1, c: 1}` once places matter.
+  /// Updates `count: 3`, converting it to `zones: {a: 1, b: 1, c: 1}` if the changes assign zones.
   private func recount(_ key: DataNode, _ value: DataNode, _ changes: [Change]) -> [TextEdit]? {
     guard var total = value.int() else { return nil }
     var counts: [(name: String, count: Int)] = []
@@ -171,7 +170,7 @@ package struct SpecEditing {
     return edits + lines(added.map { "- \($0)" }, behind: last.span.range)
   }
 
-  /// What all entries share is the new one's too.
+  /// Returns a new entry, with `kind` and `vip` copied from an existing one.
   private func entry(
     _ name: String, _ domain: String?, _ node: String?, like other: DataNode?
   ) -> String {
@@ -222,7 +221,7 @@ package struct SpecEditing {
 
   // MARK: Text
 
-  /// Lines of their own, which stand as far in as the one that they follow.
+  /// Returns edits that insert lines after `last`, with the same indentation.
   private func lines(_ entries: [String], behind last: Range<Int>) -> [TextEdit] {
     guard !entries.isEmpty else { return [] }
     let indent = text.prefix(of: last.lowerBound).prefix { $0 == " " || $0 == "\t" }

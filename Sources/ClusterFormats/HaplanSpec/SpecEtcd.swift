@@ -2,7 +2,7 @@ internal import ClusterModel
 internal import Syntax
 
 extension ClusterSpecReader {
-  /// The `etcd` key: a topology alone, or the mapping.
+  /// Reads the `etcd` key, whose value is a topology name or a mapping.
   mutating func readEtcd(_ node: DataNode, key: DataNode) {
     part.etcdAnchor = key.span
     if node.kind == .scalar {
@@ -40,7 +40,8 @@ extension ClusterSpecReader {
     part.overrides.append(fact)
   }
 
-  /// Members listed, counted or by zone; `statedAt` is nil where none of these is given.
+  /// Reads members given as a list, a count or counts per zone. `statedAt` is `nil` if there is
+  /// none of these.
   private mutating func readMembers(
     _ node: DataNode, prefix: String, topology: EtcdCluster.Topology?
   ) -> (members: [MemberFact], statedAt: Span?) {
@@ -92,7 +93,7 @@ extension ClusterSpecReader {
     return fact
   }
 
-  /// A stacked member stands on a control-plane node, at most one on each by count.
+  /// Reports more stacked members than control-plane nodes.
   private mutating func checkFits(_ count: Int, _ span: Span) {
     guard part.nodesStatedAt != nil, count > part.nodes.count else { return }
     let nodes =
@@ -102,7 +103,8 @@ extension ClusterSpecReader {
       related: part.nodesStatedAt.map { [.init("the nodes are defined here", $0)] } ?? [])
   }
 
-  /// An external member named like a control-plane node leaves open which of the two it stands on.
+  /// Reports an external member that is named like a control-plane node, because its machine is
+  /// ambiguous.
   private mutating func checkExternalNames(
     _ members: [MemberFact], topology: EtcdCluster.Topology?
   ) {

@@ -2,7 +2,7 @@ internal import ClusterModel
 internal import Syntax
 
 extension ClusterSpecReader {
-  /// Flags of a component: a mapping, or a list of `--flag=value`. An empty one is none.
+  /// Reads a component's flags from a mapping or a list of `--flag=value` strings.
   mutating func readFlags(of settings: DataNode, component: Component, machines: FlagSet.Machines) {
     guard let entry = settings.entry("flags") else { return }
     var flags: [Flag] = []
@@ -34,7 +34,7 @@ extension ClusterSpecReader {
       ? .unknown("`\(text)` is an unresolved placeholder") : .text(text)
   }
 
-  /// `--name=value` or `--name` as one item of a list.
+  /// Reads a list item of the form `--name=value` or `--name`.
   private mutating func argument(_ item: DataNode) -> Flag? {
     let text = item.text
     guard text.hasPrefix("--"), text.utf8.count > 2 else {
@@ -62,7 +62,7 @@ extension ClusterSpecReader {
     }
   }
 
-  /// `domains: {zone: a, feed: [a1, a2]}`.
+  /// Reads `domains: {zone: a, feed: [a1, a2]}`.
   mutating func readDomains(_ node: DataNode?) -> [DomainPlace] {
     guard let node, node.kind == .mapping else { return [] }
     return node.entries.compactMap { entry in
@@ -83,8 +83,8 @@ extension ClusterSpecReader {
       level.span)
   }
 
-  /// What is stated by number alone, `zones: {a: 2, b: 1}` or `count: 3`: the place of each element,
-  /// and that of the statement.
+  /// Expands `zones: {a: 2, b: 1}` or `count: 3` into one slot per machine, and returns them with
+  /// the span of the setting.
   mutating func counted(
     _ node: DataNode, _ key: String
   ) -> (slots: [(span: Span, domains: [DomainPlace])], statedAt: Span)? {
@@ -98,7 +98,7 @@ extension ClusterSpecReader {
     return (Array(repeating: (count.span, []), count: number), count.span)
   }
 
-  /// A place for each element, in the order written.
+  /// Returns one zone per machine, in the order written.
   private mutating func expand(zones: DataNode) -> [DomainPlace] {
     let total = zones.entries.reduce(0) { $0 + (boundedCount($1.value) ?? 0) }
     if total > ClusterSchema.mostOfAnything {
@@ -129,7 +129,7 @@ extension ClusterSpecReader {
       related: [.init("\(actual) listed here", span)])
   }
 
-  /// What a mapping says of how many there are, where it has a list of them too.
+  /// Reports a `count` or `zones` that conflicts with an explicit list.
   mutating func checkNumbers(
     in node: DataNode, _ key: String, beside list: (name: String, count: Int, span: Span)
   ) {
@@ -154,7 +154,8 @@ extension ClusterSpecReader {
     }
   }
 
-  /// Marks the addresses that are nobody's: those of the nets kept for documentation.
+  /// Marks addresses in the ranges reserved for documentation, and reports member URLs with a wrong
+  /// scheme.
   mutating func markOpenAddresses() {
     let nodes = part.nodes.flatMap(\.addresses)
     let members = part.members + part.overrides.flatMap(\.members)

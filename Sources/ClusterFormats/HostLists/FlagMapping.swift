@@ -2,9 +2,9 @@ internal import ClusterModel
 internal import Syntax
 
 extension ClusterPart {
-  /// Adds the flags of a tool's mapping, `name: value`, which it hands on to a component; what is
-  /// no mapping is a problem, what is not known a mark. To programs that elect no leader the tool
-  /// gives more than its document says.
+  /// Adds the flags in an installer's `name: value` mapping for a component. Reports a value that
+  /// is not a mapping, and marks placeholders. For the API server and etcd, absent flags are
+  /// unknown, because the installer sets more of them.
   mutating func add(
     mapping entry: (key: DataNode, value: DataNode)?, _ name: String, of component: Component,
     by tool: String, _ facts: FactReader
@@ -18,7 +18,8 @@ extension ClusterPart {
 }
 
 extension Flag {
-  /// One whose values stand in a list of a tool's; `nil` where that is empty.
+  /// Creates a comma-separated flag from an installer's list, or returns `nil` if the list is
+  /// empty.
   init?(_ name: String, of items: [Located<String>], at key: Span) {
     guard let last = items.last else { return nil }
     func flag(_ text: String, _ place: Span, _ parts: [Flag] = []) -> Flag {
@@ -45,7 +46,8 @@ extension FactReader {
     return Flag(FlagName.normalise(key.text), text, in: (key, value))
   }
 
-  /// `----leader-elect` is bad flag syntax (spf13/pflag flag.go, parseLongArg).
+  /// Reports a key with leading dashes, which would become the invalid `----leader-elect`
+  /// (spf13/pflag flag.go, `parseLongArg`).
   func reportDashes(_ key: DataNode, _ name: String) {
     guard key.text.hasPrefix("-") else { return }
     report(
@@ -55,7 +57,7 @@ extension FactReader {
 }
 
 extension ClusterPart {
-  /// Adds the flags that stand below a key, where there are any.
+  /// Adds a flag set, unless `flags` is empty.
   mutating func add(
     _ flags: [Flag], of component: Component, _ style: FlagSet.Style, at key: Span,
     machines: FlagSet.Machines = .all, absence: FlagSet.Absence = .isDefault,
@@ -68,15 +70,16 @@ extension ClusterPart {
         anchor: key, format: format ?? self.format))
   }
 
-  /// Adds feature gates that a tool gives to every program: the API server's tell for all.
+  /// Adds feature gates that an installer sets on all components, recording them on the API server
+  /// only.
   mutating func add(gates: [Located<String>], at key: Span, absence: FlagSet.Absence = .isDefault) {
     add(
       [Flag("feature-gates", of: gates, at: key)].compactMap(\.self), of: .apiServer,
       .namedFields([:]), at: key, absence: absence)
   }
 
-  /// For a tool that lets nobody ask the API server without a name. Where it is not known which etcd an
-  /// API server uses, none of its flags is stated.
+  /// Records that the installer disables anonymous auth. Does nothing if the API server's etcd
+  /// endpoints are unknown, because none of its flags are recorded then.
   mutating func addAnonymousRefusal() {
     guard endpointPolicy != nil || endpointList != nil else { return }
     addDerived(.apiServer, [("anonymous-auth", "false")])

@@ -1,19 +1,18 @@
 internal import ClusterModel
 internal import Syntax
 
-/// The hosts of a tool's document, and what they make of a cluster. Where a document lists hosts, it
-/// is complete for them.
+/// The hosts in an installer's config, and the nodes and etcd members that they imply.
 struct HostList {
-  /// Hosts of one document.
+  /// The maximum number of hosts per document.
   static let mostHosts = 10_000
-  /// Hosts that run the control plane or etcd, as for every description of a cluster.
+  /// The maximum number of control-plane and etcd hosts, the same as in other formats.
   static let mostMasters = 1000
 
-  /// The field that has them, for messages.
+  /// The name of the field that lists the hosts, for messages.
   let field: String
   private(set) var entries: [HostEntry] = []
   private var masterCount = 0
-  /// The first host beyond what is read.
+  /// The first host beyond the limit.
   private var surplus: Span?
 
   init(field: String) { self.field = field }
@@ -27,7 +26,7 @@ struct HostList {
     entries.append(entry)
   }
 
-  /// Adds so many machines of one kind; `false` where their number is not known.
+  /// Adds a number of similar machines. Returns false if the number is unknown or out of range.
   mutating func add(
     _ quantity: Located<Int>?, named name: String, _ settle: (inout HostEntry) -> Void
   ) -> Bool {
@@ -41,8 +40,8 @@ struct HostList {
     return true
   }
 
-  /// States the control-plane nodes and the number of workers. `statedAt`: the whole list's place;
-  /// `nil` where the list is not known to be complete.
+  /// Records the control-plane nodes and the number of workers. `statedAt` is the span of the list,
+  /// or `nil` if the list may be incomplete.
   func addNodes(to part: inout ClusterPart, facts: FactReader, statedAt: Span?) {
     if let surplus {
       facts.report(
@@ -71,8 +70,7 @@ struct HostList {
     }
   }
 
-  /// States one etcd member on each host of that role, and the topology that follows from where
-  /// they stand.
+  /// Records an etcd member on each host with that role, and the resulting topology.
   func addMembers(to part: inout ClusterPart, statedAt: Span?) {
     var names: Set<String> = []
     var isStacked = true
@@ -106,27 +104,27 @@ struct HostList {
   }
 }
 
-/// One host of a tool's list, as far as its facts are known.
+/// One host in an installer's list.
 struct HostEntry {
   /// The name that the document gives it.
   var name: Located<String>?
-  /// Addresses by which others reach it, the best first; no loopback ones.
+  /// The host's non-loopback addresses, in order of preference.
   var addresses: [Located<String>] = []
-  /// Addresses that no other host may have; those of `addresses` where a port tells hosts behind one
-  /// address apart are none.
+  /// The addresses that must be unique to this host. Excludes any that hosts share by using
+  /// different ports.
   var ownAddresses: [Located<String>] = []
-  /// What it is called where it has neither name nor address.
+  /// The display name for a host that has no name of its own.
   var label: Located<String>?
   var isControlPlane = false
   var isEtcd = false
   var isWorker = false
   var domains: [DomainPlace] = []
-  /// Where the entry stands.
+  /// The span of the entry.
   var place: Span
 
   init(place: Span) { self.place = place }
 
-  /// Adds an address, where it is one that others can reach.
+  /// Adds an address, unless it is loopback, unspecified or already listed.
   mutating func add(address: Located<String>?, isOwn: Bool = true) {
     guard let address, Self.isSpecific(address.value) else { return }
     guard !addresses.contains(where: { $0.value == address.value }) else { return }
@@ -134,13 +132,15 @@ struct HostEntry {
     if isOwn { ownAddresses.append(address) }
   }
 
-  /// Whether an address is one machine's: neither loopback nor unspecified.
+  /// Returns whether a host identifies one machine, that is, it is neither loopback nor
+  /// unspecified.
   static func isSpecific(_ host: String) -> Bool {
     guard let address = IPAddress.parse(host) else { return host.lowercased() != "localhost" }
     return !address.isLoopback && !address.isUnspecified
   }
 
-  /// Zone and region by the labels of a node: a mapping, or `key=value` with commas or in a list.
+  /// Returns the zone and region in node labels: a mapping, or `key=value` strings in a list or
+  /// separated by commas.
   static func domains(_ labels: DataNode?) -> [DomainPlace] {
     guard let labels else { return [] }
     guard labels.kind == .mapping else {
@@ -155,7 +155,7 @@ struct HostEntry {
     }
   }
 
-  /// The same by labels as a kubelet's `--node-labels` has them.
+  /// Returns the zone and region in labels of the form that `--node-labels` takes.
   static func domains(_ labels: [Located<String>]) -> [DomainPlace] {
     guard let first = labels.first else { return [] }
     var record = NodeRecord(name: first)

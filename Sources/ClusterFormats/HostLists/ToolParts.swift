@@ -1,17 +1,17 @@
 internal import ClusterModel
 internal import Syntax
 
-/// What tools that install clusters have in common.
+/// Helpers that the readers of installer configs share.
 extension ClusterPart {
-  /// etcd has a member beside each API server, which uses that one.
+  /// Records stacked etcd, with each API server using its local member.
   mutating func setStacked(at place: Span) {
     topology = Located(.stacked, place)
     memberList = .onEachNode
     endpointPolicy = Located(.local, place)
   }
 
-  /// States as many control-plane nodes as a field says, numbered from `first` on; `false` where
-  /// those are more than are read.
+  /// Records `count` control-plane nodes, numbered from `first`. Returns false if the count is out
+  /// of range.
   mutating func setNodes(
     _ count: Located<Int>, _ field: String, named base: String, from first: Int, _ facts: FactReader
   ) -> Bool {
@@ -29,7 +29,7 @@ extension ClusterPart {
     return true
   }
 
-  /// New machines go where the fewest are: in turn.
+  /// Assigns the nodes to failure domains round-robin, as filling the emptiest domain first would.
   mutating func spread(over domains: [DomainPlace]) {
     guard !domains.isEmpty else { return }
     for index in machineGroups.indices where machineGroups[index].role == .controlPlane {
@@ -39,13 +39,13 @@ extension ClusterPart {
     for index in nodes.indices { nodes[index].domains = [domains[index % domains.count]] }
   }
 
-  /// Whether an address is that of a control-plane node.
+  /// Returns whether an address belongs to a control-plane node.
   func hasNode(at address: Located<String>?) -> Bool {
     nodes.contains { $0.addresses.contains { $0.value == address?.value } }
   }
 
-  /// dqlite in etcd's place, as MicroK8s has it: no more than three nodes vote, of two only one, and
-  /// nobody sees which (go-dqlite app/roles.go). `voters` where they are known.
+  /// Records MicroK8s's dqlite in place of etcd. At most three nodes vote, and only one of two
+  /// (go-dqlite app/roles.go). Without `voters`, the first three nodes are assumed to vote.
   mutating func setDqlite(at place: Span, voters: [NodeFact]? = nil) {
     topology = Located(.stacked, place)
     etcdAnchor = place
@@ -60,7 +60,7 @@ extension ClusterPart {
         span: place))
   }
 
-  /// Adds a program on every control-plane node; one of them holds the address.
+  /// Adds a VIP holder, such as keepalived, on every node that runs an API server.
   mutating func addVirtualAddress(
     _ address: Located<String>, heldBy kind: LoadBalancer.Kind, at place: Span
   ) {
@@ -75,7 +75,7 @@ extension ClusterPart {
 }
 
 extension BalancerFact {
-  /// A balancer of a kind.
+  /// Creates a load balancer of the given kind.
   init(_ kind: LoadBalancer.Kind, _ name: String, at span: Span) {
     self.init(name: name, span: span)
     self.kind = kind
@@ -83,21 +83,21 @@ extension BalancerFact {
 }
 
 extension DomainPlace {
-  /// The zone of a name.
+  /// Returns the zone with the given name.
   static func zone(_ name: Located<String>) -> DomainPlace {
     DomainPlace(level: "zone", names: [name.value], span: name.span)
   }
 }
 
 extension FactReader {
-  /// The places that a list of zones names.
+  /// Returns the failure domains in a list of zone names.
   func zones(_ node: DataNode?) -> [DomainPlace] {
     (items(node, "zones") ?? []).compactMap { fact($0, "zones").map(DomainPlace.zone) }
   }
 }
 
 extension [Located<Int>?] {
-  /// Their sum, where each of them is known.
+  /// The sum, or `nil` if any element is unknown.
   var sum: Located<Int>? {
     let known = compactMap(\.self)
     guard let first = known.first, known.count == count else { return nil }
@@ -107,7 +107,7 @@ extension [Located<Int>?] {
 }
 
 extension Located<String> {
-  /// A host with a port behind it, a version 6 address in brackets.
+  /// Returns `host:port`, with an IPv6 address in brackets.
   func withPort(_ port: String) -> Located<String> {
     map { $0.contains(":") ? "[\($0)]:\(port)" : "\($0):\(port)" }
   }

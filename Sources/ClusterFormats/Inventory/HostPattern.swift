@@ -1,19 +1,19 @@
 internal import Syntax
 
-/// A host as an inventory writes it: `node1`, `10.0.0.1:2222`, `node[01:10:2].lan`, `db-[a:c]`.
+/// A host pattern in an inventory: `node1`, `10.0.0.1:2222`, `node[01:10:2].lan` or `db-[a:c]`.
 struct HostPattern {
-  /// The names that it stands for, in order; none for a range that ends before it begins.
+  /// The expanded host names, in order. Empty if a numeric range ends before it begins.
   let names: [String]
   let port: Int?
 
-  /// Why Ansible refuses a pattern.
+  /// The reason that Ansible rejects a pattern.
   struct Refusal: Error {
     let message: String
   }
 
-  /// As Ansible's `_expand_hostpattern` (plugins/inventory/__init__.py): a port only behind what is
-  /// a name or an address, then every range in turn.
-  /// A template's mark is a name that nobody knows yet, whatever brackets stand in it.
+  /// Splits off the port and expands the ranges, like Ansible's `_expand_hostpattern`
+  /// (plugins/inventory/__init__.py). A template placeholder is kept as one name, even if it has
+  /// brackets.
   static func read(_ text: String, limit: Int) throws(Refusal) -> HostPattern {
     if Placeholder.isUnknown(text) { return HostPattern(names: [text], port: nil) }
     let (pattern, port) = splitPort(text)
@@ -23,7 +23,7 @@ struct HostPattern {
     return HostPattern(names: try expand(pattern, limit: limit), port: port)
   }
 
-  /// The port apart, where the rest is a name or an address (parsing/utils/addresses.py).
+  /// Splits off the port if the rest is a valid name or address (parsing/utils/addresses.py).
   private static func splitPort(_ text: String) -> (pattern: String, port: Int?) {
     guard let colon = text.lastIndex(of: ":") else { return (text, nil) }
     let digits = text[text.index(after: colon)...]
@@ -39,8 +39,8 @@ struct HostPattern {
     return isName(host) ? (String(host), port) : (text, nil)
   }
 
-  /// Labels of letters, digits, `_` and `-` with dots between them, ranges in brackets among them;
-  /// a label neither begins nor ends with `_` or `-`.
+  /// Returns whether the text is dot-separated labels of letters, digits, `_`, `-` and ranges. A
+  /// label cannot start with `-`, or end with `_` or `-`.
   private static func isName(_ text: Substring) -> Bool {
     var inRange = false
     var isLabelStart = true
@@ -65,7 +65,7 @@ struct HostPattern {
 
   // MARK: Ranges
 
-  /// The first range, then those in what it gives.
+  /// Expands every range, with the first one varying slowest.
   private static func expand(_ text: String, limit: Int) throws(Refusal) -> [String] {
     guard let open = text.firstIndex(of: "[") else { return [text] }
     guard let close = text.firstIndex(of: "]"), close > open else {
@@ -83,7 +83,7 @@ struct HostPattern {
     return values.flatMap { value in tails.map { "\(head)\(value)\($0)" } }
   }
 
-  /// `begin:end` or `begin:end:step` of numbers or of single letters, the end included.
+  /// Expands the inclusive range `begin:end` or `begin:end:step`, of numbers or single letters.
   private static func values(of range: Substring, limit: Int) throws(Refusal) -> [String] {
     let bounds = range.split(separator: ":", omittingEmptySubsequences: false)
     guard bounds.count == 2 || bounds.count == 3 else {

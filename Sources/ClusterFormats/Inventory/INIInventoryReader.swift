@@ -1,7 +1,7 @@
 internal import Syntax
 
-/// Reads an inventory of sections, as Ansible's `ini` plugin does (plugins/inventory/ini.py). What
-/// Ansible refuses is a problem, and the rest is still read.
+/// Reads an INI inventory as Ansible's `ini` plugin does (plugins/inventory/ini.py). Invalid lines
+/// are reported, and the rest is still read.
 struct INIInventoryReader {
   private enum Section { case hosts, children, variables }
 
@@ -10,10 +10,11 @@ struct INIInventoryReader {
   private(set) var problems: [InputProblem] = []
   private var section = Section.hosts
   private var group = 0
-  /// Hosts of the section, and of earlier ones of the same group: one that is opened again sets variables.
+  /// The hosts of the current section. `listed` has those of earlier sections, because a reopened
+  /// group may repeat a host only to set variables.
   private var own: [String] = []
   private var listed: [Int: Set<String>] = [:]
-  /// Groups that a section of variables alone names.
+  /// The groups that appear only in a `:vars` section.
   private var undeclared: [Int: Span] = [:]
 
   static func read(_ file: SourceFile) -> INIInventoryReader {
@@ -36,8 +37,8 @@ struct INIInventoryReader {
     for line in withoutWords(lines) { read(line) }
   }
 
-  /// Without what people write around an inventory that they send, and a shell around one that it prints:
-  /// what is no host above the first section, and below the last what nothing else speaks of.
+  /// Drops the prose or shell output around a pasted inventory: lines before the first section that
+  /// are not hosts, and trailing lines that nothing else refers to.
   private func withoutWords(_ lines: [Range<Int>]) -> ArraySlice<Range<Int>> {
     func begins(_ line: Range<Int>) -> Bool { file.bytes[line.lowerBound] == UInt8(ascii: "[") }
     guard let first = lines.firstIndex(where: begins), let last = lines.lastIndex(where: begins)
@@ -66,7 +67,7 @@ struct INIInventoryReader {
     return lines[(areHosts ? 0 : first)..<(end ?? lines.endIndex)]
   }
 
-  /// What ends a session, or a text in a script.
+  /// The lines that end a shell session or a heredoc.
   private static let ends: Set<String> = ["exit", "logout", "EOF", "EOT", "END"]
 
   private func trimmed(_ range: Range<Int>) -> Range<Int> {
@@ -92,8 +93,8 @@ struct INIInventoryReader {
 
   // MARK: Sections
 
-  /// `[name]`, `[name:children]` or `[name:vars]`, with nothing but a comment behind it; `false`
-  /// where the line is no section.
+  /// Reads `[name]`, `[name:children]` or `[name:vars]`, optionally followed by a comment. Returns
+  /// false if the line is not a section header.
   private mutating func readHeader(_ line: Range<Int>) -> Bool {
     guard let close = file.bytes[line].firstIndex(of: UInt8(ascii: "]")) else { return false }
     let inner = (line.lowerBound + 1)..<close
@@ -133,7 +134,7 @@ struct INIInventoryReader {
     return true
   }
 
-  /// Names that no section declares. A template may declare them.
+  /// Reports references to undeclared groups, except for placeholders.
   private mutating func checkNames() {
     for (_, place) in undeclared.sorted(by: { $0.key < $1.key }) {
       let name = file.text(place)
@@ -164,17 +165,17 @@ struct INIInventoryReader {
         file.span(line))
       return
     }
-    // `...` of an example stands for more of them.
+    // In an example, `...` marks omitted hosts.
     guard let first = words.first, !first.bytes.allSatisfy({ $0 == UInt8(ascii: ".") }) else {
       return
     }
-    // Ansible takes it for a part of the host's name.
+    // Ansible treats an odd character as part of the host name.
     if !ByteSearch.isASCII(first.bytes),
       let problem = OddCharacter.problem(in: file, first.span.range)
     {
       problems.append(problem)
     }
-    // `{{ name }}` with blanks in it is several words, and none that Ansible would see.
+    // `{{ name }}` splits into several words, so keep the whole line as one placeholder.
     if isHalfExpression(first) {
       inventory.add(host: Located(file.text(line), file.span(line)), to: group, port: nil)
       return
@@ -203,7 +204,7 @@ struct INIInventoryReader {
     return text.contains("{{") != text.contains("}}") || text.hasPrefix("{%")
   }
 
-  /// Whether the word is a variable.
+  /// Reads a host's `name=value`. Returns false if the word is not an assignment.
   private mutating func readVariable(_ word: MappedText, of hosts: [String]) -> Bool {
     guard let equals = word.bytes.firstIndex(of: UInt8(ascii: "=")) else {
       refuse(
@@ -239,7 +240,8 @@ struct INIInventoryReader {
     inventory.add(child: Located(file.text(name), file.span(name)), to: group)
   }
 
-  /// As Ansible takes it: a Python literal, whose dictionaries and lists are YAML's, else a text.
+  /// Parses a value as Ansible does: as a Python literal if possible, and otherwise as a string.
+  /// Python dictionaries and lists are parsed as YAML.
   private static func value(_ text: MappedText, _ file: SourceFile) -> InventoryVariable.Value {
     let string = text.string
     if string.hasPrefix("{") || string.hasPrefix("["), !InventoryVariable.isExpression(string),
@@ -259,8 +261,8 @@ struct INIInventoryReader {
   }
 }
 
-/// Splits a host's line into words as Python's `shlex` does in POSIX mode with comments, which is
-/// what Ansible reads it with (utils/shlex.py): `#` begins a comment wherever no quote is open.
+/// Splits a host line as Ansible does, with Python's `shlex` in POSIX mode (utils/shlex.py). Any
+/// unquoted `#` starts a comment.
 enum InventoryWords {
   /// Why the line cannot be split.
   enum Refusal: Error { case openQuote, openEscape }
@@ -268,7 +270,7 @@ enum InventoryWords {
   static func split(_ line: MappedText) throws(Refusal) -> [MappedText] {
     var words: [MappedText] = []
     var isInWord = false
-    /// Where a backslash stands that takes the next byte as it is.
+    /// The span of a backslash that escapes the next byte.
     var escape: Span?
     var quote: UInt8?
     for (byte, place) in zip(line.bytes, line.places) {

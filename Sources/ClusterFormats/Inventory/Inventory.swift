@@ -1,17 +1,17 @@
 internal import Syntax
 
-/// An Ansible inventory: groups of hosts and of other groups, and the variables of both. Hosts are
-/// kept as they are listed, with repeats; Ansible takes equal names for one host.
+/// An Ansible inventory: groups, hosts and their variables. Repeated hosts are kept, although
+/// Ansible treats equal names as one host.
 struct Inventory {
-  /// Hosts of one inventory, ranges expanded; beyond any cluster that Kubernetes supports.
+  /// The maximum number of hosts after expanding ranges, more than Kubernetes supports.
   static let mostHosts = 100_000
 
-  /// One group, over all the places that speak of it.
+  /// A group, merged from all of its definitions.
   struct Group {
     let name: String
-    /// Where it is first named as a section or a key.
+    /// The span of its first section header or key.
     var span: Span
-    /// Every host listed in it itself, ranges expanded.
+    /// The group's direct hosts, with ranges expanded.
     var hosts: [Located<String>] = []
     var children: [Located<String>] = []
     var variables: [String: InventoryVariable] = [:]
@@ -19,18 +19,18 @@ struct Inventory {
 
   private(set) var groups: [Group] = []
   private var indices: [String: Int] = [:]
-  /// By host, then by name; the last to be written counts.
+  /// The host variables, keyed by host and then by name. The last assignment wins.
   private(set) var hostVariables: [String: [String: InventoryVariable]] = [:]
   /// The port of a host that is written `host:port`.
   private(set) var ports: [String: Int] = [:]
   private(set) var hostCount = 0
-  /// Where the first host stands that is one too many.
+  /// The span of the first host beyond the limit.
   private(set) var surplus: Span?
 
-  /// How many more hosts are read.
+  /// The number of hosts that can still be added.
   var room: Int { max(0, Self.mostHosts - hostCount) }
 
-  /// That some hosts were not read; `nil` where all were.
+  /// The problem to report if hosts were skipped.
   var surplusProblem: InputProblem? {
     surplus.map { place in
       InputProblem(
@@ -40,7 +40,7 @@ struct Inventory {
 
   subscript(name: String) -> Group? { indices[name].map { groups[$0] } }
 
-  /// The index of a group, which is made where there is none.
+  /// Returns the index of a group, creating the group if needed.
   mutating func declare(_ name: String, at span: Span) -> Int {
     if let index = indices[name] { return index }
     indices[name] = groups.count
@@ -70,7 +70,7 @@ struct Inventory {
     hostVariables[host, default: [:]][variable.name] = variable
   }
 
-  /// Gives the groups that kubespray wants the hosts of those that are nearly called so, and tells of each.
+  /// Treats misspelled kubespray groups as the intended ones, and returns a problem for each.
   mutating func mendGroups() -> [InputProblem] {
     let wanted = ["kube_control_plane", "etcd", "kube_node"]
     guard wanted.contains(where: { self[$0]?.hosts.isEmpty == false }) else { return [] }
@@ -90,15 +90,15 @@ struct Inventory {
     }
   }
 
-  /// The group and those below it, each once, nearest first, as Ansible walks them
-  /// (inventory/group.py, `_walk_relationship`).
+  /// Returns a group and its descendants, breadth first as Ansible does (inventory/group.py,
+  /// `_walk_relationship`).
   func descendants(of name: String) -> [Group] {
     let first = [indices[name]].compactMap(\.self)
     return Self.reached(from: first) { groups[$0].children.compactMap { indices[$0.value] } }
       .map { groups[$0] }
   }
 
-  /// What steps lead to from some groups, these included: each once, nearest first.
+  /// Returns the groups reachable from `start`, including `start`, in breadth-first order.
   static func reached(from start: [Int], by step: (Int) -> [Int]) -> [Int] {
     var order = start
     var seen = Set(start)
@@ -110,7 +110,7 @@ struct Inventory {
     return order
   }
 
-  /// What variables there are, those of whole groups in files beside it included.
+  /// Returns the names of all variables, including those in `group_vars`.
   func variableNames(_ files: VariableFiles) -> Set<String> {
     var names = Set(groups.flatMap(\.variables.keys) + hostVariables.values.flatMap(\.keys))
     for group in ["all"] + groups.map(\.name) {
@@ -121,7 +121,7 @@ struct Inventory {
     return names
   }
 
-  /// Makes groups of the hosts that a variable gives a role.
+  /// Adds groups for the hosts whose role is set by a variable.
   mutating func addGroups(byRolesIn files: VariableFiles) {
     let variables = InventoryVariables(self, files: files)
     let hosts = groups.flatMap(\.hosts).uniqued(by: \.value)
@@ -135,19 +135,20 @@ struct Inventory {
     }
   }
 
-  /// xanmanning.k3s and geerlingguy.kubernetes.
+  /// The role variables of the Ansible roles xanmanning.k3s and geerlingguy.kubernetes.
   private static let roles = [
     ("k3s_control_node", ["true", "yes"], "k3s_servers"),
     ("kubernetes_role", ["control_plane", "master"], "kubernetes_control_plane"),
     ("kubernetes_role", ["node"], "kubernetes_node"),
   ]
 
-  /// Whether a text may have such a variable.
+  /// Returns whether the input mentions a role variable.
   static func hasRoles(_ input: FormatInput) -> Bool {
     input.contains("k3s_control_node") || input.contains("kubernetes_role")
   }
 
-  /// Itself, or its clusters where several are in groups of their own: `k3s_cluster`, `k3s_lab_cluster`.
+  /// Returns one inventory per cluster if the clusters have separate groups, such as `k3s_cluster`
+  /// and `k3s_lab_cluster`. Otherwise returns just this inventory.
   func clusters(with masters: [String]) -> [(name: Located<String>?, inventory: Inventory)] {
     let masters = Set(masters.flatMap(hosts).map(\.value))
     let found = groups.filter { isClusterGroup($0.name) }
@@ -182,15 +183,15 @@ struct Inventory {
     }
   }
 
-  /// Every host of a group, each once, with the place that first lists it there.
+  /// Returns the unique hosts of a group and its descendants, each located at its first mention.
   func hosts(of name: String) -> [Located<String>] {
     descendants(of: name).flatMap(\.hosts).uniqued(by: \.value)
   }
 }
 
-/// A variable of a host or a group, as an inventory or a file of variables states it.
+/// A host or group variable, from an inventory or a variables file.
 struct InventoryVariable {
-  /// What it holds: a word of a line, or a node of YAML.
+  /// An INI value or a YAML node.
   enum Value {
     case text(Located<String>)
     case node(DataNode)
@@ -200,7 +201,7 @@ struct InventoryVariable {
   let nameSpan: Span
   let value: Value
 
-  /// A single value; `nil` where it is null, empty, a list or a mapping.
+  /// The scalar value, or `nil` if it is null, empty or a collection.
   var text: Located<String>? {
     switch value {
     case .text(let text): text.value.isEmpty ? nil : text
@@ -208,12 +209,12 @@ struct InventoryVariable {
     }
   }
 
-  /// The node of a mapping or list; `nil` for a single value.
+  /// The mapping or list, or `nil` for a scalar.
   var collection: DataNode? {
     if case .node(let node) = value, node.kind != .scalar { node } else { nil }
   }
 
-  /// All of it: name and value, with the value's quotes.
+  /// The span of the name and the value.
   var entrySpan: Span {
     switch value {
     case .text(let text): text.span.start >= nameSpan.end ? nameSpan.union(text.span) : text.span
@@ -221,13 +222,13 @@ struct InventoryVariable {
     }
   }
 
-  /// Whether Ansible works the value out when it runs: `{{ … }}`.
+  /// Returns whether the text has a Jinja expression, which Ansible evaluates at run time.
   static func isExpression(_ text: String) -> Bool {
     text.contains("{{") || text.contains("{%")
   }
 
-  /// Whether the text stands for true, as Ansible's `bool` filter reads it
-  /// (module_utils/parsing/convert_bool.py); `nil` for anything else than yes or no.
+  /// Parses a Boolean as Ansible's `bool` filter does (module_utils/parsing/convert_bool.py), or
+  /// returns `nil` for any other text.
   static func bool(_ text: String) -> Bool? {
     switch text.lowercased() {
     case "true", "yes", "on", "1", "y", "t", "1.0": true

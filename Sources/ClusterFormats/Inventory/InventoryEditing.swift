@@ -1,12 +1,12 @@
 package import Syntax
 
-/// Lists machines in the text of an Ansible inventory, or no longer, and leaves the rest as it is written.
+/// Adds and removes hosts in an Ansible inventory, preserving its formatting.
 package struct InventoryEditing {
   private let inventory: Inventory
   private let text: EditedText
   private let isYAML: Bool
 
-  /// `nil` where the file is no inventory.
+  /// Returns `nil` if the file is not an inventory.
   package init?(_ file: SourceFile) {
     let input = FormatInput(file)
     guard AnsibleInventoryFormat.claim(input) != .none else { return nil }
@@ -21,7 +21,8 @@ package struct InventoryEditing {
     }
   }
 
-  /// Lists further machines in every other group that lists all that are like them; `nil` where none does.
+  /// Returns edits that add hosts to each group that lists all of `others` and none of `names`, or
+  /// `nil` if there is no such group.
   package func add(_ names: [String], like others: [String]) -> [TextEdit]? {
     guard !names.isEmpty, let last = others.last else { return nil }
     let edits = inventory.groups.compactMap { group -> TextEdit? in
@@ -37,7 +38,8 @@ package struct InventoryEditing {
     return edits.isEmpty ? nil : edits
   }
 
-  /// Takes a machine out of every group; `nil` where a line has others too.
+  /// Returns edits that remove a host from every group, or `nil` if a line also defines other
+  /// hosts.
   package func remove(_ name: String) -> [TextEdit]? {
     let places = inventory.groups.flatMap(\.hosts).filter { $0.value == name }.map(\.span.range)
     guard !places.isEmpty,
@@ -46,7 +48,7 @@ package struct InventoryEditing {
     return places.map { text.withoutLines(of: entry(at: $0)) }
   }
 
-  /// A host with its variables: in YAML the lines below it that stand further in.
+  /// Returns the range of a host's entry, which in YAML includes the indented lines below it.
   private func entry(at place: Range<Int>) -> Range<Int> {
     var end = text.line(at: place.lowerBound).upperBound
     guard isYAML else { return place.lowerBound..<end }

@@ -1,15 +1,15 @@
 internal import Syntax
 
-/// The files beside an inventory, which Ansible reads with it where it is given their folder.
+/// Reads an inventory's sibling files, which Ansible merges when it is given the directory.
 enum InventoryFolder {
-  /// More files in one folder are inventories of their own.
+  /// The maximum number of sibling files. Beyond it, the files are treated as separate inventories.
   private static let mostFiles = 16
-  /// Endings that Ansible leaves alone there (INVENTORY_IGNORE_EXTS), and those of other things.
+  /// The file extensions that Ansible ignores (`INVENTORY_IGNORE_EXTS`), plus some unrelated ones.
   private static let ignored: Set<Substring> = [
     "orig", "bak", "ini", "cfg", "retry", "pyc", "pyo", "md", "sh", "py", "txt", "j2",
   ]
 
-  /// The inventories in the folder of one, itself left out; none where it stands in no such folder.
+  /// Returns the other inventories in the same directory, if it is an inventory directory.
   static func others(beside input: FormatInput) -> [Inventory] {
     let path = input.file.path
     guard let folder = PathName.folder(of: path), isRead(input.file.name) else { return [] }
@@ -40,12 +40,12 @@ enum InventoryFolder {
 }
 
 extension Inventory {
-  /// Whether it lists machines of a control plane.
+  /// Whether the inventory lists any control-plane hosts.
   var hasControlPlane: Bool {
     groups.contains { InventoryGroups.isControlPlane($0.name) && !hosts(of: $0.name).isEmpty }
   }
 
-  /// Takes in what another file of the same inventory says.
+  /// Merges in another file of the same inventory. Existing variables take precedence.
   mutating func merge(_ other: Inventory) {
     for group in other.groups {
       let index = declare(group.name, at: group.span)

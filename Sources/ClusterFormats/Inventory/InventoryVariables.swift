@@ -1,13 +1,12 @@
 internal import Syntax
 
-/// The variables of hosts, over all that may state them: the inventory and the files in `group_vars`
-/// and `host_vars` beside it, one over the other as Ansible lays them (its guide's "Understanding
-/// variable precedence"). Variables of playbooks, roles and command lines are not seen.
+/// Resolves host variables from the inventory, `group_vars` and `host_vars`, following Ansible's
+/// "Understanding variable precedence". Playbook, role and command-line variables are not read.
 final class InventoryVariables {
   private let inventory: Inventory
   private let graph: InventoryGraph
   private let files: VariableFiles
-  /// By host, the sources of its variables: sections and files.
+  /// The cached variable sources of each host.
   private var layers: [String: [(String) -> InventoryVariable?]] = [:]
 
   init(_ inventory: Inventory, files: VariableFiles) {
@@ -16,15 +15,16 @@ final class InventoryVariables {
     self.files = files
   }
 
-  /// The variable as the host has it; `groups` are further groups that the tool puts the host in.
+  /// Returns a host's effective variable. `groups` are additional groups that the installer adds it
+  /// to.
   func variable(_ name: String, of host: String, groups: [String] = []) -> InventoryVariable? {
     layers(of: host, groups).reversed().lazy.compactMap { $0(name) }.first
   }
 
-  /// The file in which a variable stands.
+  /// Returns the variables file that defines a variable.
   func file(of variable: InventoryVariable) -> SourceFile? { files.texts[variable.nameSpan.file] }
 
-  /// Weakest first.
+  /// Returns a host's variable sources, from lowest to highest precedence.
   private func layers(of host: String, _ more: [String]) -> [(String) -> InventoryVariable?] {
     let key = ([host] + more).joined(separator: "\u{0}")
     if let known = layers[key] { return known }
@@ -53,9 +53,9 @@ final class InventoryVariables {
   }
 }
 
-/// Which groups hold which hosts, looked up from the host's side.
+/// An index from hosts to the groups that contain them.
 struct InventoryGraph {
-  /// Depths beyond this count as this, so that circles of groups end.
+  /// The maximum group depth, which ensures termination if groups form a cycle.
   private static let deepest = 64
 
   private let groups: [Inventory.Group]
@@ -94,7 +94,7 @@ struct InventoryGraph {
     }.map { groups[$0] }
   }
 
-  /// The longest way up to `all`.
+  /// Returns the length of the longest path up to `all`.
   private func depth(of index: Int) -> Int {
     if groups[index].name == "all" { return 0 }
     var level: Set<Int> = [index]

@@ -1,37 +1,39 @@
 internal import ClusterModel
 internal import Syntax
 
-/// The files of variables beside an inventory: `group_vars/NAME`, `.yml`, `.yaml` or `.json`, or a
-/// folder of such files (parsing/dataloader.py, `find_vars_files`).
+/// An inventory's variables files: `group_vars/NAME` with an optional `.yml`, `.yaml` or `.json`
+/// extension, or a directory of such files (parsing/dataloader.py, `find_vars_files`).
 final class VariableFiles {
-  /// The endings of a file of variables, in the order in which Ansible looks for them.
+  /// The file extensions, in the order in which Ansible tries them.
   private static let endings = ["", ".yml", ".yaml", ".json"]
-  /// Folders within `group_vars/NAME`.
+  /// The maximum directory depth within `group_vars/NAME`.
   private static let deepest = 8
 
   private let input: FormatInput
-  /// The folder of the inventory, and the one above a folder of inventories, where plays stand: Ansible
-  /// reads the variables beside both.
+  /// The directories that Ansible reads variables from: the inventory's, and the playbook directory
+  /// above an inventory directory.
   private let homes: [String]
   private var known: [String: [DataNode]] = [:]
-  /// Those that were read.
+  /// The files that were read.
   private(set) var texts: [FileID: SourceFile] = [:]
   private var hasFolder: [String: Bool] = [:]
   private(set) var problems: [InputProblem] = []
   private(set) var gaps: [Gap] = []
-  /// Whether any file of variables was found.
+  /// Whether no variables file has been read.
   private(set) var isEmpty = true
 
   /// Every document that was read.
   var documents: [DataNode] { known.keys.sorted().flatMap { known[$0] ?? [] } }
 
-  /// Whether the inventory speaks of Kubernetes anywhere, or of nothing else where somebody asks about it.
+  /// Whether the inventory mentions Kubernetes, or was passed explicitly and mentions no other
+  /// product.
   var areOfKubernetes: Bool {
     input.contains(oneOf: "kubernetes", "Kubernetes", "kubeadm", "k8s", "k3s", "rke2")
       || input.isNamed && !input.contains(oneOf: "spark", "adoop", "enkins", "sql", "swarm")
   }
 
-  /// Whether a play or a role beside the inventory, or beside the folder of inventories, sets up a control plane.
+  /// Whether a nearby README mentions Kubernetes, or a nearby playbook or role installs a control
+  /// plane.
   private(set) lazy var areForInstaller: Bool = {
     let isTold = homes.contains { home in
       let page = input.companion(home == "." ? "README.md" : "\(home)/README.md")
@@ -59,7 +61,7 @@ final class VariableFiles {
     }
   }()
 
-  /// So many folders are looked at, and so many plays in each.
+  /// The maximum number of directories searched, and of playbooks in each.
   private static let mostPlays = 32
   private static let installers: [StaticString] = [
     "kubeadm", "kube-apiserver", "k3s server", "get.k3s.io", "get.rke2.io",
@@ -72,7 +74,7 @@ final class VariableFiles {
     homes = [above[0]] + (own.map { above[($0 + 1)...].prefix(1) } ?? [])
   }
 
-  /// The documents that hold the variables of a group or host, the later over the earlier.
+  /// Returns the variable documents of a group or host, from lowest to highest precedence.
   func variables(in kind: String, of name: String) -> [DataNode] {
     variables(in: kind, ofAll: [name])
   }
@@ -101,7 +103,7 @@ final class VariableFiles {
     return answer
   }
 
-  /// The first ending that there is counts, a folder before a file.
+  /// Returns the files for the first extension that exists, preferring a directory to a file.
   private func files(_ base: String) -> [SourceFile] {
     for ending in Self.endings {
       let path = base + ending

@@ -3,12 +3,13 @@ internal import Syntax
 /// Reads an inventory in YAML, as Ansible's `yaml` plugin does (plugins/inventory/yaml.py): each key
 /// at the top is a group with `hosts`, `children` and `vars`.
 struct YAMLInventoryReader {
-  /// Groups within groups.
+  /// The maximum nesting depth of groups.
   private static let deepest = 64
 
   private(set) var inventory = Inventory()
   private(set) var problems: [InputProblem] = []
-  /// Whether `ansible-inventory --list` or a dynamic inventory printed it, with lists of names.
+  /// Whether this is the output of `ansible-inventory --list` or a dynamic inventory, which use
+  /// lists.
   private var isPrinted = false
 
   static func read(_ root: DataNode) -> YAMLInventoryReader {
@@ -21,11 +22,11 @@ struct YAMLInventoryReader {
 
   private mutating func readGroup(_ key: DataNode, _ node: DataNode, depth: Int) {
     guard key.kind == .scalar, depth < Self.deepest else { return }
-    // Anything but a mapping or nothing is skipped, with a warning of Ansible's.
+    // Ansible warns about and skips a group that is neither a mapping nor null.
     guard node.kind == .mapping || node.isNull else { return }
     let group = inventory.declare(key.text, at: key.valueSpan)
     for section in node.entries where section.key.kind == .scalar {
-      // Of two with one name Ansible takes the last, with a warning.
+      // Ansible warns about duplicate keys and uses the last one.
       let last = node.entries.reversed().first { $0.key.text == section.key.text }
       guard last?.key.span == section.key.span else { continue }
       switch section.key.text {
@@ -78,7 +79,7 @@ struct YAMLInventoryReader {
     }
   }
 
-  /// The entries of a section, which Ansible wants as a mapping or empty.
+  /// Returns the entries of a section, which must be a mapping or empty.
   private mutating func entries(_ node: DataNode, _ name: String, _ group: Int) -> [(
     key: DataNode, value: DataNode
   )] {

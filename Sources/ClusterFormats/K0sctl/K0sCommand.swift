@@ -1,12 +1,12 @@
 internal import ClusterModel
 internal import Syntax
 
-/// `k0s controller …` as units have it, and `k0s install controller …`, which writes such a unit.
+/// A `k0s controller …` command, or `k0s install controller …`, which writes a unit that runs it.
 struct K0sCommand {
   private let program: Word
   private let arguments: [Located<String>]
 
-  /// `nil` for a worker's and for any other command.
+  /// Returns `nil` for any other command, including `k0s worker`.
   init?(_ words: [Word]) {
     guard let place = words.firstIndex(where: { $0.program == "k0s" }),
       words[..<place].allSatisfy({ $0.text.count < 12 })
@@ -19,10 +19,10 @@ struct K0sCommand {
     arguments = rest.dropFirst().map { Located($0.text.string, $0.span) }
   }
 
-  /// Whether it joins other controllers.
+  /// Whether the controller joins an existing cluster.
   var joins: Bool { arguments.value(of: "--token-file") != nil }
 
-  /// The part of the machine that runs it, with its configuration file where that is beside it.
+  /// Returns the controller's node fragment, including its config file if that is in the input.
   func part(in input: FormatInput) -> ClusterPart {
     let path = arguments.value(of: "--config") ?? arguments.value(of: "-c")
     let own = input.environmentFile(path?.value ?? "/etc/k0s/k0s.yaml")

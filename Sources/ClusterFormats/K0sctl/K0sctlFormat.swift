@@ -1,10 +1,10 @@
 internal import ClusterModel
 internal import Syntax
 
-/// k0sctl's clusters: hosts with roles, and k0s' own configuration within.
+/// k0sctl configs, which list hosts and roles and embed a k0s config, and standalone k0s configs.
 package enum K0sctlFormat: Format {
   static let group = "k0sctl.k0sproject.io/"
-  /// That of k0s itself, of whose configuration each controller has a file.
+  /// The API group of k0s's own per-controller config.
   static let ownGroup = "k0s.k0sproject.io/"
 
   package static func claim(_ input: FormatInput) -> Claim {
@@ -20,11 +20,11 @@ package enum K0sctlFormat: Format {
 /// Reads one k0sctl document.
 struct K0sctlReader {
   private let spec: DataNode?
-  /// k0s' configuration below `spec.k0s.config.spec`.
+  /// The k0s config under `spec.k0s.config.spec`.
   private let config: DataNode?
   private var part: ClusterPart
   private var facts: FactReader
-  /// Where a controller is said to be the only one.
+  /// The span of the setting that selects single-node mode.
   private var single: Span?
 
   static func read(_ root: DataNode, _ facts: FactReader) -> [ClusterPart]? {
@@ -54,7 +54,7 @@ struct K0sctlReader {
     return [reader.part]
   }
 
-  /// One controller, by its own configuration (`k0s.yaml`) where there is one.
+  /// Returns the node fragment for one controller, from its `k0s.yaml` if there is one.
   static func controller(
     _ config: DataNode?, at place: Span, single: Span?, _ facts: FactReader
   ) -> ClusterPart {
@@ -75,7 +75,7 @@ struct K0sctlReader {
     return reader.part
   }
 
-  /// Where the first host of a role is.
+  /// Returns the span of the first host with the given role.
   private func place(of role: String) -> Span? {
     spec?["hosts"]?.children.compactMap { $0.located("role") }.first {
       $0.value.split(separator: " ").joined() == role
@@ -91,7 +91,7 @@ struct K0sctlReader {
       facts.addGap("count", "no hosts are listed", part.anchor)
       return
     }
-    // k0sctl takes hosts to be reset out of the cluster (phase/reset_controllers.go).
+    // k0sctl removes hosts with `reset: true` from the cluster (phase/reset_controllers.go).
     let staying = hosts.enumerated().filter { $0.element["reset"]?.bool() != true }
     var list = HostList(field: "spec.hosts")
     for (index, host) in staying {
@@ -107,7 +107,7 @@ struct K0sctlReader {
   private mutating func readVersion(_ spec: DataNode) {
     guard let text = facts.fact(spec["k0s"]?["version"], "spec.k0s.version") else { return }
     let digits = text.value.hasPrefix("v") ? text.value.dropFirst() : text.value[...]
-    // Up to 0.13 k0s counted its own versions.
+    // Up to 0.13, k0s versions did not follow Kubernetes versions.
     if digits.hasPrefix("1.") { part.kubernetesVersion = text }
   }
 
@@ -145,8 +145,8 @@ struct K0sctlReader {
 
   // MARK: etcd
 
-  /// etcd beside each controller, unless the configuration says otherwise; with `single`, or kine,
-  /// the data are in no etcd (k0s cmd/controller, and pkg/apis/k0s/v1beta1/storage.go).
+  /// Reads the datastore. The default is stacked etcd, but single-node mode and kine use no etcd
+  /// (k0s cmd/controller, pkg/apis/k0s/v1beta1/storage.go).
   private mutating func readStorage(at hosts: Span) {
     let storage = config?.entry("storage")
     part.etcdAnchor = storage?.key.span ?? hosts
@@ -168,8 +168,8 @@ struct K0sctlReader {
     part.setStacked(at: part.etcdAnchor ?? hosts)
   }
 
-  /// Through kine the state is in the database of `dataSource`; in SQLite where none is named
-  /// (pkg/apis/k0s/v1beta1/storage.go), which may be etcd's clients' too.
+  /// Reads kine's `dataSource`, which defaults to SQLite and may also be an etcd endpoint
+  /// (pkg/apis/k0s/v1beta1/storage.go).
   private mutating func readKine(_ kine: DataNode?, _ type: Located<String>) {
     let source = facts.fact(kine?["dataSource"], "storage.kine.dataSource")
     let scheme = source.flatMap { $0.value.split(separator: ":").first.map(String.init) }
@@ -184,8 +184,9 @@ struct K0sctlReader {
 
   // MARK: Flags
 
-  /// k0s sets `leader-elect` and no timing of it (pkg/component/controller/controllermanager.go and
-  /// scheduler.go); of the other programs it sets more than the document says.
+  /// Reads the component flags. k0s sets `leader-elect` but not its timings
+  /// (pkg/component/controller/controllermanager.go, scheduler.go). For the API server and etcd, it
+  /// sets more flags than the config shows.
   private mutating func readFlags() {
     let more = FlagSet.Absence.isUnknown("k0s sets additional flags")
     for (key, component) in ClusterSpecReader.componentKeys where component.electsLeader {
@@ -202,7 +203,7 @@ struct K0sctlReader {
       }
       part.add(gates: given, at: gates.key.span, absence: more)
     }
-    // pkg/component/controller/apiserver.go.
+    // k0s disables anonymous auth (pkg/component/controller/apiserver.go).
     part.addAnonymousRefusal()
     part.add(
       mapping: config?["api"]?.entry("extraArgs"), "api.extraArgs", of: .apiServer, by: "k0s",
@@ -212,11 +213,12 @@ struct K0sctlReader {
       of: .etcd, by: "k0s", facts)
   }
 
-  // MARK: Front door
+  // MARK: API endpoint
 
-  /// Clients use `api.externalAddress`, else the address that keepalived holds, else the first
-  /// controller's (k0sctl spec.go, clusterExternalAddress). Workers use the first, or the controller
-  /// by which they joined (k0s pkg/token/kubeconfig.go), unless they balance by themselves.
+  /// Reads how clients reach the API: `api.externalAddress`, or else the keepalived VIP, or else
+  /// the first controller (k0sctl spec.go, `clusterExternalAddress`). Without node-local load
+  /// balancing, workers use the external address or the controller that they joined (k0s
+  /// pkg/token/kubeconfig.go).
   private mutating func readFrontDoor() {
     let network = config?["network"]
     let port = apiPort
@@ -227,7 +229,7 @@ struct K0sctlReader {
       part.balancers.append(BalancerFact(.nodeLocal, "node-local", at: local.key.span))
     }
     if readExternalAddress() { return }
-    // The kubelet of a controller uses the API server beside it (k0s cmd/controller, startWorker).
+    // A controller's kubelet uses the local API server (k0s cmd/controller, `startWorker`).
     guard isLocal || part.stated.workers?.value != 0 || place(of: "controller+worker") == nil else {
       part.stated.kubeletPath = Located(.everyServer, part.anchor)
       part.endpoint = address?.withPort(port)
@@ -255,7 +257,7 @@ struct K0sctlReader {
 
   private var apiPort: String { config?["api"]?.located("port")?.value ?? "6443" }
 
-  /// keepalived on every controller (pkg/apis/k0s/v1beta1/cplb.go): the first virtual address.
+  /// Adds keepalived on every controller, and returns the first VIP (pkg/apis/k0s/v1beta1/cplb.go).
   private mutating func readVirtualAddress(
     _ entry: (key: DataNode, value: DataNode)?
   ) -> Located<String>? {

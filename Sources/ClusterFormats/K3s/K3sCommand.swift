@@ -1,22 +1,22 @@
 internal import ClusterModel
 internal import Syntax
 
-/// `k3s server …` and `rke2 server …`, as units, lists of processes and install commands have them. Their
-/// flags are the keys of the configuration file, and are read as such.
+/// A `k3s server …` or `rke2 server …` command in a unit, process listing or install script. Its
+/// flags are read as the equivalent config file keys.
 struct K3sCommand {
   let isRKE2: Bool
   private let program: Word
   private let arguments: [Word]
   private var isAgent = false
-  /// Flags of another program that mean one of the server's; an empty one, nothing.
+  /// Maps a wrapper's flags to server flags. An empty name means that the flag is ignored.
   private var renamed: [String: String] = [:]
 
-  /// Whether a text may hold one.
+  /// Returns whether the text may contain a k3s, RKE2 or k0s command.
   static func appears(in bytes: [UInt8]) -> Bool {
     bytes.contains("k3s") || bytes.contains("rke2") || bytes.contains("k0s")
   }
 
-  /// A command of a script that starts a server, by itself or by an installer that is fed to it.
+  /// Reads a script command that starts a server, directly or through a piped installer.
   init?(in command: ShellCommand, behind source: ShellCommand?, installer: K3sInstallerArguments) {
     let found =
       source.flatMap { K3sCommand(installing: command, from: $0, installer) }
@@ -26,8 +26,8 @@ struct K3sCommand {
     self = found
   }
 
-  /// `docker run … rancher/k3s:v1.33.4-k3s1 server …`, and what Rancher has people run on a machine that it
-  /// makes a server: an installer or a container with `--etcd --controlplane`.
+  /// Reads `docker run … rancher/k3s:v1.33.4-k3s1 server …`, or a Rancher registration command with
+  /// `--etcd --controlplane`.
   init?(inContainer command: ShellCommand) {
     let words = command.arguments
     func has(_ flag: String) -> Bool { words.contains { $0.text.string == flag } }
@@ -38,7 +38,7 @@ struct K3sCommand {
     else { return nil }
     isRKE2 = isRegistered
     program = image.map { words[$0] } ?? first
-    // What the other flags say is for Rancher.
+    // The remaining flags are for Rancher.
     let known = ["--node-name", "--server", "--name"]
     var arguments = image.map { Array(words[($0 + 2)...]) } ?? []
     for (index, word) in words.enumerated().prefix(image ?? words.count)
@@ -49,7 +49,7 @@ struct K3sCommand {
     renamed = ["name": "node-name"]
   }
 
-  /// `systemctl enable --now rke2-server`: one that is installed.
+  /// Reads a command that starts a preinstalled server: `systemctl enable --now rke2-server`.
   init?(starting command: ShellCommand) {
     let units = ["rke2-server", "rke2-server.service", "k3s", "k3s.service"]
     guard command.program == "systemctl",
@@ -61,7 +61,7 @@ struct K3sCommand {
     arguments = []
   }
 
-  /// A command line that starts a server, or an agent without a balancer of its own; `nil` for any other.
+  /// Reads a command that starts a server, or an agent with its client load balancer disabled.
   init?(_ words: [Word]) {
     guard let place = words.firstIndex(where: { ["k3s", "rke2"].contains($0.program) }),
       words[..<place].allSatisfy({ $0.text.count < 12 }), words.count > place + 1
@@ -71,22 +71,22 @@ struct K3sCommand {
     arguments = Array(words[(place + 2)...])
     guard !Self.isProse(words[..<place], arguments) else { return nil }
     isAgent = words[place + 1].text.string == "agent"
-    // Others balance by themselves, and tell nothing.
+    // Other agents balance across all servers, and add no information.
     let isTelling = arguments.contains { $0.text.string.hasPrefix("--disable-apiserver-lb") }
     guard isAgent ? isTelling : words[place + 1].text.string == "server",
-      // It ends when etcd's data are restored.
+      // With `--cluster-reset`, the server exits after restoring etcd.
       !arguments.contains(where: { $0.text.string.hasPrefix("--cluster-reset") })
     else { return nil }
   }
 
-  /// "It ran on a k3s server and two agents": what goes on with no flag is a sentence.
+  /// Returns whether the words are a sentence, such as "It ran on a k3s server and two agents".
   static func isProse(_ before: some Sequence<Word>, _ arguments: [Word]) -> Bool {
     arguments.first?.text.bytes.first?.isNamePart
       ?? !before.allSatisfy { ["sudo", "exec", "nohup"].contains($0.text.string) }
   }
 
-  /// The installer of either, fed to a shell: `curl -sfL https://get.k3s.io | sh -s - server …`. What is
-  /// not said is a server's, unless the variables name the server that an agent joins.
+  /// Reads a piped installer: `curl -sfL https://get.k3s.io | sh -s - server …`. Without a
+  /// subcommand, it installs a server unless a variable names a server to join.
   init?(
     installing command: ShellCommand, from source: ShellCommand, _ installer: K3sInstallerArguments
   ) {
@@ -111,8 +111,8 @@ struct K3sCommand {
     arguments = Array(words)
   }
 
-  /// `k3sup install --ip … --cluster` and `k3sup join --ip … --server --server-ip …`, which start a server on
-  /// another machine.
+  /// Reads `k3sup install --ip … --cluster` or `k3sup join --ip … --server --server-ip …`, which
+  /// start a server on another machine.
   init?(throughK3sup words: [Word]) {
     guard let place = words.firstIndex(where: { $0.program == "k3sup" }), words.count > place + 1,
       ["install", "join"].contains(words[place + 1].text.string)
@@ -128,28 +128,28 @@ struct K3sCommand {
     ]
   }
 
-  /// The version that the installer is told.
+  /// Returns the version in the installer's environment variables.
   private func version(_ environment: [String: MappedText]) -> Located<String>? {
     ["VERSION", "CHANNEL"].lazy.compactMap {
       environment["INSTALL_\(tool.uppercased())_\($0)"]
     }.map { Located($0.string, $0.span) }.first { KubernetesVersion.parse($0.value) != nil }
   }
 
-  /// Variables that stand for flags (k3s pkg/cli/cmds/server.go).
+  /// The equivalent flag for each environment variable (k3s pkg/cli/cmds/server.go).
   private static let variables = [
     "K3S_DATASTORE_ENDPOINT": "datastore-endpoint", "K3S_URL": "server",
     "K3S_CLUSTER_INIT": "cluster-init", "K3S_NODE_NAME": "node-name", "RKE2_URL": "server",
     "RKE2_NODE_NAME": "node-name",
   ]
 
-  /// What it is called.
+  /// The program name.
   var tool: String { isRKE2 ? "rke2" : "k3s" }
-  /// The unit that is started, without its ending.
+  /// The name of the started unit, without its extension.
   var unit: String { PathName.stem(program.text.string) }
 
-  /// The part of the machine that runs it, with its configuration file where that is beside it; `script`
-  /// has those that are written by it. `isTitle`: it is what a process calls itself, which leaves out its flags
-  /// (k3s pkg/cli/server/server.go).
+  /// Returns the server's node fragment, including its config file if that is in the input.
+  /// `script` holds the files that the script writes. `isTitle` is true for a process title, from
+  /// which k3s removes its flags (k3s pkg/cli/server/server.go).
   func part(
     in input: FormatInput, environment: [String: MappedText] = [:], script: ScriptFiles? = nil,
     isTitle: Bool = false
@@ -177,11 +177,11 @@ struct K3sCommand {
     return part
   }
 
-  /// Flags on their way into a text of keys and values.
+  /// Collects flags and converts them to the equivalent YAML config.
   private struct Settings {
     let renamed: [String: String]
     private var values: [(name: MappedText, values: [MappedText])] = []
-    /// Whether a variable may bring further flags.
+    /// Whether an unresolved variable may add more flags.
     private(set) var isOpen = false
 
     init(renamed: [String: String]) { self.renamed = renamed }
@@ -236,7 +236,7 @@ struct K3sCommand {
       }
     }
 
-    /// A server ends at a flag that it does not know.
+    /// Returns marks for misspelled flags, which make the server exit.
     func misspelt(_ program: String) -> [TextMark] {
       values.compactMap { entry in
         let name = entry.name.string
@@ -248,14 +248,14 @@ struct K3sCommand {
       }
     }
 
-    /// YAML in which every byte knows the place that it stands for.
+    /// Returns the YAML, with each byte mapped to its source location.
     func text(at place: Span) -> MappedText {
       var text = MappedText(anchor: place)
       for (name, values) in values {
         text.append(name)
         text.append(":".utf8, from: name.span)
         for value in values {
-          // A truth value in quotes would be a text.
+          // A quoted Boolean would be read as a string.
           if values.count == 1, GoBool.parse(value.string) != nil {
             text.append(" ".utf8, from: value.span)
             text.append(value)

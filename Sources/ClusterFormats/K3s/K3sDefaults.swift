@@ -1,15 +1,16 @@
 internal import ClusterModel
 internal import Syntax
 
-/// The flags that RKE2 and k3s give to the components of a server of their own accord
-/// (k3s pkg/daemons/control/server.go, pkg/etcd/etcd.go).
+/// The component flags that k3s and RKE2 set implicitly (k3s pkg/daemons/control/server.go,
+/// pkg/etcd/etcd.go).
 enum K3sDefaults {
-  /// A server with its own member; `founds` where it joins no other server.
+  /// Returns the flags of a server with embedded etcd. `founds` is true if it bootstraps the
+  /// cluster.
   static func embedded(at span: Span, founds: Bool = false) -> [FlagSet] {
     [
       set(.apiServer, span, [("etcd-servers", "https://127.0.0.1:2379"), refusal] + files),
       set(.controllerManager, span, []), set(.scheduler, span, []),
-      // Half a second and five seconds, for slow disks.
+      // k3s relaxes etcd's default timings to allow for slow disks.
       FlagSet.derivedMember(
         format: .k3s, tool: "k3s/RKE2", at: span,
         known: [("heartbeat-interval", "500"), ("election-timeout", "5000")]
@@ -17,11 +18,11 @@ enum K3sDefaults {
     ]
   }
 
-  /// The API server of one that has no member, among others that have.
+  /// Returns the API server flags of a server that has `disable-etcd` set.
   static func withoutMember(at span: Span) -> FlagSet { set(.apiServer, span, [refusal] + files) }
 
-  /// A server whose state is in an etcd elsewhere, whose endpoints k3s hands on as they are, in no
-  /// etcd, or nobody knows where; `isTold` where a file says that much.
+  /// Returns the flags of a server without embedded etcd. k3s passes external etcd `endpoints`
+  /// through unchanged. `isTold` is true if a datastore endpoint is configured.
   static func elsewhere(
     at span: Span, _ reason: String, endpoints: String? = nil, isTold: Bool = true
   ) -> [FlagSet] {
@@ -35,7 +36,7 @@ enum K3sDefaults {
     ]
   }
 
-  /// Nobody asks the API server without a name, for `/readyz` neither.
+  /// Anonymous auth is disabled, even for `/readyz`.
   private static let refusal = ("anonymous-auth", "false")
 
   private static let files = [

@@ -1,9 +1,9 @@
 internal import ClusterModel
 internal import Syntax
 
-/// Configuration files of RKE2 and k3s, with the drop-ins beside them: the settings of one machine.
+/// The k3s or RKE2 config file of one machine, with its drop-ins.
 package enum K3sFormat: Format {
-  /// What is said of a file of which nobody knows whether it is a server's.
+  /// The note for a file that may not belong to a server.
   package static let agentNote =
     "skipped because this k3s or RKE2 config may belong to an agent; to confirm, add "
     + "`kubectl get nodes` output"
@@ -16,7 +16,7 @@ package enum K3sFormat: Format {
     let isOurs = keys.contains { K3sKeys.telling.contains(K3sKeys.bare($0)) }
     if isOurs || isInPlace(input) { return .certain }
     let hasToken = keys.contains("token") || input.file.path.contains("/config.yaml.d/")
-    // With underscores they may be anybody's, unless the file is called like theirs.
+    // Keys with underscores could belong to any tool, so accept them only in `config.yaml`.
     let isNamed = PathName.base(input.file.path) == "config.yaml"
     let isServer = keys.contains { key in
       let key = isNamed ? key.replacing("_", with: "-") : key
@@ -25,12 +25,12 @@ package enum K3sFormat: Format {
     return hasToken && isServer ? .possible : .none
   }
 
-  /// Whether the server reads the file where it lies.
+  /// Returns whether the file is at the path that the server reads.
   private static func isInPlace(_ input: FormatInput) -> Bool {
     ["rke2", "k3s"].contains { input.file.path.hasSuffix("etc/rancher/\($0)/config.yaml") }
   }
 
-  /// What a file is called that all servers but the first have.
+  /// The words in a file name that suggest a config shared by all joining servers.
   private static let several: Set<Substring> = [
     "other", "others", "additional", "further", "subsequent", "remaining", "rest",
   ]
@@ -42,7 +42,8 @@ package enum K3sFormat: Format {
       result.addSyntaxProblems(of: input, claim: claim(input), documents: [])
       return result
     }
-    // The server reads the first document. Elsewhere somebody keeps the files of several machines in one.
+    // The server reads only the first document. At other paths, each may be for a different
+    // machine.
     let others = isInPlace(input) ? [] : roots.dropFirst().filter(K3sKeys.areKnown)
     for document in [first] + others { result.merge(read(document, of: input)) }
     result.addSyntaxProblems(
@@ -50,13 +51,13 @@ package enum K3sFormat: Format {
     return result
   }
 
-  /// What one machine's settings say.
+  /// Reads one machine's config.
   private static func read(_ document: DataNode, of input: FormatInput) -> ReadResult {
     var result = ReadResult()
     result.isRecognised = true
     var reader = K3sReader(file: input.file, layers: K3sLayers.layers(of: document, in: input))
     if var part = reader.part() {
-      // `others.yaml`, and what a role fills in, are for nobody knows how many.
+      // A file such as `others.yaml`, or an Ansible template, covers an unknown number of servers.
       let name = PathName.stem(input.file.path)
       let isTemplate = input.folder.contains("templates/") && input.contains("{{")
       if document["server"] != nil, part.machineHint == nil,
@@ -73,17 +74,17 @@ package enum K3sFormat: Format {
   }
 }
 
-/// Reads the settings of one server of RKE2 or k3s.
+/// Reads the settings of one k3s or RKE2 server.
 struct K3sReader {
   private let file: SourceFile
   private let layers: K3sLayers
   private let keys: Set<String>
-  /// Where it is said that this is a server; `nil` where only the keys tell it.
+  /// The span of the command that starts the server, or `nil` if there is only a config file.
   private let server: Span?
   private let isToldRKE2: Bool
-  /// Whether what is not seen may name a server to join.
+  /// Whether settings that are not in the input may name a server to join.
   private let mayJoin: Bool
-  /// By file: a drop-in's places are its own.
+  /// One reader per file, because spans in a drop-in refer to that file.
   private var readers: [FileID: FactReader] = [:]
 
   init(
@@ -101,13 +102,13 @@ struct K3sReader {
     }
   }
 
-  /// What is wrong with the file itself; a drop-in is read by itself too.
+  /// The problems in this file. A drop-in reports its own when it is read separately.
   var problems: [InputProblem] { readers[file.id]?.problems ?? [] }
 
-  /// The server's part, or that of an agent that asks one server alone; `nil` where the file may be
-  /// another agent's.
+  /// Returns the fragment for a server, or for an agent that connects to a single server. Returns
+  /// `nil` if the file may belong to any other agent.
   mutating func part() -> ClusterPart? {
-    // Where no key tells, the file may be called like what it is for: `k3s_agent.yml`.
+    // If the keys are inconclusive, a file name such as `k3s_agent.yml` decides.
     let name = PathName.base(file.path).lowercased()
     let isOfAgent = keys.contains("server") || ["agent", "worker"].contains(where: name.contains)
     let isServer = server != nil || !keys.isDisjoint(with: K3sKeys.server) || !isOfAgent
@@ -120,11 +121,11 @@ struct K3sReader {
     var part = ClusterPart(format: .k3s, anchor: anchor, isWhole: false)
     let nodeName = fact("node-name")
     let addresses = ownAddressKeys.compactMap { fact($0) }
-    // An address of each family
+    // A dual-stack value has one address per family. Use the first.
     part.machineHint =
       nodeName ?? addresses.first.map { $0.map { String($0.prefix { $0 != "," }) } }
     part.includedFiles = layers.layers.map(\.file.id).filter { $0 != file.id }
-    // Agents balance by themselves between all servers (k3s pkg/agent/loadbalancer).
+    // Agents have a built-in load balancer across all servers (k3s pkg/agent/loadbalancer).
     part.stated.kubeletPath = Located(.everyServer, anchor)
     part.stated.joined = joined()
     readDatastore(into: &part)
@@ -167,7 +168,7 @@ struct K3sReader {
   /// Records the address that the API server advertises and the hosts in its certificate.
   private func addAPIAddresses(to part: inout ClusterPart) {
     guard part.flagSets.contains(where: { $0.component == .apiServer }) else { return }
-    // A page may show only part of a config, and k3sup adds the host that it connects to.
+    // Documentation may show only part of a config, and k3sup adds the host that it connects to.
     let isComplete =
       !mayJoin && !PathName.isPage(file.path) && !ByteSearch.contains("k3sup", in: file.bytes)
     part.stated.servingNames = [
@@ -185,12 +186,12 @@ struct K3sReader {
 
   private mutating func fact(_ key: String) -> Located<String>? {
     guard let entry = layers.entry(key) else { return nil }
-    // An address may be a list, of which the first counts.
+    // If the value is a list, use the first item.
     let node = entry.value.kind == .sequence ? entry.value.item(0) : entry.value
     return readers[entry.file.id]?.fact(node, key)
   }
 
-  /// The server to join; not the address that all share, which their certificates name.
+  /// Returns the server to join, unless it is a shared address listed in `tls-san`.
   private mutating func joined() -> Located<String>? {
     guard let server = fact("server"), let host = EndpointURL.parse(server.value)?.host else {
       return nil
@@ -199,13 +200,14 @@ struct K3sReader {
     return shared.contains { $0.value.contains(host) } ? nil : server
   }
 
-  /// How it comes to its cluster. RKE2 registers servers at a port of its own, k3s at that of the API.
+  /// Returns how the server bootstraps or joins. RKE2 registers servers on port 9345, and k3s on
+  /// the API port.
   private mutating func start(or anchor: Span) -> Located<ServerStart>? {
     let isK3s = file.path.contains("k3s") || self.server != nil && !isToldRKE2
     guard layers.has("server") else {
       let switches = ["cluster-init", "disable-apiserver"].filter { layers.isOn($0) == true }
       let place = switches.first.flatMap { layers.entry($0) }?.key.span
-      // A page shows parts of what a machine has.
+      // Documentation may show only part of a config.
       if place == nil, mayJoin || self.server == nil && PathName.isPage(file.path) { return nil }
       return Located(
         isRKE2 || place != nil
@@ -217,10 +219,10 @@ struct K3sReader {
     var right = server.value
     let scheme = right.prefix(while: \.isLetter)
     let rest = right.dropFirst(["http", "https"].contains(scheme) ? scheme.count : 0)
-    // k3sup is told a machine, and Rancher's agent the address of Rancher.
+    // k3sup takes a bare host, and Rancher's agent takes Rancher's URL.
     let isOfFile = self.server == nil
     if isOfFile || right.contains(":") { right = "https://" + rest.drop { ":/".contains($0) } }
-    // RKE2's own port is no other program's, and nobody's default.
+    // RKE2's registration port is not a URL default, so it must be explicit.
     if isOfFile, isRKE2, !isK3s, right.dropFirst(8).allSatisfy({ $0 != ":" && $0 != "/" }) {
       right += ":9345"
     }
@@ -255,11 +257,11 @@ struct K3sReader {
     part.stated.agreed =
       K3sCriticalValues(layers: layers, isRKE2: isRKE2, isComplete: !mayJoin, anchor: part.anchor)
       .values
-    // A whole token has the authority's hash before the secret: K10…::server:secret.
+    // A full token has the CA hash before the secret: K10…::server:secret.
     if let token = layers.entry("token")?.value.located, !Placeholder.isUnknown(token.value) {
       part.stated.agreed["token"] = token.map { String($0.split(separator: ":").last ?? "") }
     }
-    // Without an API server of its own one is there for etcd alone.
+    // A server with `disable-apiserver` is a dedicated etcd node.
     let starts = ["cluster-init", "disable-apiserver"].contains {
       layers.isOn($0) == true
     }
@@ -269,7 +271,7 @@ struct K3sReader {
       part.memberList = .onEachNode
       part.flagSets = K3sDefaults.embedded(at: place, founds: !joins)
     } else {
-      // One server of k3s alone keeps its state in SQLite (k3s pkg/cluster/storage.go).
+      // A single k3s server uses SQLite (k3s pkg/cluster/storage.go).
       part.flagSets = K3sDefaults.elsewhere(
         at: place, "k3s uses SQLite as its datastore", isTold: false)
       part.endpointPolicy = Located(.local, place)
@@ -277,7 +279,7 @@ struct K3sReader {
     }
   }
 
-  /// A list of etcd's URLs, or a database.
+  /// Reads `datastore-endpoint`, which is a list of etcd URLs or a database.
   private mutating func readEndpoint(into part: inout ClusterPart) {
     guard let text = fact("datastore-endpoint") else {
       part.flagSets = K3sDefaults.elsewhere(
@@ -309,7 +311,7 @@ struct K3sReader {
     readers[file.id]?.addGap("etcd", message, span)
   }
 
-  /// Servers may share the work: some have a member of etcd alone, others all but that.
+  /// Removes disabled components, for dedicated etcd nodes and for servers without etcd.
   private func removeDisabled(from part: inout ClusterPart, _ node: NodeFact) {
     let switches: [(String, Component)] = [
       ("disable-etcd", .etcd), ("disable-apiserver", .apiServer),
@@ -323,7 +325,7 @@ struct K3sReader {
     guard node.components != Component.all else { return }
     if node.runsEtcdAlone || !node.components.contains(.etcd) { part.topology = nil }
     if !node.components.contains(.etcd), part.memberList == .onEachNode {
-      // It reaches every member through a balancer of its own (k3s pkg/etcd/etcdproxy.go).
+      // The API server reaches all members through a local proxy (k3s pkg/etcd/etcdproxy.go).
       node.endpointPolicy = Located(.all, node.span)
       part.flagSets = part.flagSets.map { set in
         set.component == .apiServer && set.style == .derived

@@ -1,10 +1,10 @@
 internal import ClusterModel
 internal import Syntax
 
-/// The keys of RKE2's and k3s' configuration, which are the flags of their commands
-/// (k3s pkg/cli/cmds/server.go, rke2 pkg/cli/cmds).
+/// The config keys of k3s and RKE2, which match their flag names (k3s pkg/cli/cmds/server.go, rke2
+/// pkg/cli/cmds).
 enum K3sKeys {
-  /// Keys that only a server knows, and nobody else uses at the top of a file.
+  /// The keys that only a server accepts.
   static let server = common.union([
     "cluster-init", "datastore-endpoint", "datastore-cafile", "datastore-certfile",
     "datastore-keyfile", "tls-san", "kube-apiserver-arg", "kube-controller-manager-arg",
@@ -19,24 +19,24 @@ enum K3sKeys {
     "etcd-extra-mount", "kube-apiserver-extra-mount",
   ])
 
-  /// Keys of a server that others use at the top of a file, too.
+  /// The server keys that other tools' configs also use.
   private static let common: Set<String> = [
     "advertise-address", "cluster-cidr", "service-cidr", "cluster-dns", "cluster-domain", "disable",
     "cni", "ingress-controller",
   ]
 
-  /// Keys that hand flags on to a component.
+  /// The keys that pass flags to a component.
   static let arguments: [(key: String, component: Component)] = [
     ("kube-apiserver-arg", .apiServer), ("kube-controller-manager-arg", .controllerManager),
     ("kube-scheduler-arg", .scheduler), ("etcd-arg", .etcd),
   ]
 
-  /// Keys that tell that a file is one of theirs.
+  /// The keys that identify a k3s or RKE2 config.
   static let telling = server.subtracting(common)
     .union(["node-external-ip", "kubelet-arg", "protect-kernel-defaults"])
 
-  /// Keys that decide how the control plane stands: no other is called so with two slips, and one that it
-  /// does not know is skipped (k3s pkg/configfilearg).
+  /// The keys that affect the control plane's topology. No other valid key is within two typos of
+  /// these, and k3s silently skips unknown keys (k3s pkg/configfilearg).
   static let deciding = Keywords(
     "k3s/RKE2", " and ignores it",
     usual: """
@@ -47,7 +47,7 @@ enum K3sKeys {
       """,
     instead: ["K3S_TOKEN": "token", "K3S_URL": "server", "RKE2_TOKEN": "token"], mostSlips: 2)
 
-  /// Keys of a configuration that are nearly one that decides.
+  /// Returns the misspelled keys and other schema problems in a config.
   static func problems(in document: DataNode) -> [InputProblem] {
     document.entries.compactMap { entry in
       deciding.problem(
@@ -61,13 +61,13 @@ enum K3sKeys {
     "etcd-extra-mount", "control-plane-resource-requests", "cloud-provider-name",
   ]
 
-  /// Keys that only k3s has, and what it alone brings along.
+  /// The keys and packaged components that only k3s has.
   static let k3s: Set<String> = [
     "flannel-backend", "flannel-iface", "disable-network-policy", "secrets-encryption", "docker",
     "traefik", "servicelb", "local-storage",
   ]
 
-  /// Whether a document may be a configuration of theirs: `server` is an address, and no section.
+  /// Returns whether a document may be a k3s or RKE2 config, in which `server` is never a section.
   static func areKnown(in document: DataNode) -> Bool {
     document["server"].map { $0.kind == .scalar } != false
       && document.entries.contains { entry in
@@ -77,6 +77,6 @@ enum K3sKeys {
       }
   }
 
-  /// A key ends with `+` in a drop-in that adds to a list instead of replacing it.
+  /// Returns the key without the `+` suffix with which a drop-in appends to a list.
   static func bare(_ key: String) -> String { key.hasSuffix("+") ? String(key.dropLast()) : key }
 }

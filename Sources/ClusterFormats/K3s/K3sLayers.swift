@@ -1,8 +1,8 @@
 internal import ClusterModel
 internal import Syntax
 
-/// A machine's settings: its configuration file, and the drop-ins that lie over it in name order
-/// (`config.yaml.d/*.yaml` and `*.yml`; k3s pkg/configfilearg/parser.go, dotDFiles).
+/// A machine's config file and the drop-ins that override it in name order (`config.yaml.d/*.yaml`
+/// and `*.yml`; k3s pkg/configfilearg/parser.go, `dotDFiles`).
 struct K3sLayers {
   struct Layer {
     let file: SourceFile
@@ -18,7 +18,8 @@ struct K3sLayers {
         + dropIns(in: input.file.path + ".d", input))
   }
 
-  /// `common/config.yaml`, where a machine beside that folder has nothing but `config.yaml.d/x.yaml`.
+  /// Returns a shared config such as `common/config.yaml`, if the machine's directory has only
+  /// drop-ins.
   private static func common(to input: FormatInput) -> [SourceFile] {
     guard let folder = PathName.folder(of: input.file.path), folder.hasSuffix("/config.yaml.d"),
       let machine = PathName.folder(of: folder), let above = PathName.folder(of: machine),
@@ -35,20 +36,19 @@ struct K3sLayers {
     return files.sorted { ByteSearch.isOrdered($0.name, $1.name) }.compactMap(Layer.init)
   }
 
-  /// Those that a command reads which names none: the drop-ins count where the file itself is missing.
+  /// Returns the layers at the default path. Drop-ins apply even if the main file is missing.
   static func layers(for tool: String, _ input: FormatInput) -> [Layer] {
     let path = "etc/rancher/\(tool)/config.yaml"
     let own = input.environmentFile("/" + path)
     let folders = own.map { [$0.path] } ?? input.foldersUp.map { $0 + path }
     let further = folders.lazy.map { dropIns(in: $0 + ".d", input) }
       .first { !$0.isEmpty }
-    // A file of this name may be another program's.
+    // A `config.yaml` may belong to another program.
     let first = own.flatMap(Layer.init).flatMap { K3sKeys.areKnown(in: $0.document) ? $0 : nil }
     return [first].compactMap(\.self) + (further ?? [])
   }
 
-  /// Every entry that counts for a key, in order: the last file that has it, and those that add to
-  /// it behind that.
+  /// Returns a key's effective entries: the last one that sets it, then any that append to it.
   func entries(_ key: String) -> [(file: SourceFile, key: DataNode, value: DataNode)] {
     var found: [(file: SourceFile, key: DataNode, value: DataNode)] = []
     for layer in layers {
@@ -64,7 +64,7 @@ struct K3sLayers {
     return found
   }
 
-  /// The value that counts for a key that has one.
+  /// Returns the effective entry of a single-valued key.
   func entry(_ key: String) -> (file: SourceFile, key: DataNode, value: DataNode)? {
     entries(key).last
   }
@@ -80,21 +80,21 @@ struct K3sLayers {
     entry(key).flatMap { $0.value.bool() ?? GoBool.parse($0.value.text) }
   }
 
-  /// Whether a setting tells k3s, as RKE2 has none of its name.
+  /// Whether a setting that RKE2 lacks identifies this as a k3s config.
   var tellK3s: Bool {
     let parts = entries("disable").flatMap(\.value.texts).map(\.value)
     return !K3sKeys.k3s.isDisjoint(with: keys + parts)
       || keys.contains { Spelling.isWithin(2, $0, "cluster-init") }
   }
 
-  /// Every key in use, without the mark of those that add.
+  /// All keys in use, without any `+` suffix.
   var keys: Set<String> {
     Set(layers.flatMap { $0.document.entries.map { K3sKeys.bare($0.key.text) } })
   }
 }
 
 extension K3sLayers.Layer {
-  /// `nil` where the file is no mapping.
+  /// Returns `nil` if the file is not a YAML mapping.
   init?(_ file: SourceFile) {
     guard let root = YAMLParser.parse(file).documents.first?.root, root.kind == .mapping else {
       return nil
