@@ -1,4 +1,4 @@
-/// What a rule is about; the catalogue is grouped by it.
+/// The topic of a rule. The catalog is grouped by category.
 package enum Category: String, CaseIterable, Hashable, Sendable {
   case quorum
   case etcdEndpoints = "etcd-endpoints"
@@ -10,6 +10,6 @@ package enum Category: String, CaseIterable, Hashable, Sendable {
   case failureDomain = "failure-domain"
   case recovery, version, backup, maintenance, requirements, drift, input, suppression
 
-  /// Whether its findings are about a file, whatever cluster the file belongs to.
+  /// Whether findings in this category concern a file rather than a cluster.
   package var isAboutFiles: Bool { self == .input || self == .suppression }
 }

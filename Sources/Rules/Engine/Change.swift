@@ -1,27 +1,27 @@
 package import ClusterModel
 package import Syntax
 
-/// A change on the model's addresses; the format that stated the fact turns it into text. Never a
-/// count, a membership or a machine.
+/// An edit to the cluster model, which the source file's format turns into a text edit. A change
+/// never alters a node count, the etcd membership or the set of machines.
 package enum Change: Hashable, Sendable {
-  /// Sets a flag in a flag set (an index into the cluster's), in place or as a further one.
+  /// Sets or adds a flag. `flagSet` is an index into `Cluster.flagSets`.
   case setFlag(flagSet: Int, name: String, value: String)
   /// Removes every mention of a flag from a flag set.
   case removeFlag(flagSet: Int, name: String)
-  /// Changes a balancer (an index into the cluster's): its backends, or how they are checked.
+  /// Changes the backends or health check of the load balancer at an index of `Cluster.balancers`.
   case changeBalancer(Int, BalancerChange)
   case replaceText(Span, String)
 }
 
-/// Changes that mend one finding: all of them, or none.
+/// The changes that fix one finding. They are applied together or not at all.
 package struct Fix: Hashable, Sendable {
-  /// Who may apply a fix.
+  /// The conditions under which a fix is applied automatically.
   package enum Safety: String, Hashable, Sendable, CaseIterable {
-    /// Keeps what the author meant; applied by `--fix`.
+    /// Preserves the author's intent; applied by `--fix`.
     case safe
     /// Probably right; applied by `--unsafe-fixes`.
     case unsafe
-    /// Something is left for the user to fill in or decide; never applied.
+    /// Needs a value or a decision from the user; never applied.
     case suggestion
   }
 

@@ -1,14 +1,14 @@
 package import Syntax
 
-/// A violation as it is reported.
+/// A violation with its rule, severity and text edits resolved, ready to be reported.
 package struct Finding: Sendable {
   package let rule: String
   package let category: Category
   package let severity: Severity
   package var message: String
-  /// With whom the message begins.
+  /// The component that the message starts with, such as "kube-apiserver on m1".
   package let speaker: String?
-  /// The flag whose value is wrong, where its rule looks at several.
+  /// The flag with the wrong value, for rules that check several flags.
   package let flag: String?
   package var label: String?
   package var notes: [String]
@@ -19,11 +19,11 @@ package struct Finding: Sendable {
   package var related: [Violation.Related]
   package var fixes: [FixEdits]
 
-  /// A fix as exact edits.
+  /// A fix expressed as text edits.
   package struct FixEdits: Sendable, Hashable {
     package let title: String
     package let safety: Fix.Safety
-    /// In order, none overlapping another; empty for a suggestion that no edit can carry.
+    /// Sorted, non-overlapping edits. Empty for a suggestion that cannot be expressed as an edit.
     package let edits: [TextEdit]
 
     package init(title: String, safety: Fix.Safety, edits: [TextEdit]) {

@@ -1,9 +1,9 @@
 package import ClusterModel
 
-/// One severity of a rule in each profile; `nil` is silent. A rule that is louder in some cases has
-/// several grades, and names the one it means in each violation.
+/// A severity for each profile, where `nil` means not reported. A rule whose severity depends on
+/// the case has several grades and selects one in each violation.
 package struct Grade: Hashable, Sendable {
-  /// What the grade is for, as the catalogue prints it; empty for a rule's only grade.
+  /// The case that this grade applies to, as shown in the catalog. Empty for a rule's only grade.
   package let when: String
   package let lab: Severity?
   package let standard: Severity?
@@ -18,27 +18,27 @@ package struct Grade: Hashable, Sendable {
     self.prod = prod
   }
 
-  /// An error in every profile: what a program refuses at start-up, or what makes it useless.
+  /// An error in every profile, for a config that stops a component from starting or working.
   package static let refused = Grade(lab: .error, standard: .error, prod: .error)
-  /// An error that is only noted where high availability is not claimed.
+  /// An error, lowered to a note in the `lab` profile.
   package static let error = Grade(lab: .note, standard: .error, prod: .error)
-  /// A warning that is only noted where high availability is not claimed.
+  /// A warning, lowered to a note in the `lab` profile.
   package static let warning = Grade(lab: .note, standard: .warning, prod: .warning)
-  /// A warning in every profile: what is wrong wherever it stands.
+  /// A warning in every profile, for a mistake that is unrelated to high availability.
   package static let flaw = Grade(lab: .warning, standard: .warning, prod: .warning)
-  /// A warning that is silent where high availability is not claimed.
+  /// A warning that is not reported in the `lab` profile.
   package static let weakness = Grade(lab: nil, standard: .warning, prod: .warning)
-  /// The same, and a note alone unless under `prod`.
+  /// A warning in `prod` and a note in `standard`; not reported in `lab`.
   package static let caution = Grade(lab: nil, standard: .note, prod: .warning)
-  /// Advice: only where somebody wrote the value, or under `prod`.
+  /// A note that is not reported in the `lab` profile.
   package static let advice = Grade(lab: nil, standard: .note, prod: .note)
 
-  /// The same severities, in the case that the text names.
+  /// Returns this grade labeled with the case that it applies to.
   package func only(_ when: String) -> Grade {
     Grade(when, lab: lab, standard: standard, prod: prod)
   }
 
-  /// The severity in a profile; `nil`: the rule is silent there.
+  /// Returns the severity in a profile, or `nil` if the finding is not reported there.
   package func severity(in profile: Profile) -> Severity? {
     switch profile {
     case .lab: lab

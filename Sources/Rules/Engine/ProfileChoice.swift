@@ -1,23 +1,25 @@
 package import ClusterModel
 import Syntax
 
-/// Which profile a cluster is judged by.
+/// Selects the profile that a cluster is checked with.
 package enum ProfileChoice {
-  /// The profile that the cluster's document asks for, else, also where that is `auto`, the one
-  /// for what the cluster claims to be.
+  /// Returns the configured profile, or the automatic one if the setting is absent or `auto`.
   package static func profile(of cluster: Cluster) -> Profile {
     cluster.stated.profile?.value ?? automatic(for: cluster)
   }
 
-  /// `standard` where high availability is claimed, else `lab`.
+  /// Returns `standard` if the cluster is meant to be highly available, and `lab` otherwise.
   package static func automatic(for cluster: Cluster) -> Profile {
-    // kind's nodes are containers of one machine, however many there are.
+    // All nodes of a kind cluster are containers on one machine.
     cluster.formats.contains(.kind) ? .lab : claimsHighAvailability(cluster) ? .standard : .lab
   }
 
-  /// Two or more API servers or voters that a document states, a balancer with two or more
-  /// backends, machines that share a virtual address, or a promise to survive something. An endpoint
-  /// alone claims nothing: kind writes one for a single node. OpenShift says itself how many there are.
+  /// Returns whether the config shows that the cluster is meant to be highly available: it has
+  /// several API servers, etcd voters, load balancer backends or VRRP peers, or a `survive`
+  /// requirement.
+  ///
+  /// An endpoint alone does not count, because kind writes one for a single node. Backends do not
+  /// count for OpenShift, whose config gives the number of nodes.
   package static func claimsHighAvailability(_ cluster: Cluster) -> Bool {
     cluster.apiServers.count >= 2
       || (cluster.etcd.isComplete && cluster.etcd.voters.count >= 2)
@@ -27,7 +29,7 @@ package enum ProfileChoice {
       || cluster.stated.requirements?.survive.isEmpty == false
   }
 
-  /// OpenShift's bootstrap machine goes after the installation, and is often left in the list.
+  /// Ignores OpenShift's bootstrap machine, which often stays in the list after the installation.
   private static func hasSeveralBackends(_ balancer: LoadBalancer) -> Bool {
     guard case .stated(let backends, _) = balancer.backends else { return false }
     return backends.filter { !$0.fact.isBootstrap }.count >= 2

@@ -2,7 +2,7 @@ package import ClusterModel
 package import FaultTolerance
 package import Syntax
 
-/// One check. Pure: it looks at the view and answers; no input, output, clock or memory.
+/// A check on a cluster. Rules are pure: they use no I/O, clock or stored state.
 package protocol Rule: Sendable {
   static var about: RuleAbout { get }
   init()
@@ -10,7 +10,7 @@ package protocol Rule: Sendable {
 }
 
 extension Rule {
-  /// What it finds, each mistake once: one with the cause of an earlier one is told beside that.
+  /// Returns the rule's violations, merging those with the same cause into the first.
   static func mistakes(in view: ClusterView) -> [Violation] {
     var mistakes: [Violation] = []
     var places: [String: Int] = [:]
@@ -28,39 +28,39 @@ extension Rule {
   }
 }
 
-/// All that a rule may look at.
+/// The input of every rule: a cluster, its source files and cached derived data.
 package final class ClusterView {
   package let cluster: Cluster
-  /// What the cluster survives, computed as far as somebody asks.
+  /// The failures that the cluster tolerates, computed on demand.
   package let assessment: Assessment
   package let profile: Profile
-  /// The inputs of the run, by file number.
+  /// The input files, indexed by file ID.
   package let files: [SourceFile]
-  /// Files that the user named one by one, not found in a folder.
+  /// The files that were passed explicitly rather than found by scanning a directory.
   package let namedFiles: Set<FileID>
-  /// How each elector elects, read once for all rules.
+  /// The leader election settings of each controller manager and scheduler.
   private lazy var elections = cluster.invocations.filter(\.component.electsLeader)
     .map { LeaderElection($0) }
-  /// The electors that elect: the timings of the others are never looked at by their programs, and
-  /// where it is not known whether one elects, nothing is judged.
+  /// The controller managers and schedulers that are known to use leader election. The others
+  /// ignore their lease timings, or might, so they are not checked.
   private(set) lazy var judgedElectors: [JudgedElector] =
     elections
     .filter { $0.elect.value == true || isCutShort($0) }
     .map { JudgedElector($0, in: self) }
-  /// The etcd clusters whose number of members is a fact.
+  /// The etcd clusters whose size is known, except additional ones on the main cluster's machines.
   private(set) lazy var countedEtcdClusters: [EtcdCluster] = cluster.etcdClusters.filter { etcd in
     etcd.isComplete && !(etcd.name != nil && etcd.standsWith(cluster.etcd))
   }
-  /// API servers whose list of etcd endpoints a document states; one for all where none is known by
-  /// itself.
+  /// The API servers with an explicit list of etcd endpoints. If only shared flags are known, one
+  /// entry represents all API servers.
   private(set) lazy var serversWithStatedLists: [APIServer] =
     (cluster.commonAPIServer.map { [$0] } ?? cluster.apiServers).filter(\.servers.isStated)
   private(set) lazy var etcdProcesses: [EtcdProcess] =
     cluster.invocations(of: .etcd).map { EtcdProcess($0, in: self) }
-  /// The texts that rules look at, in their order.
+  /// The source ranges that the readers marked for rules, in source order.
   private(set) lazy var marks = cluster.stated.marks.sorted { $0.span < $1.span }
   private(set) lazy var etcdListeners: [EtcdListeners?] = gatherEtcdListeners()
-  /// See `gatherStatedFlags`, which every rule about flags asks for.
+  /// The cached result of `gatherStatedFlags()`, which every flag rule uses.
   private(set) lazy var statedFlags: [StatedFlag] = gatherStatedFlags()
 
   package init(
@@ -74,19 +74,19 @@ package final class ClusterView {
     self.namedFiles = namedFiles
   }
 
-  /// How an elector elects.
+  /// Returns the leader election settings of a controller manager or scheduler.
   func election(of invocation: Invocation) -> LeaderElection {
     elections.first { $0.invocation === invocation } ?? LeaderElection(invocation)
   }
 
-  /// Whether an elector elects by default on a command line that systemd ends too early:
-  /// the lines are read as they are meant, and none of them says that it does not.
+  /// Returns whether leader election is on by default in a command that systemd truncates. The
+  /// command is checked as the author intended it, including the lines that systemd drops.
   private func isCutShort(_ election: LeaderElection) -> Bool {
     let invocation = election.invocation
     return invocation.flag(LeaderElection.electFlag) == nil && LeaderElection.electsByDefault
       && cluster.isCutShort(invocation)
   }
 
-  /// The file of this number; `nil` where there is none.
+  /// Returns the input file with this ID, if any.
   package func file(_ id: FileID) -> SourceFile? { files[id] }
 }

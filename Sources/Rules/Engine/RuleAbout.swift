@@ -1,29 +1,28 @@
-/// What there is to know of a rule. Catalogue, `explain`, rule pages, schemas and completions are
+/// The metadata of a rule. The catalog, `explain`, rule pages, schemas and shell completions are
 /// generated from it.
 package struct RuleAbout: Sendable {
-  /// A short input that is executed by the tests: one file, or a folder of several.
+  /// A short input, one file or a directory, that documents the rule and is run as a test.
   package struct Example: Sendable {
-    /// What the rule says of the input.
+    /// The expected result of the rule on an example.
     package enum Verdict: Sendable {
-      /// The rule finds exactly the places between `⟦` and `⟧`.
+      /// The rule reports exactly the ranges between `⟦` and `⟧`.
       case bad
-      /// The rule is silent.
+      /// The rule reports nothing.
       case good
     }
 
     package let verdict: Verdict
-    /// The name that the input would have, a path below a folder where other files stand `beside`;
-    /// it tells nothing but what a user would name it.
+    /// The name that a user would give the file, or its relative path if `beside` is not empty.
     package let fileName: String
-    /// The input; in a bad one each place that is found stands between `⟦` and `⟧`.
+    /// The file contents. In a bad example, `⟦` and `⟧` enclose each reported range.
     package let text: String
-    /// Further files, by their paths below the folder that then is the input.
+    /// Additional files by relative path. If there are any, the whole directory is checked.
     package let beside: [String: String]
-    /// The text after the rule's first fix, where it has one.
+    /// The text after the first fix is applied, if the rule has a fix.
     package let fixed: String?
 
-    /// An input that the rule finds fault with, places marked, and the text after its first fix: all of
-    /// it, or what the one marked place then `becomes`.
+    /// Returns an example that violates the rule. Give the result of the first fix either as the
+    /// whole text (`fixed`) or as the replacement for the single marked range (`becomes`).
     package static func bad(
       _ text: String, file: String = "cluster.yaml", beside: [String: String] = [:],
       fixed: String? = nil, becomes new: String? = nil
@@ -34,7 +33,7 @@ package struct RuleAbout: Sendable {
         fixed: new.map { "\(parts[0])\($0)\(parts[2])" } ?? fixed)
     }
 
-    /// An input that the rule says nothing about.
+    /// Returns an example that passes the rule.
     package static func good(
       _ text: String, file: String = "cluster.yaml", beside: [String: String] = [:]
     ) -> Example {
@@ -42,22 +41,22 @@ package struct RuleAbout: Sendable {
     }
   }
 
-  /// kebab-case, at most 56 characters.
+  /// The rule's name in kebab-case, at most 56 characters.
   package let name: String
   package let category: Category
-  /// The first is the rule's own; others are for the cases that their `when` names.
+  /// The default grade, followed by grades for special cases.
   package let grades: [Grade]
-  /// One sentence: what the rule finds.
+  /// One sentence that says what the rule finds.
   package let summary: String
-  /// Why it hurts: what breaks and who notices.
+  /// Why the finding matters: what breaks and who is affected.
   package let rationale: String
-  /// What to do about it, in general.
+  /// General advice on fixing the finding.
   package let remedy: String
-  /// Upstream sources: a program's file and function, a page, an issue.
+  /// Upstream references: source files and functions, documentation or issues.
   package let sources: [String]
-  /// Rules that stay silent about the same subject where this one speaks.
+  /// The rules whose findings are dropped when this rule reports the same subject.
   package let standsInFor: [String]
-  /// Made when somebody asks: a check needs none of them.
+  /// Builds the examples on demand, because `check` does not need them.
   private let makeExamples: @Sendable () -> [Example]
 
   package init(
@@ -76,6 +75,6 @@ package struct RuleAbout: Sendable {
     makeExamples = examples
   }
 
-  /// The inputs that show the rule at work.
+  /// The inputs that demonstrate the rule.
   package var examples: [Example] { makeExamples() }
 }

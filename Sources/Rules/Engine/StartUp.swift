@@ -1,10 +1,10 @@
 package import ClusterModel
 package import Syntax
 
-/// Which programs end at start-up. Rules know it, and every answer rests on it: what does not start
-/// serves nobody.
+/// Finds the components that fail to start. This runs before the fault tolerance analysis, which
+/// treats them as down.
 package enum StartUp {
-  /// The rules that can tell.
+  /// The rules that can detect a startup failure.
   package static let rules: [any Rule.Type] = [
     APIServerPortClosed.self, ArgumentRefused.self, ConfigurationVersionRefused.self,
     EndpointReconcilerTypeUnknown.self,
@@ -21,9 +21,9 @@ package enum StartUp {
     UnitDoubledBackslash.self,
   ]
 
-  /// The command lines with which their programs end at start-up; `nil` where these rules have nothing to
-  /// say at all. What somebody accepts, of a rule at a place, is taken to be wrong: a changed program may
-  /// have flags of its own.
+  /// Returns the invocations that fail to start, or `nil` if these rules have no findings at all.
+  /// Suppressed findings are treated as false positives, because a patched component may accept
+  /// other flags.
   package static func refused(
     in view: ClusterView, isAccepted: (RuleAbout, Span) -> Bool
   ) -> [Invocation]? {
@@ -43,17 +43,18 @@ package enum StartUp {
 }
 
 extension ClusterView {
-  /// The command lines in which a flag of a set counts.
+  /// Returns the invocations that take the named flag from this flag set.
   func invocations(with name: String, of flagSet: Int) -> [Invocation] {
     cluster.invocations.filter { $0.flag(name)?.flagSet == flagSet }
   }
 
-  /// The command lines that have a flag.
+  /// Returns the invocations that use a flag.
   func invocations(with stated: StatedFlag) -> [Invocation] {
     stated.places.flatMap { invocations(with: stated.name, of: $0.flagSet) }
   }
 
-  /// Those that are given a file: a flag names it, and no other's is nearer to it.
+  /// Returns the invocations with a flag that names this file. If several match, returns those
+  /// defined closest to the file in the directory tree.
   func invocations(reading file: FileID) -> [Invocation] {
     func folders(_ file: FileID) -> [Substring] {
       self.file(file)?.path.split(separator: "/") ?? []
@@ -69,7 +70,8 @@ extension ClusterView {
     return readers.filter { $0.depth == nearest }.map(\.0)
   }
 
-  /// Those of the command that a place is in: the last of its file that begins before it.
+  /// Returns the invocations of the command that contains `place`, which is the last command that
+  /// starts before it in the same file.
   func invocations(around place: Span, of component: Component) -> [Invocation] {
     let sets = cluster.flagSets
     let own = sets.indices.filter { index in

@@ -1,14 +1,14 @@
-/// The flags of the reconciler that keeps the endpoints of the `kubernetes` Service.
+/// The flags of the reconciler that maintains the endpoints of the `kubernetes` Service.
 enum APIServerCount {
   static let countFlag = "apiserver-count"
   static let reconcilerFlag = "endpoint-reconciler-type"
   static let masterCount = "master-count"
-  /// cmd/kube-apiserver/app/options/options.go `NewServerRunOptions`, since 1.11 (`lease`) and
-  /// ever (1).
+  /// The defaults in cmd/kube-apiserver/app/options/options.go `NewServerRunOptions`. The
+  /// reconciler has defaulted to `lease` since 1.11, and the count has always defaulted to 1.
   static let standardReconciler = "lease"
   static let standardCount: Int64 = 1
 
-  /// What rules on these flags are about, so that one of them can stand in for another.
+  /// Returns the subject that the rules on these flags share, so that one can supersede another.
   static func subject(flagSet: Int) -> String {
     FlagKind.subject(flagSet: flagSet, name: countFlag)
   }

@@ -2,8 +2,8 @@ import ClusterModel
 import Syntax
 
 extension AddressRole {
-  /// Describes an address that belongs to a load balancer, with the place that declares it. Returns `nil`
-  /// for any other role.
+  /// Describes an address that belongs to a load balancer, with the location that declares it.
+  /// Returns `nil` for any other role.
   func balancerOwner(in cluster: Cluster) -> (noun: String, related: Violation.Related)? {
     switch self {
     case .shared(let span):
@@ -19,9 +19,9 @@ extension AddressRole {
   }
 }
 
-/// Inputs of the examples of the rules on addresses.
+/// Example inputs for the address rules.
 enum ExampleAddresses {
-  /// Returns a spec of three stacked nodes behind kube-vip at 10.0.0.9, with settings for the first node.
+  /// Returns a spec of three stacked nodes behind kube-vip at 10.0.0.9. `first` configures node m1.
   static func behindVIP(first: String = "address: 10.0.0.1", etcd: [String] = ["etcd: stacked"])
     -> String
   {

@@ -2,46 +2,46 @@ import ClusterModel
 import FaultTolerance
 import Syntax
 
-/// How some backends of one balancer are checked.
+/// A health check of one load balancer, with the backends that share it.
 struct BalancerCheck {
-  /// Index in the cluster's balancers.
+  /// The index into `Cluster.balancers`.
   let balancer: Int
   let name: String
   let check: HealthCheck
-  /// What it gets from a backend that is well.
+  /// The response that the check gets from a healthy backend.
   let answer: CheckAnswer
-  /// The backends checked so; empty where the balancer states one check and no backends.
+  /// The backends that use the check. Empty if the load balancer lists no backends.
   var backends: [Backend] = []
-  /// Whether keepalived runs it, so that nobody holds the address where it fails.
+  /// Whether the check is a keepalived script, so that no machine holds the VIP if it always fails.
   var isScript = false
 
-  /// What findings on the same check are about.
+  /// The subject that all findings on this check share.
   var subject: String { "\(name) \(check.span.start)" }
 
-  /// Whether another backend is checked just so.
+  /// Returns whether `other` has the same kind, path, detection time and response.
   func isLike(_ other: BalancerCheck) -> Bool {
     check.kind.value == other.check.kind.value && check.path?.value == other.check.path?.value
       && check.detection == other.check.detection && answer == other.answer
   }
 
-  /// Whether the check asks the API server itself, not something else on its machine.
+  /// Whether the check probes the API server rather than another service on its machine.
   var asksAPIServer: Bool {
     backends.isEmpty ? check.asksAPIServer(at: nil) : backends.allSatisfy(check.asksAPIServer)
   }
 
-  /// Whether /readyz answers to everybody who asks its backends.
+  /// Returns whether all backends serve /readyz to anonymous clients.
   func mayAskReadyz(_ cluster: Cluster) -> Bool {
     backends.isEmpty
       ? cluster.anonymousAccess() == .open
       : backends.allSatisfy { cluster.anonymousAccess(of: $0) == .open }
   }
 
-  /// Whether it takes every API server out that it asks, however well that is.
+  /// Whether the check fails even for a healthy API server.
   var isHopeless: Bool { answer.passes == false }
 }
 
 extension ClusterView {
-  /// The checks of every balancer that fronts API servers, backends that share one together.
+  /// The health checks of all load balancers. Backends with the same check share one entry.
   var balancerChecks: [BalancerCheck] {
     cluster.balancers.enumerated().flatMap { index, balancer -> [BalancerCheck] in
       let script = cluster.futileScript(of: balancer)
@@ -68,8 +68,8 @@ extension ClusterView {
     }
   }
 
-  /// Checks that a rule finds the same fault with, one finding for each cause: balancers that are
-  /// configured alike are told of together. In the order of the first of each.
+  /// Groups the checks by `key` in order of first appearance, dropping those without a key, so that
+  /// load balancers with the same mistake get one finding.
   func balancerChecks<Key: Hashable>(
     grouped key: (BalancerCheck) -> Key?
   ) -> [(key: Key, checks: [BalancerCheck])] {
@@ -81,26 +81,26 @@ extension ClusterView {
 }
 
 extension Grade {
-  /// A check that fails for every API server stops nothing, and tells nothing.
+  /// The grade for a check that always fails but causes no outage, because the load balancer fails
+  /// open.
   static let failsOpen = Grade.flaw.only("if the load balancer then routes to all backends")
 }
 
 extension [BalancerCheck] {
-  /// `lb-1`, `lb-1 and lb-2`, `lb-1, lb-2 and 3 more`.
+  /// The load balancer names for a message: `lb-1`, `lb-1 and lb-2` or `lb-1, lb-2 and 3 more`.
   var names: String {
     let names = map(\.name).uniqued
     return Words.listed(
       names.count > 3 ? names.prefix(2) + ["\(names.count - 2) more"] : names)
   }
 
-  /// Whether keepalived runs them, as scripts.
+  /// Whether any of the checks is a keepalived script.
   var areScripts: Bool { contains(where: \.isScript) }
 
-  /// Whether all their balancers send to all backends where every check fails.
+  /// Whether every load balancer routes to all backends when all checks fail.
   var failOpen: Bool { allSatisfy(\.check.failsOpen) }
 
-  /// What becomes of the backends that a check never passes; those that are asked otherwise keep their
-  /// connections.
+  /// Describes the effect if these checks never pass. Backends with other checks are not affected.
   func loss(in cluster: Cluster) -> String {
     if areScripts { return "the check fails on every machine and none holds the VIP" }
     let asked = reduce(0) { $0 + $1.backends.count }
@@ -123,7 +123,7 @@ extension [BalancerCheck] {
     return " (\(Words.listed(settings.map { "`\($0)`" })))"
   }
 
-  /// A finding on all of them, told at the first; `message` follows their names.
+  /// Returns one violation for all checks, located at the first. `message` follows their names.
   func violation(
     _ message: String, also: String = "also here", at place: (HealthCheck) -> Span
   ) -> Violation {
@@ -133,13 +133,13 @@ extension [BalancerCheck] {
     return violation
   }
 
-  /// Whether the subject of a sentence is one balancer.
+  /// Whether the checks belong to one load balancer, so that a message needs a singular verb.
   var isOne: Bool { Set(map(\.name)).count == 1 }
 
-  /// One change of each balancer.
+  /// Returns the same change for each load balancer.
   func changes(_ change: BalancerChange) -> [Change] { changes { _ in change } }
 
-  /// The same, where it hangs on the check which.
+  /// Returns one change for each load balancer, derived from its first check.
   func changes(_ change: (BalancerCheck) -> BalancerChange) -> [Change] {
     var seen: Set<Int> = []
     return filter { seen.insert($0.balancer).inserted }.map {

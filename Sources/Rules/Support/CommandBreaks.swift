@@ -2,8 +2,8 @@ import ClusterModel
 import Syntax
 
 extension ClusterView {
-  /// The ends of lines at which systemd ends one command too early, for one of these causes; of each
-  /// command, in the order of the text.
+  /// Returns the line ends at which systemd truncates a command for one of `causes`, grouped by
+  /// command. The marks of each command are in source order.
   func commandBreaks(
     _ causes: [UnitFile.Break.Cause]
   ) -> [(component: Component, marks: [TextMark])] {
@@ -18,7 +18,7 @@ extension ClusterView {
     return Array(commands.values)
   }
 
-  /// A finding on one of them: where the command ends, and what is said of the others.
+  /// Returns a violation at the first break in a command. `others` labels the remaining breaks.
   func violation(
     _ command: (component: Component, marks: [TextMark]), _ place: String, others: String
   ) -> Violation {
@@ -38,7 +38,7 @@ extension ClusterView {
 }
 
 extension Component {
-  /// What the program cannot start without: one of these flags.
+  /// The flags of which the component needs at least one to start.
   fileprivate var neededFlags: [String] {
     switch self {
     case .apiServer: ["etcd-servers"]

@@ -2,11 +2,11 @@ import ClusterModel
 import FaultTolerance
 import Syntax
 
-/// How long it may take until nobody is sent to an API server that is gone.
+/// The time within which a load balancer must stop routing to a failed API server.
 struct DetectionLimit {
-  /// Too long, by which limit.
+  /// A detection time and the limit that it exceeds.
   struct Excess: Hashable {
-    /// Milliseconds.
+    /// The detection time in milliseconds.
     let detection: Int64
     let limit: Int64
     let isGrace: Bool
@@ -22,16 +22,16 @@ struct DetectionLimit {
     }
   }
 
-  /// A time in milliseconds as people write it; one beyond what a duration holds is its longest.
+  /// Formats milliseconds as a Go duration, clamped to the longest possible duration.
   static func text(_ milliseconds: Int64) -> String {
     GoDuration.format(milliseconds.saturatingMultiply(1_000_000))
   }
 
   private static let graceFlag = "node-monitor-grace-period"
 
-  /// Milliseconds; `nil` where it is not known, or of no matter.
+  /// The node monitor grace period in milliseconds, or `nil` if it is unknown or irrelevant.
   private let grace: Int64?
-  /// The shortest renew deadline of an elector that goes through the balancer.
+  /// The shortest renew deadline among the components that connect through the load balancer.
   private let renewDeadline: Int64?
 
   init(_ view: ClusterView) {
@@ -44,7 +44,7 @@ struct DetectionLimit {
       }.value
     }
     let known = stated.compactMap(\.self).min()
-    // Kubelets that find every API server by themselves wait for no balancer.
+    // Kubelets that connect to every API server directly do not depend on the load balancer.
     let isWaitedFor = cluster.stated.kubeletPath?.value != .everyServer
     grace = isWaitedFor ? (managers.isEmpty ? standard : known).map { $0 / 1_000_000 } : nil
     let electors = cluster.controllerManagers + cluster.schedulers
@@ -53,12 +53,12 @@ struct DetectionLimit {
     }.min()
   }
 
-  /// `nil` where the check is quick enough, or not known.
+  /// Returns the limit that the check exceeds, or `nil` if it is fast enough or its timing is unknown.
   func exceeded(by check: HealthCheck) -> Excess? {
     check.detection.flatMap { exceeded(by: $0) }
   }
 
-  /// `detection` is in milliseconds.
+  /// Returns the limit that a detection time in milliseconds exceeds, if any.
   func exceeded(by detection: Int64) -> Excess? {
     if let grace, detection > grace {
       return Excess(detection: detection, limit: grace, isGrace: true)

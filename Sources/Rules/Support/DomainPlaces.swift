@@ -2,12 +2,13 @@ import ClusterModel
 import FaultTolerance
 import Syntax
 
-/// Where the voters of one etcd cluster stand at one level of failure domains.
+/// The distribution of an etcd cluster's voters over the failure domains of one type.
 struct DomainPlaces {
   let level: String
-  /// Voters that fall with each domain, by name; redundant feeds apart, which fall only together.
+  /// The number of voters lost with each domain, sorted by name. Redundant domains, such as dual
+  /// power feeds, are excluded because losing one of them loses no voter.
   let voters: [(domain: String, count: Int, place: Span)]
-  /// Voters of which no domain is known at the level.
+  /// The number of voters with no known domain of this type.
   let unnamed: Int
 
   init(_ etcd: EtcdCluster, at level: String, in cluster: Cluster) {
@@ -27,15 +28,15 @@ struct DomainPlaces {
     self.unnamed = unnamed
   }
 
-  /// `a: 2, b: 1`.
+  /// The distribution for a message, such as `a: 2, b: 1`.
   var counts: String { voters.map { "\($0.domain): \($0.count)" }.joined(separator: ", ") }
 
-  /// The domain with the most voters, the first by name among equals.
+  /// The domain with the most voters. Ties go to the first by name.
   var fullest: (domain: String, count: Int, place: Span)? {
     voters.max { ($0.count, $1.domain) < ($1.count, $0.domain) }
   }
 
-  /// "zone" and "zones".
+  /// Returns the domain type in the singular or plural, such as "zone" or "zones".
   func title(_ count: Int) -> String {
     guard count != 1 else { return level }
     return level.hasSuffix("y") ? "\(level.dropLast())ies" : "\(level)s"
@@ -43,7 +44,7 @@ struct DomainPlaces {
 }
 
 extension Cluster {
-  /// Whether a requirement speaks of failures of this class.
+  /// Returns whether a requirement includes failures of this class.
   func requires(_ className: String) -> Bool {
     guard let requirements = stated.requirements else { return false }
     let failures =

@@ -1,6 +1,6 @@
 import ClusterModel
 
-/// What replicas of a component elect their leader by: an object's kind, name and namespace.
+/// The flags that identify a component's leader election lock: its type, name and namespace.
 enum ElectionLock {
   static let kindFlag = "leader-elect-resource-lock"
   private static let nameFlag = "leader-elect-resource-name"
@@ -8,8 +8,7 @@ enum ElectionLock {
 
   static let flags = [kindFlag, nameFlag, namespaceFlag]
 
-  /// What the program takes where no flag says it: the options of kube-scheduler and
-  /// kube-controller-manager, since 1.20.
+  /// Returns the flag's default in kube-scheduler and kube-controller-manager 1.20 and later.
   static func standard(_ flag: String, _ component: Component) -> String {
     switch flag {
     case kindFlag: "leases"
@@ -18,7 +17,7 @@ enum ElectionLock {
     }
   }
 
-  /// What findings call it.
+  /// Returns the name of the setting for use in messages.
   static func title(_ flag: String) -> String {
     switch flag {
     case kindFlag: "lock type"
@@ -27,7 +26,8 @@ enum ElectionLock {
     }
   }
 
-  /// A scheduler's `--config` file may say what no flag says.
+  /// Returns the flag's effective value, which is unknown if a scheduler's `--config` file could set
+  /// it and is not among the inputs.
   static func fact(_ flag: String, _ invocation: Invocation) -> Fact<String> {
     if invocation.component == .scheduler, invocation.flag(flag) == nil,
       invocation.flag("config") != nil, !invocation.hasConfigurationFile

@@ -2,11 +2,11 @@ import ClusterModel
 import Syntax
 
 extension EtcdCluster {
-  /// What rules on the members are about, so that one can stand in for another.
+  /// The subject that the membership rules share, so that one can supersede another.
   var subject: String { name ?? "etcd" }
 
-  /// Whether its voters stand on the machines of another's, one for one: what is wrong with their number
-  /// or their places is wrong with both, and mended for both at once.
+  /// Returns whether both clusters have their voters on exactly the same machines. A problem with
+  /// their number or placement then affects both and has one fix.
   func standsWith(_ other: EtcdCluster) -> Bool {
     let places = voters.compactMap(\.node)
     return !places.isEmpty && places.count == voters.count
@@ -14,7 +14,7 @@ extension EtcdCluster {
       && other.voters.count == voters.count
   }
 
-  /// Behind a count: where it comes from, if from no list of members.
+  /// A phrase that follows a member count if the count was inferred from etcd endpoints, else empty.
   var countedBy: String {
     guard case .namedByEndpoints = membership else { return "" }
     return " listed in --etcd-servers\(name == nil ? "" : "-overrides")"
@@ -25,7 +25,7 @@ extension EtcdCluster {
 }
 
 extension Cluster {
-  /// Whether the members can be told by an address: a client URL, or their node's.
+  /// Whether every etcd member has a known address, from a client URL or from its node.
   var membersHaveAddresses: Bool {
     !etcd.members.isEmpty
       && etcd.members.allSatisfy { member in
@@ -35,8 +35,8 @@ extension Cluster {
 }
 
 extension ClusterView {
-  /// What a rule says of each etcd cluster whose number of members is a fact. Those on the same
-  /// machines fall together, and one remedy mends both: it is said once.
+  /// Runs a check on each etcd cluster of known size. Clusters on the same machines fail together
+  /// and have the same fix, so their violations are merged.
   func ofEachEtcdCluster(_ judge: (EtcdCluster) -> [Violation]) -> [Violation] {
     var all: [Violation] = []
     var told: [(etcd: EtcdCluster, places: Range<Int>)] = []
@@ -61,7 +61,7 @@ extension ClusterView {
     return all
   }
 
-  /// What stops when a cluster has no quorum.
+  /// Describes the writes that fail when this etcd cluster loses quorum.
   func writes(of etcd: EtcdCluster) -> String {
     let isNeeded = etcd.name == nil || cluster.needsOverrides
     return isNeeded ? "all writes" : "writes to \(etcd.resourceNames)"
@@ -73,7 +73,7 @@ extension ClusterView {
     etcd.name == nil || cluster.needsOverrides ? nil : " for \(writes(of: etcd))"
   }
 
-  /// "kube-apiserver", or "kube-apiserver on m1" where the list is that machine's own.
+  /// Returns "kube-apiserver", or "kube-apiserver on m1" if the endpoint list is specific to m1.
   func title(of server: APIServer) -> String {
     guard case .flag(let set) = server.servers.source else { return Component.apiServer.program }
     return title(ofFlagSet: set)
@@ -84,7 +84,7 @@ extension ClusterView {
     if case .flag = server.servers.source { "--etcd-servers" } else { "the etcd endpoints" }
   }
 
-  /// Whether the list of endpoints is written by kubeadm, which keeps it itself.
+  /// Returns whether the endpoint list is managed by kubeadm rather than set by a handwritten flag.
   func isKeptByKubeadm(_ server: APIServer) -> Bool {
     guard case .flag(let set) = server.servers.source else { return true }
     return cluster.flagSets[set].format == .kubeadm
@@ -92,6 +92,6 @@ extension ClusterView {
 }
 
 extension Member {
-  /// Where its node is named, else where it is.
+  /// The location of the member's node reference, or of the member itself if it has none.
   var placeOfNode: Span { statedNode?.span ?? span }
 }

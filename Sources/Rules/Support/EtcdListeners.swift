@@ -1,21 +1,21 @@
 import ClusterModel
 import Syntax
 
-/// Where an etcd listens, by its own command line: it answers nowhere else, whatever it tells others.
+/// The URLs that an etcd member listens on. It is reachable only there, whatever it advertises.
 struct EtcdListeners {
-  /// What becomes of a request.
+  /// The result of connecting to a URL.
   enum Answer: Equatable {
     case served
-    /// The port speaks another scheme.
+    /// The port serves this other scheme.
     case scheme(String)
-    /// It listens on that port, and not at that address.
+    /// Nothing listens at the address, or the port is a typo of the one that etcd listens on.
     case nobody
     case unknown
   }
 
   private let urls: [EndpointURL]
 
-  /// `nil` where it is not known. `flags`: those that say it, for clients if nothing else is given.
+  /// Reads the URLs from `flags`, by default the client listeners. Fails if they are unknown.
   init?(
     _ invocation: Invocation, in view: ClusterView,
     by flags: [String] = ["listen-client-urls", "listen-client-http-urls"]
@@ -37,14 +37,15 @@ struct EtcdListeners {
     return isServed ? .served : .scheme(first)
   }
 
-  /// Whether a port is another with a wrong or swapped digit: no proxy is put there. The next ones are
-  /// for peers and metrics.
+  /// Returns whether `port` is `other` with a wrong or swapped digit, which makes a proxy on that
+  /// port unlikely. Ports 2380 to 2382 are excluded because they serve peers and metrics.
   private static func isSlip(_ port: Int, of other: Int) -> Bool {
     !(2380...2382).contains(port) && String(port).count == String(other).count
       && Spelling.distance(String(port), String(other)) == 1
   }
 
-  /// A name may lead to any address, and so may an address of another network.
+  /// Returns whether `url` could reach the listener. A hostname may resolve to any address, and any
+  /// non-loopback address may be routed to another.
   private static func reaches(_ listener: EndpointURL, _ url: EndpointURL) -> Bool {
     IPAddress.parse(listener.host)?.isUnspecified == true || url.isNamed
       || listener.isLoopback == url.isLoopback
@@ -52,26 +53,26 @@ struct EtcdListeners {
 }
 
 extension ClusterView {
-  /// The items of a flag's value, each with its place; none where it is not known.
+  /// Returns the located items of a list flag, or an empty array if its value is unknown.
   func items(of flag: Flag) -> [Located<String>] {
     flag.list(in: file(flag.valueSpan.file)) ?? []
   }
 
-  /// The same of a flag that a command line may have.
+  /// Returns the located items of the named flag, or an empty array if it is not set.
   func list(_ name: String, _ invocation: Invocation) -> [Located<String>] {
     invocation.flag(name).map { items(of: $0.flag) } ?? []
   }
 
-  /// The URLs that a flag lists, each with its place.
+  /// Returns the located URLs in the named flag.
   func urls(of name: String, _ invocation: Invocation) -> [Located<EndpointURL>] {
     list(name, invocation).compactMap { text in
       EndpointURL.parse(text.value).map { Located($0, text.span) }
     }
   }
 
-  /// Where each member of the main cluster listens; `nil` where it is not known.
+  /// Returns the listeners of each member of the main etcd cluster, with `nil` for unknown ones.
   func gatherEtcdListeners() -> [EtcdListeners?] {
-    // What is known to run has started with what it was given.
+    // If the cluster's live state is known, it takes precedence over what the flags suggest.
     let commands = cluster.stated.outages == nil ? cluster.invocations(of: .etcd) : []
     return cluster.etcd.members.map { member in
       let names = [member.node.map { cluster.nodes[$0].name }, member.name]
@@ -80,7 +81,7 @@ extension ClusterView {
     }
   }
 
-  /// What the member says that an endpoint is meant to reach.
+  /// Returns the result of connecting to the member that `endpoint` refers to.
   func answer(to endpoint: EtcdEndpoint) -> EtcdListeners.Answer {
     guard let member = endpoint.member, let url = EndpointURL.parse(endpoint.text.value) else {
       return .unknown
@@ -88,7 +89,7 @@ extension ClusterView {
     return etcdListeners[member]?.answer(to: url) ?? .unknown
   }
 
-  /// The command line of an API server that no member answers, whichever it asks: it ends at start-up.
+  /// Returns the invocations of the API servers that can reach no etcd endpoint and so fail to start.
   func unserved(_ servers: [APIServer]) -> [Invocation] {
     servers.filter { server in
       !server.servers.endpoints.isEmpty

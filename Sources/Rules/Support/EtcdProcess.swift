@@ -1,11 +1,11 @@
 import ClusterModel
 import Syntax
 
-/// An etcd member's process, as one command line runs it, or all of them by common flags.
+/// The process of one etcd member, or of all members if only shared flags are known.
 final class EtcdProcess {
   let invocation: Invocation
   let timing: EtcdTiming
-  /// "etcd", or "etcd on m1" where the timings are stated for that machine alone.
+  /// "etcd", or "etcd on m1" if the timings are specific to m1.
   let title: String
 
   init(_ invocation: Invocation, in view: ClusterView) {
@@ -18,7 +18,7 @@ final class EtcdProcess {
 
   var subject: String { JudgedElector.subject(of: invocation) }
 
-  /// The timings of all other members, where those agree.
+  /// Returns a fix that copies the timings of the other members, if they all agree.
   func likeOthers(in view: ClusterView) -> Fix? {
     view.likeOthers(
       invocation,
@@ -28,13 +28,13 @@ final class EtcdProcess {
       ])
   }
 
-  /// Sets a flag where it is stated, else beside the other timing.
+  /// Returns a change that sets a timing flag in place, or adds it next to the other timing flag.
   func change(_ flag: String, to milliseconds: Int64) -> Change? {
     invocation.setting(
       flag, to: String(milliseconds), beside: [EtcdTiming.electionFlag, EtcdTiming.heartbeatFlag])
   }
 
-  /// The stated timings, as second places.
+  /// Returns the explicit timings, except the one at `span`, as related locations.
   func related(besides span: Span) -> [Violation.Related] {
     let places: [(String, Fact<Int64>)] = [
       ("heartbeat interval", timing.heartbeat), ("election timeout", timing.election),

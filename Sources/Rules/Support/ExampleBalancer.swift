@@ -1,11 +1,11 @@
-/// haproxy configurations of the rules' examples.
+/// HAProxy and nginx configs for rule examples.
 enum ExampleBalancer {
-  /// A spec of three stacked nodes, as it stands beside a balancer's configuration.
+  /// A spec of three stacked nodes to accompany a load balancer config.
   static let masters = ExampleCluster.spec(
     "controlPlane:", "  nodes:", "    - {name: m1, address: 10.0.0.1}",
     "    - {name: m2, address: 10.0.0.2}", "    - {name: m3, address: 10.0.0.3}", "etcd: stacked")
 
-  /// A balancer in front of three API servers, with these lines in its backend.
+  /// Returns an HAProxy config with these lines in its backend.
   static func haproxy(_ lines: String...) -> String {
     """
     defaults
@@ -24,7 +24,7 @@ enum ExampleBalancer {
     """
   }
 
-  /// nginx in front of two API servers, with these lines in its server.
+  /// Returns an nginx config for two API servers, with these lines in its `server` block.
   static func nginx(_ lines: String...) -> String {
     """
     stream {
@@ -43,7 +43,7 @@ enum ExampleBalancer {
     """
   }
 
-  /// The same with these lines in its defaults, from which web servers have theirs too.
+  /// Returns an HAProxy config whose `defaults` section is shared with a web backend.
   static func besideWeb(_ defaults: String, _ lines: String...) -> String {
     haproxy(lines.joined(separator: "\n  ")).replacing(
       "  mode tcp\n  timeout connect 5s\n",

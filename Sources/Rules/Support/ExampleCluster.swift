@@ -1,6 +1,6 @@
-/// Specs of the rules' examples, from the lines below `spec`.
+/// haplan specs for rule examples.
 enum ExampleCluster {
-  /// A haplan spec with these lines below `spec`, each as it is indented there.
+  /// Returns a spec with these lines, indented relative to `spec`.
   static func spec(_ lines: String...) -> String { spec(lines) }
 
   /// Three external members with their client URLs.
@@ -11,18 +11,18 @@ enum ExampleCluster {
     "    - {name: e3, clientURL: \"https://10.0.0.23:2379\"}",
   ]
 
-  /// The flag of an API server that lists all three.
+  /// The API server flag that lists all three external members.
   static let everyMember =
     "etcd-servers: https://10.0.0.21:2379,https://10.0.0.22:2379,https://10.0.0.23:2379"
 
-  /// A spec of three nodes whose API servers have these flags, and three external members.
+  /// Returns a spec of three nodes with these API server flags, and three external etcd members.
   static func external(_ flags: String...) -> String {
     let head = ["controlPlane:", "  count: 3", "  apiServer:", "    flags:"]
     let lines = head + flags.map { "      \($0)" } + external
     return spec(lines)
   }
 
-  /// A spec of stacked nodes, one in each of these failure domains.
+  /// Returns a spec with one stacked node in each of these failure domains.
   static func nodes(in domains: String...) -> String {
     let nodes = domains.enumerated().map { "    - {name: m\($0 + 1), domains: {\($1)}}" }
     return spec(["controlPlane:", "  nodes:"] + nodes + ["etcd: stacked"])

@@ -1,6 +1,6 @@
-/// keepalived configurations of the rules' examples.
+/// keepalived configs for rule examples.
 enum ExampleKeepalived {
-  /// The file of another machine, with these lines besides the number of the virtual router.
+  /// Returns a peer's config by path, with `virtual_router_id 51` and these lines.
   static func other(
     _ lines: String..., name: String = "lb-1", script: String = "weight -20"
   ) -> [String: String] {
@@ -8,7 +8,7 @@ enum ExampleKeepalived {
     return ["\(name)/keepalived.conf": instance("virtual_router_id 51", lines, script: script)]
   }
 
-  /// One machine's, with these lines in its instance besides what every one has.
+  /// Returns one machine's config, with these lines added to its `vrrp_instance`.
   static func instance(
     _ lines: String..., vip: String = "10.0.0.4", script: String? = "weight -20"
   ) -> String {

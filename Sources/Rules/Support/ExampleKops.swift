@@ -1,7 +1,6 @@
-/// kOps objects of the rules' examples.
+/// kOps objects for rule examples.
 enum ExampleKops {
-  /// A cluster whose etcd clusters have these members, name and instance group each, and the groups
-  /// behind it.
+  /// Returns a Cluster followed by `groups`. Each etcd member is a name and an instance group.
   static func cluster(
     main: [(String, String)], events: [(String, String)] = [], subnets: [String] = ["a", "b"],
     _ groups: String...
@@ -26,7 +25,7 @@ enum ExampleKops {
     return cluster + groups.joined()
   }
 
-  /// An instance group, behind a mark of a new document.
+  /// Returns an InstanceGroup, preceded by a YAML document separator.
   static func group(
     _ name: String, role: String = "Master", minSize: String = "1", maxSize: String = "1",
     subnets: String = "a"

@@ -1,6 +1,6 @@
-/// The inputs of the rules' examples: what surrounds the lines that an example is about.
+/// Boilerplate that surrounds the relevant lines of a rule example.
 enum ExampleText {
-  /// A spec of three stacked nodes with these flags of the controller manager, one a line.
+  /// Returns a spec of three stacked nodes with these controller manager flags.
   static func controllerManager(_ flags: String...) -> String {
     spec(component: "controllerManager", flags)
   }
@@ -11,26 +11,26 @@ enum ExampleText {
     spec(component: "apiServer", version: version, count: count, flags)
   }
 
-  /// A spec of three stacked nodes with these flags of etcd, one a line.
+  /// Returns a spec of three stacked nodes with these etcd flags.
   static func etcd(_ flags: String...) -> String {
     ExampleCluster.spec(
       ["controlPlane: {count: 3}", "etcd:", "  topology: stacked", "  flags:"]
         + flags.map { "    \($0)" })
   }
 
-  /// kubeadm's ClusterConfiguration with these lines.
+  /// Returns a kubeadm ClusterConfiguration with these lines.
   static func kubeadm(_ lines: String...) -> String {
     (["apiVersion: kubeadm.k8s.io/v1beta4", "kind: ClusterConfiguration"] + lines)
       .joined(separator: "\n") + "\n"
   }
 
-  /// The same with an external etcd of one endpoint, and these files beside it.
+  /// Returns a ClusterConfiguration with one external etcd endpoint and these TLS file settings.
   static func externalEtcd(_ endpoint: String, _ files: String...) -> String {
     kubeadm("etcd:", "  external:", "    endpoints: [\"\(endpoint)\"]")
       + files.map { "    \($0)\n" }.joined()
   }
 
-  /// A scheduler's configuration file with this field of its leader election.
+  /// Returns a KubeSchedulerConfiguration with this `leaderElection` field.
   static func schedulerConfiguration(_ field: String) -> String {
     """
     apiVersion: kubescheduler.config.k8s.io/v1
@@ -41,7 +41,7 @@ enum ExampleText {
     """
   }
 
-  /// A systemd unit with this command, one word a line, each but the last continued.
+  /// Returns a systemd unit that runs this command, one argument per continued line.
   static func unit(_ words: String..., end: String = #" \"#) -> String {
     """
     [Unit]
@@ -54,7 +54,7 @@ enum ExampleText {
     """
   }
 
-  /// A static pod's manifest with this command, one word an item.
+  /// Returns a static pod manifest that runs this command.
   static func pod(_ words: String...) -> String {
     """
     apiVersion: v1
@@ -70,10 +70,10 @@ enum ExampleText {
     """
   }
 
-  /// The manifests of etcd members, each with these flags.
+  /// Returns one etcd static pod manifest for each list of flags.
   static func etcdPods(_ members: [String]...) -> String { pods(members.map { ["etcd"] + $0 }) }
 
-  /// The manifests of machines, each with this command.
+  /// Returns one static pod manifest for each command.
   static func pods(_ commands: [String]...) -> String { pods(commands) }
 
   private static func pods(_ commands: [[String]]) -> String {
@@ -92,7 +92,7 @@ enum ExampleText {
     }.joined(separator: "---\n")
   }
 
-  /// A spec of stacked nodes, of which each has one of these flags of a component.
+  /// Returns a spec with one stacked node per flag, each setting its flag on `component`.
   static func masters(_ component: String, _ flags: String...) -> String {
     let nodes = flags.enumerated().map { index, flag in
       "    - {name: master-\(index + 1), \(component): {flags: {\(flag)}}}"

@@ -1,20 +1,20 @@
 import ClusterModel
 import Syntax
 
-/// How a program reads the value of a flag.
+/// The syntax and range of the values that a flag accepts.
 struct FlagKind: Sendable {
-  /// What to write.
+  /// A description of the valid values, for use in help.
   let wanted: String
-  /// Whether its values are told apart by commas.
+  /// Whether the value is a comma-separated list.
   var isList = false
-  /// Whether the program goes on with the other values where it cannot read one.
+  /// Whether the component skips an invalid list item instead of exiting.
   var skipsWrong = false
-  /// What a refused text may mean; blanks and quotes around it are gone.
+  /// Returns candidate corrections for an invalid value, given without surrounding spaces or quotes.
   var guesses: @Sendable (String) -> [String?] = { [$0] }
-  /// Whether the program can read the text; of a list, one of its values.
+  /// Returns whether a value, or one item of a list, is valid.
   let accepts: @Sendable (String) -> Bool
 
-  /// A comma-separated list of such values.
+  /// Returns the kind for a comma-separated list whose items satisfy `accepts`.
   private static func list(
     _ wanted: String, skipsWrong: Bool = false,
     guesses: @escaping @Sendable (String) -> [String?] = { _ in [] },
@@ -24,21 +24,21 @@ struct FlagKind: Sendable {
       wanted: wanted, isList: true, skipsWrong: skipsWrong, guesses: guesses, accepts: accepts)
   }
 
-  /// What comes of a text that is not accepted.
+  /// The consequence of an invalid value, for use in messages.
   var effect: String { skipsWrong ? "it cannot reach that etcd endpoint" : "it will not start" }
 
-  /// The value that a refused text certainly means.
+  /// Returns the correction for an invalid value, if the intent is clear.
   func repaired(_ text: String) -> String? {
     guesses(Self.trimmed(text)).lazy.compactMap(\.self).first { !$0.isEmpty && accepts($0) }
   }
 
-  /// What rules on a flag's value are about, so that one of them can stand in for another.
+  /// Returns the subject that the rules on a flag's value share, so that one can supersede another.
   static func subject(flagSet: Int, name: String) -> String { "\(flagSet) \(name)" }
 
   // MARK: Flags
 
-  /// `nil` for flags of which any text is taken, or more than their kind decides. What a program refuses
-  /// though it can read it stands in k8s.io/apiserver pkg/server/options, cmd/*/app/options: Validate.
+  /// Returns the kind of a flag, or `nil` if it accepts any string or needs a more specific check.
+  /// Ranges mirror `Validate` in k8s.io/apiserver pkg/server/options and cmd/*/app/options.
   static func of(_ name: String, _ component: Component) -> FlagKind? {
     switch (component, name) {
     case (.etcd, EtcdTiming.heartbeatFlag), (.etcd, EtcdTiming.electionFlag):
@@ -84,7 +84,7 @@ struct FlagKind: Sendable {
       list(
         "URLs with a port, such as https://10.0.0.1:2379", skipsWrong: true, accepts: isEndpoint)
     case (.apiServer, "etcd-servers-overrides"):
-      // A resource of the core group has a slash before it.
+      // A resource in the core group is written with a leading slash.
       list(
         "group/resource#url;url, such as /events#https://10.0.0.1:2379", guesses: { ["/" + $0] },
         accepts: isOverride)
@@ -137,7 +137,7 @@ struct FlagKind: Sendable {
     }
   }
 
-  /// Durations of minutes, hours or days: few of something are no seconds.
+  /// Duration flags that are usually minutes or longer, so a small bare number is not seconds.
   private static let longLived: Set<String> = [
     "event-ttl", "min-resync-period", "cluster-signing-duration", "pod-eviction-timeout",
     "etcd-compaction-interval", "horizontal-pod-autoscaler-downscale-stabilization",
@@ -145,7 +145,7 @@ struct FlagKind: Sendable {
     "authentication-token-webhook-cache-ttl", "authorization-webhook-cache-authorized-ttl",
   ]
 
-  /// What the kind of a flag alone decides.
+  /// Returns the validation that follows from a flag's type alone.
   static func of(_ kind: FlagTable.Kind) -> FlagKind? {
     switch kind {
     case .bool:
@@ -162,7 +162,7 @@ struct FlagKind: Sendable {
     }
   }
 
-  /// pflag IntVar, and the check that it is within these.
+  /// Returns the kind for a pflag `IntVar` that must be within `range`.
   private static func within(_ range: ClosedRange<Int>) -> FlagKind {
     let bounds =
       range.upperBound == .max
@@ -172,7 +172,7 @@ struct FlagKind: Sendable {
     }
   }
 
-  /// pflag DurationVar, and the check that it is at least so many nanoseconds.
+  /// Returns the kind for a pflag `DurationVar` that must be at least `least` nanoseconds.
   private static func lasting(_ least: Int64) -> FlagKind {
     FlagKind(
       wanted: "a duration of at least \(GoDuration.format(least)) with a unit, such as 15s",
@@ -180,8 +180,8 @@ struct FlagKind: Sendable {
     ) { duration($0).map { $0 >= least } ?? false }
   }
 
-  /// Limits that not every release has, or only beside another flag: read off the programs of 1.20 to
-  /// 1.34, of which those from 1.31 on look at more (k8s.io/apiserver ServerRunOptions.Validate).
+  /// Limits that apply only in some releases, or only if the flag `needs` is set. Taken from
+  /// Kubernetes 1.20 to 1.34; 1.31 added checks (k8s.io/apiserver `ServerRunOptions.Validate`).
   static let passing: [String: (kind: FlagKind, lifetime: Lifetime, needs: String?)] = {
     var limits: [String: (kind: FlagKind, lifetime: Lifetime, needs: String?)] = [:]
     func add(_ kind: FlagKind, _ lifetime: Substring, needs: String? = nil, _ names: String...) {
@@ -218,7 +218,7 @@ struct FlagKind: Sendable {
 
   // MARK: Values
 
-  /// k8s.io/apimachinery pkg/util/net/port_range.go.
+  /// Mirrors k8s.io/apimachinery pkg/util/net/port_range.go.
   private static func isPortRange(_ text: String) -> Bool {
     if text.isEmpty || UInt16(text) != nil { return true }
     let isSum = text.contains("+")
@@ -228,38 +228,40 @@ struct FlagKind: Sendable {
     return isSum || first <= last
   }
 
-  /// k8s.io/apiserver pkg/server/options/etcd.go ParseWatchCacheSizes.
+  /// Mirrors k8s.io/apiserver pkg/server/options/etcd.go `ParseWatchCacheSizes`.
   private static func isSize(_ text: String) -> Bool {
     let halves = text.split(separator: "#", omittingEmptySubsequences: false)
     return halves.count == 2 && Int(halves[1]).map { $0 >= 0 } ?? false
   }
 
-  /// k8s.io/apiserver pkg/server/options/server_run_options.go validateCorsAllowedOriginList.
+  /// Mirrors k8s.io/apiserver pkg/server/options/server_run_options.go
+  /// `validateCorsAllowedOriginList`.
   private static func isPinned(_ text: String) -> Bool {
     (text.contains("^") || text.contains("//")) && (text.contains("$") || text.contains(":"))
   }
 
-  /// pflag trims blanks, and takes nothing for no address.
+  /// Mirrors pflag, which trims whitespace and treats an empty value as no address.
   private static func isAddress(_ text: String) -> Bool {
     let text = trimmed(text, of: " \t")
     return text.isEmpty || IPAddress.parse(text) != nil
   }
 
-  /// What has no scheme is the business of another rule; a socket has no host. Without a port nothing is
-  /// asked: `missing port in address` (seen with kube-apiserver 1.33).
+  /// Accepts Unix sockets, which have no host, and values without a scheme, which another rule
+  /// checks. A URL without a port fails with `missing port in address` (kube-apiserver 1.33).
   private static func isEndpoint(_ text: String) -> Bool {
     guard let place = text.firstRange(of: "://"), !text.hasPrefix("unix") else { return true }
     let door = text[place.upperBound...].prefix { $0 != "/" }
     return EndpointURL.parse(text) != nil && HostPort.parse(String(door))?.port != nil
   }
 
-  /// etcd client/pkg/types/urls.go NewURLs; server/embed/config.go checkBindURLs, checkHostURLs.
+  /// Mirrors etcd client/pkg/types/urls.go `NewURLs`, and server/embed/config.go `checkBindURLs` and
+  /// `checkHostURLs`.
   static func isEtcdURL(_ text: String, isBound: Bool = false) -> Bool {
     let text = trimmed(text, of: " \t")
     let scheme = text.prefix { $0 != ":" }.lowercased()
     if scheme.hasPrefix("unix") { return true }
     let rest = text.dropFirst(scheme.count)
-    // Port 0 is any free one.
+    // Port 0 is valid and selects any free port.
     let address = rest.hasSuffix(":0") ? rest.dropLast() + "1" : rest
     guard ["http", "https"].contains(scheme), address.hasPrefix("://"),
       let door = HostPort.parse(String(address.dropFirst(3))), door.port != nil
@@ -267,13 +269,13 @@ struct FlagKind: Sendable {
     return !isBound || door.host == "localhost" || IPAddress.parse(door.host) != nil
   }
 
-  /// etcd client/pkg/types/urlsmap.go NewURLsMap; nothing between two commas is left out.
+  /// Mirrors etcd client/pkg/types/urlsmap.go `NewURLsMap`, which skips empty items.
   private static func isMember(_ text: String) -> Bool {
     let halves = text.split(separator: "=", maxSplits: 1, omittingEmptySubsequences: false)
     return text.isEmpty || halves.count == 2 && isEtcdURL(String(halves[1]))
   }
 
-  /// k8s.io/apiserver pkg/server/options/etcd.go ParseEtcdServersOverrides.
+  /// Mirrors k8s.io/apiserver pkg/server/options/etcd.go `ParseEtcdServersOverrides`.
   private static func isOverride(_ text: String) -> Bool {
     let halves = text.split(separator: "#", omittingEmptySubsequences: false)
     return halves.count == 2 && halves[0].filter { $0 == "/" }.count == 1
@@ -282,7 +284,8 @@ struct FlagKind: Sendable {
 
   private static func duration(_ text: String) -> Int64? { try? GoDuration.parse(text).get() }
 
-  /// A bare number of at most an hour can only be seconds; more could be milliseconds.
+  /// Corrects the unit of a duration. A bare number up to 3600 is assumed to be seconds; a larger
+  /// one could be milliseconds and is not corrected.
   private static func repairedDuration(_ text: String) -> String? {
     if let number = Int64(text) {
       return (1...3600).contains(number) ? "\(number)s" : nil
@@ -307,7 +310,7 @@ struct FlagKind: Sendable {
     }
   }
 
-  /// A duration that is a whole number of milliseconds.
+  /// Converts a Go duration to a bare number of milliseconds, if that is exact.
   private static func repairedMilliseconds(_ text: String) -> String? {
     guard let duration = duration(text), duration > 0, duration % 1_000_000 == 0 else {
       return nil
@@ -315,7 +318,7 @@ struct FlagKind: Sendable {
     return String(duration / 1_000_000)
   }
 
-  /// Without blanks and quotes around it, which some writers of units and lists leave inside.
+  /// Removes surrounding whitespace and quotes, which units and lists often leave in a value.
   private static func trimmed(_ text: String, of edges: String = " \t\"'") -> String {
     var text = Substring(text)
     while let first = text.first, edges.contains(first) { text = text.dropFirst() }

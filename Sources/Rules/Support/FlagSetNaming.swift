@@ -2,7 +2,7 @@ import ClusterModel
 import Syntax
 
 extension Cluster {
-  /// Whether systemd ends a command line in its unit before all of its lines.
+  /// Returns whether systemd truncates the invocation's command in its unit file.
   func isCutShort(_ invocation: Invocation) -> Bool {
     stated.marks.contains { mark in
       guard case .commandBreak(let component, _) = mark.kind else { return false }
@@ -12,19 +12,19 @@ extension Cluster {
 }
 
 extension ClusterView {
-  /// Whether a flag set is that of every machine which runs its component.
+  /// Returns whether a flag set applies to every machine that runs its component.
   func isShared(flagSet index: Int) -> Bool {
     cluster.flagSets[index].machines == .all
   }
 
-  /// Whether somebody wrote a flag. What a tool sets of its own accord stands at the place of the
-  /// whole set.
+  /// Returns whether the user wrote a flag. A flag that a tool generates is located at the anchor
+  /// of its flag set.
   func isWritten(_ name: String, in invocation: Invocation) -> Bool {
     invocation.flag(name).map { $0.flag.valueSpan != cluster.flagSets[$0.flagSet].anchor } ?? false
   }
 
-  /// Whether all flags of an invocation stand on a command line, which is complete; a description
-  /// need not name every flag.
+  /// Returns whether all flags come from a command line, so that an absent flag is really unset. A
+  /// spec or tool config may omit flags.
   func isOnCommandLine(_ invocation: Invocation) -> Bool {
     !invocation.layers.isEmpty
       && invocation.layers.allSatisfy {
@@ -32,8 +32,8 @@ extension ClusterView {
       }
   }
 
-  /// The program, and its machine where the flag set is the machine's own and others run the
-  /// program too.
+  /// Returns the component name, plus the machine if the flag set is specific to one of several
+  /// replicas.
   func title(ofFlagSet index: Int) -> String {
     let set = cluster.flagSets[index]
     let program = set.component.program

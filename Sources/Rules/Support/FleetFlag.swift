@@ -1,17 +1,17 @@
 import ClusterModel
 import Syntax
 
-/// A flag of one replica of a component, where its value is known.
+/// The known value of a flag on one replica of a component.
 struct FleetFlag {
   /// The replica's machine.
   let name: String
   let text: String
-  /// Where it is stated; `nil` for a default.
+  /// The location of the value, or `nil` for a default.
   let span: Span?
   let flag: String
   private let flagSet: Int?
 
-  /// `nil` where the value is not known.
+  /// Fails if the value is unknown.
   init?(name: String, invocation: Invocation, flag: String, fact: Fact<String>) {
     guard let text = fact.value else { return nil }
     self.name = name
@@ -21,14 +21,14 @@ struct FleetFlag {
     flagSet = invocation.flag(flag)?.flagSet
   }
 
-  /// Writes another value where this one is stated.
+  /// Returns a change that replaces the value, or `nil` if the flag is not set.
   func change(to value: String) -> Change? {
     flagSet.map { .setFlag(flagSet: $0, name: flag, value: value) }
   }
 }
 
 extension Invocation {
-  /// Sets a flag where it is stated, else beside the first of others that is.
+  /// Returns a change that sets a flag in place, or adds it next to the first of `others` that is set.
   func setting(_ name: String, to value: String, beside others: [String]) -> Change? {
     ([name] + others).lazy.compactMap { self.flag($0)?.flagSet }.first
       .map { .setFlag(flagSet: $0, name: name, value: value) }
@@ -36,8 +36,8 @@ extension Invocation {
 }
 
 extension ClusterView {
-  /// What a program refuses on one machine is a slip there, where all others of its kind start and agree:
-  /// gives it their values.
+  /// Returns a fix that copies these flags from the other replicas. If they all start and agree, a
+  /// value that fails on one machine is most likely a typo.
   func likeOthers(
     _ invocation: Invocation, _ flags: [(name: String, standard: String)]
   ) -> Fix? {
@@ -64,31 +64,31 @@ extension ClusterView {
 }
 
 extension Array where Element: Hashable {
-  /// The element that stands there most often, the first of equals.
+  /// The most frequent element. Ties go to the first.
   var mostFrequent: Element? {
     var counts: [Element: Int] = [:]
     for element in self { counts[element, default: 0] += 1 }
     return self.max { counts[$0, default: 0] < counts[$1, default: 0] }
   }
 
-  /// The element that more than half of them are.
+  /// The element that makes up more than half of the array, if any.
   var majority: Element? {
     mostFrequent.flatMap { most in 2 * count { $0 == most } > count ? most : nil }
   }
 }
 
-/// One flag over all replicas of a component, where they do not agree.
+/// A flag whose value differs between the replicas of a component.
 struct Fleet {
   private let replicas: [FleetFlag]
-  /// The first with the value that most have.
+  /// The first replica with the most common value.
   let usual: FleetFlag
-  /// The first with another value, one that is stated before a default.
+  /// The first replica with a different value, preferring explicit values to defaults.
   let other: FleetFlag
-  /// The nearest stated place.
+  /// The location of `other`, or of the first explicit value if `other` uses the default.
   let span: Span
 
-  /// `nil` where all that are known agree, or nobody wrote a value. Of two values that as many
-  /// replicas have, `standard` is the usual one, else the first.
+  /// Fails if all known values agree or none is explicit. A tie for the most common value goes to
+  /// `standard`, or else to the first.
   init?(_ known: [FleetFlag?], preferring standard: String? = nil) {
     let replicas = known.compactMap(\.self)
     let counts = Dictionary(grouping: replicas, by: \.text).mapValues(\.count)
@@ -108,7 +108,7 @@ struct Fleet {
     self.span = span
   }
 
-  /// The other stated places.
+  /// Returns the other explicit values as related locations.
   func related(_ message: (String) -> String) -> [Violation.Related] {
     var seen: Set<Span> = [span]
     return replicas.compactMap { replica in
@@ -117,7 +117,7 @@ struct Fleet {
     }
   }
 
-  /// One value for all; `nil` where a replica that differs takes a default.
+  /// Returns a fix that sets `value` on all replicas, or `nil` if a differing one uses the default.
   func fix(to value: String, safety: Fix.Safety = .unsafe) -> Fix? {
     let others = replicas.filter { $0.text != value }
     let changes = others.compactMap { $0.change(to: value) }

@@ -2,9 +2,8 @@ import ClusterModel
 import Syntax
 
 extension ClusterView {
-  /// Findings on the flags that kubelets are given: without its kubelet a machine runs nothing of the
-  /// control plane. `fault`: what is wrong with a flag and its value, as far as that is known, in a
-  /// release, and what helps.
+  /// Returns violations for kubelet flags. A node whose kubelet fails runs no control-plane pods.
+  /// `fault` returns the message and help for an invalid flag; its value and release may be unknown.
   func ofKubelets(
     _ fault: (_ name: String, _ value: String?, _ release: Release?) -> (
       text: String, help: String
@@ -22,7 +21,7 @@ extension ClusterView {
   }
 }
 
-/// Labels that a kubelet may give its own machine (k8s.io/kubelet pkg/apis/well_known_labels.go).
+/// The labels that a kubelet may set on its own node (k8s.io/kubelet pkg/apis/well_known_labels.go).
 enum KubeletLabels {
   private static let allowed: Set<String> = [
     "kubernetes.io/hostname", "kubernetes.io/os", "kubernetes.io/arch",
@@ -32,7 +31,7 @@ enum KubeletLabels {
     "topology.kubernetes.io/zone", "topology.kubernetes.io/region",
   ]
 
-  /// The first of `a=b,c=d` that it refuses.
+  /// Returns the first label in a list such as `a=b,c=d` that the kubelet rejects.
   static func refused(in text: String) -> String? {
     text.split(separator: ",").map { String($0.prefix { $0 != "=" }) }.first { label in
       let space = label.prefix { $0 != "/" }

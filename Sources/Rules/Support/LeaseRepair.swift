@@ -1,9 +1,9 @@
 import ClusterModel
 
-/// Durations that client-go accepts in place of some that it refuses.
+/// Computes valid replacements for leader election durations that client-go rejects.
 enum LeaseRepair {
-  /// Three halves of the renew deadline, and room for one more try and a second of clock drift, in
-  /// whole seconds: a Lease stores no others. `nil` beyond what a duration can hold.
+  /// Returns a lease duration of at least 1.5 times the renew deadline, with room for one retry and
+  /// a second of clock drift, or `nil` on overflow. A Lease stores only whole seconds.
   static func lease(renewDeadline: Int64, retryPeriod: Int64) -> Int64? {
     let half = renewDeadline / 2 + renewDeadline % 2
     let least = max(
@@ -12,19 +12,19 @@ enum LeaseRepair {
     return wholeSeconds(least)
   }
 
-  /// Two thirds of the lease, in whole seconds, as upstream's defaults have.
+  /// Returns two thirds of the lease in whole seconds, the ratio of the upstream defaults.
   static func renewDeadline(lease: Int64) -> Int64 {
     lease / 3 * 2 / LeaseTimings.second * LeaseTimings.second
   }
 
-  /// A fifth of the renew deadline, in whole milliseconds: five tries, as upstream's defaults have.
-  /// `nil` where that leaves nothing.
+  /// Returns a fifth of the renew deadline in whole milliseconds, the ratio of the upstream
+  /// defaults, or `nil` if that is zero.
   static func retryPeriod(renewDeadline: Int64) -> Int64? {
     let milliseconds = renewDeadline / 5 / 1_000_000
     return milliseconds > 0 ? milliseconds * 1_000_000 : nil
   }
 
-  /// Rounded up to whole seconds; `nil` beyond what a duration can hold.
+  /// Returns the duration rounded up to whole seconds, or `nil` on overflow.
   static func wholeSeconds(_ duration: Int64) -> Int64? {
     let rest = duration % LeaseTimings.second
     guard rest > 0 else { return duration }
@@ -32,8 +32,8 @@ enum LeaseRepair {
     return overflow ? nil : value
   }
 
-  /// Upstream's defaults for what is not positive, and the formulas for what is then still
-  /// refused; `nil` where that is of no help.
+  /// Replaces durations that are too short with the upstream defaults, then restores the required
+  /// ratios. Returns `nil` if client-go would still reject the result.
   static func positive(_ timings: LeaseTimings) -> LeaseTimings? {
     func orStandard(_ value: Int64, _ timing: LeaderElection.Timing) -> Int64 {
       LeaseTimings.isTooShort(value) ? timing.standard : value

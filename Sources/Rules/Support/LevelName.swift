@@ -1,7 +1,7 @@
 import ClusterModel
 import Syntax
 
-/// Tells a failure-domain type that a cluster lacks from a name that means nothing.
+/// Distinguishes a failure domain type that a cluster does not use from a misspelled one.
 enum LevelName {
   /// The types that Kubernetes has topology labels for.
   private static let standard = ["zone", "region"]

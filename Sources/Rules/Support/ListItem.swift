@@ -2,10 +2,10 @@ import ClusterModel
 import Syntax
 
 extension ClusterView {
-  /// How many of the cluster's files have a host, not as a part of another.
+  /// Returns the number of the cluster's files that mention `host`.
   func files(naming host: String) -> Int { cluster.files.count { names(host, in: $0) } }
 
-  /// Whether a file has a host, not as a part of another.
+  /// Returns whether a file mentions `host`, other than as part of a longer address.
   func names(_ host: String, in id: FileID) -> Bool {
     func isInner(_ character: Character?) -> Bool { character.map { $0.isHexDigit } ?? false }
     let text = String(decoding: file(id)?.bytes ?? [], as: UTF8.self)
@@ -14,9 +14,9 @@ extension ClusterView {
     }
   }
 
-  /// Writes another text for one item of a flag's comma-separated value, or takes it out: in its own
-  /// place, so that several items can be mended together. Where the value does not stand in the file
-  /// as it is, all of it is written anew.
+  /// Returns changes that replace one item of a list flag, or remove it if `text` is `nil`. The item
+  /// is edited in place so that fixes to several items can be combined. If it does not appear
+  /// verbatim in the file, the whole value is rewritten.
   func changes(
     _ item: Located<String>, to text: String?, of flag: Flag, in flagSet: Int
   ) -> [Change] {
@@ -40,14 +40,14 @@ extension ClusterView {
     ]
   }
 
-  /// Where a port stands at the end of an address, as it is written.
+  /// Returns the range of the port if the text at `span` ends with it.
   func place(ofPort port: Int, at span: Span) -> Span? {
     let digits = String(port)
     guard file(span.file)?.text(span).hasSuffix(digits) == true else { return nil }
     return Span(span.file, Int(span.end) - digits.utf8.count, Int(span.end))
   }
 
-  /// Writes another scheme in a URL, where its own stands there as it is.
+  /// Returns a change that replaces a URL's scheme, if the scheme appears verbatim at `span`.
   func change(_ scheme: String, at span: Span, to new: String) -> Change? {
     guard file(span.file)?.text(span).lowercased().hasPrefix("\(scheme)://") == true else {
       return nil

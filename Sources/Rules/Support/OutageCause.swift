@@ -35,7 +35,7 @@ package enum OutageCause: CaseIterable, Sendable {
     }
   }
 
-  /// The categories in which any error is taken for this cause.
+  /// The categories in which any error is assumed to explain this cause.
   private var categories: Set<Category> {
     switch self {
     case .etcdMachine: [.quorum]

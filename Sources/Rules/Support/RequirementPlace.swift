@@ -11,7 +11,7 @@ extension ClusterView {
     let isOwn = isOwn(requirementAt: span)
     var violation = Violation(
       message, at: isOwn ? span : cluster.controlPlaneStatedAt ?? cluster.anchor)
-    // Rules about the same requirement can stand in for each other.
+    // Rules on the same requirement can supersede each other.
     violation.subject = "requirement \(span.file.rawValue):\(span.start)"
     if file(span.file) == nil {
       violation.notes = ["required by --survive"]

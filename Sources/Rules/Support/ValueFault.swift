@@ -2,29 +2,29 @@ import ClusterModel
 import FaultTolerance
 import Syntax
 
-/// Something in a flag's value that its program does not take.
+/// A flag value, or list item, that its component rejects.
 struct ValueFault {
-  /// What stands there.
+  /// The invalid text.
   let text: String
   let span: Span
-  /// From which release on, as it follows the value; empty where none takes it.
+  /// The affected releases, such as " before 1.29". Empty if every release rejects the value.
   var since = ""
-  /// What comes of it.
+  /// The consequence, for use in messages.
   var effect = "so it will not start"
   let wanted: String
-  /// The text that is certainly meant.
+  /// The corrected text, if the intent is clear.
   var repaired: String?
-  /// What to do, where that is neither to write what is wanted nor to take the flag out.
+  /// Help that replaces the default advice to use a valid value or remove the flag.
   var help: String?
-  /// Whether the program ends at start-up, and not only a later release of it.
+  /// Whether the component is certain to exit at startup, rather than only in some releases.
   var isRefused = true
 
-  /// Those of one flag.
+  /// Returns the faults in the value of one flag.
   static func all(in flag: Flag, of set: FlagSet, _ view: ClusterView) -> [ValueFault] {
     guard let text = flag.text else { return [] }
     let release = view.release(of: set)
     let lifetime = FlagTable.of(set.component).entries[flag.name[...]]?.lifetime
-    // What the release does not have is wrong whatever its value.
+    // A flag that the release does not have is reported by another rule, whatever its value.
     if let release, let lifetime, set.isGivenAsFlags, lifetime.state(in: release) != .known {
       return []
     }
@@ -33,7 +33,7 @@ struct ValueFault {
     {
       return [fault]
     }
-    // Without a limit of requests a second there is none of bursts.
+    // The burst is ignored when rate limiting is disabled.
     let rate = set.flag("kube-api-qps")?.text.flatMap { Double($0) }
     if flag.name == "kube-api-burst", let rate, rate <= 0 { return [] }
     let late = passing(flag, text, set, release, view)
@@ -55,15 +55,15 @@ struct ValueFault {
     switch FlagTable.of(set.component).entries[flag.name[...]]?.kind {
     case .map: return view.items(of: flag).compactMap { group($0, table, release) }
     case .list:
-      // `...,NodeRestriction,...` of a page stands for what is there already.
+      // In documentation, `...,NodeRestriction,...` elides the existing items.
       let parts = view.items(of: flag).filter { set.format != .commandLine || $0.value != "..." }
       return parts.compactMap { word($0, table, release) }
     default: return [word(Located(text, flag.valueSpan), table, release)].compactMap(\.self)
     }
   }
 
-  /// Programs keep a blank behind a comma, and do not know the word that begins with it. Of the list of
-  /// members that counts for the member's own name.
+  /// Finds a space after a comma, which components treat as part of the next item. In etcd's
+  /// --initial-cluster, this matters only for the member's own name.
   private static func blank(in flag: Flag, _ text: String, _ set: FlagSet) -> ValueFault? {
     guard text.utf8.contains(UInt8(ascii: " ")) else { return nil }
     let pieces = text.fields(at: ",")
@@ -94,7 +94,7 @@ struct ValueFault {
       && ValueTable.of(flag.name, set.component) != nil
   }
 
-  /// Nothing between two commas, or behind the last, is a value too, which few flags leave out.
+  /// Finds an empty list item or a trailing comma, which most list flags reject.
   private static func gap(in flag: Flag, _ text: String, _ set: FlagSet) -> ValueFault? {
     guard flag.parts.isEmpty else {
       return flag.parts.lazy.compactMap { part in
@@ -113,8 +113,8 @@ struct ValueFault {
       repaired: filled.isEmpty ? nil : filled.joined(separator: ","))
   }
 
-  /// Releases, which follow that of the program (component-base metrics/options.go
-  /// ValidateShowHiddenMetricsVersion, compatibility/version.go).
+  /// Checks the flags whose value must be close to the component's own version (component-base
+  /// metrics/options.go `ValidateShowHiddenMetricsVersion`, compatibility/version.go).
   private static func follower(
     _ flag: Flag, _ text: String, _ release: Release?
   ) -> ValueFault? {
@@ -138,7 +138,7 @@ struct ValueFault {
     return fault
   }
 
-  /// Against limits that not every release has.
+  /// Checks the limits that apply only in some releases.
   private static func passing(
     _ flag: Flag, _ text: String, _ set: FlagSet, _ release: Release?, _ view: ClusterView
   ) -> [ValueFault] {
@@ -164,7 +164,7 @@ struct ValueFault {
     }
   }
 
-  /// Flags that are looked at only where another one is given (apiserver pkg/server/options/audit.go).
+  /// Flags that are validated only if another flag is set (apiserver pkg/server/options/audit.go).
   private static let needs = [
     "audit-log-mode": "audit-log-path", "audit-webhook-mode": "audit-webhook-config-file",
   ]
@@ -172,7 +172,7 @@ struct ValueFault {
   private static func word(
     _ part: Located<String>, _ table: ValueTable, _ release: Release?
   ) -> ValueFault? {
-    // A vendor's own admission plugins have its name before a slash.
+    // Vendor admission plugins are prefixed with the vendor's name and a slash.
     if part.value.contains("/"), !table.words.contains(where: { $0.contains("/") }) { return nil }
     let isLeftOut = part.value.hasPrefix("-")
     let word = part.value.dropFirst(isLeftOut ? 1 : 0)
@@ -186,7 +186,7 @@ struct ValueFault {
     return fault
   }
 
-  /// `group/version=true` of `--runtime-config`, whose first words are `api/all` and its like
+  /// Checks one `--runtime-config` item: `group/version=true`, or a selector such as `api/all`
   /// (k8s.io/apiserver pkg/server/resourceconfig/helpers.go).
   private static func group(
     _ part: Located<String>, _ table: ValueTable, _ release: Release?
@@ -198,7 +198,7 @@ struct ValueFault {
       wanted: "a supported API group and version, such as apps/v1=true")
     guard key.count == 2 || key.count == 3 else { return halves[0] == "v1" ? nil : fault }
     if key[0] == "api" {
-      // Up to 1.16 any other word changed nothing.
+      // Up to 1.16, any other value was ignored.
       if ["=true", "=false"].contains(where: part.value.hasSuffix) { return nil }
       if let release, release < strictWords { return nil }
       fault.take(.until(strictWords), release)
@@ -231,7 +231,7 @@ struct ValueFault {
 }
 
 extension ValueTable {
-  /// What to write, as far as it fits a line.
+  /// A description of the valid values that fits on one line.
   fileprivate var wanted: String {
     let words = words
     return words.count <= 6

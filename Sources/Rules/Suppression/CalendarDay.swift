@@ -6,7 +6,7 @@ package struct CalendarDay: Hashable, Comparable, Sendable, CustomStringConverti
   package let month: Int
   package let day: Int
 
-  /// `2027-01-31`; `nil` for what is no day.
+  /// Parses a date such as `2027-01-31`. Fails if the date is invalid.
   package init?(_ text: some StringProtocol) {
     let parts = text.split(separator: "-", omittingEmptySubsequences: false)
     let numbers = parts.filter { $0.utf8.allSatisfy(\.isDigit) }.compactMap { Int($0) }
@@ -16,7 +16,7 @@ package struct CalendarDay: Hashable, Comparable, Sendable, CustomStringConverti
     (year, month, day) = (numbers[0], numbers[1], numbers[2])
   }
 
-  /// The day that a number of whole days after 1 January 1970 is (Howard Hinnant,
+  /// Creates the date that is `days` days after January 1, 1970 (Howard Hinnant,
   /// "chrono-Compatible Low-Level Date Algorithms", `civil_from_days`).
   package init(daysSince1970 days: Int) {
     let shifted = days + 719_468
@@ -35,7 +35,7 @@ package struct CalendarDay: Hashable, Comparable, Sendable, CustomStringConverti
     (left.year, left.month, left.day) < (right.year, right.month, right.day)
   }
 
-  /// As it is written: `2027-01-31`.
+  /// The date in the format `2027-01-31`.
   package var description: String {
     func padded(_ number: Int) -> String { number < 10 ? "0\(number)" : "\(number)" }
     let digits = String(year)

@@ -1,25 +1,25 @@
 package import Syntax
 
-/// Findings that an author accepts, where the input says so.
+/// A comment or annotation in an input file that suppresses findings.
 package struct Suppression: Sendable {
-  /// The name that accepts a cluster's regressions in `diff`, in the change that adds the comment.
+  /// The pseudo rule name that accepts regressions in `diff`, in the change that adds the comment.
   package static let regression = "regression"
 
-  /// A rule as the author names it.
+  /// A rule name as written in the suppression.
   package struct Name: Sendable {
     package let rule: String
     package let span: Span
   }
 
-  /// Where the findings must begin.
+  /// The part of the file in which a finding must start to be suppressed.
   enum Scope: Sendable {
-    /// On these lines, from 1.
+    /// A range of 1-based line numbers.
     case lines(ClosedRange<Int>)
-    /// Inside this place: a Kubernetes object.
+    /// The source range of a Kubernetes object.
     case object(Span)
     case file
 
-    /// Narrower ones are asked first.
+    /// The order in which scopes are matched, narrowest first.
     var rank: Int {
       switch self {
       case .lines: 0
@@ -29,22 +29,22 @@ package struct Suppression: Sendable {
     }
   }
 
-  /// How long it holds.
+  /// The expiry of a suppression.
   enum Limit: Sendable {
     case never
-    /// The last day on which it holds.
+    /// The last day on which the suppression applies.
     case until(CalendarDay)
-    /// What stands behind `until=`, where that is no day.
+    /// The text after `until=`, if it is not a valid date.
     case unreadable(String)
   }
 
   /// The comment from `#` on, or the annotation's key and value.
   package let span: Span
-  /// Empty where the author names none, which accepts nothing.
+  /// The suppressed rules. A suppression that names none has no effect.
   package let names: [Name]
   let scope: Scope
   let limit: Limit
   package let reason: String
-  /// Whether it is a comment; else it is an annotation.
+  /// Whether the suppression is a comment rather than an annotation.
   let isComment: Bool
 }

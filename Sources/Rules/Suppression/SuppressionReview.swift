@@ -1,8 +1,8 @@
 package import Syntax
 
-/// Takes out of the findings what the inputs accept, and says what they accept in vain.
+/// Filters out suppressed findings, and reports unused and expired suppressions.
 package struct SuppressionReview {
-  /// An accepted finding, and why.
+  /// A suppressed finding and the reason given for it.
   package struct Accepted: Sendable {
     package let finding: Finding
     package let reason: String
@@ -10,17 +10,17 @@ package struct SuppressionReview {
 
   package private(set) var accepted: [Accepted] = []
 
-  /// The files that accept something; their narrowest suppressions first.
+  /// The files that contain suppressions, with the narrowest suppressions first.
   private var files: [FileID: (file: SourceFile, lines: LineMap, entries: [Entry])] = [:]
 
-  /// A suppression, and which of its names accepted something.
+  /// A suppression and the indices of its rule names that matched a finding.
   private struct Entry {
     let suppression: Suppression
     let isExpired: Bool
     var used: Set<Int> = []
   }
 
-  /// Reads the suppressions of these files. `today` is asked for only where one has a last day.
+  /// Reads the suppressions in `files`. Calls `today` only for those with an expiry date.
   package init(files: [SourceFile], today: () -> CalendarDay) {
     for file in files {
       let entries = SuppressionScan.suppressions(in: file).sorted { $0.scope.rank < $1.scope.rank }
@@ -29,15 +29,15 @@ package struct SuppressionReview {
     }
   }
 
-  /// Whether no input says anything.
+  /// Whether no input has a suppression.
   package var isEmpty: Bool { files.isEmpty }
 
-  /// Whether the inputs accept what a rule finds at a place.
+  /// Returns whether a finding of `rule` at `place` is suppressed.
   package func accepts(_ rule: String, at place: Span) -> Bool {
     acceptance(of: rule, at: place) != nil
   }
 
-  /// The suppression that accepts what a rule finds at a place, and which of its names does.
+  /// Returns the indices of the suppression and rule name that match a finding of `rule` at `place`.
   private func acceptance(of rule: String, at place: Span) -> (entry: Int, name: Int)? {
     guard let (_, lines, entries) = files[place.file] else { return nil }
     let line = lines.position(of: Int(place.start)).line
@@ -49,7 +49,7 @@ package struct SuppressionReview {
     return nil
   }
 
-  /// The findings that are not accepted.
+  /// Returns the findings that are not suppressed, and records the others in `accepted`.
   package mutating func filter(_ findings: [Finding]) -> [Finding] {
     findings.filter { finding in
       let file = finding.span.file
@@ -62,8 +62,8 @@ package struct SuppressionReview {
     }
   }
 
-  /// What suppressions there are in vain, or no longer. `wasAsked`: whether a rule was judged for
-  /// the file; what was not asked for is not in vain.
+  /// Returns findings for unused and expired suppressions. `wasAsked` returns whether a rule ran on
+  /// a file; a suppression of a rule that did not run is not reported as unused.
   package func findings(
     profileGrade: (RuleAbout, FileID) -> Severity?, wasAsked: (String, FileID) -> Bool
   ) -> [Finding] {
@@ -101,7 +101,7 @@ package struct SuppressionReview {
 }
 
 extension Suppression {
-  /// Whether a place that begins on this line is where the suppression holds.
+  /// Returns whether the scope covers `place`, which starts on `line`.
   fileprivate func covers(_ place: Span, line: Int) -> Bool {
     switch scope {
     case .lines(let lines): lines.contains(line)
@@ -139,7 +139,8 @@ extension Suppression {
     return "unused suppression: no finding here for \(list)"
   }
 
-  /// Edits that take names out of it, or all of it with its line where nothing is left there.
+  /// Returns edits that remove the rule names at these indices. If no name remains, they remove the
+  /// comment, and its line if that is left blank.
   fileprivate func removal(
     of idle: [Int], in file: SourceFile, _ map: LineMap
   ) -> [TextEdit] {
@@ -156,7 +157,7 @@ extension Suppression {
     return [TextEdit(Span(file.id, start, end), "")]
   }
 
-  /// One name with the comma behind it, or before it where it is the last.
+  /// Returns an edit that removes one rule name and the comma that separates it from its neighbor.
   private func removal(of index: Int, in file: SourceFile) -> TextEdit {
     let name = names[index].span
     if index + 1 < names.count {

@@ -1,17 +1,16 @@
 package import Syntax
 
-/// Finds what an input says of findings that are accepted: comments in any format whose comments
-/// begin with `#`, also inside a document that is embedded in another, and annotations of
-/// Kubernetes objects. A file that has none costs one look for a word.
+/// Finds the suppressions in a file: `#` comments in any format, including embedded documents, and
+/// annotations on Kubernetes objects. A file without suppressions costs only a substring search.
 package struct SuppressionScan {
-  /// What annotations begin with; the rule's name follows.
+  /// The prefix of an annotation key, which the rule name follows.
   static let annotationPrefix = "haplan.dev/ignore."
 
   private let file: SourceFile
   private let lines: LineMap
   private var found: [Suppression] = []
 
-  /// All suppressions of a file, in order.
+  /// Returns the suppressions in a file, in source order.
   package static func suppressions(in file: SourceFile) -> [Suppression] {
     guard ByteSearch.contains("haplan", in: file.bytes),
       ByteSearch.contains("ignore", in: file.bytes)
@@ -29,10 +28,10 @@ package struct SuppressionScan {
 
   // MARK: Comments
 
-  /// From the last line to the first, so that a comment alone on its line finds the statement below it.
+  /// Scans bottom-up, so that a comment on its own line can apply to the statement below it.
   private mutating func readComments() {
     guard !file.looksLikeJSON else { return }
-    // The lines of that statement: with those that a backslash at the end goes on with.
+    // The lines of the statement below, including backslash continuations.
     var below: ClosedRange<Int>?
     for number in (1...max(1, lines.lineCount)).reversed() {
       let range = lines.range(ofLine: number)
@@ -48,11 +47,11 @@ package struct SuppressionScan {
     }
   }
 
-  /// A comment for haplan: where it begins and what it says.
+  /// A `# haplan: ignore` comment.
   private struct Comment {
     let start: Int
     let isForFile: Bool
-    /// Behind `ignore` or `ignore-file`, to the end of the line.
+    /// The rest of the line after `ignore` or `ignore-file`.
     let rest: Range<Int>
   }
 
@@ -75,8 +74,8 @@ package struct SuppressionScan {
     return nil
   }
 
-  /// Where the quoted value closes that opens at an index; `nil` where none does. A quote opens where a
-  /// value begins, so that an apostrophe does not, and closes on its line.
+  /// Returns the index of the closing quote if a quoted value starts at `open` and ends on the same
+  /// line. A quote counts only at the start of a value, which excludes apostrophes.
   private static func endOfQuote(at open: Int, in line: ArraySlice<UInt8>) -> Int? {
     let mark = line[open]
     guard mark == UInt8(ascii: "\"") || mark == UInt8(ascii: "'"),
@@ -129,7 +128,7 @@ package struct SuppressionScan {
     return start..<end
   }
 
-  /// `until=2027-01-31` anywhere in a reason, and the reason without it.
+  /// Splits a reason into its expiry (`until=2027-01-31`, at any position) and the remaining text.
   static func limit(in text: String) -> (Suppression.Limit, reason: String) {
     var limit = Suppression.Limit.never
     var words: [Substring] = []

@@ -1,13 +1,13 @@
 import ClusterModel
 import Syntax
 
-/// The flags that a program of the control plane takes, by release: read off the programs' sources
+/// The flags that a control-plane component accepts, by release. Taken from the upstream sources
 /// (kubernetes cmd/*/app/options, component-base; etcd server/embed/config.go).
 ///
-/// A line is `kind lifetime: names`; a lifetime is `first-gone`. For a new release, put its new flags
-/// into lines of their own, and those that it dropped into lines that end with it.
+/// Each line is `kind lifetime: names`, and a lifetime is `first-gone`. For a new release, add lines
+/// for its new flags, and move the flags that it removed to lines whose lifetime ends with it.
 struct FlagTable {
-  /// How a program reads a flag's value.
+  /// The type of a flag's value.
   enum Kind: Substring {
     case bool, duration, int, float, string, list, map
   }
@@ -17,7 +17,7 @@ struct FlagTable {
     let lifetime: Lifetime
   }
 
-  /// By name.
+  /// The flags, keyed by name.
   let entries: [Substring: Entry]
 
   init(_ texts: String...) {
@@ -26,7 +26,7 @@ struct FlagTable {
     }
   }
 
-  /// The table of a program, made when somebody first asks for it.
+  /// Returns the table for a component. Each table is parsed on first use.
   static func of(_ component: Component) -> FlagTable {
     switch component {
     case .apiServer: apiServerTable
@@ -41,16 +41,15 @@ struct FlagTable {
   private static let schedulerTable = FlagTable(kubernetes, electors, scheduler)
   private static let etcdTable = FlagTable(etcd)
 
-  /// From this release on the tables of Kubernetes have every flag.
+  /// The oldest Kubernetes release for which the tables are complete.
   static let complete = Release(major: 1, minor: 24)
 
-  /// The newest release that the tables know.
+  /// Returns the newest release that the tables cover.
   static func newest(of component: Component) -> Release {
     component == .etcd ? Release(major: 3, minor: 7) : Release(major: 1, minor: 37)
   }
 
-  /// The name that a flag has since it is gone, where it means the same; etcd's experimental flags
-  /// lost that word.
+  /// Returns the new name of a renamed flag, including etcd flags that dropped `experimental-`.
   static func newName(of flag: String, _ component: Component) -> String? {
     if let name = renamed[flag] { return name }
     let prefix = "experimental-"
@@ -68,7 +67,7 @@ struct FlagTable {
     "log-output": "log-outputs",
   ]
 
-  /// Flags that did nothing any more when they went: to take them out changes nothing.
+  /// Flags that already had no effect when they were removed, and so are safe to delete.
   static let idle: Set<String> = [
     "etcd-quorum-read", "repair-malformed-updates",
     "deserialization-cache-size", "enable-swagger-ui", "kubelet-https", "master-service-namespace",
@@ -82,7 +81,7 @@ struct FlagTable {
     "stderrthreshold", "one-output", "log-backtrace-at", "v2-deprecation", "max-snapshots",
   ]
 
-  /// What to do in place of a flag that is gone and has no successor of the same meaning.
+  /// Help for removed flags that have no direct replacement.
   static let advice = [
     "ca-file": "use --trusted-ca-file with --client-cert-auth",
     "peer-ca-file": "use --peer-trusted-ca-file with --peer-client-cert-auth",

@@ -1,15 +1,16 @@
 import Syntax
 
-/// The feature gates of Kubernetes by release: read off pkg/features and those of the libraries. A
-/// gate that a program does not know ends it at start-up, and so does a locked one with another value.
+/// The Kubernetes feature gates by release, taken from pkg/features and the staging libraries. A
+/// component exits at startup on an unknown gate, or on a locked gate with a different value.
 ///
-/// A line is `lifetime: names`, of locked ones `value lifetime: names`; a lifetime is `first-gone`.
+/// Each line is `lifetime: names`, or `value lifetime: names` for locked gates. A lifetime is
+/// `first-gone`.
 enum GateTable {
-  /// The first release of which every gate is here.
+  /// The oldest release for which the table is complete.
   static let oldest = Release(major: 1, minor: 23)
-  /// By name, the releases that know a gate.
+  /// The releases that have each gate.
   static let known = Lifetime.table(lifetimes.fields(at: "\n")) { $1 }
-  /// By name, the value that alone is taken, and from which release on.
+  /// The value that each locked gate is locked to, and the releases in which it is locked.
   static let onlyValue = Lifetime.table(locked.fields(at: "\n")) {
     (value: $0, lifetime: $1)
   }

@@ -1,6 +1,6 @@
 import Syntax
 
-/// A minor release of a program of the control plane: 1.33 of Kubernetes, 3.6 of etcd.
+/// A minor release of a control-plane component, such as Kubernetes 1.33 or etcd 3.6.
 struct Release: Hashable, Comparable, CustomStringConvertible {
   let major: Int
   let minor: Int
@@ -21,13 +21,13 @@ struct Release: Hashable, Comparable, CustomStringConvertible {
   }
 }
 
-/// The releases that know something: from `first` on, until `gone`, which is the first that does not.
-/// `nil`: since before the tables begin, or still in the newest release.
+/// The releases that support a flag, feature gate or value: from `first` up to but excluding `gone`.
+/// A `nil` bound extends beyond the releases that the tables cover.
 struct Lifetime: Equatable {
   let first: Release?
   let gone: Release?
 
-  /// What a release makes of it.
+  /// The availability in one release.
   enum State { case notYet, known, gone }
 
   func state(in release: Release) -> State {
@@ -36,7 +36,7 @@ struct Lifetime: Equatable {
     return .known
   }
 
-  /// `1.29-1.33`, `1.29-`, `-1.33`, `-`.
+  /// Parses `1.29-1.33`, `1.29-`, `-1.33` or `-`.
   init(_ text: Substring) {
     let ends = text.fields(at: "-", keepsEmpty: true).map { end in
       KubernetesVersion.parse(String(end)).map(Release.init)
@@ -45,8 +45,8 @@ struct Lifetime: Equatable {
     gone = ends.dropFirst().first ?? nil
   }
 
-  /// Lines of `lifetime: names`, by name. What stands before a lifetime belongs to it; what `entry` makes
-  /// of both is `nil` where the line counts for nothing.
+  /// Parses lines of the form `[note] lifetime: names` into a dictionary keyed by name. Lines for
+  /// which `entry` returns `nil` are skipped.
   static func table<Entry>(
     _ lines: some Collection<Substring>, _ entry: (_ note: Substring, Lifetime) -> Entry?
   ) -> [Substring: Entry] {
@@ -64,7 +64,7 @@ struct Lifetime: Equatable {
 }
 
 extension Spelling {
-  /// The name that was meant by one with a slip or two.
+  /// Returns the closest name within an edit distance of two.
   static func meant(by name: String, among names: some Sequence<Substring>) -> String? {
     nearest(to: name, among: names.map(String.init).sorted())
       .flatMap { distance($0, name) <= 2 ? $0 : nil }

@@ -1,18 +1,18 @@
 import ClusterModel
 import Syntax
 
-/// One flag of a program, with every place that states it: the same line on several machines is one
-/// mistake.
+/// A flag of a component with all its occurrences, so that a mistake repeated on several machines
+/// gets one finding.
 struct StatedFlag {
   let component: Component
   let name: String
   let release: Release?
-  /// Each with the index of its flag set.
+  /// The occurrences of the flag, each with the index of its flag set.
   fileprivate(set) var places: [(flag: Flag, flagSet: Int)]
 
   var first: Flag { places[0].flag }
 
-  /// "kube-apiserver 1.33", or the program alone where its release is not known.
+  /// The component and its release if known, such as "kube-apiserver 1.33".
   var program: String { release.map { "\(component.program) \($0)" } ?? component.program }
 
   /// The safety of a fix that assumes the tables have every flag of the program's release. An older
@@ -23,16 +23,15 @@ struct StatedFlag {
     return isOlder || release > FlagTable.newest(of: component) ? .unsafe : .safe
   }
 
-  /// The places after the first, as second places of a finding.
+  /// The occurrences after the first, as related locations.
   var related: [Violation.Related] {
     places.dropFirst().map { .init("also here", at: $0.flag.nameSpan) }
   }
 }
 
 extension ClusterView {
-  /// The flags that command lines give to programs, each once for each release of its program.
-  /// Fields of configuration files and variables are no flags; a program that a vendor changed has
-  /// flags of its own.
+  /// Returns the command-line flags, grouped by component, name and release. Skips config file
+  /// fields, environment variables and vendor-patched components, which have their own flags.
   func gatherStatedFlags() -> [StatedFlag] {
     struct Key: Hashable {
       let component: Component
@@ -43,7 +42,7 @@ extension ClusterView {
     var indices: [Key: Int] = [:]
     for (index, set) in cluster.flagSets.enumerated() {
       let release = release(of: set)
-      // Tools hand feature gates on as they are, by whatever name.
+      // Tools pass feature gates through unchanged, whatever they call the setting.
       for flag in set.flags
       where set.isGivenAsFlags || !flag.parts.isEmpty || set.isHandedOn(flag) {
         let key = Key(component: set.component, name: flag.name, release: release)
@@ -60,9 +59,8 @@ extension ClusterView {
     return flags
   }
 
-  /// The release of the program that gets these flags, where it is known: by its image, else by the
-  /// cluster's version. kubeadm, which writes most manifests, brings the etcd of its own release
-  /// (cmd/kubeadm/app/constants).
+  /// Returns the release of the flag set's component, from its image or else the cluster version.
+  /// For etcd in a static pod, assumes the version that kubeadm bundles (cmd/kubeadm/app/constants).
   func release(of set: FlagSet) -> Release? {
     if let version = set.version { return KubernetesVersion.parse(version.value).map(Release.init) }
     guard let version = cluster.version else { return nil }
@@ -75,21 +73,21 @@ extension ClusterView {
 }
 
 extension ClusterView {
-  /// Whether it stands in configuration files of etcd alone, which skips keys that it does not know
-  /// (server/embed/config.go configFromFile).
+  /// Returns whether the flag appears only in etcd config files, where unknown keys are ignored
+  /// (server/embed/config.go `configFromFile`).
   func isSkipped(_ stated: StatedFlag) -> Bool {
     stated.places.allSatisfy { cluster.flagSets[$0.flagSet].format == .etcdConfig }
   }
 }
 
 extension FlagSet {
-  /// Whether somebody wrote a flag where haplan does not write: in a script's command, in a patch. What
-  /// runs has the flags that it knows.
+  /// Returns whether the user wrote the flag in a source that haplan does not edit, such as a script
+  /// or a patch. Excludes the command lines of running processes, whose flags must be valid.
   func isHandedOn(_ flag: Flag) -> Bool {
     style == .derived && format != .commandLine && flag.valueSpan != anchor && !isOfVendor
   }
 
-  /// Whether its program gets them as flags, and is none that a vendor changed.
+  /// Whether the settings are passed as command-line flags to an unmodified upstream component.
   var isGivenAsFlags: Bool { areFlags && !isOfVendor }
 
   private var isOfVendor: Bool { flags.contains { $0.name.hasPrefix("openshift-") } }

@@ -1,41 +1,41 @@
 import ClusterModel
 import Syntax
 
-/// The values of flags that take only some words, by release: a program that is given another one ends at
-/// start-up. Read off the programs' sources, which each head of the text names.
+/// The valid values of an enumerated flag, by release. Any other value is a startup error.
 ///
-/// A head is `programs: flags`, and below it stand lines of `lifetime: values`. For a new release, put its
-/// new words into lines of their own, and end the lines of those that it dropped.
+/// Each block of `text` has a line that cites the upstream source, a `programs: flags` header, and
+/// `lifetime: values` lines. For a new release, add lines for its new values, and end the lifetime
+/// of the values that it removed.
 struct ValueTable {
-  /// What a program makes of a word.
+  /// Whether a value is accepted, and if not, which releases accept it.
   enum Verdict: Equatable {
     case taken
-    /// No release takes it.
+    /// No release accepts the value.
     case unknown
-    /// It is taken from this release on.
+    /// The value was added in this release.
     case since(Release)
-    /// It is taken no more from this release on.
+    /// The value was removed in this release.
     case until(Release)
   }
 
-  /// By word, the releases that take it.
+  /// The releases that accept each value.
   private let lifetimes: [Substring: Lifetime]
 
-  /// The words that some release takes, in their order.
+  /// The values that any release accepts, sorted.
   var words: [String] { lifetimes.keys.map(String.init).sorted() }
 
-  /// The words that a flag of a program takes; `nil` where it takes any.
+  /// Returns the table for a component's flag, or `nil` if the flag is not enumerated.
   static func of(_ flag: String, _ component: Component) -> ValueTable? {
     of(flag[...], of: component.program)
   }
 
-  /// The same of a program that is no part of the control plane.
+  /// Returns the table for a flag of any program, such as the kubelet.
   static func of(_ flag: Substring, of program: String) -> ValueTable? { tables[program]?[flag] }
 
-  /// By program and flag.
+  /// The tables, keyed by program and flag.
   private static let tables: [String: [Substring: ValueTable]] = {
     var tables: [String: [Substring: ValueTable]] = [:]
-    // Above the head stands where the words were read off.
+    // The first line of each block cites the upstream source.
     for block in text.fields(at: "\n", keepsEmpty: true).split(separator: "") {
       let head = block[block.startIndex + 1].fields(at: ":")
       let table = ValueTable(lifetimes: Lifetime.table(block.dropFirst(2)) { $1 })
@@ -58,7 +58,7 @@ struct ValueTable {
     }
   }
 
-  /// The word that was meant by one that no release takes.
+  /// Returns the valid value that was probably meant by an unknown one.
   func nearest(to word: String) -> String? {
     if let same = words.first(where: { $0.lowercased() == word.lowercased() }) { return same }
     return Spelling.nearest(to: word, among: words)
