@@ -15,11 +15,16 @@ package enum CloudInitFormat: Format {
     let isButane =
       input.outline.has(key: "variant")
       && ["systemd", "storage"].contains(where: input.outline.has(key:))
-    let isPlaybook =
-      ["yml", "yaml"].contains(input.ending)
-      && (input.contains("content: |") && input.contains("dest:") || input.contains("block: |")
-        || input.contains("kubeadm init") && input.contains("-address"))
-    return isTold && input.contains("#cloud-config") || isButane || isPlaybook ? .possible : .none
+    let isCloudConfig = isTold && input.contains("#cloud-config")
+    return isCloudConfig || isButane || mayBePlaybook(input) ? .possible : .none
+  }
+
+  /// Returns whether the file may be a playbook that writes files or runs `kubeadm init`.
+  private static func mayBePlaybook(_ input: FormatInput) -> Bool {
+    guard ["yml", "yaml"].contains(input.ending) else { return false }
+    let writesFiles =
+      input.contains("content: |") && input.contains("dest:") || input.contains("block: |")
+    return writesFiles || input.contains("kubeadm init") && input.contains("-address")
   }
 
   /// Returns the files that the document writes, at any depth.
@@ -81,22 +86,8 @@ package enum CloudInitFormat: Format {
     return command
   }
 
-  package static func read(_ input: FormatInput) -> ReadResult {
-    var result = ReadResult()
-    let bytes = input.file.bytes
-    let isOurs = K3sCommand.appears(in: bytes) || ComponentNames.appear(in: bytes)
-    if isOurs || input.contains("kubeadm"), !input.documents.problems.isEmpty {
-      result.isRecognised = true
-      result.addSyntaxProblems(of: input, claim: .possible, documents: [])
-      // Ansible only warns about duplicate keys, and uses the last one.
-      let isPlay = input.documents.documents.first?.root.kind == .sequence
-      if isPlay { result.problems.removeAll { !$0.related.isEmpty } }
-      result.isRecognised = !isPlay || !result.problems.isEmpty
-    }
-    guard let document = input.documents.documents.first?.root else { return result }
-    // Ubuntu's autoinstall config nests the cloud-config under `user-data`.
-    let installer = document["autoinstall"]
-    let root = installer?["user-data"] ?? document
+  /// Returns the commands that run at first boot, as one shell script.
+  private static func bootCommands(in root: DataNode) -> MappedText {
     var commands = MappedText(anchor: root.span)
     let started = ["bootcmd", "runcmd"].flatMap { root[$0]?.children ?? [] }
     for item in started + beginnings(in: root) {
@@ -124,6 +115,26 @@ package enum CloudInitFormat: Format {
       }
       commands.append("\n".utf8, from: arguments.key.span)
     }
+    return commands
+  }
+
+  package static func read(_ input: FormatInput) -> ReadResult {
+    var result = ReadResult()
+    let bytes = input.file.bytes
+    let isOurs = K3sCommand.appears(in: bytes) || ComponentNames.appear(in: bytes)
+    if isOurs || input.contains("kubeadm"), !input.documents.problems.isEmpty {
+      result.isRecognised = true
+      result.addSyntaxProblems(of: input, claim: .possible, documents: [])
+      // Ansible only warns about duplicate keys, and uses the last one.
+      let isPlay = input.documents.documents.first?.root.kind == .sequence
+      if isPlay { result.problems.removeAll { !$0.related.isEmpty } }
+      result.isRecognised = !isPlay || !result.problems.isEmpty
+    }
+    guard let document = input.documents.documents.first?.root else { return result }
+    // Ubuntu's autoinstall config nests the cloud-config under `user-data`.
+    let installer = document["autoinstall"]
+    let root = installer?["user-data"] ?? document
+    let commands = bootCommands(in: root)
     let hostFile = root["storage"]?["files"]?.children.first {
       $0["path"]?.text == "/etc/hostname"
     }?["contents"]?["inline"]

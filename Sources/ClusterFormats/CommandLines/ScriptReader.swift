@@ -78,26 +78,6 @@ struct ScriptReader {
     for text in printed { parts += documents.read(shown: text).parts }
   }
 
-  /// Returns the YAML that a command such as `cat kubeadm.yaml` printed within a block: from each
-  /// `apiVersion` to the next line that is not YAML.
-  private func printedDocuments(_ text: MappedText) -> [MappedText] {
-    guard !ByteSearch.contains("<<", in: text.bytes) else { return [] }
-    var found: [MappedText] = []
-    var start: Int?
-    for line in text.bytes.lines() {
-      let bytes = text.bytes[line]
-      if bytes.starts(with: "apiVersion:".utf8) {
-        start = start ?? line.lowerBound
-      } else if let first = start, let mark = bytes.first, !mark.isBlank, !"-#".utf8.contains(mark),
-        !bytes.prefix(while: { !$0.isBlank }).contains(UInt8(ascii: ":"))
-      {
-        found.append(text.slice(first..<line.lowerBound))
-        start = nil
-      }
-    }
-    return found + (start.map { [text.slice($0..<text.count)] } ?? [])
-  }
-
   /// Returns all fragments once reading is done. If documentation bootstraps several k3s clusters,
   /// they are alternatives rather than real machines, and are dropped.
   consuming func allParts(isPage: Bool) -> [ClusterPart] {
@@ -169,6 +149,30 @@ struct ScriptReader {
     let isAgent =
       ByteSearch.contains("rke2-agent", in: text.bytes)
       && !ByteSearch.contains("rke2-server", in: text.bytes)
+    var hosts = readStarts(
+      in: commands, variables: script.variables, files: files, input: input, isPage: isPage,
+      isAgent: isAgent)
+    // A preinstalled server is only configured and started.
+    let own = ScriptFiles(texts, in: file, beside: self.input)
+    for item in commands where !hosts.contains(item.host?.located.value) {
+      files.host = item.host?.located.value
+      own.host = files.host
+      guard let server = K3sCommand(starting: item.command), own.configures(server.tool),
+        // If the script also writes the unit, the unit defines the command.
+        !texts.contains(where: { $0.text != nil && PathName.stem($0.path ?? "") == server.unit }),
+        hosts.insert(files.host).inserted
+      else { continue }
+      add(server.part(in: input, script: files), of: item)
+    }
+    readWrittenFiles(texts, by: text, files: files, input: input)
+  }
+
+  /// Adds the servers and components that the commands start, and returns the hosts that get a k3s
+  /// or RKE2 server.
+  private mutating func readStarts(
+    in commands: [RemoteCommand], variables: [String: MappedText], files: ScriptFiles,
+    input: FormatInput, isPage: Bool, isAgent: Bool
+  ) -> Set<String?> {
     var hosts: Set<String?> = []
     var installer = K3sInstallerArguments()
     for item in commands {
@@ -185,11 +189,11 @@ struct ScriptReader {
         let own = command.assignments.map { ($0.name, $0.value.text) }
         add(
           server.part(
-            in: input, environment: script.variables.merging(own) { $1 }, script: files), of: item)
+            in: input, environment: variables.merging(own) { $1 }, script: files), of: item)
       } else if !item.isCarrier, let controller = K0sCommand(command.words) {
         add(controller.part(in: input), of: item)
       } else if !item.isInner, let part = part(of: command, input, isShown: isPage) {
-        // Of the branches that start a role on an unnamed machine, only one runs.
+        // If several branches start a role on an unnamed machine, only one of them runs.
         let isOpen =
           command.isInBranch && part.machineHint == nil
           && part.flagSets.allSatisfy { $0.flag("name")?.text == nil }
@@ -198,18 +202,13 @@ struct ScriptReader {
         if !isOpen || isNew { parts.append(part) }
       }
     }
-    // A preinstalled server is only configured and started.
-    let own = ScriptFiles(texts, in: file, beside: self.input)
-    for item in commands where !hosts.contains(item.host?.located.value) {
-      files.host = item.host?.located.value
-      own.host = files.host
-      guard let server = K3sCommand(starting: item.command), own.configures(server.tool),
-        // If the script also writes the unit, the unit defines the command.
-        !texts.contains(where: { $0.text != nil && PathName.stem($0.path ?? "") == server.unit }),
-        hosts.insert(files.host).inserted
-      else { continue }
-      add(server.part(in: input, script: files), of: item)
-    }
+    return hosts
+  }
+
+  /// Reads the units and config files that the script `text` writes.
+  private mutating func readWrittenFiles(
+    _ texts: [WrittenFile], by text: MappedText, files: ScriptFiles, input: FormatInput
+  ) {
     var units = UnitPartReader(input)
     for item in texts {
       guard let text = item.text, unitStart(text) != nil else { continue }
@@ -332,14 +331,6 @@ struct ScriptReader {
     return above.machines.map { Located($0, first.span) }
   }
 
-  /// Returns the offset of the first `[Unit]` or `[Service]` line.
-  private func unitStart(_ text: MappedText) -> Int? {
-    text.bytes.lines().first { line in
-      let bytes = text.bytes[line].drop(while: \.isBlank)
-      return bytes.starts(with: "[Unit]".utf8) || bytes.starts(with: "[Service]".utf8)
-    }?.lowerBound
-  }
-
   /// Whether the file is a Procfile, which labels each command: `etcd1: bin/etcd …`.
   private var isProcfile: Bool { PathName.base(file.path).hasPrefix("Procfile") }
 
@@ -378,20 +369,4 @@ struct ScriptReader {
     let environment = EtcdEnvironment.flagSet(of: found.variables, besides: set, facts: facts)
     return ComponentFacts.part(of: CommandLayers(set, environment: environment, facts: facts))
   }
-
-  /// A cheap filter that rules out most commands.
-  private static func mayRunComponent(_ command: ShellCommand) -> Bool {
-    command.words.contains { word in
-      ByteSearch.contains("etcd", in: word.text.bytes)
-        || ByteSearch.contains("kube", in: word.text.bytes)
-    }
-  }
-
-  /// Returns whether the command starts the program named after `--`. A container runtime does, but
-  /// `kubectl exec` does not.
-  private static func startsProgram(_ command: ShellCommand) -> Bool {
-    runtimes.contains(command.program) || !command.arguments.contains { $0.value == "--" }
-  }
-
-  private static let runtimes: Set<String> = ["docker", "podman", "nerdctl", "ctr", "rkt"]
 }

@@ -160,34 +160,10 @@ extension ClusterPart {
       let workers = records.count - masters.count
       if workers > 0 { part.stated.workers = Located(workers, first.name.span) }
     }
-    for record in records {
-      guard let version = record.kubelet else { continue }
-      part.stated.versions.append(RunningVersion(.kubelet, of: record.name.value, version))
-      // These distributions ship the kubelet and the API server in one binary.
-      let isOne = ["+k3s", "+rke2", "+k0s"].contains { version.value.contains($0) }
-      if record.isControlPlane, isOne {
-        part.stated.versions.append(RunningVersion(.apiServer, of: record.name.value, version))
-      }
-    }
+    part.addVersions(of: records)
     part.addEtcd(records, isComplete: isList)
-    // Talos and OpenShift run etcd on every control-plane node, without an etcd role label.
-    // Two-node OpenShift is excluded because it may use fencing.
     let isOfOpenShift = masters.count > 2 && masters.allSatisfy(\.isOfOpenShift)
-    if part.stated.shutBy?.value == "Talos" || isOfOpenShift, part.members.isEmpty,
-      let first = masters.first
-    {
-      part.topology = Located(.stacked, first.name.span)
-      part.memberList = .onEachNode
-    }
-    if isList, let first = masters.first, first.isOfMicroK8s {
-      part.setDqlite(at: first.name.span)
-    }
-    // Several k3s servers without the etcd role must share an external datastore.
-    if let first = masters.first, masters.count > 1, part.members.isEmpty,
-      masters.allSatisfy({ $0.kubelet?.value.contains("+k3s") == true })
-    {
-      part.stated.otherDatastore = Located("an external datastore", first.name.span)
-    }
+    part.inferDatastore(of: masters, isList: isList, isOfOpenShift: isOfOpenShift)
     part.stated.furtherPlaces = records.filter { !$0.isControlPlane }.flatMap(\.domains)
     part.addState(of: records)
     if isOfOpenShift { part.stated.presence.promoter = "OpenShift" }
@@ -198,6 +174,41 @@ extension ClusterPart {
       }
     }
     return part
+  }
+
+  /// Records the kubelet versions, and the API server versions that they imply.
+  private mutating func addVersions(of records: [NodeRecord]) {
+    for record in records {
+      guard let version = record.kubelet else { continue }
+      stated.versions.append(RunningVersion(.kubelet, of: record.name.value, version))
+      // These distributions ship the kubelet and the API server in one binary.
+      let isOne = ["+k3s", "+rke2", "+k0s"].contains { version.value.contains($0) }
+      if record.isControlPlane, isOne {
+        stated.versions.append(RunningVersion(.apiServer, of: record.name.value, version))
+      }
+    }
+  }
+
+  /// Infers the datastore from the distribution, for those whose node roles do not show it.
+  private mutating func inferDatastore(of masters: [NodeRecord], isList: Bool, isOfOpenShift: Bool)
+  {
+    // Talos and OpenShift run etcd on every control-plane node, without an etcd role label.
+    // Two-node OpenShift is excluded because it may use fencing.
+    if stated.shutBy?.value == "Talos" || isOfOpenShift, members.isEmpty,
+      let first = masters.first
+    {
+      topology = Located(.stacked, first.name.span)
+      memberList = .onEachNode
+    }
+    if isList, let first = masters.first, first.isOfMicroK8s {
+      setDqlite(at: first.name.span)
+    }
+    // Several k3s servers without the etcd role must share an external datastore.
+    if let first = masters.first, masters.count > 1, members.isEmpty,
+      masters.allSatisfy({ $0.kubelet?.value.contains("+k3s") == true })
+    {
+      stated.otherDatastore = Located("an external datastore", first.name.span)
+    }
   }
 
   /// Records the outages and sightings of all nodes, since members can run on workers too.
