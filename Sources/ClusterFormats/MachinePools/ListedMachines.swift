@@ -1,16 +1,15 @@
 internal import ClusterModel
 internal import Syntax
 
-/// A list of machines of which each says whether it is of the control plane, or one of masters beside one of
-/// workers, as people keep it for scripts of their own, for topf and other tools of Talos, and for OpenShift's
-/// helper node.
+/// Reads generic machine lists: `nodes` with a role on each entry, or separate `masters` and
+/// `workers`. Custom scripts, Talos tools such as topf, and OpenShift's helper node use them.
 enum ListedMachines {
   private static let roles = ["role", "type", "node_type", "machine_type"]
   private static let planes = ["controlplane", "control-plane", "control_plane", "control-node"]
 
   private static let proxies = ["haproxy", "loadbalancer", "load-balancer", "load_balancer", "lb"]
 
-  /// Whether a document may be one.
+  /// Whether the document's outline suggests a machine list.
   static func mayBe(_ document: FileOutline.Document, in input: FormatInput) -> Bool {
     !document.isObject
       && (document.has("masters") && document.has("workers")
@@ -20,7 +19,7 @@ enum ListedMachines {
             "controller: true"))
   }
 
-  /// What a document says; `nil` where it lists no such machine.
+  /// Returns the document's fragment, or `nil` if it lists no control-plane node.
   static func part(of root: DataNode, _ facts: FactReader) -> ClusterPart? {
     let masters = root["workers"].flatMap { _ in root.entry("masters") }
     guard let nodes = masters ?? root.entry("nodes"), root["kind"] == nil else { return nil }

@@ -1,8 +1,8 @@
 internal import ClusterModel
 internal import Syntax
 
-/// Clusters whose machines a tool makes or takes, so many in each pool or one by one: Rancher's, those of
-/// hetzner-k3s, Omni's of Talos, and lists of people's own.
+/// The formats that describe machines as pools or lists: Rancher, hetzner-k3s, Omni (Talos) and
+/// custom machine lists.
 package enum MachinePoolFormat: Format {
   static let rancher = "provisioning.cattle.io/"
 
@@ -18,7 +18,7 @@ package enum MachinePoolFormat: Format {
     return input.looksLikeScript ? .possible : .certain
   }
 
-  /// A document of Omni's cluster templates, which have no API version.
+  /// Whether the document is part of an Omni cluster template, which has no `apiVersion`.
   private static func isOmni(_ document: FileOutline.Document) -> Bool {
     document.kind == "ControlPlane" && document.apiVersion.isEmpty
       && (document.has("machines") || document.has("machineClass"))
@@ -29,7 +29,7 @@ package enum MachinePoolFormat: Format {
   }
 }
 
-/// Reads one cluster of pools.
+/// Reads one cluster that is defined by machine pools.
 struct MachinePoolReader {
   private var part: ClusterPart
   private let facts: FactReader
@@ -68,7 +68,7 @@ struct MachinePoolReader {
   private init(at anchor: Span, _ facts: FactReader) {
     part = ClusterPart(format: .machinePools, anchor: anchor, isWhole: true)
     self.facts = facts
-    // Agents balance by themselves between all servers (k3s pkg/agent/loadbalancer).
+    // Agents have a built-in load balancer across all servers (k3s pkg/agent/loadbalancer).
     part.stated.kubeletPath = Located(.everyServer, anchor)
   }
 
@@ -87,7 +87,7 @@ struct MachinePoolReader {
     for (index, pool) in items.enumerated() {
       let field = "machinePools[\(index)]"
       let name = facts.known(pool["name"], "\(field).name")?.value ?? "pool-\(index + 1)"
-      // Rancher makes one machine where no number is given.
+      // Rancher creates one machine if `quantity` is omitted.
       let quantity =
         pool["quantity"].map { facts.number($0, "\(field).quantity") }
         ?? Located(1, pool.span)
@@ -100,7 +100,7 @@ struct MachinePoolReader {
     }
     state(list, at: isComplete ? pools.key.span : nil)
     let global = facts.mapping(settings["machineGlobalConfig"], "machineGlobalConfig")
-    // Without a selector it is for every machine.
+    // A config without a selector applies to every machine.
     let selected = (settings["machineSelectorConfig"]?.children ?? []).filter {
       $0["machineLabelSelector"]?.isNull ?? true
     }
@@ -134,7 +134,8 @@ struct MachinePoolReader {
 
   // MARK: Omni
 
-  /// Machines by their numbers, or so many of a class. KubePrism leads workers to every one of them.
+  /// Reads a list of machine IDs or a machine class with a size. Workers reach every control-plane
+  /// node through KubePrism.
   private mutating func readOmni(_ root: DataNode) -> Bool {
     guard let pool = root.entry("machines") ?? root.entry("machineClass") else { return false }
     var list = HostList(field: "machines")
@@ -147,7 +148,7 @@ struct MachinePoolReader {
       entry.isEtcd = true
     }
     state(list, at: isComplete ? pool.key.span : nil)
-    // One template is one cluster's.
+    // A template describes a single cluster.
     let cluster = facts.input.documents.documents.map(\.root).first {
       $0["kind"]?.text == "Cluster"
     }
@@ -158,7 +159,7 @@ struct MachinePoolReader {
 
   // MARK: Machines
 
-  /// Each server with a member uses its own.
+  /// Adds the nodes and etcd members. With stacked etcd, each API server uses its local member.
   private mutating func state(_ list: HostList, at place: Span?) {
     list.addNodes(to: &part, facts: facts, statedAt: place)
     list.addMembers(to: &part, statedAt: place)
@@ -169,8 +170,8 @@ struct MachinePoolReader {
   }
 }
 
-/// Tools whose description says in one field how many control planes there are, and in another how many
-/// members of an etcd beside them: EKS Anywhere, OpenShift's assisted installer, k3d, Charmed Kubernetes.
+/// Reads formats that give only the number of control-plane nodes and, optionally, of external etcd
+/// members: EKS Anywhere, OpenShift's assisted installer, k3d and Charmed Kubernetes.
 struct CountedMachines {
   private let group: String
   private let kind: String
@@ -192,7 +193,7 @@ struct CountedMachines {
     group: "", kind: "", masters: ["applications", "kubernetes-control-plane", "num_units"],
     etcd: ["applications", "etcd", "num_units"])
 
-  /// Whether a document may be one of theirs.
+  /// Whether the document's outline suggests one of these formats.
   static func mayBe(_ document: FileOutline.Document) -> Bool {
     document.has("applications") && !document.isObject
       || tools.contains {
@@ -200,7 +201,7 @@ struct CountedMachines {
       }
   }
 
-  /// What a document says; `nil` where it is none of theirs.
+  /// Returns the document's fragment, or `nil` if it is in none of these formats.
   static func part(of root: DataNode, _ facts: FactReader) -> ClusterPart? {
     let version = root["apiVersion"]?.text
     let tool = tools.first { tool in
@@ -220,7 +221,7 @@ struct CountedMachines {
     let isComplete = list.add(masters, named: "control-plane") { $0.isControlPlane = true }
     list.addNodes(to: &part, facts: facts, statedAt: isComplete ? count.span : nil)
     part.stated.workers = nil
-    // Machines of k3d are containers of one, and etcd is there for several.
+    // k3d nodes are containers on one host, and k3d uses etcd only with several servers.
     if tool.kind == "Simple" {
       part.stated.profile = Located(.lab, count.span)
       part.stated.otherDatastore = masters?.value == 1 ? Located("SQLite", count.span) : nil

@@ -1,9 +1,9 @@
 internal import ClusterModel
 internal import Syntax
 
-/// Objects of clusters whose control plane others run, out of their owner's reach.
+/// The objects that describe clusters with a managed control plane, whose topology is not visible.
 package enum ManagedFormat: Format {
-  /// By API group and kind, who runs it.
+  /// The provider for each API group and kind.
   private static let runners: [(group: String, kind: String, runner: String)] = [
     ("core.gardener.cloud/", "Shoot", "Gardener"),
     ("kamaji.clastix.io/", "TenantControlPlane", "Kamaji"),

@@ -1,13 +1,13 @@
 internal import ClusterModel
 internal import Syntax
 
-/// Edits of one upstream of an nginx configuration, as its author would write them.
+/// Builds edits to one nginx upstream that match the style of the file.
 struct NginxEdits {
   private let balancer: LoadBalancer
   private let servers: [NginxServer]
   private let text: EditedText
 
-  /// `nil` where the file has no such upstream.
+  /// Returns `nil` if the file has no such upstream.
   init?(balancer: LoadBalancer, file: SourceFile, configs: BalancerConfigs) {
     self.balancer = balancer
     text = EditedText(file)
@@ -26,7 +26,7 @@ struct NginxEdits {
     }
   }
 
-  /// Behind the last `server`, like the last sibling in use; on a line of its own where that has one.
+  /// Appends a copy of the last active `server` for each new backend, keeping the line layout.
   private func add(_ new: [BalancerChange.NewBackend]) -> [TextEdit]? {
     let used = servers.filter { !$0.words.contains("backup") && !$0.words.contains("down") }
     guard let last = servers.last, let sibling = used.last ?? servers.last,
@@ -70,7 +70,7 @@ struct NginxEdits {
     return [TextEdit(text.span(start..<range.upperBound), "")]
   }
 
-  /// `max_fails=0` is all that takes nginx's own accounting away.
+  /// Replaces `max_fails=0`, the only setting that disables nginx's passive health checks.
   private func enableChecks() -> [TextEdit]? {
     let edits = servers.compactMap { server -> TextEdit? in
       guard let parameter = server.parameters["max_fails"], parameter.value == "0" else {

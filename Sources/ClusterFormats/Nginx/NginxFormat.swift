@@ -1,8 +1,8 @@
 internal import ClusterModel
 internal import Syntax
 
-/// nginx configurations with API servers behind a `stream` or `http` upstream, and the files beside
-/// that they include.
+/// The nginx configuration format, for API servers behind a `stream` or `http` upstream. Included
+/// files are read too.
 package enum NginxFormat: Format {
   package static func claim(_ input: FormatInput) -> Claim {
     guard input.mayBeConfiguration, input.contains("{"), input.contains(";") else { return .none }
@@ -19,7 +19,7 @@ package enum NginxFormat: Format {
     let known = source.pools.filter(frontsAPIServers)
     guard !known.isEmpty else { return result }
     let refused = NginxKeywords.problems(of: source.directives)
-    // A name that nginx does not know leads nowhere.
+    // Skip unused upstreams and `proxy_pass` targets that nginx rejects.
     let used = known.filter { pool in
       !pool.isUnused && !refused.contains { $0.span == pool.name.span }
     }
@@ -56,13 +56,13 @@ package enum NginxFormat: Format {
       names: [pool.name.value])
   }
 
-  /// The port behind the last colon, also of an address that still has to be filled in.
+  /// Returns the port after the last colon, even if the host is a placeholder.
   private static func port(of address: String) -> Int? {
     address.split(separator: ":").last.flatMap { Int($0) }
   }
 }
 
-/// Reads pools into balancers.
+/// Converts nginx pools to load balancer facts.
 struct NginxReader {
   private var facts: FactReader
 

@@ -1,7 +1,7 @@
 internal import Syntax
 
-/// Directives and parameters that nginx refuses since it does not know them. One is enough that it does
-/// not start.
+/// Finds directives and parameters that nginx does not recognize. Any one of them stops nginx from
+/// starting.
 enum NginxKeywords {
   private static let directives = Keywords(
     "nginx",
@@ -16,12 +16,12 @@ enum NginxKeywords {
       uwsgi_connect_timeout uwsgi_next_upstream stream \
       preread_timeout proxy_protocol_timeout proxy_ssl
       """, instead: ["connect_timeout": "proxy_connect_timeout", "least_connections": "least_conn"])
-  /// haproxy's words, which people take along.
+  /// The HAProxy keywords that are often copied into nginx configurations.
   private static let foreign: Set<String> = [
     "balance", "option", "bind", "backend", "frontend", "default_backend", "default-server",
     "timeout", "roundrobin", "round_robin",
   ]
-  /// Those of nginx and its commercial edition, and of modules that people build in.
+  /// The `upstream` directives of nginx, NGINX Plus and common third-party modules.
   private static let ofUpstreams = Keywords(
     "nginx", usual: "server least_conn hash random zone keepalive",
     further: """
@@ -46,7 +46,7 @@ enum NginxKeywords {
     "nginx", usual: "worker_connections multi_accept use accept_mutex",
     further: "accept_mutex_delay debug_connection worker_aio_requests")
 
-  /// The problems of blocks that lead to API servers.
+  /// Returns the problems in the given top-level blocks.
   static func problems(of blocks: [BlockConfig.Directive]) -> [InputProblem] {
     var found: [InputProblem] = []
     let isWhole = blocks.contains { ["stream", "http"].contains($0.name) }
@@ -68,7 +68,7 @@ enum NginxKeywords {
     return found
   }
 
-  /// A main configuration, which has settings of the program itself, without its block `events`.
+  /// Reports a main configuration, detected by its process settings, that has no `events` block.
   private static func withoutEvents(_ blocks: [BlockConfig.Directive]) -> InputProblem? {
     let own = ["worker_processes", "user", "pid", "load_module", "worker_rlimit_nofile"]
     let isMeant = blocks.contains { block in
@@ -108,7 +108,7 @@ enum NginxKeywords {
       {
         found.append(problem)
       }
-      // A map's lines and a types block's begin with words of their users.
+      // Skip blocks such as `map` and `types`, whose lines start with user-defined words.
       let isOwn = ["stream", "http", "server", "upstream", "location"].contains(directive.name)
       if isOwn, let children = directive.children {
         collect(children, in: directive.name, place, into: &found)
@@ -116,7 +116,7 @@ enum NginxKeywords {
     }
   }
 
-  /// The problem with the name of a directive.
+  /// Returns the problem with a directive's name, if any.
   static func misspelt(_ directive: BlockConfig.Directive) -> InputProblem? {
     guard let word = directive.words.first else { return nil }
     if word.text.first?.isNumber == true, word.text.contains(":") {
@@ -128,7 +128,7 @@ enum NginxKeywords {
       : directives.problem(word)
   }
 
-  /// A parameter that nginx does not know, or that has a line of its own.
+  /// Reports an unknown `server` parameter, or a parameter written as a separate directive.
   private static func parameter(of server: BlockConfig.Directive) -> InputProblem? {
     guard server.name == "server" else {
       return ofServers.has(server.name)

@@ -1,13 +1,13 @@
 internal import Syntax
 
-/// A configuration with the files that it includes, where they stand beside it.
+/// An nginx configuration with its `include` directives expanded from nearby files.
 struct NginxSource {
-  /// Files that one configuration may include; nginx itself sets no limit.
+  /// The maximum number of included files. nginx itself has no limit.
   private static let mostIncludes = 64
 
   private(set) var directives: [BlockConfig.Directive] = []
   private(set) var problems: [InputProblem] = []
-  /// The files that were read with it.
+  /// The files that were included.
   private(set) var includedFiles: [FileID] = []
   private let input: FormatInput
   private var includesLeft = NginxSource.mostIncludes
@@ -24,7 +24,7 @@ struct NginxSource {
   private static let main = ["stream", "http"]
   private static let known = main + ["server", "upstream", "mail", "events", "map", "geo"]
 
-  /// `stream upstream api {`: a brace is forgotten before the block that is named last.
+  /// Recovers from a missing brace, as in `stream upstream api {`, by keeping the inner block.
   private mutating func splitSwallowed() {
     directives = directives.map { block in
       let words = block.words
@@ -37,7 +37,8 @@ struct NginxSource {
     }
   }
 
-  /// Takes `streams {` for what is meant, and out of a block what a forgotten brace leaves in it.
+  /// Corrects a misspelled block name such as `streams`, and hoists `stream` and `http` blocks that
+  /// a missing brace left nested.
   private mutating func findMainBlocks() {
     directives = directives.flatMap { block -> [BlockConfig.Directive] in
       let children = block.children ?? []
@@ -66,7 +67,7 @@ struct NginxSource {
     }
   }
 
-  /// The pools of its `stream` and `http` blocks; a file that has neither is a piece of one.
+  /// The pools in the `stream` and `http` blocks. A file with neither is treated as a snippet.
   var pools: [NginxPool] {
     let blocks = directives.filter { $0.name == "stream" || $0.name == "http" }
     guard blocks.isEmpty else {
@@ -78,7 +79,7 @@ struct NginxSource {
     return NginxPools(directives, isHTTP: isHTTP).all
   }
 
-  /// The directives with those of included files in the place of each `include` that can be read.
+  /// Returns the directives with each resolvable `include` replaced by the included directives.
   private mutating func expanded(
     _ directives: [BlockConfig.Directive], in block: String = "", depth: Int
   ) -> [BlockConfig.Directive] {
@@ -113,8 +114,8 @@ struct NginxSource {
     return result
   }
 
-  /// Whether what a file has may stand in a block: where a machine's files lie in one folder, those of `http`
-  /// lie beside those of `stream`.
+  /// Whether a file's directives are valid in `block`. A flat copy of a machine's files mixes
+  /// `http` and `stream` snippets in one directory.
   private static func mayStand(_ directives: [BlockConfig.Directive], in block: String) -> Bool {
     let servers = directives.filter { $0.name == "server" }
     return switch block {
@@ -124,7 +125,7 @@ struct NginxSource {
     }
   }
 
-  /// The files of a pattern, by its last one or two components below the folder of the input.
+  /// Returns the files that match the last one or two components of `pattern`, relative to the input.
   private func files(of pattern: String) -> [SourceFile] {
     let parts = pattern.split(separator: "/").map(String.init)
     for count in [2, 1] where parts.count >= count {
@@ -143,8 +144,8 @@ struct NginxSource {
     return []
   }
 
-  /// Folders of modules hold nothing but `load_module`, and what only lies beside the configuration in
-  /// a flat copy of a machine's files may be another program's.
+  /// Whether a matched file should be skipped: module directories contain only `load_module`, and a
+  /// flat copy of a machine's files may also contain keepalived.conf.
   private static func isForeign(_ file: SourceFile, _ pattern: String) -> Bool {
     pattern.split(separator: "/").dropLast().last?.hasPrefix("modules") == true
       || KeepalivedFormat.claim(FormatInput(file)) != .none

@@ -1,27 +1,27 @@
 internal import ClusterModel
 internal import Syntax
 
-/// An `upstream` of nginx, or the one target of a `proxy_pass`, with the servers that send to it.
+/// An nginx `upstream` or a direct `proxy_pass` target, with the `server` blocks that route to it.
 struct NginxPool {
-  /// The name of the upstream; the target where there is none.
+  /// The upstream's name, or the target address if there is no upstream.
   let name: Located<String>
   let servers: [NginxServer]
-  /// `host:port` of the `listen` lines of its servers.
+  /// The `host:port` of each `listen` directive that routes to the pool.
   let listens: [Located<String>]
-  /// The first `listen` that is one too many to read.
+  /// The first `listen` directive beyond the limit.
   let firstUnread: Span?
-  /// Directives that say more of how backends are checked, the nearest first.
+  /// The directives that affect health checks and timeouts.
   let settings: NginxSettings
-  /// Servers whose address cannot be read here, or that stand in another file.
+  /// Whether more backends may come from DNS, a variable or another file.
   let mayHaveMore: Bool
-  /// Whether nginx speaks TLS to the backends itself.
+  /// Whether nginx connects to the backends over TLS.
   let isTLS: Bool
-  /// `proxy_pass` to a URL, or `ssl` on a `listen` line in front of it.
+  /// The setting that makes nginx terminate TLS: an HTTP `proxy_pass`, or `ssl` on `listen`.
   let endsTLS: Located<String>?
   let mismatch: Located<TLSMismatch>?
-  /// Whether every server sends elsewhere.
+  /// Whether no `server` block routes to the pool.
   let isUnused: Bool
-  /// Settings around it that other servers have too.
+  /// The spans of outer settings that other `server` blocks share.
   let sharedPlaces: [Span]
 }
 
@@ -29,7 +29,7 @@ struct NginxPool {
 struct NginxServer {
   let directive: BlockConfig.Directive
   let address: Located<String>
-  /// `max_fails=3` and the like, by name.
+  /// The `name=value` parameters, such as `max_fails=3`.
   private(set) var parameters: [String: Located<String>] = [:]
   private(set) var words: Set<String> = []
 
@@ -46,20 +46,20 @@ struct NginxServer {
     }
   }
 
-  /// `host:port`; `nil` for a socket.
+  /// The host and port, or `nil` for a Unix socket.
   var endpoint: HostPort? {
     address.value.hasPrefix("unix:") ? nil : HostPort.parse(address.value)
   }
 }
 
-/// What stands around an upstream and its servers and decides how long a dead backend is waited for.
+/// The inherited settings that determine how quickly nginx detects a failed backend.
 struct NginxSettings {
-  /// The directive's value, of the innermost place that has it.
+  /// The value of each directive, from the innermost block that sets it.
   private(set) var values: [String: ConfigWord] = [:]
-  /// `health_check` of nginx's commercial edition, `check` of the upstream check module.
+  /// The active health check: `health_check` (NGINX Plus) or `check` (the upstream check module).
   var active: BlockConfig.Directive?
 
-  /// Adds what the place says that no place inside it has said.
+  /// Adds the settings of an outer block, without overriding those of inner blocks.
   mutating func add(_ directives: [BlockConfig.Directive]) {
     for directive in directives where directive.children == nil {
       if values[directive.name] == nil { values[directive.name] = directive.argument }
@@ -69,8 +69,8 @@ struct NginxSettings {
 }
 
 extension BlockConfig.Directive {
-  /// The servers that a line of an upstream names: also by a misspelt word, and behind one that lacks its
-  /// semicolon. Problems say so.
+  /// The `server` entries in an upstream directive, tolerating a typo or a missing semicolon. Those
+  /// mistakes are reported separately.
   fileprivate var servers: [BlockConfig.Directive] {
     let starts = words.indices.filter { Spelling.isWithin(1, words[$0].text, "server") }
     return zip(starts, starts.dropFirst() + [words.count]).map { start, end in
@@ -80,7 +80,7 @@ extension BlockConfig.Directive {
     }
   }
 
-  /// Whether it is an `upstream`, or meant to be one: no other block has servers without blocks.
+  /// Whether this is an `upstream`, possibly misspelled. No other block contains `server ADDRESS;`.
   var isUpstream: Bool {
     guard let children, name != "server" else { return false }
     return name == "upstream"
@@ -93,7 +93,7 @@ extension BlockConfig.Directive {
 struct NginxPools {
   private let scope: [BlockConfig.Directive]
   private let isHTTP: Bool
-  /// What the blocks around say: `main`.
+  /// The simple directives of the enclosing block, which every `server` block inherits.
   private let outer: [BlockConfig.Directive]
 
   init(_ scope: [BlockConfig.Directive], isHTTP: Bool) {
@@ -102,7 +102,7 @@ struct NginxPools {
     outer = scope.filter { $0.children == nil }
   }
 
-  /// One `proxy_pass`: where it stands, and what it says.
+  /// A `proxy_pass` target and the blocks that contain it.
   private struct Pass {
     let target: Located<String>
     let isTLS: Bool
@@ -111,14 +111,14 @@ struct NginxPools {
   }
 
   var all: [NginxPool] {
-    // nginx refuses a second upstream of the same name.
+    // nginx rejects a second upstream with the same name.
     var names: Set<String> = []
     let upstreams = scope.filter {
       $0.isUpstream && names.insert($0.argument?.text ?? "").inserted
     }
     let passes = scope.filter { $0.name == "server" && $0.children != nil }.flatMap(passes)
     let byTarget = Dictionary(grouping: passes) { $0.target.value }
-    // A name may be misspelt, and a variable stand for any.
+    // An upstream is unused only if no target is a possible typo or a variable.
     let areKnown =
       !passes.isEmpty
       && passes.allSatisfy { pass in
@@ -134,7 +134,7 @@ struct NginxPools {
     return pools + others.map { pool($0, nil, byTarget[$0.value] ?? []) }
   }
 
-  /// Without an upstream the name is a target: `proxy_pass 10.0.0.1:6443`.
+  /// Builds a pool. Without an upstream, `name` is an address, as in `proxy_pass 10.0.0.1:6443`.
   private func pool(
     _ name: Located<String>, _ upstream: BlockConfig.Directive?, _ passes: [Pass],
     isUnused: Bool = false
@@ -161,7 +161,7 @@ struct NginxPools {
   }
 
   private func passes(of server: BlockConfig.Directive) -> [Pass] {
-    // Who may only ask how the API server is comes by no balancer.
+    // A location that only exposes a health endpoint does not balance API traffic.
     let checks = ["/healthz", "/livez", "/readyz"]
     let locations = server.all("location").filter { location in
       !checks.contains { location.words.last?.text.hasPrefix($0) == true }
@@ -178,7 +178,7 @@ struct NginxPools {
     }
   }
 
-  /// What a variable that a `map` sets may stand for; else the word itself.
+  /// Returns the possible values of a `map` variable, or else the word itself.
   private func mapped(_ word: ConfigWord) -> [ConfigWord] {
     guard word.text.hasPrefix("$"),
       let map = scope.last(where: {
@@ -203,13 +203,14 @@ struct NginxPools {
     return Pass(target: target, isTLS: isTLS, server: server, location: location)
   }
 
-  /// `ssl` on the lines that clients come in by.
+  /// Returns the `ssl` parameters of the `listen` directives.
   private func tls(of passes: [Pass]) -> [ConfigWord] {
     passes.flatMap { $0.server.all("listen") }
       .compactMap { $0.arguments.first { $0.text == "ssl" } }
   }
 
-  /// Where every way in is alike. `ssl on` made all of a server's lines accept TLS until 1.25.
+  /// Returns a TLS or PROXY protocol mismatch if it affects every listener. Before nginx 1.25,
+  /// `ssl on` enabled TLS on all of a server's listeners.
   private func mismatch(_ passes: [Pass]) -> Located<TLSMismatch>? {
     let headers = passes.compactMap { $0.server.last("proxy_protocol") }
       .filter { $0.argument?.text == "on" }
@@ -243,7 +244,7 @@ struct NginxPools {
     return settings
   }
 
-  /// `listen 6443`, `listen 127.0.0.1:6443`, `listen [::]:6443`.
+  /// Normalizes `listen 6443`, `listen 127.0.0.1:6443` and `listen [::]:6443` to `host:port`.
   private func listens(
     of passes: [Pass]
   ) -> (read: [Located<String>], firstUnread: Span?) {
@@ -252,7 +253,7 @@ struct NginxPools {
       guard let word = listen.argument, !word.text.hasPrefix("unix:") else { continue }
       guard found.count < ClusterSchema.mostOfAnything else { return (found, word.span) }
       let isPort = word.text.allSatisfy(\.isNumber)
-      // `[::]` is every address of version 6 alone, unless it is told otherwise.
+      // `[::]` accepts only IPv6 connections unless `ipv6only=off` is set.
       let isBoth = listen.arguments.contains { $0.text == "ipv6only=off" }
       let text = isBoth ? word.text.replacing("[::]:", with: ":") : word.text
       found.append(
@@ -263,9 +264,9 @@ struct NginxPools {
 }
 
 extension NginxPool {
-  /// How one server is checked. nginx itself checks nothing: it counts clients' connections that
-  /// failed, `max_fails` (1) within `fail_timeout` (10 s), each after `proxy_connect_timeout` (60 s)
-  /// at the latest: ngx_stream_upstream_module, ngx_stream_proxy_module.
+  /// Returns a server's health check. By default, nginx only counts failed client connections:
+  /// `max_fails` (1) within `fail_timeout` (10 s), each taking up to `proxy_connect_timeout` (60 s).
+  /// See ngx_stream_upstream_module and ngx_stream_proxy_module.
   func healthCheck(of server: NginxServer) -> HealthCheck {
     if let active = settings.active { return check(active) }
     let fall: Fact<Int> =
@@ -290,9 +291,9 @@ extension NginxPool {
     settings.values[name].map { $0.fact(NginxTime.milliseconds) } ?? .defaulted(standard)
   }
 
-  /// `health_check interval=5 fails=1 passes=1 uri=/` of the commercial edition
-  /// (ngx_stream_upstream_hc_module), or `check interval=3000 fall=5 rise=2 timeout=1000 type=tcp` of
-  /// the upstream check module, whose times are milliseconds.
+  /// Reads an active check: `health_check interval=5 fails=1 passes=1 uri=/` in NGINX Plus
+  /// (ngx_stream_upstream_hc_module), or `check interval=3000 fall=5 rise=2 timeout=1000 type=tcp`
+  /// in the upstream check module, which uses milliseconds.
   private func check(_ active: BlockConfig.Directive) -> HealthCheck {
     let isModule = active.name == "check"
     var values: [String: Located<String>] = [:]

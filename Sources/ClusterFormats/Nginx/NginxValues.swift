@@ -1,7 +1,7 @@
 internal import Syntax
 
-/// What nginx refuses of directives that it knows (ngx_stream_core_module, ngx_stream_proxy_module,
-/// ngx_stream_upstream_module, ngx_inet.c). One is enough that it does not start.
+/// Finds invalid uses of known directives, any one of which stops nginx from starting
+/// (ngx_stream_core_module, ngx_stream_proxy_module, ngx_stream_upstream_module, ngx_inet.c).
 enum NginxValues {
   private static let time = ValueForm("a duration such as 5s") { text in
     let units = ["", "ms", "s", "m", "h", "d", "w", "M", "y"]
@@ -18,7 +18,7 @@ enum NginxValues {
     "proxy_connect_timeout": time, "proxy_timeout": time, "proxy_ssl": switches, "allow": network,
     "deny": network,
   ]
-  /// Directives of `stream` that have another form in `http`.
+  /// The `stream` directives whose syntax differs in `http`.
   private static let ofStreams = [
     "proxy_next_upstream": switches, "proxy_protocol": switches, "ssl_preread": switches,
     "proxy_socket_keepalive": switches, "tcp_nodelay": switches,
@@ -28,9 +28,9 @@ enum NginxValues {
     "fail_timeout": time, "slow_start": time,
   ]
   private static let bare: Set<String> = ["backup", "down", "resolve", "drain"]
-  /// What else its commercial edition and its offshoots know.
+  /// The additional `server` parameters of NGINX Plus and nginx forks.
   private static let named: Set<String> = ["route", "service", "sid", "id"]
-  /// Directives of `http` that people take into a `stream`.
+  /// The `http` directives that are often copied into `stream`.
   private static let ofHTTP: Set<String> = [
     "server_name", "location", "ip_hash", "proxy_read_timeout", "proxy_send_timeout",
     "proxy_set_header", "proxy_http_version", "proxy_redirect", "keepalive_timeout", "keepalive",
@@ -41,7 +41,7 @@ enum NginxValues {
     "keepalive_requests", "sendfile", "tcp_nopush", "add_header", "error_page", "root", "try_files",
     "gzip", "server_tokens", "default_type", "types",
   ]
-  /// What formats of logs ask of requests.
+  /// The log format variables that exist only in `http`.
   private static let variables: Set<String> = [
     "request", "body_bytes_sent", "remote_user", "request_time", "request_length", "request_method",
     "request_uri", "uri", "host", "scheme", "upstream_response_time", "upstream_status",
@@ -51,7 +51,7 @@ enum NginxValues {
     character.isLetter || character.isNumber || character == "_"
   }
 
-  /// Names that are no value of another directive: where one is, a semicolon is missing before it.
+  /// The directive names that are never arguments, and so reveal a missing semicolon.
   private static let starts: Set<String> = [
     "listen", "proxy_pass", "proxy_timeout", "proxy_connect_timeout", "least_conn", "server_name",
     "ssl_certificate", "allow", "deny", "events", "stream", "http", "worker_processes", "error_log",
@@ -66,13 +66,13 @@ enum NginxValues {
     }.map { InputProblem("missing semicolon before `\($0.text)`", $0.span) }
   }
 
-  /// What stands around a directive.
+  /// The context in which a directive appears.
   struct Place {
     let isHTTP: Bool
     let upstreams: [String]
-    /// The names of its formats of logs.
+    /// The names of the defined log formats.
     let formats: [String]
-    /// Whether these are all upstreams.
+    /// Whether the whole block is known, so that `upstreams` and `formats` are complete.
     let isWhole: Bool
   }
 
@@ -140,7 +140,7 @@ enum NginxValues {
     }
   }
 
-  /// What is wrong with the level behind the file of an `error_log`.
+  /// Returns the problem with the level argument of `error_log`, if any.
   static func level(of log: BlockConfig.Directive) -> InputProblem? {
     guard log.words.count > 2 else { return nil }
     return ValueForm.choice("debug info notice warn error crit alert emerg")
@@ -171,7 +171,7 @@ enum NginxValues {
     }.first
   }
 
-  /// A server of a stream that is not told where to listen, or where to send; a misspelt line may say it.
+  /// Reports a stream server without `listen` or `proxy_pass`, unless a typo or include may hide it.
   private static func incomplete(
     _ server: BlockConfig.Directive, isWhole: Bool
   ) -> InputProblem? {
@@ -189,7 +189,7 @@ enum NginxValues {
       ? nil : InputProblem("this server block has no `proxy_pass` directive", server.nameSpan)
   }
 
-  /// Directives that a block has once at most.
+  /// The directives that may appear at most once in a block.
   private static let single: Set<String> = [
     "proxy_pass", "proxy_timeout", "proxy_connect_timeout", "proxy_next_upstream", "proxy_ssl",
     "proxy_protocol", "proxy_buffer_size", "proxy_bind", "tcp_nodelay", "preread_timeout",
@@ -199,7 +199,7 @@ enum NginxValues {
   private static func repeated(_ block: BlockConfig.Directive) -> InputProblem? {
     var seen: Set<[String]> = []
     let children = block.children ?? []
-    // Other files' blocks may be another machine's.
+    // A duplicate from another file may belong to another machine.
     let twice = children.first { child in
       let words = child.name == "upstream" ? child.words.map(\.text) : [child.name]
       return single.contains(child.name) && !seen.insert(words).inserted
@@ -211,7 +211,7 @@ enum NginxValues {
           + "appears twice in this block, which nginx rejects", twice.nameSpan)
     }
     guard block.name == "stream" else { return nil }
-    // From 1.25.5 on names may tell them apart.
+    // Since nginx 1.25.5, servers with a `server_name` may share an address.
     let doors = children.filter { $0.name == "server" && $0.last("server_name") == nil }
       .flatMap { $0.all("listen") }.filter { $0.span.file == block.span.file }
     return doors.first { !seen.insert($0.words.map(\.text)).inserted }.map {
@@ -220,7 +220,7 @@ enum NginxValues {
     }
   }
 
-  /// Where a stream goes: an upstream by its name alone, or an address with its port.
+  /// Validates a stream's `proxy_pass` target: an upstream name, or an address with a port.
   private static func target(_ word: ConfigWord, _ place: Place) -> InputProblem? {
     let text = word.text
     let host = text.split(separator: ":").first.map(String.init) ?? text
@@ -259,7 +259,7 @@ enum NginxValues {
     }
   }
 
-  /// `10.0.0.1:6443`, `api`, `[::1]:6443`, `unix:/run/x`.
+  /// Validates an address such as `10.0.0.1:6443`, `api`, `[::1]:6443` or `unix:/run/x`.
   private static func address(_ word: ConfigWord, needsPort: Bool) -> InputProblem? {
     let text = word.text
     guard !ValueForm.isOpen(text), !text.hasPrefix("unix:") else { return nil }

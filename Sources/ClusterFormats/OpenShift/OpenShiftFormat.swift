@@ -24,7 +24,7 @@ package enum OpenShiftFormat: Format {
     }
   }
 
-  /// A control plane of pods in a management cluster.
+  /// Reads a HostedCluster, whose control plane runs as pods in a management cluster.
   private static func hostedCluster(_ document: DataNode, facts: FactReader) -> ClusterPart {
     let place = document["kind"]?.valueSpan ?? document.span
     var part = ClusterPart(format: .openShift, anchor: place, isWhole: true)
@@ -46,10 +46,10 @@ package enum OpenShiftFormat: Format {
   }
 }
 
-/// Reads an `install-config.yaml`: machines by their number, zones, and the way to the API servers
+/// Reads the machine counts, zones and API endpoint in an `install-config.yaml`
 /// (installer pkg/types/installconfig.go).
 struct InstallConfigReader {
-  /// Platforms on which the installer makes balancers of the cloud.
+  /// The platforms on which the installer creates a cloud load balancer.
   private static let clouds: Set<String> = [
     "aws", "azure", "gcp", "ibmcloud", "powervs", "alibabacloud",
   ]
@@ -72,7 +72,7 @@ struct InstallConfigReader {
     part.topology = Located(.stacked, anchor)
     part.etcdAnchor = anchor
     part.memberList = .onEachNode
-    // The operator of the API servers lists every member, and the machine's own first
+    // The API server operator lists every etcd member, with the local one first
     // (cluster-kube-apiserver-operator pkg/operator/configobservation/etcdendpoints).
     part.endpointPolicy = Located(.all, anchor)
     var reader = InstallConfigReader(document: document, facts: facts, part: part)
@@ -99,7 +99,7 @@ struct InstallConfigReader {
     readArbiter()
   }
 
-  /// A machine with a member of etcd and nothing else of the control plane.
+  /// Adds the arbiter nodes, which run an etcd member but no other control-plane component.
   private mutating func readArbiter() {
     guard let pool = facts.mapping(document["arbiter"], "arbiter"),
       let replicas = facts.number(pool["replicas"], "arbiter.replicas"),
@@ -113,7 +113,7 @@ struct InstallConfigReader {
     }
   }
 
-  /// The zones of the pool, else those of the platform's default pool: machines take them in turn.
+  /// Returns the pool's zones, or else the platform's default. Machines are assigned round-robin.
   private func zones(of pool: DataNode) -> [DomainPlace] {
     let own = (pool["platform"]?.mergedEntries ?? []).map { $0.value["zones"] }
     let standard = (document["platform"]?.mergedEntries ?? []).map {
@@ -138,7 +138,7 @@ struct InstallConfigReader {
   }
 
   private mutating func addVirtualAddress(of platform: DataNode) {
-    // A balancer of the user's own, of which nothing is said.
+    // The file does not describe a user-managed load balancer.
     if platform["loadBalancer"]?["type"]?.text == "UserManaged" { return }
     let list = platform["apiVIPs"]
     let first = list?.kind == .sequence ? list?.item(0) : list
@@ -155,7 +155,7 @@ struct InstallConfigReader {
       }.sum
   }
 
-  /// What OpenShift's operators give to the components.
+  /// Adds the flags that OpenShift's operators set on the components.
   private mutating func addDefaults() {
     let folder = "/etc/kubernetes/static-pod-resources"
     // cluster-kube-apiserver-operator bindata/assets/config/defaultconfig.yaml.

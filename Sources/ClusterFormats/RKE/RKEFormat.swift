@@ -1,7 +1,7 @@
 internal import ClusterModel
 internal import Syntax
 
-/// RKE's `cluster.yml`: nodes with their roles, and the services on them.
+/// The RKE `cluster.yml` format: nodes, their roles and service settings.
 package enum RKEFormat: Format {
   package static func claim(_ input: FormatInput) -> Claim {
     let outline = input.outline
@@ -32,7 +32,7 @@ struct RKEReader {
     return [reader.part]
   }
 
-  /// Whether a node has one of RKE's roles: what tells the file from others with nodes.
+  /// Whether a node has an RKE role, which distinguishes the file from others with a `nodes` key.
   private static func hasRole(_ node: DataNode) -> Bool {
     guard node.kind == .mapping, let role = node["role"] else { return false }
     return roles(role).contains(where: known.contains)
@@ -96,7 +96,7 @@ struct RKEReader {
       return
     }
     list.addMembers(to: &part, statedAt: place)
-    // Every API server has all of them (services/etcd.go, GetEtcdConnString).
+    // Every API server lists every member (services/etcd.go, GetEtcdConnString).
     part.endpointPolicy = Located(.all, place ?? part.anchor)
     // cluster/defaults.go.
     part.addDerived(

@@ -1,17 +1,15 @@
 internal import ClusterModel
 internal import Syntax
 
-/// Tells what stands in front of API servers from what else a balancer does.
+/// Distinguishes load balancer pools of API servers from other pools, by port and name.
 enum APIPorts {
-  /// Ports that API servers and their balancers have where it is not 6443; other programs have
-  /// them too, so that a name has to say what it is.
+  /// The common API ports other than 6443. Other services use them too, so a name must confirm it.
   private static let others: Set<Int> = [443, 5443, 7443, 8443, 9443, 10443, 16443, 60443, 8383]
-  /// Of a cluster, and no API server's: OpenShift's machine configs, RKE2's and k0s's joining,
-  /// konnectivity, etcd, web traffic.
+  /// The ports of other cluster services: OpenShift's machine config server, the RKE2 supervisor,
+  /// konnectivity, etcd and HTTP.
   private static let foreign: Set<Int> = [22623, 22624, 9345, 8132, 8133, 2379, 2380, 80, 8080]
 
-  /// Whether a pool of backends is made of API servers, by the ports that it sends to and listens
-  /// on, else by its names.
+  /// Whether a pool's backends are API servers, based on its ports and, if ambiguous, its names.
   static func areFronted(targets: [Int?], binds: [Int], names: [String]) -> Bool {
     let stated = Set(targets.compactMap(\.self))
     if stated.contains(StandardPort.apiServer) { return true }
@@ -24,8 +22,8 @@ enum APIPorts {
     return isLikely && names.contains(where: isName)
   }
 
-  /// Who may ask an API server, by the other ports of its machine and by what it is called: RKE2's
-  /// supervisor, Talos' apid and k0s' joining are told by their ports.
+  /// Infers whether the API servers allow anonymous requests from the load balancer's other ports
+  /// (the RKE2 supervisor, Talos apid, the k0s join API) or from a distribution in its names.
   static func access(ports: Set<Int>, names: [String]) -> AnonymousAccess? {
     let isTold = !ports.isDisjoint(with: [9345, 50000]) || ports.isSuperset(of: [8132, 9443])
     if isTold { return .closed }
@@ -34,9 +32,8 @@ enum APIPorts {
       ? .either : nil
   }
 
-  /// Whether a name speaks of the API: `kube-apiserver-https`, `k8s_api`, `control-plane`. One that
-  /// only speaks of Kubernetes may be what else a cluster serves: `kubernetes-ingress`,
-  /// `kubernetes_https`.
+  /// Whether a name refers to the API, like `kube-apiserver-https`, `k8s_api` or `control-plane`.
+  /// Names like `kubernetes-ingress` and `kubernetes_https` refer to other services.
   static func isName(_ name: String) -> Bool {
     let name = name.lowercased().filter { $0 != "-" && $0 != "_" && $0 != "." }
     let isPlain =

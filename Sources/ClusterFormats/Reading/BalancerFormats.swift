@@ -2,13 +2,13 @@ internal import ClusterModel
 internal import Syntax
 
 extension FormatInput {
-  /// Whether the file may be a program's own configuration: neither Kubernetes objects nor JSON. What
-  /// the formats of such files ask first, since it is known already.
+  /// Whether the file is neither Kubernetes objects nor JSON. Load balancer formats check this
+  /// first, because it is already computed.
   var mayBeConfiguration: Bool { !outline.hasObjects && !looksLikeJSON }
 }
 
 extension ReadResult {
-  /// As many of a file's balancers as are read; the first that is one too many is a problem.
+  /// Truncates a file's load balancers to the limit, and reports the first one beyond it.
   mutating func limited<Balancer>(_ all: [Balancer], place: (Balancer) -> Span) -> [Balancer] {
     let most = ClusterSchema.mostOfAnything
     if all.count > most {
@@ -19,12 +19,12 @@ extension ReadResult {
 }
 
 extension ConfigWord {
-  /// What a program takes the word for; unknown where it is nothing of the kind.
+  /// Parses the word into a stated fact, or an unknown one if parsing fails.
   func fact<Value>(_ parse: (String) -> Value?) -> Fact<Value> {
     parse(text).map { .stated($0, located.span) } ?? .unknown("`\(text)` is not a valid value")
   }
 
-  /// `name=value`, where it is that.
+  /// The parts of a `name=value` word, or `nil` for any other word.
   var assignment: (name: String, value: Located<String>)? {
     guard let equals = text.firstIndex(of: "=") else { return nil }
     let value = String(text[text.index(after: equals)...])
@@ -34,7 +34,7 @@ extension ConfigWord {
 }
 
 extension Expectation {
-  /// `200,300-399`.
+  /// Parses a list of HTTP status ranges such as `200,300-399`.
   static func statuses(_ text: String) -> [ClosedRange<Int>]? {
     var ranges: [ClosedRange<Int>] = []
     for part in text.split(separator: ",") {
@@ -48,11 +48,11 @@ extension Expectation {
 }
 
 extension ClusterPart {
-  /// Takes back what was read of checks and times where their program refuses a line: what that leaves
-  /// unsaid is no further mistake. A line that is one backend's is about that one alone.
+  /// Discards health check and timeout settings if the load balancer rejects a line, so that one
+  /// mistake causes no follow-up findings. A rejected backend line affects only that backend.
   mutating func forgetSettings(refusedAt places: [Span]) {
     for place in places {
-      // A target without an upstream is an entry by itself.
+      // A direct `proxy_pass` target is its own entry, and does not count as a backend line.
       func isOwn(_ backend: BackendFact) -> Bool {
         backend.entry != place && backend.entry.range.overlaps(place.range)
       }
@@ -73,7 +73,7 @@ extension ClusterPart {
     }
   }
 
-  /// Marks its balancers as none that start, where their program refuses the file for what stands there.
+  /// Marks the load balancers as failing to start because of the error at `fault`.
   mutating func refuseConfiguration(at fault: Span?) {
     guard let fault else { return }
     for index in balancers.indices { balancers[index].mismatch = Located(.refused, fault) }
@@ -81,7 +81,7 @@ extension ClusterPart {
 }
 
 extension BalancerFact {
-  /// The balancers of one file's pools; those after the first are told by their pools' names.
+  /// Returns the load balancers of one file, with all but the first labeled by pool name.
   static func ofOneFile(_ pools: [(fact: BalancerFact, name: String)]) -> [BalancerFact] {
     pools.enumerated().map { index, pool in
       var fact = pool.fact
@@ -90,7 +90,7 @@ extension BalancerFact {
     }
   }
 
-  /// Whether it accepts connections from its own machine alone: each worker's own way in.
+  /// Whether the load balancer listens only on loopback addresses, as a per-node proxy does.
   var isNodeLocal: Bool {
     !listens.isEmpty
       && listens.allSatisfy { listen in

@@ -1,12 +1,12 @@
 internal import Syntax
 
-/// Lines that a terminal broke at its edge, and that were copied as several.
+/// Rejoins lines that a terminal wrapped before they were copied.
 enum BrokenLines {
-  /// No terminal is as narrow as this.
+  /// The width up to which lines are assumed not to be wrapped.
   private static let leastWidth = 70
 
-  /// The text with whole lines; as it is where nothing tells that they were broken. What stood behind a break
-  /// moves by a byte, and the line ends below it. `begins`: whether a line is the beginning of one.
+  /// Returns the file with wrapped lines joined, or unchanged if nothing suggests wrapping. Removed
+  /// line breaks move to the end of the joined line. `begins` detects the start of a logical line.
   static func joined(_ file: SourceFile, begins: (Range<Int>) -> Bool) -> SourceFile {
     let lines = Array(file.lines)
     let width = lines.lazy.map(\.count).max() ?? 0
@@ -28,7 +28,7 @@ enum BrokenLines {
     return SourceFile(id: file.id, path: file.path, bytes: Array(bytes.prefix(file.bytes.count)))
   }
 
-  /// Whether a line may be the rest of the one above it: no empty one, and no prompt.
+  /// Whether a line can continue the previous one, meaning that it is neither blank nor a prompt.
   private static func goesOn(_ line: Range<Int>, _ file: SourceFile) -> Bool {
     let text = file.text(line)
     return text.contains { !$0.isWhitespace }

@@ -1,20 +1,20 @@
 internal import ClusterModel
 internal import Syntax
 
-/// Reads single facts from the nodes of a tree, and gathers what is wrong with them: a node of the
-/// wrong kind is a problem, a value left to be filled in is a mark and a gap. Null is as good as
-/// absent, as for the programs that read these files.
+/// Reads typed values from YAML or JSON nodes and collects diagnostics. A node of the wrong type is
+/// a problem, and a placeholder is marked and recorded as a missing fact. Null counts as absent,
+/// as it does for the programs that read these files.
 final class FactReader {
-  /// The file, with those beside it.
+  /// The file being read.
   let input: FormatInput
-  /// Whether a machine runs the file as it is: a manifest.
+  /// Whether the file is deployed as is, like a static pod manifest.
   let isRunnable: Bool
   private(set) var problems: [InputProblem] = []
   private(set) var marks: [TextMark] = []
   private(set) var gaps: [Gap] = []
-  /// What was left out, and why.
+  /// The reasons why documents were skipped.
   private(set) var notes: [String] = []
-  /// Whether arguments were told to be no list, or no mapping, where that was wanted.
+  /// The `extraArgs` shape errors already reported, keyed by whether a list was expected.
   var toldShapes: Set<Bool> = []
 
   init(_ input: FormatInput, isRunnable: Bool) {
@@ -24,13 +24,13 @@ final class FactReader {
 
   var file: SourceFile { input.file }
 
-  /// The marks found since the last call.
+  /// Removes and returns the marks collected so far.
   func takeMarks() -> [TextMark] {
     defer { marks = [] }
     return marks
   }
 
-  /// Gives a part the marks and the gaps found since the last call.
+  /// Moves the marks and missing facts collected so far into a fragment.
   func give(to part: inout ClusterPart) {
     part.stated.marks += takeMarks()
     part.gaps += gaps
@@ -39,20 +39,20 @@ final class FactReader {
 
   func add(_ problems: [InputProblem]) { self.problems += problems }
 
-  /// Reports keys that a tool does not know, and values that it does not take.
+  /// Reports the keys and values that a tool does not accept.
   func check(_ node: DataNode?, by tool: KeyTable.Tool, at place: String = "") {
     add(KeyTable.of(tool)?.problems(in: node, at: place) ?? [])
   }
 
-  /// Notes why a document says nothing of a cluster, and gives its parts: none.
+  /// Records why a document is skipped, and returns no fragments.
   @discardableResult
   func leaveOut(_ reason: String) -> [ClusterPart] {
     notes.append(reason)
     return []
   }
 
-  /// What another reader found left to be filled in, in a file beside this one; what is wrong with
-  /// that file is told where it is read by itself.
+  /// Copies the marks and missing facts from the reader of a companion file. That file's problems
+  /// are reported when it is read on its own.
   func takeOver(_ other: FactReader) {
     marks += other.marks
     gaps += other.gaps
@@ -62,7 +62,7 @@ final class FactReader {
     problems.append(InputProblem(message, span, related: related))
   }
 
-  /// Reports a value that its program does not take.
+  /// Reports `value` if it does not match `form`.
   func check(_ name: String, _ value: Located<String>, of program: String, _ form: ValueForm) {
     let word = ConfigWord(text: value.value, span: value.span)
     let problem = form.problem(of: program, ConfigWord(text: name, span: value.span), word)
@@ -73,7 +73,7 @@ final class FactReader {
     gaps.append(Gap(about: "cluster", fact: fact, message: message, span: span, file: file))
   }
 
-  /// The mapping; `nil` where there is none, with a problem where there is something else.
+  /// Returns the node if it is a mapping, and reports any other non-null node.
   func mapping(_ node: DataNode?, _ name: @autoclosure () -> String) -> DataNode? {
     guard let node, !node.isNull else { return nil }
     if node.kind == .mapping { return node }
@@ -81,7 +81,7 @@ final class FactReader {
     return nil
   }
 
-  /// The items of a list; `nil` where there is none, with a problem where there is something else.
+  /// Returns the items of a list, and reports any other non-null node.
   func items(_ node: DataNode?, _ name: @autoclosure () -> String) -> [DataNode]? {
     guard let node, !node.isNull else { return nil }
     if node.kind == .sequence { return Array(node.items) }
@@ -89,8 +89,7 @@ final class FactReader {
     return nil
   }
 
-  /// The scalar as text, whatever it says; `nil` where there is none or an empty one, with a
-  /// problem where there is something else.
+  /// Returns the text of a nonempty scalar, even if it is a placeholder, and reports a collection.
   func scalar(_ node: DataNode?, _ name: @autoclosure () -> String) -> Located<String>? {
     guard let node, !node.isNull else { return nil }
     guard node.kind == .scalar else {
@@ -100,7 +99,7 @@ final class FactReader {
     return node.text.isEmpty ? nil : Located(node.text, node.valueSpan)
   }
 
-  /// The scalar as text, where it is known.
+  /// Returns the text of a scalar. A placeholder returns `nil` and is recorded as a missing fact.
   func fact(_ node: DataNode?, _ name: @autoclosure () -> String) -> Located<String>? {
     guard let text = scalar(node, name()) else { return nil }
     guard isUnknown(text) else { return text }
@@ -109,14 +108,14 @@ final class FactReader {
     return nil
   }
 
-  /// A list of texts, where every one of them is known.
+  /// Returns a list of strings, or `nil` if any of them is unknown.
   func knownTexts(_ node: DataNode?, _ name: String) -> Located<[Located<String>]>? {
     guard let items = items(node, name), let node else { return nil }
     let texts = items.enumerated().compactMap { fact($1, "\(name)[\($0)]") }
     return texts.count == items.count ? Located(texts, node.span) : nil
   }
 
-  /// The number, where it is known; with a problem where there is something else.
+  /// Returns an integer if it is known, and reports a value that is not an integer.
   func number(_ node: DataNode?, _ name: @autoclosure () -> String) -> Located<Int>? {
     guard let text = fact(node, name()) else { return nil }
     guard let node, let number = node.int() else {
@@ -126,14 +125,14 @@ final class FactReader {
     return Located(number, text.span)
   }
 
-  /// The scalar as text, where it is known; a mark and no gap where it still has to be filled in: of a
-  /// fact that the cluster's figures do not need.
+  /// Returns the text of a scalar like `fact`, but only marks a placeholder. Use this for values
+  /// that the verdict does not depend on.
   func known(_ node: DataNode?, _ name: @autoclosure () -> String) -> Located<String>? {
     guard let text = scalar(node, name()), !isUnknown(text) else { return nil }
     return text
   }
 
-  /// The value of a flag, marked where it still has to be filled in.
+  /// Returns a flag's value, which is unknown and marked if it is a placeholder.
   func flagValue(_ text: Located<String>) -> Flag.Value {
     if let limited = FlagListLimit.value(for: text.value) { return limited }
     return isUnknown(text)
@@ -142,17 +141,17 @@ final class FactReader {
       : .text(text.value)
   }
 
-  /// Whether a text still has to be filled in; marks it if so. A documentation address is marked too,
-  /// though it is a value.
+  /// Marks any placeholder in `text`, and returns whether it hides the value. A documentation
+  /// address is marked but still counts as a value.
   func isUnknown(_ text: Located<String>) -> Bool {
     let found = Placeholder.find(in: text.value)
     guard !found.isEmpty else { return false }
-    // What sops has encrypted is filled in.
+    // A sops-encrypted value is unknown, but not a forgotten placeholder.
     if !text.value.hasPrefix("ENC[") { mark(text) }
     return found.contains { $0.kind.hidesValue }
   }
 
-  /// Marks a text, by default as left to be filled in.
+  /// Records a mark on `text` for the rules to report.
   func mark(_ text: Located<String>, _ kind: TextMark.Kind = .placeholder) {
     marks.append(
       TextMark(
@@ -160,7 +159,8 @@ final class FactReader {
         isInRunnable: isRunnable))
   }
 
-  /// An unquoted `{{ x }}` is a mapping for YAML, and for its author a value to be filled in.
+  /// Reports a node of the wrong type. An unquoted `{{ x }}` parses as a mapping, but is treated as
+  /// a placeholder.
   private func reportKind(_ node: DataNode, _ name: String, _ expected: String) {
     if node.isTemplateExpression {
       _ = isUnknown(Located(file.text(node.span), node.span))

@@ -1,12 +1,12 @@
 internal import ClusterModel
 internal import Syntax
 
-/// The types of a configuration's fields, as programs of Kubernetes read them: their loader makes JSON of
-/// the file, in which a text is no number and one word no list.
+/// The expected types of configuration fields. Kubernetes components convert YAML to JSON before
+/// decoding it, so a string is never accepted as a number, nor a scalar as a list.
 struct FieldTypes {
   private var forms: [String: RefusedValue.Form?] = [:]
 
-  /// Lines of `type: fields`; `any` is one that is not looked at.
+  /// Parses lines of the form `type: field field …`. Fields of type `any` are not checked.
   init(_ text: String) {
     let types: [Substring: RefusedValue.Form] = [
       "list": .list, "map": .mapping, "bool": .truth, "int": .number, "duration": .duration,
@@ -20,7 +20,7 @@ struct FieldTypes {
 
   var names: [String] { forms.keys.sorted() }
 
-  /// What a field wants that its value is not; `nil` where it is right, or still to be filled in.
+  /// Returns the expected type if the value has another one, or `nil` if it is valid or a placeholder.
   func fault(in node: DataNode, of name: String) -> RefusedValue.Form? {
     guard let form = forms[name] ?? nil, !node.isNull, !node.isTemplateExpression,
       node.kind != .scalar || !Placeholder.isUnknown(node.text)

@@ -1,35 +1,34 @@
 internal import Syntax
 
-/// What stands at the top of a file's documents, found by one pass over the bytes without parsing,
-/// so that every format can tell its files by it at next to no cost. It may be wrong where a file is
-/// odd (a key inside a block scalar at the margin, a kind on the line below its key); reading
-/// decides.
+/// The top-level keys of a file's documents, found in one pass without parsing so that format
+/// detection is cheap. The outline can be wrong for unusual files (an unindented key in a block
+/// scalar, or a `kind` whose value is on the next line), so the reader has the final say.
 package struct FileOutline: Sendable {
-  /// Keys that are kept of one file, far more than any tool writes at the top of its documents.
+  /// The maximum number of keys kept per file, far more than any real file has.
   static let mostKeys = 100_000
 
-  /// The top of one document.
+  /// The top level of one document.
   package struct Document: Sendable {
-    /// Empty where there is none.
+    /// The `apiVersion`, or an empty string.
     package internal(set) var apiVersion = ""
-    /// Empty where there is none.
+    /// The `kind`, or an empty string.
     package internal(set) var kind = ""
-    /// Whether it is a list without its kind, with which kubectl ends one: the output was cut off.
+    /// Whether this is truncated kubectl output: a list without the `kind` that kubectl prints last.
     var isCut = false
     let bytes: [UInt8]
     var keyPlaces: [Range<Int>] = []
 
     init(of bytes: [UInt8]) { self.bytes = bytes }
 
-    /// Whether it says what it is, as Kubernetes objects do.
+    /// Whether the document has a `kind` or an `apiVersion`, like a Kubernetes object.
     package var isObject: Bool { !kind.isEmpty || !apiVersion.isEmpty }
 
-    /// In order of writing, without quotes.
+    /// The top-level keys in source order, without quotes.
     package var keys: [String] {
       keyPlaces.map { String(decoding: bytes[$0], as: UTF8.self) }
     }
 
-    /// Whether a key stands at its top.
+    /// Whether the document has this top-level key.
     package func has(_ key: String) -> Bool {
       let length = key.utf8.count
       return keyPlaces.contains { place in
@@ -40,7 +39,7 @@ package struct FileOutline: Sendable {
 
   package private(set) var documents: [Document] = []
 
-  /// The outline of a range of bytes, which begins behind a byte order mark.
+  /// Scans a range of bytes that starts after any byte order mark.
   init(_ bytes: [UInt8], _ range: Range<Int>, isJSON: Bool) {
     documents = bytes.withUnsafeBufferPointer { buffer in
       var scan = OutlineScan(buffer, range.clamped(to: bytes.indices), of: bytes)
@@ -48,27 +47,26 @@ package struct FileOutline: Sendable {
     }
   }
 
-  /// Whether a document says what it is, as Kubernetes objects do. A file that has none is a text of
-  /// some other kind, or another tool's data.
+  /// Whether any document has a `kind` or an `apiVersion`.
   package var hasObjects: Bool { contains(where: \.isObject) }
 
-  /// Whether any of its documents is such a one.
+  /// Whether any document satisfies the predicate.
   func contains(where isWanted: (Document) -> Bool) -> Bool {
     for index in documents.indices where isWanted(documents[index]) { return true }
     return false
   }
 
-  /// Whether a document has this kind, and an `apiVersion` that begins so.
+  /// Whether a document has this kind and an `apiVersion` that starts with `group`.
   package func has(kind: String, of group: String = "") -> Bool {
     contains { $0.kind == kind && $0.apiVersion.hasPrefix(group) }
   }
 
-  /// Whether the `apiVersion` of a document begins so.
+  /// Whether a document's `apiVersion` starts with `group`.
   package func has(group: String) -> Bool { contains { $0.apiVersion.hasPrefix(group) } }
 
-  /// Whether the `apiVersion` of a document begins as one of these.
+  /// Whether a document's `apiVersion` starts with any of `groups`.
   func has(anyGroup groups: [String]) -> Bool { groups.contains(where: has(group:)) }
 
-  /// Whether a document has the key at its top.
+  /// Whether a document has this top-level key.
   package func has(key: String) -> Bool { contains { $0.has(key) } }
 }

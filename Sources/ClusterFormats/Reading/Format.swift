@@ -1,19 +1,19 @@
-/// A kind of file that haplan reads: it recognises its documents by content, whatever the file is
-/// called, and states their facts with their places. It never judges.
+/// A file format that haplan reads. A format recognizes its documents by content rather than by
+/// file name, and extracts facts with their source locations. Evaluating them is left to the rules.
 package protocol Format: Sendable {
-  /// A look at the bytes alone, without parsing: a foreign file must cost next to nothing.
+  /// Detects the format without parsing. This runs on every file, so it must be cheap.
   static func claim(_ input: FormatInput) -> Claim
 
-  /// The format's documents among those of the file; the others are left alone.
+  /// Reads the documents in this format and ignores the rest of the file.
   static func read(_ input: FormatInput) -> ReadResult
 }
 
-/// What a format says of a file after a look at its bytes.
+/// How confident a format is, before parsing, that it can read a file.
 package enum Claim: Comparable, Sendable {
-  /// Not one of the format's files.
+  /// The file is not in this format.
   case none
-  /// Reading decides.
+  /// The file may be in this format, and reading it decides.
   case possible
-  /// The file is meant to be the format's: where it is broken, that is a problem.
+  /// The file is meant to be in this format, so its syntax errors are reported.
   case certain
 }

@@ -1,7 +1,7 @@
 package import Syntax
 
-/// One file as the formats see it: its bytes, and its documents, parsed once for all of them and
-/// only when one asks. It belongs to the task that reads the file.
+/// A file and its lazily parsed documents, shared by all formats. An instance is confined to the
+/// task that reads the file.
 package final class FormatInput {
   package let file: SourceFile
 
@@ -13,24 +13,24 @@ package final class FormatInput {
       ? parsed : TouchingDocuments.parse(file, isPrinted: command != nil) ?? parsed
   }()
 
-  /// The keys and kinds at the top of its documents, found without parsing; what a claim asks first.
+  /// The top-level keys and kinds of the documents, which format detection uses to avoid parsing.
   package private(set) lazy var outline = FileOutline(
     file.bytes, file.byteOrderMarkLength..<file.bytes.count, isJSON: looksLikeJSON)
 
-  /// Whether a document says at its top what it is, as Kubernetes objects do.
+  /// Whether any document has a `kind` or an `apiVersion`.
   private(set) lazy var hasObjects: Bool = outline.hasObjects
 
   private let companions: (any Companions)?
-  /// The files beside it that it was read with.
+  /// The companion files that were read together with this one.
   package private(set) var readWith: Set<FileID> = []
 
-  /// Whether somebody asks about this very file, and so takes it for a control plane's.
+  /// Whether the user passed this file explicitly, which suggests that it describes a control plane.
   package var isNamed = false
 
-  /// The command that printed the text, where it stood above it in a paste.
+  /// The command that printed the text, if a paste shows it.
   private let command: String?
 
-  /// `companions` are the files beside it.
+  /// Creates an input. `companions` provides access to nearby files.
   package init(
     _ file: SourceFile, companions: (any Companions)? = nil, printedBy command: String? = nil
   ) {
@@ -39,10 +39,10 @@ package final class FormatInput {
     self.command = command
   }
 
-  /// Whether it is a file, and no text within another one.
+  /// Whether the input is a file of its own rather than text embedded in another file.
   var isFile: Bool { companions != nil }
 
-  /// Another text in place of the file's, read with the same files beside it.
+  /// Returns an input with different text and the same companion files.
   func with(_ text: SourceFile, printedBy command: String? = nil) -> FormatInput {
     FormatInput(text, companions: companions, printedBy: command)
   }
@@ -52,17 +52,17 @@ package final class FormatInput {
     command.map { $0.split(separator: " ").contains { $0 == "\(option)" } } ?? contains(option)
   }
 
-  /// The folder of the file, with a `/` at its end; empty where its path has none.
+  /// The file's directory with a trailing `/`, or an empty string if the path has none.
   var folder: String { file.path.lastIndex(of: "/").map { String(file.path[...$0]) } ?? "" }
 
-  /// The file of a path, where it can be read; only files beside an input are asked for.
+  /// Returns the nearby file at `path`, if it can be read.
   func companion(_ path: String) -> SourceFile? {
     guard let file = companions?.file(path) else { return nil }
     note(file)
     return PlaceholderWords.joined(FormatInput(file)) ?? file
   }
 
-  /// The files of a folder with this ending, in name order.
+  /// Returns the files in a directory whose names end in `ending`, sorted by name.
   func companionsInFolder(_ folder: String, _ ending: String) -> [SourceFile] {
     let folder = folder.isEmpty ? "." : folder.last == "/" ? String(folder.dropLast()) : folder
     let files = companions?.files(inFolder: folder, ending: ending) ?? []
@@ -76,47 +76,46 @@ package final class FormatInput {
   /// Records files that contributed to the facts of this one.
   func note(companions ids: Set<FileID>) { readWith.formUnion(ids.subtracting([file.id])) }
 
-  /// A file that includes itself is still one of its own.
+  /// Records a companion. A file that includes itself is not its own companion.
   private func note(_ companion: SourceFile) {
     if companion.id != file.id { readWith.insert(companion.id) }
   }
 
-  /// The names of what stands in a folder beside the input, in name order; none where there is no
-  /// such folder.
+  /// Returns the sorted names of the entries in a nearby directory, or none if it does not exist.
   func companionNames(inFolder folder: String) -> (files: [String], folders: [String]) {
     companions?.names(inFolder: folder) ?? ([], [])
   }
 
-  /// Whether the text begins as JSON does.
+  /// Whether the text starts like JSON.
   package private(set) lazy var looksLikeJSON: Bool = file.looksLikeJSON
 
-  /// The ending of the file's name, in lower case and without the dot; empty where it has none.
+  /// The lowercase file extension without the dot, or an empty string.
   private(set) lazy var ending: String = {
     let name = file.name.utf8
     guard let dot = name.lastIndex(of: UInt8(ascii: ".")), dot > name.startIndex else { return "" }
     return String(file.name[file.name.utf8.index(after: dot)...]).lowercased()
   }()
 
-  /// Whether the file is a page by its ending: what it shows as code is indented or fenced.
+  /// Whether the extension is that of a documentation page, whose code is indented or fenced.
   package private(set) lazy var isPage: Bool = PathName.isPage(file.name)
 
-  /// Whether the bytes hold the word anywhere.
+  /// Whether the file contains `word`.
   package func contains(_ word: StaticString) -> Bool { file.bytes.contains(word) }
 
-  /// Whether the bytes hold one of the words anywhere.
+  /// Whether the file contains any of `words`.
   func contains(oneOf words: StaticString...) -> Bool { words.contains(where: file.bytes.contains) }
 
-  /// Whether its name is one under which people save what a command printed.
+  /// Whether the extension is typical of saved command output.
   var isSavedOutput: Bool { ["", "txt", "log", "out"].contains(ending) }
 
-  /// That the file is a template whose control flow decides what it says.
+  /// The problem to report if the file is a template with control flow.
   var controlFlow: InputProblem? {
     TemplateScan.firstControlFlow(in: file).map {
       InputProblem("this file is a template; render it first", $0)
     }
   }
 
-  /// The same of a text by Jinja's marks alone, since Go's braces may be an argument.
+  /// Like `controlFlow`, but only for Jinja, since a Go template may be a command's argument.
   var template: InputProblem? { contains("{%") ? controlFlow : nil }
 
   /// Whether a line is `- word`, with or without quotes and a path before the word.
@@ -131,15 +130,15 @@ package final class FormatInput {
     }
   }
 
-  /// Whether the file is rather a program, or a page about it, that has such documents in it.
+  /// Whether the file is a script or a documentation page that may embed other documents.
   private(set) lazy var looksLikeScript: Bool =
     file.bytes.starts(with: "#!".utf8) || file.bytes.contains("```") || hasHeredoc
 
-  /// Whether it is a shell's program by its first line or its name: documents in it are the shell's to write.
+  /// Whether the file is a shell script with heredocs, based on its shebang or extension.
   package private(set) lazy var isShellScript: Bool =
     hasHeredoc && (file.bytes.starts(with: "#!".utf8) || ["sh", "bash"].contains(ending))
 
-  /// `<<` and a word behind it, as `<<EOF`, `<<-'END'` or `<< "X"`.
+  /// Whether the file contains a heredoc such as `<<EOF`, `<<-'END'` or `<< "X"`.
   package var hasHeredoc: Bool {
     guard file.bytes.contains("<<") else { return false }
     return file.lines.contains { line in
@@ -156,7 +155,7 @@ package final class FormatInput {
   }
 }
 
-/// Gives the files that stand beside an input.
+/// Provides access to the files near an input.
 package protocol Companions: AnyObject {
   func file(_ path: String) -> SourceFile?
   func files(inFolder folder: String, ending: String) -> [SourceFile]
@@ -168,19 +167,19 @@ extension Companions {
   /// Without a workspace, each Terraform file is read by itself.
   package var terraform: TerraformWorkspace? { nil }
 
-  /// No folder is known.
+  /// Returns no entries by default.
   package func names(inFolder folder: String) -> (files: [String], folders: [String]) { ([], []) }
 }
 
 extension [UInt8] {
-  /// Whether the word stands anywhere among the bytes.
+  /// Whether the bytes contain `word`.
   func contains(_ word: StaticString) -> Bool { ByteSearch.contains(word, in: self) }
 }
 
-/// Objects between which no line `---` stands, as `cat manifests/*.yaml` prints those of kubeadm.
+/// Parses objects that are concatenated without `---`, as `cat manifests/*.yaml` prints them.
 enum TouchingDocuments {
-  /// What they say; `nil` where a file has none.
-  /// - Parameter isPrinted: a command printed them, so that nobody has left the line out.
+  /// Returns the separated documents, or `nil` if no separator is missing.
+  /// - Parameter isPrinted: Whether this is command output, in which that is not a mistake.
   static func parse(_ file: SourceFile, isPrinted: Bool) -> ParsedDocuments? {
     var starts = [file.byteOrderMarkLength]
     var missing: [Span] = []

@@ -3,18 +3,17 @@ internal import Syntax
 
 /// The formats haplan reads.
 package enum Formats {
-  /// What kind of file a format's documents are in: a file of another kind is not shown to the
-  /// format, so that a format costs the files of others nothing.
+  /// The kind of file that a format applies to. Files of other kinds skip its detection entirely.
   enum Material {
-    /// Documents that say at their top what they are, by `kind` or `apiVersion`.
+    /// Documents with a top-level `kind` or `apiVersion`.
     case objects
-    /// Texts, and data that does not say what it is; also scripts and pages with anything in them.
+    /// Plain text and other data, plus scripts and documentation pages with any content.
     case others
-    /// Either.
+    /// Both kinds.
     case all
   }
 
-  /// Every format that reads one file by itself, in the order in which their parts are given.
+  /// The formats that read a single file, in the order in which their fragments are returned.
   static let all: [(format: any Format.Type, material: Material)] = [
     (HAProxyFormat.self, .all), (NginxFormat.self, .all), (KeepalivedFormat.self, .all),
     (KubeVIPFormat.self, .all), (EnvoyFormat.self, .all), (AWSFormat.self, .all),
@@ -36,7 +35,7 @@ package enum Formats {
     (MachineListFormat.self, .others), (ShellListFormat.self, .others),
   ]
 
-  /// The formats that are asked about a file.
+  /// Returns the formats that apply to this kind of file.
   static func asked(about input: FormatInput) -> [any Format.Type] {
     all.filter { _, material in
       switch material {
@@ -48,9 +47,8 @@ package enum Formats {
     }.map { $0.format }
   }
 
-  /// What all formats read of a file. What keeps its syntax from being read is a problem only
-  /// where a format knows the file as its own; else it is nobody's, and `input.documents` tells
-  /// what is wrong with it.
+  /// Reads a file with every applicable format. Syntax errors are reported only if a format
+  /// recognizes the file. Otherwise they remain available in `input.documents`.
   package static func read(_ input: FormatInput) -> ReadResult {
     if ScriptLimit.isExceeded(by: input) { return ScriptLimit.rejection(of: input.file) }
     var result = readText(input)
@@ -96,7 +94,7 @@ package enum Formats {
     return readPaste(input, insteadOf: result) ?? OddCharacter.explain(result, of: input)
   }
 
-  /// Objects that `kubectl get -o yaml` printed one after the other, with nothing between them.
+  /// Reads the concatenated output of several `kubectl get -o yaml` commands.
   private static func readObjects(_ input: FormatInput) -> ReadResult? {
     let starts = input.file.lines.filter {
       input.file.bytes[$0].starts(with: "apiVersion: v1".utf8)
@@ -113,7 +111,8 @@ package enum Formats {
 
   private static let mostObjects = 64
 
-  /// What a page shows that somebody names: there it is no sample, as it is in a guide.
+  /// Adds the pasted content of a documentation page that the user passed explicitly. In other
+  /// pages, such content is assumed to be an example.
   package static func readPage(_ input: FormatInput, _ result: ReadResult) -> ReadResult {
     var result = result
     if result.isRecognised {
@@ -125,8 +124,8 @@ package enum Formats {
     return result
   }
 
-  /// Adds what blocks of a text show of which nothing was read: commands and files stand beside what a running
-  /// cluster answered.
+  /// Adds fragments from code blocks that have not been read yet, since a text can mix commands and
+  /// files with output from a running cluster.
   private static func addAnswers(to result: inout ReadResult, of input: FormatInput) {
     guard result.isRecognised, !result.exceedsLimit, input.contains("```"),
       !input.file.bytes.starts(with: "#!".utf8)
@@ -139,8 +138,8 @@ package enum Formats {
     }
   }
 
-  /// What stands in a paste between prompts, fences and titles, where that is more than the file as a
-  /// whole gives. A program is no paste: what stands in it is the shell's.
+  /// Reads the texts between the prompts, fences and titles of a paste. Returns `nil` for scripts,
+  /// and if the result is no better than reading the file as a whole.
   private static func readPaste(
     _ input: FormatInput, insteadOf whole: ReadResult
   ) -> ReadResult? {
@@ -167,7 +166,7 @@ package enum Formats {
     return result.isRecognised && isBetter ? result : nil
   }
 
-  /// The document in a text that is none as a whole; `nil` where there is none that is sound.
+  /// Reads a well-formed document that is surrounded by other text, if there is one.
   private static func readDocument(in input: FormatInput) -> ReadResult? {
     PastedDocument.ranges(in: input.file).lazy.compactMap { range in
       let excerpt = input.file.excerpt(range)
@@ -179,7 +178,7 @@ package enum Formats {
     }.first
   }
 
-  /// Whether a file is one document, whose values may hold anything.
+  /// Whether the text parses cleanly into mappings or playbooks, which rules out a paste.
   private static func isSound(_ documents: ParsedDocuments) -> Bool {
     documents.problems.isEmpty && !documents.documents.isEmpty
       && documents.documents.allSatisfy { $0.root.kind == .mapping || $0.root.isPlaybook }
@@ -190,7 +189,7 @@ package enum Formats {
     var formats = asked(about: input).filter { $0.claim(input) != .none }
     if formats.contains(where: { $0 == CloudInitFormat.self }) {
       result = CloudInitFormat.read(input)
-      // What writes files is none of those files itself.
+      // A cloud-init file embeds other files, so no other format should read it directly.
       formats = result.isRecognised ? [] : formats.filter { $0 != CloudInitFormat.self }
     }
     if let texts = TerraformTexts.read(input) {
@@ -198,7 +197,7 @@ package enum Formats {
       formats.removeAll { $0 == CommandLineFormat.self }
     }
     for format in formats {
-      // What a page shows stands in its code blocks; it is no document itself.
+      // A documentation page is read only through its code blocks.
       if input.isPage, format != CommandLineFormat.self { continue }
       result.merge(format.read(input))
       if result.exceedsLimit { return result }
@@ -222,7 +221,8 @@ package enum Formats {
     return result
   }
 
-  /// Machines and balancers whose addresses are none, as 10.0.0.300; of kubeadm's a rule says it.
+  /// Reports invalid node and load balancer addresses such as 10.0.0.300. kubeadm and keepalived
+  /// files have their own checks.
   private static func addresses(in result: ReadResult, of file: FileID) -> [InputProblem] {
     let parts = result.parts.filter { ![.kubeadm, .keepalived].contains($0.format) }
     let texts =
@@ -233,7 +233,7 @@ package enum Formats {
       .compactMap { InputProblem(noAddress: $0.value.prefix { $0 != ":" }, $0.span) }
   }
 
-  /// Marks what was read of a document that breaks off, and of those that others go with.
+  /// Marks the fragments of a truncated document, and those linked to others, as incomplete.
   private static func cutShort(_ result: inout ReadResult, _ input: FormatInput) {
     guard !result.problems.isEmpty, input.documents.isCut,
       let fault = input.documents.problems.last, result.problems.contains(fault),
@@ -245,12 +245,12 @@ package enum Formats {
     }
   }
 
-  /// Whether what a file tells of may be over: what programs logged, and containers of a developer's machine.
+  /// Whether the file may describe a transient state, as logs and Compose files do.
   package static func isPassing(_ input: FormatInput) -> Bool {
     ServiceLogFormat.claim(input) != .none || ComposeFormat.claim(input) != .none
   }
 
-  /// Whether a format knows the file as its own by a look at its bytes, whatever reading it gives.
+  /// Whether any format detects the file with certainty, regardless of what reading it yields.
   package static func isCertain(_ input: FormatInput) -> Bool {
     !input.isPage && !input.looksLikeScript
       && asked(about: input).contains { $0.claim(input) == .certain }

@@ -1,5 +1,5 @@
 extension KeyTable {
-  /// From the types of each tool; where it has further keys, none of them is nearly called so.
+  /// The keys from each tool's API types. An unlisted key never resembles a listed one.
   static let text = """
     Talos, and rejects the file
     !: version debug persist machine cluster

@@ -1,9 +1,9 @@
 internal import ClusterModel
 internal import Syntax
 
-/// The keys that a program knows in its YAML, by their places, and what some of them take.
+/// The YAML keys that a tool accepts at each path, with the types or allowed values of some.
 struct KeyTable {
-  /// What knows the keys, by the name that messages say.
+  /// A tool with a key table. The raw value is its name in messages.
   enum Tool: String, CaseIterable {
     case talos = "Talos"
     case talhelper, k0sctl, k0s, kind, kubespray
@@ -23,9 +23,10 @@ struct KeyTable {
   private var choices: [String: ValueForm] = [:]
   private var types: [FieldTypes] = []
 
-  /// A program with what it does where it knows no such key, then a line for each place, as
-  /// `spec.api: port=int sans=list mode=a|b`; the items of a list stand where the list does.
-  /// `!`: no release knows more; `?`: others have keys there, and two slips make a misspelt one.
+  /// The tables parsed from `text`. A header line names the tool and how it treats an unknown key.
+  /// Each following line covers one path, as in `spec.api: port=int sans=list mode=a|b`, and list
+  /// items share the path of their list. `!` after a path means that the keys are exhaustive. `?`
+  /// means that unrelated keys are common there, so a typo may differ by at most two edits.
   private static let tables: [Tool: KeyTable] = {
     var tables: [Tool: KeyTable] = [:]
     var tool: Tool?
@@ -61,17 +62,17 @@ struct KeyTable {
     }
   }
 
-  /// What a mapping has under a key, or under a misspelt one that means it.
+  /// Returns the value for `key` or for a misspelling of it.
   func value(of key: String, in node: DataNode, at place: String) -> DataNode? {
     places[place]?.value(of: key, in: node)
   }
 
-  /// The keys that the program does not know there, and the values that it does not take.
+  /// Returns the unknown keys and invalid values at and below the path `place`.
   func problems(in node: DataNode?, at place: String = "") -> [InputProblem] {
     guard let node, let known = places[place] else { return [] }
     if node.kind == .sequence { return node.children.problems { problems(in: $0, at: place) } }
     return node.entries.problems { key, value in
-      // What sops writes beside what it has encrypted is gone again before a program reads the file.
+      // sops removes its metadata before the tool reads the file.
       if place.isEmpty, key.text == "sops" { return [] }
       let word = ConfigWord(text: key.text, span: key.valueSpan)
       let problem = known.problem(word) ?? fault(in: value, at: "\(place).\(key.text)", word)

@@ -1,16 +1,16 @@
 internal import Syntax
 
-/// The words that a program knows at a place of its configuration, as far as they tell a misspelt one:
-/// those that people write, and what else it knows that is nearly one of them.
+/// A vocabulary for detecting typos in one configuration context. `usual` holds the common
+/// keywords, and `further` holds valid keywords that would otherwise look like typos of them.
 struct Keywords {
-  /// Says what the program does with a word that it does not know.
+  /// The program's name. `consequence` describes how it treats an unknown keyword.
   let program: String
   let consequence: String
   private let usual: [String]
   private let further: Set<String>
-  /// What is meant by words that are not nearly one of them.
+  /// The corrections for mistakes that do not resemble the intended keyword.
   private let instead: [String: String]
-  /// Whether these are all that any release of it knows.
+  /// Whether the vocabulary is exhaustive for every release of the program.
   private let areAll: Bool
   private let mostSlips: Int
 
@@ -27,10 +27,10 @@ struct Keywords {
     self.further = Set(further.split(whereSeparator: \.isWhitespace).map(String.init))
   }
 
-  /// Whether the program knows a word, as far as this tells.
+  /// Whether `word` is in the vocabulary.
   func has(_ word: String) -> Bool { usual.contains(word) || further.contains(word) }
 
-  /// The problem with a word that is nearly one of these; `nil` where it is one, or another's business.
+  /// Returns a problem if the word is a likely typo, or is missing from an exhaustive vocabulary.
   func problem(_ word: ConfigWord, _ name: String? = nil) -> InputProblem? {
     let text = name ?? word.text
     let meant = correction(of: text)
@@ -41,7 +41,7 @@ struct Keywords {
         + (meant.map { "; did you mean `\($0)`?" } ?? ""), word.span)
   }
 
-  /// The keys of a mapping that are nearly one of these.
+  /// Returns the problems with the keys of a mapping.
   func problems(inKeysOf node: DataNode?) -> [InputProblem] {
     guard let node, node.kind == .mapping else { return [] }
     return node.entries.compactMap { key, _ in
@@ -49,12 +49,12 @@ struct Keywords {
     }
   }
 
-  /// What a mapping has under a key, or under a misspelt one that means it.
+  /// Returns the value for `key` or for a misspelling of it.
   func value(of key: String, in node: DataNode) -> DataNode? {
     node[key] ?? node.entries.first { correction(of: $0.key.text) == key }?.value
   }
 
-  /// The word that was meant; `nil` where it is one, or another's business.
+  /// Returns the intended keyword, or `nil` if `text` is valid or resembles no keyword.
   func correction(of text: String) -> String? {
     has(text) ? nil : instead[text] ?? meant(by: text)
   }
@@ -62,14 +62,14 @@ struct Keywords {
   private func meant(by text: String) -> String? {
     let bare = text.utf8.prefix { $0.isNamePart || $0 == UInt8(ascii: "-") }
     guard bare.count == text.utf8.count else {
-      // `server:`, `check;`, `inter=3s`
+      // Stray punctuation, as in `server:`, `check;` or `inter=3s`.
       let name = String(bare) ?? ""
       let rest = text.utf8.dropFirst(bare.count)
       guard has(name), let mark = rest.first, ":;,=".utf8.contains(mark) else { return nil }
       return ([name] + [String(rest.dropFirst()) ?? ""]).filter { !$0.isEmpty }.joined(
         separator: " ")
     }
-    // `ssl-check`
+    // Also match reordered or differently separated parts, as in `ssl-check` for `check-ssl`.
     func parts(_ word: String) -> [Substring] {
       word.split { $0 == "-" || $0 == "_" }.sorted()
     }
@@ -80,7 +80,7 @@ struct Keywords {
 }
 
 extension Sequence {
-  /// What is wrong with each, up to as much as is said of one file.
+  /// Collects the problems of each element, up to the per-file limit.
   func problems(_ find: (Element) -> [InputProblem]) -> [InputProblem] {
     var found: [InputProblem] = []
     for element in self where found.count < SyntaxLimits.problems { found += find(element) }

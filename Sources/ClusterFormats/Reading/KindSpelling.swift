@@ -1,7 +1,7 @@
 internal import Syntax
 
-/// Kinds of objects that are nearly written as their programs know them: `CLUSTER`, `Cluster.`. No format
-/// takes such a document for its own, and the rest of the file would pass for the whole.
+/// Reports misspelled object kinds such as `CLUSTER` or `Cluster.`. No format recognizes such a
+/// document, so the rest of the file would otherwise appear to be complete.
 enum KindSpelling {
   private static let groups =
     KopsFormat.groups + KubeOneFormat.groups + [
@@ -9,7 +9,7 @@ enum KindSpelling {
       ClusterAPIObject.controlPlaneGroup, "hypershift.openshift.io/", "v1",
     ]
 
-  /// By their letters in lower case.
+  /// The known kinds, keyed by their lowercase spelling.
   private static let kinds = Dictionary(
     uniqueKeysWithValues: [
       "Cluster", "InstanceGroup", "KubeOneCluster", "HostedCluster", "KubeadmControlPlane",
@@ -17,7 +17,7 @@ enum KindSpelling {
       "JoinConfiguration", "Pod", "PodList", "Node", "NodeList", "List",
     ].map { ($0.lowercased(), $0) })
 
-  /// What is wrong with the kinds of a file's documents.
+  /// Returns the problems with the `kind` and `apiVersion` of a file's documents.
   static func problems(in input: FormatInput) -> [InputProblem] {
     if !input.isPage, input.outline.contains(where: { isHalf($0, in: input) }),
       !input.looksLikeScript, let broken = input.documents.problems.first
@@ -55,7 +55,7 @@ enum KindSpelling {
     groups.contains { $0.contains("/") && version.hasPrefix($0) }
   }
 
-  /// Whether a document has one of our kinds, and its group in a line that is broken.
+  /// Whether a document has a known kind, and a known API group on a malformed `apiVersion` line.
   private static func isHalf(_ document: FileOutline.Document, in input: FormatInput) -> Bool {
     guard document.apiVersion.isEmpty, kinds.values.contains(document.kind),
       input.file.bytes.starts(with: "apiVersion".utf8)
@@ -66,10 +66,10 @@ enum KindSpelling {
 
   private static func meant(by kind: String, _ version: String) -> String? {
     guard kind.utf8.count < 64, kinds[kind.lowercased()] != kind else { return nil }
-    // k0sctl takes capitals and small letters alike.
+    // k0sctl compares kinds case-insensitively.
     if version.hasPrefix(K0sctlFormat.group), kinds[kind.lowercased()] != nil { return nil }
     let letters = kind.unicodeScalars.compactMap { scalar -> Character? in
-      // Full-width letters stand so far behind plain ones.
+      // Map full-width letters to ASCII.
       let value = (0xFF01...0xFF5E).contains(scalar.value) ? scalar.value - 0xFEE0 : scalar.value
       return UnicodeScalar(value).flatMap { $0.properties.isAlphabetic ? Character($0) : nil }
     }

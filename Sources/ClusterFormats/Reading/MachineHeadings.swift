@@ -1,13 +1,13 @@
 internal import ClusterModel
 internal import Syntax
 
-/// The machines that a text names above what each has or printed: in a prompt, behind `ssh`, as Ansible does, and
-/// in lines that are alike but for a number, as `### m1` and `=== m2: haproxy.cfg ===`.
+/// The lines of a paste that name the machine that the following text came from: prompts, `ssh`
+/// commands, Ansible headers and numbered headings such as `### m1` or `=== m2: haproxy.cfg ===`.
 struct MachineHeadings {
-  /// By where their lines begin; with what else is in those that no program wrote.
+  /// The headings by line offset. `kind` is the pattern of a handwritten heading, or else empty.
   private(set) var all: [Int: (name: Located<String>, kind: String)] = [:]
 
-  /// `areWritten`: without those that a program printed, or that were typed at one.
+  /// Finds the headings in a file. Pass `areWritten` to keep only handwritten ones.
   init(in file: SourceFile, areWritten: Bool = false) {
     let lines = Array(file.lines.lazy.filter { !$0.isEmpty }.prefix(20_000))
     for (line, next) in zip(lines, lines.dropFirst()) where line.count < 300 {
@@ -21,12 +21,12 @@ struct MachineHeadings {
     all = all.filter { kinds[$1.kind, default: 0] > 1 }
   }
 
-  /// The machine whose name stands above a place.
+  /// Returns the machine named by the nearest heading before an offset.
   func machine(above place: Int) -> Located<String>? {
     all.keys.filter { $0 < place }.max().flatMap { all[$0]?.name }
   }
 
-  /// Says of parts which machine each is of, where no more than an address tells it.
+  /// Assigns each node-scoped fragment to the machine in its heading, unless it already has a name.
   static func note(in parts: inout [ClusterPart], of input: FormatInput) {
     guard parts.count > 1, !input.isPage, !input.looksLikeScript else { return }
     lazy var headings = MachineHeadings(in: input.file)
@@ -37,7 +37,7 @@ struct MachineHeadings {
     }
   }
 
-  /// `$ ssh root@m1 cat …`, `m1 | CHANGED | rc=0 >>`, `root@m1:~#`
+  /// Returns the host in `$ ssh root@m1 cat …`, `m1 | CHANGED | rc=0 >>` or `root@m1:~#`.
   private static func printed(_ line: Range<Int>, _ file: SourceFile) -> Located<String>? {
     let words = RunningCommand.words(line, file).prefix(8).map(file.located)
     if words.count > 3, words[1].value == "|", words.last?.value == ">>" { return words[0] }
@@ -45,7 +45,7 @@ struct MachineHeadings {
     return host?.map { String($0.split(separator: "@").last ?? "") } ?? file.host(inPromptOf: line)
   }
 
-  /// One name between marks, or behind a word for what it is, and the path of a file.
+  /// Parses a handwritten heading: a name with optional punctuation, a label and a file path.
   private static func written(
     _ line: Range<Int>, _ file: SourceFile
   ) -> (name: Located<String>, kind: String)? {
@@ -59,7 +59,7 @@ struct MachineHeadings {
       name.allSatisfy({ $0.isLetter || $0.isNumber || "-.".contains($0) }),
       !PageSentence.steps.contains(where: name.lowercased().hasPrefix)
     else { return nil }
-    // `m1` and `m2`, `lb-a` and `lb-b`
+    // Names share a stem if they differ only in digits or the last letter (`lb-a`, `lb-b`).
     let bare = name.filter { !$0.isNumber }
     let stem = bare.count == name.count ? String(bare.dropLast()) : bare
     let start = line.lowerBound + text.utf8.distance(from: text.startIndex, to: name.startIndex)
@@ -69,7 +69,7 @@ struct MachineHeadings {
 }
 
 extension SourceFile {
-  /// `root@m1:~#`, `[root@m1 ~]#`
+  /// Returns the host in a shell prompt such as `root@m1:~#` or `[root@m1 ~]#`.
   func host(inPromptOf line: Range<Int>) -> Located<String>? {
     let rest = bytes[line].prefix(100)
     let prompt = rest.prefix { !"$#%='\"".utf8.contains($0) }

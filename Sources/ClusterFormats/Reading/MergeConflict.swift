@@ -1,12 +1,12 @@
 internal import Syntax
 
-/// What git leaves in a file where two changes meet: both stand there, and no program reads it.
+/// An unresolved Git merge conflict in a file.
 struct MergeConflict {
   let problem: InputProblem
-  /// The file with the first side of each conflict alone, every byte in its place.
+  /// The file with only the first side of each conflict. Byte offsets are preserved.
   let oneSide: SourceFile
 
-  /// `nil` where there is none.
+  /// Returns `nil` if the file has no conflict markers.
   init?(in file: SourceFile) {
     guard ByteSearch.contains("<<<<<<< ", in: file.bytes),
       ByteSearch.contains("\n>>>>>>> ", in: file.bytes)

@@ -1,9 +1,9 @@
 internal import Syntax
 
-/// Characters that look like plain ones and are none: word processors, chats and web pages put them
-/// into what is copied. No format takes them for what they look like.
+/// Detects Unicode lookalikes of ASCII characters, which word processors, chat apps and web pages
+/// insert into copied text. No config format accepts them.
 enum OddCharacter {
-  /// What it is called, and what is meant by it.
+  /// Returns a lookalike's description and its ASCII equivalent.
   private static func meaning(of scalar: Unicode.Scalar) -> (name: String, plain: String)? {
     switch scalar.value {
     case 0xA0, 0x202F: ("a non-breaking space", " ")
@@ -20,8 +20,8 @@ enum OddCharacter {
     }
   }
 
-  /// The file without the byte order marks that documents in it begin with, where files were joined: YAML
-  /// allows them. A comment stands in their places; `nil` where it has none.
+  /// Replaces the byte order marks that concatenated files leave after `---`, which YAML allows,
+  /// with empty comments. Returns `nil` if there are none.
   static func withoutMarks(_ file: SourceFile) -> SourceFile? {
     guard ByteSearch.contains("---\n\u{FEFF}", in: file.bytes) else { return nil }
     var bytes = file.bytes
@@ -32,7 +32,7 @@ enum OddCharacter {
     return SourceFile(id: file.id, path: file.path, bytes: bytes)
   }
 
-  /// Says what the user sees where such a character is why a text is broken, or no format knows it.
+  /// Reports the lookalike if one caused a problem or prevented the file from being recognized.
   static func explain(_ result: ReadResult, of input: FormatInput) -> ReadResult {
     let file = input.file
     guard !ByteSearch.isASCII(file.bytes) else { return result }
@@ -58,7 +58,7 @@ enum OddCharacter {
     return result
   }
 
-  /// A space that is none, before a key: it is a part of the key's name, and the key not where it seems.
+  /// Reports a Unicode space used as indentation, which YAML treats as part of the key.
   static func indentation(in file: SourceFile) -> InputProblem? {
     guard !ByteSearch.isASCII(file.bytes) else { return nil }
     return file.lines.lazy.compactMap { line -> InputProblem? in
@@ -72,8 +72,8 @@ enum OddCharacter {
     }.first
   }
 
-  /// Whether such a character may keep a document of ours from being known: not where it says plainly
-  /// what else it is.
+  /// Whether a lookalike could be hiding a supported document. An ASCII `kind` and `apiVersion`
+  /// rule that out.
   private static func mayHide(_ input: FormatInput) -> Bool {
     let isOther = input.outline.contains {
       !$0.kind.isEmpty && !$0.apiVersion.isEmpty
@@ -82,8 +82,8 @@ enum OddCharacter {
     return !isOther && TellingWords.appear(in: input.file, input.file.bytes.indices)
   }
 
-  /// A no-break space behind a colon further up: YAML takes both for a part of the key, and stumbles
-  /// later.
+  /// Reports an earlier non-breaking space after a colon. YAML treats both as part of the key and
+  /// fails only on a later line.
   private static func hiddenColon(in file: SourceFile, _ end: Int) -> InputProblem? {
     let bytes = file.bytes
     guard ByteSearch.contains(":\u{A0}", in: bytes) else { return nil }
@@ -93,7 +93,7 @@ enum OddCharacter {
     return colon.flatMap { problem(in: file, $0..<min($0 + 3, bytes.count)) }
   }
 
-  /// The first in a range of a file, as the problem that it is.
+  /// Returns a problem for the first lookalike in `range`.
   static func problem(in file: SourceFile, _ range: Range<Int>) -> InputProblem? {
     var place = range.lowerBound
     for scalar in file.text(range).unicodeScalars {
@@ -110,7 +110,7 @@ enum OddCharacter {
     return nil
   }
 
-  /// The file with what is meant in their place; `nil` where it has none.
+  /// Returns the file with lookalikes replaced by ASCII, or `nil` if it has none.
   static func meant(by file: SourceFile) -> SourceFile? {
     guard !ByteSearch.isASCII(file.bytes) else { return nil }
     var text = ""

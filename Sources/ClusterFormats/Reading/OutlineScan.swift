@@ -1,7 +1,7 @@
 internal import Syntax
 
-/// The pass that makes a file's outline. It looks at the beginning of each line and at brackets,
-/// and makes no string but those of kinds and versions.
+/// The scanner that builds a `FileOutline`. It inspects only line starts and brackets, and
+/// allocates strings only for `kind` and `apiVersion`.
 struct OutlineScan {
   private let bytes: UnsafeBufferPointer<UInt8>
   private let end: Int
@@ -10,10 +10,10 @@ struct OutlineScan {
   private var documents: [FileOutline.Document] = []
   private var current: FileOutline.Document
   private var keysLeft = FileOutline.mostKeys
-  /// How far the keys of the document stand from the left; `nil` before its first.
+  /// The indentation of the document's top-level keys, or `nil` before the first key.
   private var margin: Int?
 
-  /// `bytes` are those of `source`, which the outline keeps.
+  /// Creates a scanner. `bytes` must be the storage of `source`, which the outline retains.
   init(_ bytes: UnsafeBufferPointer<UInt8>, _ range: Range<Int>, of source: [UInt8]) {
     self.bytes = bytes
     self.source = source
@@ -22,14 +22,14 @@ struct OutlineScan {
     current = FileOutline.Document(of: source)
   }
 
-  /// The documents of a JSON text: its object, or the objects in its list, or one after the other.
+  /// Scans JSON: an object, an array of objects, or a sequence of objects.
   mutating func readJSON() -> [FileOutline.Document] {
     while place < end { readFlow() }
     finish()
     return documents
   }
 
-  /// The documents of a YAML text.
+  /// Scans a YAML stream.
   mutating func readYAML() -> [FileOutline.Document] {
     while place < end {
       let lineEnd = ByteSearch.firstIndex(of: 0x0A, in: bytes, place..<end) ?? end
@@ -80,13 +80,13 @@ struct OutlineScan {
     readFlow()
   }
 
-  /// `{{` and `{%` begin a template's line.
+  /// Whether `{{` or `{%` starts at this offset.
   private func isTemplate(_ start: Int) -> Bool {
     guard start + 1 < end, bytes[start] == UInt8(ascii: "{") else { return false }
     return bytes[start + 1] == UInt8(ascii: "{") || bytes[start + 1] == UInt8(ascii: "%")
   }
 
-  /// Keys of the mapping that comes next, or of each mapping in the list that does; stops behind it.
+  /// Records the keys of the next flow mapping, or of each mapping in a list, and advances past it.
   private mutating func readFlow() {
     var depth = 0
     var keyDepth = 1
@@ -123,10 +123,10 @@ struct OutlineScan {
     }
   }
 
-  /// How far behind a key in brackets its value is looked for.
+  /// The number of bytes after a flow key in which to look for its value.
   private static let longestValue = 96
 
-  /// The place of the quote that ends the string.
+  /// Returns the offset of the string's closing quote.
   private func stringEnd(_ start: Int) -> Int {
     var place = start + 1
     while place < end, bytes[place] != UInt8(ascii: "\"") {
@@ -135,7 +135,7 @@ struct OutlineScan {
     return min(place, end - 1)
   }
 
-  /// Takes in the key that begins here, if one does, and the value of `kind` and `apiVersion`.
+  /// Records the key at `start`, if any, and its value if it is `kind` or `apiVersion`.
   private mutating func readKey(_ start: Int, _ limit: Int) {
     guard keysLeft > 0, let (key, colon) = key(start, limit), !key.isEmpty else { return }
     keysLeft -= 1
@@ -148,7 +148,7 @@ struct OutlineScan {
     }
   }
 
-  /// The bytes of the key without quotes, and the place of its colon.
+  /// Returns the range of the key without quotes, and the offset of its colon.
   private func key(_ start: Int, _ limit: Int) -> (Range<Int>, colon: Int)? {
     if bytes[start].isQuote {
       let range = start + 1..<limit
@@ -168,7 +168,7 @@ struct OutlineScan {
     return (start..<end, colon)
   }
 
-  /// The plain or quoted value that comes next, behind an anchor or a tag.
+  /// Returns the next plain or quoted scalar, skipping any anchor or tag.
   private func scalar(_ start: Int, _ limit: Int) -> String {
     var first = start
     skipSpaces(&first, limit)

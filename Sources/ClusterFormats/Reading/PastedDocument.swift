@@ -1,25 +1,25 @@
 internal import Syntax
 
-/// The YAML or JSON document of a text in which something else stands above or below it: a greeting, what
-/// a program said before, a name. None of that can stand at a document's margin.
+/// Finds a YAML or JSON document among other text, such as a greeting, earlier output or a
+/// signature. Such text is recognizable because it is not valid at a document's top level.
 enum PastedDocument {
   private enum Line { case key, bracket, other }
 
-  /// More places where a document may begin are not tried.
+  /// The maximum number of candidate start positions.
   private static let mostStarts = 3
 
-  /// What such a document may be, first things first; none where nothing stands around one.
+  /// Returns the candidate ranges of the document, best first, or none if nothing surrounds it.
   static func ranges(in file: SourceFile) -> [Range<Int>] {
     var starts: [(place: Int, isJSON: Bool)] = []
     var lastBracket = 0
-    // What stands above the next document, and what may stand below the last.
+    // The last non-document line, and the first such line after the last document line.
     var above: Range<Int>?
     var below: Range<Int>?
     var isBegun = false
-    // A block that is indented as a page shows code, below an empty line.
+    // An indented code block after a blank line, as in Markdown.
     var block: Range<Int>?
     var isApart = false
-    // What `kubectl describe configmap` prints below `ClusterConfiguration:` and a rule.
+    // `kubectl describe configmap` prints each value below its key and a `----` rule.
     let isDescribed = ByteSearch.contains("\nData\n====\n", in: file.bytes)
     var isRuled = false
     var value: Range<Int>?
@@ -30,7 +30,7 @@ enum PastedDocument {
       }
       defer { isApart = false }
       guard file.bytes[line.lowerBound] > 0x20 else {
-        // `etcd` without its colon, above its block
+        // A word directly above an indented block is a key without its colon, not a title.
         if !isApart, let word = below, word.upperBound + 1 == line.lowerBound,
           file.bytes[word].allSatisfy(\.isLetter),
           kind(of: file.bytes[line].drop { $0 == 0x20 }) == .key
@@ -42,7 +42,7 @@ enum PastedDocument {
         isBegun = true
         continue
       }
-      // What is filled in first is no paste.
+      // A template is not a paste.
       if ["{{", "{%"].contains(where: { file.bytes[line].starts(with: $0.utf8) }) { return [] }
       switch kind(of: file.bytes[line]) {
       case .other:
@@ -54,14 +54,14 @@ enum PastedDocument {
       case .key:
         if isRuled { value = line }
         isRuled = false
-        // `Note: …` may be no key.
+        // An earlier line such as `Note: …` may only have looked like a key.
         let isObject = !isBegun && file.bytes[line].starts(with: "apiVersion:".utf8)
         if starts.isEmpty || isObject, above.map({ !isSlip(file.text($0)) }) ?? true {
           starts.append((line.lowerBound, false))
         }
       case .bracket:
         if starts.last?.isJSON != true { starts.append((line.lowerBound, true)) }
-        // zsh puts a `%` behind a last line that has no end.
+        // zsh appends `%` to output that has no trailing newline.
         lastBracket = file.bytes[line].lastIndex { "}]".utf8.contains($0) }.map { $0 + 1 } ?? 0
       }
       below = nil
@@ -83,13 +83,13 @@ enum PastedDocument {
 
   private static let remarks = ["error: ", "Error ", "Warning: "]
 
-  /// What a line at the margin is to a document.
+  /// Classifies an unindented line.
   private static func kind(of line: ArraySlice<UInt8>) -> Line {
     guard let first = line.first else { return .other }
-    // `[code]`, `[/code]`
+    // Forum markup such as `[code]` and `[/code]` is not JSON.
     let isWord = line.dropFirst().first.map { $0.isLetter || $0 == UInt8(ascii: "/") } ?? false
     if "{}[]".utf8.contains(first) { return isWord ? .other : .bracket }
-    // `-----`, and what kubectl says beside its output
+    // Skip horizontal rules and kubectl's errors and warnings.
     if line.starts(with: "----".utf8) || remarks.contains(where: { line.starts(with: $0.utf8) }) {
       return .other
     }
@@ -100,18 +100,18 @@ enum PastedDocument {
     return colon == nil ? .other : .key
   }
 
-  /// Whether a line may be a key whose colon was forgotten: then it is the document that is broken.
+  /// Whether a line looks like a mistyped key, which makes it part of a broken document.
   static func isSlip(_ text: String) -> Bool {
     if remarks.contains(where: text.hasPrefix) { return false }
-    // No comment in YAML
+    // `//` does not start a comment in YAML.
     if text.hasPrefix("//") { return true }
     let words = text.split { $0 == " " || $0 == "\r" }
-    // A prompt
+    // This is a shell prompt.
     if words.count > 1, words.last?.last == "$" { return false }
     guard let key = words.first, key.first?.isLowercase == true,
       key.allSatisfy({ $0.isLetter || $0.isNumber || "-_./:=".contains($0) })
     else { return false }
-    // `server https://…`, `certSANs [a, b]`, `token:x`, `token = x`
+    // Match `server https://…`, `certSANs [a, b]`, `token:x` and `token = x`.
     return words.count == 2 || words.dropFirst().first == "="
       || key.dropFirst().contains { $0.isUppercase || "-_:=".contains($0) }
   }

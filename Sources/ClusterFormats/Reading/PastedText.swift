@@ -1,23 +1,23 @@
 internal import Syntax
 
-/// What people copy together with a document: a prompt and its command, a code fence, a title, a line
-/// `Output:`. Between them stand the texts that are meant.
+/// Splits a paste into its documents and command output by removing the surrounding prompts,
+/// commands, code fences and titles such as `Output:`.
 enum PastedText {
-  /// More texts in one paste are not looked for.
+  /// The maximum number of texts in one paste.
   private static let most = 32
-  /// What is pasted around a text begins above it: where nothing does among so many bytes, nothing will.
+  /// The number of bytes within which the first separator must appear.
   private static let longestHead = 1 << 14
   private static let mostLines = 20_000
-  /// Programs whose output is pasted, and what stands before them.
+  /// The commands that are recognized without a prompt.
   private static let programs: Set<String> = [
     "kubectl", "oc", "etcdctl", "cat", "cd", "ssh", "export", "talosctl", "k0s", "docker", "crictl",
   ]
   private static let readers: Set<String> = ["cat", "less", "more", "head", "tail"]
 
-  /// The texts of a paste, in their places, each with the command above it that printed it; none
-  /// where the file has nothing around a text.
+  /// Returns each text in a paste, at its original offsets, with the command that printed it.
+  /// Returns no texts if the file is not a paste.
   static func texts(of file: SourceFile) -> [(file: SourceFile, command: String?)] {
-    // What a page shows stands in its blocks.
+    // A documentation page is split only at its code blocks.
     let machines =
       PathName.isPage(file.name)
       ? [:] : MachineHeadings(in: file, areWritten: true).all.filter { !$1.kind.isEmpty }
@@ -55,14 +55,14 @@ enum PastedText {
     guard let last else { return [] }
     texts.append((start..<file.bytes.count, last))
     return texts.filter { TellingWords.appear(in: file, $0.range) }.map { range, border in
-      // A text that a page shows is none itself.
+      // Drop the page's extension so that its code blocks are not treated as pages.
       let name = border?.file ?? (PathName.isPage(file.name) ? PathName.stem(file.name) : nil)
       let path = name.map { (PathName.folder(of: file.path) ?? ".") + "/" + PathName.base($0) }
       return (file.excerpt(range, path: path), border?.command)
     }
   }
 
-  /// A page without blocks that has a table, as a text that is none.
+  /// Returns a documentation page as plain text if it contains a table.
   static func page(_ file: SourceFile) -> SourceFile? {
     let isTable =
       file.bytes.first == UInt8(ascii: "|") || ByteSearch.contains("\n|", in: file.bytes)
@@ -70,8 +70,8 @@ enum PastedText {
     return isTable ? file.excerpt(0..<file.bytes.count, path: path) : nil
   }
 
-  /// What a mail quotes; `nil` where nothing is quoted. `isAll`: also where what is not quoted may tell
-  /// something.
+  /// Returns the text quoted with `>` in an email, if any. If `isAll` is false, returns `nil` when
+  /// the unquoted lines may also be relevant.
   static func quotation(in file: SourceFile, isAll: Bool = true) -> SourceFile? {
     guard ByteSearch.contains("> ", in: file.bytes) else { return nil }
     func isQuoted(_ line: Range<Int>) -> Bool { file.bytes[line].first == UInt8(ascii: ">") }
@@ -82,7 +82,7 @@ enum PastedText {
     return text(of: Array(lines), behind: "> ", in: file)
   }
 
-  /// What a change leaves, where `git diff` printed it; `nil` for another text.
+  /// Returns the new side of a unified diff, or `nil` if the file is not a diff.
   static func patched(_ file: SourceFile) -> SourceFile? {
     guard ByteSearch.contains("\n@@ -", in: file.bytes) else { return nil }
     let lines = Array(file.lines.drop { !file.bytes[$0].starts(with: "@@ -".utf8) })
@@ -91,15 +91,15 @@ enum PastedText {
       in: file)
   }
 
-  /// What is indented as a whole, from its margin on; `nil` where something is not.
+  /// Removes the common indentation, or returns `nil` if any line is not indented.
   static func withoutIndentation(_ file: SourceFile) -> SourceFile? {
     let lines = file.lines.filter { !file.bytes[$0].allSatisfy(isBlank) }
     return lines.allSatisfy { " \t".utf8.contains(file.bytes[$0.lowerBound]) }
       ? text(of: Array(lines), behind: " \t", in: file) : nil
   }
 
-  /// Lines without what all of them begin with, every byte in its place: the end of a line stands where the
-  /// next one begins.
+  /// Removes the lines' common prefix. To preserve byte offsets, each line break moves to the end
+  /// of the next line's prefix.
   private static func text(
     of lines: [Range<Int>], behind marks: String, in file: SourceFile
   ) -> SourceFile {
@@ -118,9 +118,9 @@ enum PastedText {
     return SourceFile(id: file.id, path: file.path, bytes: bytes)
   }
 
-  /// The file without a title above it, as `hosts.ini:`, `Our cluster:` or `--> cluster.yml`, and the signature
-  /// of a mail below it; `nil` where it has neither. No document begins with a key that has blanks or a path
-  /// in it and no value.
+  /// Blanks out a leading title (`hosts.ini:`, `Our cluster:`, `--> cluster.yml`) and a trailing
+  /// email signature, or returns `nil` if there is neither. No document starts with a valueless key
+  /// that contains spaces or a path.
   static func withoutFrame(_ file: SourceFile) -> SourceFile? {
     var frame: [Range<Int>] = []
     let isFilled = { (line: Range<Int>) in !file.bytes[line].allSatisfy(isBlank) }
@@ -150,12 +150,12 @@ enum PastedText {
     let isPath =
       !name.contains(" ") && next.first != 0x20 && name.dropFirst().contains { "./".contains($0) }
     let isObject = ["apiVersion:", "---", "["].contains { next.starts(with: $0.utf8) }
-    // `> cat hosts.ini`, as fish has it
+    // The fish prompt looks like `> cat hosts.ini`.
     let isReading = readers.contains(String(name.prefix { $0 != " " }))
     return isPath || isReading || bare.hasSuffix(":") && (isObject || name.contains(" "))
   }
 
-  /// Where the fence stands that somebody typed right behind the last line of a text.
+  /// Returns the offset of a closing fence that was typed at the end of a content line.
   private static func fence(behind line: ArraySlice<UInt8>) -> Int? {
     let end = (line.lastIndex { !isBlank($0) } ?? line.startIndex) + 1
     let start = end - 3
@@ -165,7 +165,7 @@ enum PastedText {
     return start
   }
 
-  /// Whether the first line is `key:` or `key: value`, as a document begins that nothing stands above.
+  /// Whether the file starts with `key:` or `key: value`, so that nothing precedes the document.
   private static func beginsWithKey(_ file: SourceFile) -> Bool {
     let text = file.bytes[file.byteOrderMarkLength...].drop(while: isBlank)
     let key = text.prefix { $0 > 0x20 && $0 != UInt8(ascii: ":") }
@@ -173,13 +173,13 @@ enum PastedText {
     guard let first = key.first, first.isLetter, rest.first == UInt8(ascii: ":"),
       rest.dropFirst().first.map(isBlank) ?? true
     else { return false }
-    // `Nodes:` above a fence
+    // `Nodes:` directly above a fence is a title.
     let value = rest.dropFirst().drop { $0 != 0x0A && isBlank($0) }
     if value.first == 0x0A, value.drop(while: isBlank).starts(with: "```".utf8) { return false }
     return !isTitle(String(decoding: key, as: UTF8.self)[...])
   }
 
-  /// Whether a line may be a border, by a look at its bytes: most lines are none.
+  /// Whether a line could be a separator. This cheap test rules out most lines.
   private static func mayBeBorder(_ line: ArraySlice<UInt8>, isFirst: Bool) -> Bool {
     let text = line.drop(while: isBlank)
     guard let first = text.first else { return false }
@@ -191,13 +191,13 @@ enum PastedText {
   private static let firstLetters = Set(
     (programs + ["sudo", "ETCDCTL_"]).compactMap(\.utf8.first))
 
-  /// A line that belongs to no text: whether the next one goes on with it, and the file that its
-  /// command prints.
+  /// A separator line between texts. `goesOn` is set if it continues on the next line, and `file`
+  /// is the file that its command prints.
   private struct Border {
     var goesOn = false
     var file: String?
     var command: String?
-    /// How much of the line it is, where a text begins behind it.
+    /// The separator's length, if a text starts on the same line.
     var length: Int?
 
   }
@@ -206,7 +206,7 @@ enum PastedText {
     let text = line.trimmed
     if goesOn { return Border(goesOn: text.hasSuffix("\\")) }
     if text.hasPrefix("```") || text.hasPrefix("~~~") {
-      // `yaml`, `{.yaml}`
+      // An info string such as `yaml` or `{.yaml}` is part of the fence.
       let info = text.dropFirst(3).prefix { $0 != " " }
       let isInfo =
         info != "{" && info.allSatisfy { $0.isLetter || $0.isNumber || "`~+-_.{}".contains($0) }
@@ -222,14 +222,13 @@ enum PastedText {
         file: isReading ? words.last { !$0.hasPrefix("-") && $0.contains("/") } : nil,
         command: String(command))
     }
-    // Indented, it belongs to a document.
+    // An indented line belongs to a document.
     let isBetween = text.hasSuffix(":") && line.first?.isWhitespace == false
     if isFirst || isBetween, isTitle(text) { return Border() }
     return nil
   }
 
-  /// The command of a line with a prompt, or of one that is a command without it; empty for a prompt
-  /// alone.
+  /// Returns the command on a line, with or without a prompt. A bare prompt returns an empty string.
   private static func command(in text: Substring) -> Substring? {
     for mark in ["$", "%", "❯", "➜", "λ", "+", "++"] where text.hasPrefix(mark) {
       let rest = text.dropFirst(mark.count)
@@ -243,7 +242,7 @@ enum PastedText {
         head.contains("@") || head.hasPrefix("PS ") || head.hasPrefix("bash-")
         || head.hasPrefix("sh-")
         || head.trimmed.hasSuffix("~") || head == "/ " || isOfWindows
-        // `mini:lb jo$ cat nginx.conf`, and that prompt alone
+        // Match the macOS prompt in `mini:lb jo$ cat nginx.conf`, with or without a command.
         || text[end] == "$" && head.last?.isWhitespace == false && !head.contains("^")
           && head.split(separator: " ").count == 2
           && (rest.trimmed.isEmpty
@@ -261,14 +260,14 @@ enum PastedText {
     return text
   }
 
-  /// What programs print above each of several texts, and marks that stand for a fence:
+  /// Whether the line is a per-file or per-host header, or wiki markup for a code block:
   /// `==> m1/etcd.service <==`, `m1 | CHANGED | rc=0 >>`, `{code:yaml}`.
   private static func isHeading(_ text: Substring) -> Bool {
     if text.hasPrefix("{"), text.hasSuffix("}") {
       return text.dropFirst().first?.isLetter == true && !text.contains("\"")
         && !text.contains(": ")
     }
-    // Below the names in what `kubectl describe configmap` prints.
+    // `kubectl describe configmap` prints such rules below its keys.
     if text.utf8.count > 3, text.allSatisfy({ $0 == "-" }) || text.allSatisfy({ $0 == "=" }) {
       return true
     }
@@ -276,8 +275,8 @@ enum PastedText {
       || text.hasSuffix(" >>") && text.contains(" | ")
   }
 
-  /// `Output:`, `Nodes of the old cluster`: words that no format has at its top. Columns are no title,
-  /// nor are their headings.
+  /// Whether the line is a prose title like `Output:` or `Nodes of the old cluster`. Table rows and
+  /// column headers are not titles.
   private static func isTitle(_ text: Substring) -> Bool {
     let bare = text.hasSuffix(":") ? text.dropLast() : text
     let isPlain = bare.allSatisfy { $0.isLetter || $0.isNumber || " ,.()'/-".contains($0) }
@@ -292,7 +291,7 @@ enum PastedText {
 }
 
 extension StringProtocol where SubSequence == Substring {
-  /// Without blanks at its ends.
+  /// The text without leading and trailing whitespace.
   fileprivate var trimmed: Substring {
     var text = self[...]
     while text.first?.isWhitespace == true { text = text.dropFirst() }

@@ -1,11 +1,11 @@
 internal import Syntax
 
-/// What is still to be filled in, in texts that are split at blanks and braces: `{{ ip }}`, `<internal ip>`,
-/// `{NAME}` and, where it would be a comment, `#NAME#` are made one word of the same length.
+/// Rewrites placeholders as single words of the same length, for formats that split at spaces and
+/// braces. This covers `{{ ip }}`, `<internal ip>`, `{NAME}` and, in .cfg and .conf files, `#NAME#`.
 enum PlaceholderWords {
   private static let longest = 100
 
-  /// The text to read in place of a file; `nil` where it has no such mark, or decides by them what it says.
+  /// Returns the rewritten file, or `nil` if it has no such placeholder or has template control flow.
   static func joined(_ input: FormatInput) -> SourceFile? {
     let isSettings = ["cfg", "conf"].contains(input.ending)
     guard !input.isPage, !input.looksLikeJSON, !["yaml", "yml", "tf"].contains(input.ending),
@@ -26,13 +26,13 @@ enum PlaceholderWords {
       ? nil : SourceFile(id: input.file.id, path: input.file.path, bytes: bytes)
   }
 
-  /// What stands in the file where a text was joined.
+  /// Restores the original spacing of a rewritten `{{ … }}` placeholder.
   static func written(_ text: String) -> String {
     guard text.utf8.contains(UInt8(ascii: "{")) else { return text }
     return text.replacing("{{_", with: "{{ ").replacing("_}}", with: " }}")
   }
 
-  /// Joins a mark that begins a range; the place behind it.
+  /// Rewrites the placeholder at the start of `range`, if any, and returns the offset after it.
   private static func join(_ bytes: inout [UInt8], _ range: Range<Int>) -> Int? {
     let text = bytes[range]
     let isDouble = text.starts(with: "{{".utf8)

@@ -1,31 +1,30 @@
 internal import ClusterModel
 internal import Syntax
 
-/// What a running cluster answered, as it was before something put its own marks into it: a mail, a tool that
-/// begins each line with a machine or a time, a terminal whose session was recorded. The marks are blank, and
-/// every byte keeps its place.
+/// Recovers command output by blanking out email quoting, host or timestamp prefixes and terminal
+/// escape sequences. Byte offsets are preserved.
 enum PlainText {
-  /// More lines than these do not stand above such a text.
+  /// The maximum number of lines before the prefixed output starts.
   private static let longestHead = 8
 
-  /// The text to read in place of one that gave this; `nil` where nothing was put into it.
+  /// Returns a cleaned text to read instead of the one that gave `result`, or `nil` if it is clean.
   static func of(_ file: SourceFile, insteadOf result: ReadResult) -> SourceFile? {
     if let text = withoutLeads(file) { return text }
     let isQuoted = result.parts.contains { part in part.nodes.contains { $0.name.hasPrefix(">") } }
     if isQuoted { return PastedText.quotation(in: file) }
-    // What a shell tells a terminal stands right before the first line of an answer.
+    // In a recorded session, the shell's bracketed-paste sequence directly precedes the output.
     let isSession = ByteSearch.contains("\u{1B}[?2004", in: file.bytes)
     return result.isRecognised && result.problems.isEmpty && !isSession ? nil : withoutEscapes(file)
   }
 
-  /// Without what sops notes of the keys that it has encrypted a file with; `nil` where it has not.
+  /// Blanks out the `sops:` metadata of an encrypted file, or returns `nil` if there is none.
   static func withoutSeal(_ file: SourceFile) -> SourceFile? {
     guard ByteSearch.contains("ENC[AES256_GCM", in: file.bytes),
       let start = file.lines.first(where: { line in
         file.bytes[line].drop { $0 == 0x20 }.starts(with: "sops:".utf8)
       })
     else { return nil }
-    // In braces it is indented, and ends with one.
+    // In a flow mapping, the metadata is indented and ends with a brace.
     let depth = file.bytes[start].prefix { $0 == 0x20 }.count
     let own = file.lines.drop { $0.lowerBound < start.lowerBound }.prefix { line in
       let mark = file.bytes[line].dropFirst(depth).first
@@ -34,9 +33,9 @@ enum PlainText {
     return file.blanked(Array(own))
   }
 
-  // MARK: Leads
+  // MARK: Line prefixes
 
-  /// Without what all lines begin with, or most.
+  /// Blanks out a prefix that all or most lines share.
   private static func withoutLeads(_ file: SourceFile) -> SourceFile? {
     var last: ArraySlice<UInt8>?
     var leads: [Range<Int>] = []
@@ -58,7 +57,7 @@ enum PlainText {
     return file.blanked([0..<first.lowerBound] + leads)
   }
 
-  /// `m1: `, `m1 | `, `2026-02-03T10:11:12.1Z `, `[10:11] `, or a number and a tab, as `cat -n` has them.
+  /// Returns a prefix like `m1: `, `m1 | `, `2026-02-03T10:11:12Z `, `[10:11] ` or that of `cat -n`.
   private static func lead(of line: ArraySlice<UInt8>) -> ArraySlice<UInt8>? {
     let word = line.drop { $0 == 0x20 }.prefix { $0 > 0x20 }
     let rest = line[word.endIndex...]
@@ -68,13 +67,13 @@ enum PlainText {
       (first.isDigit || first == UInt8(ascii: "[")) && word.contains(UInt8(ascii: ":"))
       && word.allSatisfy { $0.isDigit || "[]:.-TZ".utf8.contains($0) }
     if isTime || end == UInt8(ascii: ":") { return line[...word.endIndex] }
-    // `7 | ExecStart=…` is what a report shows of a file.
+    // `7 | ExecStart=…` is a source excerpt in a diagnostic, not a host prefix.
     let isName = first != UInt8(ascii: "|") && !word.allSatisfy(\.isDigit)
     return isName && rest.starts(with: " | ".utf8)
       ? line[..<(word.endIndex + 3)] : nil
   }
 
-  /// Whether two lines begin alike: numbers and times go on.
+  /// Whether two prefixes match. Those of equal length that contain digits count as equal.
   private static func isLike(_ one: ArraySlice<UInt8>, _ other: ArraySlice<UInt8>) -> Bool {
     one.elementsEqual(other)
       || one.count == other.count && [one, other].allSatisfy { $0.contains(where: \.isDigit) }
@@ -82,7 +81,7 @@ enum PlainText {
 
   // MARK: Terminals
 
-  /// Without colours, and what a shell tells its terminal around what it reads. Behind that a line begins.
+  /// Blanks out ANSI escape sequences. A carriage return before any text becomes a line break.
   private static func withoutEscapes(_ file: SourceFile) -> SourceFile? {
     let escape: UInt8 = 0x1B
     guard ByteSearch.firstIndex(of: escape, in: file.bytes) != nil else { return nil }

@@ -1,16 +1,16 @@
 internal import ClusterModel
 internal import Syntax
 
-/// The commands of a paste that printed what stands below them, for what they alone tell: of which cluster an
-/// answer is, and whether it lists all nodes.
+/// A command in a paste. It reveals which cluster the output below it came from, and whether that
+/// output lists every node.
 struct PrintingCommand {
   private let place: Int
   private let context: Located<String>?
-  /// By which labels only some nodes were asked for.
+  /// The selector that filtered the nodes.
   private let selector: String?
-  /// What stands behind `get nodes`: names, where only these were asked for.
+  /// The arguments of `get nodes`, which may name specific nodes.
   private var names: Set<String> = []
-  /// How many lines of the answer are shown.
+  /// The number of lines that `head` kept.
   private var lines: Int?
 
   private init(_ place: Int, context: Located<String>? = nil, selector: String? = nil) {
@@ -24,7 +24,7 @@ struct PrintingCommand {
     "get no",
   ]
 
-  /// Notes it in what running clusters answered in a file.
+  /// Applies each command's context and filters to the fragments read from its output.
   static func note(in parts: inout [ClusterPart], of file: SourceFile) {
     guard parts.contains(where: \.isLive), marks.contains(where: file.bytes.contains),
       !file.looksLikeJSON
@@ -41,7 +41,7 @@ struct PrintingCommand {
       if let selector = command.selector,
         ["control-plane", "master"].contains(where: selector.contains)
       {
-        // It leaves out machines on which members may be.
+        // The selector hides other nodes, which may host etcd members.
         parts[index].stated.isPartialView = true
       } else if command.selector != nil || isCut {
         parts[index].nodesStatedAt = nil
@@ -50,7 +50,7 @@ struct PrintingCommand {
     }
   }
 
-  /// `use-context` and `export` go for all commands that follow.
+  /// Returns the commands in a file. `use-context` and `export` apply to all later commands.
   private static func all(in file: SourceFile) -> [PrintingCommand] {
     var commands: [PrintingCommand] = []
     var standing: Located<String>?

@@ -2,41 +2,41 @@ package import ClusterModel
 package import Syntax
 
 extension [InputProblem] {
-  /// Adds what is wrong at a place.
+  /// Appends a problem.
   mutating func report(_ message: String, _ span: Span?) { append(InputProblem(message, span)) }
 }
 
-/// What was read of one file.
+/// The result of reading one file.
 package struct ReadResult: Sendable {
-  /// One for each cluster, or each machine, that a document speaks of.
+  /// One fragment for each cluster or machine that the file describes.
   package var parts: [ClusterPart] = []
   package var problems: [InputProblem] = []
-  /// Whether the file holds a document of the format, also one that says nothing of use.
+  /// Whether the file contains a document in a supported format, even one that yields no facts.
   package var isRecognised = false
-  /// Where the file is a template that cannot be read before it is rendered: a problem for a file
-  /// that was named, a counted skip in a walk. What could be read of it is in `parts`.
+  /// The problem to report if the file is a template that must be rendered first. A directory scan
+  /// counts the file as skipped instead. Whatever could be read is in `parts`.
   package var template: InputProblem?
-  /// What was left out, and why, for `--verbose`.
+  /// The reasons why documents were skipped, for `--verbose`.
   package var notes: [String] = []
   /// Whether the file exceeds a limit, so that no other way of reading it is tried.
   var exceedsLimit = false
 
   package init() {}
 
-  /// What a text says that is a format's where it says anything.
+  /// Creates a result that counts as recognized if it has any fragments.
   init(parts: [ClusterPart]) {
     self.parts = parts
     isRecognised = !parts.isEmpty
   }
 
-  /// What the objects of each document say together: those of a list, or the one that it is.
+  /// Creates at most one fragment per document, from the document itself or the items of its list.
   init(ofObjectsIn input: FormatInput, _ part: ([DataNode]) -> ClusterPart?) {
     self.init(parts: input.documents.documents.compactMap { part($0.root.objects) })
   }
 
-  /// What the documents of a file say, each read by itself. `read` gives a document's parts, none
-  /// where it says nothing of a cluster, and `nil` where it is not the format's. `splitsLists`: the
-  /// objects of lists are read one by one; `keys`: whose they have.
+  /// Reads each document separately. `read` returns a document's fragments, or `nil` if it is in
+  /// another format. With `splitsLists`, each list item is read as a document. `keys` selects the
+  /// table against which keys are validated.
   init(
     _ input: FormatInput, claim: Claim, isRunnable: Bool = false, splitsLists: Bool = false,
     keys tool: KeyTable.Tool? = nil,
@@ -56,7 +56,7 @@ package struct ReadResult: Sendable {
     self.init(parts: parts, of: places, facts, claim: claim)
   }
 
-  /// What documents of a format say together; `places` are those of all.
+  /// Creates a result from fragments and the spans of all recognized documents.
   init(parts: [ClusterPart], of places: [Span], _ facts: FactReader, claim: Claim) {
     self.parts = parts
     isRecognised = !places.isEmpty
@@ -65,17 +65,17 @@ package struct ReadResult: Sendable {
     addSyntaxProblems(of: facts.input, claim: claim, documents: places)
   }
 
-  /// Whether something was read, and nothing is wrong with it.
+  /// Whether the file was recognized and has no problems.
   var isFaultless: Bool { isRecognised && problems.isEmpty }
 
-  /// Whether it is what a running cluster answered, and all of it.
+  /// Whether the file consists entirely of valid output from a running cluster.
   var isAnswer: Bool {
     isFaultless && parts.allSatisfy { $0.isLive || $0.flagSets.contains(where: \.isRunning) }
   }
 
-  /// Adds what keeps the file's syntax from being read: as a template, where it is one. A broken
-  /// file without a document that was recognised is the format's only where the format is certain
-  /// of it. `documents` are the places of those that were recognised.
+  /// Adds the file's syntax errors, or sets `template` if template syntax explains them. If no
+  /// document was recognized, this requires certain detection. `documents` are the spans of the
+  /// recognized documents.
   mutating func addSyntaxProblems(of input: FormatInput, claim: Claim, documents: [Span]) {
     let syntax = input.documents.problems
     let isCertain = claim == .certain && !input.looksLikeScript
@@ -95,7 +95,7 @@ package struct ReadResult: Sendable {
     }
   }
 
-  /// Adds what another format read of the same file; a problem that both found counts once.
+  /// Merges another format's result for the same file, dropping duplicate problems.
   package mutating func merge(_ other: ReadResult) {
     if parts.isEmpty { parts = other.parts } else { parts += other.parts }
     for problem in other.problems where !problems.contains(problem) { problems.append(problem) }

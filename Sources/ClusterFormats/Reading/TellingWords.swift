@@ -1,7 +1,7 @@
 internal import Syntax
 
-/// Words of which every text that a format knows has one. What takes a second look at a text asks for
-/// them first, so that it costs foreign files nothing.
+/// Keywords of which every supported text contains at least one. Fallback readers check for them
+/// first, so that unrelated files stay cheap.
 enum TellingWords {
   private static let all: [StaticString] = [
     "kube", "etcd", "ETCD", "ontrolplane", "ontrolPlane", "ontrol-plane", "ontrol plane", "k0s",
@@ -11,7 +11,7 @@ enum TellingWords {
     "started", "raftTerm", "baseDomain", "apiVersion", "cluster-init", "tls-san",
   ]
 
-  /// Whether one stands in a range of a file.
+  /// Whether any of the keywords appears in `range`.
   static func appear(in file: SourceFile, _ range: Range<Int>) -> Bool {
     file.bytes[range].withUnsafeBufferPointer { bytes in
       all.contains { ByteSearch.contains($0, in: bytes) }
@@ -20,7 +20,7 @@ enum TellingWords {
 }
 
 extension Located<String> {
-  /// What stands between commas, each with its own place.
+  /// The nonempty comma-separated items, each with its own span.
   var pieces: [Located<String>] {
     var start = Int(span.start)
     return value.split(separator: ",", omittingEmptySubsequences: false).compactMap { piece in
@@ -32,28 +32,27 @@ extension Located<String> {
 }
 
 extension SourceFile {
-  /// The place of a range.
+  /// Returns the span of a byte range.
   func span(_ range: Range<Int>) -> Span { Span(id, range.lowerBound, range.upperBound) }
 
-  /// The text of a range, with its place.
+  /// Returns the text of a byte range with its span.
   func located(_ range: Range<Int>) -> Located<String> { Located(text(range), span(range)) }
 
-  /// The line of a place, without its end.
+  /// Returns the range of the line that contains an offset, without its line break.
   func line(at place: Int) -> Range<Int> {
     let place = min(place, bytes.count)
     let start = bytes[..<place].lastIndex(of: 0x0A).map { $0 + 1 } ?? 0
     return start..<(ByteSearch.firstIndex(of: 0x0A, in: bytes, from: place) ?? bytes.count)
   }
 
-  /// The same file with blanks in place of some ranges, which leave the ends of lines.
+  /// Returns a copy with the given ranges replaced by spaces. Line breaks are kept.
   func blanked(_ ranges: [Range<Int>]) -> SourceFile {
     var bytes = bytes
     for place in ranges.joined() where !bytes[place].isLineBreak { bytes[place] = 0x20 }
     return SourceFile(id: id, path: path, bytes: bytes)
   }
 
-  /// A range of the file as a file of its own: what stands above it is blank, so that every byte keeps
-  /// its place, and what follows is left out.
+  /// Returns a range as a file of its own, padded with leading spaces to preserve byte offsets.
   func excerpt(_ range: Range<Int>, path: String? = nil) -> SourceFile {
     var bytes = [UInt8](repeating: 0x20, count: range.lowerBound)
     if let last = bytes.indices.last { bytes[last] = 0x0A }

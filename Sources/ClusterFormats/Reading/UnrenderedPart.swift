@@ -2,13 +2,13 @@ package import ClusterModel
 internal import Syntax
 
 extension ClusterPart {
-  /// The part as a template leaves it that was read all the same: what its marks fill in is neither given nor
-  /// missing, and its author has no mistake to mend there.
+  /// The fragment adjusted for an unrendered template. Templated values are unknown rather than
+  /// missing, and placeholders are not reported as mistakes.
   package var unrendered: ClusterPart {
     var part = self
     (part.stated.marks, part.stated.start) = ([], nil)
     if let name, Placeholder.isUnknown(name.value) { part.name = nil }
-    // One text makes the files of however many machines.
+    // One template may generate the files of any number of machines.
     if !isWhole, machineHint.map({ Placeholder.isUnknown($0.value) }) ?? true {
       part.machineHint = nil
       part.stated.isPartialView = true
@@ -24,10 +24,10 @@ extension ClusterPart {
     return part
   }
 
-  /// The part of a document that breaks off: what stands behind that, nobody knows.
+  /// The fragment adjusted for a truncated document, whose remaining settings are unknown.
   var cutShort: ClusterPart {
     var part = self
-    // A tool's own settings may be others further down.
+    // The missing text may override the installer's defaults.
     part.flagSets = flagSets.filter { !isWhole || $0.style != .derived }.map {
       $0.withAbsence(.isUnknown("the file could only be partly parsed"))
     }
@@ -36,7 +36,7 @@ extension ClusterPart {
     part.stated.isPartialView =
       part.stated.isPartialView || isWhole || nodes.isEmpty && machineHint == nil
     if memberList.statedAt != nil || isWhole && !members.isEmpty { part.memberList = .open }
-    // A machine's own address is the endpoint only where none is named further down.
+    // The endpoint defaults to a node's address, but the missing text may set another.
     if let endpoint, nodes.flatMap(\.addresses).contains(where: { $0.span == endpoint.span }) {
       part.endpoint = nil
     }

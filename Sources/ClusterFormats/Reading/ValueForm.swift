@@ -1,8 +1,8 @@
 internal import Syntax
 
-/// What a program takes as the value of a word of its configuration.
+/// A constraint on the value of a configuration keyword.
 struct ValueForm: Sendable {
-  /// As a sentence names it: `a time such as 5s`.
+  /// The description used in messages, such as "a duration such as 5s".
   let name: String
   let takes: @Sendable (String) -> Bool
 
@@ -11,7 +11,7 @@ struct ValueForm: Sendable {
     self.takes = takes
   }
 
-  /// One of these words.
+  /// Returns a constraint that accepts any of the space-separated `words`.
   static func choice(_ words: String) -> ValueForm {
     let words = words.split(separator: " ").map(String.init)
     let list = words.dropLast().joined(separator: ", ")
@@ -29,8 +29,7 @@ struct ValueForm: Sendable {
 
   static let address = ValueForm("an IP address") { IPAddress.parse($0) != nil }
 
-  /// The problem with what stands behind a word; `nil` where the program takes it, or where it is still
-  /// to be filled in.
+  /// Returns a problem if `value` is missing or invalid. Placeholders are accepted.
   func problem(
     of program: String, _ word: ConfigWord, _ value: ConfigWord?, _ consequence: String = ""
   ) -> InputProblem? {
@@ -44,14 +43,14 @@ struct ValueForm: Sendable {
       value.span)
   }
 
-  /// Whether a text holds a variable or a placeholder, or stands for what was left out.
+  /// Whether `text` contains a variable, a placeholder or an ellipsis.
   static func isOpen(_ text: String) -> Bool {
     text.contains { "$%{<…".contains($0) } || text.hasPrefix("...") || Placeholder.isUnknown(text)
   }
 }
 
 extension InputProblem {
-  /// The problem with a host of numbers and dots that is no address: `10.0.1.312`, `1083.1.12`.
+  /// Creates a problem if `host` is numeric but not a valid IP address, such as `10.0.1.312`.
   init?(noAddress host: Substring, _ span: Span) {
     guard host.contains("."), host.utf8.allSatisfy({ $0.isDigit || ".,".utf8.contains($0) }),
       !host.contains(",") || host.split(whereSeparator: { ".,".contains($0) }).count == 4,

@@ -1,26 +1,26 @@
 internal import ClusterModel
 package import Syntax
 
-/// A list of a spec that may be no more than a part of what there is, as `spec.partial` names it.
+/// A list that `spec.partial` can declare as possibly incomplete.
 enum PartialList: String, CaseIterable {
   case nodes, members, loadBalancers
 }
 
-/// A list of a spec that holds what was seen, and is taken for all, as `spec.seen` names it.
+/// A list that `spec.seen` can declare as inferred from other files and assumed to be complete.
 enum SeenList: String, CaseIterable {
   case nodes, members
 }
 
-/// The shape of haplan's own `Cluster` documents.
+/// The schema of haplan's own `Cluster` documents.
 package enum ClusterSchema {
-  /// The one `apiVersion` that is read.
+  /// The only supported `apiVersion`.
   package static let apiVersion = "haplan.dev/v1alpha1"
-  /// The `kind` of a cluster's document.
+  /// The `kind` of a cluster spec.
   package static let kind = "Cluster"
-  /// The most nodes, members, balancers and so on that one list or count may name.
+  /// The maximum number of nodes, members or load balancers in a list or count.
   package static let mostOfAnything = Shape.mostItems
 
-  /// The whole document, from which the schema is generated and by which a document is checked.
+  /// The shape of the whole document, used for validation and to generate the JSON Schema.
   package static let document = Shape.object(
     "A haplan spec, which describes one Kubernetes control plane.",
     [
@@ -256,13 +256,13 @@ package enum ClusterSchema {
 
   private static let failures = Shape.map(of: .integer(0...mostOfAnything), keys: "failure type")
 
-  /// Failures that something goes on through.
+  /// The shape of a list of failures to survive.
   package static let survive = Shape.list(
     of: .either([
       .text(example: "1 zone + 1 node"), .map(of: .scalar, keys: "failure type or `of`"),
     ]))
 
-  /// How much of the time something is up.
+  /// The shape of an availability target.
   package static let availability = Shape.either([
     .text(example: "99.95%"),
     .object(
@@ -295,7 +295,7 @@ package enum ClusterSchema {
     .init("mttr", .text(example: "1h"), "Mean time to repair."),
   ]
 
-  /// How often things fail.
+  /// The shape of the failure rate assumptions.
   package static let assumptions = Shape.map(
     of: .object(
       "The failure rate of each machine, component or failure domain of one type.",
