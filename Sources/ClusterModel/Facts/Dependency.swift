@@ -35,6 +35,25 @@ public struct Dependency: Sendable {
     /// A component on one machine, or on all machines for `nil`. In a part, an empty name stands for the
     /// machine of the part. An etcd member also matches by its own name.
     case component(Component, machine: String?)
+
+    /// The dependents that a spec can name.
+    public static let all: [Dependent] =
+      [.apiWrite, .nodeHeartbeats, .scheduling, .reconciliation].map(service)
+      + Component.allCases.map { component($0, machine: nil) }
+
+    /// Returns the dependent that a spec calls `name`.
+    public init?(name: String) {
+      guard let known = Self.all.first(where: { $0.name == name }) else { return nil }
+      self = known
+    }
+
+    /// The name of the service or component.
+    public var name: String {
+      switch self {
+      case .service(let service): service.rawValue
+      case .component(let component, _): component.program
+      }
+    }
   }
 
   public let kind: Kind
@@ -52,6 +71,8 @@ public struct Dependency: Sendable {
   public var failure: String
   /// The imperative that ends the outage, if the outage is stuck until an operator acts.
   public var recovery: String?
+  /// The clause that explains why it cannot start after all machines restart, if that is so.
+  public var restartFailure: String?
   /// The imperative that removes the risk, for the `Fix` line of a summary.
   public var remedy: String?
 

@@ -12,6 +12,9 @@ public struct Gap: Sendable, Hashable {
   /// any machine's.
   public static let openPlace = "machine"
 
+  /// The fact that is missing if a webhook's match or pods are unknown.
+  public static let webhook = "webhook"
+
   /// What it is about, `class:name` or `cluster`.
   public let about: String
   /// The fact that is missing, in one word or two: `zone`, `count`, `etcd-servers`.

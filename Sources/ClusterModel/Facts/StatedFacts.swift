@@ -64,6 +64,10 @@ public struct StatedFacts: Sendable {
   public var servingNames: [ServingNames] = []
   /// The webhooks, certificates and other things that the control plane needs.
   public var dependencies: [Dependency] = []
+  /// The admission webhooks that intercept requests of the control plane.
+  public var webhooks: [Webhook] = []
+  /// The Kubernetes objects from which webhooks and key services are derived.
+  public var objects = ClusterObjects()
   /// Whether a proposed change has moved the endpoint from one load balancer to a VIP.
   public var isEndpointShared = false
   /// Every entry of the documents' lists of hosts, repeats included.

@@ -76,7 +76,7 @@ extension Assessment {
   }
 
   /// Returns the outage of the dependencies that would lose their last replica with these machines.
-  private func dependencyOutage(afterFailing elements: [Element]) -> Outcome? {
+  package func dependencyOutage(afterFailing elements: [Element]) -> Outcome? {
     let before = lostDependencies(afterFailing: []).map(\.element)
     let lost = lostDependencies(afterFailing: elements).filter { !before.contains($0.element) }
     return lost.isEmpty

@@ -53,7 +53,7 @@ extension Cluster {
     stated.requirements = stated.requirements?.calling(levels)
     sealer.sealPresence(&stated, etcd: etcd, overrides: overrides, servers: apiServers)
     stated.leader = sealer.leader(stated, etcd)
-    sealer.sealDependencies(&stated)
+    sealer.sealDependencies(&stated, balancers: balancers)
     let starts = documents.compactMap(\.part.stated.start)
     stated.start = starts.first { $0.value == .lacks("cluster-init") }
     if stated.balancersStatedAt == nil {

@@ -3,7 +3,7 @@ internal import Syntax
 
 extension ClusterSealer {
   /// Sets the dependencies of all documents in `stated`. Of several with one kind and name, the first counts.
-  mutating func sealDependencies(_ stated: inout StatedFacts) {
+  mutating func sealDependencies(_ stated: inout StatedFacts, balancers: [LoadBalancer]) {
     var all: [Dependency] = []
     for document in documents {
       let machine = node(of: document)
@@ -11,6 +11,16 @@ extension ClusterSealer {
         all.append(resolved(dependency, ownMachine: machine))
       }
     }
+    for document in documents { stated.objects.merge(document.part.stated.objects) }
+    let providers = stated.objects.kmsProviders
+    stated.objects.kmsProviders = providers.isEmpty || isUnencrypted ? [] : providers
+    stated.webhooks =
+      (documents.flatMap(\.part.stated.webhooks) + sealWebhooks(in: stated.objects)).uniqued(
+        by: \.name)
+    for dependency in stated.webhooks.compactMap(\.dependency) {
+      all.append(resolved(dependency, ownMachine: nil))
+    }
+    all += keyServices(in: stated, balancers: balancers)
     var seen: Set<[String]> = []
     stated.dependencies = all.filter { seen.insert([$0.kind.rawValue, $0.name]).inserted }
     let machines = stated.dependencies.flatMap(\.replicas).compactMap(\.machine)

@@ -50,6 +50,8 @@ struct SpecBuilder {
     }
     spec.add("workers", cluster.stated.workers.map { .object([("count", .number("\($0.value)"))]) })
     spec.add("failureDomains", .texts(cluster.levels))
+    spec.add("webhooks", webhooks)
+    spec.add("dependencies", dependencies)
     if cluster.stated.requirements != nil {
       spec.add("requirements", sources.value("requirements", of: cluster).map(Self.copy))
     }

@@ -14,6 +14,8 @@ struct LiveCluster {
   /// Nodes that were picked from the rest. They stay out of the list, which would otherwise count the workers.
   private var workers: [Entry] = []
   private var sample: [LiveObject] = []
+  /// The webhook configurations, with the namespaces and endpoints that they need.
+  private var webhooks: [LiveObject] = []
   private var failures: [(request: LiveRequest, error: String)] = []
 
   /// More node names than this are not fetched one by one.
@@ -32,6 +34,7 @@ struct LiveCluster {
     cluster.readNamedNodes(asked: options.machines)
     cluster.readDistribution()
     cluster.readEtcdNodes()
+    cluster.readWebhooks()
     let remarks = cluster.failures.map { "could not read \($0.request.subject): \($0.error)" }
     return (PathName.live(context: title), cluster.text(watch: watch), remarks.uniqued)
   }
@@ -103,6 +106,23 @@ struct LiveCluster {
     }
   }
 
+  /// Reads the webhooks. Their endpoints and nodes are read only if they may block the control plane.
+  private mutating func readWebhooks() {
+    webhooks = objects(in: kubectl.get([.webhooks])[0], to: .webhooks)
+    let requests = LiveRequest.details(ofWebhooks: webhooks)
+    let details = zip(requests, kubectl.get(requests)).flatMap { objects(in: $1, to: $0) }
+    webhooks += details
+    let names = details.flatMap { $0.clusterObjects.endpoints.values.joined() }
+      .compactMap(\.machine).uniqued.filter { !hasNode($0) && !$0.hasPrefix("-") }
+    let nodes = names.prefix(Self.mostNamedNodes).map { name in
+      var request = LiveRequest.node(named: name)
+      request.role = .optional
+      return request
+    }
+    let found = zip(nodes, kubectl.get(nodes)).flatMap { objects(in: $1, to: $0) }
+    workers += found.map { ($0, $0.fields) }
+  }
+
   private func hasNode(_ host: String) -> Bool {
     (entries + workers).contains { $0.fields.hosts.contains { HostName.areOne($0, host) } }
   }
@@ -136,6 +156,7 @@ struct LiveCluster {
     return list("NodeList", sample.map(\.bytes))
       + list("List", isEmpty ? [] : items + [record(watch: watch).render()])
       + workers.flatMap { $0.object.bytes + [0x0A] }
+      + list("List", isEmpty ? [] : webhooks.map(\.bytes))
   }
 
   /// Returns the `LiveQuery` object, which `PresenceFormat` reads back.

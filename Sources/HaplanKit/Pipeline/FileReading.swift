@@ -26,6 +26,9 @@ struct FileReading: Sendable {
   var readWith: Set<FileID> = []
   /// Whether it is one of haplan's files at all: read, broken or skipped.
   var isRecognised = false
+  /// The webhooks and related objects in the file. They count only once they are placed in a cluster.
+  var objects = ClusterObjects()
+  var objectProblems: [InputProblem] = []
 
   /// Reads the inputs, several at a time.
   static func read(
@@ -164,6 +167,8 @@ struct FileReading: Sendable {
     }
     reading.notes = result.notes
     reading.readWith = formatInput.readWith
+    let found = ObjectReader(formatInput)
+    (reading.objects, reading.objectProblems) = (found.objects, found.problems)
     if result.isRecognised || isNamed {
       reading.problems = result.problems
       reading.isRecognised = result.isRecognised

@@ -103,6 +103,7 @@ extension Reading {
     reading.select(&readings, declared: declared.clusters, testData: list.testData)
     FileReading.readSources(&readings, cache: cache)
     reading.files = cache.files
+    reading.placeObjects(&readings, declared: declared.clusters, options: options)
     reading.leaveNeighbours(&readings, isStrict: options.isStrict)
     // What is read with another input need not be one of its own.
     var companions: Set<FileID> = []

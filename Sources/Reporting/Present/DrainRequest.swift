@@ -48,6 +48,9 @@ package struct DrainRequest {
           + "\(Wording.listed(machines, "or")); if they are the same cluster, pass --merge")
     }
     var report = answer(for: machines, Assessment(cluster))
+    if report.status == .yes {
+      report.notes += cluster.gaps.filter { $0.fact == Gap.webhook }.map(\.message).uniqued
+    }
     if report.status != .unknown, let note = cluster.dumpNote { report.notes.append(note) }
     return report
   }
@@ -55,8 +58,10 @@ package struct DrainRequest {
   /// Returns the answer for machines that the assessed cluster knows by these names.
   func answer(for machines: [String], _ assessment: Assessment) -> DrainReport {
     let cluster = assessment.cluster
-    let asked = machines.filter {
-      !cluster.stated.workerNames.contains($0) || assessment.workers.contains(Element(.machine, $0))
+    let asked = machines.filter { !cluster.stated.workerNames.contains($0) }
+    let leaving = machines.map { Element(.machine, $0) }
+    if let outage = (assessment.now ?? assessment).dependencyOutage(afterFailing: leaving) {
+      return DrainReport(.no, "no: without \(Wording.listed(machines)), \(outage.why)")
     }
     if asked.isEmpty {
       if let failure = cluster.failedRequests.first(where: \.concernsWorkers) {

@@ -5,6 +5,7 @@ internal import FaultTolerance
 enum ChangeSentence {
   /// Returns the change as one instruction, for the Fix line of a summary.
   static func fix(_ assessment: Assessment) -> String? {
+    if let remedy = assessment.dependencyRemedy { return remedy }
     guard let improvement = assessment.improvement else { return nil }
     guard let best = improvement.best else { return ImprovementWords.limit(of: improvement) }
     let advice = ImprovementWords(improvement, best).advice

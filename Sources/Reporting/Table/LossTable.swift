@@ -91,7 +91,9 @@ struct LossTable {
             isDegraded: remark == .misrouted, isStuck: Self.isStuck(row, assessment))
         })
     }
-    groups = sorted.map { ($0.group, $0.rows.map(row)) }
+    groups = sorted.map {
+      ($0.group, $0.rows.map(row) + ($0.group == .tooMuch ? Self.restartRows(assessment) : []))
+    }
     let hasOutage = matrix.contains { $0.controllers.isBad }
     footnotes =
       zip(Self.signs, remarks).map { "\($0) \(Self.text($1, matrix, assessment))" }
@@ -101,6 +103,19 @@ struct LossTable {
   private static func group(of row: FailureMatrix.Row) -> Group {
     if row.outcomes.contains(where: \.isBad) { return row.failure.isSingle ? .fatal : .tooMuch }
     return row.outcomes.contains(.unknown) ? .unknown : .survived
+  }
+
+  /// Returns a row for each dependency that keeps a service down after all machines restart.
+  private static func restartRows(_ assessment: Assessment) -> [Row] {
+    assessment.cluster.dependencies.compactMap { dependency in
+      guard let failure = dependency.restartFailure else { return nil }
+      let states = assessment.afterFailing([dependency.element])
+      guard states[.controlPlane] == .down else { return nil }
+      let answers = [Service.apiWrite, .scheduling, .nodeHeartbeats].map {
+        Answer(outcome: states[$0] == .down ? .down : .works, sign: "", isStuck: true)
+      }
+      return Row(title: "all machines restart", contents: "", remark: failure, answers: answers)
+    }
   }
 
   private static func isStuck(_ row: FailureMatrix.Row, _ assessment: Assessment) -> Bool {

@@ -19,6 +19,7 @@ package enum Catalog {
     ControlPlaneEndpointIsOneLB.self,
     ControlPlaneEndpointMissing.self,
     ControllersOnOneAPIServer.self,
+    DependsOnItself.self,
     DuplicateHostIdentity.self,
     EncryptionKeysDiffer.self,
     EndpointNotInTLSSAN.self,
@@ -120,6 +121,8 @@ package enum Catalog {
     UnitSettingIgnored.self,
     UnusedSuppression.self,
     VersionSkew.self,
+    WebhookBlocksControlPlane.self,
+    WebhookOutlastsLease.self,
     WorkersOnOneAPIServer.self,
   ]
 

@@ -30,8 +30,13 @@ struct SinglePointOfFailure: Rule {
   func violations(in view: ClusterView) -> [Violation] {
     let (cluster, assessment) = (view.cluster, view.assessment)
     guard assessment.standing == .fatal else { return [] }
-    guard let points = assessment.singlePointsOfFailure(of: .controlPlane) else {
+    guard let all = assessment.singlePointsOfFailure(of: .controlPlane) else {
       return outage(view)
+    }
+    // webhook-blocks-control-plane reports the places that take a webhook down.
+    let points = all.filter { point in
+      !assessment.dependencies(stopping: .controlPlane, afterFailing: [point])
+        .contains { $0.kind == .webhook }
     }
     let machines = points.filter { $0.failureClass == .machine }
     if !machines.isEmpty { return [violation(machines, view)].compactMap(\.self) }
@@ -70,6 +75,12 @@ struct SinglePointOfFailure: Rule {
         + "failure", at: balancers ?? view.cluster.place(of: first) ?? view.cluster.anchor)
     violation.label = "losing \(first.name) \(effect(ofLosing: first, view.assessment))"
     violation.help = help(first, view)
+    if let cause = view.assessment.dependencies(stopping: .controlPlane, afterFailing: [first])
+      .first
+    {
+      violation.related = [Violation.Related(cause.failure, at: cause.span)]
+      violation.help = cause.remedy ?? violation.help
+    }
     if balancers != nil {
       violation.notes = ["every load balancer is in \(failureClass.name) \(first.name)"]
       violation.help = "move a load balancer to another \(failureClass.name)"

@@ -1,0 +1,51 @@
+internal import ClusterModel
+internal import Syntax
+
+extension ObjectReader {
+  /// Reads the `kms` providers of an EncryptionConfiguration, and none of its keys.
+  mutating func readProviders(_ object: DataNode) {
+    var hasSeenSecrets = false
+    for entry in object["resources"]?.children ?? [] {
+      // The first entry that covers a resource applies, and its first provider writes.
+      let coversSecrets =
+        !hasSeenSecrets
+        && (entry["resources"]?.texts ?? []).contains {
+          ["secrets", "*.", "*.*"].contains($0.value)
+        }
+      hasSeenSecrets = hasSeenSecrets || coversSecrets
+      for (index, provider) in (entry["providers"]?.children ?? []).enumerated() {
+        guard let name = provider["kms"]?.known("name"),
+          let endpoint = provider["kms"]?.located("endpoint")
+        else { continue }
+        objects.kmsProviders.append(
+          KMSProvider(
+            name: name, socket: String(endpoint.value.trimmingPrefix("unix://")),
+            encryptsSecrets: coversSecrets && index == 0))
+      }
+    }
+  }
+
+  /// Reads a pod spec that mounts a host path. The API server mounts the socket too, but only as a client.
+  mutating func readSocketHost(_ spec: DataNode?, name: Located<String>, isDaemonSet: Bool) {
+    let volumes = spec?["volumes"]?.children ?? []
+    let containers = ["containers", "initContainers"].flatMap { spec?[$0]?.children ?? [] }
+    let variables = containers.flatMap { $0["env"]?.children ?? [] }
+    var host = SocketHost(name: name, isDaemonSet: isDaemonSet)
+    host.hostPaths = volumes.compactMap { $0["hostPath"]?.located("path")?.value }
+    host.words =
+      containers.flatMap { ($0["command"]?.texts ?? []) + ($0["args"]?.texts ?? []) }.map(\.value)
+      + variables.compactMap { $0.located("value")?.value }
+    guard !host.hostPaths.isEmpty,
+      !host.words.contains(where: { $0.contains("--encryption-provider-config") })
+    else { return }
+    let projected = volumes.flatMap { $0["projected"]?["sources"]?.children ?? [] }
+    let references =
+      containers.flatMap { $0["envFrom"]?.children ?? [] }.compactMap { $0["secretRef"] }
+      + variables.compactMap { $0["valueFrom"]?["secretKeyRef"] }
+      + (volumes + projected).compactMap { $0["secret"] }
+    // `optional` covers only a Secret that does not exist, not one that cannot be decrypted.
+    host.secret =
+      references.lazy.compactMap { $0.located("name") ?? $0.located("secretName") }.first
+    objects.socketHosts.append(host)
+  }
+}

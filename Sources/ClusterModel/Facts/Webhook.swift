@@ -1,0 +1,87 @@
+public import Syntax
+
+/// An admission webhook, reduced to the control-plane requests that it intercepts.
+public struct Webhook: Sendable {
+  /// A group of requests that a webhook can block.
+  public enum Block: String, CaseIterable, Sendable {
+    /// The renewal of leader leases in kube-system.
+    case leases
+    /// The renewal of node leases in kube-node-lease.
+    case heartbeats
+    /// The creation or binding of pods in the webhook's own namespace.
+    case ownPods = "own-pods"
+    /// The creation of nodes, or of pods in kube-system.
+    case systemPods = "system-pods"
+    /// The writes of ordinary clients.
+    case writes
+
+    /// The requests as a noun phrase.
+    public var requests: String {
+      switch self {
+      case .leases: "leader lease renewals"
+      case .heartbeats: "node heartbeats"
+      case .ownPods: "its own replacement pods"
+      case .systemPods: "new nodes or kube-system pods"
+      case .writes: "API writes"
+      }
+    }
+  }
+
+  /// The API server's default for `timeoutSeconds`.
+  public static let defaultTimeout = 10
+
+  public var name: String
+  public var span: Span
+  /// The requests that it is known to intercept, in the order of `Block.allCases`.
+  public var blocks: [Block] = []
+  /// Whether the API server rejects requests while the webhook is down (`failurePolicy: Fail`).
+  public var failsClosed = true
+  public var isMutating = false
+  public var timeoutSeconds = defaultTimeout
+  /// The ready pods; `nil` if they are unknown.
+  public var replicas: [Dependency.Replica]?
+  /// The objects that register it, as `KIND/NAME` for kubectl.
+  public var configurations: [String] = []
+
+  public init(name: String, at span: Span) {
+    self.name = name
+    self.span = span
+  }
+
+  /// Whether no replacement pod can start once all pods are lost.
+  public var preventsOwnRecovery: Bool { blocks.contains(.leases) || blocks.contains(.ownPods) }
+
+  /// The blocked requests as a list in a sentence.
+  public var blockedRequests: String {
+    let phrases = blocks.map(\.requests)
+    guard let last = phrases.last, phrases.count > 1 else { return phrases.joined() }
+    return phrases.dropLast().joined(separator: ", ") + " and " + last
+  }
+
+  /// The webhook as a dependency; `nil` if the control plane does not need it.
+  public var dependency: Dependency? {
+    guard failsClosed, !blocks.isEmpty else { return nil }
+    var dependency = Dependency(.webhook, name: name, at: span)
+    dependency.replicas = replicas ?? []
+    dependency.hasFailed = replicas?.isEmpty == true
+    dependency.dependents = blocks.flatMap { block -> [Dependency.Dependent] in
+      switch block {
+      case .leases: [.service(.scheduling), .service(.reconciliation)]
+      case .heartbeats: [.service(.nodeHeartbeats)]
+      case .writes: [.service(.apiWrite)]
+      case .ownPods, .systemPods: []
+      }
+    }
+    dependency.failure = "webhook \(name) has no ready pod, which blocks \(blockedRequests)"
+    if preventsOwnRecovery {
+      // The API server never calls a webhook for a webhook configuration.
+      dependency.recovery =
+        configurations.isEmpty
+        ? "delete its webhook configuration"
+        : "run `kubectl delete \(configurations.joined(separator: " "))`"
+    }
+    dependency.remedy =
+      "exempt kube-system, kube-node-lease and its own namespace from webhook \(name)"
+    return dependency
+  }
+}

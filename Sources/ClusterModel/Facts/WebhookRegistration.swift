@@ -1,0 +1,132 @@
+public import Syntax
+
+/// One entry of a ValidatingWebhookConfiguration or MutatingWebhookConfiguration.
+///
+/// Matching follows k8s.io/apiserver pkg/admission/plugin/webhook/predicates. A result of `nil` means
+/// that it depends on labels that were not seen, or on a CEL expression.
+public struct WebhookRegistration: Sendable {
+  /// One of the webhook's `rules`.
+  public struct Rule: Sendable {
+    public var operations: [String] = []
+    public var groups: [String] = []
+    public var versions: [String] = []
+    public var resources: [String] = []
+    public var scope = "*"
+
+    public init() {}
+
+    fileprivate func matches(_ request: Request) -> Bool {
+      func has(_ list: [String], _ value: String) -> Bool {
+        list.contains { $0 == "*" || $0 == value }
+      }
+      let hasResource = resources.contains { entry in
+        let resource = entry.prefix { $0 != "/" }
+        return has([String(resource)], request.resource)
+          && has([String(entry.dropFirst(resource.count + 1))], request.subresource)
+      }
+      return hasResource && has(operations, request.operation) && has(groups, request.group)
+        && has(versions, "v1") && has([scope], request.namespace == nil ? "Cluster" : "Namespaced")
+    }
+  }
+
+  /// One term of a label selector. An entry of `matchLabels` is an `In` with one value.
+  public struct Requirement: Sendable {
+    public let key: String
+    public let operation: String
+    public let values: [String]
+
+    public init(key: String, operation: String, values: [String]) {
+      self.key = key
+      self.operation = operation
+      self.values = values
+    }
+
+    fileprivate func matches(_ value: String?) -> Bool? {
+      if values.contains(where: { Placeholder.isUnknown($0) }) { return nil }
+      return switch operation {
+      case "In": value.map(values.contains) ?? false
+      case "NotIn": !(value.map(values.contains) ?? false)
+      case "Exists": value != nil
+      case "DoesNotExist": value == nil
+      default: nil
+      }
+    }
+  }
+
+  fileprivate struct Request {
+    let operation: String
+    var group = ""
+    let resource: String
+    var subresource = ""
+    var namespace: String?
+  }
+
+  /// The label that the API server sets on every namespace.
+  public static let nameLabel = "kubernetes.io/metadata.name"
+
+  /// The name of the configuration object.
+  public let configuration: String
+  public let name: Located<String>
+  public let isMutating: Bool
+  public var failsClosed = true
+  public var timeoutSeconds = Webhook.defaultTimeout
+  /// The Service that the API server calls; `nil` if it calls a URL.
+  public var service: ServiceName?
+  public var rules: [Rule] = []
+  public var namespaceSelector: [Requirement] = []
+  /// Whether an `objectSelector` or `matchConditions` narrow the match.
+  public var isConditional = false
+
+  public init(configuration: String, name: Located<String>, isMutating: Bool) {
+    self.configuration = configuration
+    self.name = name
+    self.isMutating = isMutating
+  }
+
+  /// The configuration object as `KIND/NAME` for kubectl.
+  public var object: String {
+    "\(isMutating ? "mutating" : "validating")webhookconfiguration/\(configuration)"
+  }
+
+  /// Returns whether the webhook intercepts a group of requests, given the labels of the known namespaces.
+  public func intercepts(_ block: Webhook.Block, labels: [String: [String: String]]) -> Bool? {
+    let answers = requests(for: block).map { matches($0, labels) }
+    // Blocking one kind of resource is the purpose of most webhooks, and is no outage of API writes.
+    let decisive = block != .writes
+    return answers.contains(decisive) ? decisive : answers.contains(nil) ? nil : !decisive
+  }
+
+  private func requests(for block: Webhook.Block) -> [Request] {
+    func lease(in namespace: String) -> Request {
+      Request(
+        operation: "UPDATE", group: "coordination.k8s.io", resource: "leases", namespace: namespace)
+    }
+    func pod(_ subresource: String = "", in namespace: String) -> Request {
+      Request(operation: "CREATE", resource: "pods", subresource: subresource, namespace: namespace)
+    }
+    return switch block {
+    case .leases: [lease(in: "kube-system")]
+    case .heartbeats: [lease(in: "kube-node-lease")]
+    case .ownPods: service.map { [pod(in: $0.namespace), pod("binding", in: $0.namespace)] } ?? []
+    case .systemPods: [pod(in: "kube-system"), Request(operation: "CREATE", resource: "nodes")]
+    case .writes:
+      [
+        Request(operation: "UPDATE", resource: "configmaps", namespace: "default"),
+        Request(operation: "UPDATE", group: "apps", resource: "deployments", namespace: "default"),
+        lease(in: "default"),
+      ]
+    }
+  }
+
+  private func matches(_ request: Request, _ labels: [String: [String: String]]) -> Bool? {
+    guard rules.contains(where: { $0.matches(request) }) else { return false }
+    var answers: [Bool?] = isConditional ? [nil] : []
+    if let namespace = request.namespace {
+      answers += namespaceSelector.map { term in
+        if term.key == Self.nameLabel { return term.matches(namespace) }
+        return labels[namespace].flatMap { term.matches($0[term.key]) }
+      }
+    }
+    return answers.contains(false) ? false : answers.contains(nil) ? nil : true
+  }
+}

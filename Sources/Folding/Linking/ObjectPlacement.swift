@@ -1,0 +1,49 @@
+package import ClusterModel
+package import Syntax
+
+/// Finds the cluster that a file of webhooks or other `ClusterObjects` belongs to.
+package struct ObjectPlacement {
+  private let clusters: [Cluster]
+  /// The anchoring document of each cluster.
+  private let anchors: [Document]
+  private let declared: [DeclaredCluster]
+  private let neighborhood: Neighborhood
+
+  /// Prepares the placement among `clusters`, which were assembled from `documents`.
+  package init(_ clusters: [Cluster], documents: [Document], declared: [DeclaredCluster]) {
+    let byAnchor = Dictionary(documents.map { ($0.part.anchor, $0) }) { first, _ in first }
+    self.clusters = clusters.filter { byAnchor[$0.anchor] != nil }
+    self.declared = declared
+    anchors = self.clusters.compactMap { byAnchor[$0.anchor] }
+    neighborhood = Neighborhood(anchors)
+  }
+
+  /// Returns the clusters that the file may belong to, and the rule that selected them.
+  package func candidates(for file: FileID, path: String) -> (
+    clusters: [Cluster], rule: AssemblyRule
+  ) {
+    let own = clusters.filter { $0.files.contains(file) }
+    if !own.isEmpty { return (own, .sameFile) }
+    let names = DeclaredPaths(declared).clusters(containing: path).map { declared[$0].name }
+    if !names.isEmpty { return (clusters.filter { names.contains($0.name) }, .declared) }
+    let folder = PathName.folder(of: path) ?? "."
+    let beside = anchors.indices.filter { anchors[$0].clusterDirectory == folder }
+    let near = beside.isEmpty ? neighborhood.indices(near: folder) : beside
+    if !near.isEmpty { return (near.map { clusters[$0] }, .directory) }
+    guard anchors.count == 1 else { return (clusters, .onlyCluster) }
+    let (one, other) = (
+      PathClassifier.environments(in: folder), PathClassifier.environments(in: anchors[0].folder)
+    )
+    return (one.isEmpty || other.isEmpty || one == other ? clusters : [], .onlyCluster)
+  }
+}
+
+extension Document {
+  /// Returns the document with further objects. `files` are their sources that have no documents.
+  package func adding(_ objects: ClusterObjects, from files: [FileID]) -> Document {
+    changed { part in
+      part.stated.objects.merge(objects)
+      part.includedFiles += files
+    }
+  }
+}

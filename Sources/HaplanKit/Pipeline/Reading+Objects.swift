@@ -1,0 +1,90 @@
+internal import ClusterModel
+internal import Folding
+internal import Syntax
+
+extension Reading {
+  /// Adds webhooks, KMS providers and the objects that qualify them to the documents of their clusters.
+  ///
+  /// The clusters are assembled once without them, so that they never change how files are grouped.
+  mutating func placeObjects(
+    _ readings: inout [FileReading], declared: [DeclaredCluster], options: Options
+  ) {
+    let usable = readings.indices.filter { readings[$0].hasUsableObjects }
+    var all = ClusterObjects()
+    for index in usable { all.merge(readings[index].objects) }
+    let sources = usable.filter { readings[$0].objects.matter(among: all) }
+    guard !sources.isEmpty else { return }
+    Self.addDocumentIfAlone(&readings, sources: sources)
+    var (trial, copy) = (self, readings)
+    trial.assemble(&copy, declared: declared, options: options)
+    let placement = ObjectPlacement(
+      trial.clusters, documents: readings.flatMap(\.documents), declared: declared)
+    var placed: [Span: [(source: Int, rule: AssemblyRule)]] = [:]
+    for index in sources {
+      let file = readings[index].file
+      let (clusters, rule) = placement.candidates(for: file.id, path: file.path)
+      if clusters.count == 1 || rule == .declared {
+        for cluster in clusters { placed[cluster.anchor, default: []].append((index, rule)) }
+      } else if clusters.count > 1, readings[index].objects.matter(among: ClusterObjects()) {
+        remarks.append(
+          "\(file.path) could belong to any of \(clusters.count) clusters, so it was added to none "
+            + "[\(rule.rawValue)]")
+      }
+    }
+    for (anchor, sources) in placed.sorted(by: { $0.key < $1.key }) {
+      add(sources, to: anchor, in: &readings)
+    }
+  }
+
+  private mutating func add(
+    _ sources: [(source: Int, rule: AssemblyRule)], to anchor: Span,
+    in readings: inout [FileReading]
+  ) {
+    var objects = ClusterObjects()
+    for (index, _) in sources { objects.merge(readings[index].objects) }
+    var files: [FileID] = []
+    for (index, rule) in sources where readings[index].objects.matter(among: objects) {
+      if readings[index].isForeign { readings[index].problems = [] }
+      readings[index].problems = (readings[index].problems + readings[index].objectProblems).uniqued
+      (readings[index].isRecognised, readings[index].isForeign) = (true, false)
+      guard readings[index].documents.isEmpty else { continue }
+      let file = readings[index].file
+      files.append(file.id)
+      dispositions[file.id] = Disposition(.member, rule)
+      if rule.isGuess, readings[index].origin != .named,
+        readings[index].objects.matter(among: ClusterObjects())
+      {
+        remarks.append(
+          "assumed that the cluster includes \(file.path): \(rule.reason) [\(rule.rawValue)]")
+      }
+    }
+    for index in readings.indices {
+      guard let place = readings[index].documents.firstIndex(where: { $0.part.anchor == anchor })
+      else { continue }
+      readings[index].documents[place] = readings[index].documents[place].adding(
+        objects, from: files)
+    }
+  }
+
+  /// Lets webhooks that were passed by name be checked without any description of a control plane.
+  private static func addDocumentIfAlone(_ readings: inout [FileReading], sources: [Int]) {
+    guard readings.allSatisfy(\.documents.isEmpty) else { return }
+    for index in sources where readings[index].origin == .named {
+      let reading = readings[index]
+      guard
+        let span = reading.objects.webhooks.first?.name.span ?? reading.objectProblems.first?.span
+      else { continue }
+      let part = ClusterPart(format: .nodeDump, anchor: span, isWhole: false)
+      readings[index].documents = [Document(part, path: reading.file.path)]
+      return
+    }
+  }
+}
+
+extension FileReading {
+  /// Whether the file has objects, and is not an example, a backup or a template.
+  fileprivate var hasUsableObjects: Bool {
+    !objects.isEmpty && skipReason == nil
+      && (!documents.isEmpty || limit > .sample && backup == nil)
+  }
+}

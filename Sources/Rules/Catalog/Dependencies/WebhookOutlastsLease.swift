@@ -1,0 +1,60 @@
+import ClusterModel
+import Syntax
+
+struct WebhookOutlastsLease: Rule {
+  static let about = RuleAbout(
+    name: "webhook-outlasts-lease", category: .leaderElection, grades: [.warning],
+    summary: "A fail-open admission webhook can delay lease renewals until they time out.",
+    rationale: """
+      With failurePolicy Ignore, the API server still waits for timeoutSeconds before it admits a \
+      request. The scheduler and the controller manager abandon a lease request after half of \
+      --leader-elect-renew-deadline, 5s by default, and then exit. Mutating webhooks are called in turn, \
+      so their timeouts add up. Validating webhooks are called in parallel, so the longest counts.
+      """,
+    remedy: "Exempt leases from the webhook, or set timeoutSeconds to 3 or less.",
+    sources: [
+      "k8s.io/client-go tools/leaderelection/resourcelock NewFromKubeconfig",
+      "Gardener, Shoot Status (webhook constraints)",
+    ],
+    examples: [
+      .bad(
+        WebhookBlocksControlPlane.spec("{name: ⟦audit⟧, blocks: [leases], failurePolicy: Ignore}")),
+      .good(
+        WebhookBlocksControlPlane.spec(
+          "{name: audit, blocks: [leases], failurePolicy: Ignore, timeoutSeconds: 3}")),
+    ])
+
+  func violations(in view: ClusterView) -> [Violation] {
+    let open = view.cluster.stated.webhooks.filter {
+      !$0.failsClosed && $0.blocks.contains(.leases)
+    }
+    let validating = open.filter { !$0.isMutating }.max { $0.timeoutSeconds < $1.timeoutSeconds }
+    let chain = open.filter(\.isMutating) + (validating.map { [$0] } ?? [])
+    guard let slowest = chain.max(by: { $0.timeoutSeconds < $1.timeoutSeconds }),
+      let deadline = renewDeadline(view)
+    else { return [] }
+    let delay = chain.map(\.timeoutSeconds).reduce(0, +)
+    guard Int64(delay) * LeaseTimings.second >= deadline / 2 else { return [] }
+    let subject = chain.count == 1 ? "webhook \(slowest.name)" : "\(chain.count) webhooks"
+    var violation = Violation(
+      "\(subject) can delay lease renewals by \(delay)s, so the scheduler and controller manager "
+        + "lose leadership", at: slowest.span)
+    violation.label = "times out after \(slowest.timeoutSeconds)s"
+    violation.related = chain.filter { $0.span != slowest.span }.map {
+      Violation.Related("adds \($0.timeoutSeconds)s", at: $0.span)
+    }
+    violation.notes = ["a renewal times out after half of --leader-elect-renew-deadline"]
+    violation.help =
+      "exempt leases in kube-system, or lower timeoutSeconds to 3\(chain.count > 1 ? " in total" : "")"
+    return [violation]
+  }
+
+  /// Returns the shortest renew deadline in nanoseconds, or the default if the input shows no component.
+  private func renewDeadline(_ view: ClusterView) -> Int64? {
+    let standard = LeaderElection.Timing.renewDeadline.standard
+    let elections = view.cluster.invocations.filter(\.component.electsLeader).map(view.election)
+    guard !elections.isEmpty else { return standard }
+    return elections.filter { $0.elect.value != false }.map { $0.renewDeadline.value ?? standard }
+      .min()
+  }
+}
