@@ -1,12 +1,12 @@
 package import Syntax
 
-/// Compares a document with its shape; each difference is a located problem.
+/// Validates a document against a `Shape` and reports each mismatch with its location.
 package struct ShapeCheck {
   private var problems: [InputProblem] = []
   /// The key whose value is being compared, and its path.
   private var current: (key: ObjectShape.Key, name: String)?
 
-  /// The differences, in the order of the document.
+  /// Returns the mismatches in document order.
   package static func problems(of node: DataNode, shape: Shape, name: String) -> [InputProblem] {
     var check = ShapeCheck()
     check.compare(node, shape, name, depth: 0)
@@ -162,7 +162,7 @@ package struct ShapeCheck {
     problems.append(InputProblem("unknown key `\(key.text)` in \(place)\(hint)", key.span))
   }
 
-  /// Whether a quoted value is none of the shape.
+  /// Whether the shape rejects quoted values.
   private static func isNoText(_ shape: Shape) -> Bool {
     switch shape {
     case .integer, .boolean: true

@@ -1,9 +1,9 @@
 internal import ClusterModel
 internal import Syntax
 
-/// Clusterfiles of sealos and of sealer.
+/// The Clusterfile format of sealos and sealer.
 package enum SealosFormat: Format {
-  /// sealos', then sealer's from its first name on.
+  /// The API groups of sealos and sealer, including sealer's former names.
   static let groups = [
     "apps.sealos.io/", "sealer.io/", "sealer.cloud/", "sealer.aliyun.com/", "zlink.aliyun.com/",
   ]
@@ -15,7 +15,7 @@ package enum SealosFormat: Format {
 
   package static func read(_ input: FormatInput) -> ReadResult {
     var result = ReadResult(input, claim: claim(input), documents: SealosReader.read)
-    // kubeadm's settings may stand beside the cluster, in documents of its own or of sealer's.
+    // The file may also contain kubeadm settings, in kubeadm or sealer documents.
     if result.parts.count == 1 {
       let facts = FactReader(input, isRunnable: false)
       for root in input.documents.documents.map(\.root) {
@@ -32,8 +32,8 @@ package enum SealosFormat: Format {
   }
 }
 
-/// Reads one `Cluster` of sealos or sealer. Both install with kubeadm: etcd is on the masters, and
-/// each API server has its own member.
+/// Reads one sealos or sealer `Cluster`. Both use kubeadm, so etcd is stacked and each API server
+/// uses its local member.
 struct SealosReader {
   private var part: ClusterPart
   private var facts: FactReader
@@ -61,11 +61,11 @@ struct SealosReader {
     } else {
       readGroups(spec)
     }
-    // Workers reach the masters through a virtual server of their own kernel (lvscare).
+    // Workers reach the API servers through a node-local IPVS virtual server (lvscare).
     part.balancers.append(BalancerFact(.nodeLocal, "lvscare", at: part.anchor))
   }
 
-  /// `hosts`: groups of addresses with roles, or a number of machines that are still to be made.
+  /// Reads `hosts`, whose entries have roles and either addresses or a count.
   private mutating func readHosts(_ spec: DataNode) {
     guard let items = facts.items(spec["hosts"], "spec.hosts"), let field = spec.entry("hosts")
     else { return }
@@ -89,7 +89,7 @@ struct SealosReader {
     finish(list, isKnown ? field.key.span : nil)
   }
 
-  /// `masters` and `nodes`, with `ipList` or `count`.
+  /// Reads `masters` and `nodes`, which have either `ipList` or `count`.
   private mutating func readGroups(_ spec: DataNode) {
     var list = HostList(field: "spec.masters and spec.nodes")
     var isKnown = true
@@ -108,7 +108,7 @@ struct SealosReader {
     list.addNodes(to: &part, facts: facts, statedAt: place)
   }
 
-  /// The machines of one group; `false` where not all of them are known.
+  /// Adds the machines of one group, and returns whether all of them are known.
   private mutating func add(
     _ group: DataNode, _ key: String, _ name: String, isMaster: Bool, to list: inout HostList
   ) -> Bool {
@@ -122,7 +122,7 @@ struct SealosReader {
         continue
       }
       var entry = HostEntry(place: text.span)
-      // The port is ssh's.
+      // Drop the port, which is for SSH.
       let host = HostPort.parse(text.value)?.host ?? text.value
       entry.add(address: Located(host, text.span))
       entry.isControlPlane = isMaster
@@ -132,7 +132,7 @@ struct SealosReader {
     return isKnown
   }
 
-  /// A number, which sealer writes as a text.
+  /// Adds `count` machines. sealer writes the count as a string.
   private mutating func addCount(
     _ group: DataNode, _ name: String, isMaster: Bool, to list: inout HostList
   ) -> Bool {
@@ -147,8 +147,8 @@ struct SealosReader {
     }
   }
 
-  /// A document of `sealos gen`, whose keys are the names of Go's fields, with those that kubeadm knows:
-  /// sealos takes either (encoding/json). `nil` for any other.
+  /// Converts the Go field names in `sealos gen` output to kubeadm's keys, since sealos accepts
+  /// both (encoding/json). Returns `nil` for any other document.
   static func renamed(_ root: DataNode, in file: SourceFile) -> DataNode? {
     let isOfGo = root.kind == .mapping && root["ControlPlaneEndpoint"] != nil
     guard isOfGo, root["apiVersion"]?.text.hasPrefix(KubeadmKind.group) == true else { return nil }
@@ -158,7 +158,7 @@ struct SealosReader {
       let start =
         source.bytes[line].firstIndex { $0 != 0x20 && $0 != UInt8(ascii: "-") } ?? line.upperBound
       let capitals = source.bytes[start..<line.upperBound].prefix(while: \.isUppercase)
-      // `APIServer` is `apiServer`, `DNS` is `dns`.
+      // `APIServer` becomes `apiServer`, and `DNS` becomes `dns`.
       let goesOn = capitals.endIndex < line.upperBound && source.bytes[capitals.endIndex].isLetter
       let end = capitals.endIndex - (goesOn && capitals.count > 1 ? 1 : 0)
       for place in line {
@@ -170,8 +170,7 @@ struct SealosReader {
     return YAMLParser.parse(text, in: file).documents.first?.root
   }
 
-  /// What stands beside the cluster: sealer's `KubeadmConfig`, or kubeadm's ClusterConfiguration, which
-  /// the tools lay over their own.
+  /// Applies a sealer `KubeadmConfig` or a kubeadm ClusterConfiguration over the tool's defaults.
   static func addSettings(
     of root: DataNode, to part: inout ClusterPart, facts: FactReader, isOfGo: Bool
   ) {

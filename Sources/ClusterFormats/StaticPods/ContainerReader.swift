@@ -6,7 +6,7 @@ struct ContainerReader {
   let container: DataNode
   let facts: FactReader
 
-  /// The flags of the component that the container runs; `nil` where it runs none.
+  /// Returns the flags of the component that the container runs, or `nil` if it runs none.
   func read() -> FlagSet? {
     guard isTelling else { return nil }
     let variables = variables()
@@ -14,7 +14,7 @@ struct ContainerReader {
     let words = items.map { variables.expand($0.word) }
     let found = ComponentCommand.find(in: words, variables: variables.values)
     guard let command = found ?? commandOfImage(words) else { return nil }
-    // Where the script's text is not in the file as it is, its flags are read, and cannot be written.
+    // Fixes can edit a script's flags only if the script appears verbatim in the file.
     let isWritable = items.allSatisfy(\.isVerbatim)
     let set = command.flagSet(
       style: !command.isInScript ? .argumentList : isWritable ? .commandLine : .derived,
@@ -28,7 +28,7 @@ struct ContainerReader {
     return hasMore ? EtcdEnvironment.leavingOpen(set, "which the container sets") : set
   }
 
-  /// The version that the tag of the program's own image tells.
+  /// Returns the version in the image's tag if the image is that of `program` or hyperkube.
   static func version(in image: Located<String>?, of program: String) -> Located<String>? {
     guard let image else { return nil }
     let parts = (image.value.split(separator: "/").last ?? "").split(separator: "@")[0]
@@ -39,14 +39,14 @@ struct ContainerReader {
     return image.map { _ in String(parts[1]) }
   }
 
-  /// What the container's variables give to etcd.
+  /// Returns the etcd flags that the container's environment variables set.
   func environment(besides command: FlagSet) -> FlagSet? {
     guard command.component == .etcd else { return nil }
     return EtcdEnvironment.flagSet(
       ofList: container.entry("env"), besides: command, format: .staticPod, facts: facts)
   }
 
-  /// Whether the container speaks of a program of the control plane: few of a dump do.
+  /// Whether the container mentions a control-plane component. This skips most of a pod dump.
   private var isTelling: Bool {
     let texts = ["command", "args"].compactMap { container[$0] }.flatMap(\.children)
     return (texts + [container["image"]].compactMap(\.self)).contains { node in
@@ -56,7 +56,7 @@ struct ContainerReader {
     }
   }
 
-  /// What the container's environment gives; a value may hold those before it.
+  /// Returns the container's environment variables. A value may refer to earlier variables.
   private func variables() -> PodExpansion {
     var values: [String: MappedText] = [:]
     var others: Set<String> = []
@@ -101,14 +101,14 @@ struct ContainerReader {
     return items
   }
 
-  /// `kube-scheduler --leader-elect=true`, which only a shell would take apart.
+  /// Whether a single string holds a whole command line, like `kube-scheduler --leader-elect=true`.
   private static func isWholeCommand(_ text: String) -> Bool {
     let words = text.split(separator: " ")
     let name = words.first?.split(separator: "/").last.map(String.init) ?? ""
     return words.count > 1 && words[1].hasPrefix("--") && Component(rawValue: name) != nil
   }
 
-  /// The image's program, where the container gives it only flags.
+  /// Returns the command implied by the image name if the container specifies only flags.
   private func commandOfImage(_ words: [Word]) -> ComponentCommand? {
     let arguments = words.map(CommandWord.init)
     guard container["command"]?.isNull ?? true, arguments.first?.isFlag ?? false,

@@ -1,8 +1,8 @@
 internal import ClusterModel
 internal import Syntax
 
-/// Pod manifests of control-plane components: static pods, and pods as the API server dumps them,
-/// alone or in lists. Each component that a pod runs is a part of one machine.
+/// The Pod manifests of control-plane components: static pods and `kubectl get pods` output. Each
+/// pod yields a node-scoped fragment.
 package enum StaticPodFormat: Format {
   package static func claim(_ input: FormatInput) -> Claim {
     let isPod = input.outline.has(kind: "Pod", of: "v1")
@@ -16,7 +16,7 @@ package enum StaticPodFormat: Format {
     return isCertain && !input.looksLikeScript ? .certain : .possible
   }
 
-  /// An object that a tool kept without its kind.
+  /// Whether the document is an object that a tool saved without its `kind`.
   private static func isBare(_ document: FileOutline.Document) -> Bool {
     document.kind.isEmpty && document.has("spec") && document.has("metadata")
   }
@@ -38,8 +38,8 @@ package enum StaticPodFormat: Format {
     return result
   }
 
-  /// Pods beside a manifest that are called after it: the kubelet runs what stands in its folder, whatever
-  /// the ending (kubernetes pkg/kubelet/config/file.go, extractFromDir).
+  /// Returns the names of backup copies next to a manifest. The kubelet runs them too, regardless
+  /// of their extension (pkg/kubelet/config/file.go, extractFromDir).
   private static func copies(of input: FormatInput) -> [String] {
     guard let folder = PathName.folder(of: input.file.path), folder.hasSuffix("manifests") else {
       return []
@@ -53,7 +53,7 @@ package enum StaticPodFormat: Format {
     }
   }
 
-  /// That of kube-proxy, which runs on every machine, in its pod or what makes its pods.
+  /// Returns the kube-proxy version from a Pod or a pod template.
   private static func proxyVersion(_ object: DataNode) -> RunningVersion? {
     let spec = object["spec"]?["template"]?["spec"] ?? object["spec"]
     return (spec?["containers"]?.children ?? []).lazy.compactMap { container in
@@ -63,21 +63,21 @@ package enum StaticPodFormat: Format {
 
 }
 
-/// Reads pods that run components.
+/// Reads pods that run control-plane components.
 enum StaticPodReader {
   private static let keys = Keywords("the kubelet", " and ignores it", usual: "command args")
   private static let ofPods = Keywords(
     "the kubelet", " and ignores it", usual: "containers initContainers ephemeralContainers")
 
-  /// The part of the machine that a pod stands on; `nil` where it runs no component. Some tools keep
-  /// objects without their kind and version.
+  /// Returns the fragment for the pod's node, or `nil` if the pod runs no component. `kind` and
+  /// `apiVersion` are optional because some tools omit them.
   static func read(_ pod: DataNode, _ facts: FactReader) -> [ClusterPart]? {
     guard isText(pod["apiVersion"], "v1"), isText(pod["kind"], "Pod") else { return nil }
     var part: ClusterPart?
     var faults: [InputProblem] = []
     let containers = pod["spec"].flatMap { ofPods.value(of: "containers", in: $0) }
     for container in containers?.children ?? [] {
-      // What is wrong with other containers is nobody's problem here.
+      // Use a separate reader so that problems in unrelated containers are not reported.
       let own = FactReader(facts.input, isRunnable: true)
       let reader = ContainerReader(container: container, facts: own)
       guard var set = reader.read() else {
@@ -86,7 +86,7 @@ enum StaticPodReader {
         }
         continue
       }
-      // A file that ends in the middle of a command, before what every container has
+      // A file that ends inside the command, before `name` and `image`, is truncated.
       if container["name"] == nil, container["image"] == nil,
         let last = set.flags.last?.entrySpan, Int(last.end) == facts.input.file.bytes.count,
         let rest = RunningCommand.cutOff(set)
@@ -113,7 +113,7 @@ enum StaticPodReader {
     {
       return facts.leaveOut("this is an additional scheduler, not the default one")
     }
-    // The machine that a live pod stands on. A manifest does not say: its flags do.
+    // Only a running pod names its node. For a manifest, the node is inferred from the flags.
     part.machineHint = facts.fact(pod["status"]?["hostIP"], "hostIP") ?? part.machineHint
     part.machineStated = facts.fact(pod["spec"]?["nodeName"], "nodeName")
     let isReady = pod["status"]?["conditions"]?.children.contains {
@@ -123,7 +123,7 @@ enum StaticPodReader {
     return [part]
   }
 
-  /// Whether a field says this, or is not there.
+  /// Whether a field is absent or equal to `text`.
   private static func isText(_ node: DataNode?, _ text: String) -> Bool {
     node.map { $0.isNull || $0.textEquals(text) } ?? true
   }

@@ -1,7 +1,7 @@
 internal import ClusterModel
 internal import Syntax
 
-/// Reads a `talconfig.yaml` of talhelper: every machine of a cluster.
+/// Reads talhelper's `talconfig.yaml`, which lists every machine in a cluster.
 struct TalhelperReader {
   let facts: FactReader
 
@@ -124,8 +124,8 @@ struct TalhelperReader {
     node[key].flatMap { $0.isNull ? nil : $0 } ?? group?[key]
   }
 
-  /// KubePrism is on from Talos 1.6 on (pkg/machinery/config/contract.go); talhelper takes its newest
-  /// Talos where no version is given.
+  /// Whether KubePrism is enabled by default, as it is since Talos 1.6
+  /// (pkg/machinery/config/contract.go). Without a version, talhelper uses the latest Talos.
   private func hasKubePrism(_ document: DataNode) -> Bool {
     guard let text = facts.fact(document["talosVersion"], "talosVersion"),
       let version = KubernetesVersion.parse(text.value)
@@ -133,7 +133,7 @@ struct TalhelperReader {
     return version >= KubernetesVersion(major: 1, minor: 6, patch: nil)
   }
 
-  /// `false` where nothing is said; `nil` where it is not known.
+  /// Returns a node's `controlPlane` value, which defaults to `false`, or `nil` if it is unknown.
   private func isControlPlane(_ node: DataNode, _ name: String) -> Bool? {
     facts.check(node, by: .talhelper, at: "nodes")
     let keys = KeyTable.of(.talhelper)

@@ -1,9 +1,9 @@
 internal import ClusterModel
 internal import Syntax
 
-/// What every control-plane machine of Talos has: a member of its own.
+/// The defaults of every Talos control-plane node.
 enum TalosCluster {
-  /// Its API server uses the member beside it
+  /// Configures stacked etcd, with each API server using its local member
   /// (internal/app/machined/pkg/controllers/k8s/control_plane_static_pod.go).
   static func setStacked(
     at place: Span, access: TalosSettings.HealthAccess = .closed, _ part: inout ClusterPart
@@ -38,10 +38,9 @@ enum TalosCluster {
   }
 }
 
-/// The way to the API servers as Talos has it: a URL, and a virtual address that control-plane
-/// machines hand to each other.
+/// Reads the Talos control-plane endpoint and the VIP that the control-plane nodes share.
 enum TalosEndpoint {
-  /// `https://10.5.0.2:6443` without its scheme.
+  /// Returns the host and port of a URL such as `https://10.5.0.2:6443`.
   static func read(
     _ node: DataNode?, _ name: String, facts: FactReader
   ) -> Located<String>? {

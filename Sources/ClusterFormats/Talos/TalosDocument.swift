@@ -1,13 +1,13 @@
 internal import ClusterModel
 internal import Syntax
 
-/// What one document of a Talos configuration says: `machine` and `cluster` of version v1alpha1, or one
-/// of the documents that have taken their settings over, most of the network's in 1.12, those of
-/// Kubernetes in 1.14 (pkg/machinery/config/types/k8s, network).
+/// One document of a Talos machine config: the main v1alpha1 document with `machine` and `cluster`,
+/// or one of the documents that replaced its network settings in 1.12 and its Kubernetes settings
+/// in 1.14 (pkg/machinery/config/types/k8s, network).
 struct TalosDocument {
   static let version = "v1alpha1"
 
-  /// The documents of components, and their old places below `cluster`.
+  /// Each component's document kind and its former key under `cluster`.
   private static let components: [(kind: String, key: String, component: Component)] = [
     ("KubeAPIServerConfig", "apiServer", .apiServer),
     ("KubeControllerManagerConfig", "controllerManager", .controllerManager),
@@ -24,13 +24,13 @@ struct TalosDocument {
   private var machine: DataNode? { isMain ? facts.mapping(root["machine"], "machine") : nil }
   private var cluster: DataNode? { isMain ? facts.mapping(root["cluster"], "cluster") : nil }
 
-  /// Whether a document is one of those that stand beside the main one.
+  /// Whether `root` is an additional document rather than the main one.
   static func isFurther(_ root: DataNode) -> Bool {
     root.kind == .mapping && root["apiVersion"]?.text == version && root["kind"]?.isNull == false
   }
 
-  /// Adds what the document says of the cluster and of its machine. What an earlier document said
-  /// counts: Talos refuses a setting that is given twice.
+  /// Adds the document's cluster and node settings. Earlier documents take precedence, since Talos
+  /// rejects duplicate settings anyway.
   func read(into part: inout ClusterPart) {
     let base = kind == "KubeClusterConfig" ? root : cluster
     if isMain {
@@ -52,14 +52,14 @@ struct TalosDocument {
     facts.markKubelet(gates: kubelet?["extraConfig"]?["featureGates"])
   }
 
-  /// Marks the release of Talos that is installed, as not each runs every Kubernetes.
+  /// Records the Talos release, because each one supports only some Kubernetes versions.
   static func mark(version text: Located<String>?, _ facts: FactReader) {
     let tag = text?.value.split(separator: ":").last.map(String.init) ?? ""
     guard let text, let version = KubernetesVersion.parse(tag) else { return }
     facts.mark(text.map { _ in "\(version.major).\(version.minor) Talos" }, .configurationVersion)
   }
 
-  /// Talos tells the version by the kubelet's image.
+  /// The Kubernetes version, taken from the kubelet image.
   private var version: Located<String>? {
     let kubelet = facts.mapping(machine?["kubelet"], "machine.kubelet")
     let node = kind == "KubeletConfig" ? root["image"] : kubelet?["image"]
@@ -70,8 +70,8 @@ struct TalosDocument {
     return Located(String(tag), image.span)
   }
 
-  /// Each program has an image of its own: that of the API server counts for the cluster. Its
-  /// configuration may stand here too.
+  /// Reads each component's version from its image, and marks embedded configs for version checks.
+  /// The API server's version becomes the cluster's.
   private func readImages(into part: inout ClusterPart) {
     if let version {
       let name = part.machineHint?.value ?? "this machine"
@@ -110,12 +110,12 @@ struct TalosDocument {
         addVirtualAddress(facts.fact(item["vip"]?["ip"], "\(name).vip.ip"), to: &part)
       }
     default:
-      // Links of every kind.
+      // Link documents of every kind have `addresses`.
       readAddress(root["addresses"]?.item(0)?["address"], "addresses", into: &part)
     }
   }
 
-  /// The machine is told by its first address where it has no name.
+  /// Records an address, which identifies the node if it has no hostname.
   private func readAddress(_ node: DataNode?, _ name: String, into part: inout ClusterPart) {
     guard let address = facts.fact(node, name)?.map({ String($0.prefix { $0 != "/" }) }) else {
       return
@@ -156,12 +156,12 @@ struct TalosDocument {
   }
 }
 
-/// Reads a machine configuration of Talos: its main document, and those beside it.
+/// Reads a Talos machine config: the main document and any additional ones.
 enum TalosMachineReader {
-  /// `init` is the first control-plane machine of early versions.
+  /// The control-plane machine types. Early versions used `init` for the first node.
   private static let types: Set<String> = ["controlplane", "init"]
 
-  /// The arguments in a patch for control planes, which lies over the configurations of machines.
+  /// Reads the `extraArgs` in a standalone patch for control-plane machine configs.
   static func read(patch root: DataNode, facts: FactReader) -> ClusterPart? {
     guard root["version"] == nil, root["machine"]?["type"] == nil,
       let cluster = root.entry("cluster")
@@ -176,13 +176,13 @@ enum TalosMachineReader {
     return part
   }
 
-  /// `nil` for a worker's.
+  /// Returns the fragment for a control-plane machine config, or `nil` for a worker.
   static func read(_ main: DataNode, besides others: [DataNode], facts: FactReader) -> ClusterPart?
   {
     facts.check(main, by: .talos)
     let machine = facts.mapping(main["machine"], "machine")
     let type = facts.fact(machine?["type"], "machine.type")
-    // `join` was a worker's until 0.13.
+    // Workers had the type `join` until Talos 0.13.
     guard let type, !["worker", "join"].contains(type.value) else { return nil }
     if !types.contains(type.value) {
       facts.report(
@@ -194,7 +194,7 @@ enum TalosMachineReader {
     return read(at: type.span, etcd: etcd, [main] + others, facts: facts)
   }
 
-  /// What documents say of one machine of the control plane.
+  /// Returns the fragment for the control-plane node that the documents configure.
   static func read(at place: Span, etcd: Span? = nil, _ documents: [DataNode], facts: FactReader)
     -> ClusterPart
   {
@@ -205,7 +205,7 @@ enum TalosMachineReader {
     // A config that names no installer image is checked against the newest release.
     let image = documents.lazy.compactMap { $0["machine"]?["install"]?["image"] }.first
     let isRecent = image.map { TalosDeniedArguments.isRecent($0.text) } ?? true
-    // What names the machine first: its virtual address is called after it.
+    // Read the hostname first, because the VIP entry is named after it.
     let names = documents.filter { $0["kind"]?.text == "HostnameConfig" }
     for root in names + documents.filter({ $0["kind"]?.text != "HostnameConfig" }) {
       TalosDocument(root: root, facts: facts, isRecent: isRecent).read(into: &part)

@@ -1,7 +1,7 @@
 internal import ClusterModel
 internal import Syntax
 
-/// Machine configurations of Talos, and talhelper's description of a whole cluster of them.
+/// The Talos machine config format, and talhelper's cluster definition.
 package enum TalosFormat: Format {
   package static func claim(_ input: FormatInput) -> Claim {
     let isOurs = input.outline.contains { document in
@@ -14,7 +14,7 @@ package enum TalosFormat: Format {
     return isOurs || isNamedPlane(input) ? .certain : .none
   }
 
-  /// Whether a template names a machine, and lies in a folder for those of the control plane: others complete it.
+  /// Whether the file is a partial template that sets a hostname, in a control-plane directory.
   private static func isNamedPlane(_ input: FormatInput) -> Bool {
     TemplateScan.isName(input.file.name) && input.outline.has(kind: "HostnameConfig")
       && !input.outline.contains { $0.apiVersion != TalosDocument.version }
@@ -32,12 +32,12 @@ package enum TalosFormat: Format {
       if input.isNamed, let patch = TalosMachineReader.read(patch: document, facts: facts) {
         return [patch]
       }
-      // What one machine has for itself may say its type, and leave the rest to a file that all share.
+      // A per-node file may set only the machine type and leave the rest to a shared file.
       if document["machine"] != nil,
         document["cluster"] != nil || document["version"] != nil
           || document["machine"]?["type"] != nil
       {
-        // A patch lies over the configurations of machines, whatever they are.
+        // A patch without a machine type could apply to any machine.
         if document["version"] == nil, document["machine"]?["type"] == nil {
           return TemplateScan.isName(input.file.name)
             ? facts.leaveOut("this is a machine config patch") : nil

@@ -1,8 +1,7 @@
 internal import ClusterModel
 internal import Syntax
 
-/// Reads patches of Talos' machine configurations: texts of the same documents that lie over what a
-/// tool makes, or the names of files with such texts (`@./patch.yaml`).
+/// Reads Talos machine config patches, given inline or as file references (`@./patch.yaml`).
 struct TalosPatches {
   let facts: FactReader
   /// Whether the patches are for Talos 1.14 or later.
@@ -47,7 +46,7 @@ struct TalosPatches {
         settings.apply(root)
         continue
       }
-      // RFC 6902, which Talos takes for single-document configurations.
+      // Talos accepts JSON patches (RFC 6902) for single-document configs.
       if root.items.contains(where: { $0["path"]?.text.hasPrefix("/cluster/") == true }) {
         facts.addGap(
           "flags", "JSON patches (RFC 6902) are not supported, so this one was skipped", root.span)

@@ -1,11 +1,11 @@
 internal import ClusterModel
 internal import Syntax
 
-/// Amazon's balancers.
+/// Reads AWS load balancers.
 extension TerraformReader {
-  /// `aws_lb`, `aws_lb_listener`, `aws_lb_target_group` and its attachments. Provider's defaults:
-  /// interval 30 s, both thresholds 3; without a `health_check` block the service asks as the group
-  /// speaks, and takes a target out after 2 failures (CreateTargetGroup).
+  /// The load balancers built from `aws_lb`, its listeners, target groups and attachments. The
+  /// provider defaults to a 30 s interval and thresholds of 3. Without a `health_check` block, AWS
+  /// uses the group's protocol and removes a target after 2 failures (CreateTargetGroup).
   var networkBalancers: [BalancerFact] {
     let listeners = Dictionary(
       grouping: resources.all("aws_lb_listener", "aws_alb_listener")
@@ -24,7 +24,7 @@ extension TerraformReader {
       fact.mismatch =
         group.announces("proxy_protocol_v2")
         ?? Self.mismatch(fact.endsTLS, to: group.text("protocol"))
-      // The machine that OpenShift is installed from is gone afterwards.
+      // OpenShift's bootstrap machine is removed after installation.
       let attachments = (allAttachments[group.address] ?? []).filter {
         !$0.name.value.hasPrefix("bootstrap")
       }
@@ -39,7 +39,7 @@ extension TerraformReader {
     }
   }
 
-  /// A listener that ends TLS, or speaks none, in front of targets that are spoken to as `target` says.
+  /// Returns the mismatch between a TLS or HTTP listener's protocol and that of its targets.
   private static func mismatch(
     _ sign: Located<String>?, to target: Located<String>?
   ) -> Located<TLSMismatch>? {
@@ -53,7 +53,7 @@ extension TerraformReader {
     ).map { Located($0, sign.span) }
   }
 
-  /// The group that a listener's action forwards to.
+  /// Returns the address of the target group that a listener forwards to.
   private static func target(of listener: TerraformResource) -> String? {
     let reference = listener.body.all("default_action").lazy.compactMap { action in
       action.body["target_group_arn"]?.reference
@@ -62,7 +62,7 @@ extension TerraformReader {
     return reference.flatMap(TerraformResources.address)
   }
 
-  /// CreateTargetGroup: 5 seconds and 2 failures are the least.
+  /// The fastest settings that CreateTargetGroup allows.
   private static let quickest = "interval = 5, timeout = 2, unhealthy_threshold = 2"
 
   private func check(of group: TerraformResource) -> HealthCheck {
@@ -84,7 +84,7 @@ extension TerraformReader {
     return result
   }
 
-  /// `aws_elb`: `health_check { target = "TCP:6443" }`, of which Terraform wants every value.
+  /// The `aws_elb` load balancers. Terraform requires every attribute of their `health_check`.
   var classicBalancers: [BalancerFact] {
     resources.all("aws_elb").compactMap { elb in
       let listeners = elb.body.all("listener")
@@ -104,7 +104,7 @@ extension TerraformReader {
     }
   }
 
-  /// `HTTPS:6443/readyz`.
+  /// Reads a health check whose target has the form `HTTPS:6443/readyz`.
   private func classicCheck(_ block: HCLBody.Block) -> HealthCheck {
     let check = TerraformCheck(
       body: block.body, span: block.type.span, standardInterval: 30, standardFall: 2,

@@ -1,8 +1,8 @@
 internal import ClusterModel
 internal import Syntax
 
-/// Health checks of Terraform's resources, in seconds there and milliseconds here. A value that is
-/// computed is unknown; a default is the provider's, or the cloud's where the provider sets none.
+/// Reads a Terraform health check, converting seconds to milliseconds. Computed values are unknown.
+/// Defaults come from the provider, or from the cloud if the provider has none.
 struct TerraformCheck {
   let body: HCLBody
   let span: Span
@@ -17,10 +17,10 @@ struct TerraformCheck {
   let standardInterval: Int64
   let standardFall: Int
   let standardRise: Int
-  /// The least that the service takes.
+  /// The fastest settings that the service allows.
   let quickest: String
 
-  /// `kind` where the block itself, not a word in it, says what is asked.
+  /// Returns the health check. Pass `kind` if no protocol attribute determines it.
   func healthCheck(kind: Fact<HealthCheck.Kind>? = nil) -> HealthCheck {
     var check = HealthCheck(
       kind: kind ?? self.kind(default: .tcp),
@@ -30,7 +30,7 @@ struct TerraformCheck {
     if check.kind.value == .http || check.kind.value == .https {
       check.path = body[path]?.textFact ?? .defaulted("/")
     }
-    // Amazon's `matcher`, OpenStack's `expected_codes` and `http_method`.
+    // AWS uses `matcher`, and OpenStack uses `expected_codes` and `http_method`.
     if let codes = body["matcher"] ?? body["expected_codes"] {
       let statuses = codes.text.flatMap { Expectation.statuses($0.value) }
       check.expectation = statuses.map { Expectation(statuses: $0) } ?? .unknown
@@ -46,7 +46,7 @@ struct TerraformCheck {
     guard let value = body[proto] else { return .defaulted(standard) }
     guard let text = value.text else { return .unknown("Terraform computes the value") }
     switch text.value.uppercased() {
-    // A machine that answers pings tells nothing of what runs there.
+    // A ping does not check the API server.
     case "PING": return .stated(.none, text.span)
     case "TCP": return .stated(.tcp, text.span)
     case "SSL", "TLS", "TLS-HELLO": return .stated(.tls, text.span)
@@ -70,12 +70,12 @@ struct TerraformCheck {
 }
 
 extension HCLValue {
-  /// What a string says, where it is written out.
+  /// The value as a string fact, which is unknown unless it is a literal.
   var textFact: Fact<String> {
     text.map { .stated($0.value, $0.span) } ?? .unknown("Terraform computes the value")
   }
 
-  /// What a whole number says, where it is written out.
+  /// The value as an integer fact, which is unknown unless it is a literal.
   var intFact: Fact<Int> {
     int.map { .stated($0.value, $0.span) } ?? .unknown("Terraform computes the value")
   }

@@ -1,10 +1,10 @@
 internal import ClusterModel
 internal import Syntax
 
-/// The balancers of other clouds.
+/// Reads the load balancers of clouds other than AWS.
 extension TerraformReader {
-  /// `azurerm_lb_rule` and its `azurerm_lb_probe`: `interval_in_seconds` 15, `probe_threshold` 1;
-  /// Azure does not heed `number_of_probes` (Load Balancer health probes, limitations).
+  /// The Azure load balancers. Probes default to `interval_in_seconds` 15 and `probe_threshold` 1.
+  /// Azure ignores `number_of_probes` (Load Balancer health probes, limitations).
   var azure: [BalancerFact] {
     resources.all("azurerm_lb_rule").compactMap { rule in
       let bind = rule.int("frontend_port")
@@ -21,11 +21,11 @@ extension TerraformReader {
       }
       return fact
     }
-    // A balancer may have a rule for each kind of address.
+    // A dual-stack load balancer has one rule per IP family.
     .uniqued(by: \.span)
   }
 
-  /// `google_compute_health_check` of a backend service: all times 5 s, both thresholds 2.
+  /// The Google Cloud backend services. Health checks default to 5 s and thresholds of 2.
   var google: [BalancerFact] {
     let services = resources.all(
       "google_compute_backend_service", "google_compute_region_backend_service",
@@ -49,13 +49,13 @@ extension TerraformReader {
       var fact = balancer(service, port: binds.first)
       fact.mayHaveMoreBackends = true
       fact.check = check.flatMap(googleCheck)
-      // What passes connections on sends to all as a last resort.
+      // A passthrough load balancer routes to all backends if none is healthy.
       fact.check?.failsOpen = service.type == "google_compute_region_backend_service"
       return fact
     }
   }
 
-  /// The service behind a forwarding rule: directly, or through one proxy.
+  /// Returns the backend service of a forwarding rule, following at most one proxy.
   private func leadsTo(_ door: TerraformResource) -> String {
     let target = door.target("backend_service") ?? door.target("target") ?? ""
     return resources[target]?.target("backend_service") ?? target
@@ -87,7 +87,7 @@ extension TerraformReader {
     return result
   }
 
-  /// `hcloud_load_balancer_service` and `_target`: interval 15 s, 3 retries, TCP.
+  /// The Hetzner load balancers. Health checks default to TCP every 15 s, with 3 retries.
   var hetzner: [BalancerFact] {
     let allTargets = resources.all("hcloud_load_balancer_target", by: "load_balancer_id")
     return resources.all("hcloud_load_balancer_service").compactMap { service in
@@ -126,7 +126,7 @@ extension TerraformReader {
     if case .bool(let value) = http.body["tls"] { isTLS = value.value } else { isTLS = false }
     var result = check.healthCheck(kind: .stated(isTLS ? .https : .http, http.span))
     result.path = http.body["path"]?.textFact ?? .defaulted("/")
-    // `2??` and `3??` where nothing is said.
+    // The default is `2??` and `3??`.
     if let codes = http.body["status_codes"] {
       let texts = codes.items.compactMap(\.text?.value)
       let list = texts.map { $0.contains("?") ? Self.range($0) : $0 }.joined(separator: ",")
@@ -137,12 +137,12 @@ extension TerraformReader {
     return result
   }
 
-  /// `2??` as `200-299`.
+  /// Converts `2??` to `200-299`.
   private static func range(_ pattern: String) -> String {
     pattern.replacing("?", with: "0") + "-" + pattern.replacing("?", with: "9")
   }
 
-  /// `digitalocean_loadbalancer`: asked every 10 s, out after 3 failures, back after 5.
+  /// The DigitalOcean load balancers. Health checks default to every 10 s, fall 3 and rise 5.
   var digitalOcean: [BalancerFact] {
     resources.all("digitalocean_loadbalancer").compactMap { lb in
       let rules = lb.body.all("forwarding_rule")
@@ -169,7 +169,7 @@ extension TerraformReader {
     }
   }
 
-  /// `openstack_lb_pool_v2` with its members, monitor and listener.
+  /// The OpenStack load balancers, built from each pool's members, monitor and listener.
   var openStack: [BalancerFact] {
     let allMembers = resources.all("openstack_lb_member_v2", by: "pool_id")
     let monitors = resources.all("openstack_lb_monitor_v2", by: "pool_id")
@@ -183,7 +183,7 @@ extension TerraformReader {
       let lb = resource("loadbalancer_id", of: listener) ?? resource("loadbalancer_id", of: pool)
       var fact = balancer(lb ?? pool, port: bind)
       let monitor = monitors[pool.address]?.first
-      // Where the members stand here, the monitor would too.
+      // If the members are defined here, a monitor would be too, so there is no health check.
       fact.check =
         monitor.map(openStackCheck)
         ?? (members.isEmpty
@@ -191,7 +191,7 @@ extension TerraformReader {
           : HealthCheck(
             kind: .stated(.none, pool.name.span), interval: .defaulted(0), fall: .defaulted(0),
             rise: .defaulted(0), span: pool.name.span))
-      // `HTTPS` passes on what it gets.
+      // The `HTTPS` protocol passes TLS through.
       fact.endsTLS = listener?.endsTLS("protocol", "TERMINATED_HTTPS", "HTTP")
       fact.mismatch = pool.endsTLS("protocol", "PROXY", "PROXYV2")
         .map { Located(.announces, $0.span) }
@@ -204,7 +204,7 @@ extension TerraformReader {
   }
 
   private func openStackCheck(_ monitor: TerraformResource) -> HealthCheck {
-    // `max_retries` is for coming back (octavia api/root_controller, HealthMonitor).
+    // `max_retries` is the healthy threshold (octavia api/root_controller, HealthMonitor).
     return TerraformCheck(
       body: monitor.body, span: monitor.name.span, proto: "type", path: "url_path",
       interval: "delay", fall: "max_retries_down", rise: "max_retries", standardInterval: 5,

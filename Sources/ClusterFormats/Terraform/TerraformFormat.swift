@@ -62,7 +62,7 @@ extension ReadResult {
   }
 }
 
-/// Reads the resources of each provider into balancers.
+/// Converts each provider's resources to load balancer facts.
 struct TerraformReader {
   let resources: TerraformResources
 
@@ -70,7 +70,7 @@ struct TerraformReader {
     networkBalancers + classicBalancers + azure + google + hetzner + digitalOcean + openStack
   }
 
-  /// Whether what a resource sends to, and where it listens, is the API.
+  /// Whether a resource with these target and listener ports fronts the API servers.
   func isOfAPI(
     _ resource: TerraformResource, to targets: [Located<Int>?], at binds: [Located<Int>?]
   ) -> Bool {
@@ -79,19 +79,19 @@ struct TerraformReader {
       names: [resource.name.value])
   }
 
-  /// The resource that an attribute of another refers to.
+  /// Returns the resource that an attribute of `other` refers to.
   func resource(_ attribute: String, of other: TerraformResource?) -> TerraformResource? {
     other?.target(attribute).flatMap { resources[$0] }
   }
 
-  /// A balancer called after its resource.
+  /// Returns a load balancer named after its resource.
   func balancer(_ resource: TerraformResource, port: Located<Int>?) -> BalancerFact {
     var fact = BalancerFact(.cloud, resource.name.value, at: resource.name.span)
     if let port { fact.listens = [Located(":\(port.value)", port.span)] }
     return fact
   }
 
-  /// A list of backends of which each has a literal address; others are counted as hidden.
+  /// Sets the backends that have literal addresses. Any other entry makes the list incomplete.
   func setBackends(
     _ entries: [(machine: TerraformMachine?, port: Int?, entry: Span)], isPartial: Bool,
     in fact: inout BalancerFact
@@ -111,7 +111,7 @@ struct TerraformReader {
     fact.backends = Located(known, isOneFile ? first.entry.union(last.entry) : first.entry)
   }
 
-  /// A literal address, or the machine that is referred to.
+  /// Returns the machine for a literal address or a resource reference.
   func machine(_ value: HCLValue?) -> TerraformMachine? {
     if let text = value?.text {
       return IPAddress.parse(text.value) == nil ? nil : TerraformMachine(address: text)

@@ -1,15 +1,14 @@
 internal import ClusterModel
 internal import Syntax
 
-/// The machines of a control plane that Terraform makes: a list of them, pools as kube-hetzner's, or their number.
-/// The attribute's name tells what they are, or each says it itself: `machine_type = "controlplane"`.
+/// Finds the control-plane machines that Terraform creates, given as a list, node pools or a count.
+/// The role comes from an attribute's name or from a field like `machine_type = "controlplane"`.
 struct TerraformMachines {
   typealias Setting = (key: Located<String>, value: HCLValue)
 
-  /// What a machine is there for.
   private enum Role { case controlPlane, etcd, balancer }
 
-  /// What the names of lists and of numbers say besides.
+  /// The words that follow the role in the name of a machine list, as in `master_nodes`.
   private static let lists = [
     "s", "nodes", "vms", "machines", "hosts", "instances", "servers", "ips", "nodeips", "nodepools",
   ]
@@ -17,7 +16,7 @@ struct TerraformMachines {
   private static let ordinals = ["first", "initial", "additional", "other", "join"]
   private static let counts = ["s", "nodes", "instances", "size", "replicas"]
   private static let roles = ["machine_type", "node_type", "k3s_type", "role", "node_role", "type"]
-  /// How the types of resources end that are machines.
+  /// The suffixes of resource types that create machines.
   private static let machines = [
     "instance", "server", "vm", "qemu", "domain", "machine", "droplet", "instance_v2",
   ]
@@ -27,7 +26,7 @@ struct TerraformMachines {
   ]
 
   let facts: FactReader
-  /// Whether balancers are machines of one's own, of which the file says what memory they have: a cloud's have none.
+  /// Whether the load balancers are VMs, detected by settings such as memory that managed ones lack.
   private var hasBalancerMachines = false
 
   private let words: TerraformWords
@@ -91,8 +90,8 @@ struct TerraformMachines {
     [Role.controlPlane, .etcd].contains { kind(of: name, for: $0) != nil }
   }
 
-  /// The machines that resources make which are called after the control plane. Nobody knows how many there are
-  /// where a variable says it, or where each has a file of its own.
+  /// Returns the cluster created by resources that are named after the control plane. Its size is
+  /// unknown if the count is computed or if the resource looks like one node of several.
   private func made(by resources: [HCLBody.Block]) -> ClusterPart? {
     let (masters, isOpen) = made(by: resources, for: .controlPlane)
     let etcd = made(by: resources, for: .etcd)
@@ -147,12 +146,12 @@ struct TerraformMachines {
     return value?.items.compactMap(\.text) ?? []
   }
 
-  /// Whether what a name says besides the control plane means its machines: `masters`, `master_node`.
+  /// Whether the rest of a name, without the role, refers to machines (`masters`, `master_node`).
   private static func areMachines(_ rest: String) -> Bool {
     [rest, rest + "s"].contains(where: lists.contains)
   }
 
-  /// A control plane of however many machines.
+  /// Returns a marker for a control plane of unknown size.
   private func sign(at place: Span) -> ClusterPart {
     var part = ClusterPart(format: .terraform, anchor: place, isWhole: true)
     part.setStacked(at: place)
@@ -160,7 +159,7 @@ struct TerraformMachines {
     return part
   }
 
-  /// That machines are told to be of Talos' control plane, however many.
+  /// Returns a marker for a Talos control plane of unknown size.
   private func sign(in body: HCLBody) -> ClusterPart? {
     let sign = body.all("data").first {
       $0.labels.first?.value == "talos_machine_configuration"
@@ -172,14 +171,15 @@ struct TerraformMachines {
     return part
   }
 
-  /// What settings say of one cluster, else what each has inside: a workspace's, an environment's.
+  /// Returns the cluster that the settings describe, or else those of nested objects such as
+  /// per-environment maps.
   func parts(of settings: [Setting], in label: Located<String>?) -> [ClusterPart] {
     if let part = part(of: settings, in: label) { return [part] }
     var inner = settings.flatMap { setting in
       guard case .object(let fields, _) = setting.value else { return [ClusterPart]() }
       return parts(of: fields, in: setting.key)
     }
-    // One alone is called as what it stands in.
+    // A single nested cluster takes the name of the enclosing block.
     if inner.count == 1, settings.contains(where: { $0.key.span == inner[0].name?.span }) {
       inner[0].name = label
     }
@@ -191,7 +191,7 @@ struct TerraformMachines {
       let found = settings.compactMap { setting in
         list(setting, for: role).map { (setting, $0, $1) }
       }
-      // A list tells more than a number.
+      // Prefer a list to a count, because it has more detail.
       return found.first { $0.0.value.int == nil } ?? found.first
     }
     guard let masters = best(.controlPlane) else { return nil }
@@ -200,7 +200,7 @@ struct TerraformMachines {
     var part = part(
       of: masters.list, best(.etcd)?.list, hasBalancerMachines ? best(.balancer)?.list : nil,
       isComplete: masters.isComplete, at: setting.value.span, from: (label ?? setting.key).span,
-      // Modules with pools make the cluster too.
+      // Modules with node pools, such as kube-hetzner, also install Kubernetes.
       isTool: setting.key.value.hasSuffix("nodepools"))
     part.name = name?.value.isEmpty == false ? name : label
     // A key that differs from the source text was taken from the variable's description.
@@ -252,7 +252,7 @@ struct TerraformMachines {
     return part
   }
 
-  /// The machines of a role that a setting has, and whether these are all; `nil` where it has none.
+  /// Returns a setting's machines for a role and whether the list is complete, or `nil` if none.
   private func list(_ setting: Setting, for role: Role) -> (HostList, isComplete: Bool)? {
     let isNamed = isNamed(setting, for: role)
     var list = HostList(field: setting.key.value)
@@ -287,7 +287,7 @@ struct TerraformMachines {
     }
   }
 
-  /// What a name says besides the role; `nil` where it speaks of others.
+  /// Returns `name` without the role and distribution words, or `nil` if it lacks the role.
   private func kind(of name: String, for role: Role = .controlPlane) -> String? {
     let name = name.lowercased().filter { $0 != "_" && $0 != "-" }
     let roles =
@@ -303,12 +303,12 @@ struct TerraformMachines {
     }
   }
 
-  /// Whether a pool's field says how many machines it has.
+  /// Whether a field gives the size of a pool.
   private static func isCount(_ field: Setting) -> Bool {
     ["count", "node_count", "instance_count", "server_count"].contains(field.key.value)
   }
 
-  /// Whether a setting has the machines by its name: `control_plane_nodes`, `talos_controlplane_count`.
+  /// Whether a setting's name denotes the role's machines, like `talos_controlplane_count`.
   private func isNamed(_ setting: Setting, for role: Role) -> Bool {
     // k3s and RKE2 have servers and agents.
     let isServers =
@@ -318,17 +318,17 @@ struct TerraformMachines {
       isServers ? setting.key.value.replacing("server", with: "master") : setting.key.value
     guard let rest = kind(of: name, for: role) else { return false }
     if case .object(let fields, _) = setting.value, fields.contains(where: Self.isCount) {
-      // `controlplane_node_group_defaults`
+      // Also match names like `controlplane_node_group_defaults`.
       return Self.areMachines(rest) || rest.hasPrefix("nodegroup")
     }
     guard setting.value.int != nil else { return Self.lists.contains(rest) }
-    // `number_of_master_nodes`, `master_nodes_count`
+    // Match names like `number_of_master_nodes` and `master_nodes_count`.
     let counted = ["number", "num", "count"].reduce(rest) { $0.replacing($1, with: "") }
     return Self.counts.contains(rest)
       || counted != rest && Self.areMachines(counted.replacing("of", with: ""))
   }
 
-  /// Whether a machine's field says that it is of the control plane.
+  /// Whether a machine's field marks it as a control-plane node.
   private func saysRole(_ field: Setting) -> Bool {
     if case .bool(let isTrue) = field.value {
       return isTrue.value && ["", "is"].contains(kind(of: field.key.value))
@@ -339,7 +339,7 @@ struct TerraformMachines {
         && ["master", "server"].contains(role.value)
   }
 
-  /// What a value lists, with its names; one pool of machines, or their number.
+  /// Returns the entries of a list or map of machines. A pool or a count is a single entry.
   private func machines(_ value: HCLValue) -> [(key: Located<String>?, value: HCLValue)] {
     switch value {
     case .list(let items, _): return items.map { (nil, $0) }

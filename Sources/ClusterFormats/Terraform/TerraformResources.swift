@@ -8,35 +8,35 @@ struct TerraformResource {
   let body: HCLBody
   let span: Span
 
-  /// What others call it: `aws_lb.api`.
+  /// The address that references use, such as `aws_lb.api`.
   var address: String { "\(type).\(name.value)" }
 
   func text(_ attribute: String) -> Located<String>? { body[attribute]?.text }
   func int(_ attribute: String) -> Located<Int>? { body[attribute]?.int }
 
-  /// The address of the resource that an attribute refers to: `aws_lb.api` of `aws_lb.api.arn`.
+  /// Returns the address that an attribute refers to, such as `aws_lb.api` for `aws_lb.api.arn`.
   func target(_ attribute: String) -> String? {
     body[attribute]?.reference.flatMap(TerraformResources.address)
   }
 
-  /// The protocol of a listener that does not pass TLS on: one of these words.
+  /// Returns a listener's protocol if it is one of `words`, which do not pass TLS through.
   func endsTLS(_ attribute: String, _ words: String...) -> Located<String>? {
     text(attribute).flatMap { words.contains($0.value.uppercased()) ? $0 : nil }
   }
 
-  /// An attribute that puts a header of the PROXY protocol before what clients send, where it is `true`.
+  /// Returns a mismatch if `attribute`, which enables the PROXY protocol, is `true`.
   func announces(_ attribute: String) -> Located<TLSMismatch>? {
     guard case .bool(let value) = body[attribute], value.value else { return nil }
     return Located(.announces, value.span)
   }
 
-  /// Whether there are several of it, or as many as a variable says.
+  /// Whether the resource uses `count` or `for_each`.
   var isCounted: Bool { body["count"] != nil || body["for_each"] != nil }
 }
 
 /// The resources of one module.
 struct TerraformResources {
-  /// Resources whose address is taken, which Terraform refuses: they are left out.
+  /// The resources with a duplicate address. Terraform rejects them, so lookups skip them.
   let repeats: [TerraformResource]
   private let byType: [String: [TerraformResource]]
   private let byAddress: [String: TerraformResource]
@@ -54,17 +54,17 @@ struct TerraformResources {
     byAddress = Dictionary((parts[true] ?? []).map { ($0.address, $0) }) { first, _ in first }
   }
 
-  /// The resources of these types by what an attribute of theirs refers to.
+  /// Returns the resources of these types, grouped by the address that `attribute` refers to.
   func all(_ types: String..., by attribute: String) -> [String: [TerraformResource]] {
     Dictionary(grouping: types.flatMap { byType[$0] ?? [] }) { $0.target(attribute) ?? "" }
   }
 
-  /// The resources of these types, in the order of the types.
+  /// Returns the resources of these types, in the order of the types.
   func all(_ types: String...) -> [TerraformResource] { types.flatMap { byType[$0] ?? [] } }
 
   subscript(address: String) -> TerraformResource? { byAddress[address] }
 
-  /// `aws_lb.api` of `aws_lb.api.arn`, `aws_lb.api[0].arn`, `data.x.y.z` (which is none).
+  /// Returns `aws_lb.api` for `aws_lb.api[0].arn`, or `nil` if the reference is not to a resource.
   static func address(of reference: String) -> String? {
     let parts = reference.split(separator: ".")
     guard parts.count >= 2, !["var", "local", "data", "module", "each", "count"].contains(parts[0])
@@ -72,7 +72,7 @@ struct TerraformResources {
     return "\(parts[0]).\(parts[1].prefix { $0 != "[" })"
   }
 
-  /// The machine that a reference names, where its resource states an address.
+  /// Returns the machine that a reference names, if its resource has a literal IP address.
   func machine(_ reference: String) -> TerraformMachine? {
     guard let address = Self.address(of: reference), let machine = self[address],
       !machine.isCounted
@@ -81,10 +81,10 @@ struct TerraformResources {
   }
 }
 
-/// A machine as it is written out.
+/// A machine with a literal IP address.
 struct TerraformMachine {
   let address: Located<String>
-  /// What its resource is called; `nil` for a bare address.
+  /// The name of the machine's resource, or `nil` for a bare address.
   var name: Located<String>?
   var zone: Located<String>?
 
@@ -96,13 +96,12 @@ struct TerraformMachine {
       .compactMap { body[$0]?.text }.first { IPAddress.parse($0.value) != nil }
   }
 
-  /// `aws_instance`, `google_compute_instance`, `hcloud_server`, `openstack_compute_instance_v2`;
-  /// `nil` where no address is written out.
+  /// Reads a resource such as `aws_instance`. Returns `nil` if it has no literal IP address.
   init?(_ resource: TerraformResource) {
     guard let address = Self.address(in: resource.body) else { return nil }
     self.address = address
     name = resource.name
-    // Hetzner's locations are what others call zones.
+    // Hetzner calls its zones locations.
     zone =
       resource.text("availability_zone") ?? resource.text("zone")
       ?? (resource.type == "hcloud_server" ? resource.text("location") : nil)

@@ -1,10 +1,10 @@
 internal import ClusterModel
 internal import Syntax
 
-/// What Terraform gives to the machines that it makes: scripts and cloud-init's texts in heredocs, and what is run
-/// on them from afar. Each is read as a file called after its resource.
+/// Reads the scripts and cloud-init configs that Terraform passes to machines in heredocs and
+/// provisioners. Each is read as a file named after its resource.
 enum TerraformTexts {
-  /// What they say; `nil` where they tell of no control plane.
+  /// Returns the fragments from the embedded scripts, or `nil` if there are none.
   static func read(_ input: FormatInput) -> ReadResult? {
     guard input.ending == "tf", CommandLineFormat.mayTell(MappedText(input.file))
     else { return nil }
@@ -17,7 +17,7 @@ enum TerraformTexts {
       let runs = resource.body.all("provisioner")
       let commands = runs.compactMap { $0.body["inline"]?.items }
         .map { $0.compactMap { quoted($0, in: input.file) } }
-      // Others are files that something else puts on a machine.
+      // Heredocs with neither a `#` header nor a provisioner are plain files, not scripts.
       let texts = parsed.heredocs.filter { text in
         resource.span.range.contains(text.range.lowerBound)
           && (input.file.bytes[text.range].first { $0 > 0x20 } == UInt8(ascii: "#")
@@ -29,7 +29,7 @@ enum TerraformTexts {
         else { continue }
         var plain = PastedText.withoutIndentation(text) ?? text
         if !plain.bytes.contains("#cloud-config") {
-          // A program, with its mark where nothing else stands
+          // Put a shebang in the leading padding so that the text is read as a script.
           let bytes = Array("#!\n".utf8) + plain.bytes.dropFirst(3)
           plain = SourceFile(id: plain.id, path: plain.path, bytes: bytes)
         }
@@ -40,8 +40,8 @@ enum TerraformTexts {
     return parts.isEmpty ? nil : ReadResult(parts: parts)
   }
 
-  /// The part of each of a resource's machines: as many as `count` says, where that is written out. Where a script
-  /// decides which of them is the first, the others join it.
+  /// Returns a copy of the fragment for each instance of a resource with a literal `count`. If the
+  /// script picks the bootstrap node at run time, the other instances join the first.
   private static func machines(
     _ part: ClusterPart, of body: HCLBody, called name: Located<String>
   ) -> [ClusterPart] {
@@ -58,20 +58,21 @@ enum TerraformTexts {
     }
   }
 
-  /// What stands between a string's quotes, also where Terraform has to fill it in.
+  /// Returns the span between a string's quotes, even if it contains interpolations.
   private static func quoted(_ value: HCLValue, in file: SourceFile) -> Span? {
     let range = value.span.range
     guard value.text == nil, range.count > 1 else { return value.text?.span }
     return file.bytes[range.lowerBound] == 0x22 ? file.span(range.dropFirst().dropLast()) : nil
   }
 
-  /// A shell's program that Terraform fills in first, by a call as no shell has it: `${join(",", names)}`.
+  /// Masks the expressions in a shell script that is a Terraform template, detected by calls like
+  /// `${join(",", names)}`. Returns `nil` for other files.
   static func filled(_ input: FormatInput) -> SourceFile? {
     input.ending == "sh" && input.contains(oneOf: "${join(", "${jsonencode(")
       ? withoutExpressions(input.file) : nil
   }
 
-  /// The text with one word in place of what Terraform computes: `${count.index == 0 ? "a" : "b"}`.
+  /// Turns each interpolation, such as `${count.index == 0 ? "a" : "b"}`, into a single word.
   private static func withoutExpressions(_ file: SourceFile) -> SourceFile {
     var bytes = file.bytes
     var isOpen = false

@@ -32,7 +32,7 @@ package enum SystemdUnitFormat: Format {
     return result
   }
 
-  /// `kube-apiserver.service.d/10-flags.conf` beside `kube-apiserver.service`.
+  /// Whether the file is a drop-in, like `kube-apiserver.service.d/10-flags.conf`, whose unit exists.
   private static func isDropIn(_ input: FormatInput) -> Bool {
     let pieces = input.file.path.split(separator: "/", omittingEmptySubsequences: false)
     guard pieces.count >= 2, pieces[pieces.count - 2].hasSuffix(".service.d") else { return false }
@@ -46,7 +46,7 @@ package enum SystemdUnitFormat: Format {
   }
 }
 
-/// The programs whose names tell that a text is of matter.
+/// The component names that indicate that a text may be relevant.
 enum ComponentNames {
   private static let all: [StaticString] = [
     "kube-apiserver", "kube-controller-manager", "kube-scheduler", "etcd", "hyperkube",

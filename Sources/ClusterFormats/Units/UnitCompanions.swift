@@ -1,17 +1,17 @@
 internal import Syntax
 
-/// The files that stand beside a unit or a manifest on its machine.
+/// Locates the files that accompany a unit or a manifest on its machine.
 extension FormatInput {
-  /// `NAME.service.d/*.conf` of every folder that systemd looks into, in name order; of two with one
-  /// name the first counts.
+  /// The `NAME.service.d/*.conf` files in systemd's search path, sorted by name. If two have the
+  /// same name, the first takes precedence.
   var dropIns: [SourceFile] {
     UnitPath(file.path).places.flatMap { companionsInFolder("\($0).d", ".conf") }
       .uniqued(by: \.name).sorted { ByteSearch.isOrdered($0.name, $1.name) }
   }
 
-  /// The file of a path on the machine: below a folder that the unit is in, where a copy of the
-  /// machine's tree begins (`root/etc/systemd/system/x.service`, `root/etc/kubernetes/x`); else its
-  /// last component in the unit's folder or another one that holds a machine's parts.
+  /// Finds the local copy of a file given by its path on the machine. Tries the full path under
+  /// each ancestor directory (`root/etc/kubernetes/x` for `root/etc/systemd/system/x.service`), and
+  /// then the file name in nearby directories.
   func environmentFile(_ path: String) -> SourceFile? {
     let steps = path.split(separator: "/")
     guard let name = steps.last else { return nil }
@@ -26,8 +26,8 @@ extension FormatInput {
     return nil
   }
 
-  /// The unit's folder and those above it, each with a `/` at its end; of a relative path up to the
-  /// current one. Only a unit that is installed has this machine's files beside it.
+  /// The unit's directory and its ancestors, each with a trailing `/`. A relative path stops at the
+  /// working directory. `/` is included only for an installed unit, which belongs to this host.
   var foldersUp: [String] {
     let path = file.path
     let steps = path.split(separator: "/", omittingEmptySubsequences: false).dropLast()
@@ -38,10 +38,10 @@ extension FormatInput {
     }
   }
 
-  /// Folders above a file that are looked into: `root/var/lib/rancher/rke2/agent/pod-manifests`.
+  /// The number of ancestors to search, enough for `root/var/lib/rancher/rke2/agent/pod-manifests`.
   private static let mostAbove = 6
 
-  /// Folders that hold one kind of a machine's files.
+  /// The common directory names under which copies of a machine's files are sorted.
   private static let subfolders = [
     "etcd", "kubernetes", "systemd", "manifests", "etc", "env", "environment", "conf", "config",
     "default", "sysconfig", "pki", "ssl", "certs", "cfg",

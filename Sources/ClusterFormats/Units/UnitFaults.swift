@@ -1,19 +1,19 @@
 internal import ClusterModel
 internal import Syntax
 
-/// What keeps systemd from running a unit's control-plane program, or from giving it its variables
-/// (systemd.service(5), systemd.exec(5); `systemd-analyze verify` says the same).
+/// Finds the mistakes that stop systemd from running a component or from passing it its variables
+/// (systemd.service(5), systemd.exec(5); `systemd-analyze verify` agrees).
 struct UnitFaults {
   private let unit: UnitFile
   private let second: UnitFile.Entry?
-  /// What keeps the unit from being started, or its program from running.
+  /// The problems that can prevent the unit or its program from starting.
   private(set) var refused: [InputProblem] = []
-  /// Whether one of them does so for certain.
+  /// Whether one of those problems certainly does.
   private(set) var isStopped = false
-  /// Lines that systemd leaves out, and goes on.
+  /// The lines that systemd ignores without rejecting the unit.
   private(set) var ignored: [TextMark] = []
 
-  /// `second`: a further command that the unit or one of its drop-ins starts.
+  /// Checks a unit. `second` is an extra `ExecStart=` in the unit or its drop-ins, if any.
   init(in unit: UnitFile, dropIns: [UnitFile], second: UnitFile.Entry?) {
     self.unit = unit
     self.second = second
@@ -94,14 +94,14 @@ struct UnitFaults {
     ignored.append(Self.mark(what, span, losesFlags: losesFlags))
   }
 
-  /// What systemd leaves out, and why.
+  /// Returns a mark for a setting that systemd ignores. `what` continues the sentence "systemd …".
   static func mark(_ what: String, _ span: Span, losesFlags: Bool) -> TextMark {
     TextMark(
       kind: .ignoredSetting("systemd \(what)", losesFlags: losesFlags), span: span, text: "",
       isInRunnable: true)
   }
 
-  /// What systemd leaves out of a unit that it runs, and what it would have done.
+  /// Checks the sections, keys and values of a unit or drop-in.
   private mutating func readLines(of unit: UnitFile) {
     let sections = Self.keys.keys.sorted()
     for section in unit.sections {
@@ -152,7 +152,7 @@ struct UnitFaults {
     !text.contains(",") && text.split(separator: " ").allSatisfy { $0.contains(".") }
   }
 
-  /// Values that systemd ignores where they are of another form (systemd.service(5), systemd.exec(5)).
+  /// The valid values of each key. systemd ignores any other (systemd.service(5), systemd.exec(5)).
   private static let forms: [String: ValueForm] = [
     "After": units, "Before": units, "Wants": units, "Requires": units, "BindsTo": units,
     "PartOf": units, "RestartSec": time, "TimeoutStartSec": time, "TimeoutStopSec": time,
@@ -174,7 +174,7 @@ struct UnitFaults {
     }
     if !known.has(key) {
       if let place = Self.keys.keys.sorted().first(where: { Self.keys[$0]?.has(key) == true }) {
-        // A backslash above joins the heading to a command, which is the mistake.
+        // If a stray backslash joined the section header to a command, report only that mistake.
         if unit.sections.flatMap(\.entries).contains(where: {
           $0.value.string.contains("[\(place)]")
         }) {
@@ -203,7 +203,7 @@ struct UnitFaults {
     }
   }
 
-  /// What people write into the sections of a unit, and what else is nearly that or is there too
+  /// The common keys of each section, and valid keys that resemble them
   /// (`systemd --dump-configuration-items`).
   private static let keys = [
     "Unit": Keywords(
@@ -226,14 +226,14 @@ struct UnitFaults {
     "Install": Keywords("systemd", usual: "WantedBy RequiredBy Alias Also"),
   ]
 
-  /// Words of shells that people put before a program.
+  /// The shell builtins that are often mistakenly put before a program.
   private static let ofShells: Set<String> = ["exec", "cd", "export", "source", "eval", "ulimit"]
 
   private static let restarts = [
     "no", "always", "on-success", "on-failure", "on-abnormal", "on-abort", "on-watchdog",
   ]
 
-  /// The key for variables that a misspelt one stands for.
+  /// Returns `Environment` or `EnvironmentFile` if `key` is a misspelling of it.
   static func meant(by key: String) -> String? {
     let keys = ["EnvironmentFile", "Environment"]
     return keys.contains(key) ? nil : keys.first { Spelling.isWithin(2, $0, key) }
@@ -264,7 +264,7 @@ struct UnitFaults {
       entry.value.span(of: start..<text.utf8.count), losesFlags: true)
   }
 
-  /// A command that no line of the section [Service] has, though one is meant to.
+  /// Reports an `ExecStart=` that is misspelled or outside the [Service] section.
   private mutating func readMisplaced() {
     for section in unit.sections {
       for entry in section.entries
@@ -305,33 +305,34 @@ struct UnitFaults {
     }
   }
 
-  /// `NAME=value` before the program, as a shell takes it.
+  /// Whether a word is a shell-style `NAME=value` assignment.
   private static func isVariable(_ word: String) -> Bool {
     let name = word.prefix { $0 != "=" }
     return name.count < word.count && name.first?.isLetter == true
       && name.utf8.allSatisfy(\.isNamePart)
   }
 
-  /// `--name=$NAME`, which a shell would fill in.
+  /// Whether a word has the form `--name=$NAME`, which a shell expands but systemd does not.
   private static func isBare(_ word: Word) -> Bool {
     let bytes = word.text.bytes
     guard word.isKnown, bytes.starts(with: "--".utf8), !bytes.contains(where: \.isWhitespace),
       let sign = bytes.firstIndex(of: UInt8(ascii: "$")), sign + 1 < bytes.count
     else { return false }
-    // `$$` is a plain one.
+    // `$$` is an escaped dollar sign.
     return bytes[sign + 1].isUppercase && word.text.span(of: sign..<sign + 1).range.count == 1
   }
 
-  /// None of them goes into the background, and two never tell that they are ready.
+  /// Whether startup never completes with this `Type=`. No component forks, and the controller
+  /// manager and scheduler never call sd_notify.
   private static func waitsForever(_ type: String, _ program: Substring) -> Bool {
     type == "forking" && UnitFile.controlPlanePrograms.contains(String(program))
       || type.hasPrefix("notify")
         && ["kube-controller-manager", "kube-scheduler"].contains(program)
   }
 
-  /// `./etcd`, `~/bin/etcd`, `$BIN/etcd`: neither a name that is looked up nor a path from the root.
+  /// Whether the executable is a relative path such as `./etcd`, `~/bin/etcd` or `$BIN/etcd`.
   private static func isNoPath(_ program: String) -> Bool {
-    // `{{ bin }}/etcd` and `<bin>/etcd` are filled in before systemd sees them.
+    // `{{ bin }}/etcd` and `<bin>/etcd` are substituted before systemd sees them.
     program.contains("/") && !["/", "%", "{{", "<", "@"].contains(where: program.hasPrefix)
   }
 }

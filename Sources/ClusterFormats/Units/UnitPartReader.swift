@@ -1,29 +1,29 @@
 internal import ClusterModel
 internal import Syntax
 
-/// Reads the units in one text into parts, one for each command that runs a component.
+/// Reads systemd units into fragments, one for each command that runs a component.
 struct UnitPartReader {
   let input: FormatInput
-  /// The number of the next command, so that all its breaks are one finding.
+  /// The index of the next command, which groups its broken line continuations into one finding.
   private(set) var commandNumber = 0
-  /// What is one too many to read.
+  /// The problems found so far, including exceeded limits.
   private(set) var problems: [InputProblem] = []
 
-  /// Commands and environment files of one unit, units of one text, and variables, which each command
-  /// has all of: what is kept grows with their product.
+  /// The limits on entries per key, units per file and variables per unit. Memory use grows with
+  /// their product, because each command holds all variables.
   private static let mostEntries = 100
   private static let mostUnits = 1000
   private static let mostVariables = 2000
   private var unitCount = 0
-  /// Lines of the unit that systemd leaves out.
+  /// The lines of the current unit that systemd ignores.
   private var ignored: [TextMark] = []
 
   init(_ input: FormatInput) { self.input = input }
 
   private var file: SourceFile { input.file }
 
-  /// The parts of a text that is one unit, or notes with several; what stands before its first section is
-  /// left out.
+  /// Returns the fragments for a unit, or for notes that contain several units. Text before the
+  /// first section is ignored.
   mutating func read(_ text: MappedText) -> [ClusterPart] {
     let starts = text.bytes.lines().filter { text.bytes[$0].starts(with: "[Unit]".utf8) }
       .map(\.lowerBound)
@@ -37,7 +37,7 @@ struct UnitPartReader {
     guard unitCount <= Self.mostUnits else { return [] }
     let units = [UnitFile(text)] + input.dropIns.map { UnitFile(MappedText($0)) }
     let commands = Self.effective(units, "ExecStart")
-    // A second command is no second machine's: systemd refuses the unit for it.
+    // A second command is not another machine; systemd rejects the unit.
     let isOneshot = Self.effective(units, "Type").last?.value.string == "oneshot"
     let second = isOneshot ? nil : commands.dropFirst().first
     let faults = UnitFaults(in: units[0], dropIns: Array(units.dropFirst()), second: second)
@@ -67,8 +67,8 @@ struct UnitPartReader {
     return entries.prefix(Self.mostEntries)
   }
 
-  /// The entries of a key over a unit and its drop-ins; an empty one resets what stood before it. One
-  /// that is misspelt is read as it was meant.
+  /// Returns the effective entries for a key across a unit and its drop-ins. An empty value resets
+  /// the list, and misspelled environment keys are read as intended.
   private static func effective(_ units: [UnitFile], _ key: String) -> [UnitFile.Entry] {
     var entries: [UnitFile.Entry] = []
     // `Exec=` of Podman's units is the command in the container (podman-systemd.unit).
@@ -82,20 +82,20 @@ struct UnitPartReader {
     return entries
   }
 
-  /// What is known of a unit's variables.
+  /// The known state of a unit's environment variables.
   private struct Environment {
     var values: [String: EnvironmentAssignment] = [:]
     var files: [FileID] = []
-    /// Variables that are set to what is not known, or that are passed on or taken away.
+    /// The variables with unknown values, including passed-through and unset ones.
     var unknownNames: Set<String> = []
-    /// Ends of lines with which values end, though flags follow.
+    /// The line breaks that cut a value short although more flags follow.
     var cuts: [Located<String>] = []
-    /// Environment files that were not given: any variable may stand there.
+    /// The environment files that are not in the input and may set any variable.
     var missingFiles: [String] = []
 
     var texts: [String: MappedText] { values.mapValues(\.value) }
 
-    /// The first variable that is one too many to read.
+    /// The first variable beyond the limit.
     private(set) var firstUnread: Span?
 
     mutating func set(_ assignment: EnvironmentAssignment) {
@@ -113,8 +113,8 @@ struct UnitPartReader {
     }
   }
 
-  /// `Environment=` and the environment files, in order, later ones over earlier ones; files count
-  /// over `Environment=` (systemd.exec(5)).
+  /// Returns the unit's environment. Later assignments take precedence, and environment files
+  /// override `Environment=` (systemd.exec(5)).
   private mutating func environment(of units: [UnitFile]) -> Environment {
     var environment = Environment()
     for entry in Self.effective(units, "Environment") {
@@ -125,7 +125,7 @@ struct UnitPartReader {
     for entry in limited(Self.effective(units, "EnvironmentFile"), "EnvironmentFile") {
       let path = withName(entry.value.string)
       let bare = path.hasPrefix("-") ? String(path.dropFirst()) : path
-      // `%h/x`, `{{ x }}` and `$X` are filled in before.
+      // Paths that start with `%h`, `{{ x }}` or `$X` may be absolute after substitution.
       if let first = bare.first, first.isLetter || first.isWhitespace || first == "." {
         ignored.append(
           UnitFaults.mark(
@@ -152,7 +152,7 @@ struct UnitPartReader {
     if let place = environment.firstUnread {
       problems.report("more than \(Self.mostVariables) variables; the rest were skipped", place)
     }
-    // What is passed on counts least (systemd.exec(5)).
+    // `PassEnvironment=` has the lowest precedence (systemd.exec(5)).
     for name in Self.names(units, "PassEnvironment") where environment.values[name] == nil {
       environment.forget(name)
     }
@@ -160,8 +160,8 @@ struct UnitPartReader {
     return environment
   }
 
-  /// A path with the unit's name where systemd puts it; what is an instance's own in the file for all of
-  /// them stays open (systemd.unit(5), SPECIFIERS).
+  /// Expands the unit name specifiers in a path. `%i` stays unresolved in a template unit
+  /// (systemd.unit(5), SPECIFIERS).
   private func withName(_ path: String) -> String {
     guard path.contains("%"), file.name.hasSuffix(".service") else { return path }
     let halves = PathName.stem(file.name).split(
@@ -174,7 +174,7 @@ struct UnitPartReader {
     return text
   }
 
-  /// The names of variables in a setting; an assignment stands for its name.
+  /// Returns the variable names in a setting, dropping any `=value`.
   private static func names(_ units: [UnitFile], _ key: String) -> [String] {
     effective(units, key).flatMap { $0.value.string.split(separator: " ") }
       .map { String($0.prefix { $0 != "=" }) }
@@ -258,7 +258,7 @@ struct UnitPartReader {
     return part
   }
 
-  /// Whether a word is one variable that the unit's files could set and do not: systemd drops it
+  /// Whether a word is a lone variable that no environment file sets, which systemd drops
   /// (systemd.service, command lines).
   private static func isDropped(
     _ word: Word, _ environment: Environment, of words: [Word]
@@ -270,7 +270,8 @@ struct UnitPartReader {
       && environment.missingFiles.isEmpty && !environment.unknownNames.contains(name)
   }
 
-  /// The variable with flags that a unit's files set in place of the one that it names.
+  /// Returns the likely intended variable: the only one that holds flags, if the command's sole
+  /// argument is an undefined variable.
   private static func other(
     than unknown: UnknownPart, in environment: Environment, _ words: [Word]
   ) -> String? {
@@ -279,8 +280,8 @@ struct UnitPartReader {
     return others.count == 1 && words.count == 2 ? others.first : nil
   }
 
-  /// Whether nobody fills a part in when the unit runs: `$(X)` and `{{ x }}` are nothing to
-  /// systemd, and a variable that no environment gives is empty.
+  /// Whether part of a word is an unresolved placeholder at run time. systemd does not expand
+  /// `$(X)` or `{{ x }}`, and expands an undefined variable to nothing.
   private func isLeftToFillIn(_ unknown: UnknownPart, _ environment: Environment) -> Bool {
     switch unknown.kind {
     case .commandOutput, .template, .expression: true
