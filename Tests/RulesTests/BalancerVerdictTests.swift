@@ -1,11 +1,11 @@
 import Rules
 import Testing
 
-/// What is said of balancers where the outcome hangs on how their programs read a file. Those of haproxy
-/// were tried with 2.6.12 where no later version is named, what keepalived leaves out with 2.2.7; the
-/// others follow sources and manuals, and were not run.
+/// Load balancer findings that depend on how each program interprets its config. HAProxy cases were
+/// verified with 2.6.12 unless they name a later version, and the settings that keepalived ignores
+/// with 2.2.7. The other cases follow upstream sources and manuals, and were not run.
 @Suite struct BalancerVerdictTests {
-  /// A folder's files, a rule, and whether it speaks.
+  /// The files of a directory, a rule, and whether the rule should report a finding.
   struct Case: Sendable, CustomTestStringConvertible {
     let title: String
     let files: [String: String]

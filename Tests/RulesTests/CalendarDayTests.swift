@@ -2,7 +2,7 @@ import Foundation
 import Rules
 import Testing
 
-/// Days, compared with Foundation's calendar.
+/// Compares `CalendarDay` with Foundation's calendar.
 struct CalendarDayTests {
   @Test func `days since 1970 are Foundation's days`() throws {
     var calendar = Calendar(identifier: .gregorian)
@@ -10,7 +10,7 @@ struct CalendarDayTests {
     for days in stride(from: -140_000, through: 400_000, by: 97) {
       let date = Date(timeIntervalSince1970: Double(days) * 86_400)
       let parts = calendar.dateComponents([.year, .month, .day], from: date)
-      // Before 1582 Foundation counts in the Julian calendar.
+      // The range starts after 1582, because Foundation uses the Julian calendar before then.
       let day = CalendarDay(daysSince1970: days)
       #expect(day.year == parts.year && day.month == parts.month && day.day == parts.day)
       #expect(CalendarDay(day.description) == day)

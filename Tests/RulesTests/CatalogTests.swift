@@ -3,13 +3,13 @@ import Foundation
 import Rules
 import Testing
 
-/// The catalogue as a whole.
+/// Checks the invariants of the rule catalog.
 struct CatalogTests {
   private static let folder = URL(fileURLWithPath: #filePath)
     .deletingLastPathComponent().deletingLastPathComponent().deletingLastPathComponent()
     .appendingPathComponent("Sources/Rules/Catalog")
 
-  /// Names of the types that the folder's files hold: one rule in each, called as its file.
+  /// Returns the rule type names in the catalog directory, where each file is named after its rule.
   private static func typesInFolder() throws -> Set<String> {
     let files = try FileManager.default.subpathsOfDirectory(atPath: folder.path)
     let names = files.filter { $0.hasSuffix(".swift") }

@@ -2,12 +2,12 @@ import ClusterModel
 import Rules
 import Testing
 
-/// An error exactly where etcd's `Validate` refuses the two timings.
+/// Checks that an error is reported exactly when etcd's `Validate` rejects the two timings.
 struct EtcdTimingTests {
   private static let heartbeats = [0, 1, 99, 100, 101, 200, 201, 5000, 5001, 10000, 10001]
   private static let elections = [0, 1, 499, 500, 501, 999, 1000, 1001, 49999, 50000, 50001]
 
-  /// As etcd checks them, in its order.
+  /// Mirrors etcd's checks, in the same order.
   private static func isRefused(heartbeat: Int, election: Int) -> Bool {
     heartbeat == 0 || election == 0 || 5 * heartbeat > election || election > 50000
   }
@@ -42,7 +42,7 @@ struct EtcdTimingTests {
     }
   }
 
-  /// Renew deadline in seconds, etcd's election timeout, what is said under `prod`.
+  /// Each case is a renew deadline in seconds, an election timeout and the severity in `prod`.
   @Test(arguments: [
     (3, 3000, "warning"), (3, 2999, "note"), (3, 1500, "note"), (3, 1499, ""), (10, 5000, "note"),
     (10, 4999, ""), (10, 10000, "warning"),

@@ -6,7 +6,7 @@ import Rules
 import Syntax
 import Testing
 
-/// Every example of every rule, run through the whole pipeline under the strictest profile.
+/// Runs every rule example through the whole pipeline with the strictest profile.
 struct ExampleTests {
   /// One example of one rule.
   struct Case: Sendable, CustomTestStringConvertible {
@@ -38,7 +38,7 @@ struct ExampleTests {
     }
   }
 
-  /// The first good one of each rule, which `explain` calls fine.
+  /// The first good example of each rule, which `explain` shows as correct.
   static let fine = Catalog.rules.compactMap { rule in
     rule.about.examples.firstIndex { $0.verdict == .good }.map {
       Case(about: rule.about, number: $0)
@@ -68,8 +68,7 @@ struct ExampleTests {
     return String(decoding: bytes, as: UTF8.self)
   }
 
-  /// What is said of the example with another text in its place: of the file alone, or of a folder
-  /// that holds all its files.
+  /// Checks an example with `text` as its main file, together with any additional files.
   private static func check(
     _ text: String, of example: RuleAbout.Example, profile: Profile? = .prod
   ) throws -> CheckReport {

@@ -3,7 +3,7 @@ import Rules
 import Syntax
 import Testing
 
-/// Rules on what readers mark in a text.
+/// Tests the rules that report source ranges marked by the readers.
 struct InputMarkTests {
   private static func place(_ start: Int) -> Span { Span(FileID(0), start, start + 2) }
 

@@ -3,7 +3,7 @@ import Rules
 import Syntax
 import Testing
 
-/// What the judge makes of rules' answers.
+/// Tests how the rule engine turns violations into findings.
 struct JudgeTests {
   @Test func silencesWhatARuleStandsInFor() {
     var maker = ClusterMaker(nodes: 3)
@@ -34,7 +34,7 @@ struct JudgeTests {
     #expect(each.map { $0.prefix(20) } == ["kube-scheduler on m1", "kube-scheduler on m2"])
   }
 
-  /// Says three things, the last first.
+  /// A rule that reports three violations out of order, one of them twice.
   private struct Chatter: Rule {
     static let about = RuleAbout(
       name: "chatter", category: .quorum, grades: [.error, .advice], summary: "", rationale: "",
@@ -66,7 +66,7 @@ struct JudgeTests {
     #expect(asked == ["warning advice", "warning twice", "note late"])
   }
 
-  /// Finds one mistake at three places, and another.
+  /// A rule that reports one cause at three locations, and a second cause once.
   private struct Repeater: Rule {
     static let about = RuleAbout(
       name: "repeater", category: .quorum, grades: [.error], summary: "", rationale: "",

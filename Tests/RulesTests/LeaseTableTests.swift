@@ -10,17 +10,17 @@ struct Triple: Sendable, CustomStringConvertible {
 
   var description: String { "\(lease)ns \(renew)ns \(retry)ns" }
 
-  /// client-go's `NewLeaderElector`, in whole numbers: a deadline is at most 1.2 retry periods where
-  /// five of it are at most six of those.
+  /// Whether client-go's `NewLeaderElector` accepts the durations. `renew > 1.2 * retry` is written
+  /// in integers as `5 * renew > 6 * retry`.
   var isAccepted: Bool {
     lease > renew && 5 * renew > 6 * retry && lease >= 1 && renew >= 1 && retry >= 1
   }
 
-  /// Whether the API server stores the lease: at least one whole second.
+  /// Whether the API server accepts the lease, which must be at least one second.
   var isStored: Bool { lease >= 1_000_000_000 }
 }
 
-/// An error exactly where client-go, or the API server behind it, refuses.
+/// Checks that an error is reported exactly when client-go or the API server rejects the timings.
 struct LeaseTableTests {
   private static func findings(_ triple: Triple, elect: String = "true") -> Verdicts {
     var maker = ClusterMaker(nodes: 3)
@@ -37,7 +37,7 @@ struct LeaseTableTests {
 
   private static let second: Int64 = 1_000_000_000
 
-  /// Hand-made: triples with the verdict that the program gives them.
+  /// Handwritten boundary cases, with whether client-go accepts each.
   static let boundaries: [(Triple, accepted: Bool)] = [
     (Triple(lease: 15 * second, renew: 10 * second, retry: 2 * second), true),
     (Triple(lease: 12 * second, renew: 12 * second, retry: 2 * second), false),
@@ -64,7 +64,7 @@ struct LeaseTableTests {
     #expect(errors.isEmpty == (isAccepted && triple.isStored), "\(triple): \(errors)")
   }
 
-  /// All triples of values around one another, and of a fixed sequence of any.
+  /// Triples around each boundary, followed by seeded random ones.
   static var many: [Triple] {
     let bases: [Int64] = [-1, 0, 1, 999_999_999, second, 2_500_000_000, 10 * second, 26 * second]
     var triples: [Triple] = []

@@ -6,9 +6,9 @@ import Rules
 import Syntax
 import Testing
 
-/// What is found in whole inputs, where the outcome hangs on how a program reads them.
+/// End-to-end findings that depend on how a component interprets its config.
 @Suite struct PipelineVerdictTests {
-  /// A folder's files, and all that is found in them.
+  /// The files of a directory, and the rules of all expected findings.
   struct Case: Sendable, CustomTestStringConvertible {
     let title: String
     let files: [String: String]

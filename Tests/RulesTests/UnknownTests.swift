@@ -3,7 +3,7 @@ import Rules
 import Syntax
 import Testing
 
-/// What is not known is not judged; what nobody wrote is judged at what somebody did.
+/// Checks that unknown values are not reported, and that defaults apply to absent flags.
 struct UnknownTests {
   private static func names(
     of component: Component = .scheduler, absence: FlagSet.Absence = .isDefault,
@@ -51,7 +51,7 @@ struct UnknownTests {
     }
   }
 
-  /// Values that the programs take, however odd.
+  /// Unusual values that the components accept.
   @Test(arguments: [
     (Component.scheduler, "leader-elect", "T"), (.scheduler, "leader-elect", "1"),
     (.controllerManager, "leader-elect-lease-duration", "+1h"),

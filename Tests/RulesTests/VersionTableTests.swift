@@ -3,7 +3,7 @@ import Testing
 
 @testable import Rules
 
-/// What programs answered, or their changelogs say, of flags and gates by release.
+/// Compares the flag and feature gate tables with real component output and changelogs.
 @Suite struct VersionTableTests {
   @Test(arguments: [
     // kube-apiserver 1.36: "unknown flag".

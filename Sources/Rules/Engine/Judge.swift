@@ -1,18 +1,19 @@
 import ClusterModel
 package import Syntax
 
-/// Runs rules over one cluster and makes findings of what they answer: names, severities, one
-/// finding for one cause, in order.
+/// Runs rules on one cluster and turns their violations into sorted findings, one per cause.
 package enum Judge {
-  /// How loud a violation in a file is, of what its rule says by itself; `nil`: silent.
+  /// Returns the severity of a rule's violation in a file, given its default, or `nil` to drop it.
   package typealias Loudness = (RuleAbout, FileID, _ graded: Severity?) -> Severity?
 
-  /// What a finding says at its end that rests on what was only seen.
+  /// The suffix of a finding that depends on a node or member list that may be incomplete.
   package static let ifAll = " (unless the input is incomplete)"
 
-  /// Findings sorted by place, then rule. `loudness` is asked for each violation before any rule stands
-  /// in for another; a default that nobody wrote stays a note at most. `edits` are the exact edits of
-  /// a fix, empty where no format can carry it: then it is left out, unless it is a suggestion.
+  /// Returns the findings, sorted by location and then by rule.
+  ///
+  /// `loudness` is applied before rules supersede each other, and a finding about a default value
+  /// is at most a note. `edits` converts a fix to text edits. A fix without edits is dropped unless
+  /// it is a suggestion.
   package static func findings(
     in view: ClusterView, rules: [any Rule.Type] = Catalog.rules,
     loudness: Loudness = { $2 }, edits: (Fix) -> [TextEdit]
@@ -34,7 +35,7 @@ package enum Judge {
       .map { finding($0, cluster: view.cluster.name, edits) }
   }
 
-  /// A violation with its rule, loud enough to be heard.
+  /// A violation that will be reported, with its rule and severity.
   private struct Entry {
     let about: RuleAbout
     let severity: Severity
@@ -46,7 +47,7 @@ package enum Judge {
     let subject: String
   }
 
-  /// What makes two findings the same: several machines may share one place.
+  /// The identity of a finding, used to drop duplicates when machines share a config.
   private struct Key: Hashable {
     let rule: String
     let span: Span
@@ -82,7 +83,7 @@ package enum Judge {
     }
   }
 
-  /// The same mistake in items of one list is one mistake, which one fix mends.
+  /// Merges violations for the same mistake in items of one list, so that they share one fix.
   private static func folded(_ violations: [Violation], _ view: ClusterView) -> [Violation] {
     guard violations.count > 1 else { return violations }
     var result: [Violation] = []
@@ -100,7 +101,7 @@ package enum Judge {
     return result
   }
 
-  /// What a violation says, whatever the text is of which it says it.
+  /// Returns a key that is equal for violations that differ only in the offending text.
   private static func pattern(_ violation: Violation, _ view: ClusterView) -> [String?] {
     let text = view.file(violation.span.file)?.text(violation.span) ?? ""
     return [
@@ -109,8 +110,8 @@ package enum Judge {
     ]
   }
 
-  /// Whether two places are items of one list: between them stand other items of one word, or nothing
-  /// but what parts them.
+  /// Returns whether two ranges are items of one list, with only separators or other single-word
+  /// items between them.
   private static func areNeighbours(_ first: Span, _ second: Span, _ view: ClusterView) -> Bool {
     guard first.file == second.file, first.end < second.start, let file = view.file(first.file),
       second.start <= file.bytes.count
@@ -120,7 +121,7 @@ package enum Judge {
       || between.allSatisfy { $0 <= 0x20 || ",-\"'".utf8.contains($0) }
   }
 
-  /// What is not said of its subjects where this is.
+  /// Returns the rule and subject pairs that this entry supersedes.
   private static func silences(of entry: Entry) -> [Silence] {
     entry.about.standsInFor.flatMap { rule in
       ([entry.violation.subject] + entry.violation.furtherSubjects).map {

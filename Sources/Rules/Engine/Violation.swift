@@ -1,9 +1,9 @@
 package import ClusterModel
 package import Syntax
 
-/// What a rule found. The engine stamps the rule's name, category and severity on it.
+/// A problem that a rule found. The engine adds the rule's name, category and severity.
 package struct Violation: Sendable {
-  /// A second place, with what is to be seen there.
+  /// A secondary location and its label.
   package struct Related: Hashable, Sendable {
     package let message: String
     package let span: Span
@@ -14,39 +14,39 @@ package struct Violation: Sendable {
     }
   }
 
-  /// What is wrong, with numbers and names, and what breaks; one sentence, no full stop.
+  /// The fault and its consequence, as one sentence without a period.
   package internal(set) var message: String
-  /// Of whom it says that: a program, on one of several machines. The message begins with it.
+  /// The component that the message starts with, such as "kube-apiserver on m1".
   var speaker: String?
-  /// The flag whose value is wrong, where a rule looks at several.
+  /// The flag with the wrong value, for rules that check several flags.
   var flag: String?
   package let span: Span
-  /// A few words under the underlined place.
+  /// A short label shown under the underlined source range.
   package var label: String?
   package var related: [Related] = []
-  /// Further sentences: the arithmetic, what users notice.
+  /// Additional details, such as a calculation or the visible symptoms.
   package var notes: [String] = []
-  /// What to do.
+  /// An imperative that says how to fix the problem.
   package var help: String?
   package var fixes: [Fix] = []
-  /// `nil`: the rule's first grade.
+  /// The grade of this violation, or `nil` for the rule's default grade.
   package var grade: Grade?
-  /// Nobody wrote the value it is about: never louder than a note.
+  /// Whether the value is a default that the user did not write, which limits it to a note.
   package var isAboutDefault = false
-  /// On what the number rests that it is about: where that is only what was seen, there may be more.
+  /// The evidence for the count that the violation depends on. With `.seen`, there may be more.
   package var basis = Basis.stated {
     didSet { restsOnCount = true }
   }
   /// Whether the finding could disappear if the cluster had more control-plane nodes.
   package var restsOnCount = false
-  /// What it is about, for rules that stand in for others: "etcd", an override's name, a machine.
+  /// The thing at fault, such as "etcd" or a machine. A rule supersedes another only for the same
+  /// subject.
   package var subject: String = ""
-  /// What else it is about, where it speaks of several at once.
+  /// Additional subjects for which this violation supersedes other rules.
   package var furtherSubjects: [String] = []
-  /// What several violations of its rule have in common that are one mistake, told at the first.
+  /// A key for the underlying mistake. A rule's violations with the same key are merged into one.
   package var cause: String?
-  /// Command lines with which their programs end at start-up for this reason; only rules of
-  /// `StartUp.rules` say so.
+  /// The invocations that this problem stops from starting. Only `StartUp.rules` may set it.
   package var stops: [Invocation] = []
 
   package init(_ message: String, of speaker: String? = nil, at span: Span) {
@@ -55,28 +55,29 @@ package struct Violation: Sendable {
     self.span = span
   }
 
-  /// Whether programs run that would end for this reason: what looks wrong is a line that was cut off.
+  /// Whether all components that should fail to start are running, which means that the command
+  /// line was truncated rather than wrong.
   var isDisproved: Bool { !stops.isEmpty && stops.allSatisfy(\.isRunning) }
 
-  /// Its only fix, where there is no more than one.
+  /// The first fix. Setting it replaces all fixes.
   var fix: Fix? {
     get { fixes.first }
     set { fixes = newValue.map { [$0] } ?? [] }
   }
 
-  /// Gives it one fix, whose title is what to do where nothing else says that.
+  /// Sets the fix, and uses its title as the help if there is none yet.
   mutating func mend(_ title: String, safety: Fix.Safety, _ changes: [Change]) {
     help = help ?? title
     fixes = [Fix(title, safety: safety, changes)]
   }
 
-  /// Gives it one fix that says what to do, where there is one.
+  /// Sets the fix and replaces the help with its title. Does nothing if `fix` is `nil`.
   mutating func mend(by fix: Fix?) {
     guard let fix else { return }
     (help, fixes) = (fix.title, [fix])
   }
 
-  /// Takes in the same mistake at another place, and what mends it there.
+  /// Merges in another occurrence of the same mistake, including its fix.
   mutating func take(_ other: Violation, _ label: String) {
     if other.span != span { related.append(Related(label, at: other.span)) }
     related += other.related
@@ -88,7 +89,8 @@ package struct Violation: Sendable {
     fixes = [Fix(title, safety: fix.safety, all.flatMap(\.changes).uniqued)]
   }
 
-  /// This one and the same of a further item; `nil` where one fix does not mend both.
+  /// Returns this violation merged with one for another list item, or `nil` if their fixes
+  /// conflict.
   func with(_ other: Violation) -> Violation? {
     guard fixes.count == other.fixes.count else { return nil }
     if let fix = fixes.first, let further = other.fixes.first {
@@ -96,7 +98,7 @@ package struct Violation: Sendable {
       let places = changes.compactMap { change -> Span? in
         if case .replaceText(let span, _) = change { span } else { nil }
       }.sorted()
-      // Two that take the same comma are mended one after the other.
+      // Edits that overlap, such as two that remove the same comma, must be applied separately.
       guard fixes.count == 1, fix.safety == further.safety, places.count == changes.count,
         zip(places, places.dropFirst()).allSatisfy({ $0.end <= $1.start })
       else { return nil }

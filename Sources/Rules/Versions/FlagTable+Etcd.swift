@@ -1,5 +1,6 @@
 extension FlagTable {
-  /// etcd 3.4 to 3.7. Of a flag that came with patches, the first minor release that has one of them.
+  /// The flags of etcd 3.4 to 3.7. A flag added in a patch release is listed under the first minor
+  /// release that has it in any patch.
   static let etcd = """
     bool -: auto-tls client-cert-auth enable-pprof force-new-cluster h help peer-auto-tls
     bool -: peer-client-cert-auth strict-reconfig-check version

@@ -1,6 +1,6 @@
 extension FlagTable {
-  /// Of the kubelet, 1.17 to 1.37 (its `--help` up to 1.34): one that does not start leaves its machine
-  /// without static pods.
+  /// The flags of kubelet 1.17 to 1.37, taken from `--help` up to 1.34. They matter because a
+  /// kubelet that fails to start runs no static pods.
   static let kubelet = FlagTable(
     """
     bool -: anonymous-auth authentication-token-webhook cgroups-per-qos contention-profiling

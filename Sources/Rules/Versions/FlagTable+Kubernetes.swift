@@ -1,5 +1,5 @@
 extension FlagTable {
-  /// All programs of Kubernetes, 1.24 to 1.37.
+  /// The flags that all three Kubernetes control-plane components share, 1.24 to 1.37.
   static let kubernetes = """
     bool -: contention-profiling help permit-port-sharing profiling
     duration -: authentication-token-webhook-cache-ttl authorization-webhook-cache-authorized-ttl
@@ -34,7 +34,7 @@ extension FlagTable {
     bool 1.20-1.26: one-output
     """
 
-  /// kube-controller-manager and kube-scheduler.
+  /// The flags that kube-controller-manager and kube-scheduler share.
   static let electors = """
     bool -: authentication-skip-lookup authentication-tolerate-lookup-failure leader-elect
     duration -: leader-elect-lease-duration leader-elect-renew-deadline leader-elect-retry-period
@@ -46,7 +46,7 @@ extension FlagTable {
     list -: authorization-always-allow-paths
     """
 
-  /// kube-apiserver alone.
+  /// The flags specific to kube-apiserver.
   static let apiServer = """
     bool -: aggregator-reject-forwarding-redirect allow-privileged anonymous-auth
     bool -: audit-log-batch-throttle-enable audit-log-truncate-enabled
@@ -122,7 +122,7 @@ extension FlagTable {
     string -1.33: cloud-config cloud-provider
     """
 
-  /// kube-controller-manager alone.
+  /// The flags specific to kube-controller-manager.
   static let controllerManager = """
     bool -: allocate-node-cidrs allow-untagged-cloud configure-cloud-routes
     bool -: disable-attach-detach-reconcile-sync enable-dynamic-provisioning
@@ -191,7 +191,7 @@ extension FlagTable {
     int -1.37: concurrent-service-syncs
     """
 
-  /// kube-scheduler alone.
+  /// The flags specific to kube-scheduler.
   static let scheduler = """
     string -: config write-config-to
     duration 1.24-: pod-max-in-unschedulable-pods-duration

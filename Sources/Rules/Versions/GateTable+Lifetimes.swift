@@ -1,6 +1,6 @@
 extension GateTable {
-  /// Feature gates of Kubernetes 1.17 to 1.37, by the releases that know them; of those that went before
-  /// 1.23, the ones that `--help` lists.
+  /// The feature gates of Kubernetes 1.17 to 1.37, grouped by lifetime. Gates removed before 1.23
+  /// are included only if `--help` listed them.
   static let lifetimes = """
     -: APIResponseCompression APIServerIdentity AllAlpha AllBeta CPUManagerPolicyAlphaOptions
     -: CPUManagerPolicyBetaOptions CPUManagerPolicyOptions CSIVolumeHealth CustomCPUCFSQuotaPeriod
@@ -193,7 +193,7 @@ extension GateTable {
     1.31-1.32: DRAControlPlaneController
     """
 
-  /// Gates that take one value alone, from a release on.
+  /// The gates that are locked to one value, and the releases in which they are locked.
   static let locked = """
     true -: CSIServiceAccountToken CSIVolumeFSGroupPolicy ConfigurableFSGroupPolicy EndpointSlice
     true -: EndpointSliceNodeName EndpointSliceProxying GenericEphemeralVolume IPv6DualStack

@@ -1,5 +1,5 @@
 extension ValueTable {
-  /// Blocks of one table each, below the source that it was read off.
+  /// The tables as text, one block each. The first line of a block cites its upstream source.
   static let text = """
     # pkg/kubeapiserver/authorizer/modes/modes.go.
     kube-apiserver: authorization-mode

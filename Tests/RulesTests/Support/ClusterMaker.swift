@@ -4,13 +4,13 @@ import Folding
 import Rules
 import Syntax
 
-/// Clusters made by hand: each flag stands in a text of its own lines, so that findings have places.
+/// Builds clusters without a parser. Each flag gets a source line, so that findings have locations.
 struct ClusterMaker {
   private var text = ""
   private var part: ClusterPart
   private let file = FileID(0)
 
-  /// A cluster of so many stacked nodes, all stated.
+  /// Creates a cluster with a complete list of this many stacked nodes.
   init(nodes: Int) {
     let anchor = Span(FileID(0), 0, 0)
     part = ClusterPart(format: .haplan, anchor: anchor, isWhole: true)
@@ -19,7 +19,7 @@ struct ClusterMaker {
     part.memberList = .onEachNode
   }
 
-  /// Flags of a component, of all machines or of one.
+  /// Adds flags for a component on one machine, or on all machines if `machine` is `nil`.
   mutating func add(
     _ component: Component, machine: String? = nil, absence: FlagSet.Absence = .isDefault,
     _ flags: KeyValuePairs<String, String>
@@ -42,7 +42,7 @@ struct ClusterMaker {
 
   mutating func add(marks: [TextMark]) { part.stated.marks += marks }
 
-  /// What rules look at.
+  /// Returns the view of the cluster that rules receive.
   func view(_ profile: Profile = .standard) -> ClusterView {
     let source = SourceFile(id: file, path: "cluster.yaml", text: text)
     let cluster = Cluster(sealing: [part], name: "test") { _ in source }
@@ -52,10 +52,10 @@ struct ClusterMaker {
   }
 }
 
-/// The judge without formats: fixes stay as they are.
+/// The result of running rules, with fixes kept as model changes instead of text edits.
 struct Verdicts {
   let findings: [Finding]
-  /// The fixes that rules gave, in the order of rules.
+  /// The fixes of all findings.
   let fixes: [Fix]
 
   init(_ view: ClusterView, rules: [any Rule.Type] = Catalog.rules) {

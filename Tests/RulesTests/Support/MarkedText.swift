@@ -1,4 +1,4 @@
-/// An example's text without its marks, and the byte ranges that stood between `⟦` and `⟧`.
+/// An example's text with `⟦` and `⟧` removed, and the byte ranges that they enclosed.
 struct MarkedText {
   let text: String
   let ranges: [Range<Int>]

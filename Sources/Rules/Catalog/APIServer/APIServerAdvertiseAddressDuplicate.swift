@@ -38,7 +38,7 @@ struct APIServerAdvertiseAddressDuplicate: Rule {
         + ["etcd: stacked"])
   }
 
-  /// An API server and the address it is told to advertise.
+  /// An API server and its --advertise-address.
   private struct Advertiser {
     let server: APIServer
     let address: String
@@ -85,7 +85,8 @@ struct APIServerAdvertiseAddressDuplicate: Rule {
     return violation
   }
 
-  /// The node's own address, where each has one and a flag of its own.
+  /// Returns a fix that advertises each node's own address, if every node has an IP address and a
+  /// flag set of its own.
   private func fix(_ group: [Advertiser], _ view: ClusterView) -> Fix? {
     var changes: [Change] = []
     for advertiser in group {

@@ -2,7 +2,7 @@ import ClusterModel
 import Syntax
 
 struct APIServerCountDeprecated: Rule {
-  /// kubernetes/kubernetes#108062 marks the flag.
+  /// The release that deprecated the flag (kubernetes/kubernetes#108062).
   private static let deprecatedSince = (major: 1, minor: 24)
 
   static let about = RuleAbout(
@@ -29,7 +29,7 @@ struct APIServerCountDeprecated: Rule {
 
   func violations(in view: ClusterView) -> [Violation] {
     let sets = view.cluster.flagSets
-    // Every version still maintained is later: an unknown one is taken as such.
+    // An unknown version is assumed to be a maintained one, all of which deprecate the flag.
     if let version = view.cluster.version,
       (version.major, version.minor) < Self.deprecatedSince
     {
@@ -50,7 +50,7 @@ struct APIServerCountDeprecated: Rule {
     }
   }
 
-  /// Without the master-count reconciler the flag has no effect.
+  /// Returns a fix that removes the flag, which has no effect without the master-count reconciler.
   private func fix(_ set: FlagSet, _ index: Int, _ view: ClusterView) -> Fix {
     let count = Change.removeFlag(flagSet: index, name: APIServerCount.countFlag)
     guard let reconciler = set.flag(APIServerCount.reconcilerFlag),

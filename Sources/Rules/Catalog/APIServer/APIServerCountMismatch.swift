@@ -24,7 +24,7 @@ struct APIServerCountMismatch: Rule {
       .good(ExampleText.apiServer("endpoint-reconciler-type: lease", "apiserver-count: 2")),
     ])
 
-  /// An API server that counts.
+  /// An API server that uses the master-count reconciler.
   private struct Counter {
     let server: APIServer
     let count: Int64
@@ -76,7 +76,8 @@ struct APIServerCountMismatch: Rule {
     return [difference]
   }
 
-  /// All servers change to the lease reconciler together: mixed ones undo each other.
+  /// Returns a violation whose fix switches all API servers to the lease reconciler at once,
+  /// because mixed reconcilers overwrite each other's endpoints.
   private func violation(
     _ message: String, of speaker: String, _ counter: Counter, _ counters: [Counter]
   ) -> Violation {

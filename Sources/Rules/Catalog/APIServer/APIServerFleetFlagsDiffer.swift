@@ -62,23 +62,23 @@ struct APIServerFleetFlagsDiffer: Rule {
           "apiServer", "advertise-address: 10.0.0.1", "advertise-address: 10.0.0.2")),
     ])
 
-  /// How values of a flag are compared.
+  /// The way in which the values of a flag are compared.
   private enum Kind {
     case text
-    /// Comma-separated, in any order.
+    /// A comma-separated list whose order does not matter.
     case set
-    /// A path below which keys stand: etcd's storage joins it to `/`.
+    /// An etcd key prefix, which the storage layer joins to `/`.
     case path
-    /// Authorizers in their order, of which the first that allows or denies decides. All but a
-    /// webhook only ever allow: without one, the order is of no matter.
+    /// A list of authorizers, where the first to allow or deny decides. Only a webhook can deny, so
+    /// the order matters only if there is one.
     case authorizers
-    /// Only whether it is given: the files may hold the same.
+    /// A file path. Only its presence is compared, because different paths may have equal contents.
     case presence
-    /// How many files there are, each given by itself.
+    /// A repeated flag, compared by its number of occurrences.
     case count
   }
 
-  /// Flags that make a policy, with the program's default.
+  /// The flags that must agree across API servers, with their defaults.
   private static let flags: [(name: String, kind: Kind, standard: String)] = [
     ("service-account-issuer", .text, ""), ("service-account-key-file", .count, "0"),
     ("service-cluster-ip-range", .text, ""),
@@ -103,12 +103,12 @@ struct APIServerFleetFlagsDiffer: Rule {
     _ view: ClusterView
   ) -> Violation? {
     let replicas = servers.map { server -> FleetFlag? in
-      // A description need not name every flag; a command line does.
+      // An absent flag means the default only on a command line; a spec may omit flags.
       guard server.invocation.flag(flag.name) != nil || view.isOnCommandLine(server.invocation)
       else { return nil }
       let fact = server.invocation.text(flag.name, default: flag.standard)
       let count = view.occurrences(of: flag.name, in: server.invocation)
-      // Without it, a server takes the key of --tls-private-key-file, or that of a file.
+      // Without the flag, the key comes from --tls-private-key-file or another file.
       if flag.kind == .count, count == 0 { return nil }
       return FleetFlag(
         name: server.name, invocation: server.invocation, flag: flag.name,
@@ -152,7 +152,7 @@ struct APIServerFleetFlagsDiffer: Rule {
 }
 
 extension ClusterView {
-  /// How often the flag set that counts gives a flag.
+  /// Returns how often a flag is repeated in the flag set that takes precedence.
   fileprivate func occurrences(of name: String, in invocation: Invocation) -> Int {
     guard let set = invocation.flag(name)?.flagSet else { return 0 }
     return cluster.flagSets[set].flags.count { $0.name == name }

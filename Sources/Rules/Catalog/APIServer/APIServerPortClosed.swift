@@ -58,7 +58,7 @@ struct APIServerPortClosed: Rule {
     return found
   }
 
-  /// The API server that an address is of: a loopback one is that of the same machine.
+  /// Returns the index of the API server at `url`. A loopback address refers to the local one.
   private func server(at url: EndpointURL, of elector: Elector, _ cluster: Cluster) -> Int? {
     let node =
       url.isLoopback

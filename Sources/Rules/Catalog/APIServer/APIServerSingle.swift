@@ -33,7 +33,7 @@ struct APIServerSingle: Rule {
         + (isWasted ? ", even though etcd has \(voters) voting members" : ""), at: place)
     violation.label = "1 API server tolerates no failures"
     violation.help = "run at least 2 API servers behind a load balancer"
-    // Tools write clusters of one machine by default; a spec says what its team means to run.
+    // Installers default to one machine, but a spec shows that the team intends to run just one.
     let single = view.cluster.formats.contains(.haplan) ? Self.declared : nil
     violation.grade = isWasted ? Self.wasted : single
     violation.basis = view.cluster.controlPlaneBasis

@@ -27,7 +27,8 @@ struct EndpointReconcilerTypeUnknown: Rule {
       .good(ExampleText.apiServer(count: 1, "endpoint-reconciler-type: none")),
     ])
 
-  /// pkg/controlplane/reconcilers/reconcilers.go; nothing is as good as master-count.
+  /// The valid types (pkg/controlplane/reconcilers/reconcilers.go). An empty value means
+  /// master-count.
   private static let types = [
     APIServerCount.masterCount, APIServerCount.standardReconciler, "none",
   ]

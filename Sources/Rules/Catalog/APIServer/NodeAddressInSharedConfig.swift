@@ -62,7 +62,8 @@ struct NodeAddressInSharedConfig: Rule {
     let span: Span
   }
 
-  /// Returns the first address in a flag that only one machine can have, unless all nodes override the flag.
+  /// Returns the first address in a flag that only one machine can have, unless all nodes override
+  /// the flag.
   private func use(of name: String, in set: Int, _ view: ClusterView) -> Use? {
     guard let flag = view.cluster.flagSets[set].flag(name),
       !view.invocations(with: name, of: set).isEmpty
@@ -116,7 +117,7 @@ struct NodeAddressInSharedConfig: Rule {
         uses.contains { $0.span == server.servers.span }
       }.map(EtcdServersUnknownEndpoint.subject)
     }
-    // Components that are known to be running have other flags than this config says.
+    // If the components are known to be running, their real flags differ from this config.
     if binds, cluster.isControlPlaneComplete, cluster.stated.outages == nil {
       let users = view.invocations(with: first.flag, of: set)
       var owner = users.first?.machine

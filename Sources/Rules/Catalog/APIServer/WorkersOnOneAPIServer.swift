@@ -59,7 +59,7 @@ struct WorkersOnOneAPIServer: Rule {
   func violations(in view: ClusterView) -> [Violation] {
     let cluster = view.cluster
     guard cluster.apiServers.count > 1 else { return [] }
-    // That the endpoint is one machine's own is another rule's to say.
+    // control-plane-endpoint-is-a-node reports an endpoint that is one node's own address.
     if case .machine(let name)? = cluster.stated.kubeletPath?.value, cluster.endpointNode == nil,
       let place = cluster.stated.kubeletPath?.span
     {

@@ -46,7 +46,7 @@ struct ConflictingFacts: Rule {
   private static let scheduler = ExampleText.unit(
     "/usr/bin/kube-scheduler", "--leader-elect-lease-duration=60s")
 
-  /// The unit of a member that starts a new cluster with these.
+  /// Returns the systemd unit of an etcd member that bootstraps a cluster with these members.
   private static func unit(_ members: String...) -> String {
     let list = members.map { "\($0)=https://\($0).prod.internal:2380" }.joined(separator: ",")
     return ExampleText.unit("/usr/bin/etcd", "--name=e1", "--initial-cluster=\(list)")
@@ -68,8 +68,8 @@ struct ConflictingFacts: Rule {
     } + moved(in: view)
   }
 
-  /// The one machine whose API server advertises another address than its etcd listens at, where those of all
-  /// others have one: the machine has moved, and a file did not follow.
+  /// Finds the only node whose API server and etcd use different addresses. The node probably
+  /// changed its address, and one file was not updated.
   private func moved(in view: ClusterView) -> [Violation] {
     let members = view.cluster.invocations(of: .etcd).filter { $0.machine != nil }
     let pairs = view.cluster.invocations(of: .apiServer).compactMap { server in
@@ -81,7 +81,7 @@ struct ConflictingFacts: Rule {
     }
     let moved = pairs.filter { $0.own.text != $0.url.value.host }
     let known = pairs.flatMap { [$0.own.text, $0.url.value.host] }
-    // An address of another machine is a copied line.
+    // If the address belongs to another machine, the line was copied rather than outdated.
     guard pairs.count > 2, moved.count == 1, let (own, url) = moved.first, let address = own.text,
       [address, url.value.host].allSatisfy({ host in known.count { $0 == host } == 1 })
     else { return [] }

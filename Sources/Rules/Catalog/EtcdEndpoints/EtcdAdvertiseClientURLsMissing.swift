@@ -42,8 +42,9 @@ struct EtcdAdvertiseClientURLsMissing: Rule {
     missing(in: view) + untrue(in: view) + deaf(in: view) + peerSchemes(in: view)
   }
 
-  /// Finds members that serve peers with a scheme other than the one they advertise. One reachable end
-  /// is enough for two members to communicate, so etcd is down only if every member has this fault.
+  /// Finds members that serve peers with a scheme other than the one they advertise. One reachable
+  /// end is enough for two members to communicate, so etcd is down only if every member has this
+  /// fault.
   private func peerSchemes(in view: ClusterView) -> [Violation] {
     let all = view.cluster.invocations(of: .etcd)
     let found = all.compactMap {
@@ -70,8 +71,8 @@ struct EtcdAdvertiseClientURLsMissing: Rule {
     return [violation]
   }
 
-  /// Members that listen for others on their own machine alone, and tell them another address: where all
-  /// do, none ever leads.
+  /// Finds members that advertise a peer URL but listen only on loopback. If all members do, etcd
+  /// never elects a leader.
   private func deaf(in view: ClusterView) -> [Violation] {
     let all = view.cluster.invocations(of: .etcd)
     let found = all.compactMap { invocation -> (Invocation, Span)? in
@@ -96,7 +97,7 @@ struct EtcdAdvertiseClientURLsMissing: Rule {
     return [violation]
   }
 
-  /// URLs that members tell clients and do not serve.
+  /// Finds client URLs that a member advertises but does not serve.
   private func untrue(in view: ClusterView) -> [Violation] {
     let servers = view.serversWithStatedLists
     let asked = Set(
@@ -142,7 +143,7 @@ struct EtcdAdvertiseClientURLsMissing: Rule {
 
   private func missing(in view: ClusterView) -> [Violation] {
     view.cluster.invocations(of: .etcd).compactMap { invocation in
-      // A configuration file has the default.
+      // With a config file, etcd applies a default instead of failing.
       guard let (flag, set) = invocation.flag("listen-client-urls"), flag.text?.isEmpty == false,
         invocation.flag("advertise-client-urls") == nil, invocation.flag("config-file") == nil,
         invocation.incompleteness == nil,

@@ -18,7 +18,7 @@ struct EtcdServersDiffer: Rule {
       .good(servers("https://10.0.0.23:2379,https://10.0.0.22:2379,https://10.0.0.21:2379")),
     ])
 
-  /// An API server that lists every member, and one with another list.
+  /// Returns a spec in which m1 lists every etcd member and m2 has `list`.
   private static func servers(
     _ list: String, _ etcd: [String] = ExampleCluster.external
   ) -> String {
@@ -50,7 +50,7 @@ struct EtcdServersDiffer: Rule {
     return [violation]
   }
 
-  /// Each its own stacked member: as kubeadm writes it.
+  /// Returns whether the API server lists only its local stacked member, as kubeadm configures it.
   private func isLocal(_ server: APIServer, _ cluster: Cluster) -> Bool {
     !server.servers.members.isEmpty
       && server.servers.endpoints.allSatisfy { endpoint in
@@ -62,7 +62,8 @@ struct EtcdServersDiffer: Rule {
       }
   }
 
-  /// Members where they are known, else the endpoints themselves, without those that another rule names.
+  /// Returns a key for each endpoint: its member if known, or else its URL. Skips the endpoints
+  /// that etcd-servers-unknown-endpoint reports.
   private func keys(_ server: APIServer, _ view: ClusterView) -> Set<String> {
     let named = EtcdServersUnknownEndpoint.endpoints(of: server, view).map(\.text.span)
     return Set(

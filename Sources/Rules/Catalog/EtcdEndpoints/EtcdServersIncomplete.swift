@@ -51,7 +51,7 @@ struct EtcdServersIncomplete: Rule {
       .good(ExampleCluster.external(ExampleCluster.everyMember)),
     ])
 
-  /// kubeadm's own list of endpoints, and a flag beside it, which counts.
+  /// Returns a kubeadm config whose external etcd endpoints are overridden by --etcd-servers.
   private static func kubeadm(_ servers: String) -> String {
     """
     apiVersion: kubeadm.k8s.io/v1beta4
@@ -74,16 +74,17 @@ struct EtcdServersIncomplete: Rule {
     guard etcd.isComplete, !etcd.voters.isEmpty else { return [] }
     let servers = view.serversWithStatedLists.filter { !$0.servers.hasOpenName }
     let lists = servers.map { voters(listedBy: $0, view.cluster) }
-    // Where the lists themselves name the members, those that differ are another rule's business.
+    // If the membership is inferred from these lists, etcd-servers-differ reports differences.
     if case .namedByEndpoints = etcd.membership, Set(lists).count > 1 { return [] }
-    // What never started, or is gone, is better not listed.
+    // Members that never started, or no longer exist, should not be listed.
     let there = etcd.voters.count(where: \.isThere)
     let partial = zip(servers, lists).filter { !$1.isEmpty && $1.count < there }
     let isJoint =
       view.cluster.isControlPlaneComplete && servers.count == view.cluster.apiServers.count
       && Set(lists.joined()).count <= etcd.tolerance
     var spans: Set<Span> = []
-    // One list may be local for one server, and far from local for those that share it.
+    // A shared list can be local for one API server and remote for the others, so check those
+    // first.
     let ordered =
       partial.filter { !isLocal($0, $1, view.cluster) }
       + partial.filter { isLocal($0, $1, view.cluster) }
@@ -93,7 +94,7 @@ struct EtcdServersIncomplete: Rule {
     }
   }
 
-  /// A member that is listed with its peer port is meant, whatever answers there.
+  /// Returns the voting members that an API server lists, including any listed with the peer port.
   private func voters(listedBy server: APIServer, _ cluster: Cluster) -> Set<Int> {
     let meant = server.servers.endpoints.compactMap { endpoint in
       endpoint.member ?? EtcdServersPeerPort.member(meantBy: endpoint, cluster)
@@ -132,7 +133,7 @@ struct EtcdServersIncomplete: Rule {
       violation.notes = ["etcd itself tolerates \(Words.counted(etcd.tolerance, "failure"))"]
     }
     violation.related = missing.map { .init("not listed", at: etcd.members[$0].span) }
-    // Of a member whose address is mistyped, both are one mistake.
+    // A mistyped address is both an unknown endpoint and a missing member; report it once.
     violation.subject = EtcdServersUnknownEndpoint.subject(of: server)
     violation.related += EtcdServersUnknownEndpoint.endpoints(of: server, view).map {
       .init("not an etcd member", at: $0.text.span)
@@ -143,8 +144,8 @@ struct EtcdServersIncomplete: Rule {
     return violation
   }
 
-  /// Whether the list is the member on the server's own node, as every node has one, or by an address
-  /// that leads to no other.
+  /// Returns whether the list has only the member on the API server's own node, and either uses a
+  /// loopback address or every API server has a local member.
   private func isLocal(_ server: APIServer, _ listed: Set<Int>, _ cluster: Cluster) -> Bool {
     guard listed.count == 1, let member = listed.first, let node = server.node,
       cluster.etcd.members[member].node == node
@@ -157,12 +158,13 @@ struct EtcdServersIncomplete: Rule {
     return cluster.apiServers.allSatisfy { $0.node.map(nodes.contains) ?? false }
   }
 
-  /// The list with the client URLs of the members that it misses, where they are stated.
+  /// Returns a fix that adds the client URLs of the missing members, if all of them are known.
   private func fix(_ server: APIServer, _ missing: [Member], _ view: ClusterView) -> Fix? {
     guard case .flag(let set) = server.servers.source else { return nil }
     let urls = missing.compactMap(\.urlForOthers)
     guard urls.count == missing.count else { return nil }
-    // What a list has in a voter's place is a slip, and besides them where another server lists them alone.
+    // An unknown endpoint is a typo to replace if the list has no spare entry, or if another API
+    // server lists exactly the voting members.
     let count = view.cluster.etcd.members.count(where: \.isVoterThere)
     let isSlip =
       server.servers.endpoints.count <= count
@@ -182,10 +184,10 @@ struct EtcdServersIncomplete: Rule {
 }
 
 extension Member {
-  /// Whether it votes, and is there to answer.
+  /// Whether the member votes, has started and still exists.
   fileprivate var isVoterThere: Bool { !isLearner && isThere }
 
-  /// A client URL that leads to it from other machines too.
+  /// The first client URL that is reachable from other machines.
   fileprivate var urlForOthers: String? {
     clientURLs.first { EndpointURL.parse($0.value)?.isLoopback == false }?.value
   }

@@ -38,7 +38,7 @@ struct EtcdServersLocalhostNoMember: Rule {
     guard cluster.etcd.isComplete, cluster.etcd.members.allSatisfy({ $0.node != nil }) else {
       return []
     }
-    // Where members were only seen, others show that each has its own there.
+    // If the member list is inferred, require that the same URL reaches a member on another node.
     let isStated = if case .stated = cluster.etcd.membership { true } else { false }
     let found = cluster.apiServers.flatMap(\.servers.endpoints).filter { $0.member != nil }
     let told = Set(found.map(\.text.value))

@@ -29,7 +29,7 @@ struct EtcdServersPeerPort: Rule {
   func violations(in view: ClusterView) -> [Violation] {
     view.serversWithStatedLists.flatMap { server in
       server.servers.endpoints.compactMap { endpoint -> Violation? in
-        // One without a port is refused for that, and the usual one of a member is right.
+        // Another rule reports a missing port, and a member's standard client port is correct.
         guard let url = EndpointURL.parse(endpoint.text.value),
           endpoint.member == nil || url.port != StandardPort.etcd,
           endpoint.text.value.contains(":\(url.port)"), Self.isPeerPort(url, view.cluster)
@@ -39,8 +39,8 @@ struct EtcdServersPeerPort: Rule {
     }
   }
 
-  /// Whether a URL names a port of a member that serves no client: its peer port, the standard one where
-  /// no member serves clients there, or one on which nothing is known to listen.
+  /// Returns whether a URL has a port that serves no clients: a member's peer port, the standard
+  /// peer port, or a port that the member is not known to listen on.
   static func isPeerPort(_ url: EndpointURL, _ cluster: Cluster) -> Bool {
     func same(_ texts: [Located<String>]) -> Bool {
       texts.contains { text in
@@ -57,7 +57,7 @@ struct EtcdServersPeerPort: Rule {
         && !members.contains { same($0.clientURLs + $0.listenURLs) }
   }
 
-  /// The member on whose host an endpoint names the peer port.
+  /// Returns the index of the member that an endpoint with a peer port was meant to reach.
   static func member(meantBy endpoint: EtcdEndpoint, _ cluster: Cluster) -> Int? {
     guard let url = EndpointURL.parse(endpoint.text.value), isPeerPort(url, cluster) else {
       return nil

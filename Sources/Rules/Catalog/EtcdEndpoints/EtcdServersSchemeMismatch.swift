@@ -37,7 +37,7 @@ struct EtcdServersSchemeMismatch: Rule {
     }.filter { spans.insert($0.span).inserted }
   }
 
-  /// kubeadm's list with files for TLS beside it, in which no endpoint may be `http`.
+  /// Reports `http` endpoints in a kubeadm config that also sets TLS files, which kubeadm rejects.
   private func refused(_ server: APIServer, _ view: ClusterView) -> Violation? {
     let plain = server.servers.endpoints.filter {
       EndpointURL.parse($0.text.value)?.scheme == "http"
@@ -51,7 +51,7 @@ struct EtcdServersSchemeMismatch: Rule {
     return violation
   }
 
-  /// Endpoints whose scheme cannot be right, with what it should be, where that is known.
+  /// Returns the endpoints with the wrong scheme, each with the correct one if it is known.
   private func wrong(
     _ server: APIServer, _ view: ClusterView
   ) -> [(EtcdEndpoint, expected: String?)] {
@@ -67,7 +67,7 @@ struct EtcdServersSchemeMismatch: Rule {
     return plain.filter { view.answer(to: $0.0) != .served }.map { ($0.0, nil) }
   }
 
-  /// Whether kubeadm is given a file for TLS beside its list: it then refuses any `http` endpoint.
+  /// Returns whether a kubeadm config sets TLS files for its external etcd endpoints.
   private func hasFiles(_ server: APIServer, _ cluster: Cluster) -> Bool {
     guard server.servers.source == .list else { return false }
     return ["etcd-cafile", "etcd-certfile", "etcd-keyfile"].contains { name in
@@ -78,8 +78,9 @@ struct EtcdServersSchemeMismatch: Rule {
     }
   }
 
-  /// The scheme that a member serves where an endpoint has another: by what it listens on, else by what
-  /// it tells clients. Where it tells them the wrong one, that is another rule's business.
+  /// Returns the scheme that the member serves, if the endpoint uses a different one. Its listen
+  /// URLs take precedence over its advertised URLs; a wrong advertised scheme is reported by
+  /// another rule.
   private func scheme(
     of endpoint: EtcdEndpoint, _ url: EndpointURL, _ view: ClusterView
   ) -> String? {
@@ -89,7 +90,7 @@ struct EtcdServersSchemeMismatch: Rule {
     case .served, .nobody: return nil
     case .scheme(let scheme): return told == url.scheme ? nil : scheme
     case .unknown:
-      // Of members that lists of endpoints name, one list says no more than another.
+      // If the members are inferred from endpoint lists, no list is more reliable than another.
       guard case .stated = view.cluster.etcd.membership else { return nil }
       return told == url.scheme ? nil : told
     }
@@ -108,7 +109,7 @@ struct EtcdServersSchemeMismatch: Rule {
     url.scheme == "http" || url.scheme == "https"
   }
 
-  /// One finding for a list: what is wrong with several is mended together.
+  /// Returns one violation, with one fix, for all wrong endpoints in a list.
   private func violation(
     _ wrong: [(EtcdEndpoint, expected: String?)], _ server: APIServer, _ view: ClusterView
   ) -> Violation? {
@@ -134,7 +135,7 @@ struct EtcdServersSchemeMismatch: Rule {
     if expected != "http", view.isOnCommandLine(server.invocation),
       server.invocation.incompleteness == nil, server.invocation.flag("etcd-cafile") == nil
     {
-      // An endpoint of https alone would be refused just so.
+      // Switching to https without the TLS files would fail too, so offer no fix.
       violation.help =
         "use https://, and set --etcd-cafile, --etcd-certfile and --etcd-keyfile"
       return violation

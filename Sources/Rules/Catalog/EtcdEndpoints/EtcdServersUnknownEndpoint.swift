@@ -31,7 +31,7 @@ struct EtcdServersUnknownEndpoint: Rule {
     }
   }
 
-  /// What findings on a server's list are about.
+  /// Returns the subject that all findings on an API server's endpoint list share.
   static func subject(of server: APIServer) -> String {
     if case .flag(let set) = server.servers.source {
       return FlagKind.subject(flagSet: set, name: "etcd-servers")
@@ -39,7 +39,7 @@ struct EtcdServersUnknownEndpoint: Rule {
     return "etcd endpoints \(server.servers.span?.start ?? 0) of \(server.name)"
   }
 
-  /// The endpoints that lead to no member, where all members are known by their addresses.
+  /// Returns the endpoints that match no member, provided that every member's address is known.
   static func endpoints(of server: APIServer, _ view: ClusterView) -> [EtcdEndpoint] {
     guard case .stated = view.cluster.etcd.membership, view.cluster.membersHaveAddresses else {
       return []
@@ -53,7 +53,7 @@ struct EtcdServersUnknownEndpoint: Rule {
       let url = EndpointURL.parse(endpoint.text.value),
       !EtcdServersPeerPort.isPeerPort(url, cluster), !url.isLoopback
     else { return false }
-    // An etcd that the others' lists forgot is to be put there.
+    // An etcd process serves this URL, so the member list is at fault, not the endpoint.
     let told = cluster.invocations(of: .etcd).flatMap { view.urls(of: "advertise-client-urls", $0) }
     if told.contains(where: { $0.value.host == url.host && $0.value.port == url.port }) {
       return false

@@ -54,7 +54,8 @@ struct EtcdElectionTimeoutRange: Rule {
     return violation
   }
 
-  /// Ten heartbeats to an election timeout, upstream's where neither can be kept.
+  /// Returns a fix that makes the election timeout ten heartbeats, using the upstream defaults if
+  /// neither value can be kept.
   private func fix(_ process: EtcdProcess) -> Fix? {
     guard let heartbeat = process.timing.heartbeat.value,
       let election = process.timing.election.value

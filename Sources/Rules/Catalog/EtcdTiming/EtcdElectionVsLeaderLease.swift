@@ -46,7 +46,7 @@ struct EtcdElectionVsLeaderLease: Rule {
         violation(elector.title([.renewDeadline]), elector, deadline, $0, elections)
       }
     }
-    // The default of all the others, against one election timeout that somebody wrote: told once.
+    // Components with the default renew deadline share one finding, at the election timeout.
     let silent = close.filter { $0.0.place([.renewDeadline]) == nil }
     guard let (first, deadline) = silent.first, let span = elections.span else { return stated }
     let programs = Set(silent.map(\.0.invocation.component)).sorted().map(\.program)
@@ -79,7 +79,7 @@ struct EtcdElectionVsLeaderLease: Rule {
     return violation
   }
 
-  /// Durations that large fleets use, where they are long enough.
+  /// Returns a fix that sets the durations common in large clusters, if those are long enough.
   private static func longerLease(_ elector: JudgedElector, _ elections: Elections) -> Fix? {
     let second = LeaseTimings.second
     guard elections.longest.saturatingMultiply(2) < 40 * second else { return nil }
@@ -98,15 +98,15 @@ struct EtcdElectionVsLeaderLease: Rule {
 /// The election timeouts of the main etcd cluster, in nanoseconds.
 private struct Elections {
   let longest: Int64
-  /// What certainly passes before anybody stands: the shortest, `0` where one is not known.
+  /// The minimum wait before any member starts an election, or 0 if a timeout is unknown.
   let shortest: Int64
-  /// Where somebody wrote the longest.
+  /// The location of the longest timeout, if the user wrote it.
   let span: Span?
   private let processes: [EtcdProcess]
 
   init?(_ processes: [EtcdProcess], in view: ClusterView) {
     func nanoseconds(_ process: EtcdProcess) -> Int64? {
-      // What etcd refuses is the business of another rule.
+      // etcd-election-timeout-range reports values that etcd rejects.
       guard let election = process.timing.election.value,
         (1...EtcdTiming.longestElection).contains(election)
       else { return nil }
@@ -123,7 +123,7 @@ private struct Elections {
     self.processes = processes
   }
 
-  /// Ten heartbeats wherever an election timeout is longer, if that is short enough.
+  /// Returns a fix that lowers the election timeouts to ten heartbeats, if that is short enough.
   func fix(renewDeadline: Int64) -> Fix? {
     var changes: [Change] = []
     var values: Set<Int64> = []

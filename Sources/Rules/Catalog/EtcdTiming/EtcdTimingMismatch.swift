@@ -30,7 +30,7 @@ struct EtcdTimingMismatch: Rule {
         file: "etcd.yaml"),
     ])
 
-  /// A timing of one member, which is known.
+  /// A known timing value of one member.
   private struct Value {
     let process: EtcdProcess
     let milliseconds: Int64
@@ -47,7 +47,7 @@ struct EtcdTimingMismatch: Rule {
   }
 
   func violations(in view: ClusterView) -> [Violation] {
-    // What etcd refuses is the business of other rules.
+    // Other rules report timings that stop etcd from starting.
     let processes = view.etcdProcesses.filter { view.cluster.starts($0.invocation) }
     let heartbeats = processes.compactMap { Value($0, $0.timing.heartbeat) }
     let elections = processes.compactMap { Value($0, $0.timing.election) }
@@ -74,8 +74,8 @@ struct EtcdTimingMismatch: Rule {
     return [violation]
   }
 
-  /// What most members have for all, else the longest of each, where etcd accepts the two together and
-  /// every other timing is written down.
+  /// Returns a fix that applies the majority's timings, or else the longest, to all members.
+  /// Requires that etcd accepts the pair and that every differing value can be edited.
   private func fix(
     _ heartbeats: [Value], _ elections: [Value], _ processes: [EtcdProcess]
   ) -> Fix? {

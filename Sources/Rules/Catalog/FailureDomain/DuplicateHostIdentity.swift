@@ -63,7 +63,7 @@ struct DuplicateHostIdentity: Rule {
         """, file: "hosts.ini"),
     ])
 
-  /// Three machines' documents, the second with this name and address.
+  /// Returns kubeadm configs for three nodes, where the second has this name and address.
   private static func kubeadm(_ name: String, _ address: String) -> String {
     """
     apiVersion: kubeadm.k8s.io/v1beta4
@@ -96,7 +96,8 @@ struct DuplicateHostIdentity: Rule {
       + sameAddresses(unlisted(view.cluster), Self.seen)
   }
 
-  /// The masters of which no list of hosts tells the address, nor the flag that another rule looks at.
+  /// Returns the control-plane nodes whose IP address is in no host list and in no
+  /// --advertise-address flag, which another rule checks.
   private func unlisted(_ cluster: Cluster) -> [HostFact] {
     let hosts = cluster.stated.hosts
     let listed = Set((hosts.flatMap(\.addresses) + hosts.compactMap(\.name)).map(\.value))
@@ -118,13 +119,13 @@ struct DuplicateHostIdentity: Rule {
     }
   }
 
-  /// The hosts of each list of one file.
+  /// Groups the hosts by file and list.
   private func lists(_ hosts: [HostFact]) -> [[HostFact]] {
     Dictionary(grouping: hosts) { "\($0.span.file.rawValue) \($0.list)" }
       .sorted { $0.key < $1.key }.map(\.value)
   }
 
-  /// One name twice.
+  /// Finds host names that appear twice in a list.
   private func repeats(in list: [HostFact]) -> [Violation] {
     var first: [String: Located<String>] = [:]
     var found: [Violation] = []
@@ -152,7 +153,7 @@ struct DuplicateHostIdentity: Rule {
     return found
   }
 
-  /// One address of two hosts; entries of one name are one host.
+  /// Finds addresses shared by two hosts. Entries with the same name count as one host.
   private func sameAddresses(_ hosts: [HostFact], _ grade: Grade? = nil) -> [Violation] {
     var first: [String: (host: HostFact, place: Located<String>)] = [:]
     var found: [Violation] = []
@@ -165,7 +166,7 @@ struct DuplicateHostIdentity: Rule {
           continue
         }
         let isSame = host.name != nil && host.name?.value == other.host.name?.value
-        // Another tool may call the machine otherwise.
+        // Different tools may use different names for the same machine.
         let isOneTool =
           (host.list == HostFact.localEndpoints) == (other.host.list == HostFact.localEndpoints)
         guard !isSame, isOneTool, other.place.span != address.span else { continue }
@@ -183,7 +184,7 @@ struct DuplicateHostIdentity: Rule {
     return found
   }
 
-  /// The number of each host in its list, from 1, by its place.
+  /// Returns each host's 1-based position in its list, keyed by its location.
   private func numbers(_ hosts: [HostFact]) -> [Span: Int] {
     var numbers: [Span: Int] = [:]
     for list in lists(hosts) {
@@ -192,7 +193,7 @@ struct DuplicateHostIdentity: Rule {
     return numbers
   }
 
-  /// A host's name, else its number in its list.
+  /// Returns the host's name, or its position in the list if it has none.
   private func title(_ host: HostFact, _ numbers: [Span: Int]) -> String {
     host.name?.value ?? "entry \(numbers[host.span] ?? 0) of \(host.list)"
   }

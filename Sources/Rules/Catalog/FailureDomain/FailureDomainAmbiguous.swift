@@ -1,8 +1,8 @@
 import ClusterModel
 
 struct FailureDomainAmbiguous: Rule {
-  /// Levels of which everybody knows which is the wider, widest first; others count where the
-  /// document orders them.
+  /// The failure domain types with a conventional nesting order, widest first. Other types are
+  /// checked only if the spec declares their order.
   private static let known = ["region", "zone", "rack", "hypervisor"]
 
   static let about = RuleAbout(
@@ -39,7 +39,7 @@ struct FailureDomainAmbiguous: Rule {
     }
   }
 
-  /// Pairs of levels next to each other, the wider first.
+  /// Returns the pairs of adjacent failure domain types, with the wider type first.
   private func pairs(_ cluster: Cluster) -> [(String, String)] {
     guard cluster.levels.count > 1 else { return [] }
     let declared = cluster.stated.levels.filter(cluster.levels.contains)

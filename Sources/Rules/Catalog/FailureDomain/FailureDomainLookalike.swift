@@ -31,7 +31,7 @@ struct FailureDomainLookalike: Rule {
     var told: Set<[String]> = []
     return (levels + names).compactMap { what, name, place in
       let key = [Self.plain(what), Self.plain(name)]
-      // One machine by its short and by its full name.
+      // A short hostname also matches its fully qualified form.
       let short = Self.host(ofFullName: name).map { [key[0], Self.plain($0)] }
       guard let known = first[key] ?? short.flatMap({ first[$0] }) ?? first[key + ["in full"]]
       else {
@@ -51,7 +51,7 @@ struct FailureDomainLookalike: Rule {
     }
   }
 
-  /// `esx-4` of `esx-4.corp.example`.
+  /// Returns the first label of a fully qualified name, such as `esx-4` for `esx-4.corp.example`.
   private static func host(ofFullName name: String) -> String? {
     let labels = name.split(separator: ".", omittingEmptySubsequences: false)
     guard labels.count > 2, let end = labels.last, end.count > 1, end.allSatisfy(\.isLetter) else {
@@ -60,8 +60,8 @@ struct FailureDomainLookalike: Rule {
     return String(labels[0])
   }
 
-  /// Without what a reader overlooks: letter case, the width of digits, blanks and quotes around it, a dot
-  /// at its end, and which sign joins its words, if any does between a letter and a digit.
+  /// Normalizes the differences that a reader overlooks: case, digit width, whitespace, quotes, a
+  /// trailing dot and the choice of word separator, which is dropped between a letter and a digit.
   private static func plain(_ name: String) -> String {
     let isQuote: (Character) -> Bool = { "\"'`“”„‘’‚«»".contains($0) }
     let words = name.lowercased().split {

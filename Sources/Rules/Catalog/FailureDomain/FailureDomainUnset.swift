@@ -43,14 +43,14 @@ struct FailureDomainUnset: Rule {
     }
   }
 
-  /// Places that are to be filled in are not missing.
+  /// Returns whether some failure domains are unresolved template values rather than missing.
   private func hasOpenPlaces(_ cluster: Cluster) -> Bool {
     cluster.gaps.contains {
       $0.fact.contains("zone") || $0.fact.contains("failureDomain") || $0.fact.contains("domains")
     } || cluster.machineGroups.contains { !$0.unresolved.isEmpty }
   }
 
-  /// A group that may start in several zones is another rule's business.
+  /// Returns whether the node's group spans several zones, which another rule reports.
   private func mayMove(_ node: Node, _ cluster: Cluster) -> Bool {
     cluster.machineGroups.contains {
       $0.name.value == node.name && $0.places.count { $0.level == Self.level } > 1

@@ -60,8 +60,8 @@ struct KopsInstanceGroupMultiZone: Rule {
     return violation
   }
 
-  /// Groups that are wrong, and those that members share: each of these once, whatever etcd clusters it
-  /// is in.
+  /// Finds members whose instance group is invalid or shared with another member. A shared group is
+  /// reported once across all etcd clusters.
   private func members(
     of etcd: EtcdCluster, _ cluster: Cluster, _ shared: inout Set<Int>
   ) -> [Violation] {
@@ -84,7 +84,8 @@ struct KopsInstanceGroupMultiZone: Rule {
     }
   }
 
-  /// A group that is not there can be told only where the Cluster's own file has the groups.
+  /// Reports a member whose instance group has the wrong role or does not exist. A group counts as
+  /// missing only if the Cluster's file also defines instance groups.
   private func wrong(
     _ name: String, _ member: Member, _ etcd: EtcdCluster, _ cluster: Cluster
   ) -> Violation? {

@@ -42,7 +42,7 @@ struct ArgumentRefused: Rule {
     let breaks = view.commandBreaks([.blankBehindBackslash, .noBackslash, .doubledBackslash])
       .flatMap(\.marks)
     return Self.groups(in: view).compactMap { marks in
-      // Where systemd ends the command there, that is the cause.
+      // If systemd truncates the command here, the unit rules report that as the cause.
       guard case .refusedArgument(let component, let fault) = marks[0].kind,
         !breaks.contains(where: { Self.areNeighbours(marks[marks.count - 1], $0, view) })
       else { return nil }
@@ -79,7 +79,7 @@ struct ArgumentRefused: Rule {
     }
   }
 
-  /// Refused arguments, those that stand behind one another in one.
+  /// Returns the rejected arguments, with consecutive non-flag arguments grouped together.
   private static func groups(in view: ClusterView) -> [[TextMark]] {
     var groups: [[TextMark]] = []
     for mark in view.marks {
@@ -95,7 +95,7 @@ struct ArgumentRefused: Rule {
     return groups
   }
 
-  /// Whether nothing but blanks and the ends of continued lines stand between two places.
+  /// Returns whether only whitespace and line continuations separate two marks.
   private static func areNeighbours(
     _ first: TextMark, _ second: TextMark, _ view: ClusterView
   ) -> Bool {
@@ -108,10 +108,11 @@ struct ArgumentRefused: Rule {
       && file.bytes[end..<start].allSatisfy { $0 <= 0x20 || $0 == UInt8(ascii: "\\") }
   }
 
-  /// The units of a duration that a blank may part from its number.
+  /// The duration units that a stray space can separate from their number.
   private static let units: Set<String> = ["ns", "us", "µs", "ms", "s", "m", "h"]
 
-  /// The flag whose value a blank cut off here: it is empty, ends in a comma, or lacks its unit or `=`.
+  /// Returns the flag whose value was cut off by the space before `mark`: the value is empty, ends
+  /// in a comma, or lacks its unit or `=`.
   private static func cutFlag(
     before mark: TextMark, _ component: Component, _ view: ClusterView
   ) -> (set: Int, flag: Flag)? {
@@ -127,7 +128,7 @@ struct ArgumentRefused: Rule {
     return isWhole ? cut : nil
   }
 
-  /// The first flag of a program whose entry is at a place.
+  /// Returns the component's first flag whose source range satisfies `isThere`.
   private static func flag(
     _ component: Component, _ view: ClusterView, where isThere: (Span) -> Bool
   ) -> (set: Int, flag: Flag)? {
@@ -137,7 +138,7 @@ struct ArgumentRefused: Rule {
     return nil
   }
 
-  /// Takes out the blanks that part a list, where they are all that does.
+  /// Returns a fix that removes the spaces in a value, if only spaces separate its parts.
   private static func joining(_ flag: Flag, _ marks: [TextMark], _ view: ClusterView) -> Fix? {
     guard let bytes = view.file(flag.entrySpan.file)?.bytes else { return nil }
     let ends = [flag.entrySpan.end] + marks.dropLast().map(\.span.end)
@@ -181,7 +182,7 @@ struct ArgumentRefused: Rule {
     return isSetting ? "remove the backslash at the end of the previous line" : nil
   }
 
-  /// The argument as it was meant, where that is certain.
+  /// Returns the corrected argument, if the intent is clear.
   private static func rightText(_ fault: RefusedArgument, _ text: String) -> String? {
     switch fault {
     case .noFlag:

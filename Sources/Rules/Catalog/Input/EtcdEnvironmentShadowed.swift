@@ -51,7 +51,7 @@ struct EtcdEnvironmentShadowed: Rule {
       + ignored(in: view)
   }
 
-  /// Flags and variables beside a configuration file, of which etcd takes everything from the file.
+  /// Finds flags and variables that etcd ignores because it is given a config file.
   private func ignored(in view: ClusterView) -> [Violation] {
     let marks = view.marks.filter { $0.kind == .overruledFlag }
     guard let first = marks.first else { return [] }
@@ -68,22 +68,22 @@ struct EtcdEnvironmentShadowed: Rule {
     return [violation]
   }
 
-  /// A setting that is given twice.
+  /// A setting that is given both as a flag and as an environment variable.
   private struct Double {
     let flag: Flag
     let set: Int
     let variable: Flag
     let environment: Int
 
-    /// The flag's value in the command; its name where the variable is put in.
+    /// The location of the flag's value, or of the whole flag if the value expands the variable.
     var place: Span { flag.valueSpan == variable.valueSpan ? flag.entrySpan : flag.valueSpan }
   }
 
-  /// One finding for each member: the cause is one, an environment file beside a command that has its
-  /// own flags.
+  /// Returns at most one violation per member, because all duplicates have the same cause: an
+  /// environment file that overlaps with the command line.
   private func violations(of invocation: Invocation, in view: ClusterView) -> [Violation] {
     let sets = view.cluster.flagSets
-    // The version that CoreOS' wrapper runs.
+    // CoreOS's etcd-wrapper selects the version by image tag. etcd before 3.4 allows duplicates.
     let version = invocation.flag("image-tag")?.flag.text.flatMap { KubernetesVersion.parse($0) }
     if let version, version < KubernetesVersion(major: 3, minor: 4, patch: nil) { return [] }
     let environments = invocation.layers.filter {
@@ -117,7 +117,8 @@ struct EtcdEnvironmentShadowed: Rule {
     return [violation]
   }
 
-  /// Flags go that say what their variable says; a variable that says nothing goes instead.
+  /// Returns a fix that removes empty variables, and flags that have the same value as their
+  /// variable.
   private func fix(_ doubles: [Double]) -> Fix? {
     let changes = doubles.compactMap { double -> Change? in
       let name = double.flag.name

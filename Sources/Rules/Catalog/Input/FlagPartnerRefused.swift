@@ -51,15 +51,15 @@ struct FlagPartnerRefused: Rule {
       .good(ExampleText.apiServer("tls-cert-file: /etc/kubernetes/pki/apiserver.crt")),
     ])
 
-  /// What a flag needs or excludes; `flag=word` is one word of a flag's value.
+  /// A flag that requires or excludes another. `flag=word` matches one item of the flag's value.
   private struct Bond {
     let programs: [Component]
     let first: String
     let second: String
     var excludes = false
-    /// Whether tools that write manifests add the second one.
+    /// Whether tools that generate manifests add the second flag automatically.
     var isAddedByTools = false
-    /// Whether kubeadm is none of them.
+    /// Whether kubeadm, unlike other tools, does not add the second flag.
     var isLeftOutByKubeadm = false
   }
 
@@ -96,12 +96,12 @@ struct FlagPartnerRefused: Rule {
       ].map { ("cluster-signing-\($0)-cert-file", "cluster-signing-cert-file") },
       of: .controllerManager)
 
-  /// Pairs of which one excludes the other.
+  /// Returns constraints for pairs of mutually exclusive flags.
   private static func apart(_ pairs: [(String, String)], of program: Component) -> [Bond] {
     pairs.map { Bond(programs: [program], first: $0, second: $1, excludes: true) }
   }
 
-  /// Two that need each other.
+  /// Returns constraints for two flags that require each other.
   private static func pair(
     _ first: String, _ second: String, of programs: [Component], isAddedByTools: Bool = false
   ) -> [Bond] {
@@ -147,7 +147,7 @@ struct FlagPartnerRefused: Rule {
     return invocation.component == .apiServer ? broken + doubled(in: invocation, view) : broken
   }
 
-  /// Words that may stand once.
+  /// Finds API server flags with duplicate or contradictory values.
   private static func doubled(in invocation: Invocation, _ view: ClusterView) -> [Violation] {
     let off = Set(view.list("disable-admission-plugins", invocation).map(\.value))
     let both = view.list("enable-admission-plugins", invocation)
@@ -197,7 +197,7 @@ struct FlagPartnerRefused: Rule {
       }
   }
 
-  /// Where it is given for certain.
+  /// Returns the location of a flag or list item, if it is known to be set.
   private static func place(
     of term: String, in invocation: Invocation, _ view: ClusterView
   ) -> Span? {
@@ -209,7 +209,7 @@ struct FlagPartnerRefused: Rule {
     return flag.valueSpan
   }
 
-  /// Whether it is, or may be, given.
+  /// Returns whether a flag or list item is set, or may be set because the value is unknown.
   private static func isGiven(
     _ term: String, in invocation: Invocation, _ view: ClusterView
   ) -> Bool {

@@ -49,7 +49,7 @@ struct FlagUnknown: Rule {
     return commands + unknownFlags(in: view) + ignoredVariables(in: view) + ofKubelets
   }
 
-  /// etcd warns of variables that it does not know, and goes on (pkg/flags `verifyEnv`).
+  /// Finds misspelled variables, which etcd ignores with a warning (pkg/flags `verifyEnv`).
   private func ignoredVariables(in view: ClusterView) -> [Violation] {
     let sets = view.cluster.flagSets.filter {
       $0.component == .etcd && ($0.style == .environment || $0.style == .variableList)
@@ -69,7 +69,8 @@ struct FlagUnknown: Rule {
     }
   }
 
-  /// The one name that has all words of another, and more: `initial-state`.
+  /// Returns the only known name that contains all words of `name`, such as `initial-cluster-state`
+  /// for `initial-state`.
   private func longer(_ name: String, _ known: [String]) -> String? {
     let words = name.split(separator: "-")
     let found = known.filter { Set($0.split(separator: "-")).isSuperset(of: words) }
@@ -84,8 +85,9 @@ struct FlagUnknown: Rule {
     return violation
   }
 
-  /// Gives a flag to the program that has it, where one file has the flags of several: taken out, what
-  /// was meant would be lost. Empty where that program is given none there, `nil` in other files.
+  /// Returns changes that move a flag to the component that accepts it, because deleting it would
+  /// lose the setting. The result is empty if that component has no flags in the file, and `nil` if
+  /// the file configures only one component.
   private static func moves(of stated: StatedFlag, _ cluster: Cluster) -> [Change]? {
     let sets = cluster.flagSets
     var moves: [Change] = []
@@ -94,7 +96,7 @@ struct FlagUnknown: Rule {
         sets[other].component != stated.component && sets[other].isGivenAsFlags
           && sets[other].style != .derived && sets[other].anchor.file == sets[place].anchor.file
       }
-      // A file of k3s has a list for each program, and the name of this one may be lost.
+      // A k3s config has one list per component, and the key of this list may have been lost.
       if others.isEmpty { return sets[place].format == .k3s ? [] : nil }
       let owner = others.first { other in
         sets[other].machines == sets[place].machines
@@ -109,7 +111,7 @@ struct FlagUnknown: Rule {
     return moves
   }
 
-  /// Those of which the tables have every flag.
+  /// Describes the releases for which the flag table is complete.
   private static func releases(of component: Component) -> String {
     let newest = FlagTable.newest(of: component)
     return component == .etcd ? "\(newest) or earlier" : "\(FlagTable.complete) to \(newest)"
@@ -145,14 +147,14 @@ struct FlagUnknown: Rule {
         stated.component != .etcd && stated.release.map { $0 >= FlagTable.complete } ?? false
       let invocations = view.invocations(with: stated)
       if others.isEmpty, !isCertain {
-        // What runs knows it.
+        // A running process evidently accepts the flag.
         if !invocations.isEmpty, invocations.allSatisfy(\.isRunning) { return nil }
         violation.grade = Self.strange
       } else {
         violation.stops = invocations
       }
       let owners = others.joined(separator: " and ")
-      // Several of another program stand there for one reason: its heading is lost, or they were copied.
+      // Several flags of another component have one cause: a lost heading or a copied block.
       violation.cause = others.first.map { "\($0) \(stated.places[0].flagSet)" }
       if !others.isEmpty, let moves = Self.moves(of: stated, view.cluster) {
         violation.help =
@@ -178,8 +180,8 @@ struct FlagUnknown: Rule {
 }
 
 extension ClusterView {
-  /// Writes another name in every place of a flag; `nil` where the flag of that name is given too, or
-  /// where a place does not hold the name as it is.
+  /// Returns a fix that renames every occurrence of a flag, or `nil` if the new flag is already set
+  /// or the name does not appear verbatim in the source.
   func renaming(_ stated: StatedFlag, to name: String, safety: Fix.Safety = .safe) -> Fix? {
     var changes: [Change] = []
     for (flag, index) in stated.places {

@@ -76,7 +76,7 @@ struct FlagValueInvalid: Rule {
   private static func faultOfKubelet(
     _ name: String, _ value: String?, _ release: Release?
   ) -> (text: String, help: String)? {
-    // Quotation marks go on the way from kubeadm's file to the kubelet.
+    // Quotes in a kubeadm config are stripped before the value reaches the kubelet.
     guard let value, !value.isEmpty, value.first != "\"" else { return nil }
     if name == "node-labels", let label = KubeletLabels.refused(in: value) {
       return (
@@ -119,7 +119,7 @@ struct FlagValueInvalid: Rule {
     return violation
   }
 
-  /// The whole value anew where the fault is all of it, else the part alone.
+  /// Returns a fix that replaces the whole value, or only the invalid item of a list.
   private func fix(
     _ fault: ValueFault, _ repaired: String, _ flag: Flag, _ index: Int, _ view: ClusterView
   ) -> Fix? {

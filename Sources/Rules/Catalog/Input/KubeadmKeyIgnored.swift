@@ -33,7 +33,7 @@ struct KubeadmKeyIgnored: Rule {
     var all: [Violation] = []
     for mark in view.marks {
       guard let violation = violation(mark) else { continue }
-      // Several keys of one other document are there by its wrong `kind`.
+      // Several keys that belong to another document type have one cause, a wrong `kind`.
       if let last = all.last, last.help == violation.help, violation.fixes.isEmpty,
         last.span.file == violation.span.file
       {
@@ -45,7 +45,7 @@ struct KubeadmKeyIgnored: Rule {
     return all
   }
 
-  /// Where kubeadm has what some of the keys say that it never had.
+  /// Help for plausible keys that kubeadm has never supported.
   private static let instead = [
     "labels": "set `node-labels` in kubeletExtraArgs instead",
     "replicas": "run `kubeadm join --control-plane` on each additional node instead",

@@ -62,7 +62,8 @@ struct KubeadmValueRefused: Rule {
     }
   }
 
-  /// kubeadm is as new as the cluster that it makes, or a release newer.
+  /// Checks a kubeadm feature gate. kubeadm may be the cluster's version or one minor version
+  /// newer.
   private func gate(_ mark: TextMark, _ release: Release?) -> Violation? {
     guard let table = ValueTable.of("featureGates", of: "kubeadm") else { return nil }
     func refused(_ release: String, _ when: String) -> Violation {

@@ -45,7 +45,7 @@ struct PlaceholderLeft: Rule {
       guard let first = marks.first else { return nil }
       let others = Set(marks.map(\.span)).count - 1
       let more = others == 0 ? "" : " (and \(others) more)"
-      // A documentation address is a value, and is judged as one.
+      // A documentation address is a real value, so other rules still check it.
       let isAddress = marks.allSatisfy { Self.isAddress($0.text) }
       var violation = Violation(
         isAddress
@@ -66,12 +66,13 @@ struct PlaceholderLeft: Rule {
     }
   }
 
-  /// Whether a shell fills it in when it runs what a script or a page has there, or the readers of a guide.
+  /// Returns whether the placeholder is expected: a shell variable in a script or documentation
+  /// page, or any placeholder in a page that was found by scanning.
   private func isVariable(_ mark: TextMark, in view: ClusterView) -> Bool {
     guard let file = view.file(mark.span.file) else { return false }
     let isPage = PathName.isPage(file.name)
     if isPage, !view.namedFiles.contains(file.id) { return true }
-    // `$(ADDRESS)` of a page stands in a unit or a manifest.
+    // In documentation, `$(ADDRESS)` belongs to a unit or manifest, which no shell expands.
     guard
       isPage
         ? !mark.text.contains("$(")
@@ -81,7 +82,8 @@ struct PlaceholderLeft: Rule {
     return !found.isEmpty && found.allSatisfy { $0.kind == .variable }
   }
 
-  /// A text of which no placeholder is found, yet is marked, is one of its format's own.
+  /// Returns whether all placeholders in `text` are documentation addresses. Marked text with no
+  /// generic placeholder has a format-specific one.
   private static func isAddress(_ text: String) -> Bool {
     let found = Placeholder.find(in: text)
     return !found.isEmpty && found.allSatisfy { !$0.kind.hidesValue }

@@ -23,7 +23,7 @@ struct UnitCommandEndsEarly: Rule {
       .good(unit(#"\"#), file: "kube-scheduler.service"),
     ])
 
-  /// A unit whose command has these ends of its first line and its second, and this line behind them.
+  /// Returns a scheduler unit with these endings on its two command lines, followed by `third`.
   static func unit(
     _ end: String, second: String = "conf", third: String = "Restart=on-failure"
   ) -> String {
@@ -62,7 +62,8 @@ struct UnitCommandEndsEarly: Rule {
     }
   }
 
-  /// A remark at the end of the line, with the backslash before it: systemd has none there.
+  /// Returns the range of a trailing comment and any backslash before it. systemd does not support
+  /// trailing comments.
   private static func remark(before mark: TextMark, _ view: ClusterView) -> Span? {
     guard isForgotten(mark), let bytes = view.file(mark.span.file)?.bytes else { return nil }
     let end = min(Int(mark.span.end), bytes.count)

@@ -38,7 +38,7 @@ struct LeaderElectDurationsDiffer: Rule {
 
   private func violation(of electors: [Elector], _ view: ClusterView) -> Violation? {
     guard electors.count > 1 else { return nil }
-    // Those that start, and whose lease is known.
+    // Compare only the replicas that start and have a known lease duration.
     let replicas = electors.filter { elector in
       let election = view.election(of: elector.invocation)
       return view.cluster.starts(elector.invocation) && election.elect.value == true
@@ -63,8 +63,8 @@ struct LeaderElectDurationsDiffer: Rule {
     return violation
   }
 
-  /// The lease that most have for all, else the longest, as it is written. Only where client-go accepts
-  /// it and all that differ state one, each in a place of its own.
+  /// Returns a fix that applies the majority's lease duration, or else the longest, to all
+  /// replicas. Requires that client-go accepts it and that every differing replica sets the flag.
   private func fix(_ elections: [LeaderElection]) -> Fix? {
     let leases = elections.compactMap(\.lease.value)
     guard let lease = leases.majority ?? leases.max(),

@@ -35,7 +35,7 @@ struct LeaderElectFractionalLease: Rule {
       lease > 0, lease % LeaseTimings.second != 0
     else { return nil }
     let stored = lease / LeaseTimings.second
-    // Locks of other kinds keep what they are given: whoever looks takes over.
+    // Only a Lease rejects 0s. Other lock types store it, and standbys then take over at once.
     let isRefused =
       stored == 0
       && ElectionLock.fact(ElectionLock.kindFlag, elector.invocation).value == "leases"

@@ -62,7 +62,7 @@ struct LeaderElectLeaseNotGreaterThanRenew: Rule {
     else { return nil }
     violation.label = "the lease duration must exceed \(GoDuration.format(renewDeadline))"
     violation.stops = [elector.invocation]
-    // Nobody means to renew for so long: the slip is there.
+    // A renew deadline of more than twice a normal lease is the likelier typo.
     let shorter = LeaseRepair.renewDeadline(lease: lease)
     if elector.election.lease.isStated, lease >= LeaderElection.Timing.lease.standard,
       renewDeadline > lease.saturatingMultiply(2),

@@ -31,7 +31,8 @@ struct LeaderElectLockType: Rule {
       .good(ExampleText.scheduler("leader-elect-resource-lock: leases")),
     ])
 
-  /// The first minor version of Kubernetes 1 that refuses each kind; up to 1.19 there is no better one.
+  /// The first Kubernetes minor version that rejects each lock type. Up to 1.19, these types are
+  /// not reported because there was no better one.
   private static let gone = [
     "endpoints": 24, "configmaps": 24, "endpointsleases": 27, "configmapsleases": 27,
   ]
@@ -57,7 +58,7 @@ struct LeaderElectLockType: Rule {
     var violation = Violation(
       "leader election lock type `\(text)` \(effect)", of: title, at: flag.valueSpan)
     violation.grade = isRefused ? nil : Self.old
-    // Between two single kinds an old replica and a new one would both lead.
+    // Switching directly to `leases` would let an old and a new replica both lead.
     let isSingle = !isRefused && gone == 24
     let next = isSingle && version != nil ? "\(text)leases" : "leases"
     violation.help =

@@ -41,7 +41,7 @@ struct LeaderElectOverlapPossible: Rule {
   private func violation(of elector: JudgedElector) -> Violation? {
     guard let timings = elector.election.timings,
       min(timings.lease, timings.renewDeadline, timings.retryPeriod) > 0,
-      // No leader is elected by a lease that is stored as nothing.
+      // A lease that is truncated to 0s elects no leader, so leaders cannot overlap.
       timings.storedLease > 0, timings.overlapMargin <= 0
     else { return nil }
     let overlap = GoDuration.format(Int64(0).saturatingSubtract(timings.overlapMargin))

@@ -49,7 +49,7 @@ struct LeaderElectRenewNotGreaterThanJitteredRetry: Rule {
     let least = GoDuration.format(LeaseTimings.jittered(retryPeriod))
     violation.notes = ["with this retry period, client-go requires a renew deadline above \(least)"]
     violation.stops = [elector.invocation]
-    // Retries of less than a second would end leaders at every hiccup: the deadline is the slip.
+    // A subsecond retry period would make leadership fragile, so treat the deadline as the typo.
     let longer = elector.election.lease.value.map(LeaseRepair.renewDeadline) ?? 0
     if renewDeadline < 5 * LeaseTimings.second, longer > renewDeadline,
       longer / 5 >= retryPeriod

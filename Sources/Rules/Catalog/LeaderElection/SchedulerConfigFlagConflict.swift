@@ -35,7 +35,8 @@ struct SchedulerConfigFlagConflict: Rule {
     let files = invocation.layers.filter { sets[$0].style == .configurationFields }
     return files.flatMap { file in
       sets[file].flags.compactMap { field -> Violation? in
-        // Two files are two schedulers', or two versions of one: neither is a flag of the other.
+        // Two config files belong to two schedulers or two revisions, so neither overrides the
+        // other.
         guard let (flag, set) = invocation.flag(field.name), !files.contains(set),
           let text = flag.text, let other = field.text, !means(field.name, text, other)
         else { return nil }
@@ -52,7 +53,7 @@ struct SchedulerConfigFlagConflict: Rule {
     }
   }
 
-  /// Whether two texts of one flag say the same.
+  /// Returns whether two values of a flag are equivalent, such as `1m` and `60s`.
   private func means(_ flag: String, _ first: String, _ second: String) -> Bool {
     if first == second { return true }
     if LeaderElection.Timing(rawValue: flag) != nil {

@@ -40,7 +40,7 @@ struct ControlPlaneEndpointIsANode: Rule {
       cluster.apiServers.count >= 2
     else { return [] }
     let node = cluster.nodes[index]
-    // The workers of kubespray, RKE and others do not use the endpoint.
+    // With Kubespray, RKE and similar tools, workers do not use the endpoint.
     let isBesides =
       cluster.balancers.contains { $0.kind == .nodeLocal }
       || cluster.stated.kubeletPath?.value == .everyServer

@@ -55,12 +55,12 @@ struct ControlPlaneEndpointMissing: Rule {
       // kubeadm does not read the endpoint in .haplan.yaml.
       cluster.endpoint == nil || cluster.endpoint == cluster.stated.declaration?.endpoint,
       cluster.apiServers.count >= 2,
-      // Older ones know no further control planes: each is started by itself.
+      // Before 1.12, kubeadm could not join control-plane nodes; each was initialized separately.
       cluster.version.map({ $0 >= KubernetesVersion(major: 1, minor: 12, patch: nil) }) ?? true,
       !view.marks.contains(where: { mark in
         mark.kind == .configurationVersion
           && ["v1alpha1 ", "v1alpha2 "].contains { mark.text.hasPrefix("kubeadm.k8s.io/\($0)") }
-          // What a template leaves out another may say.
+          // Another template may set the endpoint.
           || mark.kind == .placeholder && cluster.controlPlaneBasis == .assumed
       }),
       !cluster.gaps.contains(where: { $0.fact == "controlPlaneEndpoint" }),

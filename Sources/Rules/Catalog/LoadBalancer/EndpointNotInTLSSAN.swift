@@ -51,7 +51,7 @@ struct EndpointNotInTLSSAN: Rule {
     return [violation]
   }
 
-  /// Returns the addresses of which clients use one: the endpoint, or else those of the load balancers.
+  /// Returns the addresses that clients may use: the endpoint, or else the load balancer addresses.
   private func fronts(_ cluster: Cluster) -> [Located<String>] {
     if let endpoint = cluster.endpoint {
       switch AddressRoles(cluster)[endpoint.value] {

@@ -83,7 +83,7 @@ struct KeepalivedAuthDiffers: Rule {
     return violation
   }
 
-  /// The word before the password.
+  /// Returns the `auth_type`, which precedes the password.
   private static func type(_ authentication: String) -> Substring {
     authentication.prefix { $0 != " " }
   }

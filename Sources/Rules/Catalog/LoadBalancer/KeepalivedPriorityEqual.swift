@@ -36,7 +36,7 @@ struct KeepalivedPriorityEqual: Rule {
     }
   }
 
-  /// The priority that all machines have.
+  /// Returns the priority if it is the same on all machines.
   private func commonPriority(_ group: VRRPGroup) -> Int? {
     guard let values = group.known({ $0.priority }), Set(values).count == 1 else { return nil }
     return values.first
@@ -55,7 +55,8 @@ struct KeepalivedPriorityEqual: Rule {
     return violation
   }
 
-  /// Several that begin as MASTER, which have one file as a rule, and so one priority too.
+  /// Reports several machines that start as MASTER. They usually share a copied file, and so a
+  /// priority too.
   private func masters(_ group: VRRPGroup) -> Violation? {
     let members = group.members.filter { $0.instance.state.value == .master }
     let places = members.compactMap(\.instance.state.span)

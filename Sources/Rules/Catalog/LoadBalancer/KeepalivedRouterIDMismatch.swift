@@ -58,7 +58,7 @@ struct KeepalivedRouterIDMismatch: Rule {
     }
   }
 
-  /// One id for two addresses, on machines that send to everybody in the network.
+  /// Finds a virtual_router_id that two multicast VIPs in the same /24 network share.
   private func reuses(_ groups: [VRRPGroup]) -> [Violation] {
     var first: [Network: (group: VRRPGroup, member: VRRPGroup.Member, span: Span)] = [:]
     return groups.compactMap { group in
@@ -71,7 +71,7 @@ struct KeepalivedRouterIDMismatch: Rule {
         first[key] = (group, member, span)
         return nil
       }
-      // One machine may hold them as two instances on two interfaces.
+      // Instances on different interfaces may share an ID.
       guard member.instance.interface?.value == other.member.instance.interface?.value else {
         return nil
       }

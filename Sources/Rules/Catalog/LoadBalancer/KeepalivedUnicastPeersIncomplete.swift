@@ -49,7 +49,7 @@ struct KeepalivedUnicastPeersIncomplete: Rule {
 
   private func violations(of member: VRRPGroup.Member, in group: VRRPGroup) -> [Violation] {
     guard let peers = member.instance.unicastPeers, !member.instance.isIncomplete else { return [] }
-    // Either kind of advertisement is dropped by those that await the other (vrrp_check_packet).
+    // Unicast and multicast instances drop each other's advertisements (`vrrp_check_packet`).
     if let deaf = group.members.first(where: { $0.instance.unicastPeers == nil }),
       !deaf.instance.isIncomplete
     {

@@ -60,7 +60,7 @@ struct KeepalivedWeightIneffective: Rule {
     }
   }
 
-  /// Of checks that ask the virtual address: they fail and pass on all machines together.
+  /// Reports scripts that probe the VIP itself, and so pass or fail on all machines together.
   private func asksItself(_ group: VRRPGroup) -> Violation? {
     let scripts = group.members.flatMap(\.instance.scripts).filter {
       $0.asked?.value == group.address

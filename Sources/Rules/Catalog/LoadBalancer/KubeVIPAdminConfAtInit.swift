@@ -44,7 +44,8 @@ struct KubeVIPAdminConfAtInit: Rule {
       files.contains { ByteSearch.contains(word, in: $0.bytes) }
     }
     let runsInit = cluster.formats.contains(.commandLine) && mentions("kubeadm init")
-    // Any mention of super-admin.conf is assumed to be the workaround, such as a `sed` before the init.
+    // Any mention of super-admin.conf is assumed to be the workaround, such as a `sed` before the
+    // init.
     guard runsInit || mentions("kind: InitConfiguration") || cluster.formats.contains(.clusterAPI),
       !mentions("super-admin")
     else { return [] }

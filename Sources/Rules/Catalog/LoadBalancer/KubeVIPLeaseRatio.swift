@@ -59,7 +59,7 @@ struct KubeVIPLeaseRatio: Rule {
     """
   }
 
-  /// Timings of one kube-vip, in seconds; several machines may have the same.
+  /// The leader election timings of kube-vip, in seconds.
   private struct Timings: Hashable {
     let lease: Int64
     let renewDeadline: Int64
@@ -83,7 +83,7 @@ struct KubeVIPLeaseRatio: Rule {
     return groups.filter { $0.key.count == 3 }.compactMap { values, facts in
       let timings = Timings(lease: values[0], renewDeadline: values[1], retryPeriod: values[2])
       var violation = violation(timings, facts, election: election)
-      // `kube-vip manifest` writes these, and RKE2 and k3s their own: nobody chose either.
+      // Both values are defaults: `kube-vip manifest` generates these, and RKE2 and k3s set etcd's.
       if timings == Self.written, !isChosen { violation?.isAboutDefault = true }
       return violation
     }

@@ -87,7 +87,7 @@ struct LBBackendMissing: Rule {
     _ cluster: Cluster
   ) -> Violation {
     let left = cluster.apiServers.count - missing.count
-    // Which ones are behind it is not known where backends are only taken for some.
+    // If backends were matched to API servers by a guess, the missing ones cannot be named.
     let isSupposed = backends.contains(where: \.isSupposed)
     let names =
       isSupposed
@@ -116,7 +116,7 @@ struct LBBackendMissing: Rule {
     violation.related += slips.map {
       .init("the node's address is \($0.host)", at: $0.backend.text.span)
     }
-    // Of a server whose address is mistyped, both are one mistake.
+    // A mistyped address is both a stale and a missing backend; report it once.
     let strangers = backends.filter { $0.apiServer == nil && $0.isAddress && !$0.fact.isBootstrap }
     violation.related += strangers.filter { stranger in
       !slips.contains { $0.backend.text.span == stranger.text.span }
@@ -129,8 +129,9 @@ struct LBBackendMissing: Rule {
     return violation
   }
 
-  /// Backends that are called like a missing API server and have another address than it, that have its
-  /// address with digits swapped, or with one wrong in the place of the only one missing.
+  /// Returns the backends that look like a typo for a missing API server: they have its name but
+  /// another address, its address with swapped digits, or one wrong digit if it is the only one
+  /// missing.
   private func slips(
     _ backends: [Backend], _ missing: [Int], _ cluster: Cluster
   ) -> [(backend: Backend, host: String)] {
@@ -152,7 +153,8 @@ struct LBBackendMissing: Rule {
     }
   }
 
-  /// The address in the network in which its siblings are asked: the second where theirs are.
+  /// Returns the node's address on the network that the other backends use. For example, if they
+  /// all use their node's second address, returns the second address.
   private func address(of node: Node, like backends: [Backend], _ cluster: Cluster) -> String? {
     let places = backends.compactMap { backend -> Int? in
       let sibling = backend.apiServer.flatMap { cluster.apiServers[$0].node }
@@ -166,14 +168,14 @@ struct LBBackendMissing: Rule {
     return node.addresses[place].value
   }
 
-  /// Each missing server's address, in the hand of its siblings.
+  /// Returns a fix that corrects mistyped backends, or adds the missing ones in the same style.
   private func fix(
     _ balancer: Int, _ backends: [Backend], _ missing: [Int], _ view: ClusterView
   ) -> Fix? {
     let cluster = view.cluster
     let slips = slips(backends, missing, cluster)
     if !slips.isEmpty {
-      // Where two places differ, a third or the running cluster tells which is right.
+      // To decide which address is right, require live state or a majority of files.
       let areTold = slips.allSatisfy { slip in
         cluster.stated.outages != nil
           || view.files(naming: slip.host) > view.files(naming: slip.backend.fact.host)
@@ -195,7 +197,7 @@ struct LBBackendMissing: Rule {
     }
     guard new.count == missing.count else { return nil }
     let hosts = new.map(\.host).joined(separator: ", ")
-    // Where no backend is of this cluster, the balancer may be another's.
+    // If no backend belongs to this cluster, the load balancer may serve another one.
     let safety: Fix.Safety = listed.isEmpty ? .suggestion : .safe
     return Fix("add \(hosts)", safety: safety, [.changeBalancer(balancer, .addBackends(new))])
   }

@@ -41,7 +41,8 @@ struct LBBackendStale: Rule {
     let isKnown = cluster.controlPlaneNodes.allSatisfy { $0.address != nil }
     guard let place = cluster.controlPlaneStatedAt, isKnown, !cluster.apiServers.isEmpty
     else { return cluster.balancers.flatMap(repeats) }
-    // Of machines that were only seen, a backend tells one more, unless others lack it.
+    // If the node list may be incomplete, a backend is evidence of another node, unless other load
+    // balancers lack it.
     let isSeen = cluster.controlPlaneBasis == .seen
     return cluster.balancers.indices.flatMap { index in
       let balancer = cluster.balancers[index]
@@ -51,7 +52,7 @@ struct LBBackendStale: Rule {
     }
   }
 
-  /// An address that a copied line leads to again, where no list of machines tells which one is missing.
+  /// Finds duplicate backends. Used when no complete node list shows which API server is missing.
   private func repeats(of balancer: LoadBalancer) -> [Violation] {
     var first: [String: Span] = [:]
     return balancer.listedBackends.compactMap { backend in

@@ -54,11 +54,11 @@ struct LBDetectionTime: Rule {
         file: "haproxy.cfg"),
     ])
 
-  /// What the fix sets: 9 s at most, which is less than a renew deadline. An API server that is busy may take
-  /// a second for its answer.
+  /// The interval and timeout that the fix sets, in milliseconds. Detection then takes at most 9s,
+  /// which is below the default renew deadline. A busy API server can take a second to respond.
   private static let (wantedInterval, patience): (Int64, Int64) = (1000, 2000)
   private static let wantedFall = 3
-  /// keepalived's scripts are short.
+  /// The interval that the fix sets for keepalived scripts, which finish quickly.
   private static let wantedScriptInterval: Int64 = 2000
 
   func violations(in view: ClusterView) -> [Violation] {
@@ -67,7 +67,7 @@ struct LBDetectionTime: Rule {
     return checks(view, limit) + scripts(view, limit) + hasty(view)
   }
 
-  /// Times for which nobody wrote a unit: haproxy takes them for milliseconds.
+  /// Finds times that lack a unit, which HAProxy reads as milliseconds.
   private func hasty(_ view: ClusterView) -> [Violation] {
     let times = view.balancerChecks.flatMap { item in
       [
@@ -128,8 +128,8 @@ struct LBDetectionTime: Rule {
     }
   }
 
-  /// Lowers what is stated of slow checks to the times that quick ones have, or to short ones where all are
-  /// slow; nothing where a time is that of others too.
+  /// Returns changes that lower slow timings to those of `model`, or else to short defaults.
+  /// Returns no changes if a timing is shared with other backends.
   private func hurry(
     _ slow: [BalancerCheck], like model: HealthCheck?, _ cluster: Cluster
   ) -> [Change] {
@@ -140,7 +140,7 @@ struct LBDetectionTime: Rule {
       for check in item.backends.isEmpty ? [item.check] : item.backends.compactMap(balancer.check) {
         let isPassive = check.kind.value == .passive
         let shortest = isPassive ? Self.patience : Self.wantedInterval
-        // Without a timeout of its own a check waits for one interval.
+        // Without its own timeout, a check waits for one interval.
         let wait = check.timeout?.span == check.interval.span ? nil : check.timeout
         let lowered = [
           Self.lowered(check.interval, to: model?.interval.value ?? shortest, HAProxyTime.format),
@@ -160,8 +160,8 @@ struct LBDetectionTime: Rule {
     return changes.uniqued
   }
 
-  /// keepalived's scripts: until one has failed often enough, the address stays on a machine whose
-  /// proxy is gone; then the next takes over within one advertisement.
+  /// Finds slow keepalived scripts. The VIP stays on a machine with a dead proxy until the script
+  /// has failed `fall` times, and then moves within one advertisement interval.
   private func scripts(_ view: ClusterView, _ limit: DetectionLimit) -> [Violation] {
     var spans: Set<Span> = []
     return view.cluster.balancers.flatMap { balancer in

@@ -83,7 +83,7 @@ struct LBHealthCheckPlainHTTP: Rule {
     }
   }
 
-  /// TLS alone, where the request then gets what it wants.
+  /// Returns the smallest change that makes the check pass: TLS alone, /readyz, or a TCP check.
   private static func change(_ item: BalancerCheck, _ cluster: Cluster) -> BalancerChange {
     var check = item.check
     check.kind = .defaulted(.https)

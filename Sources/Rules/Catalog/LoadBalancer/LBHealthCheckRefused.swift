@@ -51,19 +51,19 @@ struct LBHealthCheckRefused: Rule {
         file: "haproxy.cfg"),
     ])
 
-  /// What a check fails by.
+  /// The reason why a health check always fails.
   private enum Cause: Hashable {
-    /// It sends nothing, and waits for an answer.
+    /// The check expects a response without sending a request.
     case silence
-    /// It greets by TLS inside of TLS.
+    /// The check sends an SSL hello inside a TLS connection.
     case greeting
-    /// It waits for a text that never comes.
+    /// The check expects a string that the API server never sends.
     case text
-    /// 401: nobody may ask without a name.
+    /// The path returns 401 because anonymous auth is disabled.
     case name(String)
     case method(String)
     case path(String)
-    /// The answer is none that it takes.
+    /// The check does not accept the status that a healthy API server returns.
     case answer(Int)
   }
 
@@ -109,8 +109,8 @@ struct LBHealthCheckRefused: Rule {
     } + insecurePorts(in: view)
   }
 
-  /// Checks at the port where API servers spoke plain HTTP until 1.20 (kubernetes#95856), and where nobody
-  /// is known to answer now.
+  /// Finds checks on the insecure port that kube-apiserver stopped serving in 1.20
+  /// (kubernetes#95856), unless a load balancer listens there.
   private func insecurePorts(in view: ClusterView) -> [Violation] {
     let port = 8080
     guard let version = view.cluster.version,
@@ -131,7 +131,7 @@ struct LBHealthCheckRefused: Rule {
     }
   }
 
-  /// `nil` where it may pass, or asks in plain HTTP, which is another rule's.
+  /// Returns `nil` if the check may pass, or uses plain HTTP, which another rule reports.
   private static func cause(_ item: BalancerCheck) -> Cause? {
     guard item.isHopeless, let statuses = item.answer.statuses else { return nil }
     let check = item.check

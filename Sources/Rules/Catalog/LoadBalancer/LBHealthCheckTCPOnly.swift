@@ -59,7 +59,7 @@ struct LBHealthCheckTCPOnly: Rule {
     let isTold = view.cluster.invocations(of: .apiServer).contains { !$0.layers.isEmpty }
     let groups = view.balancerChecks { item in
       let isBare = item.check.kind.value == .tcp || item.check.kind.value == .tls
-      // nginx would have to end TLS to ask for a path.
+      // nginx would have to terminate TLS to probe a path.
       let isAble = view.cluster.balancers[item.balancer].format != .nginx
       return isBare && isAble && !item.isHopeless && item.asksAPIServer
         && item.mayAskReadyz(view.cluster) ? true : nil

@@ -66,17 +66,18 @@ struct LBHealthCheckWrongPath: Rule {
     }
   }
 
-  /// What a check expects now may be the answer of its path alone, and the path may be others' too.
+  /// Returns whether the path can safely change to /readyz. The expected response may be specific
+  /// to the current path, and other backends may share the setting.
   private static func mayAskReadyz(_ item: BalancerCheck, _ cluster: Cluster) -> Bool {
     item.check.expectation.takesReady && item.mayAskReadyz(cluster)
       && item.check.path?.span.map(cluster.balancers[item.balancer].isShared) != true
   }
 
-  /// The path without its query, where it is not `/readyz`.
+  /// Returns the probed path without its query, unless it is /readyz.
   private static func wrongPath(_ item: BalancerCheck, _ cluster: Cluster) -> String? {
     guard item.check.kind.value == .http || item.check.kind.value == .https, item.asksAPIServer,
       !item.isHopeless, let path = item.check.path?.value,
-      // Where everything is answered with 401, one path is as good as another.
+      // If every request returns 401, the path makes no difference.
       item.answer.statuses != [401]
     else { return nil }
     let bare = String(path.prefix { $0 != "?" })

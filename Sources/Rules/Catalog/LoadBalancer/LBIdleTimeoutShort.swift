@@ -26,14 +26,14 @@ struct LBIdleTimeoutShort: Rule {
         file: "haproxy.cfg"),
     ])
 
-  /// client-go's `readIdleTimeout`, up to which no ping is sent.
+  /// The idle time in milliseconds after which client-go sends a ping (`readIdleTimeout`).
   private static let shortest: Int64 = 30_000
 
   func violations(in view: ClusterView) -> [Violation] {
     var first: [Int64: Int] = [:]
     var found: [Violation] = []
     for balancer in view.cluster.balancers {
-      // 0 is no limit.
+      // A timeout of 0 means no limit.
       guard case .stated(let time, let span) = balancer.idleTimeout,
         (1...Self.shortest).contains(time)
       else { continue }
@@ -54,7 +54,7 @@ struct LBIdleTimeoutShort: Rule {
         default: "raise the idle timeout to at least 5 minutes"
         }
       if !balancer.isShared(span) {
-        // Envoy knows seconds alone.
+        // Envoy accepts only seconds as the unit.
         let time = balancer.format == .envoy ? "300s" : "5m"
         violation.mend("set the timeout to \(time)", safety: .unsafe, [.replaceText(span, time)])
       }

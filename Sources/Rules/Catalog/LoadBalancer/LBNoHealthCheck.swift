@@ -46,7 +46,7 @@ struct LBNoHealthCheck: Rule {
     view.balancerChecks.compactMap { item in
       guard case .stated(.none, let span) = item.check.kind else { return nil }
       let balancer = view.cluster.balancers[item.balancer]
-      // With one alone there is nowhere else to send to.
+      // With a single backend, there is nothing to fail over to.
       if balancer.hasAllBackends, balancer.listedBackends.count == 1 { return nil }
       let count = item.backends.count
       let backends =
@@ -60,7 +60,7 @@ struct LBNoHealthCheck: Rule {
         guard let place = backend.check?.kind.span, place != span else { return nil }
         return .init("no health check here either", at: place)
       }
-      // nginx itself checks nothing: it counts connections that fail.
+      // nginx has no active health checks; it only counts failed connections.
       let isNginx = balancer.format == .nginx
       let help =
         isNginx
@@ -76,7 +76,7 @@ struct LBNoHealthCheck: Rule {
     }
   }
 
-  /// Whether API servers would pass what the balancer asks of those that it checks.
+  /// Returns whether the API servers would pass the configured check once it is enabled.
   private static func wouldPass(_ item: BalancerCheck, _ cluster: Cluster) -> Bool {
     guard item.check.path != nil else { return true }
     var check = item.check

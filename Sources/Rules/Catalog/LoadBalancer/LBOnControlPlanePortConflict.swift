@@ -40,9 +40,9 @@ struct LBOnControlPlanePortConflict: Rule {
       "--etcd-servers=http://127.0.0.1:2379")
   }
 
-  /// The port of kubeadm's own example (docs/ha-considerations.md).
+  /// The port that kubeadm's example uses (docs/ha-considerations.md).
   private static let freePort = 8443
-  /// `NewSecureServingOptions` (cmd/kube-apiserver/app/options).
+  /// The default --bind-address (cmd/kube-apiserver/app/options `NewSecureServingOptions`).
   private static let everyAddress = "0.0.0.0"
 
   func violations(in view: ClusterView) -> [Violation] {
@@ -77,8 +77,8 @@ struct LBOnControlPlanePortConflict: Rule {
     return violation
   }
 
-  /// Another port for the balancer: whoever connects to it has to be told, so that it stays a
-  /// suggestion.
+  /// Returns a fix that moves the load balancer to another port. It is only a suggestion, because
+  /// every client must be updated too.
   private func otherPort(_ span: Span, _ port: Int, _ view: ClusterView) -> Fix? {
     view.place(ofPort: port, at: span).map { place in
       Fix(
@@ -102,8 +102,7 @@ struct LBOnControlPlanePortConflict: Rule {
 }
 
 extension LoadBalancer {
-  /// Whether a process of its own accepts the connections: an address that keepalived or kube-vip
-  /// holds is served by whoever listens there.
+  /// Whether the load balancer binds a port itself. keepalived and kube-vip only hold an address.
   fileprivate var runsProcess: Bool {
     switch kind {
     case .haproxy, .nginx, .envoy, .nodeLocal: true
@@ -113,7 +112,7 @@ extension LoadBalancer {
 }
 
 extension ClusterView {
-  /// Whether a command line was read: a description alone does not say on which port a server listens.
+  /// Returns whether a real command line was read. A spec alone does not show the listen port.
   fileprivate func isKnown(_ invocation: Invocation) -> Bool {
     invocation.layers.contains { layer in
       let set = cluster.flagSets[layer]

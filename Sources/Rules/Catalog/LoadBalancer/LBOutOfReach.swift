@@ -56,7 +56,7 @@ struct LBOutOfReach: Rule {
       }
   }
 
-  /// Balancers that take nobody in, or lead who comes in nowhere.
+  /// Finds frontends that have no `bind` or no backend.
   private func doorless(_ cluster: Cluster) -> [Violation] {
     cluster.balancers.compactMap { balancer in
       guard let mismatch = balancer.mismatch,
@@ -75,7 +75,7 @@ struct LBOutOfReach: Rule {
     }
   }
 
-  /// The one backend that is asked on another port than all others.
+  /// Finds the only backend whose port differs from the standard port that all others use.
   private func slips(_ view: ClusterView) -> [Violation] {
     let all = view.cluster.balancers.flatMap { balancer in
       balancer.listedBackends.compactMap { backend in
@@ -104,7 +104,7 @@ struct LBOutOfReach: Rule {
     return [violation]
   }
 
-  /// Backends whose API server listens on another port, or at another address: the same of several is one.
+  /// Finds backends whose API server listens on another port or address, grouped by cause.
   private func closed(_ view: ClusterView) -> [Violation] {
     let cluster = view.cluster
     let all = cluster.balancers.flatMap { balancer in
@@ -130,7 +130,7 @@ struct LBOutOfReach: Rule {
       violation.related += door.span.map { [.init("kube-apiserver listens here", at: $0)] } ?? []
       let isSome = shut.count < all.count
       if isSome { violation.grade = Self.closed }
-      // Where all are asked on one port, the API server is out of line.
+      // If all backends use the same port, the API server is the one to change.
       let isOdd = isSome && Set(all.map { HostPort.parse($0.1.text.value)?.port }).count == 1
       violation.help =
         door.address != nil
@@ -151,8 +151,8 @@ struct LBOutOfReach: Rule {
     }
   }
 
-  /// Virtual addresses beside the endpoint's, in its network: one that nobody holds is a slip, and so is
-  /// one of several machines that elect who holds it.
+  /// Finds VIPs that differ from the endpoint but are in its network. Such a VIP is a typo if no
+  /// machine holds the endpoint, or if the machine takes part in the election for the endpoint.
   private func strays(_ cluster: Cluster) -> [Violation] {
     guard let endpoint = cluster.endpoint, cluster.endpointNode == nil,
       let wanted = HostPort.parse(endpoint.value).flatMap({ IPAddress.parse($0.host) }),
@@ -167,7 +167,7 @@ struct LBOutOfReach: Rule {
         || address(balancer.vip) == wanted
     }
     let isElected = cluster.balancers.contains { $0.kind == .kubeVIP && address($0.vip) == wanted }
-    // Machines of one group of keepalived's hold one address.
+    // Machines with the same virtual_router_id should hold the same VIP.
     let groups = Set(
       cluster.balancers.filter { address($0.vip) == wanted }.flatMap(\.vrrp)
         .compactMap(\.routerID.value))
@@ -178,7 +178,7 @@ struct LBOutOfReach: Rule {
           ? isElected || !isHeld
           : !isHeld && !balancer.listedBackends.isEmpty
             || balancer.vrrp.contains { instance in
-              // Of those that send to everybody another rule says it.
+              // keepalived-router-id-mismatch reports multicast instances.
               instance.unicastPeers != nil && instance.routerID.value.map(groups.contains) == true
             })
     }

@@ -63,17 +63,17 @@ struct LBSingleInstance: Rule {
       violation.help = "configure the VIP on every control-plane node"
       violation.basis = .seen
     }
-    // Ansible and Terraform need not set up all that there are.
+    // Ansible and Terraform may manage only some of the load balancers.
     if cluster.formats.contains(.ansibleInventory) || cluster.formats.contains(.terraform) {
       violation.basis = .seen
     }
-    // kind makes its own, and nobody asked for it.
+    // kind creates its load balancer automatically.
     violation.isAboutDefault = cluster.formats.contains(.kind)
     return [violation]
   }
 
-  /// The balancers that clients depend on: all of them, or those of the virtual address that the
-  /// endpoint names.
+  /// Returns the load balancers that clients depend on: those that hold the endpoint's VIP if there
+  /// are several VIPs, or else all of them.
   private func frontDoor(_ cluster: Cluster) -> [LoadBalancer] {
     let addresses = Set(cluster.balancers.compactMap(\.vip?.value))
     guard addresses.count > 1, let endpoint = cluster.endpoint else { return cluster.balancers }

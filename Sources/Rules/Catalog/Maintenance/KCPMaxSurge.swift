@@ -44,7 +44,7 @@ struct KCPMaxSurge: Rule {
       guard group.kind == "KubeadmControlPlane", group.role == .controlPlane,
         let surge = group.maxSurge
       else { return nil }
-      // A text that is no number counts as 0 (apimachinery util/intstr, IntValue).
+      // A non-numeric string counts as 0 (apimachinery util/intstr `IntValue`).
       let number = Int(surge.value) ?? 0
       let size = number == 0 ? group.size?.value ?? 0 : 0
       let isBare = size == 3 && view.cluster.etcd.topology?.value == .stacked

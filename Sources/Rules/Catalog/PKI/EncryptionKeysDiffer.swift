@@ -38,8 +38,8 @@ struct EncryptionKeysDiffer: Rule {
     return script("encryption-provider-config", files) { "keys-\($0).yaml" }
   }
 
-  /// A script that starts two API servers and gives each a file of its own by a flag: the second one's is
-  /// marked where it has another text.
+  /// Returns a script that starts one API server per text, each with its own file. A file's path is
+  /// marked if its text differs from the first.
   static func script(_ flag: String, _ texts: [String], name: (Int) -> String) -> String {
     let servers = zip(1..., texts).map { number, text in
       let path = "/etc/m\(number)/\(name(number))"
@@ -69,7 +69,8 @@ struct EncryptionKeysDiffer: Rule {
 }
 
 extension ClusterView {
-  /// An API server of which another one does not take what it makes, the last first.
+  /// Returns the last key ring whose active key another API server lacks, and that server's key
+  /// ring.
   func strangers(of purpose: KeyRing.Purpose) -> (own: KeyRing, other: KeyRing)? {
     let rings = cluster.stated.keyRings.filter { $0.purpose == purpose }
     return rings.reversed().lazy.compactMap { own in

@@ -69,13 +69,13 @@ struct EtcdClientCertIncomplete: Rule {
   private static let key = "etcd-keyfile"
 
   private func violation(_ invocation: Invocation, _ view: ClusterView) -> Violation? {
-    /// An empty path is none.
+    /// Returns the flag unless its path is empty, which counts as unset.
     func file(_ name: String) -> (flag: Flag, flagSet: Int)? {
       invocation.flag(name).flatMap { $0.flag.text == "" ? nil : $0 }
     }
     let (certificate, key) = (file(Self.certificate), file(Self.key))
     if let half = certificate ?? key, certificate == nil || key == nil {
-      // Doubled backslashes hide further flags from systemd as well: half of a pair is all it has.
+      // Flags after a truncated command never reach the process, so the pair really is incomplete.
       guard invocation.incompleteness == nil || view.cluster.isCutShort(invocation) else {
         return nil
       }
@@ -112,7 +112,7 @@ struct EtcdClientCertIncomplete: Rule {
     return violation
   }
 
-  /// A finding on a flag that is of no use without another one.
+  /// Returns a violation for a flag that is set without the flag that it requires.
   private func lack(
     of missing: String, beside given: (flag: Flag, flagSet: Int), _ what: String,
     _ view: ClusterView

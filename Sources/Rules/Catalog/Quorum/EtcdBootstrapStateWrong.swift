@@ -3,12 +3,12 @@ import ClusterModel
 struct EtcdBootstrapStateWrong: Rule {
   private static let stateFlag = "initial-cluster-state"
   private static let states = ["new", "existing"]
-  /// etcd takes one way to find its peers (server/embed/config.go `Validate`).
+  /// The mutually exclusive ways to find peers (etcd server/embed/config.go `Validate`).
   private static let ways = [
     "initial-cluster", "discovery", "discovery-srv", "discovery-endpoints",
   ]
 
-  /// Discovery services, which etcd refuses beside the state existing; DNS is none.
+  /// The discovery flags that etcd rejects with the state `existing`. DNS discovery is allowed.
   private static let services = ["discovery", "discovery-endpoints"]
 
   static let about = RuleAbout(

@@ -50,13 +50,14 @@ struct EtcdDuplicatePeerURL: Rule {
       }
   }
 
-  /// Where etcd listens: one address of a machine, with its port.
+  /// An address and port that etcd listens on.
   private struct Listener {
     let invocation: Invocation
     let machine: String
     let url: Located<EndpointURL>
     let isForPeers: Bool
-    /// How much speaks for the address being this machine's: its other URLs have it, it is called so.
+    /// The strength of the evidence that this machine owns the address: its other URLs use the
+    /// address, and the member is named after the machine.
     let weight: Int
 
     var key: String { "\(HostName.key(url.value.host)) \(url.value.port)" }
@@ -81,10 +82,10 @@ struct EtcdDuplicatePeerURL: Rule {
     }
   }
 
-  /// Machines whose etcd is to listen at another's address, or for clients and peers at one port: it ends
-  /// at start-up.
+  /// Finds members that fail to start because they listen on another machine's address, or use one
+  /// port for both clients and peers.
   private func misplaced(in view: ClusterView) -> [Violation] {
-    // What is known to run has started with what it was given.
+    // If the cluster's live state is known, it takes precedence over what the flags suggest.
     guard view.cluster.stated.outages == nil else { return [] }
     let all = view.cluster.invocations(of: .etcd).flatMap { Listener.all(of: $0, view) }
     var stopped: [Invocation] = []
@@ -93,7 +94,7 @@ struct EtcdDuplicatePeerURL: Rule {
       let owner = group.max { $0.weight < $1.weight } ?? group[0]
       let isAddress = IPAddress.parse(owner.url.value.host).map { !$0.isUnspecified } ?? false
       return group.compactMap { listener -> Violation? in
-        // One that is called by this address, as `10.0.0.1-2`, is the same machine, shown once more.
+        // A machine named after this address, such as `10.0.0.1-2`, is the owner listed again.
         let host = listener.url.value.host
         let machine = listener.machine
         let isOther = machine != owner.machine && machine != host && !machine.hasPrefix("\(host)-")
@@ -124,7 +125,7 @@ struct EtcdDuplicatePeerURL: Rule {
     }.sorted { $0.span < $1.span }
   }
 
-  /// Machines that run etcd by the configuration of another: only one of them has its address.
+  /// Finds machines that run etcd with a copy of another machine's name and peer URL.
   private func copied(in view: ClusterView) -> [Violation] {
     struct Copy {
       let invocation: Invocation

@@ -56,13 +56,13 @@ struct EtcdInitialClusterMismatch: Rule {
           ]), file: "etcd.yaml"),
     ])
 
-  /// A member that is told of its first members.
+  /// An etcd member that has an --initial-cluster flag.
   private struct Told {
     let title: String
     let invocation: Invocation
     let list: InitialCluster
     let flagSet: Int
-    /// `nil` where it is not known.
+    /// The member's --name, which may be unknown.
     let name: Fact<String>
 
     init?(_ invocation: Invocation, _ view: ClusterView) {
@@ -73,19 +73,19 @@ struct EtcdInitialClusterMismatch: Rule {
       self.invocation = invocation
       self.list = list
       flagSet = set
-      // etcd server/embed/config.go `DefaultName`.
+      // The default is `DefaultName` in etcd server/embed/config.go.
       name = invocation.text("name", default: "default")
     }
 
-    /// Whether the member starts a new cluster, as far as is known.
+    /// Whether the member is known to bootstrap a new cluster.
     var isNew: Bool {
       invocation.text("initial-cluster-state", default: "new").value == "new"
     }
 
-    /// What is said of the flag that has the list.
+    /// The subject of findings on this member's --initial-cluster flag.
     var subject: String { FlagKind.subject(flagSet: flagSet, name: InitialCluster.flag) }
 
-    /// The list's entry of the member itself.
+    /// The member's own entry in the list.
     var own: InitialCluster.Entry? {
       list.entries.first { $0.name.value == name.value }
     }
@@ -95,7 +95,7 @@ struct EtcdInitialClusterMismatch: Rule {
     "--initial-cluster=" + members.map { "e\($0)=http://10.0.0.\($0):2380" }.joined(separator: ",")
   }
 
-  /// What is said of the lists of all members.
+  /// The subject of findings that compare the lists of all members.
   private static let lists = "etcd members"
 
   func violations(in view: ClusterView) -> [Violation] {
@@ -109,7 +109,7 @@ struct EtcdInitialClusterMismatch: Rule {
       if violation?.grade == nil { violation?.furtherSubjects += [member.subject, Self.lists] }
       return violation
     }
-    // One that does not find itself has another list for that very reason.
+    // A member with a fault in its own entry would otherwise be reported again as differing.
     let others = zip(told, own).filter { $1 == nil }.map(\.0)
     return own.compactMap(\.self) + (differing(others).map { [$0] } ?? [])
   }
@@ -128,7 +128,7 @@ struct EtcdInitialClusterMismatch: Rule {
     return violation
   }
 
-  /// A name with the addresses of two machines, where the others have one.
+  /// Reports a name with the URLs of two machines, when another name has only one machine.
   private func copiedName(_ told: Told, _ view: ClusterView) -> Violation? {
     func hosts(_ entry: InitialCluster.Entry) -> Int {
       Set(entry.urls.compactMap { EndpointURL.parse($0.value)?.host }).count
@@ -146,7 +146,8 @@ struct EtcdInitialClusterMismatch: Rule {
     return violation
   }
 
-  /// Compared only where both are addresses: a name may mean either.
+  /// Reports an advertised peer URL that differs from the member's entry. Only IP addresses are
+  /// compared, because a hostname could resolve to either.
   private func otherAddress(_ told: Told, _ view: ClusterView) -> Violation? {
     guard let own = told.own, own.urls.allSatisfy({ FlagKind.isEtcdURL($0.value) }),
       let (flag, _) = told.invocation.flag("initial-advertise-peer-urls"),
@@ -181,7 +182,7 @@ struct EtcdInitialClusterMismatch: Rule {
       }
       return violation
     }
-    // The addresses are another member's: the name was copied, and not they.
+    // The URLs belong to an entry that no other member uses, so the name is what was copied.
     var named = Violation(
       "the member is named \(own.name.value) but has the peer URL of \(right), so it "
         + (told.isNew ? "will not start" : "cannot join"), of: told.title, at: name.valueSpan)
@@ -196,7 +197,7 @@ struct EtcdInitialClusterMismatch: Rule {
     return named
   }
 
-  /// A member that was added and never started, whose list is not that of the running members.
+  /// Reports a member that was added but never started, and whose list omits existing members.
   private func leftOut(_ told: Told, _ view: ClusterView) -> Violation? {
     let members = view.cluster.etcd.members
     guard !told.isNew, let own = told.own, members.allSatisfy({ $0.id != nil }) else { return nil }
@@ -224,8 +225,8 @@ struct EtcdInitialClusterMismatch: Rule {
     EndpointURL.parse(url).map { IPAddress.parse($0.host) != nil } ?? false
   }
 
-  /// Members of one new cluster with lists that differ. A list of one is what the first member of
-  /// a growing cluster has.
+  /// Reports members of a new cluster whose lists differ. Single-entry lists are skipped, because
+  /// the first member of a growing cluster has one.
   private func differing(_ told: [Told]) -> Violation? {
     let new = told.filter { $0.isNew && $0.list.entries.count > 1 }
     let right = own(new)
@@ -245,7 +246,8 @@ struct EtcdInitialClusterMismatch: Rule {
     return violation
   }
 
-  /// A member whose token is not that of most: the number of its cluster is made of it, too.
+  /// Reports a member whose token differs from the majority's. The cluster ID derives from the
+  /// token.
   private func otherToken(_ new: [Told]) -> Violation? {
     let tokens = new.map { member in
       FleetFlag(
@@ -264,7 +266,8 @@ struct EtcdInitialClusterMismatch: Rule {
     return violation
   }
 
-  /// Each member's entry of itself; none where one has none, or another's name.
+  /// Returns each member's own entry by name, or nothing if an entry is missing or a name is
+  /// reused.
   private func own(_ told: [Told]) -> [String: InitialCluster.Entry] {
     var own: [String: InitialCluster.Entry] = [:]
     for member in told {
@@ -274,8 +277,9 @@ struct EtcdInitialClusterMismatch: Rule {
     return own
   }
 
-  /// The list that each member's own entry makes, for all; only where every member that a list names
-  /// is seen, so that nobody comes or goes, and where no cluster works with the lists as they are.
+  /// Returns a fix that gives all members the list built from their own entries. Requires that
+  /// every listed member is in the input, so that the membership does not change, and that no wrong
+  /// list already has a working quorum.
   private func fix(
     _ told: [Told], _ own: [String: InitialCluster.Entry], _ wanted: [String: Set<String>]
   ) -> Fix? {

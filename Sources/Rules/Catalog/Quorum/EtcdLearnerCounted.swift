@@ -4,7 +4,8 @@ import Syntax
 
 struct EtcdLearnerCounted: Rule {
   private static let useless = Grade.error.only("the voting members tolerate no failures")
-  /// etcd server/etcdserver/api/membership/cluster_opts.go `DefaultMaxLearners`; fixed before 3.6.
+  /// etcd's `DefaultMaxLearners` (server/etcdserver/api/membership/cluster_opts.go). The limit is
+  /// not configurable before 3.6.
   private static let standardLimit = 1
 
   static let about = RuleAbout(
@@ -46,7 +47,7 @@ struct EtcdLearnerCounted: Rule {
       return nil
     }
     let voters = etcd.voters.count
-    // Once every learner votes; a member that never started counts, and bears nothing.
+    // The tolerance after promotion. A member that never started raises the quorum but cannot vote.
     let after = etcd.members.count(where: \.isThere) - EtcdCluster.quorum(of: etcd.members.count)
     guard after > etcd.tolerance else { return nil }
     var violation = Violation(

@@ -45,7 +45,7 @@ struct EtcdMultiClusterMembersInconsistent: Rule {
     let main = cluster.etcd
     guard main.isComplete else { return [] }
     let isRefused = cluster.formats.contains(.kops)
-    // That one has a single voter is another rule's to say.
+    // etcd-single-member reports a cluster with one voter.
     let others = cluster.overrides.filter { $0.isComplete && ($0.voters.count > 1 || isRefused) }
     return others.compactMap { other in
       guard let difference = difference(main, other, cluster) else { return nil }

@@ -35,7 +35,7 @@ struct EtcdPeerURLClientPort: Rule {
   private func violation(_ invocation: Invocation, _ view: ClusterView) -> Violation? {
     let clients = view.urls(of: "listen-client-urls", invocation).map(\.value.port)
     let peers = view.urls(of: "listen-peer-urls", invocation).map(\.value.port)
-    /// Whether it names a port on which the member serves clients, while it has another for peers.
+    /// Returns whether the URL has a port that the member uses for clients but not for peers.
     func isForClients(_ url: Located<EndpointURL>) -> Bool {
       clients.contains(url.value.port) && !peers.contains(url.value.port)
     }
@@ -49,7 +49,7 @@ struct EtcdPeerURLClientPort: Rule {
       violation.help = "use peer port \(peer) in --initial-advertise-peer-urls"
       return violation
     }
-    // A loopback address or a wildcard, at which each of the others finds itself.
+    // A peer that connects to a loopback or wildcard address reaches itself.
     if let wrong = own.first(where: isOwn), listed.contains(where: { !isOwn($0) }) {
       var violation = Violation(
         "the peer URL uses the local address \(wrong.value.host), so other members cannot reach "
@@ -72,7 +72,7 @@ struct EtcdPeerURLClientPort: Rule {
     url.value.isLoopback || IPAddress.parse(url.value.host)?.isUnspecified == true
   }
 
-  /// The peer URLs of `--initial-cluster`.
+  /// Returns the peer URLs in --initial-cluster.
   private func entries(_ invocation: Invocation, _ view: ClusterView) -> [Located<EndpointURL>] {
     invocation.flag(InitialCluster.flag).flatMap { flag, _ in
       InitialCluster(flag, in: view.file(flag.valueSpan.file))

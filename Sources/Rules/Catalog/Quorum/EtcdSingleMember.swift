@@ -29,7 +29,7 @@ struct EtcdSingleMember: Rule {
         ExampleCluster.spec("controlPlane: {count: 3}", "etcd: {topology: external, count: 3}")),
     ])
 
-  /// Several etcd clusters of one machine are one finding: they fall together.
+  /// Single-member etcd clusters on the same machine fail together, so they share one finding.
   func violations(in view: ClusterView) -> [Violation] {
     let alone = view.cluster.etcdClusters.filter { $0.isComplete && $0.voters.count == 1 }
     guard let first = alone.first else { return [] }
@@ -57,12 +57,12 @@ struct EtcdSingleMember: Rule {
       at: etcd.statedAt)
     violation.label = "losing this member blocks \(view.writes(of: etcd))"
     if servers == 1 { violation.notes = ["the control plane also has only 1 API server"] }
-    // Tools add voters in their own way, and leave nobody the choice.
+    // Installers add members in their own way, so the learner advice does not apply to them.
     let isByHand = Set(view.cluster.formats).isSubset(of: Self.writtenByHand)
     violation.help = view.cluster.helpToGrow(
       etcd: "run 3 etcd members to tolerate 1 failure"
         + (isByHand ? "; add each as a learner first" : ""))
-    // Tools write clusters of one machine by default; a spec says what its team means to run.
+    // Installers default to one machine, but a spec shows that the team intends to run just one.
     let single = view.cluster.formats.contains(.haplan) ? Self.declared : nil
     violation.grade = servers > 1 ? Self.shared : single
     violation.basis = etcd.basis

@@ -68,7 +68,7 @@ struct EtcdStaleMember: Rule {
       ]
     }
     violation.grade = !member.isLearner && left <= 0 ? Self.useless : nil
-    // k0s tells no numbers.
+    // k0s does not report member IDs.
     let host = member.peerURLs.first.flatMap { EndpointURL.parse($0.value)?.host } ?? "ADDRESS"
     let removal =
       member.id.map { "etcdctl member remove \($0)" } ?? "k0s etcd leave --peer-address \(host)"
@@ -77,7 +77,7 @@ struct EtcdStaleMember: Rule {
       ? "if the machine is gone, remove the member with `\(removal)`"
       : "start the member, or remove it with `\(removal)`"
     violation.subject = "etcd"
-    // Other lists of members do not have it.
+    // Other member lists lack this member, which needs no second finding.
     if member.isGone { violation.furtherSubjects = ["etcd members"] }
     return violation
   }

@@ -1,7 +1,7 @@
 import ClusterModel
 
 struct EtcdTooManyMembers: Rule {
-  /// etcd documentation, FAQ, "maximum cluster size".
+  /// The recommended maximum (etcd FAQ, "maximum cluster size").
   private static let most = 7
   private static let seven = Grade.advice.only("exactly 7 voting members")
 

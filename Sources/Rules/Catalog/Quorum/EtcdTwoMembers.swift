@@ -34,8 +34,8 @@ struct EtcdTwoMembers: Rule {
     ])
 
   func violations(in view: ClusterView) -> [Violation] {
-    // OpenShift's two nodes with fencing go on with one (cluster-etcd-operator,
-    // TwoNodeScalingStrategy).
+    // A two-node OpenShift cluster with fencing continues on one node (cluster-etcd-operator
+    // `TwoNodeScalingStrategy`).
     guard view.cluster.stated.fencing == nil else { return [] }
     return view.ofEachEtcdCluster { etcd in
       guard etcd.voters.count == 2 else { return [] }

@@ -68,7 +68,8 @@ struct ServersJoinNobody: Rule {
     return [together].compactMap(\.self) + mismatches(servers) + servers.compactMap(violation)
   }
 
-  /// Returns one violation for each group of servers that differ from the first server in the same way.
+  /// Returns one violation for each group of servers that differ from the first server in the same
+  /// way.
   private func mismatches(_ servers: [SeparateServer]) -> [Violation] {
     let all = servers.compactMap { server -> (machine: String, text: String, place: Span)? in
       guard case .differs(let text) = server.start else { return nil }
@@ -92,7 +93,7 @@ struct ServersJoinNobody: Rule {
     }
   }
 
-  /// Several that each start a cluster.
+  /// Returns a violation if several machines each bootstrap their own cluster.
   private func founding(_ all: [(machine: String, place: Span)], _ why: String) -> Violation? {
     guard all.count > 1 else { return nil }
     let names =
@@ -107,7 +108,7 @@ struct ServersJoinNobody: Rule {
     return violation
   }
 
-  /// One that the others cannot join, or that joins nobody.
+  /// Returns a violation for a server that cannot be joined, or that has a wrong join address.
   private func violation(_ server: SeparateServer) -> Violation? {
     var violation: Violation
     switch server.start {

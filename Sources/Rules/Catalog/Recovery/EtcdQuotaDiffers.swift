@@ -29,7 +29,7 @@ struct EtcdQuotaDiffers: Rule {
   func violations(in view: ClusterView) -> [Violation] {
     let replicas = view.cluster.invocations(of: .etcd).map { member -> FleetFlag? in
       guard let name = member.machine, member.flag("config-file") == nil else { return nil }
-      // 0 is the default, 2 GiB.
+      // A value of 0 selects the default of 2 GiB.
       let fact = member.value(Self.flag, default: "2147483648") { text in
         GoInt.parse(text).map { $0 == 0 ? "2147483648" : String($0) }
       }

@@ -30,7 +30,7 @@ struct EtcdUnsafeFlags: Rule {
       .good(ExampleText.etcd("force-new-cluster: false", "unsafe-no-fsync: false")),
     ])
 
-  /// What each flag does, and what may be done about it without asking.
+  /// The unsafe flags and their effects.
   private static let flags: [(name: String, effect: String)] = [
     ("force-new-cluster", "resets etcd to a single-member cluster on every start"),
     ("unsafe-no-fsync", "loses acknowledged writes in a power failure"),

@@ -3,8 +3,8 @@ import Syntax
 
 struct NodeMonitorGraceShort: Rule {
   private static let flag = "node-monitor-grace-period"
-  /// Nanoseconds: client-go's `readIdleTimeout` and `pingTimeout`, after which a dead connection is given
-  /// up.
+  /// The time in nanoseconds that client-go takes to detect a dead connection: `readIdleTimeout`
+  /// plus `pingTimeout`.
   private static let deadConnection = 45 * LeaseTimings.second
   private static let first = Release(major: 1, minor: 32)
 

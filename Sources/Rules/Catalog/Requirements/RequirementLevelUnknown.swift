@@ -83,7 +83,7 @@ struct RequirementLevelUnknown: Rule {
       assessment.unavailability(of: .apiWrite) == nil
     else { return nil }
     let assumptions = view.cluster.stated.assumptions
-    // Where they cannot be read, that is said.
+    // Assumptions that could not be parsed are already reported as an input error.
     if let assumptions, assumptions.classes.isEmpty, assumptions.elements.isEmpty { return nil }
     let reason =
       assessment.status(of: .apiWrite).reason

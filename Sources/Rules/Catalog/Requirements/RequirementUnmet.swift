@@ -118,7 +118,7 @@ struct RequirementUnmet: Rule {
     return "losing \(spoken(witness)) takes \(service) down"
   }
 
-  /// At most two decimals.
+  /// Formats minutes with at most two decimals.
   private func minutes(_ value: Double) -> String {
     let hundredths = Int64(clamping: Int((value * 100).rounded()))
     let text = "\(hundredths / 100)"

@@ -1,6 +1,6 @@
 import ClusterModel
 
-/// What `SuppressionReview` finds when all other rules have spoken.
+/// Metadata only. `SuppressionReview` creates these findings after all other rules have run.
 struct UnusedSuppression: Rule {
   static let about = RuleAbout(
     name: "unused-suppression", category: .suppression,

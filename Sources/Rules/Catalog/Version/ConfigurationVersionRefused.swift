@@ -38,7 +38,7 @@ struct ConfigurationVersionRefused: Rule {
         """, file: "kubeadm.yaml"),
     ])
 
-  /// What reads a kind of configuration, and the releases that read each version of it.
+  /// The program that reads a kind of config, and the releases that support each API version.
   private struct Reader {
     let program: String
     let versions: [(name: String, lifetime: Lifetime)]
@@ -48,7 +48,7 @@ struct ConfigurationVersionRefused: Rule {
       self.versions = versions.map { ($0, Lifetime($1[...])) }
     }
 
-    /// The newest that a release reads.
+    /// Returns the newest API version that a release supports.
     func newest(in release: Release) -> String? {
       versions.last { $0.lifetime.state(in: release) == .known }?.name
     }
@@ -56,8 +56,8 @@ struct ConfigurationVersionRefused: Rule {
 
   private static let talos = "Talos"
 
-  /// By kind, or by group where all its kinds have the same versions; of Talos the releases of Kubernetes
-  /// that each of its own runs (pkg/machinery/compatibility).
+  /// The readers by kind, or by API group if all its kinds share versions. The Talos entry lists
+  /// the Kubernetes releases that each Talos release supports (pkg/machinery/compatibility).
   private static let readers = [
     "kubeadm.k8s.io": Reader(
       "kubeadm",
@@ -117,7 +117,7 @@ struct ConfigurationVersionRefused: Rule {
     }
   }
 
-  /// Talos refuses to run a release that is newer, or much older, than itself.
+  /// Reports a Kubernetes release that is too new or too old for the Talos version.
   private static func talosRefusal(
     of version: String, in release: Release?, at place: Span
   ) -> Violation? {
@@ -134,7 +134,8 @@ struct ConfigurationVersionRefused: Rule {
     return violation
   }
 
-  /// From when on, or until when, a version is not read, and what to do; `nil` where it may be read.
+  /// Returns a message suffix such as " yet" and the help, or `nil` if the version may be
+  /// supported.
   private static func refusal(
     of name: String, by reader: Reader, in release: Release?
   ) -> (when: String, help: String)? {
@@ -147,7 +148,7 @@ struct ConfigurationVersionRefused: Rule {
     switch lifetime.state(in: release) {
     case .known: return nil
     case .notYet:
-      // kubeadm of the next release manages this one too.
+      // kubeadm of the next minor release can also manage this cluster.
       let next = Release(major: release.major, minor: release.minor + 1)
       guard reader.program != "kubeadm" || lifetime.state(in: next) == .notYet else { return nil }
       return (" yet", writeAnew)
@@ -161,7 +162,8 @@ struct ConfigurationVersionRefused: Rule {
     }
   }
 
-  /// The kubeadm that migrates has to read the old version, and writes its own newest.
+  /// Returns help that lists the kubeadm releases to migrate with. Each must read the old API
+  /// version, and writes the newest one that it supports.
   private static func migration(of name: String, _ reader: Reader, _ release: Release) -> String {
     var programs: [String] = []
     var name = name

@@ -45,7 +45,7 @@ struct FeatureGateRefused: Rule {
       }
   }
 
-  /// Kubelets know the same gates, and without its kubelet a machine runs nothing of the control plane.
+  /// Checks the kubelet's gates. A node whose kubelet fails runs no control-plane pods.
   private func ofKubelets(in view: ClusterView) -> [Violation] {
     guard let release = view.cluster.version.map(Release.init) else { return [] }
     return view.marks.compactMap { mark in
@@ -124,7 +124,7 @@ struct FeatureGateRefused: Rule {
     }
   }
 
-  /// The text that follows the component's name, and the help if removing the gate is not the answer.
+  /// The text that follows the component's name, and the help if removing the gate is not the fix.
   private typealias Fault = (text: String, help: String?, isCertain: Bool)
 
   private func prefixFault(_ gate: Gate, among all: [Gate], _ release: Release?) -> Fault? {

@@ -56,8 +56,7 @@ struct FlagNotInVersion: Rule {
     return doomed.isEmpty ? violations : violations + [Self.forecast(doomed)]
   }
 
-  /// What an upgrade would bring where the version is not known: one finding, since one upgrade
-  /// brings it all.
+  /// Returns one violation for all flags that an upgrade would break, when the version is unknown.
   private static func forecast(_ flags: [(stated: StatedFlag, gone: Release)]) -> Violation {
     let names = flags.map { "--\($0.stated.name) (\($0.gone))" }.uniqued
     let more = names.count > 5 ? " and \(names.count - 5) more" : ""
@@ -98,7 +97,7 @@ struct FlagNotInVersion: Rule {
     return violation
   }
 
-  /// A new name is written where the meaning is the same; what did nothing any more is taken out.
+  /// Adds help, and a fix that renames a renamed flag or removes one that had no effect.
   private func mend(_ violation: inout Violation, _ stated: StatedFlag, in view: ClusterView) {
     if let name = FlagTable.newName(of: stated.name, stated.component) {
       violation.help = "rename to --\(name)"
@@ -108,7 +107,7 @@ struct FlagNotInVersion: Rule {
     } else {
       violation.help = "remove --\(stated.name)"
     }
-    // Port 0 only said that there is to be no plain HTTP.
+    // Port 0 only disabled plain HTTP, so the flag is safe to remove.
     let isOff =
       ["port", "insecure-port"].contains(stated.name)
       && stated.places.allSatisfy { $0.flag.text == "0" }

@@ -109,14 +109,14 @@ struct VersionSkew: Rule {
     let differing = Self.apart(servers, "API servers", help: Self.help)
     let found = [etcd, differing, Self.unready(in: view)].compactMap(\.self)
     let isSupposed = servers.isEmpty
-    // Where nothing tells the API servers' release, their machines' kubelets do: these are no newer.
+    // If the API server version is unknown, the control-plane kubelets give a lower bound.
     let masters = Set(view.cluster.controlPlaneNodes.map(\.name))
     let known =
       isSupposed ? kubelets.filter { $0.machine.map(masters.contains) ?? false } : servers
     guard let oldest = known.min(by: { $0.release < $1.release }),
       let newest = known.max(by: { $0.release < $1.release })
     else { return found }
-    // Where API servers are too far apart, what is as new as the newest is no news.
+    // If API server skew is already reported, compare other components only with the newest.
     let fleet = Fleet(
       own: Dictionary(known.compactMap { server in server.machine.map { ($0, server) } }) {
         first, _ in first
@@ -127,16 +127,16 @@ struct VersionSkew: Rule {
       + [Component.controllerManager, .scheduler].flatMap {
         fleet.violations(programs($0), mostBehind: 1)
       }
-      // API servers are one release apart, and none is older than its own machine's kubelet.
+      // API servers may be one release apart, and none is older than its own node's kubelet.
       + (isSupposed ? upgraded.violations(known, mostBehind: 4) : [])
-      // Kubelets before 1.25 may be two behind.
+      // Before Kubernetes 1.28, kubelets could be only two minor versions behind.
       + fleet.violations(kubelets, mostBehind: newest.release.minor < 28 ? 2 : 3)
-      // It is upgraded with the first control plane or after the last.
+      // kube-proxy is upgraded with the first control-plane node or after the last.
       + upgraded.violations(running(.kubeProxy) { _ in "kube-proxy" }, mostBehind: 3)
   }
 
-  /// A member of 3.6 beside one of 3.5 that may bring removed members back as voters
-  /// (etcd.io: upgrade to 3.6).
+  /// Reports a 3.6 member alongside an early 3.5 member, which can resurrect removed members as
+  /// voters (etcd.io, "Upgrade etcd from v3.5 to v3.6").
   private static func haunted(_ members: [Program]) -> Violation? {
     let first = KubernetesVersion(major: 3, minor: 5, patch: 24)
     guard let new = members.first(where: { $0.release == Release(major: 3, minor: 6) }),
@@ -152,8 +152,8 @@ struct VersionSkew: Rule {
     return found
   }
 
-  /// kubeadm 1.31 and later asks etcd for /livez and /readyz, which 3.5.11 brought
-  /// (kubernetes CHANGELOG-1.31).
+  /// Reports an etcd older than 3.5.11, which lacks the /livez and /readyz endpoints that kubeadm
+  /// 1.31 and later probes (Kubernetes CHANGELOG-1.31).
   private static func unready(in view: ClusterView) -> Violation? {
     let first = KubernetesVersion(major: 3, minor: 5, patch: 11)
     guard let kubernetes = view.cluster.version,
@@ -172,7 +172,7 @@ struct VersionSkew: Rule {
     return violation
   }
 
-  /// Programs that may be one minor release apart.
+  /// Reports replicas that are more than one minor version apart.
   private static func apart(
     _ programs: [Program], _ title: String, help: String
   ) -> Violation? {
@@ -184,16 +184,18 @@ struct VersionSkew: Rule {
       "\(title) run \(oldest.release) and \(newest.release)", oldest, newest, help: help)
   }
 
-  /// The API servers that programs reach.
+  /// The versions of the API servers that other components connect to.
   private struct Fleet {
-    /// By machine: what runs beside an API server reaches that one. A rolling upgrade rests on it.
+    /// The API server on each machine. Local components use only that one, which rolling upgrades
+    /// rely on.
     let own: [String: Program]
     let oldest: Program
     let newest: Program
-    /// Whether the kubelets of their machines stand for them.
+    /// Whether the versions are inferred from the control-plane kubelets.
     let isSupposed: Bool
 
-    /// Those that are newer than an API server that they reach, or older by more than they may.
+    /// Reports components that are newer than their API server, or more than `mostBehind` minor
+    /// versions older.
     func violations(_ programs: [Program], mostBehind: Int) -> [Violation] {
       let pairs = programs.map { program in
         let beside = program.machine.flatMap { own[$0] }
