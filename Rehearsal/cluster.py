@@ -45,17 +45,22 @@ def kubeconfig(name: str, host: str) -> str:
     return str(path)
 
 
+def write_credentials() -> None:
+    """Writes the token file and the service account key of the API servers."""
+    (WORK / "tokens").write_text(f"{TOKEN},rehearsal,rehearsal,system:masters\n")
+    # A P-256 private key in SEC 1 form is a fixed frame around a random number.
+    key = bytes.fromhex("3031020101042001") + os.urandom(31) + bytes.fromhex("a00a06082a8648ce3d030107")
+    label = "EC PRIVATE KEY-----"
+    (WORK / "sa.key").write_text(f"-----BEGIN {label}\n{base64.encodebytes(key).decode()}-----END {label}\n")
+
+
 class Cluster:
     def __init__(self, lists_all_members: bool) -> None:
         self.nodes = [Machine(f"m{n}", f"198.18.0.{n}") for n in (1, 2, 3)]
         self.balancer = Machine("lb", "198.18.0.10")
         self.lists_all_members = lists_all_members
         self.kubeconfig = kubeconfig("admin", self.balancer.address)
-        (WORK / "tokens").write_text(f"{TOKEN},rehearsal,rehearsal,system:masters\n")
-        # A P-256 private key in SEC 1 form is a fixed frame around a random number.
-        key = bytes.fromhex("3031020101042001") + os.urandom(31) + bytes.fromhex("a00a06082a8648ce3d030107")
-        label = "EC PRIVATE KEY-----"
-        (WORK / "sa.key").write_text(f"-----BEGIN {label}\n{base64.encodebytes(key).decode()}-----END {label}\n")
+        write_credentials()
         self.start_balancer()
         for programs in (["etcd", "kube-apiserver"], ["kube-scheduler", "kube-controller-manager"]):
             for node in self.nodes:

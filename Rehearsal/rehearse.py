@@ -10,6 +10,7 @@ from concurrent.futures import ThreadPoolExecutor
 from typing import Callable
 
 import sandbox
+import webhooks
 from cluster import Cluster, request
 from sandbox import WORK, Machine, SetupError, wait_for
 
@@ -141,6 +142,7 @@ SCENARIOS: dict[str, Callable[[], bool]] = {
     "blind-window": blind_window,
     "table-node": table_row(scheduler_leader),
     "table-load-balancer": table_row(lambda cluster: cluster.balancer),
+    "webhooks": webhooks.matching,
 }
 
 

@@ -1,0 +1,55 @@
+import Foundation
+import Testing
+
+/// KMS plugins, as variations of examples/bad/kms-plugin.
+@Suite struct KMSTests {
+  private func run(_ words: [String], replacing old: String = "", with new: String = "") throws
+    -> Haplan.Result
+  {
+    let folder = try Folder()
+    for name in ["cluster.yaml", "encryption.yaml", "plugin.yaml"] {
+      let url = Haplan.root.appending(path: "examples/bad/kms-plugin/\(name)")
+      let text = try String(contentsOf: url, encoding: .utf8)
+      try folder.write(name, old.isEmpty ? text : text.replacingOccurrences(of: old, with: new))
+    }
+    return try Haplan.run(words + ["."], cwd: folder.url)
+  }
+
+  @Test(arguments: [
+    ("", "", "error"),
+    ("secretRef", "configMapRef", "warning"),
+    ("[secrets]", "[configmaps]", "warning"),
+    ("[secrets]", "['*.*']", "error"),
+    ("{path: /var/run/kms}", "{path: /run/kms/vault.sock}", "error"),
+    ("{path: /var/run/kms}", "{path: /var/run}", nil),
+    ("{path: /var/run/kms}", "{path: /var/run/kms-other}", nil),
+  ])
+  func `the severity follows the circle`(old: String, new: String, severity: String?) throws {
+    let findings = try run(["check", "-o", "json"], replacing: old, with: new).findings()
+    let own = findings.filter { $0["rule"] as? String == "depends-on-itself" }
+    #expect(own.map { $0["severity"] as? String } == (severity.map { [$0] } ?? []))
+  }
+
+  @Test(arguments: [("/readyz", true), ("/livez", false)])
+  func `the key service stops writes only behind a readyz probe`(path: String, stops: Bool) throws {
+    let folder = try Folder()
+    for name in ["encryption.yaml", "plugin.yaml"] {
+      let url = Haplan.root.appending(path: "examples/bad/kms-plugin/\(name)")
+      try folder.write(name, String(contentsOf: url, encoding: .utf8))
+    }
+    let numbers = 1...3
+    let nodes = numbers.map { "{name: m\($0), address: 10.0.0.\($0)}" }.joined(separator: ", ")
+    try folder.write(
+      "cluster.yaml",
+      "apiVersion: haplan.dev/v1alpha1\nkind: Cluster\n"
+        + "spec: {controlPlane: {nodes: [\(nodes)]}, etcd: stacked}\n")
+    try folder.write(
+      "haproxy.cfg",
+      "listen api\n  bind :6443\n  mode tcp\n  option httpchk GET \(path)\n"
+        + numbers.map { "  server m\($0) 10.0.0.\($0):6443 check check-ssl verify none\n" }.joined()
+    )
+    let table = try Haplan.run(["table", "-o", "text", "."], cwd: folder.url).stdout
+    #expect(table.contains("dependency vault") == stops, "\(table)")
+    #expect(table.contains("all machines restart") == stops)
+  }
+}
