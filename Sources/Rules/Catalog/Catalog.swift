@@ -1,6 +1,6 @@
-/// Every rule there is, by name.
+/// The registry of all rules.
 package enum Catalog {
-  /// In the order of their names.
+  /// All rules, sorted by name.
   package static let rules: [any Rule.Type] = [
     AdvertiseAddressIsVIP.self,
     APIServerAdvertiseAddressDuplicate.self,
@@ -126,7 +126,7 @@ package enum Catalog {
     WorkersOnOneAPIServer.self,
   ]
 
-  /// The rule of a name.
+  /// Returns the rule with this name, if any.
   package static func rule(named name: String) -> (any Rule.Type)? { byName[name] }
 
   private static let byName = Dictionary(

@@ -42,7 +42,7 @@ struct SinglePointOfFailure: Rule {
     if !machines.isEmpty { return [violation(machines, view)].compactMap(\.self) }
     return cluster.levels.compactMap { level in
       let total = assessment.elements(of: .domain(level)).count
-      // As in the summary, the only region is no news if the cluster is spread over zones.
+      // As in the summary, a single region is not reported if the cluster is spread over zones.
       guard level == cluster.mainLevel || total > 1 else { return nil }
       return violation(points.filter { $0.failureClass == .domain(level) }, view)
     }
@@ -86,12 +86,12 @@ struct SinglePointOfFailure: Rule {
       violation.help = "move a load balancer to another \(failureClass.name)"
     }
     violation.basis = view.cluster.controlPlaneBasis
-    // kind runs everything on one host, and nobody chose its layout.
+    // kind always runs everything on one host.
     violation.isAboutDefault = view.cluster.formats.contains(.kind)
     return violation
   }
 
-  /// Returns where the first load balancer is put in a failure domain, if all of them are in it.
+  /// Returns the location that assigns the first load balancer to `domain`, if all are in it.
   private func placeOfAllBalancers(in domain: Element, _ cluster: Cluster) -> Span? {
     let places = cluster.balancers.map { balancer in
       cluster.places(balancer.domains, on: balancer.node).first {
