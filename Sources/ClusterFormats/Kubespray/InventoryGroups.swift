@@ -135,10 +135,8 @@ struct InventoryGroups {
     let variables = isNamed ? [] : inventory.variableNames(files)
     let names = inventory.groups.map(\.name)
     let servers = names.filter { Self.isControlPlane($0) || Self.isOf(Self.k3sServers, $0) }
-    // A playbook that installs a control plane on "servers" and "agents" is for k3s or RKE2.
     if (isNamed ? [] : names + variables).contains(where: Self.isOfK3s)
-      || !servers.contains(where: Self.isControlPlane) && !servers.isEmpty
-        && names.contains(where: { Self.isOf(Self.k3sAgents, $0) }) && files.areForInstaller
+      || Self.installsServersAndAgents(servers: servers, groups: names, files: files)
     {
       tool = .k3s
       // A single host is a server, regardless of its group name.
@@ -172,19 +170,7 @@ struct InventoryGroups {
       tool = .other
       controlPlane = Self.masters(names.filter(Self.isControlPlane), inventory)
       workers = names.filter(Self.isWorkers)
-      // Spark and Jenkins also have masters and workers, and Helm values have `master` keys.
-      let hosts = controlPlane.flatMap { inventory.hosts(of: $0).map(\.value) }
-      let words = names + hosts + inventory.groups.flatMap(\.variables.keys)
-      let isOfKubernetes =
-        files.areOfKubernetes && !hosts.isEmpty
-        || words.contains { word in
-          ["kube", "k8s", "k3s", "rke2", "k0s", "control_plane", "controlplane"].contains {
-            word.lowercased().contains($0)
-          }
-        }
-      guard !controlPlane.isEmpty,
-        !etcd.isEmpty || isOfKubernetes || !hosts.isEmpty && files.areForInstaller
-      else { return nil }
+      guard !controlPlane.isEmpty, looksLikeCluster(inventory, files: files) else { return nil }
       return
     }
     controlPlane = names.filter { name in
@@ -193,15 +179,35 @@ struct InventoryGroups {
     workers = known(Array(Self.workers.prefix(2)))
   }
 
+  /// Whether a playbook installs a control plane on "servers" and "agents", as k3s and RKE2 do.
+  private static func installsServersAndAgents(
+    servers: [String], groups: [String], files: VariableFiles
+  ) -> Bool {
+    !servers.contains(where: isControlPlane) && !servers.isEmpty
+      && groups.contains { isOf(k3sAgents, $0) } && files.areForInstaller
+  }
+
+  /// Whether there is evidence of Kubernetes beyond generic group names. Spark and Jenkins also
+  /// have masters and workers, and Helm values have `master` keys.
+  private func looksLikeCluster(_ inventory: Inventory, files: VariableFiles) -> Bool {
+    let hosts = controlPlane.flatMap { inventory.hosts(of: $0).map(\.value) }
+    let words = inventory.groups.map(\.name) + hosts + inventory.groups.flatMap(\.variables.keys)
+    let markers = ["kube", "k8s", "k3s", "rke2", "k0s", "control_plane", "controlplane"]
+    let mentionsKubernetes =
+      files.areOfKubernetes && !hosts.isEmpty
+      || words.contains { word in markers.contains { word.lowercased().contains($0) } }
+    return !etcd.isEmpty || mentionsKubernetes || !hosts.isEmpty && files.areForInstaller
+  }
+
   /// Returns the load balancer groups. Those named after the API or Kubernetes are preferred,
   /// because the others probably front the workers.
   func balancers(of inventory: Inventory) -> [String] {
-    let masters = Set(controlPlane.flatMap(inventory.hosts).map(\.value))
+    let nodes = Set(controlPlane.flatMap(inventory.hosts).map(\.value))
     let names = inventory.groups.map(\.name).filter { name in
       let words = name.lowercased().split { !$0.isLetter }
       // An `ha` group holds load balancers unless it contains control-plane nodes.
       let isApart =
-        words == ["ha"] && !inventory.hosts(of: name).contains { masters.contains($0.value) }
+        words == ["ha"] && !inventory.hosts(of: name).contains { nodes.contains($0.value) }
       return (isApart || !Self.balancers.isDisjoint(with: words))
         && Self.webWords.isDisjoint(with: words) && declared?.covers(name) != false
     }

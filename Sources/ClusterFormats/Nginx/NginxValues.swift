@@ -113,22 +113,8 @@ enum NginxValues {
     case ("least_conn", _) where !arguments.isEmpty:
       return InputProblem("nginx does not allow arguments after `least_conn`", arguments[0].span)
     case ("access_log", _) where !isHTTP && place.isWhole && arguments.first?.text != "off":
-      guard arguments.count > 1 else {
-        return InputProblem("nginx requires a `log_format` name here", word.span)
-      }
-      let format = arguments[1]
-      return place.formats.contains(format.text) || ValueForm.isOpen(format.text)
-        ? nil
-        : InputProblem(
-          "the log format `\(format.text.prefix(60))` is not defined in this `stream` block",
-          format.span)
-    case ("log_format", _) where !isHTTP:
-      return arguments.lazy.compactMap { word in
-        word.text.split(separator: "$").lazy.map { $0.drop { $0 == "{" }.prefix(while: isName) }
-          .first { variables.contains(String($0)) || $0.hasPrefix("http_") }.map {
-            InputProblem("nginx defines `$\($0)` only in `http`, not in `stream`", word.span)
-          }
-      }.first
+      return accessLogProblem(word, arguments, formats: place.formats)
+    case ("log_format", _) where !isHTTP: return httpVariableProblem(in: arguments)
     case ("listen", "server"): return listen(arguments, isHTTP: isHTTP)
     case ("proxy_pass", "server") where isHTTP:
       return InputProblem(
@@ -138,6 +124,30 @@ enum NginxValues {
     case ("proxy_pass", _): return isHTTP ? nil : arguments.first.flatMap { target($0, place) }
     default: return nil
     }
+  }
+
+  /// Reports an `access_log` in `stream` whose log format is missing or undefined.
+  private static func accessLogProblem(
+    _ word: ConfigWord, _ arguments: [ConfigWord], formats: [String]
+  ) -> InputProblem? {
+    guard arguments.count > 1 else {
+      return InputProblem("nginx requires a `log_format` name here", word.span)
+    }
+    let format = arguments[1]
+    if formats.contains(format.text) || ValueForm.isOpen(format.text) { return nil }
+    return InputProblem(
+      "the log format `\(format.text.prefix(60))` is not defined in this `stream` block",
+      format.span)
+  }
+
+  /// Reports the first variable in a `stream` log format that exists only in `http`.
+  private static func httpVariableProblem(in arguments: [ConfigWord]) -> InputProblem? {
+    arguments.lazy.compactMap { word in
+      word.text.split(separator: "$").lazy.map { $0.drop { $0 == "{" }.prefix(while: isName) }
+        .first { variables.contains(String($0)) || $0.hasPrefix("http_") }.map {
+          InputProblem("nginx defines `$\($0)` only in `http`, not in `stream`", word.span)
+        }
+    }.first
   }
 
   /// Returns the problem with the level argument of `error_log`, if any.

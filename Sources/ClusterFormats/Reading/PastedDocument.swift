@@ -30,13 +30,7 @@ enum PastedDocument {
       }
       defer { isApart = false }
       guard file.bytes[line.lowerBound] > 0x20 else {
-        // A word directly above an indented block is a key without its colon, not a title.
-        if !isApart, let word = below, word.upperBound + 1 == line.lowerBound,
-          file.bytes[word].allSatisfy(\.isLetter),
-          kind(of: file.bytes[line].drop { $0 == 0x20 }) == .key
-        {
-          return []
-        }
+        if !isApart, let below, isKeyWithoutColon(below, above: line, in: file) { return [] }
         if !isBegun, isApart { block = line }
         block = block.map { $0.lowerBound..<line.upperBound }
         isBegun = true
@@ -68,13 +62,28 @@ enum PastedDocument {
     }
     if let line = below, isSlip(file.text(line)) { below = nil }
     let end = below?.lowerBound ?? file.bytes.count
+    return ranges(from: starts, yamlEnd: end, jsonEnd: lastBracket, in: file)
+      + [block].compactMap(\.self)
+  }
+
+  /// Returns the range from each start to its end, unless that range is the whole file.
+  private static func ranges(
+    from starts: [(place: Int, isJSON: Bool)], yamlEnd: Int, jsonEnd: Int, in file: SourceFile
+  ) -> [Range<Int>] {
     let top = file.lines.first { !isBlank($0, in: file) }?.lowerBound ?? 0
-    let ranges = starts.prefix(mostStarts).compactMap { start -> Range<Int>? in
-      let end = start.isJSON ? lastBracket : end
+    return starts.prefix(mostStarts).compactMap { start -> Range<Int>? in
+      let end = start.isJSON ? jsonEnd : yamlEnd
       return start.place < end && (start.place > top || end < file.bytes.count)
         ? start.place..<end : nil
     }
-    return ranges + [block].compactMap(\.self)
+  }
+
+  /// Whether `word` is a single word directly above an indented key, and so is not a title.
+  private static func isKeyWithoutColon(
+    _ word: Range<Int>, above line: Range<Int>, in file: SourceFile
+  ) -> Bool {
+    word.upperBound + 1 == line.lowerBound && file.bytes[word].allSatisfy(\.isLetter)
+      && kind(of: file.bytes[line].drop { $0 == 0x20 }) == .key
   }
 
   private static func isBlank(_ line: Range<Int>, in file: SourceFile) -> Bool {

@@ -33,56 +33,56 @@ struct UnitFaults {
     let own = unit.entries("Service", "ExecStart").filter { Self.runsComponent($0.value.string) }
     guard !own.isEmpty else { return readMisplaced() }
     let type = unit.entries("Service", "Type").last?.value
-    let isOneshot = type?.string == "oneshot"
-    for entry in own {
-      let commands = ExecCommand.read(entry).commands
-      guard let words = commands.first?.words else { continue }
-      let program = words[0].text.string
-      if let type, Self.waitsForever(type.string, program.split(separator: "/").last ?? "") {
-        add(
-          "with this `Type=`, systemd waits for a startup event that never happens, then "
-            + "stops the service",
-          type.span)
-      }
-      if Self.isVariable(program) {
-        add(
-          "systemd does not run `ExecStart=` in a shell; set this variable with `Environment=`",
-          words[0].span)
-      } else if Self.ofShells.contains(program) {
-        add(
-          "systemd does not run `ExecStart=` in a shell, and `\(program)` is not an "
-            + "executable; remove it",
-          words[0].span)
-      } else if words.count == 1, program.contains(" ") {
-        add("systemd treats this whole quoted string as the executable name", words[0].span)
-      } else if Self.isNoPath(program) {
-        add(
-          "systemd rejects the unit because the executable must be a literal, absolute path",
-          words[0].span)
-      }
-      if commands.count > 1, !isOneshot {
-        add(
-          "systemd rejects the unit because `ExecStart=` has more than one command",
-          commands[1].span)
-      }
-      for word in words.dropFirst() where Self.isBare(word) {
-        refused.append(
-          InputProblem(
-            "systemd does not expand this variable; inside a word, use the `${NAME}` form",
-            word.span))
-      }
-    }
+    for entry in own { checkCommand(entry, serviceType: type) }
     for entry in unit.sections.flatMap(\.entries)
     where entry.section == "Service" && entry.key.hasPrefix("Exec") {
       guard let quote = ExecCommand.read(entry).unbalancedQuote else { continue }
       add("systemd ignores the whole command because this quote is never closed", quote)
     }
     if let second {
-      add(
-        "systemd rejects the unit because it has more than one `ExecStart=`",
-        second.keySpan)
+      add("systemd rejects the unit because it has more than one `ExecStart=`", second.keySpan)
     }
     readLines(of: unit)
+  }
+
+  /// Checks an `ExecStart=` that runs a component.
+  private mutating func checkCommand(_ entry: UnitFile.Entry, serviceType type: MappedText?) {
+    let commands = ExecCommand.read(entry).commands
+    guard let words = commands.first?.words else { return }
+    let program = words[0].text.string
+    if let type, Self.waitsForever(type.string, program.split(separator: "/").last ?? "") {
+      add(
+        "with this `Type=`, systemd waits for a startup event that never happens, then "
+          + "stops the service",
+        type.span)
+    }
+    if Self.isVariable(program) {
+      add(
+        "systemd does not run `ExecStart=` in a shell; set this variable with `Environment=`",
+        words[0].span)
+    } else if Self.ofShells.contains(program) {
+      add(
+        "systemd does not run `ExecStart=` in a shell, and `\(program)` is not an "
+          + "executable; remove it",
+        words[0].span)
+    } else if words.count == 1, program.contains(" ") {
+      add("systemd treats this whole quoted string as the executable name", words[0].span)
+    } else if Self.isNoPath(program) {
+      add(
+        "systemd rejects the unit because the executable must be a literal, absolute path",
+        words[0].span)
+    }
+    if commands.count > 1, type?.string != "oneshot" {
+      add(
+        "systemd rejects the unit because `ExecStart=` has more than one command",
+        commands[1].span)
+    }
+    for word in words.dropFirst() where Self.isBare(word) {
+      refused.append(
+        InputProblem(
+          "systemd does not expand this variable; inside a word, use the `${NAME}` form",
+          word.span))
+    }
   }
 
   private mutating func add(_ message: String, _ span: Span) {
