@@ -40,95 +40,125 @@ struct FlagKind: Sendable {
   /// Returns the kind of a flag, or `nil` if it accepts any string or needs a more specific check.
   /// Ranges mirror `Validate` in k8s.io/apiserver pkg/server/options and cmd/*/app/options.
   static func of(_ name: String, _ component: Component) -> FlagKind? {
-    switch (component, name) {
-    case (.etcd, EtcdTiming.heartbeatFlag), (.etcd, EtcdTiming.electionFlag):
+    let specific: FlagKind? =
+      switch component {
+      case .etcd: ofEtcd(name)
+      case .apiServer: ofAPIServer(name)
+      case .controllerManager, .scheduler: ofController(name, component)
+      }
+    return specific ?? ofAnyComponent(name, component)
+  }
+
+  private static func ofEtcd(_ name: String) -> FlagKind? {
+    switch name {
+    case EtcdTiming.heartbeatFlag, EtcdTiming.electionFlag:
       FlagKind(
         wanted: "milliseconds without a unit, such as 1000",
         guesses: { [$0, repairedMilliseconds($0)] }
       ) { EtcdTiming.milliseconds($0) != nil }
-    case (.etcd, "initial-cluster-state"):
+    case "initial-cluster-state":
       FlagKind(wanted: "new or existing", guesses: { [$0, $0.lowercased()] }) {
         $0 == "new" || $0 == "existing"
       }
-    case (.etcd, "listen-client-urls"), (.etcd, "listen-peer-urls"), (.etcd, "listen-metrics-urls"):
+    case "listen-client-urls", "listen-peer-urls", "listen-metrics-urls":
       list("URLs with an IP address and a port, such as https://0.0.0.0:2379") {
         isEtcdURL($0, isBound: true)
       }
-    case (.etcd, "advertise-client-urls"), (.etcd, "initial-advertise-peer-urls"):
+    case "advertise-client-urls", "initial-advertise-peer-urls":
       list("URLs with a port and no path, such as https://10.0.0.1:2379") { isEtcdURL($0) }
-    case (.etcd, "initial-cluster"):
+    case "initial-cluster":
       list("name=URL pairs, such as e1=https://10.0.0.1:2380", accepts: isMember)
-    case (.etcd, "auth-token"):
+    case "auth-token":
       FlagKind(
         wanted: "simple, or jwt with options, such as jwt,pub-key=a,priv-key=b,sign-method=RS256"
       ) {
         $0.isEmpty || $0.hasPrefix("simple") || $0.contains("sign-method=")
       }
-    case (.etcd, "auto-compaction-retention"):
+    case "auto-compaction-retention":
       FlagKind(wanted: "a number of hours or a duration, such as 8h") {
         $0.isEmpty || GoInt.parse($0) != nil || duration($0) != nil
       }
-    case (.etcd, "log-level"):
+    case "log-level":
       FlagKind(
         wanted: "debug, info, warn, error, dpanic, panic or fatal",
         guesses: { [$0, $0.lowercased() == "warning" ? "warn" : nil] }
       ) {
         ["", "debug", "info", "warn", "error", "dpanic", "panic", "fatal"].contains($0.lowercased())
       }
-    case (.apiServer, APIServerCount.countFlag):
+    default: nil
+    }
+  }
+
+  private static func ofAPIServer(_ name: String) -> FlagKind? {
+    switch name {
+    case APIServerCount.countFlag:
       FlagKind(wanted: "a positive integer") { GoInt.parse($0).map { $0 > 0 } ?? false }
-    case (.apiServer, "advertise-address"), (.apiServer, "bind-address"),
-      (.controllerManager, "bind-address"), (.scheduler, "bind-address"):
+    case "advertise-address", "bind-address":
       FlagKind(wanted: "an IP address", guesses: { _ in [] }, accepts: isAddress)
-    case (.apiServer, "etcd-servers"):
+    case "etcd-servers":
       list(
         "URLs with a port, such as https://10.0.0.1:2379", skipsWrong: true, accepts: isEndpoint)
-    case (.apiServer, "etcd-servers-overrides"):
+    case "etcd-servers-overrides":
       // A resource in the core group is written with a leading slash.
       list(
         "group/resource#url;url, such as /events#https://10.0.0.1:2379", guesses: { ["/" + $0] },
         accepts: isOverride)
-    case (.apiServer, "service-account-issuer"):
+    case "service-account-issuer":
       FlagKind(wanted: "a single issuer (repeat the flag for more)") {
         !$0.isEmpty && !($0.contains(":") && $0.contains(" "))
       }
-    case (.apiServer, "service-node-port-range"):
+    case "service-node-port-range":
       FlagKind(
         wanted: "a port range, such as 30000-32767",
         guesses: { [$0, $0.replacing(":", with: "-").filter { $0 != " " }] }, accepts: isPortRange)
-    case (.apiServer, "service-account-max-token-expiration"):
+    case "service-account-max-token-expiration":
       FlagKind(wanted: "a duration of at least 1h, such as 24h") {
         duration($0).map { $0 == 0 || $0 >= 3_600_000_000_000 } ?? false
       }
-    case (.apiServer, "watch-cache-sizes"):
+    case "watch-cache-sizes":
       list("resource#size, such as pods#1000", accepts: isSize)
-    case (.apiServer, "oidc-issuer-url"), (.apiServer, "service-account-jwks-uri"):
+    case "oidc-issuer-url", "service-account-jwks-uri":
       FlagKind(wanted: "a URL that begins with https://") {
         $0.isEmpty || $0.lowercased().hasPrefix("https://")
       }
-    case (.apiServer, "oidc-required-claim"):
+    case "oidc-required-claim":
       FlagKind(
         wanted: "a claim=value pair, such as groups=admins",
         guesses: { [$0.replacing(":", with: "=", maxReplacements: 1)] }
       ) { $0.isEmpty || $0.contains("=") }
-    case (.apiServer, "service-cluster-ip-range"):
+    case "service-cluster-ip-range":
       list("a CIDR with at least 8 addresses, such as 10.96.0.0/12") {
         IPAddress.hostBits(ofNetwork: $0).map { $0 >= 3 } ?? false
       }
-    case (.apiServer, "secure-port"): within(1...65535)
-    case (.apiServer, "kubernetes-service-node-port"): within(0...65535)
-    case (_, "vmodule"):
+    case "secure-port": within(1...65535)
+    case "kubernetes-service-node-port": within(0...65535)
+    default: nil
+    }
+  }
+
+  /// Returns the kind of a flag specific to kube-controller-manager or kube-scheduler.
+  private static func ofController(_ name: String, _ component: Component) -> FlagKind? {
+    switch (component, name) {
+    case (_, "bind-address"):
+      FlagKind(wanted: "an IP address", guesses: { _ in [] }, accepts: isAddress)
+    case (_, "secure-port"): within(0...65535)
+    case (_, "kube-api-burst"): within(1...Int.max)
+    case (.controllerManager, "max-endpoints-per-slice"): within(1...1000)
+    case (.controllerManager, "concurrent-service-endpoint-syncs"): within(1...50)
+    case (.controllerManager, "attach-detach-reconcile-sync-period"): lasting(1_000_000_000)
+    default: nil
+    }
+  }
+
+  private static func ofAnyComponent(_ name: String, _ component: Component) -> FlagKind? {
+    switch name {
+    case "vmodule":
       // k8s.io/klog klog.go, moduleSpec.Set
       list("pattern=level pairs, such as proxy=4") { text in
         let halves = text.fields(at: "=", keepsEmpty: true)
         return text.isEmpty || halves.count == 2 && !halves[0].isEmpty && Int32(halves[1]) != nil
       }
-    case (.controllerManager, "secure-port"), (.scheduler, "secure-port"): within(0...65535)
-    case (.controllerManager, "kube-api-burst"), (.scheduler, "kube-api-burst"): within(1...Int.max)
-    case (.controllerManager, "max-endpoints-per-slice"): within(1...1000)
-    case (.controllerManager, "concurrent-service-endpoint-syncs"): within(1...50)
-    case (.controllerManager, "attach-detach-reconcile-sync-period"): lasting(1_000_000_000)
-    case (_, let name) where longLived.contains(name):
+    case _ where longLived.contains(name):
       FlagKind(
         wanted: "a duration with a unit, such as 1h",
         guesses: { [$0, Int64($0).map { $0 < 60 } == true ? nil : repairedDuration($0)] }

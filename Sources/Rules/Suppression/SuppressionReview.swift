@@ -71,9 +71,10 @@ package struct SuppressionReview {
       reviewed.entries.compactMap { entry -> Finding? in
         let (suppression, names) = (entry.suppression, entry.suppression.names)
         let idle = names.indices.filter { index in
-          entry.isExpired
-            || !entry.used.contains(index) && names[index].rule != Suppression.regression
-              && (wasAsked(names[index].rule, id) || Catalog.rule(named: names[index].rule) == nil)
+          if entry.isExpired { return true }
+          let rule = names[index].rule
+          guard !entry.used.contains(index), rule != Suppression.regression else { return false }
+          return wasAsked(rule, id) || Catalog.rule(named: rule) == nil
         }
         let about = entry.isExpired ? ExpiredSuppression.about : UnusedSuppression.about
         guard entry.isExpired || names.isEmpty || !idle.isEmpty,

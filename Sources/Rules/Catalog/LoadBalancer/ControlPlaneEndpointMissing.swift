@@ -55,14 +55,7 @@ struct ControlPlaneEndpointMissing: Rule {
       // kubeadm does not read the endpoint in .haplan.yaml.
       cluster.endpoint == nil || cluster.endpoint == cluster.stated.declaration?.endpoint,
       cluster.apiServers.count >= 2,
-      // Before 1.12, kubeadm could not join control-plane nodes; each was initialized separately.
-      cluster.version.map({ $0 >= KubernetesVersion(major: 1, minor: 12, patch: nil) }) ?? true,
-      !view.marks.contains(where: { mark in
-        mark.kind == .configurationVersion
-          && ["v1alpha1 ", "v1alpha2 "].contains { mark.text.hasPrefix("kubeadm.k8s.io/\($0)") }
-          // Another template may set the endpoint.
-          || mark.kind == .placeholder && cluster.controlPlaneBasis == .assumed
-      }),
+      canJoinControlPlaneNodes(view), !mayBeSetByTemplate(view),
       !cluster.gaps.contains(where: { $0.fact == "controlPlaneEndpoint" }),
       !cluster.conflicts.contains(where: { $0.fact == "controlPlaneEndpoint" })
     else { return [] }
@@ -72,5 +65,20 @@ struct ControlPlaneEndpointMissing: Rule {
     violation.basis = cluster.controlPlaneBasis
     violation.help = "set controlPlaneEndpoint to the DNS name or address of a load balancer or VIP"
     return [violation]
+  }
+
+  /// Before 1.12, kubeadm could not join control-plane nodes; each was initialized separately.
+  private func canJoinControlPlaneNodes(_ view: ClusterView) -> Bool {
+    let first = KubernetesVersion(major: 1, minor: 12, patch: nil)
+    if let version = view.cluster.version, version < first { return false }
+    return !view.marks.contains { mark in
+      mark.kind == .configurationVersion
+        && ["v1alpha1 ", "v1alpha2 "].contains { mark.text.hasPrefix("kubeadm.k8s.io/\($0)") }
+    }
+  }
+
+  /// Returns whether the input is a template, so that another template may set the endpoint.
+  private func mayBeSetByTemplate(_ view: ClusterView) -> Bool {
+    view.cluster.controlPlaneBasis == .assumed && view.marks.contains { $0.kind == .placeholder }
   }
 }

@@ -138,18 +138,18 @@ struct LBBackendMissing: Rule {
     let strangers = backends.filter { $0.apiServer == nil && $0.isAddress && !$0.fact.isBootstrap }
     let isInPlace =
       missing.count == 1 && strangers.count == 1 && backends.count == cluster.apiServers.count
-    return missing.compactMap { index in
+    return missing.compactMap { index -> (backend: Backend, host: String)? in
       guard let node = cluster.apiServers[index].node.map({ cluster.nodes[$0] }),
-        let host = node.address.map({ HostPort.parse($0.value)?.host ?? $0.value }),
-        let backend = backends.first(where: { backend in
-          backend.isAddress && backend.apiServer != index
-            && (backend.fact.label?.value == node.name
-              || backend.apiServer == nil
-                && (isInPlace && Spelling.distance(backend.fact.host, host) < 2
-                  || HostName.areSwapped(backend.fact.host, host)))
-        })
+        let host = node.address.map({ HostPort.parse($0.value)?.host ?? $0.value })
       else { return nil }
-      return (backend, host)
+      func isTypo(_ backend: Backend) -> Bool {
+        guard backend.isAddress, backend.apiServer != index else { return false }
+        if backend.fact.label?.value == node.name { return true }
+        guard backend.apiServer == nil else { return false }
+        let hasOneWrongDigit = isInPlace && Spelling.distance(backend.fact.host, host) < 2
+        return hasOneWrongDigit || HostName.areSwapped(backend.fact.host, host)
+      }
+      return backends.first(where: isTypo).map { (backend: $0, host: host) }
     }
   }
 

@@ -173,14 +173,13 @@ struct LBOutOfReach: Rule {
         .compactMap(\.routerID.value))
     let strays = cluster.balancers.filter { balancer in
       guard let vip = address(balancer.vip), vip != wanted else { return false }
-      return vip.bytes.dropLast() == wanted.bytes.dropLast()
-        && (balancer.kind == .kubeVIP
-          ? isElected || !isHeld
-          : !isHeld && !balancer.listedBackends.isEmpty
-            || balancer.vrrp.contains { instance in
-              // keepalived-router-id-mismatch reports multicast instances.
-              instance.unicastPeers != nil && instance.routerID.value.map(groups.contains) == true
-            })
+      guard vip.bytes.dropLast() == wanted.bytes.dropLast() else { return false }
+      if balancer.kind == .kubeVIP { return isElected || !isHeld }
+      // keepalived-router-id-mismatch reports multicast instances.
+      let isInEndpointGroup = balancer.vrrp.contains { instance in
+        instance.unicastPeers != nil && instance.routerID.value.map(groups.contains) == true
+      }
+      return isInEndpointGroup || !isHeld && !balancer.listedBackends.isEmpty
     }
     guard let first = strays.first, let vip = first.vip,
       isHeld || strays.count == cluster.balancers.count
