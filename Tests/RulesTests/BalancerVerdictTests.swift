@@ -68,49 +68,54 @@ import Testing
   static let haproxy = [
     Case("GET /readyz passes", proxy(readyz), refused, false),
     Case("HEAD is forbidden", proxy("  option httpchk HEAD /readyz"), refused, true),
-    Case("a path alone is asked by OPTIONS", proxy("  option httpchk /readyz"), refused, true),
     Case(
-      "`send` without a method too",
+      "a path without a method is probed with OPTIONS", proxy("  option httpchk /readyz"), refused,
+      true),
+    Case(
+      "`send` without a method uses OPTIONS",
       proxy("  option httpchk\n  http-check send uri /readyz"), refused, true),
     Case(
-      "`send` takes what the option says",
+      "`send` inherits the option's method",
       proxy("  option httpchk GET /\n  http-check send uri /readyz"), refused, false),
     Case(
-      "from 2.2 on a section's option takes no `connect ssl` of its defaults",
+      "since 2.2, a section with its own option does not inherit `connect ssl`",
       proxy(readyz, defaults: "\(readyz)\n  http-check connect ssl", server: "check verify none"),
       "lb-health-check-plain-http", true),
     Case(
-      "with neither it does",
+      "a section without check settings inherits `connect ssl`",
       proxy("", defaults: "\(readyz)\n  http-check connect ssl", server: "check verify none"),
       "lb-health-check-plain-http", false),
     Case(
-      "from 2.2 on an `expect` alone asks nothing",
+      "since 2.2, `expect` alone sends no request",
       proxy("  http-check expect status 200", defaults: readyz), refused, true),
     Case(
-      "`disable-on-404` is no step", proxy("  http-check disable-on-404", defaults: readyz),
+      "`disable-on-404` keeps the inherited request",
+      proxy("  http-check disable-on-404", defaults: readyz),
       refused,
       false),
     Case(
-      "a greeting inside of TLS", proxy("  option ssl-hello-chk"), refused, true),
+      "an SSL hello inside TLS fails", proxy("  option ssl-hello-chk"), refused, true),
     Case(
-      "anonymous requests are off", beside(proxy(readyz), server("--anonymous-auth=false")),
+      "anonymous auth is disabled", beside(proxy(readyz), server("--anonymous-auth=false")),
       refused,
       true),
     Case(
-      "or may be, by a file that is not here",
+      "anonymous auth depends on a missing file",
       beside(proxy(readyz), server("--authentication-config=/etc/kubernetes/auth.yaml")), refused,
       false),
     Case(
-      "a client's certificate tells who asks",
+      "a client certificate authenticates the check",
       beside(
         proxy(readyz, server: "check check-ssl verify none crt /etc/haproxy/client.pem"),
         server("--anonymous-auth=false")), refused, false),
     Case(
-      "`timeout tunnel` counts in mode tcp",
+      "`timeout tunnel` takes precedence in mode tcp",
       proxy("  timeout tunnel 1h\n  timeout server 20s"), "lb-idle-timeout-short", false),
-    Case("without it `server` does", proxy("  timeout server 20s"), "lb-idle-timeout-short", true),
     Case(
-      "from 3.4 on a server may ask by a section of its own",
+      "`timeout server` applies without `timeout tunnel`", proxy("  timeout server 20s"),
+      "lb-idle-timeout-short", true),
+    Case(
+      "since 3.4, a server can use a healthcheck section",
       beside(
         [:],
         proxy("", server: "check check-ssl verify none healthcheck api").mapValues {
@@ -153,13 +158,13 @@ import Testing
 
   static let keepalived = [
     Case(
-      "nobody takes over from a machine that lives",
+      "`nopreempt` prevents a takeover from a live machine",
       pair("priority 120\n  nopreempt", "priority 110\n  nopreempt"), weight, true),
     Case(
-      "`nopreempt` counts for nothing beside `state MASTER`",
+      "`nopreempt` is ignored with `state MASTER`",
       pair("priority 120", "priority 110\n  state MASTER\n  nopreempt"), weight, false),
     Case(
-      "a check without weight takes the machine out",
+      "a check without a weight releases the VIP",
       pair("priority 120\n  nopreempt", "priority 110\n  nopreempt", weight: "fall 2"), weight,
       false),
     Case("an owner keeps its priority", pair("priority 255", "priority 250"), weight, true),
@@ -168,21 +173,21 @@ import Testing
       pair("priority 101\n  \(password("one"))", "priority 100\n  \(password("two"))"),
       "keepalived-auth-differs", true),
     Case(
-      "version 3 has none",
+      "VRRP version 3 ignores passwords",
       pair(
         "version 3\n  priority 101\n  \(password("one"))",
         "version 3\n  priority 100\n  \(password("two"))"), "keepalived-auth-differs", false),
     Case(
-      "from 2.4 on one of two signs",
+      "since 2.4, only one machine uses auth_hmac",
       pair("priority 101\n  auth_hmac {\n    key 1 abc\n  }", "priority 100"),
       "keepalived-auth-differs", true),
     Case(
-      "lines of one machine alone",
+      "conditional lines apply to one machine",
       pair(
         "@lb-1 priority 101\n  @^lb-1 priority 100", "@lb-1 priority 101\n  @^lb-1 priority 100"),
       "keepalived-priority-equal", false),
     Case(
-      "a group watches for its instances",
+      "a sync group's script covers its instances",
       [
         "keepalived.conf": """
         vrrp_script chk {
@@ -250,14 +255,15 @@ import Testing
 
   static let clouds = [
     Case(
-      "max_retries is for coming back", octavia("max_retries = 10"), "lb-detection-time", false),
+      "max_retries applies only to recovery", octavia("max_retries = 10"), "lb-detection-time",
+      false),
     Case(
-      "max_retries_down is not", octavia("max_retries_down = 10\n  timeout = 3"),
+      "max_retries_down delays detection", octavia("max_retries_down = 10\n  timeout = 3"),
       "lb-detection-time", true),
-    Case("Azure heeds probe_threshold", azure("probe_threshold"), "lb-detection-time", true),
-    Case("and not number_of_probes", azure("number_of_probes"), "lb-detection-time", false),
+    Case("Azure honors probe_threshold", azure("probe_threshold"), "lb-detection-time", true),
+    Case("Azure ignores number_of_probes", azure("number_of_probes"), "lb-detection-time", false),
     Case(
-      "Hetzner ends TLS",
+      "Hetzner terminates TLS",
       [
         "lb.tf": """
         resource "hcloud_load_balancer_service" "api" {
@@ -323,16 +329,28 @@ import Testing
   private static let lease = "kube-vip-lease-ratio"
 
   static let others = [
-    Case("Envoy asks the API's port", envoy(""), "lb-health-check-plain-http", true),
-    Case("or another", envoy("alt_port: 8081"), "lb-health-check-plain-http", false),
+    Case("Envoy probes the API port", envoy(""), "lb-health-check-plain-http", true),
+    Case("Envoy probes another port", envoy("alt_port: 8081"), "lb-health-check-plain-http", false),
     Case(
-      "Envoy cuts quiet connections", envoy("", proxy: ", idle_timeout: 20s"),
+      "Envoy closes idle connections", envoy("", proxy: ", idle_timeout: 20s"),
       "lb-idle-timeout-short", true),
-    Case("0 is never", envoy("", proxy: ", idle_timeout: 0s"), "lb-idle-timeout-short", false),
-    Case("10 s of kube-vip 1.1", kubeVIP(":v1.1.0", "vip_leaseduration", 8), lease, true),
-    Case("3 s up to 1.0", kubeVIP(":v1.0.2", "vip_leaseduration", 8), lease, false),
-    Case("a deadline of 6 s up to 1.0", kubeVIP(":v0.9.2", "vip_renewdeadline", 6), lease, true),
-    Case("and from 1.1 on", kubeVIP(":v1.1.0", "vip_renewdeadline", 6), lease, false),
-    Case("of no version", kubeVIP("", "vip_renewdeadline", 6), lease, false),
+    Case(
+      "an idle timeout of 0 means no limit", envoy("", proxy: ", idle_timeout: 0s"),
+      "lb-idle-timeout-short", false),
+    Case(
+      "kube-vip 1.1 defaults to a 10s renew deadline", kubeVIP(":v1.1.0", "vip_leaseduration", 8),
+      lease, true),
+    Case(
+      "kube-vip 1.0 defaults to a 3s renew deadline", kubeVIP(":v1.0.2", "vip_leaseduration", 8),
+      lease, false),
+    Case(
+      "a 6s renew deadline exceeds the default lease up to 1.0",
+      kubeVIP(":v0.9.2", "vip_renewdeadline", 6), lease, true),
+    Case(
+      "a 6s renew deadline is valid since 1.1", kubeVIP(":v1.1.0", "vip_renewdeadline", 6), lease,
+      false),
+    Case(
+      "an unknown kube-vip version is not reported", kubeVIP("", "vip_renewdeadline", 6), lease,
+      false),
   ]
 }

@@ -4,7 +4,7 @@ import Testing
 
 /// Compares `CalendarDay` with Foundation's calendar.
 struct CalendarDayTests {
-  @Test func `days since 1970 are Foundation's days`() throws {
+  @Test func `days since 1970 match Foundation`() throws {
     var calendar = Calendar(identifier: .gregorian)
     calendar.timeZone = try #require(TimeZone(identifier: "UTC"))
     for days in stride(from: -140_000, through: 400_000, by: 97) {
@@ -21,11 +21,11 @@ struct CalendarDayTests {
     "2027-02-29", "2100-02-29", "2027-13-01", "2027-00-10", "2027-01-32", "2027-1-1", "27-01-01",
     "2027-01-01x", "", "2027/01/01", "+027-01-01",
   ])
-  func `what is no day`(_ text: String) {
+  func `invalid dates are rejected`(_ text: String) {
     #expect(CalendarDay(text) == nil)
   }
 
-  @Test func `leap days are days`() {
+  @Test func `leap days are valid`() {
     #expect(CalendarDay("2000-02-29") != nil)
     #expect(CalendarDay("2028-02-29") != nil)
   }

@@ -17,21 +17,21 @@ struct CatalogTests {
     return Set(names).subtracting(["Catalog"])
   }
 
-  @Test func listIsTheFolder() throws {
+  @Test func `the catalog lists every rule file`() throws {
     let listed = Set(Catalog.rules.map { String(describing: $0) })
     let present = try Self.typesInFolder()
     #expect(listed.subtracting(present).isEmpty, "in Catalog.swift, without a file of that name")
     #expect(present.subtracting(listed).isEmpty, "a file, but not in Catalog.swift")
   }
 
-  @Test func typesAreCalledAsTheirRules() {
+  @Test func `types are named after their rules`() {
     for rule in Catalog.rules {
       let name = rule.about.name.split(separator: "-").joined()
       #expect(String(describing: rule).lowercased() == name)
     }
   }
 
-  @Test func listIsSortedAndEachNameOnce() {
+  @Test func `names are sorted and unique`() {
     let names = Catalog.rules.map { $0.about.name }
     #expect(names == names.sorted())
     #expect(Set(names).count == names.count)
@@ -45,7 +45,7 @@ struct CatalogTests {
     }
   }
 
-  @Test func everyRuleSaysWhatItShould() {
+  @Test func `every rule has complete metadata`() {
     for about in Catalog.rules.map({ $0.about }) {
       #expect(!about.grades.isEmpty, "\(about.name)")
       #expect(Set(about.grades.map(\.when)).count == about.grades.count, "\(about.name)")
@@ -58,7 +58,7 @@ struct CatalogTests {
     }
   }
 
-  @Test func rulesStandInForOthersThatExist() {
+  @Test func `superseded rules exist`() {
     for about in Catalog.rules.map({ $0.about }) {
       for other in about.standsInFor {
         #expect(Catalog.rule(named: other) != nil, "\(about.name) names \(other)")
@@ -67,7 +67,7 @@ struct CatalogTests {
     }
   }
 
-  @Test func noProfileIsLouderThanAStricterOne() {
+  @Test func `a stricter profile never has a lower severity`() {
     for about in Catalog.rules.map({ $0.about }) {
       for grade in about.grades {
         let rising = Profile.allCases.map { grade.severity(in: $0).map(Self.rank) ?? 0 }

@@ -18,7 +18,7 @@ struct EtcdTimingTests {
     return Verdicts(maker.view(.lab))
   }
 
-  @Test func oneErrorWhereEtcdRefuses() {
+  @Test func `timings that etcd rejects get exactly one error`() {
     for heartbeat in Self.heartbeats {
       for election in Self.elections {
         let errors = Self.verdicts("\(heartbeat)", "\(election)").errors
@@ -47,7 +47,9 @@ struct EtcdTimingTests {
     (3, 3000, "warning"), (3, 2999, "note"), (3, 1500, "note"), (3, 1499, ""), (10, 5000, "note"),
     (10, 4999, ""), (10, 10000, "warning"),
   ])
-  func deadlinesWithinAnElection(renew: Int, election: Int, severity: String) {
+  func `renew deadlines close to the election timeout are reported`(
+    renew: Int, election: Int, severity: String
+  ) {
     var maker = ClusterMaker(nodes: 3)
     maker.add(.etcd, ["heartbeat-interval": "100", "election-timeout": "\(election)"])
     maker.add(

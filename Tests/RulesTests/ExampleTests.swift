@@ -25,7 +25,7 @@ struct ExampleTests {
   func example(_ item: Case) throws {
     let marked = MarkedText(item.example.text)
     let report = try Self.check(marked.text, of: item.example)
-    #expect(report.problems.problems.map(\.problem.message) == [], "the example is no good input")
+    #expect(report.problems.problems.map(\.problem.message) == [], "the example is not valid input")
     let own = report.findings.filter { $0.rule == item.about.name }
     switch item.example.verdict {
     case .good:
@@ -46,7 +46,7 @@ struct ExampleTests {
   }
 
   @Test(arguments: fine)
-  func `what is called fine is fine for every rule`(_ item: Case) throws {
+  func `the first good example passes every rule`(_ item: Case) throws {
     let report = try Self.check(item.example.text, of: item.example, profile: nil)
     #expect(report.findings.filter { $0.severity > .note }.map(\.message) == [])
   }

@@ -32,7 +32,7 @@ struct InputMarkTests {
     #expect(Set(replaced) == Set([10, 20, 40, 60].map { .replaceText(Self.place($0), #"\"#) }))
   }
 
-  @Test func halfOfAPairIsJudgedThoughBackslashesHideFlags() {
+  @Test func `a missing certificate is reported in a truncated command`() {
     func names(_ marks: [TextMark]) -> [String] {
       var maker = ClusterMaker(nodes: 3)
       maker.add(
@@ -51,7 +51,7 @@ struct InputMarkTests {
     (Profile.lab, true, "note"), (.standard, true, "warning"), (.standard, false, "note"),
     (.prod, false, "warning"), (.prod, true, "warning"),
   ])
-  func placeholdersAreLouderWhereAMachineRunsThem(
+  func `placeholders are more severe in runnable files`(
     profile: Profile, isInRunnable: Bool, severity: String
   ) {
     var maker = ClusterMaker(nodes: 3)

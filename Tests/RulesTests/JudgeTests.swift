@@ -5,13 +5,13 @@ import Testing
 
 /// Tests how the rule engine turns violations into findings.
 struct JudgeTests {
-  @Test func silencesWhatARuleStandsInFor() {
+  @Test func `superseded findings are dropped`() {
     var maker = ClusterMaker(nodes: 3)
     maker.add(.scheduler, ["leader-elect-retry-period": "0s", "leader-elect-lease-duration": "5s"])
     #expect(Verdicts(maker.view()).names == ["leader-elect-nonpositive"])
   }
 
-  @Test func silencesOnlyTheSameSubject() {
+  @Test func `only findings on the same subject are superseded`() {
     var maker = ClusterMaker(nodes: 3)
     maker.add(.scheduler, machine: "m1", ["leader-elect-retry-period": "0s"])
     maker.add(.scheduler, machine: "m2", ["leader-elect-retry-period": "4s"])
@@ -19,7 +19,7 @@ struct JudgeTests {
     #expect(names == ["leader-elect-nonpositive", "leader-elect-too-few-renew-attempts"])
   }
 
-  @Test func tellsSharedFlagsOnceAndEachMachinesOwn() {
+  @Test func `shared flags are reported once and per-machine flags separately`() {
     var shared = ClusterMaker(nodes: 3)
     shared.add(.scheduler, ["leader-elect-lease-duration": "8s"])
     let told = Verdicts(shared.view()).findings.filter { $0.severity == .error }
@@ -59,7 +59,7 @@ struct JudgeTests {
     ).map { "\($0.severity) \($0.message)" }
   }
 
-  @Test func gradesSortsAndDropsRepeats() {
+  @Test func `findings are graded, sorted and deduplicated`() {
     #expect(Self.said(.lab) == ["note twice", "note late"])
     #expect(Self.said(.standard) == ["note advice", "error twice", "note late"])
     let asked = Self.said(.lab, ["chatter": .warning])
@@ -84,7 +84,7 @@ struct JudgeTests {
     }
   }
 
-  @Test func tellsOneCauseOnceWithEveryPlaceAndOneFix() {
+  @Test func `one cause gets one finding with every location and one fix`() {
     var changes: [Int] = []
     let findings = Judge.findings(in: ClusterMaker(nodes: 3).view(), rules: [Repeater.self]) {
       changes.append($0.changes.count)
@@ -95,7 +95,7 @@ struct JudgeTests {
     #expect(changes == [3, 1])
   }
 
-  @Test func highAvailabilityIsClaimedByNumbersAlone() {
+  @Test func `the node count selects the profile`() {
     #expect(ClusterMaker(nodes: 1).view().cluster.profile == .lab)
     #expect(ClusterMaker(nodes: 3).view().cluster.profile == .standard)
   }

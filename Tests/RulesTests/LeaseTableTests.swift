@@ -90,7 +90,7 @@ struct LeaseTableTests {
     return triples
   }
 
-  @Test func errorsWhereTheProgramRefuses() {
+  @Test func `errors match the timings that client-go rejects`() {
     for triple in Self.many {
       let errors = Self.findings(triple).errors
       #expect(errors.isEmpty == (triple.isAccepted && triple.isStored), "\(triple): \(errors)")
@@ -98,14 +98,14 @@ struct LeaseTableTests {
     }
   }
 
-  @Test func nothingIsJudgedWithoutElection() {
+  @Test func `timings are not checked without leader election`() {
     for triple in Self.many {
       let names = Self.findings(triple, elect: "false").names
       #expect(Set(names).isSubset(of: ["leader-elect-disabled"]), "\(triple): \(names)")
     }
   }
 
-  @Test func fixesOfErrorsTogetherAreAccepted() throws {
+  @Test func `the safe fixes together produce valid timings`() throws {
     for triple in Self.many where !triple.isAccepted {
       let safe = Self.findings(triple).fixes.filter { $0.safety == .safe }
       guard !safe.isEmpty, triple.renew <= 0 || triple.renew >= 5_000_000 else { continue }

@@ -88,7 +88,7 @@ import Testing
 
   static let cases = [
     Case(
-      "two folders that advertise one address are two machines",
+      "two directories that advertise one address are two machines",
       [
         "m1/kube-apiserver.service": apiServer(
           "--advertise-address=10.0.0.1 --etcd-servers=https://etcd:2379"),
@@ -100,7 +100,7 @@ import Testing
       pod("m1", "--advertise-address=10.0.0.1") + "---\n"
         + pod("m2", "--advertise-address=10.0.0.1"), ["apiserver-advertise-address-duplicate"]),
     Case(
-      "a machine's parts in two folders are one machine's",
+      "components in two directories can belong to one machine",
       [
         "m1/kube-apiserver.service": apiServer(
           "--advertise-address=10.0.0.1 --etcd-servers=https://10.0.0.1:2379"),
@@ -114,7 +114,7 @@ import Testing
       "a list that is written four times adds up", file: "kube-apiserver.service",
       apiServer(servers.joined(separator: " ")), ["etcd-even-member-count"]),
     Case(
-      "lists of admission plugins that add up are the same however they are cut",
+      "repeated admission plugin flags equal one combined list",
       pod("m1", "--enable-admission-plugins=NodeRestriction,Priority") + "---\n"
         + pod(
           "m2", "--enable-admission-plugins=NodeRestriction", "--enable-admission-plugins=Priority"),
@@ -123,7 +123,7 @@ import Testing
       "a learner makes no difference while a voter never started", file: "members.txt", members,
       ["etcd-stale-member"]),
     Case(
-      "a negative value behind a blank is the flag's", file: "kube-controller-manager.service",
+      "a negative value after a space belongs to the flag", file: "kube-controller-manager.service",
       unit(
         "/usr/bin/kube-controller-manager --leader-elect-lease-duration 15s "
           + "--leader-elect-renew-deadline 10s --leader-elect-retry-period -2s"),
@@ -139,10 +139,10 @@ import Testing
       "etcd refuses a sign in a flag", file: "etcd.service",
       unit("/usr/bin/etcd --name=e1 --heartbeat-interval=+100"), ["flag-value-invalid"]),
     Case(
-      "etcd takes digits apart", file: "etcd.service",
+      "etcd accepts underscores between digits", file: "etcd.service",
       unit("/usr/bin/etcd --name=e1 --heartbeat-interval=1_000 --election-timeout=10_000"), []),
     Case(
-      "etcd's file is made JSON first", file: "etcd.conf.yml",
+      "etcd converts its config file to JSON first", file: "etcd.conf.yml",
       "name: e1\nlisten-client-urls: http://10.0.0.1:2379\nheartbeat-interval: 100.0\n"
         + "election-timeout: 1e3\n", []),
     Case(
@@ -150,14 +150,14 @@ import Testing
       "name: e1\nlisten-client-urls: http://10.0.0.1:2379\nheartbeat-interval: 100.5\n",
       ["flag-value-invalid"]),
     Case(
-      "the lines of a command that is cut short are read as they are meant",
+      "a truncated command is checked as intended",
       file: "kube-scheduler.service",
       unit(
         "/usr/bin/kube-scheduler \\\\\n  --leader-elect-lease-duration=10s \\\\\n"
           + "  --leader-elect-renew-deadline=10s \\\\\n  --leader-elect-retry-period=2s"),
       ["leader-elect-lease-not-greater-than-renew", "unit-doubled-backslash"]),
     Case(
-      "a number that servers tell differently is one finding",
+      "differing API server counts get one finding",
       pod("m1", "--endpoint-reconciler-type=master-count", "--apiserver-count=2") + "---\n"
         + pod("m2", "--endpoint-reconciler-type=master-count"), ["apiserver-count-mismatch"]),
     Case(
@@ -165,10 +165,10 @@ import Testing
       "[kube_control_plane]\n[etcd]\nm1 ansible_host=10.0.0.1\n[kube_node]\nw1\n",
       ["control-plane-empty", "etcd-single-member"]),
     Case(
-      "an inventory whose hosts stand elsewhere", file: "hosts.ini",
+      "an inventory whose hosts are defined elsewhere", file: "hosts.ini",
       "[kube_control_plane]\n[etcd]\n[kube_node]\n", []),
     Case(
-      "what a spec says of one machine counts before what it says of all",
+      "per-node flags in a spec override shared flags",
       [
         "cluster.yaml": """
         apiVersion: haplan.dev/v1alpha1
@@ -188,7 +188,7 @@ import Testing
           "/usr/bin/kube-scheduler --leader-elect-lease-duration=1m"),
       ], []),
     Case(
-      "a promise that fails is not said to be unjudged",
+      "an unmet requirement is not also reported as uncheckable",
       """
       apiVersion: haplan.dev/v1alpha1
       kind: Cluster
@@ -200,7 +200,7 @@ import Testing
 
       """, ["requirement-level-unknown", "requirement-unmet"]),
     Case(
-      "loopback addresses are judged by node, whether addresses are known or not",
+      "loopback endpoints are checked per node even without addresses",
       """
       apiVersion: haplan.dev/v1alpha1
       kind: Cluster

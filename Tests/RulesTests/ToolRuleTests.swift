@@ -34,7 +34,7 @@ import Testing
     """
   }
 
-  @Test func twoMachinesThatFenceEachOtherAreNoPair() throws {
+  @Test func `two nodes with fencing are not reported`() throws {
     let rules = try findings(openShift(2, "  fencing: {credentials: []}")).map(\.rule)
     #expect(!rules.contains("etcd-two-members"))
     #expect(try findings(openShift(2)).map(\.rule).contains("etcd-two-members"))
@@ -45,14 +45,14 @@ import Testing
     #expect(!rules.contains("etcd-two-members"))
   }
 
-  @Test func openShiftSupportsFourControlPlanes() throws {
+  @Test func `OpenShift supports four control-plane nodes`() throws {
     let even = try findings(openShift(4)).filter { $0.rule == "etcd-even-member-count" }
     #expect(even.map(\.severity) == [.note])
     let six = try findings(openShift(6)).filter { $0.rule == "etcd-even-member-count" }
     #expect(six.map(\.severity) == [.warning])
   }
 
-  @Test func nobodyAskedForKindsBalancer() throws {
+  @Test func `kind's single load balancer is not an error`() throws {
     let text = """
       kind: Cluster
       apiVersion: kind.x-k8s.io/v1alpha4
@@ -63,7 +63,7 @@ import Testing
     #expect(found.map(\.severity) == [.warning])
   }
 
-  @Test func aDatabaseHasNoQuorum() throws {
+  @Test func `an external database gets no quorum findings`() throws {
     let text = """
       datastore-endpoint: "mysql://u:p@tcp(db.lan:3306)/k3s"
       tls-san: [k8s.lan]

@@ -20,7 +20,7 @@ struct UnknownTests {
     #expect(Self.names(absence: .isUnknown("$OPTS"), flags) == [])
   }
 
-  @Test func aFileMaySetWhatASchedulersFlagsDoNot() {
+  @Test func `absent scheduler flags are unknown with a config file`() {
     let flags: KeyValuePairs = [
       "config": "/etc/scheduler.yaml", "leader-elect-lease-duration": "8s",
     ]
@@ -32,7 +32,7 @@ struct UnknownTests {
     #expect(Self.names(both) == ["leader-elect-lease-not-greater-than-renew"])
   }
 
-  @Test func etcdTakesNothingBesideItsFile() {
+  @Test func `etcd ignores flags when it has a config file`() {
     #expect(Self.names(of: .etcd, ["election-timeout": "60000"]) == ["etcd-election-timeout-range"])
     let flags: KeyValuePairs = ["config-file": "/etc/etcd.yaml", "election-timeout": "60000"]
     #expect(Self.names(of: .etcd, flags) == [])
@@ -45,7 +45,7 @@ struct UnknownTests {
     #expect(Self.names(flags) == ["flag-value-invalid"])
   }
 
-  @Test func defaultsAreQuiet() {
+  @Test func `defaults have no findings`() {
     for component in Component.allCases where component != .apiServer {
       #expect(Self.names(of: component, ["v": "2"]) == [])
     }
@@ -58,7 +58,7 @@ struct UnknownTests {
     (.controllerManager, "leader-elect-lease-duration", ".5m"),
     (.etcd, "heartbeat-interval", "0x64"), (.apiServer, "advertise-address", "fd00::1"),
   ])
-  func oddValuesAreTaken(component: Component, flag: String, value: String) {
+  func `unusual valid values are accepted`(component: Component, flag: String, value: String) {
     #expect(!Self.names(of: component, [flag: value]).contains("flag-value-invalid"))
   }
 
@@ -73,7 +73,9 @@ struct UnknownTests {
     (.etcd, "election-timeout", "-5", nil), (.apiServer, "apiserver-count", "0", nil),
     (.apiServer, "advertise-address", "master-1", nil),
   ])
-  func refusedValues(component: Component, flag: String, value: String, repaired: String?) {
+  func `invalid values are reported and corrected`(
+    component: Component, flag: String, value: String, repaired: String?
+  ) {
     var maker = ClusterMaker(nodes: 3)
     maker.add(component, [flag: value])
     let verdicts = Verdicts(maker.view())

@@ -36,7 +36,7 @@ import Testing
     #expect(FlagTable.newName(of: "experimental-initial-corrupt-check", .etcd) == nil)
   }
 
-  @Test func `a gate is locked before it is gone`() throws {
+  @Test func `a gate is locked before it is removed`() throws {
     let name: Substring = "AdmissionWebhookMatchConditions"
     let lifetime = try #require(GateTable.known[name])
     let only = try #require(GateTable.onlyValue[name])
