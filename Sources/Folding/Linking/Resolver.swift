@@ -75,6 +75,9 @@ struct Resolver {
     let documents = candidates[source].documents
     if targets.count > 1 { return share(link, from: source, among: targets, rule) }
     guard rule.allows(documents, joining: candidates[target].documents) else { return }
+    if rule.strength <= .layout, Distribution.differ(documents, candidates[target].documents) {
+      return
+    }
     switch rule.effect {
     case .attach, .attachIfOnly:
       candidates[target].documents += rule.adapt(documents).linked(by: rule.name)

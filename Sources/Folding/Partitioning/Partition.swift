@@ -150,14 +150,20 @@ struct Partition {
     }
     let machines = MachineFolders(documents, clusterFolders: Set(describedIn.keys), currentFolder)
     for (folder, documents) in machines.placed {
-      addDirectory(folder, documents.linked(by: .directory))
+      let owners = describedIn[folder] ?? []
+      let split = DistributionPartition(
+        documents.linked(by: .directory), in: folder,
+        beside: owners.count == 1 ? candidates[owners[0]].documents : [])
+      for group in split.groups {
+        addDirectory(Self.home(of: group, in: folder) ?? folder, group, owners: [])
+      }
+      if !split.rest.isEmpty { addDirectory(folder, split.rest, owners: owners) }
     }
   }
 
   /// Adds the per-machine files of a directory to the cluster described there, if there is exactly
   /// one. Files that list different members form separate candidates.
-  private mutating func addDirectory(_ folder: String, _ all: [Document]) {
-    let owners = describedIn[folder] ?? []
+  private mutating func addDirectory(_ folder: String, _ all: [Document], owners: [Int]) {
     let owner = owners.count == 1 ? owners.first : nil
     let description = owner.map { candidates[$0].documents } ?? []
     let documents = removingUnrelatedEtcd(all, in: folder, beside: description)
