@@ -68,7 +68,7 @@ package struct Assembly {
     excludeRemaining(all)
   }
 
-  /// Folds included files, Kustomize patches, ClusterClasses and spec sources into the documents
+  /// Merges included files, Kustomize patches, ClusterClasses and spec sources into the documents
   /// that refer to them.
   private mutating func applyingReferences(_ all: [Document]) -> [Document] {
     var includers: [FileID: String] = [:]

@@ -1,8 +1,8 @@
 package import ClusterModel
 package import Syntax
 
-/// What one document says of one cluster, on its way into that cluster: where it stands, and what its
-/// place among the others tells. What it says is large, and shared.
+/// A `ClusterFragment` with its path, and the facts that assembly derives from that path. The
+/// fragment is large, so copies share it.
 package struct Document: Sendable {
   private final class Content: Sendable {
     let part: ClusterPart
@@ -19,13 +19,13 @@ package struct Document: Sendable {
   }
 
   private var content: Content
-  /// The machine whose part it is.
+  /// The machine that the document configures.
   package var machine: String?
-  /// Whether nothing but the place of its file tells the machine.
+  /// Whether `machine` is only a guess based on the path.
   var isMachineGuessed = false
-  /// Its own, and those that its place among the other documents leaves.
+  /// The fragment's missing facts, and those found during assembly.
   var gaps: [Gap]
-  /// The documents of the files that its `sources` name.
+  /// The documents of the files that its `sources` list.
   var attached: [Document] = []
   /// The rule through which the document joined its cluster.
   var link = AssemblyRule.primary
@@ -36,8 +36,8 @@ package struct Document: Sendable {
   /// The index of the only declared cluster that may use the document, if it was read for that one.
   package var declaredOwner: Int?
 
-  /// `path` is that of its file, `root` the folder that was given and walked, `file` its file where the
-  /// part's place is in another, which it includes.
+  /// Creates a document. `root` is the scanned directory. Pass `file` if the fragment's anchor is
+  /// in an included file rather than in the file at `path`.
   package init(
     _ part: ClusterPart, path: String = "", root: String? = nil, file: FileID? = nil
   ) {
@@ -50,7 +50,7 @@ package struct Document: Sendable {
     gaps = part.gaps
   }
 
-  /// The same, of a cluster whose control planes have been upgraded to this version of Kubernetes.
+  /// Returns a copy in which the control plane has been upgraded to a Kubernetes version.
   package func upgraded(to version: String) -> Document {
     changed { part in
       let version = Located(version, part.kubernetesVersion?.span ?? part.anchor)
@@ -66,7 +66,7 @@ package struct Document: Sendable {
     }
   }
 
-  /// The same, saying something else.
+  /// Returns a copy with a modified fragment.
   func changed(_ change: (inout ClusterPart) -> Void) -> Document {
     var part = part
     change(&part)
@@ -75,15 +75,15 @@ package struct Document: Sendable {
     return other
   }
 
-  /// What it says.
+  /// The facts in the document.
   package var part: ClusterPart { content.part }
   /// The path of its file.
   package var path: String { content.path }
-  /// The number of its file.
+  /// The ID of its file.
   package var file: FileID { content.file }
-  /// The folder that was given and walked; `nil` for a file given by name.
+  /// The scanned directory; `nil` if the file was passed by name.
   var root: String? { content.root }
-  /// Whether its file is a page, which shows a cluster to its readers.
+  /// Whether its file is a documentation page.
   var isPage: Bool { part.provenance.medium == .page }
   /// Whether its file is a shell script.
   var isScript: Bool { part.provenance.medium == .script }
@@ -91,6 +91,6 @@ package struct Document: Sendable {
   var machineHintName: String? {
     part.machineHint.flatMap { $0.value.contains { "$`{<".contains($0) } ? nil : $0.value }
   }
-  /// The folder of its file.
+  /// The directory of its file.
   var folder: String { PathName.folder(of: path) ?? "." }
 }

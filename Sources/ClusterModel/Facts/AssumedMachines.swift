@@ -1,17 +1,19 @@
-/// Control-plane machines as whoever asks says them: `3`, or by zone `a=1,b=1,c=1`.
+/// The control-plane nodes that the user specifies: a count (`3`) or counts by zone
+/// (`a=1,b=1,c=1`).
 public struct AssumedMachines: Hashable, Sendable {
-  /// More are refused.
+  /// The largest count that is accepted.
   public static let most = 1000
 
-  /// The zone of each machine; `nil` where none is said.
+  /// The zone of each machine; `nil` if it is unspecified.
   public let zones: [String?]
-  /// Whether a tool makes them, and nobody said that these are the cluster's: as many that are seen count before.
+  /// Whether the count comes from a provisioning tool rather than from the user. If as many
+  /// machines were found, those take precedence.
   public var isByTool = false
 
-  /// So many machines, of which no zone is said.
+  /// Creates `count` machines without zones.
   public init(count: Int) { zones = Array(repeating: nil, count: count) }
 
-  /// `nil` for a text that says no number of machines.
+  /// Parses a count or counts by zone; returns `nil` if the text is invalid.
   public static func parse(_ text: String) -> AssumedMachines? {
     if let count = Int(text) {
       return (1...most).contains(count) ? AssumedMachines(count: count) : nil

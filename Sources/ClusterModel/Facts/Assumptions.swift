@@ -1,10 +1,10 @@
-/// How often things fail, as the user assumes; used only for availability.
+/// The failure rates that the user assumes. They are used only to compute availability.
 public struct Assumptions: Sendable {
-  /// The failing of one thing.
+  /// The failure rate of one element.
   public struct Failing: Sendable, Hashable {
-    /// Fraction of time, 0 to 1.
+    /// The fraction of time that the element is down, from 0 to 1.
     public let unavailability: Double
-    /// Mean hours to repair, where given.
+    /// The mean time to repair in hours, if given.
     public let repairHours: Double?
 
     public init(unavailability: Double, repairHours: Double?) {
@@ -13,9 +13,9 @@ public struct Assumptions: Sendable {
     }
   }
 
-  /// By class: of every element of the class.
+  /// The default rate of each failure class.
   public let classes: [String: Failing]
-  /// By class, then name: of one element, in place of its class's.
+  /// The rates of individual elements, keyed by class and name. They override the class default.
   public let elements: [String: [String: Failing]]
 
   public init(classes: [String: Failing], elements: [String: [String: Failing]]) {
@@ -23,7 +23,7 @@ public struct Assumptions: Sendable {
     self.elements = elements
   }
 
-  /// The failing of one element; `nil`: it never fails.
+  /// Returns the failure rate of an element, or `nil` if it never fails.
   public func failing(of className: String, _ name: String) -> Failing? {
     elements[className]?[name] ?? classes[className]
   }

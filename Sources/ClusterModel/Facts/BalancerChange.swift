@@ -1,6 +1,6 @@
-/// A change of a balancer's configuration; the format that states the balancer writes it.
+/// A change to a load balancer's config. The format that read the config turns it into an edit.
 public enum BalancerChange: Hashable, Sendable {
-  /// A backend to add, in the hand of those that are there. `name` is its machine's.
+  /// A backend to add in the style of the existing ones. `name` is the name of its machine.
   public struct NewBackend: Hashable, Sendable {
     public let name: String
     public let host: String
@@ -12,16 +12,16 @@ public enum BalancerChange: Hashable, Sendable {
   }
 
   case addBackends([NewBackend])
-  /// By its index among the listed backends.
+  /// Removes the listed backend at an index.
   case removeBackend(Int)
-  /// Checks every backend that is not checked.
+  /// Enables health checks on every backend that has none.
   case enableChecks
-  /// Asks over TLS where a check asks in plain HTTP.
+  /// Switches plain HTTP health checks to TLS.
   case encryptChecks
-  /// Asks for `/readyz` by `GET` over TLS, whatever is asked now.
+  /// Replaces the health check with `GET /readyz` over TLS.
   case askReadyz
-  /// Asks nothing: a connection is enough.
+  /// Replaces the health check with a TCP check.
   case askNothing
-  /// Passes connections on as they are, where requests are read.
+  /// Switches from HTTP mode to TCP passthrough.
   case passOn
 }

@@ -1,11 +1,11 @@
-/// On what a number of machines or members rests.
+/// The evidence for a count of machines or etcd members.
 public enum Basis: String, CaseIterable, Hashable, Sendable {
-  /// A document states it.
+  /// A file states the count.
   case stated
-  /// No document does: those that were seen, two or more, are taken for all.
+  /// No file states the count, and the two or more that were found are assumed to be all.
   case seen
-  /// Whoever asks says it.
+  /// The user supplied the count.
   case assumed
-  /// One was seen, or none.
+  /// At most one was found.
   case unknown
 }

@@ -1,14 +1,14 @@
-/// A program of the control plane whose command line haplan reads.
+/// A control-plane component whose command line haplan reads.
 public enum Component: String, CaseIterable, Hashable, Sendable, Comparable {
   case apiServer = "kube-apiserver"
   case controllerManager = "kube-controller-manager"
   case scheduler = "kube-scheduler"
   case etcd
 
-  /// All of them: one set, which every node that runs them shares.
+  /// The set of all components, shared between nodes to avoid allocations.
   public static let all = Set(allCases)
 
-  /// The program's name, as it is called and as findings name it.
+  /// The name of the executable, which findings also use.
   public var program: String { rawValue }
 
   /// Whether the component elects a leader by a lease (client-go tools/leaderelection).

@@ -1,15 +1,15 @@
 public import Syntax
 
-/// One fact that two places state differently.
+/// A fact for which two sources give different values.
 public struct Conflict: Sendable, Hashable {
-  /// What the fact is: `kubernetesVersion`, `etcd members`.
+  /// The name of the fact, such as `kubernetesVersion` or `etcd members`.
   public let fact: String
-  /// The two values as written; the first is the one that counts, where one does.
+  /// The first value as written. If either value takes effect, it is this one.
   public let first: Located<String>
   public let second: Located<String>
-  /// Whether it changes a count or a membership.
+  /// Whether the conflict affects a count or a membership.
   public let changesCount: Bool
-  /// What is in one list and not in the other, seen from the second: `e4 is only here`.
+  /// The difference between two lists, phrased from the second: `e4 is only here`.
   public let difference: String?
 
   public init(
@@ -22,7 +22,7 @@ public struct Conflict: Sendable, Hashable {
     self.changesCount = changesCount
     self.difference = difference
   }
-  /// Two lists of what there is, and what is in one of them alone, as seen from the second.
+  /// Creates a conflict between two lists. `onlyHere` has the names that only `second` contains.
   public init(
     fact: String, first: Located<[String]>, second: Located<[String]>, onlyHere: [String],
     onlyThere: [String]
@@ -38,7 +38,7 @@ public struct Conflict: Sendable, Hashable {
       difference: parts.isEmpty ? nil : difference.joined(separator: "; "))
   }
 
-  /// "3 (m1, m2, m3)", cut short where there are many.
+  /// Formats a list as "3 (m1, m2, m3)", truncated after five names.
   public static func list(_ names: [String]) -> String {
     let shown = names.prefix(5).joined(separator: ", ")
     return "\(names.count) (\(shown)\(names.count > 5 ? ", …" : ""))"

@@ -7,7 +7,7 @@ public struct CountSource: Sendable, Hashable {
   public var span: Span
   /// The reasons why the count may be wrong, such as "guessed from its name".
   public var doubts: [String]
-  /// The path and line of `span`. It is set when the cluster is sealed.
+  /// The path and line of `span`. It is set when the cluster is built.
   public var location = ""
 
   public init(_ subject: String?, at span: Span, doubts: [String]) {

@@ -32,8 +32,8 @@ public struct Dependency: Sendable {
   /// A part of the control plane that is down while the dependency is down.
   public enum Dependent: Hashable, Sendable {
     case service(Service)
-    /// A component on one machine, or on all machines for `nil`. In a part, an empty name stands for the
-    /// machine of the part. An etcd member also matches by its own name.
+    /// A component on one machine, or on all machines for `nil`. In a fragment, an empty name means
+    /// the fragment's own machine. An etcd member also matches by its own name.
     case component(Component, machine: String?)
 
     /// The dependents that a spec can name.

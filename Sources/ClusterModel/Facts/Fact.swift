@@ -1,15 +1,15 @@
 public import Syntax
 
-/// What is known of one value. Unknown is never judged.
+/// A value that is stated, defaulted or unknown. Rules never report on an unknown value.
 public enum Fact<Value> {
-  /// A document states it, there.
+  /// A file states the value at this location.
   case stated(Value, Span)
-  /// Nobody wrote it: this is what the program takes.
+  /// The value is not set, so the component uses this default.
   case defaulted(Value)
-  /// It stands in a variable, a template or a file that was not given; the text says which.
+  /// The value is in a variable, a template or a missing file, as the string explains.
   case unknown(String)
 
-  /// The value, where it is known.
+  /// The value, if it is known.
   public var value: Value? {
     switch self {
     case .stated(let value, _), .defaulted(let value): value
@@ -17,15 +17,15 @@ public enum Fact<Value> {
     }
   }
 
-  /// The place that states it; `nil` for a default and for what is unknown.
+  /// The location of the value; `nil` if it is a default or unknown.
   public var span: Span? {
     if case .stated(_, let span) = self { span } else { nil }
   }
 
-  /// Whether a document states it: `false` for a default and for what is unknown.
+  /// Whether a file states the value.
   public var isStated: Bool { span != nil }
 
-  /// The same fact about another value: what is stated keeps its place, what is unknown its reason.
+  /// Transforms the value, and keeps its location or the reason why it is unknown.
   public func map<Other>(_ transform: (Value) -> Other) -> Fact<Other> {
     switch self {
     case .stated(let value, let span): .stated(transform(value), span)

@@ -1,27 +1,27 @@
 public import Syntax
 
-/// One command-line flag as its program reads it.
+/// A command-line flag as its component parses it.
 public struct Flag: Sendable, Hashable {
   /// The value of a flag.
   public enum Value: Sendable, Hashable {
     case text(String)
-    /// Not known; the text says why, such as the variable that holds it.
+    /// The value is unknown. The string gives the reason, such as an unset variable.
     case unknown(String)
   }
 
-  /// Without leading dashes, underscores as dashes: `etcd-servers`.
+  /// The name without leading dashes, and with underscores replaced by dashes: `etcd-servers`.
   public var name: String
-  /// A bare boolean flag has the text `true`.
+  /// The value, which is `true` for a bare Boolean flag.
   public let value: Value
   public let nameSpan: Span
-  /// The value without quotes: what findings underline and edits replace. The name's span where
-  /// the flag is bare.
+  /// The range of the value without quotes, which findings underline and fixes replace. For a bare
+  /// flag, this is the range of the name.
   public let valueSpan: Span
-  /// All of it, `--name=value`, a list item or a map entry.
+  /// The range of the whole `--name=value` argument, list item or map entry.
   public var entrySpan: Span
-  /// Written without a value: `--leader-elect`.
+  /// Whether the flag is written without a value, such as `--leader-elect`.
   public let isBare: Bool
-  /// Of a flag that is written several times, whose values add up: each of them. Else empty.
+  /// The occurrences of a repeated flag whose values accumulate; otherwise empty.
   public let parts: [Flag]
 
   public init(
@@ -37,13 +37,13 @@ public struct Flag: Sendable, Hashable {
     self.parts = parts
   }
 
-  /// The value's text, where it is known.
+  /// The text of the value, if it is known.
   public var text: String? {
     if case .text(let text) = value { text } else { nil }
   }
 
-  /// The parts of a comma-separated value, each with its own place where the value stands in the
-  /// file as it is; parts are trimmed of blanks, empty ones dropped. `nil` where it is unknown.
+  /// Returns the trimmed, nonempty items of a comma-separated value, or `nil` if it is unknown.
+  /// Each item has its own range if the value appears verbatim in `file`.
   public func list(in file: SourceFile?) -> [Located<String>]? {
     guard let text else { return nil }
     if !self.parts.isEmpty { return self.parts.flatMap { $0.list(in: file) ?? [] } }

@@ -1,21 +1,22 @@
 public import Syntax
 
-/// The flags of one component as one place of one document states them; several machines may share
-/// a set, and one component of one machine may take flags from several places. One object, which all
-/// that look at it share.
+/// The flags that one section of a file sets for one component.
+///
+/// Several machines may share a set, and a component may take flags from several sets. This is a
+/// class so that sharing it is cheap.
 public final class FlagSet: Sendable {
-  /// Which machines run the component with these flags.
+  /// The machines that run the component with these flags.
   public enum Machines: Sendable, Hashable {
     /// Every machine that runs the component.
     case all
-    /// The one of this name.
+    /// The machine with this name.
     case named(String)
 
-    /// `nil` for all.
+    /// The name of the machine; `nil` for all machines.
     public var name: String? { if case .named(let name) = self { name } else { nil } }
   }
 
-  /// How the document writes flags: what an edit has to look like.
+  /// The syntax in which the file writes flags, which a fix has to match.
   public enum Style: Sendable, Hashable {
     /// `--name=value` words of a command line in a unit or a script.
     case commandLine
@@ -23,20 +24,20 @@ public final class FlagSet: Sendable {
     case argumentList
     /// Items `name=value` of a YAML list: RKE2 and k3s.
     case assignmentList
-    /// Entries `name: value` of a mapping. `stringsOnly` where its reader wants strings (kubeadm).
+    /// Entries `name: value` of a mapping. `stringsOnly` is set if values must be strings
+    /// (kubeadm).
     case mapping(stringsOnly: Bool)
     /// Items `{name: …, value: …}` of a list: kubeadm from v1beta4 on.
     case nameValueList
-    /// Assignments `ETCD_NAME=value` of an environment file whose program reads its environment.
+    /// Assignments `ETCD_NAME=value` in an environment file.
     case environment
-    /// The same as items `{name: ETCD_NAME, value: …}` of a list: a container's environment.
+    /// Items `{name: ETCD_NAME, value: …}` of a container's environment.
     case variableList
-    /// Fields of a component's configuration file, by other names than the flags have:
-    /// `leaderElection.leaseDuration`.
+    /// Fields of a component's config file, such as `leaderElection.leaseDuration`.
     case configurationFields
-    /// Fields that each set one flag by another name, flag to field; they may stand in several files.
+    /// Fields that each set one flag, keyed by flag name. They may be spread over several files.
     case namedFields([String: String])
-    /// Another field that sets the flag; haplan does not write it.
+    /// The flags are derived from other fields, and haplan cannot edit them.
     case derived
 
     fileprivate var isOfFlags: Bool {
@@ -47,33 +48,33 @@ public final class FlagSet: Sendable {
     }
   }
 
-  /// What a flag that is absent from the set means.
+  /// The meaning of a flag's absence from the set.
   public enum Absence: Sendable, Hashable {
-    /// The program takes its default: the set is all that it gets.
+    /// The set is complete, so the component uses its default.
     case isDefault
-    /// Nothing: further flags stand elsewhere, as the text says.
+    /// More flags may be set elsewhere, as the string explains.
     case isUnknown(String)
   }
 
   public let component: Component
   public let machines: Machines
-  /// In order of writing. The last of one name counts; of lists, all.
+  /// The flags in source order. The last of a name wins, except that list flags accumulate.
   public let flags: [Flag]
   public let absence: Absence
   public let style: Style
-  /// The nearest place that states the component: the program's word in a command line, the key.
+  /// The location that names the component: the executable in a command line, or a key.
   public let anchor: Span
-  /// The format that read it, and can write it.
+  /// The format that read the flags and can edit them.
   public let format: FormatName
-  /// The version of the program that gets them, where its image tells it.
+  /// The version of the component, if its image tag shows it.
   public let version: Located<String>?
-  /// Whether its program gets them as flags, whatever haplan can write there.
+  /// Whether the component receives these settings as flags, even if haplan cannot edit them.
   public let areFlags: Bool
-  /// Whether its program was seen to run with them, so that it refuses none.
+  /// Whether the component was seen running with these flags, which proves that it accepts them.
   public let isRunning: Bool
-  /// Whether what starts its program refuses to.
+  /// Whether the launcher, such as systemd, refuses to start the component.
   public let isRefused: Bool
-  /// Which lengths the names of its flags have: most flags that are asked for are not there.
+  /// The lengths of the flag names. Most lookups miss, and this makes a miss cheap.
   let lengths: NameLengths
 
   public init(
@@ -95,8 +96,8 @@ public final class FlagSet: Sendable {
     lengths = NameLengths(flags)
   }
 
-  /// Whether it is of a command line, which names every flag that its program gets; what a tool is
-  /// told, or a spec says, need not.
+  /// Whether the set is a full command line. An installer's config or a spec may list only some of
+  /// the flags.
   public var isOfCommand: Bool {
     switch format {
     case .systemdUnit, .commandLine, .staticPod, .environmentFile: true
@@ -104,25 +105,25 @@ public final class FlagSet: Sendable {
     }
   }
 
-  /// The same flags, as those of one machine.
+  /// Returns a copy that applies to one machine.
   public func on(machine: String) -> FlagSet { copy(machines: .named(machine)) }
 
-  /// The same flags, with another word on what an absent one means.
+  /// Returns a copy in which absent flags have another meaning.
   public func withAbsence(_ absence: Absence) -> FlagSet { copy(absence: absence) }
 
-  /// The same flags without the last one.
+  /// A copy without the last flag.
   public var withoutLast: FlagSet { copy(flags: flags.dropLast()) }
 
-  /// The same flags, which haplan does not write: their document is a text within another's.
+  /// A copy that haplan does not edit, for flags that are embedded in a string of another file.
   public var unwritable: FlagSet { copy(style: .derived) }
 
-  /// The same flags, of a program that was seen to run.
+  /// A copy for a component that was seen running.
   public var running: FlagSet { copy(isRunning: true) }
 
-  /// The same flags, of a program that is never started.
+  /// A copy for a component that its launcher refuses to start.
   public var refused: FlagSet { copy(isRefused: true) }
 
-  /// The same flags, of a program of this version; `nil` where it is not known.
+  /// Returns a copy with another component version, or with none for `nil`.
   public func of(version: Located<String>?) -> FlagSet { copy(version: .some(version)) }
 
   private func copy(
@@ -136,14 +137,14 @@ public final class FlagSet: Sendable {
       isRefused: isRefused ?? self.isRefused)
   }
 
-  /// Flags of kube-apiserver that add to what they were given before: pflag's StringSlice, and maps
+  /// The kube-apiserver flags that accumulate when repeated: pflag's StringSlice, and maps
   /// (pkg/server/options, component-base/cli/flag).
   private static let lists: Set<String> = [
     "etcd-servers", "etcd-servers-overrides", "enable-admission-plugins",
     "disable-admission-plugins", "authorization-mode", "feature-gates", "runtime-config",
   ]
 
-  /// The flag that counts: the last of its name, or all of them where they add up.
+  /// Returns the effective flag: the last occurrence, or all of them joined for a list flag.
   public func flag(_ name: String) -> Flag? {
     guard lengths.contains(name) else { return nil }
     let length = name.utf8.count

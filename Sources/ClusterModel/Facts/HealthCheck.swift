@@ -1,15 +1,14 @@
 public import Syntax
 
-/// How a balancer finds out whether a backend serves: facts as its configuration states them, with
-/// the program's default where nobody wrote a value.
+/// A load balancer's health check, with the load balancer's defaults for unset values.
 public struct HealthCheck: Sendable {
-  /// What is asked of a backend.
+  /// The kind of probe.
   public enum Kind: String, Sendable, CaseIterable {
-    /// Nothing: a backend is always taken to be up.
+    /// No check: backends are always considered up.
     case none
-    /// Nothing by itself: what became of clients' own connections counts (nginx `max_fails`).
+    /// No probe: failed client connections mark a backend down (nginx `max_fails`).
     case passive
-    /// A connection is opened, and that is all.
+    /// A TCP connection only.
     case tcp
     /// A TLS handshake, and no request.
     case tls
@@ -20,39 +19,38 @@ public struct HealthCheck: Sendable {
   }
 
   public var kind: Fact<Kind>
-  /// The path of the request; `nil` where none is made.
+  /// The request path; `nil` if the check sends no request.
   public var path: Fact<String>?
-  /// How the request is made: `GET`, `HEAD`, `OPTIONS`.
+  /// The HTTP method, such as `GET`, `HEAD` or `OPTIONS`.
   public var method: Fact<String> = .defaulted("GET")
-  /// Whether nothing of the request says who asks: no certificate, no header of its own.
+  /// Whether the request has no credentials: no client certificate and no custom header.
   public var isAnonymous = true
-  /// Whether no server can pass it: it waits for an answer and asks nothing, or greets by TLS inside of
-  /// TLS.
+  /// Whether the check can never pass, because it expects a response without sending a request, or
+  /// starts a TLS handshake inside TLS.
   public var isFutile = false
-  /// Whether all backends get connections where the checks of all fail, as with Amazon's target groups
-  /// and Envoy.
+  /// Whether all backends get traffic when all fail their checks, as with AWS target groups and
+  /// Envoy.
   public var failsOpen = false
   /// Whether connections to a backend are closed when it is marked down; `nil` if that is unknown.
   public var closesConnections: Bool?
-  /// What an answer must be for a request to succeed.
+  /// The response that counts as success.
   public var expectation = Expectation.success
-  /// The port that is asked; `nil`: the backend's own.
+  /// The port to probe; `nil` for the backend's own port.
   public var port: Fact<Int>?
-  /// Milliseconds from one check to the next. For `passive`, the time after which a connection that
-  /// is not answered counts as failed.
+  /// The interval between checks in milliseconds. For `passive`, this is the connection timeout.
   public var interval: Fact<Int64>
-  /// Milliseconds to the next check once one has failed; `nil`: as `interval`.
+  /// The interval after a failed check in milliseconds; `nil` if it equals `interval`.
   public var retryInterval: Fact<Int64>?
-  /// How many checks in a row must fail until the backend gets no more connections.
+  /// The number of consecutive failures that mark a backend down.
   public var fall: Fact<Int>
-  /// How many checks in a row must succeed until it gets them again.
+  /// The number of consecutive successes that mark a backend up again.
   public var rise: Fact<Int>
-  /// Milliseconds that one check may take; `nil` where the program says nothing of it.
+  /// The timeout of one check in milliseconds; `nil` if the load balancer defines none.
   public var timeout: Fact<Int64>?
-  /// The settings with which its program sees soonest that a backend is gone, as they are written
-  /// there; empty where it has none.
+  /// The settings for the fastest failure detection, in the load balancer's own syntax; empty if
+  /// there are none.
   public var quickest = ""
-  /// The place that states the check, or the nearest one where nobody does.
+  /// The location of the check, or the nearest location if it is implicit.
   public var span: Span
 
   public init(
@@ -65,9 +63,11 @@ public struct HealthCheck: Sendable {
     self.span = span
   }
 
-  /// Milliseconds until a backend that hangs gets no more connections, at most: the first failing
-  /// check comes one interval late, each further one `retryInterval` after the one before it has ended,
-  /// and each waits for its whole time. `nil` where a part is not known or nothing is checked.
+  /// The worst-case time in milliseconds until a hung backend is marked down; `nil` if a setting is
+  /// unknown or there is no check.
+  ///
+  /// The first failing check starts up to one interval late, each later one starts `retryInterval`
+  /// after the previous one ends, and each runs into its timeout.
   public var detection: Int64? {
     guard let kind = kind.value, kind != .none, let interval = interval.value,
       let fall = fall.value,
@@ -77,27 +77,27 @@ public struct HealthCheck: Sendable {
     return interval + wait + (retry + wait) * Int64(fall - 1)
   }
 
-  /// Times and counts beyond which no check is meant; those up to them cannot overflow.
+  /// The largest plausible time and count. Values within these limits cannot overflow.
   private static let longest: Int64 = 1_000_000_000_000
   private static let most = 1_000_000
 
-  /// Whether somebody wrote one of the values that decide `detection`.
+  /// Whether the config sets any of the values that determine `detection`.
   public var isTimingStated: Bool {
     interval.isStated || fall.isStated || retryInterval?.isStated == true
       || timeout?.isStated == true
   }
 }
 
-/// What a request's answer must be for a check to succeed.
+/// The response that a health check requires.
 public struct Expectation: Hashable, Sendable {
-  /// Statuses 2xx and 3xx, and nothing more: what balancers expect by themselves.
+  /// Any 2xx or 3xx status, which is the default of load balancers.
   public static let success = Expectation(statuses: [200...399])
-  /// Something that haplan does not know.
+  /// An expectation that haplan cannot interpret.
   public static let unknown = Expectation(statuses: [100...999], asksMore: true)
 
-  /// The statuses that may succeed.
+  /// The accepted statuses.
   public var statuses: [ClosedRange<Int>]
-  /// Whether more is asked of an answer than its status: a text, a header.
+  /// Whether the check also matches the body or a header.
   public var asksMore = false
 
   public init(statuses: [ClosedRange<Int>], asksMore: Bool = false) {
@@ -105,9 +105,9 @@ public struct Expectation: Hashable, Sendable {
     self.asksMore = asksMore
   }
 
-  /// Whether an answer of this status may succeed.
+  /// Returns whether a response with this status may pass.
   public func mayTake(_ status: Int) -> Bool { statuses.contains { $0.contains(status) } }
 
-  /// Whether the answer of an API server that is ready, 200 and `ok`, succeeds for certain.
+  /// Whether the response of a ready API server, 200 with `ok`, is certain to pass.
   public var takesReady: Bool { mayTake(200) && !asksMore }
 }

@@ -1,12 +1,12 @@
 public import Syntax
 
-/// One component as one machine runs it: flag sets laid over one another, the later over the
-/// earlier, key by key.
+/// The effective command line of a component on one machine. It consists of layered flag sets, in
+/// which later sets override earlier ones flag by flag.
 public final class Invocation: Sendable {
   public let component: Component
-  /// The machine's name; `nil` where the flags stand for every machine that runs the component.
+  /// The name of the machine; `nil` if the flags apply to every machine that runs the component.
   public let machine: String?
-  /// Indices into the cluster's flag sets, the outermost (most common) first.
+  /// The indices into the cluster's flag sets, from the most general to the most specific.
   public let layers: [Int]
   private let sets: [FlagSet]
   private let lengths: NameLengths
@@ -21,19 +21,19 @@ public final class Invocation: Sendable {
     self.lengths = lengths
   }
 
-  /// Where the component is stated: the anchor of its innermost flag set.
+  /// The anchor of the most specific flag set.
   public var anchor: Span? { sets.last?.anchor }
 
-  /// Whether it was seen to run as it is.
+  /// Whether the component was seen running with these flags.
   public var isRunning: Bool { !sets.isEmpty && sets.allSatisfy(\.isRunning) }
 
-  /// Whether what starts it refuses to.
+  /// Whether the launcher refuses to start the component.
   public var isRefused: Bool { sets.contains(where: \.isRefused) }
 
-  /// Whether any flag of it is known.
+  /// Whether any flag is known.
   var saysSomething: Bool { sets.contains { !$0.flags.isEmpty } }
 
-  /// The flag that counts, and the index of the flag set that states it.
+  /// Returns the effective flag, and the index of the flag set that contains it.
   public func flag(_ name: String) -> (flag: Flag, flagSet: Int)? {
     guard lengths.contains(name) else { return nil }
     for index in sets.indices.reversed() {
@@ -42,13 +42,13 @@ public final class Invocation: Sendable {
     return nil
   }
 
-  /// Whether it is an etcd that nothing tells of other members: without data it starts a cluster of one
-  /// (embed/config.go, InitialClusterFromName).
+  /// Whether this is an etcd member that is configured with no peers. With an empty data directory,
+  /// it bootstraps a single-member cluster (embed/config.go, InitialClusterFromName).
   public var startsAlone: Bool {
     let isOfVariables = sets.allSatisfy { $0.style == .environment }
     return component == .etcd && machine != nil && (incompleteness == nil || isOfVariables)
       && sets.allSatisfy { set in
-        // A pod may be told by its environment.
+        // A pod may get its peers from environment variables.
         (set.isOfCommand || set.format == .etcdConfig)
           && ![.staticPod, .nodeDump].contains(set.format)
       }
@@ -61,14 +61,14 @@ public final class Invocation: Sendable {
       ].contains { flag($0) != nil }
   }
 
-  /// The flags that count, one of each name, in the order of first mention.
+  /// The effective flags, one per name, in order of first appearance.
   public var flags: [Flag] {
     var seen: Set<String> = []
     let names = sets.flatMap(\.flags).map(\.name).filter { seen.insert($0).inserted }
     return names.compactMap { flag($0)?.flag }
   }
 
-  /// Why flags may be missing here; `nil` where an absent flag means its default.
+  /// The reason why flags may be missing; `nil` if an absent flag means its default.
   public var incompleteness: String? {
     for set in sets {
       if case .isUnknown(let reason) = set.absence { return reason }
@@ -76,16 +76,16 @@ public final class Invocation: Sendable {
     return nil
   }
 
-  /// Whether the configuration file that the program is given was read: what no flag and no field
-  /// says is then the default.
+  /// Whether the component's config file was read, so that unset values are known to be defaults.
   public var hasConfigurationFile: Bool { sets.contains { $0.style == .configurationFields } }
 
-  /// The flag's text: stated, or `standard` where the program would take that.
+  /// Returns the text of a flag, or `standard` if the component would use its default.
   public func text(_ name: String, default standard: String) -> Fact<String> {
     value(name, default: standard) { $0 }
   }
 
-  /// The same of a timing, which no other flag is called nearly like: one that is has a slip of the pen.
+  /// Returns the value of a timing flag. No real flag has a similar name, so a near match is
+  /// treated as a typo that makes the value unknown.
   func timing<Value>(
     _ name: String, default standard: Value, parse: (String) -> Value?
   ) -> Fact<Value> {
@@ -97,8 +97,8 @@ public final class Invocation: Sendable {
     return value(name, default: standard, parse: parse)
   }
 
-  /// The flag's value as `parse` reads it. A text that it cannot read is unknown (and another
-  /// rule's business); an absent flag is `standard` where the set is complete.
+  /// Returns the parsed value of a flag, or `standard` if a complete command line omits it. An
+  /// invalid value is unknown, and a separate rule reports it.
   public func value<Value>(
     _ name: String, default standard: Value, parse: (String) -> Value?
   ) -> Fact<Value> {

@@ -1,22 +1,23 @@
 public import Syntax
 
-/// The keys with which one API server makes what the others have to accept, as far as two can be compared.
-/// Their place is the flag that names the file, so that no line with a secret is ever shown.
+/// The encryption or signing keys of one API server, which the other API servers must accept.
+///
+/// The location is the flag that names the key file, so that output never quotes a secret.
 public struct KeyRing: Sendable {
-  /// What the keys are for.
+  /// The purpose of the keys.
   public enum Purpose: Sendable {
-    /// Secrets in etcd.
+    /// Encrypting Secrets in etcd.
     case storage
-    /// The tokens of service accounts.
+    /// Signing service account tokens.
     case tokens
   }
 
   public let purpose: Purpose
-  /// What it makes them with, by provider and name: `aescbc key1`, `identity`.
+  /// The provider and name of the active key, such as `aescbc key1` or `identity`.
   public let name: Located<String>
-  /// The key that it makes them with; `nil` where that file is not given.
+  /// The active key; `nil` if its file is not in the input.
   public let own: String?
-  /// Every key that it accepts.
+  /// The keys that the API server accepts.
   public let known: Set<String>
 
   public init(_ purpose: Purpose, name: Located<String>, own: String?, known: Set<String>) {
@@ -26,7 +27,8 @@ public struct KeyRing: Sendable {
     self.known = known
   }
 
-  /// Whether what this one makes can be of no use to the other, or that is not known.
+  /// Returns whether `other` accepts the active key. If that key is unknown, returns whether the
+  /// two have any key in common.
   public func isKnown(by other: KeyRing) -> Bool {
     own.map(other.known.contains) ?? !known.isDisjoint(with: other.known)
   }

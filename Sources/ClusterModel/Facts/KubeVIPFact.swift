@@ -1,7 +1,9 @@
 public import Syntax
 
-/// How kube-vip elects the machine that holds the address. Whole seconds; the defaults are those of
-/// kube-vip's flags (`cmd/kube-vip.go`): 5, 3 and 1 up to 1.0, then 15, 10 and 2.
+/// The leader election settings of kube-vip.
+///
+/// Durations are in seconds. The defaults (`cmd/kube-vip.go`) are 5, 3 and 1 up to version 1.0, and
+/// 15, 10 and 2 after that.
 public struct KubeVIPFact: Sendable {
   /// The API server from which kube-vip requests its lease.
   public enum LeaseServer: Hashable, Sendable {
@@ -20,14 +22,15 @@ public struct KubeVIPFact: Sendable {
   public var renewDeadline: Fact<Int64> = .unknown("the value was not found")
   /// `vip_retryperiod`.
   public var retryPeriod: Fact<Int64> = .unknown("the value was not found")
-  /// `vip_leaderelection`: off where nobody asks for it, as with BGP, where all hold the address.
+  /// `vip_leaderelection`. It is off by default, as with BGP, in which every node announces the
+  /// VIP.
   public var electsLeader: Fact<Bool> = .defaulted(false)
   /// `lb_enable`: the leader spreads connections over all API servers by IPVS.
   public var balances: Fact<Bool> = .defaulted(false)
   /// `bgp_enable`.
   public var usesBGP: Fact<Bool> = .defaulted(false)
   public var interface: Located<String>?
-  /// The kubeconfig of the host that it mounts.
+  /// The kubeconfig that the pod mounts from the host.
   public var kubeconfig: Located<String>?
   /// The source of the lease; `nil` if it is unknown.
   public var leaseServer: Located<LeaseServer>?

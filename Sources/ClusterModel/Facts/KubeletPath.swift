@@ -1,7 +1,7 @@
-/// How kubelets reach the API, where that is not the way of all clients.
+/// The route from kubelets to the API, if it differs from that of other clients.
 public enum KubeletPath: Sendable, Hashable {
-  /// Each knows every API server.
+  /// Each kubelet fails over between all API servers.
   case everyServer
-  /// By the control-plane machine of this name or address alone, through which they joined.
+  /// Kubelets connect only to the control-plane node that they joined, given by name or address.
   case machine(String)
 }

@@ -1,6 +1,6 @@
-/// Lengths of names, so that a name of another length is known to be none of them at once.
+/// A filter that quickly rules out a flag name by its length.
 struct NameLengths: Sendable {
-  /// One bit for each length, counted round.
+  /// One bit for each length, modulo 64.
   private var bits: UInt64 = 0
 
   init(_ flags: [Flag]) {

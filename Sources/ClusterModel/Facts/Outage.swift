@@ -1,38 +1,39 @@
 public import Syntax
 
-/// Something of the control plane that is not there at the moment, as a running cluster tells.
+/// A node or component that a running cluster reports as currently unavailable.
 public struct Outage: Hashable, Sendable {
-  /// What says so.
+  /// The evidence for an outage.
   public enum Cause: Hashable, Sendable {
-    /// The kubelet says that the node is not ready, or says nothing any more.
+    /// The node is NotReady, or its kubelet has stopped reporting.
     case notReady(since: String?)
-    /// Somebody is about to take the machine out.
+    /// The node is cordoned for maintenance.
     case cordoned
-    /// A description has it, and the running cluster does not.
+    /// The config lists it, but the running cluster does not.
     case absent
-    /// Its process does not run, or does not answer.
+    /// The process is not running or not responding.
     case silent
-    /// It runs, and has not what the others have.
+    /// The process is running, but lags behind its peers.
     case behind
-    /// Its API server has stopped to renew its lease, or has left the Service, and nobody on the
-    /// machine says why.
+    /// The API server has stopped renewing its lease or has left the Service, and no node or pod
+    /// status explains why.
     case unheard
     /// The node should run an etcd member, and etcd has none there. The outage has the node's name.
     case notAMember
     /// The pod of a secondary etcd cluster, such as kOps's `events`, is not ready.
     case silentStore(String)
-    /// Everything of its kind runs and refuses its work, as the words say: etcd takes no write.
+    /// Every instance is running but rejects requests, as when etcd accepts no writes. The string
+    /// describes the symptom.
     case refusing(String)
   }
 
-  /// What goes for every member of etcd, whatever they are called.
+  /// Returns an outage that affects every etcd member.
   public static func ofEtcd(_ words: String, at span: Span) -> Outage {
     Outage(.etcdMember, "", .refusing(words), at: span)
   }
 
-  /// What kind of thing it is: a node, a member, an API server.
+  /// The component type, such as node, etcd member or API server.
   public let failureClass: FailureClass
-  /// Its name; as long as it is not matched with the cluster's, a name or an address.
+  /// The name of the component. Until it is matched to the cluster, this may be an address.
   public let name: String
   public let cause: Cause
   public let span: Span
@@ -44,6 +45,6 @@ public struct Outage: Hashable, Sendable {
     self.span = span
   }
 
-  /// The same of the thing that the cluster calls so.
+  /// Returns a copy with the name that the cluster uses.
   public func of(_ name: String) -> Outage { Outage(failureClass, name, cause, at: span) }
 }

@@ -2,7 +2,7 @@ public import Syntax
 
 /// The positive evidence about a running cluster. `Outage` is the negative counterpart.
 ///
-/// Formats fill in the observations. Sealing merges them and derives `components`.
+/// Formats fill in the observations. Building the cluster merges them and derives `components`.
 public struct Presence: Sendable {
   /// The observations that something is up.
   public var sightings: [Sighting] = []
@@ -95,6 +95,7 @@ public struct AwaitedLease: Hashable, Sendable {
 
 /// The state of one etcd member or API server.
 public struct ComponentHealth: Hashable, Sendable {
+  /// The possible states of a component.
   public enum State: Hashable, Sendable {
     case up(HealthEvidence)
     case down
@@ -120,5 +121,6 @@ public struct ComponentHealth: Hashable, Sendable {
     if case .up(let evidence) = state { evidence } else { nil }
   }
 
+  /// Whether the component is neither confirmed up nor known to be down.
   public var isUnconfirmed: Bool { if case .unconfirmed = state { true } else { false } }
 }

@@ -1,4 +1,4 @@
-/// How strict the rules are. `auto` in a document or a flag means that haplan chooses.
+/// The strictness of the rules. The value `auto` in a file or a flag lets haplan choose.
 public enum Profile: String, CaseIterable, Hashable, Sendable {
   case lab, standard, prod
 }

@@ -1,15 +1,15 @@
-/// Why a program takes an argument for none of its flags.
+/// The reason why a component rejects an argument.
 public enum RefusedArgument: Sendable, Hashable {
-  /// It begins with no dash, and stands behind no flag that wants a value.
+  /// The argument has no leading dash, and does not follow a flag that takes a value.
   case noFlag
-  /// One dash, behind which Kubernetes' programs want flags of one letter.
+  /// A single dash, which Kubernetes components accept only for one-letter flags.
   case oneDash
   /// Three or more dashes before the name, which Go's flag parsers reject as bad flag syntax.
   case extraDashes
-  /// A flag and its value with a blank between them, in one argument.
+  /// A flag and its value in one argument, separated by a space.
   case blankForEquals
-  /// Underscores, which Kubernetes' programs alone take for dashes.
+  /// Underscores in the name, which only Kubernetes components accept in place of dashes.
   case underscores
-  /// A flag that the tool which starts the program sets itself, and lets nobody else set.
+  /// A flag that the installer manages and does not let users override.
   case settled(by: String)
 }

@@ -1,19 +1,19 @@
-/// Why kubeadm refuses a value of its configuration.
+/// The reason why kubeadm rejects a value in its config.
 public enum RefusedValue: Sendable, Hashable {
-  /// No host and port, perhaps for the `https://` in front of them.
+  /// The value is not `host:port`, possibly because it starts with `https://`.
   case endpoint(hasScheme: Bool)
-  /// A name where only an address will do.
+  /// A host name in a field that requires an IP address.
   case noAddress
-  /// An endpoint of etcd that is no URL.
+  /// An etcd endpoint that is not a URL.
   case noScheme
-  /// An endpoint of etcd without a port, which kubeadm takes and no API server can ask.
+  /// An etcd endpoint without a port. kubeadm accepts it, but the API server cannot connect.
   case noPort
   /// An external etcd without endpoints.
   case noEndpoints
-  /// Another form than the one that is wanted.
+  /// The value does not have the required form.
   case form(Form)
 
-  /// What a value has to be.
+  /// The form that a value must have.
   public enum Form: Sendable, Hashable {
     case version, absolutePath, network, serviceNetwork, subjectName, port, number, domain
     case algorithm, argumentMap, argumentList, reachable, token, key, taint, duration

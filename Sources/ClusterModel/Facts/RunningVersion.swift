@@ -1,14 +1,14 @@
 public import Syntax
 
-/// The version of a program that runs on a machine.
+/// The version of a component that runs on a machine.
 public struct RunningVersion: Sendable {
-  /// What runs there.
+  /// The component whose version is known.
   public enum Program: Sendable {
     case apiServer, kubelet, kubeProxy, etcd
   }
 
   public let program: Program
-  /// The machine, or the group of machines that all have it.
+  /// The name of the machine, or of a group whose machines all run this version.
   public let machine: String
   public let version: Located<String>
 

@@ -1,25 +1,26 @@
 public import Syntax
 
-/// How a server comes to its cluster, which one of all starts and the others join.
+/// The way a server enters a cluster that one server bootstraps and the others join.
 public enum ServerStart: Sendable, Equatable {
   case founds
-  /// It joins another, at this port where one is said.
+  /// The server joins another server, on this port if one is given.
   case joins(port: Int?)
-  /// It starts a cluster that nobody can join, as it is given no such option: `cluster-init`.
-  /// `isSupposed`: it may be a server that needs none.
+  /// The server bootstraps a cluster that cannot be joined, because it lacks an option such as
+  /// `cluster-init`. `isSupposed` is set if the server may not need the option.
   case lacks(String, isSupposed: Bool = false)
-  /// It starts a cluster that nobody can join, as this option says: `--single`.
+  /// The server bootstraps a single-node cluster because of an option such as `--single`.
   case isSingle(by: String)
-  /// Its value of this setting is not that of the server that it joins.
+  /// The server cannot join, because this setting differs from that of the server it joins.
   case differs(in: String)
-  /// It asks where no server answers; this would be right. `nil`: it asks itself.
+  /// The join address reaches no server. `right` is the correct address, or `nil` if the server
+  /// tries to join itself.
   case asksInVain(right: String?)
 
-  /// Whether it takes no other beside it.
+  /// Whether the server is explicitly configured as a single node.
   public var isSingle: Bool { if case .isSingle = self { true } else { false } }
 }
 
-/// A server that is not in one cluster with those beside it.
+/// A server that is not in the same cluster as the other servers in the input.
 public struct SeparateServer: Sendable {
   public let machine: String
   public let start: ServerStart

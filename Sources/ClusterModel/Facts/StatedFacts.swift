@@ -1,64 +1,66 @@
 public import Syntax
 
-/// What documents say of a cluster that nothing has to be worked out of: a part states it, and the
-/// cluster has it. Each fact is declared here alone, and put together where the cluster is sealed.
+/// The facts that pass from fragments to the cluster with little or no resolution.
+///
+/// `ClusterFragment` and `Cluster` share this type, so each fact is declared once. The facts of all
+/// fragments are merged when the cluster is built.
 public struct StatedFacts: Sendable {
-  /// `nil`: not said; `.value == nil`: `auto` is said.
+  /// The profile; `nil` if it is unset. The inner value is `nil` for `auto`.
   public var profile: Located<Profile?>?
   /// The number of worker nodes.
   public var workers: Located<Int>?
-  /// Who runs the control plane, where its machines are none of the cluster's own: `EKS`.
+  /// The provider of a managed control plane, such as `EKS`.
   public var controlPlaneRunner: Located<String>?
-  /// What keeps the state in place of etcd: `postgres`.
+  /// The datastore that replaces etcd, such as `postgres`.
   public var otherDatastore: Located<String>?
-  /// The distribution, with etcd inside, whose API servers answer nobody without a name unless told to: `k3s`.
+  /// The distribution with embedded etcd that disables anonymous auth by default, such as `k3s`.
   public var shutBy: Located<String>?
-  /// Where the machines are said to fence each other, so that two can do without a third.
+  /// The location that configures fencing, which lets two nodes work without a third.
   public var fencing: Span?
-  /// Where the complete list of balancers is stated; `nil` where nothing is said of balancers.
+  /// The location of the complete list of load balancers; `nil` if there is no such list.
   public var balancersStatedAt: Span?
-  /// Whether a document says itself that its nodes are only some of those that there are.
+  /// Whether a file declares that it lists only some of the nodes.
   public var isPartialView = false
-  /// Levels of failure domains of which the order is said, widest first.
+  /// The failure domain levels whose order is specified, widest first.
   public var levels: [String] = []
-  /// What the cluster is asked to survive.
+  /// The failures that the cluster is required to survive.
   public var requirements: Requirements?
-  /// How often things fail, and how long repair takes.
+  /// The assumed failure rates and repair times.
   public var assumptions: Assumptions?
-  /// How kubelets reach the API, where they do not go by the endpoint.
+  /// The route from kubelets to the API, if they bypass the endpoint.
   public var kubeletPath: Located<KubeletPath>?
-  /// Of a part alone: the API server that one machine's kubelet asks.
+  /// The API server to which the machine's kubelet connects. Only fragments set this.
   public var kubeletServer: Located<String>?
-  /// Of a part alone: the server that its machine joined, which was there before it.
+  /// The existing server that the machine joined. Only fragments set this.
   public var joined: Located<String>?
-  /// How a part's machine comes to the cluster; of a cluster, that nobody can join a server.
+  /// In a fragment, the way its machine enters the cluster. In a cluster, the reason why no server
+  /// can join.
   public var start: Located<ServerStart>?
-  /// Of a part alone: what the server that starts the cluster has to say too.
+  /// The settings that must match those of the bootstrap server. Only fragments set this.
   public var agreed: [String: Located<String>] = [:]
-  /// Servers that are in no cluster with the others.
+  /// The servers that are not in the same cluster as the others.
   public var separate: [SeparateServer] = []
-  /// What is not there at the moment; `nil` where nothing is said of the present.
+  /// The current outages; `nil` if the input has no live state.
   public var outages: [Outage]?
   /// The evidence that components are up, and the state derived from it.
   public var presence = Presence()
-  /// Nodes that run nothing of the control plane, by name.
+  /// The names of the nodes that run no control-plane component.
   public var workerNames: Set<String> = []
-  /// Where API servers are at the moment, as the Service `kubernetes` has them.
+  /// The current endpoints of the `kubernetes` Service.
   public var serving: [Located<String>] = []
-  /// Whether the labels of nodes were seen: what they do not say is to be said elsewhere.
+  /// Whether the input shows node labels, so that a missing label has to be supplied elsewhere.
   public var showsLabels = false
-  /// Failure domains that are there for further machines: where workers or subnets are.
+  /// The failure domains available for new machines, because they contain workers or subnets.
   public var furtherPlaces: [DomainPlace] = []
-  /// Machines whose API servers have a lease.
+  /// The machines whose API servers have an identity lease.
   public var leasing: [Located<String>] = []
-  /// The versions of programs that run, as far as they are no command lines' own.
+  /// The running versions that do not come from a command line.
   public var versions: [RunningVersion] = []
-  /// Where members of etcd answered when all were asked.
+  /// The etcd endpoints that responded to a cluster-wide query.
   public var answering: [Located<String>] = []
-  /// The member that leads etcd at the moment; as long as it is not matched with the cluster's, where it
-  /// answered.
+  /// The current etcd leader. Until it is matched to a member, this is the leader's endpoint.
   public var leader: Located<String>?
-  /// The keys of API servers that the others have to have.
+  /// The keys that the API servers must have in common.
   public var keyRings: [KeyRing] = []
   /// The hosts in the certificate of each k3s or RKE2 server.
   public var servingNames: [ServingNames] = []
@@ -70,11 +72,11 @@ public struct StatedFacts: Sendable {
   public var objects = ClusterObjects()
   /// Whether a proposed change has moved the endpoint from one load balancer to a VIP.
   public var isEndpointShared = false
-  /// Every entry of the documents' lists of hosts, repeats included.
+  /// Every entry of every host list, including duplicates.
   public var hosts: [HostFact] = []
-  /// Texts that rules look at.
+  /// The pieces of source text that rules check.
   public var marks: [TextMark] = []
-  /// Where kubeadm is told both of a local and of an external etcd.
+  /// The locations at which a kubeadm config sets both a local and an external etcd.
   public var localAndExternal: (local: Span, external: Span)?
   /// The entry of `clusters` in `.haplan.yaml` that declares the cluster.
   public var declaration: Declaration?
@@ -85,7 +87,7 @@ public struct StatedFacts: Sendable {
 
   public init() {}
 
-  /// Whether every kubelet goes by one and the same machine.
+  /// Whether all kubelets connect to the same single machine.
   public var hasKubeletsOnOneMachine: Bool {
     if case .machine? = kubeletPath?.value { true } else { false }
   }

@@ -1,36 +1,37 @@
-/// Why no connection of a client gets through a balancer to an API server: mostly both speak TLS, and
-/// the balancer does not on one side.
+/// The reason why no client connection gets through a load balancer to an API server. Usually the
+/// load balancer does not use TLS on one side.
 public enum TLSMismatch: Hashable, Sendable {
-  /// It reads requests and accepts no TLS: a greeting is no request.
+  /// The load balancer expects plain HTTP, so it rejects a TLS handshake.
   case readsPlain
-  /// It ends TLS, and sends on in the clear.
+  /// The load balancer terminates TLS and forwards plain text.
   case sendsPlain
-  /// It puts a header of the PROXY protocol before the TLS of clients.
+  /// The load balancer sends a PROXY protocol header before the client's TLS handshake.
   case announces
-  /// It waits for a header of the PROXY protocol, which clients that come directly do not send.
+  /// The load balancer expects a PROXY protocol header, which direct clients do not send.
   case awaitsHeader
-  /// It wraps what is TLS already.
+  /// The load balancer wraps the client's TLS in a second TLS session.
   case wrapsTwice
-  /// It accepts nothing at the address and port that clients use.
+  /// The load balancer does not listen on the address and port that clients use.
   case listensElsewhere
-  /// Its program refuses the configuration, and does not start.
+  /// The load balancer rejects its config and does not start.
   case refused
-  /// Nothing that it listens with leads to the API servers.
+  /// No listener routes to the API servers.
   case leadsNowhere
-  /// What leads to them listens nowhere.
+  /// The frontend that routes to the API servers has no listener.
   case isDeaf
   /// The only route to the API servers has a condition that never matches.
   case neverRouted
 
-  /// Whether it is about the way into the balancer, and no matter of TLS.
+  /// Whether the fault is in the listener or the routing rather than in TLS.
   public var isClosed: Bool {
     [.listensElsewhere, .refused, .leadsNowhere, .isDeaf, .neverRouted].contains(self)
   }
 
+  /// Returns `nil` if the combination works.
   /// - Parameters:
-  ///   - reads: Whether it reads requests, instead of passing on what it gets.
-  ///   - accepts: Whether it ends the TLS of clients.
-  ///   - sends: Whether it speaks TLS to the API servers itself.
+  ///   - reads: Whether the load balancer parses HTTP instead of passing TCP through.
+  ///   - accepts: Whether it terminates the client's TLS.
+  ///   - sends: Whether it connects to the API servers over its own TLS session.
   public init?(reads: Bool, accepts: Bool, sends: Bool) {
     switch (reads, accepts, sends) {
     case (true, false, _): self = .readsPlain

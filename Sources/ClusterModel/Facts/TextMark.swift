@@ -1,50 +1,51 @@
 public import Syntax
 
-/// Something in a text that its author should see, found while reading: a fact about the text,
-/// judged by the rules of the category `input`.
+/// A piece of source text that a format flagged while reading. Rules in the `input` category check
+/// it.
 public struct TextMark: Sendable, Hashable {
-  /// What was seen.
+  /// The kind of text that was flagged.
   public enum Kind: Sendable, Hashable {
-    /// A value left to be filled in: `$(X)`, `<x>`, `{{ x }}`, a documentation address.
+    /// A placeholder, such as `$(X)`, `<x>`, `{{ x }}` or an address reserved for documentation.
     case placeholder
-    /// The end of a unit's line at which systemd ends a command of `component` too early.
+    /// A line ending in a unit at which systemd cuts the component's command short.
     case commandBreak(Component, UnitFile.Break.Cause)
-    /// An argument at which `component` refuses to start.
+    /// An argument that prevents the component from starting.
     case refusedArgument(Component, RefusedArgument)
-    /// A flag that a distribution's command does not know, and refuses to start with.
+    /// An unknown flag that prevents a distribution's command from starting.
     case misspeltFlag(program: String, meant: String)
-    /// A key that its program ignores: the right one beside it, or the places in which it is one.
-    /// `isThere`: the right one stands beside it already.
+    /// A key that the component ignores. `meant` has the correct key, or the paths at which the key
+    /// is valid. `isThere` is set if the correct key is already present.
     case ignoredKey(meant: [String], isThere: Bool = false)
-    /// A line of a unit that systemd leaves out, and why. `losesFlags`: variables for its program go with it.
+    /// A unit line that systemd ignores, with the reason. `losesFlags` is set if the line defines
+    /// variables for the component.
     case ignoredSetting(String, losesFlags: Bool)
-    /// A flag beside a configuration file that counts alone.
+    /// A flag that is ignored because a config file overrides all flags.
     case overruledFlag
-    /// A key that the version of its configuration does not have yet, or no longer.
+    /// A key that does not exist in this version of the config API.
     case keyOfOtherVersion(since: String?)
-    /// A patch that its tool leaves out: it makes a configuration of another version.
+    /// A patch that the installer ignores, because it generates another config version.
     case ignoredPatch(version: String)
-    /// A value that its program refuses.
+    /// A value that the component rejects.
     case refusedValue(RefusedValue)
-    /// A flag that kubelets are given, with its value where that is known.
+    /// A kubelet flag, with its value if that is known.
     case kubeletFlag(value: String?)
-    /// A feature gate that kubelets are given, `Name=true`.
+    /// A kubelet feature gate, as `Name=true`.
     case kubeletGate
-    /// A feature gate of kubeadm's own: not every release has each.
+    /// A kubeadm feature gate, which only some releases support.
     case kubeadmGate
-    /// The `apiVersion` of a program's configuration: not every release reads each.
+    /// The `apiVersion` of a config, which only some releases support.
     case configurationVersion
-    /// A manifest beside which another one stands that the kubelet reads too.
+    /// A static pod manifest with a copy in the same directory, which the kubelet also loads.
     case manifestCopy
   }
 
   public let kind: Kind
   public let span: Span
-  /// What stands there.
+  /// The flagged text.
   public let text: String
-  /// For `commandBreak`, the number of the command within the file: one finding each.
+  /// For `commandBreak`, the index of the command in the file. Each command gets one finding.
   public let group: Int
-  /// Whether it stands in a unit or manifest, which a machine runs as it is.
+  /// Whether the text is in a unit or manifest, which a machine runs verbatim.
   public let isInRunnable: Bool
 
   public init(kind: Kind, span: Span, text: String, group: Int = 0, isInRunnable: Bool) {

@@ -1,57 +1,59 @@
 public import Syntax
 
-/// A `vrrp_instance` of keepalived: one machine's part in holding virtual addresses. Defaults are
-/// those of keepalived.conf(5) and of keepalived's `vrrp/vrrp.h`.
+/// A keepalived `vrrp_instance` on one machine. The defaults come from keepalived.conf(5) and
+/// `vrrp/vrrp.h`.
 public struct VRRPInstance: Sendable {
-  /// What an instance begins as.
+  /// The initial state of an instance.
   public enum State: String, Sendable, CaseIterable {
     case master = "MASTER"
     case backup = "BACKUP"
   }
 
   public let name: Located<String>
-  /// BACKUP where nobody says it.
+  /// The initial state, which defaults to BACKUP.
   public var state: Fact<State> = .defaulted(.backup)
-  /// 1 to 255, the highest is master; 100 where nobody says it (`VRRP_PRIO_DFL`).
+  /// The priority, from 1 to 255. The highest becomes MASTER. The default is 100 (`VRRP_PRIO_DFL`).
   public var priority: Fact<Int> = .defaulted(100)
-  /// 1 to 255, the same for all machines of a group; keepalived refuses an instance without one.
+  /// The router ID, from 1 to 255. keepalived requires it, and it must match across a group.
   public var routerID: Fact<Int> = .unknown("virtual_router_id is not set")
   public var interface: Located<String>?
-  /// The virtual addresses, without prefix lengths. Those that cannot be read are left out.
+  /// The VIPs without prefix lengths. Invalid addresses are skipped.
   public var addresses: [Located<String>] = []
-  /// The address that it sends from, where it is stated.
+  /// The unicast source address, if it is set.
   public var unicastSource: Located<String>?
-  /// The machines that it sends to, where it does not use multicast; the whole block's place.
+  /// The unicast peers, located at the whole block; `nil` if the instance uses multicast.
   public var unicastPeers: Located<[Located<String>]>?
-  /// Type and password; `nil` where it asks for none. Never to be printed.
+  /// The authentication type and password; `nil` if there is none. This must never be printed.
   public var authentication: Fact<String>?
-  /// Milliseconds from one advertisement to the next; 1 s where nobody says it (`VRRP_ADVER_DFL`).
+  /// The advertisement interval in milliseconds. The default is 1 s (`VRRP_ADVER_DFL`).
   public var advertInterval: Fact<Int64> = .defaulted(1000)
-  /// Whether it drops advertisements that come at another interval, as version 2 does (`vrrp_in_chk`).
+  /// Whether the instance drops advertisements with another interval, as VRRPv2 does
+  /// (`vrrp_in_chk`).
   public var comparesIntervals = false
-  /// Whether it takes the address from a machine of a lower priority: not with `nopreempt`, which
-  /// counts for nothing beside `state MASTER` and priority 255.
+  /// Whether the instance takes the VIP from a lower-priority peer. keepalived ignores `nopreempt`
+  /// with `state MASTER` or priority 255.
   public var preempts: Bool { !hasNopreempt || state.value == .master || priority.value == 255 }
-  /// Whether `nopreempt` is written.
+  /// Whether `nopreempt` is set.
   public var hasNopreempt = false
-  /// The scripts that it watches.
+  /// The tracked scripts.
   public var scripts: [VRRPScript] = []
-  /// A script that keepalived leaves out: its weight counts for nothing in a `vrrp_sync_group`.
+  /// A tracked script that keepalived ignores, because weights have no effect in a
+  /// `vrrp_sync_group`.
   public var ignoredScript: Located<String>?
-  /// Whether it watches anything that can tell that its proxy is gone: a script, a process, a file,
-  /// BFD.
+  /// Whether the instance tracks a script, process, file or BFD session that can detect a failed
+  /// proxy.
   public var watchesService = false
-  /// Whether something else than scripts is among that.
+  /// Whether the instance tracks anything other than scripts.
   public var watchesMore = false
-  /// Whether something of it stands elsewhere: in a file that was not given, or in a template.
+  /// Whether some settings are in a missing file or a template.
   public var isIncomplete = false
 
   public init(name: Located<String>) { self.name = name }
 
-  /// The priority of an address's owner, which no check changes (`VRRP_PRIO_OWNER`).
+  /// The priority of the address owner, which tracking never changes (`VRRP_PRIO_OWNER`).
   public static let ownersPriority = 255
 
-  /// The priority while every script succeeds: those that do add their weights.
+  /// The effective priority while all scripts succeed and add their positive weights.
   public var healthyPriority: Fact<Int> {
     let weights = scripts.compactMap(\.weight.value)
     guard weights.count == scripts.count else {
@@ -64,25 +66,25 @@ public struct VRRPInstance: Sendable {
   }
 }
 
-/// A `vrrp_script` as one instance watches it.
+/// A `vrrp_script` that an instance tracks.
 public struct VRRPScript: Sendable {
   public let name: Located<String>
-  /// What a failure does to the priority: nothing else than that where it is not 0, else the instance
-  /// goes to FAULT; 0 where nobody says it.
+  /// The priority adjustment. With the default of 0, a failure puts the instance into FAULT
+  /// instead.
   public var weight: Fact<Int> = .defaulted(0)
-  /// Milliseconds from one run to the next; 1 s where nobody says it.
+  /// The interval between runs in milliseconds. The default is 1 s.
   public var interval: Fact<Int64> = .defaulted(1000)
-  /// How many runs in a row must fail; 1 where nobody says it.
+  /// The number of consecutive failures that mark the script as failed. The default is 1.
   public var fall: Fact<Int> = .defaulted(1)
   public var rise: Fact<Int> = .defaulted(1)
-  /// What it asks of the API server on its machine, where its command tells.
+  /// The script's probe of the local API server, if its command shows one.
   public var check: HealthCheck?
-  /// The host of the URL that its command names.
+  /// The host of the URL in the script's command.
   public var asked: Located<String>?
 
   public init(name: Located<String>) { self.name = name }
 
-  /// Milliseconds until a failure counts; `nil` where a part is not known.
+  /// The time in milliseconds until a failure is detected; `nil` if a setting is unknown.
   public var detection: Int64? {
     guard let interval = interval.value, let fall = fall.value, fall > 0, interval >= 0 else {
       return nil

@@ -1,40 +1,39 @@
 public import Syntax
 
-/// A balancer that a document names.
+/// A load balancer as one file describes it.
 public struct BalancerFact: Sendable {
-  /// Empty: the balancer is called like the machine whose part states it. Facts of one name are one
-  /// balancer: what haproxy.cfg says of the backends and keepalived.conf of the vip.
+  /// The name, or an empty string for the name of the fragment's machine. Facts with the same name
+  /// are merged, such as the backends from haproxy.cfg and the VIP from keepalived.conf.
   public var name: String
-  /// The section of the configuration, where one file has several balancers: `api-int`.
+  /// The config section, such as `api-int`, if one file defines several load balancers.
   public var section: String?
   public var kind: LoadBalancer.Kind = .other
   public var node: Located<String>?
   public var address: Located<String>?
   public var vip: Located<String>?
-  /// `host:port` where it accepts connections; an empty host is every address.
+  /// The listen addresses as `host:port`. An empty host means all addresses.
   public var listens: [Located<String>] = []
   public var domains: [DomainPlace] = []
-  /// `nil`: not said.
+  /// The backends; `nil` if the file does not list them.
   public var backends: Located<[BackendFact]>?
-  /// Whether there may be backends that the list does not show: a template, another file.
+  /// Whether a template or another file may add backends.
   public var mayHaveMoreBackends = false
-  /// The check of all its backends; one of a backend's own counts before it.
+  /// The health check for all backends. A per-backend check overrides it.
   public var check: HealthCheck?
-  /// What shows that it ends TLS, or reads requests, itself: `mode http`, `ssl`; `nil` where it passes
-  /// connections on as they are, or where that is not known.
+  /// The setting that terminates TLS or parses HTTP, such as `mode http` or `ssl`; `nil` for TCP
+  /// passthrough, or if the mode is unknown.
   public var endsTLS: Located<String>?
-  /// Why no client gets through it, and what shows that.
+  /// The reason why no client can connect through the load balancer.
   public var mismatch: Located<TLSMismatch>?
   /// The fault in the condition that routes to the API servers, if there is one.
   public var routeFault: Located<RouteFault>?
-  /// Milliseconds after which it cuts a connection on which nothing is said, the shortest of both
-  /// sides; `nil` where nothing is known of it.
+  /// The shorter of the client and server idle timeouts in milliseconds; `nil` if it is unknown.
   public var idleTimeout: Fact<Int64>?
-  /// Places of its settings that decide for others too, which have nothing to do with the API.
+  /// The ranges of settings that also apply to services other than the API.
   public var sharedPlaces: [Span] = []
-  /// The machine's part in holding virtual addresses by keepalived.
+  /// The keepalived instances on the machine.
   public var vrrp: [VRRPInstance] = []
-  /// How kube-vip elects the machine that holds the address.
+  /// The leader election settings of kube-vip.
   public var kubeVIP: KubeVIPFact?
   public var span: Span
 
@@ -44,25 +43,25 @@ public struct BalancerFact: Sendable {
   }
 }
 
-/// A backend that a balancer's configuration lists.
+/// A backend in a load balancer's config.
 public struct BackendFact: Sendable {
-  /// `host:port` or `host`; a version 6 address with a port stands in brackets.
+  /// The address as `host:port` or `host`. An IPv6 address with a port is in brackets.
   public var text: Located<String>
-  /// What the balancer calls it: haproxy's `server NAME`.
+  /// The name of the backend, as in HAProxy's `server NAME`.
   public var label: Located<String>?
-  /// Used only when no other backend is up.
+  /// Whether the backend is used only when no other backend is up.
   public var isBackup = false
-  /// Written down, but given no connections: `disabled`, `down`, weight 0.
+  /// Whether the backend is listed but gets no traffic: `disabled`, `down` or weight 0.
   public var isDisabled = false
-  /// Its own check; `nil`: the balancer's.
+  /// The backend's own health check; `nil` if it uses that of the load balancer.
   public var check: HealthCheck?
-  /// What a live balancer says of it: `healthy`, `draining`.
+  /// The state that a running load balancer reports, such as `healthy` or `draining`.
   public var state: Located<String>?
-  /// The zone that the balancer sees it in.
+  /// The zone that the load balancer reports for the backend.
   public var zone: Located<String>?
-  /// Who may ask it, as far as its other ports and what it is called tell.
+  /// The anonymous access that the backend's name and other ports suggest.
   public var access: AnonymousAccess?
-  /// All of its entry: the line or directive.
+  /// The range of the whole line or directive.
   public var entry: Span
 
   public init(text: Located<String>, entry: Span) {
@@ -70,18 +69,18 @@ public struct BackendFact: Sendable {
     self.entry = entry
   }
 
-  /// What `text` names, whatever the port.
+  /// The host of `text`, without the port.
   public var host: String { HostPort.parse(text.value)?.host ?? text.value }
 
-  /// Whether it is the machine that OpenShift is installed from, which is gone afterwards.
+  /// Whether this is OpenShift's bootstrap machine, which is removed after installation.
   public var isBootstrap: Bool {
     [label?.value ?? "", host].contains { $0.lowercased().contains("bootstrap") }
   }
 
-  /// Ports of an API server that speaks plain HTTP: `--insecure-port`, removed in 1.24.
+  /// The usual plain HTTP ports of an API server (`--insecure-port`, removed in 1.24).
   static let insecurePorts: Set<Int> = [80, 8080]
 
-  /// Whether it is such a port.
+  /// Whether the backend uses one of `insecurePorts`.
   var isInsecure: Bool {
     HostPort.parse(text.value)?.port.map(Self.insecurePorts.contains) ?? false
   }

@@ -1,30 +1,32 @@
 public import Syntax
 
-/// What an API server lists as etcd endpoints where no flag says it.
+/// The etcd endpoints that an API server uses if no flag sets them.
 public enum EndpointPolicy: String, Sendable, CaseIterable {
   case local, all
 }
 
 /// A control-plane node that a document names.
 public struct NodeFact: Sendable {
-  /// Empty: the node is called like the machine whose part states it.
+  /// The name, or an empty string for the name of the fragment's machine.
   public var name: String
-  /// Where the API servers and etcd of other machines reach it.
+  /// The address at which other API servers and etcd members reach the node.
   public var address: Located<String>?
-  /// Further names and addresses that it answers to: `ip` beside `ansible_host`, InternalIP and
-  /// ExternalIP, a host name.
+  /// The node's other names and addresses, such as `ip` besides `ansible_host`, InternalIP,
+  /// ExternalIP or a host name.
   public var otherAddresses: [Located<String>] = []
-  /// Whether the name is made up because the document only counts: machines that are seen take
-  /// such places.
+  /// Whether the name is generated because the document gives only a count. Machines that are found
+  /// replace such nodes.
   public var isCounted = false
-  /// Whether the machine itself has another name: the document has only its group, or its number.
+  /// Whether the name differs from the real machine name, because the document has only a group or
+  /// an index.
   public var isStandIn = false
   public var domains: [DomainPlace] = []
-  /// The machine group that makes it, whose one place is the node's.
+  /// The machine group that provisions the node. If it has one failure domain, the node inherits
+  /// it.
   public var group: String?
-  /// The programs that run on it.
+  /// The components that run on the node.
   public var components = Component.all
-  /// What its API server lists, where that differs from the others'.
+  /// The endpoint policy of the node's API server, if it differs from the cluster's.
   public var endpointPolicy: Located<EndpointPolicy>?
   public var span: Span
 
@@ -35,27 +37,27 @@ public struct NodeFact: Sendable {
 }
 
 extension NodeFact {
-  /// Whether it has a member of etcd, and nothing else of the control plane.
+  /// Whether etcd is the only component on the node.
   public var runsEtcdAlone: Bool { components.count == 1 && components.contains(.etcd) }
 
-  /// Every address that is known of it, the best first.
+  /// All known addresses, with the primary one first.
   public var addresses: [Located<String>] {
     address.map { [$0] + otherAddresses } ?? otherAddresses
   }
 }
 
-/// One entry of a list of hosts, as it is written: before a tool takes equal names for one host.
+/// An entry of a host list as written, before the installer merges duplicate names.
 public struct HostFact: Sendable, Hashable {
-  /// kubeadm's documents of single machines, which together are such a list.
+  /// The name of the implicit list that kubeadm's per-node configs form.
   public static let localEndpoints = "localAPIEndpoint"
 
-  /// The list that it stands in: `kube_control_plane`, `hosts`.
+  /// The name of the list, such as `kube_control_plane` or `hosts`.
   public var list: String
-  /// `nil` where the list has addresses alone.
+  /// The host name; `nil` if the list has only addresses.
   public var name: Located<String>?
-  /// What other machines reach it by.
+  /// The addresses at which other machines reach the host.
   public var addresses: [Located<String>] = []
-  /// Whether the tool takes equal names of one list for one host, and says nothing.
+  /// Whether the installer silently merges entries with the same name.
   public var isFolded = false
   public var span: Span
 
@@ -65,20 +67,20 @@ public struct HostFact: Sendable, Hashable {
   }
 }
 
-/// A member that a document names, or counts.
+/// An etcd member that a document names or counts.
 public struct MemberFact: Sendable {
-  /// `nil`: not given; sealing calls it `etcd-1…n`.
+  /// The name; `nil` if none is given, in which case the cluster uses `etcd-1`, `etcd-2` and so on.
   public var name: Located<String>?
   public var clientURLs: [Located<String>] = []
   public var peerURLs: [Located<String>] = []
-  /// Where it listens for clients, beside the URLs that it tells them: no wildcards, no loopback.
+  /// The client listen URLs besides the advertised ones, without wildcard or loopback addresses.
   public var listenURLs: [Located<String>] = []
-  /// The name of the node that it stands on.
+  /// The name of the node that the member runs on.
   public var node: Located<String>?
   public var isLearner = false
-  /// Whether it ever started; only a running cluster knows of a member that did not.
+  /// Whether the member has ever started. Only live output can show that it has not.
   public var isStarted = true
-  /// etcd's number of it, hexadecimal, as `etcdctl member remove` takes it.
+  /// The hexadecimal member ID, as `etcdctl member remove` takes it.
   public var id: String?
   public var domains: [DomainPlace] = []
   public var span: Span
@@ -86,24 +88,24 @@ public struct MemberFact: Sendable {
   public init(span: Span) { self.span = span }
 }
 
-/// How much a document says of who the members of an etcd cluster are.
+/// The completeness of a document's list of etcd members.
 public enum MemberList: Sendable, Hashable {
-  /// Those that it names are there; it does not say whether there are others.
+  /// The listed members exist, and the document does not say whether there are more.
   case partial
-  /// It says itself that there may be others.
+  /// The document indicates that there may be more members.
   case open
-  /// Those that it names, or counts, are all, as it states there.
+  /// The list or count at this location is complete.
   case complete(Span)
-  /// It names none: there is one on each control-plane node.
+  /// No members are listed, and each control-plane node runs one.
   case onEachNode
 
-  /// Where all members are stated.
+  /// The location of the complete list, if there is one.
   public var statedAt: Span? {
     if case .complete(let span) = self { span } else { nil }
   }
 }
 
-/// A further etcd cluster, as `--etcd-servers-overrides` has them.
+/// An additional etcd cluster for `--etcd-servers-overrides`.
 public struct OverrideFact: Sendable {
   public var name: String
   public var resources: [Located<String>] = []
@@ -118,11 +120,11 @@ public struct OverrideFact: Sendable {
   }
 }
 
-/// A further file of the cluster, named in a haplan spec.
+/// An additional input file that a haplan spec lists.
 public struct SourceFact: Sendable {
-  /// Relative to the spec's folder.
+  /// The path, relative to the spec's directory.
   public var path: Located<String>
-  /// The machine whose file it is.
+  /// The machine that the file belongs to.
   public var node: Located<String>?
 
   public init(path: Located<String>, node: Located<String>?) {

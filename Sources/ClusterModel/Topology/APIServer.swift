@@ -2,9 +2,9 @@ public import Syntax
 
 /// One API server of the cluster.
 public struct APIServer: Sendable {
-  /// Its node's name.
+  /// The name of its node.
   public let name: String
-  /// Index of its node in the cluster's nodes; `nil` where the machine is not known as a node.
+  /// The index into the cluster's nodes; `nil` if the machine is not a known node.
   public let node: Int?
   public let invocation: Invocation
   public let servers: EtcdServers
@@ -19,24 +19,24 @@ public struct APIServer: Sendable {
 
 /// The etcd endpoints of one API server, resolved to members of the main cluster.
 public struct EtcdServers: Sendable {
-  /// Where the endpoints are given.
+  /// The source of the endpoints.
   public enum Source: Sendable, Hashable {
-    /// The flag `--etcd-servers`, of this flag set.
+    /// The `--etcd-servers` flag in the flag set with this index.
     case flag(flagSet: Int)
     /// A list of endpoints in another field, such as kubeadm's `etcd.external.endpoints`.
     case list
     /// `etcdEndpoints: local` or `all` in a haplan spec.
     case policy(EndpointPolicy)
-    /// Nobody says: the local member where stacked, every member where external.
+    /// The default: the local member for stacked etcd, and all members for external etcd.
     case assumed
-    /// A command line has no `--etcd-servers`: the program would refuse to start.
+    /// The command line lacks `--etcd-servers`, so the API server would not start.
     case missing
-    /// It stands elsewhere, as the text says.
+    /// The endpoints are set outside the input, as the string explains.
     case unknown(String)
   }
 
   public let source: Source
-  /// The whole value, or the nearest place.
+  /// The range of the whole value, or the nearest location.
   public let span: Span?
   public let endpoints: [EtcdEndpoint]
 
@@ -46,7 +46,7 @@ public struct EtcdServers: Sendable {
     self.endpoints = endpoints
   }
 
-  /// Whether the list is a fact that a document states.
+  /// Whether a file lists the endpoints explicitly.
   public var isStated: Bool {
     switch source {
     case .flag, .list: true
@@ -54,19 +54,19 @@ public struct EtcdServers: Sendable {
     }
   }
 
-  /// Whether a name may lead to members that nothing else in the list does.
+  /// Whether the list has an unresolved host name, which may reach additional members.
   public var hasOpenName: Bool { endpoints.contains(where: \.isOpen) }
 
-  /// Indices of the members that the list reaches, each once, in member order.
+  /// The sorted, unique indices of the members that the list reaches.
   public var members: [Int] { Array(Set(endpoints.compactMap(\.member))).sorted() }
 }
 
 /// One endpoint of an API server's list.
 public struct EtcdEndpoint: Sendable {
   public let text: Located<String>
-  /// Index of the member it reaches; `nil` where none matches.
+  /// The index of the member that the endpoint reaches; `nil` if none matches.
   public let member: Int?
-  /// Whether a name stands there that no document explains: it may lead to any member.
+  /// Whether the host is a name that no file resolves, so that it may reach any member.
   public let isOpen: Bool
 
   public init(text: Located<String>, member: Int?, isOpen: Bool = false) {

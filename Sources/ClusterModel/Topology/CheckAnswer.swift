@@ -1,37 +1,37 @@
 public import Syntax
 
-/// What a balancer's health check gets from an API server that is well.
+/// The response that a health check gets from a healthy API server.
 public struct CheckAnswer: Hashable, Sendable {
-  /// The statuses that the answer may have; empty where nothing is asked but a connection, `nil` where
-  /// it is not known who answers what.
+  /// The possible HTTP statuses; empty if the check sends no request, and `nil` if they are
+  /// unknown.
   public let statuses: [Int]?
-  /// Whether the server gets connections then; `nil` where that is not known.
+  /// Whether the check passes; `nil` if that is unknown.
   public let passes: Bool?
 
   static let connection = CheckAnswer(statuses: [], passes: true)
   static let unknown = CheckAnswer(statuses: nil, passes: nil)
 }
 
-/// What an API server answers to those who do not say who they are, as health checks do.
+/// The way an API server treats anonymous requests, such as health checks.
 public enum AnonymousAccess: Hashable, Sendable, CaseIterable {
-  /// They may `get` the paths of `system:public-info-viewer`: the program's default.
+  /// Anonymous clients may `get` the paths of `system:public-info-viewer`. This is the default.
   case open
-  /// Every request is answered with 401.
+  /// Every anonymous request gets a 401.
   case closed
-  /// One or the other: an AuthenticationConfiguration decides, or a flag that is not known.
+  /// Access is open or closed, depending on an AuthenticationConfiguration or an unknown flag.
   case either
-  /// Whoever authorises is none that haplan knows.
+  /// The API server uses an authorizer that haplan does not model.
   case unknown
 
-  /// plugin/pkg/auth/authorizer/rbac/bootstrappolicy/policy.go.
+  /// The public paths (plugin/pkg/auth/authorizer/rbac/bootstrappolicy/policy.go).
   private static let paths: Set<String> = ["/readyz", "/livez", "/healthz", "/version"]
-  /// Open to everybody in OpenShift, and in clusters that began before 1.14.
+  /// The discovery paths, which are public in OpenShift and in clusters created before 1.14.
   private static let discovery = ["/api", "/openapi", "/swagger"]
-  /// What k3s answers itself, whoever asks (pkg/server/router.go).
+  /// The paths that k3s serves itself without authentication (pkg/server/router.go).
   fileprivate static let k3s: Set<String> = ["/ping", "/cacerts"]
 
-  /// The statuses that a request over TLS may get. `nil` for a method or a path that is not known.
-  /// `isOpenShift`: discovery is open too.
+  /// Returns the statuses that a request over TLS may get, or `nil` if the authorizer is unknown.
+  /// Pass `nil` for an unknown method or path. With `isOpenShift`, discovery is public too.
   public func statuses(method: String?, path: String?, isOpenShift: Bool = false) -> [Int]? {
     if let path, Self.k3s.contains(path) { return [200, 401, 403] }
     return switch self {
@@ -57,8 +57,8 @@ public enum AnonymousAccess: Hashable, Sendable, CaseIterable {
 }
 
 extension Cluster {
-  /// What a check gets from an API server that is well, and whether it passes: the one place that
-  /// knows. `backend` is what is asked; `nil`: any of the API servers.
+  /// Returns the response that a check gets from a healthy API server, and whether it passes. A
+  /// `nil` backend means any API server.
   public func answer(to check: HealthCheck, from backend: Backend? = nil) -> CheckAnswer {
     guard let kind = check.kind.value else { return .unknown }
     if check.isFutile { return CheckAnswer(statuses: [], passes: false) }
@@ -66,10 +66,10 @@ extension Cluster {
     guard check.asksAPIServer(at: backend) else { return .unknown }
     let statuses: [Int]?
     if kind == .http {
-      // Go's answer to plain HTTP on a port that speaks TLS (net/http server.go).
+      // Go answers plain HTTP on a TLS port with a 400 (net/http server.go).
       statuses = [400]
     } else {
-      // Where nothing tells who may ask, whoever expects a refusal knows.
+      // If no flags are known, a check that expects a 401 is evidence that anonymous auth is off.
       let expected = check.expectation
       let isRefusal = !expected.asksMore && !expected.mayTake(200) && expected.mayTake(401)
       let isUntold = invocations(behind: backend).allSatisfy(\.layers.isEmpty)
@@ -86,9 +86,9 @@ extension Cluster {
     return CheckAnswer(statuses: statuses, passes: taken.isEmpty ? false : isCertain ? true : nil)
   }
 
-  /// The API servers that a balancer sends to while they are well, by index: those that it is told to
-  /// leave out, or that its own check takes out for certain, are not among them, and none is behind one
-  /// that no client gets through.
+  /// Returns the indices of the API servers that a load balancer routes to while they are healthy.
+  /// This excludes disabled backends and those that are certain to fail their check. The result is
+  /// empty if no client can connect through the load balancer.
   public func apiServers(behind balancer: LoadBalancer) -> [Int] {
     if balancer.mismatch != nil || futileScript(of: balancer) != nil { return [] }
     guard case .stated(let all, _) = balancer.backends else {
@@ -105,14 +105,15 @@ extension Cluster {
     return known.isEmpty && used.contains(where: mayBeAny) ? Array(apiServers.indices) : known
   }
 
-  /// What a script of keepalived's asks that no machine passes, and without which none holds the address.
+  /// Returns the check of a keepalived script that always fails and keeps every machine from
+  /// holding the VIP.
   public func futileScript(of balancer: LoadBalancer) -> HealthCheck? {
     balancer.vrrp.lazy.flatMap(\.scripts).filter { $0.weight.value == 0 }.compactMap(\.check)
       .first { answer(to: $0).passes == false }
   }
 
-  /// Whether a backend that no API server is known by may be one for all that: a name leads anywhere, and
-  /// so does an address where not all are known.
+  /// Returns whether an unmatched backend may still be an API server. A host name can resolve to
+  /// any machine, and an IP address can belong to a node whose address is unknown.
   private func mayBeAny(_ backend: Backend) -> Bool {
     guard backend.apiServer == nil, !backend.fact.isBootstrap else { return false }
     if IPAddress.parse(backend.fact.host) == nil { return backend.fact.host != "localhost" }
@@ -120,9 +121,8 @@ extension Cluster {
       && apiServers.contains { $0.node.map { nodes[$0].addresses.isEmpty } ?? true }
   }
 
-  /// The API servers that a balancer is not told of, or told to leave out; none where that is not
-  /// certain: a backend that matches nothing may be an API server whose address nobody states, and a
-  /// name may be another name of any machine.
+  /// Returns the API servers that a load balancer omits or disables, or none if that is uncertain.
+  /// An unmatched backend may be an alias, or an API server whose address is unknown.
   public func apiServers(missingBehind balancer: LoadBalancer) -> [Int] {
     let backends = balancer.listedBackends
     guard !backends.isEmpty, balancer.hasAllBackends else { return [] }
@@ -136,15 +136,15 @@ extension Cluster {
     return strangers.isEmpty || isCertain ? missing : []
   }
 
-  /// Whether k3s answers a path itself, whoever asks, as it does not for `/readyz`. Who asks for it where
-  /// nothing is known of the API servers has k3s: nobody else knows the path.
+  /// Returns whether k3s serves a path without authentication, unlike `/readyz`. If no API server
+  /// flags are known, probing such a path is evidence of k3s, because only k3s has it.
   public func isAnsweredByK3s(_ path: String) -> Bool {
     AnonymousAccess.k3s.contains(path)
       && (stated.shutBy?.value == "k3s" || formats.contains(.k3s)
         || invocations(of: .apiServer).allSatisfy(\.layers.isEmpty))
   }
 
-  /// Who may ask a backend for its health; `nil`: any of the API servers.
+  /// Returns the anonymous access of a backend, or of all API servers for `nil`.
   public func anonymousAccess(of backend: Backend? = nil) -> AnonymousAccess {
     let all = Set(invocations(behind: backend).map(access))
     guard all.count < 2 else { return .either }
@@ -154,19 +154,19 @@ extension Cluster {
     return told
   }
 
-  /// As the distribution has it.
+  /// Returns the distribution's default for anonymous access.
   private func access(ofUntold backend: Backend?) -> AnonymousAccess {
     if stated.shutBy != nil { return .closed }
-    // A file of theirs that breaks off tells no more than whose it is.
+    // A truncated config identifies the distribution, but may have overridden its default.
     if !Self.shutting.isDisjoint(with: formats) { return .either }
-    // MicroK8s lets everybody do everything, and nobody ask without a name, until RBAC is enabled.
+    // Until RBAC is enabled, MicroK8s uses AlwaysAllow, which rejects anonymous requests.
     let port = backend.flatMap { HostPort.parse($0.text.value)?.port }
     return backend?.fact.access ?? (port == Self.microK8sPort ? .either : .open)
   }
 
   private static let shutting: Set<FormatName> = [.k0sctl, .k3s, .kops, .rke, .talos]
 
-  /// Whether flags tell who may ask, not the distribution alone.
+  /// Returns whether flags, rather than the distribution's default, determine anonymous access.
   private func isAccessTold(of backend: Backend? = nil) -> Bool {
     invocations(behind: backend).contains { invocation in
       invocation.flag("anonymous-auth") != nil
@@ -178,18 +178,18 @@ extension Cluster {
     backend?.apiServer.map { [apiServers[$0].invocation] } ?? invocations(of: .apiServer)
   }
 
-  /// The place that shuts out who asks without a name; `nil` where none does.
+  /// Returns the location of the flag that disables anonymous access, if there is one.
   public func anonymousRefusal(of backend: Backend? = nil) -> Span? {
     let closed = invocations(behind: backend).first { access($0) == .closed }
     return ["anonymous-auth", "authorization-mode"].lazy
       .compactMap { closed?.flag($0)?.flag.entrySpan }.first
   }
 
-  /// microk8s-resources/default-args/kube-apiserver.
+  /// The API server port of MicroK8s (microk8s-resources/default-args/kube-apiserver).
   private static let microK8sPort = 16443
 
-  /// pkg/kubeapiserver/options/authentication.go; with `AlwaysAllow` anonymous requests are refused
-  /// (ApplyAuthorization).
+  /// Mirrors pkg/kubeapiserver/options/authentication.go, in which `AlwaysAllow` disables anonymous
+  /// requests (ApplyAuthorization).
   private func access(_ invocation: Invocation) -> AnonymousAccess {
     if let modes = invocation.flag("authorization-mode")?.flag {
       guard let text = modes.text else { return .unknown }
@@ -201,13 +201,13 @@ extension Cluster {
       return hasConfiguration || hidesFlags(invocation) ? .either : .open
     }
     guard let isOpen = flag.text.flatMap(GoBool.parse) else { return .either }
-    // A tool's own setting may give way to the file.
+    // The authentication config may override the installer's own setting.
     let isOverruled = hasConfiguration && flagSets[set].style == .derived
     return isOverruled ? .either : isOpen ? .open : .closed
   }
 
-  /// Whether a command line has more flags than can be read here. Where a tool's settings leave some
-  /// open, they are the program's defaults or the tool's, which its reader states.
+  /// Returns whether a command line has flags that could not be read. An installer's config does
+  /// not count, because its reader fills in the installer's defaults.
   private func hidesFlags(_ invocation: Invocation) -> Bool {
     invocation.layers.contains { layer in
       guard flagSets.indices.contains(layer), case .isUnknown = flagSets[layer].absence else {
@@ -219,8 +219,8 @@ extension Cluster {
 }
 
 extension HealthCheck {
-  /// Whether the check asks the API server itself, not something else on its machine; `backend` is its
-  /// own, where it is known.
+  /// Returns whether the check probes the API server rather than another process on its machine.
+  /// Pass the backend if it is known.
   public func asksAPIServer(at backend: Backend?) -> Bool {
     let own = backend.flatMap { HostPort.parse($0.text.value)?.port }
     if backend?.fact.isInsecure == true { return false }

@@ -1,22 +1,21 @@
 public import Syntax
 
-/// Why nothing answers for an API server where it is asked: it listens on another port, or not at that
-/// address.
+/// The reason why a connection to an API server fails: it listens on another port or address.
 public struct ClosedDoor: Hashable, Sendable {
-  /// The port on which it listens.
+  /// The port on which the API server listens.
   public let port: Int
-  /// The address at which alone it listens; `nil` where the port is the reason.
+  /// The only address on which it listens; `nil` if the port is the cause.
   public let address: String?
-  /// What says so, where somebody wrote it.
+  /// The location of the flag, if it is set explicitly.
   public let span: Span?
 }
 
 extension Cluster {
-  /// Where each command line tells on which port and at which address an API server listens; `nil`
-  /// where it answers, or that is not known: another program of its machine may hand the request on.
+  /// Returns the reason why an API server does not listen on `host` and `port`. The result is `nil`
+  /// if it does, if its flags are unknown, or if a local proxy may forward the connection.
   public func closedDoor(of apiServer: Int, at host: String, _ port: Int) -> ClosedDoor? {
     let server = apiServers[apiServer]
-    // k3s listens for its API server, and tells that the port by a flag that nobody else has.
+    // k3s listens on behalf of its API server, and is recognizable by --advertise-port.
     let isKnown =
       server.invocation.flag("advertise-port") == nil
       && (server.invocation.flag("secure-port") != nil
@@ -30,7 +29,7 @@ extension Cluster {
     }
     if port != wanted {
       let isPlain = server.invocation.flag("insecure-port") != nil || port == 8080
-      // Plain HTTP went with 1.20 (kubernetes#95856).
+      // Plain HTTP was removed in 1.20 (kubernetes#95856).
       let isOld = version.map { $0 < KubernetesVersion(major: 1, minor: 20, patch: nil) } ?? true
       return isPlain && isOld ? nil : ClosedDoor(port: wanted, address: nil, span: secure.span)
     }
@@ -42,11 +41,11 @@ extension Cluster {
       ? nil : ClosedDoor(port: wanted, address: text, span: flag.valueSpan)
   }
 
-  /// Whether a balancer on its machine listens there, and sends on to another port.
+  /// Returns whether a load balancer on the server's machine forwards `port` to another port.
   private func isHandedOn(_ port: Int, by server: APIServer, asked host: String) -> Bool {
     balancers.contains { balancer in
       if balancer.kind == .nodeLocal { return host == "localhost" || IPAddress.isLoopback(host) }
-      // kube-vip takes the address, and leaves its ports to the machine.
+      // kube-vip holds the address, but does not proxy its ports.
       if balancer.kind == .kubeVIP { return false }
       let backends = balancer.listedBackends
       return balancer.node == server.node && balancer.node != nil
@@ -56,7 +55,7 @@ extension Cluster {
     }
   }
 
-  /// The same of a balancer's backend.
+  /// Returns the reason why a backend's address does not reach its API server, if there is one.
   public func closedDoor(of backend: Backend) -> ClosedDoor? {
     guard let server = backend.apiServer, !backend.isSupposed,
       let door = HostPort.parse(backend.text.value), let port = door.port

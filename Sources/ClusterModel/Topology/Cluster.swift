@@ -1,65 +1,68 @@
 public import Syntax
 
-/// What a cluster is, once: everything that the documents say of it, folded and resolved. Rules and
-/// the mathematics look at nothing else. One object, which all that look at it share.
+/// The merged and resolved model of one cluster.
+///
+/// This is the only input of the rules and the fault tolerance analysis. It is an immutable class
+/// so that sharing it is cheap.
 public final class Cluster: Sendable {
   public let name: String
-  /// What documents say that nothing had to be worked out of.
+  /// The facts that the input states directly.
   public let stated: StatedFacts
-  /// The nearest place for what is about the cluster as a whole.
+  /// The location for findings about the cluster as a whole.
   public let anchor: Span
-  /// The files that say something of it, in order.
+  /// The files that describe the cluster, in order.
   public let files: [FileID]
-  /// The formats of its files, in their order.
+  /// The formats of the files, in file order.
   public let formats: [FormatName]
-  /// As it is written.
+  /// The Kubernetes version as written.
   public let kubernetesVersion: Located<String>?
-  /// The version that `kubernetesVersion` names, unless all masters run a newer one; else the images, else
-  /// the kubelets of masters; `nil` where it is not known.
+  /// The effective Kubernetes version; `nil` if it is unknown. This is `kubernetesVersion`, unless
+  /// all control-plane nodes run a newer one. It falls back to image tags, and then to the kubelets
+  /// of the control-plane nodes.
   public let version: KubernetesVersion?
 
-  /// Where kubelets and clients connect.
+  /// The address that kubelets and clients connect to.
   public let endpoint: Located<String>?
-  /// Index of the control-plane node whose own address or name `endpoint` is.
+  /// The index of the control-plane node whose own address or name is `endpoint`.
   public let endpointNode: Int?
 
-  /// Control-plane nodes first, then the machines of external etcd members.
+  /// The control-plane nodes, followed by the machines of external etcd members.
   public let nodes: [Node]
-  /// On what the number of control-plane nodes rests.
+  /// The evidence for the number of control-plane nodes.
   public let controlPlaneBasis: Basis
-  /// The place that tells their number best; `nil` where it is not known.
+  /// The best source for the number of control-plane nodes; `nil` if the number is unknown.
   public let controlPlaneStatedAt: Span?
-  /// What it would be with three control-plane nodes, where nothing tells how many there are.
+  /// A hypothetical version with three control-plane nodes, if the input does not give their
+  /// number.
   public let supposed: Cluster?
   /// The main etcd cluster.
   public let etcd: EtcdCluster
   /// The etcd clusters of `--etcd-servers-overrides`.
   public let overrides: [EtcdCluster]
-  /// The API servers that are known one by one; in node order.
+  /// The individually known API servers, in node order.
   public let apiServers: [APIServer]
-  /// What a document says of the API servers of every machine, where none is known by itself: it has
-  /// no node. `nil` where nothing is said, or where the servers are known.
+  /// The API server config that applies to every machine, if no API server is known individually.
+  /// It has no node.
   public let commonAPIServer: APIServer?
-  /// The controller managers that are known one by one.
+  /// The individually known controller managers.
   public let controllerManagers: [Elector]
-  /// The schedulers that are known one by one.
+  /// The individually known schedulers.
   public let schedulers: [Elector]
-  /// The balancers that are known.
   public let balancers: [LoadBalancer]
 
-  /// The flags of every component, as documents state them.
+  /// The flags of every component, as the files state them.
   public let flagSets: [FlagSet]
-  /// Every component's command lines, also those that stand for all machines; in their order.
+  /// The command lines of all components, including those that apply to every machine.
   public let invocations: [Invocation]
-  /// The objects that make its machines, places resolved.
+  /// The groups that provision the machines, with their failure domains resolved.
   public let machineGroups: [MachineGroup]
   /// The levels of failure domains that the input names, widest first.
   public let levels: [String]
-  /// What the documents leave open.
+  /// The facts that the input does not provide.
   public let gaps: [Gap]
-  /// Facts that documents state differently.
+  /// The facts on which the files disagree.
   public let conflicts: [Conflict]
-  /// Command lines with which their programs end at start-up.
+  /// The command lines whose components exit at startup.
   public let refused: [Invocation]
 
   public init(
@@ -83,7 +86,8 @@ public final class Cluster: Sendable {
         [.apiServer, .kubelet].contains($0.program) && !stated.workerNames.contains($0.machine)
       }.map(\.version))
     let described = kubernetesVersion.flatMap { KubernetesVersion.parse($0.value) }
-    // No kubelet is newer than its API server: what is described has been upgraded since.
+    // A kubelet is never newer than its API server, so a newer one means that the config is
+    // outdated.
     let isUpgraded =
       described.flatMap { own in running.map { (own.major, own.minor) < ($0.major, $0.minor) } }
       ?? false
@@ -113,8 +117,7 @@ public final class Cluster: Sendable {
     self.refused = refused
   }
 
-  /// The release of Kubernetes that all programs are of: no API server is older than its machine's
-  /// kubelet.
+  /// Returns the minor release that all versions share, or `nil` if they differ.
   private static func version(ofAll programs: [Located<String>]) -> KubernetesVersion? {
     var result: KubernetesVersion?
     for program in programs {
@@ -134,19 +137,19 @@ public final class Cluster: Sendable {
   /// The nodes that run control-plane components, in the order of `nodes`.
   public var controlPlaneNodes: [Node] { nodes.filter(\.isControlPlane) }
 
-  /// The command lines of one component.
+  /// Returns the command lines of one component.
   public func invocations(of component: Component) -> [Invocation] {
     invocations.filter { $0.component == component }
   }
 
-  /// Whether an API server is ready only where the etcd clusters of `--etcd-servers-overrides` answer
-  /// too: from 1.34 on (k8s.io/apiserver pkg/server/options/etcd.go, addEtcdHealthEndpoint), and taken
-  /// to be so where the version is unknown.
+  /// Whether API server readiness also depends on the etcd clusters of `--etcd-servers-overrides`.
+  /// This is so since 1.34 (k8s.io/apiserver pkg/server/options/etcd.go, addEtcdHealthEndpoint),
+  /// and is assumed if the version is unknown.
   public var needsOverrides: Bool {
     version.map { $0 >= KubernetesVersion(major: 1, minor: 34, patch: nil) } ?? true
   }
 
-  /// The overrides whose leases leaders and nodes renew, though an API server is ready without them.
+  /// The indices of the overrides that store leases but do not affect API server readiness.
   public var leaseOverrides: [Int] {
     if needsOverrides { return [] }
     return overrides.indices.filter { index in
@@ -158,25 +161,25 @@ public final class Cluster: Sendable {
   /// Every etcd cluster, the main one first.
   public var etcdClusters: [EtcdCluster] { [etcd] + overrides }
 
-  /// What keeps the state where it is not etcd; it is described nowhere, and taken never to fail.
+  /// The name of the datastore that replaces etcd. It is not modeled, and is assumed never to fail.
   public var otherStore: String? {
-    // SQLite is a file of one machine.
+    // SQLite is local to one machine.
     guard etcd.members.isEmpty,
       stated.otherDatastore?.value != "SQLite" || controlPlaneNodes.count < 2
     else { return nil }
     return stated.otherDatastore?.value ?? (isOnOneMachine ? "the datastore" : nil)
   }
 
-  /// Whether nothing tells where the state is, and one machine alone serves it: wherever that is, nobody
-  /// writes without the machine.
+  /// Whether the datastore is unknown and there is only one control-plane node. Losing that node
+  /// stops writes wherever the data is stored.
   private var isOnOneMachine: Bool {
     supposed != nil && isControlPlaneComplete && controlPlaneNodes.count == 1
   }
 }
 
 extension Cluster {
-  /// The same cluster with other machines, processes and balancers: what a change would bring.
-  /// `endpointNode` is given the node whose address the endpoint is, and gives the new one.
+  /// Returns a copy with some machines, components or load balancers replaced. The `endpointNode`
+  /// closure maps the old index of the endpoint's node to the new one.
   public func with(
     nodes: [Node]? = nil, etcd: EtcdCluster? = nil, overrides: [EtcdCluster]? = nil,
     apiServers: [APIServer]? = nil, controllerManagers: [Elector]? = nil,

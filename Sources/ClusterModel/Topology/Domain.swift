@@ -1,7 +1,7 @@
 public import Syntax
 
-/// A place at one level of failure domains: `zone: eu-1a`. Several names at one level are redundant
-/// feeds: what hangs on them falls when all of them have fallen.
+/// A failure domain at one level, such as `zone: eu-1a`. Several names are redundant feeds, so a
+/// machine fails only when all of them have failed.
 public struct DomainPlace: Sendable, Hashable {
   public let level: String
   /// Never empty.

@@ -1,20 +1,20 @@
-/// A controller manager or scheduler of the cluster: one of a group of which one is active.
+/// A controller manager or scheduler instance that takes part in leader election.
 public struct Elector: Sendable {
-  /// The API server that it talks to.
+  /// The route from the instance to the API.
   public enum Path: String, Sendable, CaseIterable {
-    /// The one on its own node.
+    /// The API server on the same node.
     case local
-    /// The control plane's endpoint, through the balancer.
+    /// The control-plane endpoint, through the load balancer.
     case endpoint
   }
 
-  /// Its node's name.
+  /// The name of its node.
   public let name: String
   public let node: Int?
   public let invocation: Invocation
   public let path: Path
-  /// Index of the API server of another machine that it is led to, whatever `path` says; `nil` for
-  /// none.
+  /// The index of the API server on another machine that the instance connects to, if any. It
+  /// overrides `path`.
   public let foreignServer: Int?
 
   public init(
@@ -29,8 +29,8 @@ public struct Elector: Sendable {
 }
 
 extension Cluster {
-  /// Index of the one API server that an elector talks to; `nil` where it goes by the endpoint, or has
-  /// none.
+  /// Returns the index of the only API server that an instance connects to, or `nil` if it uses the
+  /// endpoint or has no API server.
   public func server(of elector: Elector) -> Int? {
     if let server = elector.foreignServer { return server }
     return elector.path == .local ? apiServers.firstIndex { $0.name == elector.name } : nil

@@ -1,27 +1,27 @@
 public import Syntax
 
-/// One etcd cluster: the main one, or one of `--etcd-servers-overrides`. One object, which all that
-/// look at it share.
+/// The main etcd cluster, or one from `--etcd-servers-overrides`. This is a class so that sharing
+/// it is cheap.
 public final class EtcdCluster: Sendable {
   /// Whether members run on control-plane nodes, as `spec.etcd.topology` names it.
   public enum Topology: String, Sendable, CaseIterable {
     case stacked, external
   }
 
-  /// How the members are known.
+  /// The evidence for the member list.
   public enum Membership: Sendable, Hashable {
-    /// A document states all of them, there.
+    /// A file lists all members at this location.
     case stated(Span)
-    /// `--etcd-servers` (or kubeadm's external endpoints) names them, there.
+    /// `--etcd-servers` or kubeadm's external endpoints list the members at this location.
     case namedByEndpoints(Span)
-    /// None is known beside those that were seen, from there on.
+    /// The members that were found are assumed to be all. The location is that of the first.
     case seen(Span)
-    /// Whoever asks says how many machines there are, each of which has one.
+    /// The user supplied the number of machines, and each runs one member.
     case assumed(Span)
-    /// Only some were seen: a lower bound.
+    /// Only a lower bound is known.
     case atLeast(Int)
 
-    /// All members, known on this basis; `count` of them were seen.
+    /// Returns the membership for a basis. `count` is the number of members that were found.
     public static func all(_ basis: Basis, _ place: Span, count: Int) -> Membership {
       switch basis {
       case .stated: .stated(place)
@@ -32,16 +32,16 @@ public final class EtcdCluster: Sendable {
     }
   }
 
-  /// `nil` for the main cluster, else the override's name.
+  /// The name of the override; `nil` for the main cluster.
   public let name: String?
   public let topology: Located<Topology>?
   public let members: [Member]
-  /// Members that vote: learners never count.
+  /// The voting members, which exclude learners.
   public let voters: [Member]
   public let membership: Membership
-  /// The nearest place that speaks of this etcd.
+  /// The location for findings about this etcd cluster.
   public let anchor: Span
-  /// The resources an override keeps, such as `/events`; empty for the main cluster.
+  /// The resources that an override stores, such as `/events`; empty for the main cluster.
   public let resources: [Located<String>]
 
   public init(
@@ -57,7 +57,7 @@ public final class EtcdCluster: Sendable {
     self.resources = resources
   }
 
-  /// On what the number of members rests.
+  /// The evidence for the number of members.
   public var basis: Basis {
     switch membership {
     case .stated: .stated
@@ -70,17 +70,17 @@ public final class EtcdCluster: Sendable {
   /// Whether the number of members is known.
   public var isComplete: Bool { basis != .unknown }
 
-  /// How many of so many voters must be up, dead ones counted: more than half, so that none never
-  /// form a quorum.
+  /// Returns the majority of `voters`, which includes failed members. An empty cluster never has
+  /// quorum.
   public static func quorum(of voters: Int) -> Int { voters / 2 + 1 }
 
-  /// How many voters must be up.
+  /// The number of voting members that must be up.
   public var quorum: Int { Self.quorum(of: voters.count) }
 
-  /// The greatest number of voters that may fail, beside those that are not there.
+  /// The number of voting members that can fail, besides those that are already missing.
   public var tolerance: Int { max(0, voters.count(where: \.isThere) - quorum) }
 
-  /// The place that states how many members there are.
+  /// The location that gives the number of members.
   public var statedAt: Span {
     switch membership {
     case .stated(let span), .namedByEndpoints(let span), .seen(let span), .assumed(let span): span
@@ -88,7 +88,7 @@ public final class EtcdCluster: Sendable {
     }
   }
 
-  /// What an override keeps: `events, leases`.
+  /// The resources that an override stores, as in `events, leases`.
   public var resourceNames: String {
     resources.map { String($0.value.drop { $0 == "/" }) }.joined(separator: ", ")
   }

@@ -1,8 +1,8 @@
 public import Syntax
 
-/// A balancer in front of the API servers.
+/// A load balancer in front of the API servers.
 public struct LoadBalancer: Sendable {
-  /// What a balancer is made of, as `spec.loadBalancers[].kind` names it.
+  /// The implementation, as `spec.loadBalancers[].kind` names it.
   public enum Kind: String, Sendable, CaseIterable {
     case haproxy, nginx, keepalived
     case kubeVIP = "kube-vip"
@@ -10,16 +10,16 @@ public struct LoadBalancer: Sendable {
     case nodeLocal = "node-local"
     case other
 
-    /// Run by the cluster's owner on a machine that can fail; the others are no elements of their
-    /// own unless something is said about their failing.
+    /// Whether the load balancer is self-hosted on a machine that can fail. Other kinds are modeled
+    /// as failing only if the input says how they fail.
     public var isSelfRun: Bool { self != .cloud && self != .dns && self != .nodeLocal }
   }
 
-  /// A program with one configuration, of which several balancers may be sections.
+  /// A process with one config, whose sections may be separate load balancers.
   public struct Program: Hashable, Sendable {
-    /// What the program's machine, or the program itself, is called.
+    /// The name of the process or of its machine.
     public let name: String
-    /// The configuration.
+    /// The location of the config.
     public let place: Span
 
     public init(name: String, place: Span) {
@@ -29,48 +29,48 @@ public struct LoadBalancer: Sendable {
   }
 
   public private(set) var name: String
-  /// The program that it is a section of, and fails with; `nil` where it is one by itself.
+  /// The process that this load balancer shares, and fails with; `nil` if it has its own.
   public private(set) var program: Program?
   public let kind: Kind
-  /// The format that states it, and can write its edits.
+  /// The format that read the config and can edit it.
   public let format: FormatName
-  /// Index of the node it runs on and falls with; `nil` for a machine of its own.
+  /// The index of the node that it runs on; `nil` for a dedicated machine.
   public private(set) var node: Int?
   public private(set) var address: Located<String>?
   public let vip: Located<String>?
-  /// `host:port` where it accepts connections; an empty host is every address.
+  /// The listen addresses as `host:port`. An empty host means all addresses.
   public let listens: [Located<String>]
   public private(set) var domains: [DomainPlace]
   public private(set) var backends: Backends
-  /// Whether the list of backends shows all of them.
+  /// Whether the list of backends is complete.
   public let hasAllBackends: Bool
-  /// The check of all its backends; one of a backend's own counts before it.
+  /// The health check for all backends. A per-backend check overrides it.
   public private(set) var check: HealthCheck?
-  /// What shows that it ends TLS, or reads requests, itself.
+  /// The setting that terminates TLS or parses HTTP, if there is one.
   public let endsTLS: Located<String>?
-  /// Why no client gets through it, and what shows that.
+  /// The reason why no client can connect through the load balancer.
   public private(set) var mismatch: Located<TLSMismatch>?
   /// The fault in the condition that routes to the API servers, if there is one.
   public let routeFault: Located<RouteFault>?
-  /// Milliseconds after which it cuts a connection on which nothing is said.
+  /// The idle timeout in milliseconds.
   public let idleTimeout: Fact<Int64>?
-  /// Places of its settings that decide for others too, which have nothing to do with the API.
+  /// The ranges of settings that also apply to services other than the API.
   private let sharedPlaces: [Span]
-  /// Its machine's part in holding virtual addresses by keepalived.
+  /// The keepalived instances on its machine.
   public private(set) var vrrp: [VRRPInstance]
-  /// How kube-vip elects the machine that holds the address.
+  /// The leader election settings of kube-vip.
   public private(set) var kubeVIP: KubeVIPFact?
   public let span: Span
 
-  /// The API servers behind a balancer.
+  /// The API servers behind a load balancer.
   public enum Backends: Sendable {
-    /// Not said: all of them.
+    /// No backends are listed, so all API servers are assumed.
     case all
-    /// `list` is the whole list's place.
+    /// The listed backends, with the range of the whole list.
     case stated([Backend], list: Span)
   }
 
-  /// What a document states of a balancer, with its backends and its node resolved.
+  /// Creates a load balancer from its facts, and its resolved node and backends.
   public init(
     _ fact: BalancerFact, name: String, program: Program? = nil, format: FormatName, node: Int?,
     backends: Backends
@@ -88,7 +88,7 @@ public struct LoadBalancer: Sendable {
     hasAllBackends = !fact.mayHaveMoreBackends
     check = fact.check
     endsTLS = fact.endsTLS
-    // The port of an API server that speaks plain HTTP wants no TLS.
+    // Backends on the insecure port do not need TLS.
     let wantsTLS = fact.backends?.value.contains { !$0.isInsecure } ?? true
     mismatch = wantsTLS ? fact.mismatch : nil
     routeFault = wantsTLS ? fact.routeFault : nil
@@ -99,14 +99,14 @@ public struct LoadBalancer: Sendable {
     span = fact.span
   }
 
-  /// The same balancer in other domains.
+  /// Returns a copy in other failure domains.
   public func standing(in domains: [DomainPlace]) -> LoadBalancer {
     var other = self
     other.domains = domains
     return other
   }
 
-  /// Another one like it; without a node, on a machine of its own.
+  /// Returns a replica with a new name. If `node` is `nil`, it runs on a dedicated machine.
   public func another(
     named name: String, on node: Int?, in domains: [DomainPlace]
   ) -> LoadBalancer {
@@ -115,15 +115,15 @@ public struct LoadBalancer: Sendable {
     other.program = nil
     other.node = node
     other.address = nil
-    // Its part in holding an address is its own, and is still to be written.
+    // The replica needs its own keepalived config, which does not exist yet.
     other.vrrp = []
     return other
   }
 
-  /// Whether its program refuses its configuration as a whole.
+  /// Whether the load balancer rejects its config and does not start.
   public var isRefused: Bool { mismatch?.value == .refused }
 
-  /// The same balancer with a configuration and timings that its program takes.
+  /// Returns a copy without the config and timing faults that prevent startup.
   public func starting() -> LoadBalancer {
     var other = self
     if kubeVIP?.isRefused == true { other.kubeVIP = nil }
@@ -138,7 +138,7 @@ public struct LoadBalancer: Sendable {
     return other
   }
 
-  /// The same balancer letting clients through, whatever keeps it from that.
+  /// Returns a copy without the faults that block client connections.
   public func mended() -> LoadBalancer {
     var other = self
     (other.mismatch, other.check) = (nil, nil)
@@ -153,7 +153,7 @@ public struct LoadBalancer: Sendable {
     return other
   }
 
-  /// The same balancer where nodes and API servers have other numbers.
+  /// Returns a copy with updated node and API server indices.
   public func renumbered(nodes: Renumbering, apiServers: Renumbering) -> LoadBalancer {
     var other = self
     other.node = nodes[node]
@@ -167,7 +167,7 @@ public struct LoadBalancer: Sendable {
     return other
   }
 
-  /// The same balancer with one more API server behind it, where its backends are listed.
+  /// Returns a copy with one more backend. A load balancer that lists no backends is unchanged.
   public func also(leadingTo apiServer: Int) -> LoadBalancer {
     guard case .stated(let backends, let list) = backends else { return self }
     let fact = BackendFact(text: Located("", list), entry: list)
@@ -176,18 +176,18 @@ public struct LoadBalancer: Sendable {
     return other
   }
 
-  /// The backends that a document lists; empty where none does.
+  /// The backends that the config lists, if any.
   public var listedBackends: [Backend] {
     if case .stated(let backends, _) = backends { backends } else { [] }
   }
 
-  /// Whether keepalived balances by the kernel (LVS), which no process of its own can stop.
+  /// Whether keepalived balances in the kernel (LVS), so that there is no proxy process to fail.
   public var isKernels: Bool { kind == .keepalived && !listedBackends.isEmpty }
 
-  /// Whether API servers are behind it, well or not.
+  /// Whether any enabled backend is an API server, healthy or not.
   public var leadsSomewhere: Bool { leadsSomewhere(evenDisabled: false) }
 
-  /// The same; `evenDisabled`: also those that it is told to leave out.
+  /// Returns whether any backend is an API server. Disabled ones count only with `evenDisabled`.
   public func leadsSomewhere(evenDisabled: Bool) -> Bool {
     switch backends {
     case .all: true
@@ -196,20 +196,20 @@ public struct LoadBalancer: Sendable {
     }
   }
 
-  /// Whether a place decides for others too, so that a change there would change them.
+  /// Returns whether an edit at `place` would also affect services other than the API.
   public func isShared(_ place: Span) -> Bool {
     sharedPlaces.contains { shared in
       shared.file == place.file && shared.start <= place.start && place.end <= shared.end
     }
   }
 
-  /// How a backend is checked; `nil` where nothing is known of it.
+  /// Returns the effective health check of a backend, or `nil` if it is unknown.
   public func check(of backend: Backend) -> HealthCheck? { backend.check ?? check }
 }
 
 extension Cluster {
-  /// The one master that holds the address of clients, where nobody lists the balancers and the masters'
-  /// own files show it.
+  /// The load balancer on the only control-plane node that can hold the VIP, if the load balancers
+  /// were inferred from per-node files rather than listed.
   public var loneHolder: LoadBalancer? {
     let holder = balancers.first { $0.node != nil && $0.span == stated.balancersStatedAt }
     let others = balancers.filter { $0.vip?.value == holder?.vip?.value && $0.node != holder?.node }
@@ -217,12 +217,12 @@ extension Cluster {
   }
 }
 
-/// One backend of a balancer.
+/// One backend of a load balancer.
 public struct Backend: Sendable {
   public let fact: BackendFact
-  /// Index of the API server that it is, in the cluster's API servers; `nil` for none.
+  /// The index of the matching API server, if there is one.
   public let apiServer: Int?
-  /// Whether no document says so: it is one of those that no other backend is.
+  /// Whether the API server was matched by elimination rather than by name or address.
   public let isSupposed: Bool
 
   public init(_ fact: BackendFact, apiServer: Int?, isSupposed: Bool = false) {
@@ -231,12 +231,12 @@ public struct Backend: Sendable {
     self.isSupposed = isSupposed
   }
 
-  /// Whether its host is an address that one machine has; a name may be another name of any, and a loopback
-  /// address is each machine's own.
+  /// Whether the host is an IP address that identifies one machine. A name may be an alias, and a
+  /// loopback address exists on every machine.
   public var isAddress: Bool { IPAddress.parse(fact.host).map { !$0.isLoopback } ?? false }
 
-  /// `host:port` or `host`.
+  /// The address as `host:port` or `host`.
   public var text: Located<String> { fact.text }
-  /// Its own check; `nil`: the balancer's.
+  /// The backend's own health check; `nil` if it uses that of the load balancer.
   public var check: HealthCheck? { fact.check }
 }

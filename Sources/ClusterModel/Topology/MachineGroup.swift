@@ -1,33 +1,33 @@
 public import Syntax
 
-/// Machines that one object of a tool makes and replaces: a kOps InstanceGroup, a control plane or
-/// MachineDeployment of Cluster API, a machine pool of OpenShift.
+/// A group of machines that a tool provisions and replaces: a kOps InstanceGroup, a Cluster API
+/// control plane or MachineDeployment, or an OpenShift machine pool.
 public struct MachineGroup: Sendable {
-  /// What runs on the machines.
+  /// The role of the machines.
   public enum Role: Sendable, Hashable {
     case controlPlane
-    /// API servers alone, without etcd and controllers.
+    /// Only API servers, without etcd or controllers.
     case apiServers
     case workers
   }
 
   public let name: Located<String>
   public let role: Role
-  /// The format that read it.
+  /// The format that read the group.
   public let format: FormatName
-  /// What the tool calls it: `InstanceGroup`, `KubeadmControlPlane`.
+  /// The object kind, such as `InstanceGroup` or `KubeadmControlPlane`.
   public let kind: String
-  /// The number of machines, where one number states it.
+  /// The number of machines, if it is fixed.
   public var size: Located<Int>?
-  /// The fewest and the most machines that a scaling group may have.
+  /// The minimum size of a scaling group. `largest` is the maximum.
   public var smallest: Located<Int>?
   public var largest: Located<Int>?
-  /// How many machines beyond `size` a rollout may make.
+  /// The number of machines beyond `size` that a rollout may create.
   public var maxSurge: Located<String>?
-  /// Where its machines may start, as far as the document says.
+  /// The known failure domains in which machines may start.
   public var places: [DomainPlace] = []
-  /// Names of places that another document of the same tool explains (`ClusterPart.placeNames`): a
-  /// kOps subnet.
+  /// The names, such as kOps subnets, that another document must resolve to failure domains
+  /// (`ClusterFragment.placeNames`).
   public var unresolved: [Located<String>] = []
   public var span: Span
 
@@ -41,8 +41,8 @@ public struct MachineGroup: Sendable {
     self.span = span
   }
 
-  /// The one place at a level where all its machines start; `nil` where there are several, or where
-  /// one is not known.
+  /// Returns the failure domain at a level in which all machines start, or `nil` if there are
+  /// several or one is unknown.
   public func place(at level: String) -> DomainPlace? {
     let places = places.filter { $0.level == level }
     guard unresolved.isEmpty, let first = places.first,

@@ -1,27 +1,27 @@
 public import Syntax
 
-/// A member of an etcd cluster: one object, which all that look at it share.
+/// A member of an etcd cluster. This is a class so that sharing it is cheap.
 public final class Member: Sendable {
   public let name: String
-  /// Whether a document gives the name; else haplan made it up.
+  /// Whether the name comes from the input rather than being generated.
   public let isNameStated: Bool
   public let clientURLs: [Located<String>]
   public let peerURLs: [Located<String>]
-  /// Where it listens for clients, beside the URLs that it tells them.
+  /// The client listen URLs besides the advertised ones.
   public let listenURLs: [Located<String>]
-  /// Index of the node it stands on in the cluster's nodes.
+  /// The index of the node that the member runs on.
   public let node: Int?
   public let isLearner: Bool
-  /// Whether it ever started: a running cluster knows of a member that was only added.
+  /// Whether the member has ever started. Live output can list a member that was only added.
   public let isStarted: Bool
-  /// Whether its machine is gone: etcd counts it, and it is on none of the machines that there are.
+  /// Whether etcd still counts the member, although its machine no longer exists.
   public let isGone: Bool
-  /// etcd's number of it, hexadecimal, where a running cluster told it.
+  /// The hexadecimal member ID, if live output shows it.
   public let id: String?
-  /// Domains of its own, beside its node's.
+  /// The member's own failure domains, in addition to those of its node.
   public let domains: [DomainPlace]
   public let span: Span
-  /// The node's name, where a document gives it.
+  /// The name of the node, if a file gives it.
   public let statedNode: Located<String>?
 
   public init(
@@ -46,14 +46,15 @@ public final class Member: Sendable {
     self.statedNode = statedNode
   }
 
-  /// Whether it tells clients other ports of this very host, and none of its URLs has this one: 2379
-  /// where a list has 2397.
+  /// Returns whether the member serves clients on the URL's host, but only on other ports, such as
+  /// 2379 when the URL has 2397.
   public func answersElsewhere(than url: EndpointURL) -> Bool {
     let told = (clientURLs + listenURLs).compactMap { EndpointURL.parse($0.value) }
     return told.contains { HostName.key($0.host) == HostName.key(url.host) }
       && !told.contains { $0.port == url.port }
   }
 
-  /// Whether it can vote: one that never started, or that is gone, still counts for quorum.
+  /// Whether the member can vote. One that never started or is gone still counts toward quorum
+  /// size.
   public var isThere: Bool { isStarted && !isGone }
 }

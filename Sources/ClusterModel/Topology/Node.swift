@@ -4,10 +4,10 @@ public import Syntax
 public struct Node: Sendable {
   public var name: String
   public var address: Located<String>?
-  /// Further names and addresses that it answers to.
+  /// The node's other names and addresses.
   public var otherAddresses: [Located<String>]
   public var domains: [DomainPlace]
-  /// Whether it runs the control plane's components; an external etcd member's own machine does not.
+  /// Whether the node runs control-plane components. A dedicated etcd machine does not.
   public var isControlPlane: Bool
   public let span: Span
 
@@ -23,7 +23,7 @@ public struct Node: Sendable {
     self.span = span
   }
 
-  /// Every address that is known of it.
+  /// All known addresses, with the primary one first.
   public var addresses: [Located<String>] {
     address.map { [$0] + otherAddresses } ?? otherAddresses
   }

@@ -1,13 +1,12 @@
-/// What programs end at start-up, with the command lines that they are given.
 extension Cluster {
-  /// Whether a program starts with this command line, as far as is known.
+  /// Returns whether a component starts with this command line, as far as is known.
   public func starts(_ invocation: Invocation) -> Bool {
     if refused.isEmpty { return true }
     return !refused.contains { $0 === invocation }
       && !(!invocation.saysSomething && isRefusedWhereSeen(invocation.component))
   }
 
-  /// Whether a member's etcd does: by the command line of its machine, else by that of all.
+  /// Returns whether an etcd member starts, given its machine's command line or the shared one.
   public func starts(_ member: Member) -> Bool {
     guard !refused.isEmpty else { return true }
     let machine = member.node.map { nodes[$0].name }
@@ -21,7 +20,8 @@ extension Cluster {
     }
   }
 
-  /// Whether a program ends on every machine that was seen: those that are only assumed are like them.
+  /// Returns whether a component fails to start on every machine that was found. Assumed machines
+  /// are then treated the same way.
   private func isRefusedWhereSeen(_ component: Component) -> Bool {
     let seen = invocations(of: component).filter(\.saysSomething)
     return controlPlaneBasis == .assumed && !seen.isEmpty
@@ -30,7 +30,8 @@ extension Cluster {
 }
 
 extension KubeVIPFact {
-  /// Whether it ends at start-up, since its lease timings are none (client-go `NewLeaderElector`).
+  /// Whether kube-vip exits at startup because of invalid lease timings (client-go
+  /// `NewLeaderElector`).
   public var isRefused: Bool {
     guard electsLeader.value == true, let lease = lease.value,
       let renewDeadline = renewDeadline.value, let retryPeriod = retryPeriod.value

@@ -1,6 +1,6 @@
 public import Syntax
 
-/// New numbers of a list's items once some were taken out.
+/// A map from old to new indices after some items were removed from a list.
 public struct Renumbering: Sendable {
   private let numbers: [Int?]
 
@@ -13,14 +13,15 @@ public struct Renumbering: Sendable {
     }
   }
 
-  /// `nil` for what was taken out, and for nothing.
+  /// Returns the new index, or `nil` if the item was removed or `old` is `nil`.
   public subscript(old: Int?) -> Int? {
     old.flatMap { numbers.indices.contains($0) ? numbers[$0] : nil }
   }
 }
 
 extension Node {
-  /// The same node in other domains; one that moves to another machine has none of its addresses.
+  /// Returns a copy in other failure domains. A node that moves to another machine loses its
+  /// addresses.
   public func standing(in domains: [DomainPlace], keepsAddresses: Bool) -> Node {
     var other = self
     other.domains = domains
@@ -30,7 +31,8 @@ extension Node {
 }
 
 extension Member {
-  /// The same member in other domains; one that moves to another machine has none of its URLs.
+  /// Returns a copy on another node or in other failure domains. A member that moves to another
+  /// machine loses its URLs and ID.
   public func standing(
     on node: Int?, in domains: [DomainPlace], keepsAddresses: Bool = true
   ) -> Member {
@@ -41,7 +43,7 @@ extension Member {
       id: keepsAddresses ? id : nil, domains: domains, span: span, statedNode: statedNode)
   }
 
-  /// The same member, answering clients at other URLs, or with a vote.
+  /// Returns a copy with other client URLs or another learner status.
   public func with(clientURLs: [Located<String>]? = nil, isLearner: Bool? = nil) -> Member {
     Member(
       name: name, isNameStated: isNameStated, clientURLs: clientURLs ?? self.clientURLs,
@@ -52,7 +54,7 @@ extension Member {
 }
 
 extension EtcdCluster {
-  /// The same cluster with other members.
+  /// Returns a copy with other members.
   public func with(_ members: [Member]) -> EtcdCluster {
     EtcdCluster(
       name: name, topology: topology, members: members, membership: membership, anchor: anchor,
@@ -61,7 +63,7 @@ extension EtcdCluster {
 }
 
 extension EtcdServers {
-  /// The same list with other endpoints.
+  /// Returns a copy with other endpoints.
   public func with(_ endpoints: [EtcdEndpoint]) -> EtcdServers {
     EtcdServers(source: source, span: span, endpoints: endpoints)
   }

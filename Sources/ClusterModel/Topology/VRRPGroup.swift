@@ -1,37 +1,37 @@
 public import Syntax
 
-/// The machines that stand in for each other in holding a virtual address.
+/// The machines between which a VIP fails over.
 public struct VRRPGroup: Sendable {
-  /// One machine's part.
+  /// The keepalived instance of one machine.
   public struct Member: Sendable {
-    /// The balancer's, which is its machine's.
+    /// The name of the load balancer, which is also that of its machine.
     public let name: String
-    /// Its node's address, where it is known.
+    /// The address of its node, if known.
     public let address: Located<String>?
     public let instance: VRRPInstance
   }
 
-  /// Why a failed check of the machine that holds the address does not move it.
+  /// The reason why the VIP does not move when a check fails on its holder.
   public enum Hindrance: Hashable, Sendable {
-    /// The priority is 255: it is the address's owner, whose priority no check changes.
+    /// The holder is the address owner (priority 255), whose priority tracking never changes.
     case owner
-    /// The others wait until it is gone: `nopreempt`.
+    /// All other members have `nopreempt`.
     case nobodyPreempts
-    /// Its priority, then, is still not below the highest of the others.
+    /// The reduced priority is still at least the highest among the other members.
     case priority(left: Int, next: Int)
   }
 
   public let address: String
   public let members: [Member]
 
-  /// Facts of one kind that all members state, in order; `nil` where one is not known.
+  /// Returns one setting of every member in order, or `nil` if any is unknown.
   public func known<Value>(_ fact: (VRRPInstance) -> Fact<Value>) -> [Value]? {
     let values = members.compactMap { fact($0.instance).value }
     return values.count == members.count ? values : nil
   }
 
-  /// The member that holds the address while all is well: the one of the highest priority; `nil` where
-  /// that is not known, or where several have it.
+  /// The index of the member with the highest priority, which normally holds the VIP; `nil` if
+  /// there is a tie or a priority is unknown.
   public var holder: Int? {
     guard let priorities = known(\.healthyPriority), let top = priorities.max(),
       priorities.filter({ $0 == top }).count == 1
@@ -39,8 +39,8 @@ public struct VRRPGroup: Sendable {
     return priorities.firstIndex(of: top)
   }
 
-  /// What keeps the address where it is when a check of a member fails that holds it; `nil` where it
-  /// moves, or where that is not known. A check without weight takes the member out: the address moves.
+  /// Returns the reason why the VIP stays on `holder` when `script` fails, or `nil` if it moves or
+  /// that is unknown. A script without a weight causes a FAULT, so the VIP always moves.
   public func hindrance(of script: VRRPScript, at holder: Int) -> Hindrance? {
     guard members.count > 1, let weight = script.weight.value, weight != 0,
       let priorities = known(\.healthyPriority), priorities.indices.contains(holder)
@@ -55,8 +55,8 @@ public struct VRRPGroup: Sendable {
 }
 
 extension Cluster {
-  /// The groups of virtual addresses, in the order of their first instance. An instance belongs to the
-  /// group of the first of its addresses that another machine holds too.
+  /// The VRRP groups, in order of their first instance. Instances are grouped by the first of their
+  /// addresses in string order.
   public var vrrpGroups: [VRRPGroup] {
     if balancers.isEmpty { return [] }
     var order: [String] = []
@@ -79,8 +79,8 @@ extension Cluster {
     IPAddress.parse(address.value).map { String(describing: $0) } ?? address.value
   }
 
-  /// A balancer's part in holding a virtual address that other machines may hold too; `nil` where there
-  /// is none.
+  /// Returns the failover behavior of a load balancer, or `nil` if it shares no VIP with another
+  /// machine.
   public func hold(of balancer: LoadBalancer) -> VRRPHold? {
     if balancer.vrrp.isEmpty || balancer.isKernels { return nil }
     let own = Set(balancer.vrrp.map(\.name.span))
@@ -93,20 +93,21 @@ extension Cluster {
   }
 }
 
-/// What decides whether a machine holds a virtual address.
+/// The settings that determine whether a machine holds a VIP.
 public struct VRRPHold: Sendable {
-  /// Whether a failed proxy makes the machine give the address up.
+  /// The effect of a failed proxy on the machine's VRRP instance.
   public enum Loss: Hashable, Sendable {
-    /// At once, whoever else is there; taken to be so too where it is not known what is watched.
+    /// The machine releases the VIP unconditionally. This is also assumed if the tracking is
+    /// unknown.
     case givesUp
-    /// It stays in the race with this priority; `nil` where that is not known.
+    /// The machine stays in the election with this priority, which is `nil` if it is unknown.
     case keeps(priority: Int?)
   }
 
   public let address: String
-  /// While all is well; `nil` where it is not known.
+  /// The priority while all checks pass; `nil` if it is unknown.
   public let priority: Int?
-  /// Whether it takes the address from a machine of a lower priority.
+  /// Whether the machine takes the VIP from a lower-priority peer.
   public let preempts: Bool
   public let withoutProxy: Loss
 
@@ -120,7 +121,7 @@ public struct VRRPHold: Sendable {
     } else if weights.contains(0), priority != VRRPInstance.ownersPriority {
       withoutProxy = .givesUp
     } else {
-      // Which of several checks watches the proxy is not known: the one that costs most.
+      // It is unknown which script tracks the proxy, so assume the one with the largest weight.
       let cost = weights.compactMap { $0?.magnitude }.max() ?? 0
       let fall = Int(min(cost, UInt(VRRPInstance.ownersPriority)))
       withoutProxy = .keeps(
@@ -128,15 +129,15 @@ public struct VRRPHold: Sendable {
     }
   }
 
-  /// Whether another machine can have the address while this one is there without its proxy: it had it
-  /// before, or takes it then.
+  /// Returns whether `other` holds the VIP while this machine is up but its proxy is down, either
+  /// because it already did or because it preempts.
   public func yields(to other: VRRPHold) -> Bool {
     guard case .keeps(let left) = withoutProxy else { return true }
     guard let left, let priority, let rival = other.priority else { return false }
     return rival > priority || (other.preempts && rival > left)
   }
 
-  /// Whether it has the address rather than another, both without their proxies.
+  /// Returns whether this machine wins the VIP over `other` when both proxies are down.
   public func outlasts(_ other: VRRPHold) -> Bool {
     guard case .keeps(let own?) = withoutProxy else { return false }
     guard case .keeps(let rival) = other.withoutProxy else { return true }

@@ -1,27 +1,29 @@
 import Syntax
 
-/// The two timings of raft in one etcd process, as its flags say them.
+/// The Raft heartbeat interval and election timeout of one etcd member.
 public struct EtcdTiming: Sendable {
-  /// etcd's flag for the interval of heartbeats, in milliseconds.
+  /// The flag for the heartbeat interval in milliseconds.
   public static let heartbeatFlag = "heartbeat-interval"
-  /// etcd's flag for the time after which a follower stands for election, in milliseconds.
+  /// The flag for the election timeout in milliseconds.
   public static let electionFlag = "election-timeout"
-  /// Milliseconds; etcd server/embed/config.go `NewConfig`, `TickMs`.
+  /// The default heartbeat interval in milliseconds (server/embed/config.go, `TickMs`).
   public static let standardHeartbeat: Int64 = 100
-  /// Milliseconds; etcd server/embed/config.go `NewConfig`, `ElectionMs`.
+  /// The default election timeout in milliseconds (server/embed/config.go, `ElectionMs`).
   public static let standardElection: Int64 = 1_000
-  /// Milliseconds, the largest that etcd accepts: server/embed/config.go `maxElectionMs`.
+  /// The maximum election timeout in milliseconds (server/embed/config.go, `maxElectionMs`).
   public static let longestElection: Int64 = 50_000
-  /// etcd refuses fewer heartbeats in an election timeout: server/embed/config.go `Validate`.
+  /// The minimum ratio of election timeout to heartbeat interval (server/embed/config.go,
+  /// `Validate`).
   public static let fewestHeartbeats: Int64 = 5
-  /// No round trip between members takes as long: a longer heartbeat interval is a slip.
+  /// The longest plausible round trip in milliseconds. A longer heartbeat interval is probably a
+  /// typo.
   public static let longestHeartbeat: Int64 = 500
-  /// What etcd's tuning page asks for, and its defaults have.
+  /// The ratio that etcd's tuning guide recommends and its defaults use.
   public static let advisedHeartbeats: Int64 = 10
 
-  /// Milliseconds.
+  /// The heartbeat interval in milliseconds.
   public let heartbeat: Fact<Int64>
-  /// Milliseconds.
+  /// The election timeout in milliseconds.
   public let election: Fact<Int64>
 
   public init(_ invocation: Invocation) {
@@ -29,7 +31,7 @@ public struct EtcdTiming: Sendable {
     election = Self.value(of: Self.electionFlag, in: invocation, Self.standardElection)
   }
 
-  /// With `--config-file` etcd takes nothing from other flags.
+  /// Returns a timing. With `--config-file`, etcd ignores all other flags.
   private static func value(
     of flag: String, in invocation: Invocation, _ standard: Int64
   ) -> Fact<Int64> {
@@ -39,7 +41,7 @@ public struct EtcdTiming: Sendable {
     return invocation.timing(flag, default: standard, parse: milliseconds)
   }
 
-  /// A number of milliseconds as etcd reads it: an unsigned integer without a unit.
+  /// Parses milliseconds as etcd does: an unsigned integer without a unit.
   public static func milliseconds(_ text: String) -> Int64? {
     guard let first = text.utf8.first, (0x30...0x39).contains(first) else { return nil }
     return GoInt.parse(text).map { Int64($0) }

@@ -1,14 +1,14 @@
-/// What things that fail are counted as.
+/// A category in which failures are counted, such as nodes, etcd members or zones.
 public enum FailureClass: Hashable, Sendable {
   case node, etcdMember, apiServer, controllerManager, scheduler, loadBalancer
-  /// Nodes and the own hosts of balancers together.
+  /// Nodes and dedicated load balancer hosts together.
   case machine
   /// A level of failure domains.
   case domain(String)
   /// The dependencies of one kind.
   case dependency(Dependency.Kind)
 
-  /// The names of all but the levels, in the order of reports; no level may have one of them.
+  /// The built-in class names in report order. A failure domain level cannot use any of them.
   public static let names = named.map(\.name)
   private static let named: [FailureClass] = [
     .node, .etcdMember, .apiServer, .controllerManager, .scheduler, .loadBalancer, .machine,
@@ -20,7 +20,7 @@ public enum FailureClass: Hashable, Sendable {
       ?? .domain(name)
   }
 
-  /// As reports and requirements have it.
+  /// The name used in reports and requirements.
   public var name: String {
     switch self {
     case .node: "node"

@@ -1,26 +1,26 @@
 public import Syntax
 
-/// etcd's `--initial-cluster`: `a=https://10.0.0.1:2380,b=…`, as the program takes it apart. A name
-/// that stands there twice has two URLs (etcd client/pkg/types `NewURLsMap`).
+/// A parsed `--initial-cluster` value, such as `a=https://10.0.0.1:2380,b=…`. A name that appears
+/// twice has two URLs (etcd client/pkg/types `NewURLsMap`).
 public struct InitialCluster: Sendable {
-  /// The flag that gives it.
+  /// The name of the flag.
   public static let flag = "initial-cluster"
 
   /// One name and its URLs.
   public struct Entry: Sendable {
     public let name: Located<String>
     public var urls: [Located<String>]
-    /// The first `name=url` of it.
+    /// The range of the first `name=url` item with this name.
     public let span: Span
   }
 
-  /// In order of writing, each name once.
+  /// The entries in source order, one per name.
   public let entries: [Entry]
-  /// The whole value.
+  /// The range of the whole value.
   public let span: Span
 
-  /// `nil` where the value is not known, empty, or no such list. `file` is the one that the flag
-  /// stands in, for the places of its parts.
+  /// Returns `nil` if the value is unknown, empty or malformed. `file` contains the flag, and is
+  /// used to locate the items.
   public init?(_ flag: Flag, in file: SourceFile?) {
     guard let parts = flag.list(in: file), !parts.isEmpty else { return nil }
     var entries: [Entry] = []
@@ -42,20 +42,20 @@ public struct InitialCluster: Sendable {
     span = flag.valueSpan
   }
 
-  /// Each name with its URLs, as far as they matter to etcd: in any order.
+  /// The normalized URLs of each member. etcd ignores their order.
   public var members: [String: Set<String>] {
     Dictionary(
       entries.map { ($0.name.value, Set($0.urls.map { Self.key($0.value) })) },
       uniquingKeysWith: { $0.union($1) })
   }
 
-  /// A URL in a form that can be compared.
+  /// Returns a URL in a normalized form for comparison.
   public static func key(_ url: String) -> String {
     guard let parsed = EndpointURL.parse(url) else { return url }
     return "\(url.prefix { $0 != ":" }.lowercased()) \(HostName.key(parsed.host)) \(parsed.port)"
   }
 
-  /// The places of a part's two halves, where it stands in the file as it is.
+  /// Returns the ranges of an item's name and URL, if the item appears verbatim in the file.
   private static func split(_ part: Located<String>, _ nameLength: Int) -> (Span, Span) {
     guard part.span.range.count == part.value.utf8.count else { return (part.span, part.span) }
     let start = Int(part.span.start)

@@ -1,6 +1,6 @@
 import Syntax
 
-/// How one controller manager or scheduler elects its leader, as its flags say it.
+/// The leader election settings of one controller manager or scheduler.
 public final class LeaderElection: Sendable {
   /// One of the three durations.
   public enum Timing: String, CaseIterable, Sendable {
@@ -11,8 +11,8 @@ public final class LeaderElection: Sendable {
     /// The flag that sets it.
     public var flag: String { rawValue }
 
-    /// Nanoseconds where no flag says it: k8s.io/component-base config/v1alpha1
-    /// `RecommendedDefaultLeaderElectionConfiguration`, 15s, 10s and 2s; unchanged since 1.4.
+    /// The default in nanoseconds: 15s, 10s and 2s since 1.4 (k8s.io/component-base config/v1alpha1
+    /// `RecommendedDefaultLeaderElectionConfiguration`).
     public var standard: Int64 {
       switch self {
       case .lease: 15 * LeaseTimings.second
@@ -21,7 +21,7 @@ public final class LeaderElection: Sendable {
       }
     }
 
-    /// What findings call it.
+    /// The name used in findings.
     public var title: String {
       switch self {
       case .lease: "lease"
@@ -31,19 +31,19 @@ public final class LeaderElection: Sendable {
     }
   }
 
-  /// The flag that switches leader election off.
+  /// The flag that enables or disables leader election.
   public static let electFlag = "leader-elect"
-  /// k8s.io/component-base config/v1alpha1 `RecommendedDefaultLeaderElectionConfiguration`.
+  /// The default, from `RecommendedDefaultLeaderElectionConfiguration`.
   public static let electsByDefault = true
 
-  /// The command line that says it.
+  /// The command line that the settings come from.
   public let invocation: Invocation
   public let elect: Fact<Bool>
-  /// Nanoseconds.
+  /// The lease duration in nanoseconds.
   public let lease: Fact<Int64>
-  /// Nanoseconds.
+  /// The renew deadline in nanoseconds.
   public let renewDeadline: Fact<Int64>
-  /// Nanoseconds.
+  /// The retry period in nanoseconds.
   public let retryPeriod: Fact<Int64>
 
   public init(_ invocation: Invocation) {
@@ -56,7 +56,7 @@ public final class LeaderElection: Sendable {
     retryPeriod = Self.duration(.retryPeriod, in: invocation)
   }
 
-  /// One of the three durations, in nanoseconds.
+  /// Returns one of the three durations in nanoseconds.
   public func duration(_ timing: Timing) -> Fact<Int64> {
     switch timing {
     case .lease: lease
@@ -65,7 +65,7 @@ public final class LeaderElection: Sendable {
     }
   }
 
-  /// The three durations, where all are known.
+  /// The three durations, if all are known.
   public var timings: LeaseTimings? {
     guard let lease = lease.value, let renewDeadline = renewDeadline.value,
       let retryPeriod = retryPeriod.value
@@ -79,7 +79,7 @@ public final class LeaderElection: Sendable {
     }
   }
 
-  /// A scheduler's `--config` file may set what no flag sets; flags count before it
+  /// Returns a setting. A scheduler's `--config` file may set it, but flags take precedence
   /// (cmd/kube-scheduler/app/options `ApplyLeaderElectionTo`).
   private static func value<Value>(
     of flag: String, in invocation: Invocation, default standard: Value,

@@ -1,10 +1,10 @@
 /// The three durations of a leader election, in nanoseconds, all known.
 public struct LeaseTimings: Hashable, Sendable {
-  /// How long a candidate waits after a renewal that it saw before it takes the lease over.
+  /// The time that a candidate waits after the last observed renewal before it takes over.
   public let lease: Int64
-  /// How long the leader tries to renew before it gives up.
+  /// The time for which the leader tries to renew before it gives up.
   public let renewDeadline: Int64
-  /// The pause between two tries.
+  /// The interval between attempts.
   public let retryPeriod: Int64
 
   public init(lease: Int64, renewDeadline: Int64, retryPeriod: Int64) {
@@ -16,11 +16,11 @@ public struct LeaseTimings: Hashable, Sendable {
   /// client-go tools/leaderelection `JitterFactor`.
   public static let jitterFactor = 1.2
 
-  /// One second.
+  /// One second in nanoseconds.
   public static let second: Int64 = 1_000_000_000
 
-  /// What the renew deadline must exceed: the retry period with its full jitter, as client-go
-  /// computes it, in floating point and cut to whole nanoseconds; saturated at the largest value.
+  /// Returns the retry period with maximum jitter, which the renew deadline must exceed. As in
+  /// client-go, it is computed in floating point and truncated. The result saturates on overflow.
   public static func jittered(_ retryPeriod: Int64) -> Int64 {
     let product = (jitterFactor * Double(retryPeriod)).rounded(.towardZero)
     return Int64(exactly: product) ?? (product < 0 ? .min : .max)
@@ -39,38 +39,38 @@ public struct LeaseTimings: Hashable, Sendable {
   /// client-go refuses a duration below one nanosecond.
   public static func isTooShort(_ duration: Int64) -> Bool { duration < 1 }
 
-  /// Whether client-go's `NewLeaderElector` refuses these.
+  /// Whether client-go's `NewLeaderElector` rejects these timings.
   public var isRefused: Bool {
     Self.isTooShort(lease: lease, forRenewDeadline: renewDeadline)
       || Self.isTooShort(renewDeadline: renewDeadline, forRetryPeriod: retryPeriod)
       || [lease, renewDeadline, retryPeriod].contains(where: Self.isTooShort)
   }
 
-  /// The lease as a Lease object stores it: whole seconds, the rest cut off (client-go
+  /// The lease duration truncated to whole seconds, as a Lease object stores it (client-go
   /// tools/leaderelection `tryAcquireOrRenew`).
   public var storedLease: Int64 { lease - lease % Self.second }
 
-  /// What is left between the old leader's last act by its own clock and the first standby's
-  /// takeover; below zero where both may act.
+  /// The time between the old leader's last action and the earliest takeover. It is negative if two
+  /// leaders may overlap.
   public var overlapMargin: Int64 {
     storedLease.saturatingSubtract(renewDeadline).saturatingSubtract(retryPeriod)
   }
 }
 
 extension Int64 {
-  /// The difference; the nearest end of the range where it does not fit.
+  /// Returns the difference, clamped on overflow.
   public func saturatingSubtract(_ other: Int64) -> Int64 {
     let (value, overflow) = subtractingReportingOverflow(other)
     return overflow ? (other > 0 ? .min : .max) : value
   }
 
-  /// The sum; the nearest end of the range where it does not fit.
+  /// Returns the sum, clamped on overflow.
   public func saturatingAdd(_ other: Int64) -> Int64 {
     let (value, overflow) = addingReportingOverflow(other)
     return overflow ? (other > 0 ? .max : .min) : value
   }
 
-  /// The product; the nearest end of the range where it does not fit.
+  /// Returns the product, clamped on overflow.
   public func saturatingMultiply(_ other: Int64) -> Int64 {
     let (value, overflow) = multipliedReportingOverflow(by: other)
     return overflow ? ((self > 0) == (other > 0) ? .max : .min) : value

@@ -1,16 +1,16 @@
-/// What a control plane does for its users; in the order of reports.
+/// A function that the control plane provides. The cases are in report order.
 public enum Service: String, CaseIterable, Hashable, Sendable {
   case etcdQuorum = "etcd-quorum"
-  /// A client can write through the front door.
+  /// A client can write through the control-plane endpoint.
   case apiWrite = "api-write"
-  /// A worker's kubelet reaches a serving API server by its own path.
+  /// A worker's kubelet can reach a serving API server.
   case nodeHeartbeats = "node-heartbeats"
   case scheduling
   case reconciliation
-  /// All of the others.
+  /// All other services together.
   case controlPlane = "control-plane"
 
-  /// As people say it.
+  /// The name used in sentences.
   public var spoken: String {
     switch self {
     case .etcdQuorum: "etcd quorum"

@@ -2,7 +2,8 @@ internal import Syntax
 
 /// The names of backups, archives, examples and test data.
 extension PathClassifier {
-  /// What is put behind a name, or before its ending, behind a `.`, `-`, `_` or blank.
+  /// Backup suffixes. They follow a `.`, `-`, `_` or space, at the end of a name or before its
+  /// extension.
   private static let marks: Set<String> = [
     "bak", "backup", "old", "orig", "original", "save", "saved", "sav", "prev", "previous", "copy",
     "bkp", "bck", "bckp", "bk", "tmp", "rpmnew", "rpmsave", "rpmorig",
@@ -10,15 +11,15 @@ extension PathClassifier {
     "rej", "example", "sample", "dist", "default", "broken", "deprecated", "retired", "replaced",
     "unused",
   ]
-  /// What file managers call a copy, in the languages that they speak.
+  /// The word "copy" as localized file managers write it.
   private static let copies: Set<String> = [
     "copy", "kopie", "kopia", "kopi", "kopio", "kopya", "copie", "copia", "c\u{F3}pia",
     "m\u{E1}solat", "копия", "копія", "副本", "拷贝", "コピー", "のコピー", "사본", "복사본",
   ]
   static let separators: Set<Character> = [".", "-", "_", " "]
 
-  /// Whether nobody gives a file of its own such a name: it has lost its ending, or a file manager made it.
-  /// `prod-backup.yaml` may be another cluster.
+  /// Returns whether a name can only be a backup: it has lost its extension, or a file manager
+  /// generated it. By contrast, `prod-backup.yaml` may describe another cluster.
   package static func isCertainBackup(_ name: String) -> Bool {
     let ending = name.fields(at: ".").last.map(String.init) ?? ""
     let words = name.lowercased().split { " .()_".contains($0) }.map(String.init)
@@ -26,14 +27,15 @@ extension PathClassifier {
       || name.contains("(") || !copies.isDisjoint(with: words)
   }
 
-  /// What people put behind the name of a file or folder that is to be read no more.
+  /// Suffixes that mark a file or directory as disabled.
   private static let offWords: Set<Substring> = [
     "off", "disabled", "inactive", "old", "bak", "unused", "retired", "removed", "replaced",
     "broken",
   ]
 
-  /// Whether a name says that nothing reads it any more, whatever stands beside it: `manifests.off`,
-  /// `etcd.service.disabled`. Programs skip a file with a dot in front, and the kubelet takes any other.
+  /// Returns whether a name marks a file or directory as disabled regardless of its siblings, such
+  /// as `manifests.off` or `etcd.service.disabled`. The kubelet skips dotfiles in `manifests`, but
+  /// loads every other file.
   package static func isDisabled(_ name: String, in folder: String, isFolder: Bool) -> Bool {
     if name.hasPrefix(".") { return !isFolder }
     let words = name.lowercased().split(whereSeparator: separators.contains)
@@ -41,14 +43,14 @@ extension PathClassifier {
       && (isFolder || isCertainBackup(name) && !folder.hasSuffix("manifests"))
   }
 
-  /// Folders that kubeadm keeps old manifests in.
+  /// The prefixes of the directories in which kubeadm keeps old manifests.
   private static let folders = ["kubeadm-backup-", "kubeadm-upgraded-", "kubeadm-upgrade-dryrun"]
 
-  /// Whether a file is a copy of one of the files beside it. Whatever stands behind the whole name of a
-  /// file is about that file; other copies are told by what they are called.
+  /// Returns whether a file is a copy of one of its siblings. Any suffix after a sibling's full
+  /// name marks a copy. Other copies are recognized by known backup words.
   package static func isBackup(_ name: String, among names: Set<String>) -> Bool {
     if let original = original(of: name), names.contains(original) { return true }
-    // What kOps completes stands beside what it was told.
+    // kOps stores the completed spec next to the user's `config`.
     if name == "cluster-completed.spec" || name == "cluster.spec" {
       return names.contains("config")
     }
@@ -66,7 +68,7 @@ extension PathClassifier {
     }
   }
 
-  /// Whether a file is called after one beside it and something more: `hosts-v1.ini` beside `hosts.ini`.
+  /// Returns whether a name extends that of a sibling, as `hosts-v1.ini` extends `hosts.ini`.
   static func isVariant(_ name: String, among names: Set<String>) -> Bool {
     guard let dot = name.lastIndex(of: ".") else { return false }
     return name[..<dot].indices.dropFirst().contains {
@@ -74,11 +76,11 @@ extension PathClassifier {
     }
   }
 
-  /// Endings of what belongs to a file and is none: `k3s.service.env`.
+  /// The extensions of companion files, such as `k3s.service.env`, which are not backups.
   private static let parts: Set<String> = ["env", "conf", "yaml", "yml", "json"]
 
-  /// Whether a name says that two versions of the file met: where folders are synchronised, and in
-  /// `git mergetool`.
+  /// Returns whether a suffix marks a conflict copy from a file sync tool or `git mergetool`, or an
+  /// earlier state (`before`).
   private static func isOfTwo(_ text: Substring) -> Bool {
     let words = text.split { "_.".contains($0) }
     return text.lowercased().contains("conflict")
@@ -87,7 +89,7 @@ extension PathClassifier {
         && words[1].allSatisfy(\.isNumber)
   }
 
-  /// What a file in a folder of old ones is called where it is in use.
+  /// Returns the name that an archived file had while it was in use.
   package static func nameInUse(_ name: String) -> String {
     let name = original(of: name) ?? name
     let dot = name.lastIndex(of: ".") ?? name.endIndex
@@ -98,7 +100,7 @@ extension PathClassifier {
     return String(stem + name[dot...])
   }
 
-  /// The name of the file that this one would be a copy of; `nil` where it looks like none.
+  /// Returns the name of the original file, or `nil` if `name` does not look like a copy.
   package static func original(of name: String) -> String? {
     var text = name[...]
     while text.hasSuffix("~") || text.hasSuffix("#") { text = text.dropLast() }
@@ -119,14 +121,16 @@ extension PathClassifier {
     return text.isEmpty || text == name ? nil : String(text)
   }
 
-  /// What a folder is called without dates and marks: `old` of `_old`, `backup` of `backup-2026-01-31`.
+  /// Returns a directory name without dates and markers: `old` for `_old`, and `backup` for
+  /// `backup-2026-01-31`.
   static func bare(_ folder: String) -> String {
     let name = (original(of: folder) ?? folder).lowercased()
     return String(name.drop(while: separators.contains))
   }
 
-  /// What is saved again and again is called but for its date, and that date, the later the greater:
-  /// `etc-2026-01-31`, `2026-01-31-outage.txt`, and the rounds of rsnapshot, whose newest is `daily.0`.
+  /// Splits the name of a periodic snapshot into its series and a date that sorts chronologically.
+  /// Examples are `etc-2026-01-31`, `2026-01-31-outage.txt`, and rsnapshot's rotations, whose
+  /// newest is `daily.0`.
   package static func dated(_ name: String) -> (series: String, date: String)? {
     let steps = name.fields(at: ".")
     if steps.count == 2, let round = rounds.firstIndex(of: steps[0]), let age = Int(steps[1]) {
@@ -137,7 +141,7 @@ extension PathClassifier {
       if start > name.startIndex, name[name.index(before: start)].isNumber { continue }
       let date = name[start...].prefix { $0.isNumber || timeSigns.contains($0) }
       let digits = date.filter(\.isNumber)
-      // `ip-10-20-30-11` is none.
+      // `ip-10-20-30-11` is not a date.
       guard [4, 6, 8, 12, 14].contains(date.prefix(while: \.isNumber).count), digits.count >= 6,
         let month = Int(digits.dropFirst(4).prefix(2)), (1...12).contains(month)
       else { continue }
@@ -147,19 +151,19 @@ extension PathClassifier {
   }
 
   private static let rounds: [Substring] = ["yearly", "monthly", "weekly", "daily", "hourly"]
-  /// What stands between the numbers of a date and a time.
+  /// The separators within a date and time.
   private static let timeSigns: Set<Character> = ["-", "_", ".", ":", "@", "T", "+", "Z"]
 
-  /// Whether a name has a date of this century in it.
+  /// Returns whether a name contains a date in this century.
   static func isDated(_ name: String) -> Bool { dated(name) != nil }
 
-  /// Folders whose files are old.
+  /// The names of directories that contain outdated files.
   private static let past: Set<String> = [
     "backup", "backups", "bak", "old", "orig", "archive", "archived", "attic", "trash", "obsolete",
     "legacy", "previous", "prev", "deprecated", "retired", "unused", "old-config", "decommissioned",
     "graveyard", "removed", "history", "incident", "incidents", "postmortems",
   ]
-  /// Others whose files count for nothing where files of their names are in use.
+  /// The names of directories whose files are ignored if files of the same names are in use.
   private static let stores: Set<String> = [
     "saved", "drafts", "snapshot", "snapshots", "tickets", "cache", "build", "dist", "tmp",
   ]
@@ -167,13 +171,13 @@ extension PathClassifier {
     "old", "archive", "archived", "obsolete", "unused", "decommissioned", "trash", "disabled",
     "inactive", "delete", "deleted",
   ]
-  /// Folders whose files show how something is done.
+  /// The names of directories that contain examples or documentation.
   private static let guides: Set<String> = [
     "example", "examples", "sample", "samples", "template", "templates", "skeleton", "boilerplate",
     "docs", "tutorial", "tutorials", "workshop", "slides",
   ]
 
-  /// Whether a folder is called as one whose files are samples.
+  /// Returns whether a directory is named like a collection of examples or documentation.
   static func isGuide(_ folder: String) -> Bool { guides.contains(bare(folder)) }
 
   /// Whether a file is in a directory of examples or docs below the scanned directory.
@@ -182,7 +186,7 @@ extension PathClassifier {
       .contains { isGuide(String($0)) }
   }
 
-  /// Whether a folder holds data of a program's tests, by its name and that of the folder that it is in.
+  /// Returns whether a directory contains test data, given its name and its parent.
   package static func isTestData(_ name: String, in folder: String) -> Bool {
     tests.contains(name)
       || ["test", "spec"].contains(PathName.base(folder))
@@ -193,28 +197,29 @@ extension PathClassifier {
     "testdata", "fixtures", "__fixtures__", "__tests__", "__mocks__", "tests", "molecule",
   ]
 
-  /// Whether a folder is called as one of old files, whatever is in use.
+  /// Returns whether a directory is named like an archive, regardless of the files in use.
   static func isPast(_ name: String) -> Bool { past.contains(bare(name)) || isPutAway(name) }
 
-  /// Whether even a cluster of its own in it is one that was: `legacy` may still run.
+  /// Returns whether a directory name marks even a separate cluster as decommissioned. A cluster in
+  /// `legacy` may still be running.
   static func isPutAway(_ name: String) -> Bool {
     name.lowercased().split(whereSeparator: separators.contains).contains(where: oldWords.contains)
   }
 
-  /// Whether the files of a folder count for nothing where files of their names are in use.
+  /// Returns whether a directory's files are ignored if files of the same names are in use.
   package static func isArchive(_ name: String) -> Bool {
     let isYear = name.count == 4 && name.hasPrefix("20") && Int(name) != nil
     return isYear || isDated(name) || isGuide(name) || stores.contains(bare(name)) || isPast(name)
   }
 
-  /// Folders and names of what others wrote to show how it is done, and of machines on a laptop.
+  /// The words that mark examples, vendored code and local virtual machines.
   private static let samples: Set<Substring> = [
     "example", "examples", "sample", "samples", "vendor", "third_party", "ansible_collections",
     ".vagrant",
   ]
 
-  /// Whether a file is a sample, or came with a tool, by its path below the folder that was given: it
-  /// counts where nothing else does. Every copy of kubespray has an inventory of its own machine.
+  /// Returns whether a file's path below `root` marks it as an example or as vendored. Such a file
+  /// is used only as a fallback. Every copy of kubespray includes an inventory for localhost.
   package static func isSample(_ path: String, below root: String) -> Bool {
     let steps = path.dropFirst(root == "." ? 0 : root.utf8.count).lowercased().fields(at: "/")
     // `inventory-sample.yml`, `hosts.ini.example`
@@ -224,7 +229,7 @@ extension PathClassifier {
       || steps.suffix(3) == ["inventory", "local", "hosts.ini"]
   }
 
-  /// Whether a folder holds nothing but copies, whatever stands beside it.
+  /// Returns whether a directory contains only backups that kubeadm made.
   package static func isKubeadmBackup(_ name: String) -> Bool {
     folders.contains { name.hasPrefix($0) }
   }
@@ -237,13 +242,13 @@ extension PathClassifier {
     return name
   }
 
-  /// Without `.bak`, `-old2`, `_copy`.
+  /// Removes a suffix such as `.bak`, `-old2` or `_copy`.
   private static func withoutMark(_ name: Substring) -> Substring? {
     // `.old2`, ` copy 2`, `_BACKUP_4711`
     var word = name
     while word.last?.isNumber == true { word.removeLast() }
     if word.count < name.count, let last = word.last, " _".contains(last) { word.removeLast() }
-    // `.dpkg-new` has two.
+    // `.dpkg-new` contains two separators.
     let places = word.utf8.indices.reversed().lazy.filter { " ._-".utf8.contains(word.utf8[$0]) }
       .prefix(2)
     let place = places.first { place in
@@ -256,7 +261,7 @@ extension PathClassifier {
     return [" -", " –", " —"].contains(where: bare.hasSuffix) ? bare.dropLast(2) : bare
   }
 
-  /// Without ` (1)`, ` (another copy)`.
+  /// Removes a suffix such as ` (1)` or ` (another copy)`.
   private static func withoutNumber(_ name: Substring) -> Substring? {
     guard name.hasSuffix(")"), let open = name.lastIndex(of: "("), open > name.startIndex else {
       return nil
@@ -270,7 +275,7 @@ extension PathClassifier {
     return rest.hasSuffix(" ") ? rest.dropLast() : rest
   }
 
-  /// Without a date of this century behind a separator, and a time behind that.
+  /// Removes a trailing date and optional time, with the separator before it.
   private static func withoutDate(_ name: Substring) -> Substring? {
     let tail = name.reversed().prefix { $0.isNumber || timeSigns.contains($0) }.count
     var date = name.suffix(tail)

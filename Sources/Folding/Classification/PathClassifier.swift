@@ -73,7 +73,7 @@ package enum PathClassifier {
     "bitbucket-pipelines", "buildspec", "appveyor", ".appveyor",
   ]
 
-  /// Whether a file is named like somebody's notes.
+  /// Whether a file is named like personal notes.
   package static func isNote(_ name: String) -> Bool {
     if fileExtension(of: name).map(markupExtensions.contains) == true { return true }
     let words = name.lowercased().split { !$0.isLetter }

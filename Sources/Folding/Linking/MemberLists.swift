@@ -1,23 +1,24 @@
 internal import ClusterModel
 internal import Syntax
 
-/// Whom a document names, by what they are reached at: what tells one cluster from another.
+/// The hosts that a document lists, which distinguish one cluster from another.
 struct MemberLists {
-  /// Lists that can be compared: two of one kind that have nobody in common are of two clusters.
+  /// A kind of host list. Two lists of the same kind with no host in common belong to different
+  /// clusters.
   struct Kind: Hashable {
     let isOfEtcd: Bool
     let network: Network
 
-    /// Those of etcd first.
+    /// All kinds, with the etcd ones first.
     static let all = [true, false].flatMap { isOfEtcd in
       Network.allCases.map { Kind(isOfEtcd: isOfEtcd, network: $0) }
     }
   }
 
-  /// A machine may have an address in each.
+  /// A namespace of hosts: private addresses, public addresses or names. A machine may be in each.
   enum Network: CaseIterable {
     case inner, outer, names
-    /// No address, but what an API server calls its nodes.
+    /// Kubernetes node names.
     case nodes
 
     init(of host: String) {
@@ -34,20 +35,20 @@ struct MemberLists {
     }
   }
 
-  /// The lists that it has.
+  /// The kinds of lists that the document contains.
   private(set) var kinds: Set<Kind> = []
-  /// Hosts of etcd's members.
+  /// The hosts of etcd members.
   let voters: Set<String>
-  /// Hosts that balancers in it send to.
+  /// The hosts that the document's load balancers route to.
   let backends: Set<String>
-  /// Every host and machine that it speaks of.
+  /// Every host and machine that the document mentions.
   private(set) var hosts: Set<String> = []
-  /// What members of etcd are called, and those that it runs itself.
+  /// The names of the listed etcd members. `own` has those that the document itself runs.
   let members: Set<String>
   let own: Set<String>
-  /// The context of kubectl that told it.
+  /// The kubectl context that produced the document.
   let context: String?
-  /// Whether it lists a single node: `kubectl get node m1` does, too.
+  /// Whether the document lists a single node, which may be the output of `kubectl get node m1`.
   let isLone: Bool
 
   init(_ document: Document) {
@@ -66,15 +67,15 @@ struct MemberLists {
     own = Set(etcd.compactMap { $0.flag("name")?.text })
     context = part.isLive ? part.name?.value : nil
     isLone = part.nodes.count == 1
-    // A page shows a cluster of one as it is; a machine's file may have been written before others
-    // joined.
+    // A documentation page that shows one member means a single-member cluster. A real config may
+    // have been written before other members joined.
     let isWhole = document.isPage && etcd.contains(where: Self.saysWhoIsIn)
     if part.members.count > 1 || listed.count > 1 || isWhole {
       add(voters, isOfEtcd: true, least: isWhole ? 1 : 2)
     }
     add(servers.union(backends), isOfEtcd: false, least: 2)
-    // Machines of Cluster API are called otherwise, and have no kubelet there; pods do not say that they
-    // are all. A list that somebody keeps does not tell what is up.
+    // Cluster API Machines have no kubelet version and differ from nodes in name, and a pod list is
+    // not necessarily complete. A hand-maintained list has no health data.
     let hasKubelets = !part.stated.versions.isEmpty || part.stated.outages == nil
     let isList = part.nodesStatedAt == nil ? !hasKubelets && part.nodes.count > 1 : hasKubelets
     if part.isLive, part.format == .nodeDump, !part.nodes.isEmpty, isList {
@@ -87,25 +88,26 @@ struct MemberLists {
       .union(Self.hosts(held.map { String($0.value.prefix { $0 != "/" }) }))
       .union(Self.hosts(doors.compactMap { $0?.value }))
       .union(Self.hosts(part.nodes.map(\.name) + part.nodes.flatMap(\.otherAddresses).map(\.value)))
-    // Pages have no folders of machines.
+    // The directory of a documentation page does not name a machine.
     if !document.isPage, let machine = document.machine { hosts.insert(machine) }
-    // Members that find each other so are one cluster's.
+    // Members with the same discovery URL belong to one cluster.
     hosts.formUnion(etcd.compactMap { $0.flag("discovery")?.text })
   }
 
-  /// Whether a member of etcd says whom it starts with, and that they are the first.
+  /// Returns whether the document bootstraps an etcd cluster with a known member list.
   static func founds(_ document: Document) -> Bool {
     let etcd = document.part.flagSets.filter { $0.component == .etcd }
     return !document.isPage && !etcd.isEmpty && etcd.allSatisfy(saysWhoIsIn)
       && !etcd.contains { $0.flag("initial-cluster-state")?.text == "existing" }
   }
 
-  /// Without a list a member of etcd is alone.
+  /// Returns whether the initial members are known. Without `--initial-cluster`, there is only one.
   private static func saysWhoIsIn(_ set: FlagSet) -> Bool {
     set.flag(InitialCluster.flag).map { $0.text != nil } ?? (set.absence == .isDefault)
   }
 
-  /// Whether both list nodes that have no address in common: those of two clusters may be called alike.
+  /// Returns whether two node lists have no address in common. Node names can repeat across
+  /// clusters.
   func isApart(from other: MemberLists) -> Bool {
     let kind = Kind(isOfEtcd: false, network: .nodes)
     guard kinds.contains(kind), other.kinds.contains(kind) else { return false }
@@ -113,7 +115,7 @@ struct MemberLists {
     return !own.isEmpty && !others.isEmpty && own.isDisjoint(with: others)
   }
 
-  /// Of IPv4: the same nodes may be told with others in IPv6.
+  /// The IPv4 addresses. IPv6 is excluded, because it may be a second address of the same node.
   private var addresses: Set<String> {
     hosts.filter { $0.contains(".") && IPAddress.parse($0) != nil }
   }
@@ -125,7 +127,8 @@ struct MemberLists {
     }
   }
 
-  /// The hosts of URLs and of `host:port`, but for those that every machine has.
+  /// Returns the hosts of URLs and `host:port` strings, except loopback, wildcards and
+  /// placeholders.
   private static func hosts(_ texts: [String]) -> Set<String> {
     Set(
       texts.compactMap { text in
@@ -140,6 +143,6 @@ struct MemberLists {
 }
 
 extension Document {
-  /// Every host and machine that it speaks of.
+  /// Every host and machine that the document mentions.
   var hosts: Set<String> { MemberLists(self).hosts }
 }

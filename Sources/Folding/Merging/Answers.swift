@@ -1,10 +1,10 @@
 internal import ClusterModel
 internal import Syntax
 
-/// What a running cluster answered to a command that was given several times, as a paste shows it before and
-/// after a change: the last answer counts, and older ones add what it leaves out.
+/// Reconciles repeated outputs of the same command in one file, such as a paste from before and
+/// after a change. The last output wins, and older ones only add the details that it omits.
 enum Answers {
-  /// What was asked, by whoever saved the file.
+  /// The command that produced an output, and the file that contains it.
   private struct Question: Hashable {
     enum Kind { case nodes, pods, members, health, servers }
 
@@ -26,7 +26,7 @@ enum Answers {
     }
   }
 
-  /// The documents of a cluster without what later answers have made old.
+  /// Returns the documents without the facts that later outputs supersede.
   static func latest(_ documents: [Document]) -> [Document] {
     guard documents.count > 1 else { return documents }
     let asked = Dictionary(grouping: documents.indices) { Question(documents[$0]) }
@@ -40,7 +40,7 @@ enum Answers {
       for (place, index) in indices.enumerated() {
         for later in indices.indices.dropFirst(place + 1)
         where !told[later].isDisjoint(with: told[place]) {
-          // Workers alone, or those of one zone, are not all.
+          // A list of only the workers, or of one zone, is incomplete.
           let newer = documents[indices[later]].part
           let isList = question?.kind != .nodes || newer.nodesStatedAt != nil
           if isList, sizes[later] > 1 || sizes[place] == 1 {
@@ -48,28 +48,28 @@ enum Answers {
             parts[index] = parts[index]?.rest(
               beside: newer, told[later], isHealth: question?.kind == .health)
           } else {
-            // `kubectl get node m2` below the list of all
+            // `kubectl get node m2` after the full list updates only that node.
             parts[index]?.stated.outages?.removeAll { told[later].contains($0.name) }
           }
         }
         if sizes[place] == 1, sizes.contains(where: { $0 > 1 }) { parts[index]?.leaveOpen() }
       }
     }
-    // What is left of old answers counts least.
+    // The remains of superseded outputs go last, so that they have the lowest priority.
     let order = parts.indices.filter { !old.contains($0) } + old.sorted()
     return order.compactMap { index in
       parts[index].map { part in documents[index].changed { $0 = part } }
     }
   }
 
-  /// Whom an answer tells of.
+  /// Returns the nodes, members and API servers that an output mentions.
   private static func told(_ part: ClusterPart) -> Set<String> {
     var told = part.stated.workerNames.union(part.nodes.map(\.name))
     for member in part.members { told.formUnion(names(of: member)) }
     return told.union(part.stated.serving.map(\.value).filter { !$0.isEmpty })
   }
 
-  /// What tells a member of etcd from others. On its own machine each is asked at one address.
+  /// Returns the identifiers of an etcd member. Loopback URLs are the same for every member.
   fileprivate static func names(of member: MemberFact) -> [String] {
     let urls = member.clientURLs.map(\.value).filter { EndpointURL.parse($0)?.isLoopback != true }
     return [member.name?.value, member.node?.value, member.id].compactMap(\.self)
@@ -84,13 +84,13 @@ enum Answers {
 }
 
 extension ClusterPart {
-  /// What an answer adds to a newer one about the same; `nil` for nothing.
+  /// Returns the details that this output adds to a newer one, or `nil` if there are none.
   fileprivate func rest(
     beside newer: ClusterPart, _ told: Set<String>, isHealth: Bool
   ) -> ClusterPart? {
     var part = ClusterPart(format: format, anchor: anchor, isWhole: false)
     part.isLive = true
-    // Addresses and zones, which `-o wide` and `-L` tell
+    // Keep the addresses and zones that `-o wide` and `-L` show.
     part.nodes = nodes.filter {
       told.contains($0.name) && !($0.addresses.isEmpty && $0.domains.isEmpty)
     }
@@ -99,12 +99,12 @@ extension ClusterPart {
     guard newer.stated.versions.isEmpty else { return part }
     part.stated.versions = stated.versions
     part.stated.leader = stated.leader
-    // Whether members are healthy says nothing of an alarm.
+    // A health check does not show whether an alarm has cleared.
     part.stated.outages = stated.outages?.filter(\.name.isEmpty)
     return part
   }
 
-  /// It does not say that it names all.
+  /// Marks the fragment's lists as incomplete.
   fileprivate mutating func leaveOpen() {
     nodesStatedAt = nil
     memberList = .partial

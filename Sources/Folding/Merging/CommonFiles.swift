@@ -1,15 +1,15 @@
 internal import ClusterModel
 internal import Syntax
 
-/// What lies once beside the files of several machines and is of no further one: the unit or script that runs
-/// with the settings of each, the manifests that are alike on all, and what a folder has that is called so.
+/// Finds the files that apply to all machines rather than describing an additional one: a shared
+/// unit or script, manifests that are identical everywhere, and directories such as `common`.
 enum CommonFiles {
   static func settle(_ documents: [Document]) -> [Document] {
     besideLists(besideMachines(documents))
   }
 
-  /// Parts of a cluster whose control-plane nodes are listed, that say of no machine that they are its
-  /// own: the unit that Ansible copies, RKE2's configuration, what `talosctl gen config` writes.
+  /// Applies configs that name no machine to all listed control-plane nodes. Examples are a unit
+  /// that Ansible copies, an RKE2 config, and the output of `talosctl gen config`.
   private static func besideLists(_ documents: [Document]) -> [Document] {
     let lists = documents.filter { document in
       document.part.nodesStatedAt != nil || document.part.isLive && document.part.nodes.count > 1
@@ -35,7 +35,7 @@ enum CommonFiles {
     }
     return documents.map { document in
       let part = document.part
-      // Beside folders that are called like nodes another folder is a machine's too.
+      // If other directories are named after nodes, this one is a machine too.
       guard let machine = document.machine, !told.contains(machine), !part.isWhole,
         document.isMachineGuessed || !areFolders, !part.flagSets.isEmpty,
         part.balancers.allSatisfy({ $0.node == nil }), part.members.isEmpty
@@ -73,8 +73,8 @@ enum CommonFiles {
     }
   }
 
-  /// Machines that only run a controller manager or scheduler, of which none of the others has one, and that
-  /// are called otherwise than these.
+  /// Returns the pseudo-machine that has only a controller manager or scheduler, if the machines
+  /// with API servers lack those components and follow another naming pattern.
   private static func withoutServers(_ loose: [Document]) -> Set<String> {
     var components: [String: Set<Component>] = [:]
     for document in loose where document.part.balancers.isEmpty {
@@ -94,8 +94,8 @@ enum CommonFiles {
     return [other.key]
   }
 
-  /// Whether a command that names no machine runs with the settings of each machine among these; `nil` where
-  /// none are there.
+  /// Returns whether a command that names no machine runs with the settings of every machine, or
+  /// `nil` if no such settings apply to it.
   static func isShared(_ command: Document, among loose: [Document]) -> Bool? {
     guard isCommand(command), command.part.machineHint == nil, command.part.machineStated == nil
     else { return nil }
@@ -108,13 +108,13 @@ enum CommonFiles {
     let settings = alike.filter { !isCommand($0) }
     guard !settings.isEmpty, settings.allSatisfy(isSettings) else { return nil }
     if settings.contains(where: { $0.machine == command.machine }) { return false }
-    // Where all others join somebody, it is whom they join.
+    // If all other servers join a cluster, this command must be the bootstrap server.
     let isRun = command.part.format != .k3s || settings.contains(where: founds)
     let isOnly = alike.allSatisfy { !isCommand($0) || $0.file == command.file }
     return command.isMachineGuessed && isOnly && isRun ? true : nil
   }
 
-  /// What a document sets, without what would be said of a machine or member of its own.
+  /// Returns a document's settings without its own machine or etcd member.
   static func settings(of document: Document, isShared: Bool) -> Document {
     var shared = document.changed { part in
       part.members = []
@@ -129,7 +129,7 @@ enum CommonFiles {
     return shared
   }
 
-  /// Whether a server of k3s or RKE2 joins no other.
+  /// Returns whether a k3s or RKE2 server bootstraps its cluster.
   private static func founds(_ document: Document) -> Bool {
     let etcd = document.part.flagSets.first { $0.component == .etcd }
     return etcd.map { $0.flag("initial-cluster-state")?.text == "new" } ?? true

@@ -51,7 +51,7 @@ extension [MemberFact] {
 }
 
 extension ClusterPart {
-  /// Whether the part says where the cluster keeps its state.
+  /// Whether the fragment shows where the cluster stores its state.
   var locatesEtcd: Bool {
     if countsMembersOnly { return false }
     return memberList != .partial || !members.isEmpty || topology != nil || endpointList != nil

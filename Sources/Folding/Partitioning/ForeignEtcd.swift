@@ -1,10 +1,11 @@
 internal import ClusterModel
 internal import Syntax
 
-/// etcd of something else, as Patroni keeps its leader in one: alone on its machine, it founds a cluster of
-/// which nobody else here speaks, and the control plane has its own.
+/// Detects an etcd that serves another application, such as Patroni. It runs alone on its machine,
+/// no other file refers to it, and the control plane has its own etcd.
 enum ForeignEtcd {
-  /// The places of such parts among the loose ones of a folder; `wholes` are the documents beside them.
+  /// Returns the indices of such documents in `loose`. `wholes` are the whole-cluster documents in
+  /// the same directory.
   static func places(in loose: [Document], beside wholes: [Document]) -> Set<Int> {
     let servers = Set(loose.filter { $0.part.roles != [Component.etcd.program] }.map(\.machine))
     let own = Set(
@@ -20,7 +21,7 @@ enum ForeignEtcd {
     let known = Set(others.flatMap { MemberLists($0).hosts })
     let networks = Set(known.map(MemberLists.Network.init))
     guard hasEtcd else { return [] }
-    // Servers of k3s and RKE2 bring their own.
+    // k3s and RKE2 servers embed their own etcd.
     let isBuiltIn = others.contains { other in
       other.part.format == .k3s && other.part.flagSets.contains { $0.component == .etcd }
     }
@@ -37,8 +38,8 @@ enum ForeignEtcd {
     }
   }
 
-  /// Whether settings of Patroni or APISIX, which keep their state so, name all members that a folder has of
-  /// etcd, and nothing else is there.
+  /// Returns whether the documents run only etcd, and a Patroni or APISIX config lists all of the
+  /// members.
   static func isAsked(by programs: [SourceFile], _ documents: [Document]) -> Bool {
     guard !programs.isEmpty, documents.allSatisfy({ $0.part.roles == [Component.etcd.program] })
     else { return false }
@@ -53,7 +54,7 @@ enum ForeignEtcd {
     }
   }
 
-  /// Whether nobody but its own machine is told how to reach it.
+  /// Returns whether the member advertises only loopback client URLs.
   private static func isForItself(_ part: ClusterPart) -> Bool {
     let urls = part.members.flatMap(\.clientURLs).compactMap { EndpointURL.parse($0.value) }
     return !urls.isEmpty && urls.allSatisfy(\.isLoopback)

@@ -1,24 +1,24 @@
 internal import ClusterModel
 internal import Syntax
 
-/// Pages that each show a whole control plane. Where there are several guides, each is of a cluster of its
-/// own, whatever example addresses they share; one that shows the same machines again is an edition.
+/// Separates documentation pages that each show a whole control plane. Each is its own cluster even
+/// if they share example addresses, but a page that repeats the machines of another is dropped.
 struct Guides {
   /// The documents of each guide.
   private(set) var pages: [[Document]] = []
-  /// What stands elsewhere.
+  /// The documents that belong to no guide.
   private(set) var others: [Document]
 
   init(_ documents: [Document]) {
     others = documents
     let byFile = Dictionary(grouping: documents.filter(\.isPage), by: \.file)
-    // One that shows all machines counts before editions of it.
+    // The page with the most machines takes precedence over its variants.
     let whole = byFile.filter { Self.isWhole($0.value) }.sorted { one, other in
       let (own, others) = (Self.nodeCount(one.value), Self.nodeCount(other.value))
       return own == others ? one.key < other.key : own > others
     }
     let rest = documents.filter { document in !whole.contains { $0.key == document.file } }
-    // The chapters of a further one tell of another control plane together.
+    // The remaining pages may be chapters that together show another control plane.
     guard whole.count > 1 || !whole.isEmpty && Self.isWhole(rest.filter(\.isPage)) else { return }
     others = rest
     var shown: [Set<String>] = []
@@ -30,7 +30,7 @@ struct Guides {
     }
   }
 
-  /// Whether a page tells both of API servers and of etcd; kubeadm's configuration does.
+  /// Returns whether a page covers both the API servers and etcd, as a kubeadm config does.
   private static func isWhole(_ page: [Document]) -> Bool {
     let commands = page.flatMap(\.part.flagSets).filter { $0.style != .configurationFields }
     return page.contains { $0.part.isWhole || $0.part.topology?.value == .stacked }

@@ -1,20 +1,20 @@
 internal import ClusterModel
 internal import Syntax
 
-/// Places loose parts: which machine each is of by its folder, and which folder's cluster it is in.
+/// Assigns per-machine documents to machines and clusters based on their directories.
 struct MachineFolders {
-  /// Folders that may hold a component's parts of all machines.
+  /// The names of directories that may group one component's files for all machines.
   private static let components = Set(Component.allCases.map(\.program))
 
-  /// The parts of each folder's cluster, with their machines, in the order of the folders.
+  /// The documents of each cluster directory with their machines assigned, in path order.
   private(set) var placed: [(folder: String, documents: [Document])] = []
 
-  /// `clusterFolders` hold whole-cluster documents: such a folder is no machine's.
-  /// `currentFolder` is what the current folder is called.
+  /// `clusterFolders` contain whole-cluster documents, so they are not machines. `currentFolder` is
+  /// the name of the current directory.
   init(_ documents: [Document], clusterFolders: Set<String>, _ currentFolder: String) {
     var machines: [String: [Document]] = [:]
     let homes = documents.map(Self.machineFolder)
-    // What else lies in a machine's tree, as what it answered when its files were collected.
+    // Command output in a machine's tree belongs with that machine's files.
     let trees = Set(
       homes.filter(\.isTree).map(\.path) + documents.compactMap(Self.folderOfAsked))
     var taken = clusterFolders
@@ -33,18 +33,18 @@ struct MachineFolders {
     }
     machines = machines.mapValues(Self.withoutIdle)
     let isRepeated = Set(machines.keys.map(PathName.base)).count < machines.count
-    // The deepest first: a folder that machine folders lie in is a cluster's, and no machine's.
+    // Go deepest first, because the parent of a machine directory is a cluster and not a machine.
     let order = machines.sorted { left, right in
       let depths = (Self.depth(left.key), Self.depth(right.key))
       return depths.0 == depths.1 ? left.key < right.key : depths.0 > depths.1
     }
     for (folder, members) in order {
       let isRoot = folder == "." || members.contains { $0.root == folder }
-      // `1.33.2` is no machine's name, but another edition of one that runs something.
+      // A directory such as `1.33.2` is a version of the setup, not a machine.
       let isVersion =
         KubernetesVersion.parse(PathName.base(folder)) != nil
         && members.contains { !$0.part.roles.isEmpty }
-      // Each of several samples is one cluster's.
+      // Each example is a separate cluster.
       let isSample = PathClassifier.isExampleCollection(
         PathName.base(PathName.folder(of: folder) ?? ""))
       if isRoot || isVersion || isSample || taken.contains(folder)
@@ -81,8 +81,8 @@ struct MachineFolders {
     }
   }
 
-  /// The bundle's own folder: however deep its objects lie, they are of one cluster. `nil` for what a
-  /// document says that no running cluster told.
+  /// Returns the root of the support bundle that contains a document. All objects in a bundle
+  /// belong to one cluster. The result is `nil` unless the document comes from a running cluster.
   private static func bundle(of document: Document) -> String? {
     guard document.part.isLive || document.part.machineStated != nil else { return nil }
     let steps = document.folder.split(separator: "/", omittingEmptySubsequences: false)
@@ -96,8 +96,8 @@ struct MachineFolders {
     }
   }
 
-  /// The folder that is called like one of the machines that an answer in it lists, and the day:
-  /// `master-1-2026-01-31/kubectl/nodes`.
+  /// Returns the ancestor directory that is named after one of the nodes in a command output, with
+  /// an optional date: `master-1-2026-01-31/kubectl/nodes`.
   private static func folderOfAsked(_ document: Document) -> String? {
     guard document.part.isLive, document.part.nodes.count > 1 else { return nil }
     return PathName.foldersUp(from: document.folder).prefix { $0 != document.root }.first {
@@ -110,8 +110,8 @@ struct MachineFolders {
     }
   }
 
-  /// The folder of the cluster in whose machine's tree a document of all of it lies, as kubeadm's does in
-  /// `m1/etc/kubernetes`, and that machine's folder; else its own folder.
+  /// Returns the cluster and machine directories of a kubeadm config in a machine's tree, such as
+  /// `m1/etc/kubernetes`. For any other document, returns its own directory.
   static func home(of document: Document) -> (folder: String, machine: String?) {
     guard document.part.format == .kubeadm else { return (document.folder, nil) }
     let machine = machineFolder(of: document)
@@ -120,8 +120,8 @@ struct MachineFolders {
     return (isAlone ? machine.path : PathName.folder(of: machine.path) ?? ".", machine.path)
   }
 
-  /// The folders whose parts are of the cluster that a document describes: its own and, where that is called
-  /// after kubeadm, whose file names no machines, the one that its neighbours lie in.
+  /// Returns the directories whose files belong to a whole-cluster document. A config in a
+  /// directory named `kubeadm` lists no machines, so it also covers the parent directory.
   static func homes(ofWhole document: Document) -> [String] {
     let own = document.folder
     guard PathName.base(own) == "kubeadm", own != document.root, document.part.format == .kubeadm
@@ -129,9 +129,10 @@ struct MachineFolders {
     return [own, PathName.folder(of: own) ?? "."]
   }
 
-  /// Without a unit of etcd, or its variables, that has no settings but its package's, where a static pod runs
-  /// etcd: it is off, as both want one port. And without `controlplane.yaml` of Talos where it is
-  /// machine 1 that `controlplane-1.yaml` is of, too: the others were made from it.
+  /// Removes the configs that a machine does not use:
+  /// - An etcd unit or environment file with only package defaults, if a static pod runs etcd. Both
+  ///   would need the same port.
+  /// - The generic Talos `controlplane.yaml`, if `controlplane-1.yaml` configures the same machine.
   private static func withoutIdle(_ documents: [Document]) -> [Document] {
     let documents = documents.filter { document in
       guard document.part.format == .talos, let machine = document.part.machineHint?.value else {
@@ -155,8 +156,8 @@ struct MachineFolders {
     }
   }
 
-  /// The folder that is the machine's as far as the path tells: above `manifests`, `x.d`, `etc`; and
-  /// whether its tree of files begins there.
+  /// Returns the machine's directory, which is above any `manifests`, `x.d` or `etc`, and whether
+  /// it contains a copy of the machine's file system.
   static func machineFolder(of document: Document) -> (path: String, isTree: Bool) {
     var folder = document.folder
     var machine = folder
@@ -178,7 +179,7 @@ struct MachineFolders {
     return (machine, isTree)
   }
 
-  /// Whether a folder is called by the day of a backup alone: `master-1/2026-01-31/etc`.
+  /// Returns whether a directory name is only a backup date, as in `master-1/2026-01-31/etc`.
   private static func isDate(_ name: String) -> Bool {
     name.hasPrefix("20") && name.count >= 8 && IPAddress.parse(name) == nil
       && name.allSatisfy { $0.isNumber || "-_.:T".contains($0) }

@@ -1,11 +1,12 @@
 internal import ClusterModel
 internal import Syntax
 
-/// Names the machines of loose parts that lie in one folder or file, of which the folder is none's.
+/// Names the machines of documents whose directory or file does not identify a single machine.
 enum MachineNames {
-  /// Gives each part its machine. Where no role occurs twice they are one machine's, called by what
-  /// one of them says of it, else `fallback`; else each is called by what its file shares with others',
-  /// by itself, or by its file.
+  /// Assigns each document to a machine.
+  ///
+  /// If no role occurs twice, all belong to one machine, which is named by a hint or by `fallback`.
+  /// Otherwise, each is named by the label in its file name, by its own hint, or by its file.
   static func assign(_ documents: [Document], fallback: String) -> [Document] {
     var result = documents
     let open = documents.indices.filter {
@@ -30,14 +31,15 @@ enum MachineNames {
       }
       result[index].machine = used.take(name, roles: roles(of: documents[index].part))
     }
-    // What names no machine is every machine's where it is there once, else theirs in order.
+    // An unnamed component applies to all machines if it occurs once, and to each in turn
+    // otherwise.
     let machines = used.names
     let counts = Dictionary(
       others.flatMap { roles(of: documents[$0].part) }.map { ($0, 1) }, uniquingKeysWith: +)
     for index in others {
       let part = documents[index].part
       let roles = roles(of: part)
-      // A command is given on a machine of its own.
+      // A bare command line gets a machine of its own.
       let isElector =
         part.balancers.isEmpty && part.members.isEmpty && !machines.isEmpty
         && part.format != .commandLine
@@ -50,19 +52,19 @@ enum MachineNames {
     return result
   }
 
-  /// Who is called what so far.
+  /// The machine names assigned so far, with their roles.
   private struct UsedNames {
     private var rolesByName: [String: Set<String>] = [:]
-    /// In the order in which they were taken.
+    /// The names in order of assignment.
     private(set) var names: [String] = []
-    /// By hint, then role: the lowest number that may be free, so that none is tried twice.
+    /// The lowest suffix that may be free, keyed by hint and role. It keeps the search linear.
     private var firstFree: [String: [String: Int]] = [:]
 
     func isFree(_ name: String, of roles: Set<String>) -> Bool {
       rolesByName[name]?.isDisjoint(with: roles) ?? true
     }
 
-    /// The first name of a hint that no part with one of the roles has.
+    /// Reserves and returns the first variant of `hint` that has none of the roles yet.
     mutating func take(_ hint: String, roles: Set<String>) -> String {
       var number = roles.compactMap { firstFree[hint]?[$0] }.max() ?? 1
       while let taken = rolesByName[Self.name(hint, number)], !taken.isDisjoint(with: roles) {
@@ -84,14 +86,15 @@ enum MachineNames {
     }
   }
 
-  /// By document: its label, where further parts have it and all of them can be of one machine.
+  /// Returns each document's file name label, if several documents share it and can be on one
+  /// machine.
   private static func labels(of documents: [Document]) -> [String?] {
     let labels = documents.map { label(of: $0.path) }
     let groups = Dictionary(grouping: zip(labels, documents), by: \.0).mapValues { $0.map(\.1) }
     let machines = groups.filter { $1.count > 1 && !hasSeveral($1) }
     return labels.map { label in
       guard let label, let parts = machines[label] else { return nil }
-      // A number alone is no name.
+      // A bare number is a poor name, so prefer a hint.
       let hint = Int(label) == nil ? nil : parts.lazy.compactMap(\.part.machineHint?.value).first
       return hint ?? label
     }
@@ -112,8 +115,8 @@ enum MachineNames {
     return stem
   }
 
-  /// Where nothing but balancers' configurations lie there, nothing tells that the folder is a
-  /// machine's: the file that states the backends names it.
+  /// Returns the proxy config's file name if there are only load balancer configs, because then the
+  /// directory is not known to be a machine.
   private static func proxyName(of documents: [Document]) -> String? {
     let areBalancers = documents.allSatisfy {
       !$0.part.balancers.isEmpty && $0.part.flagSets.isEmpty
@@ -124,18 +127,20 @@ enum MachineNames {
     return (proxy ?? documents.first).map { PathName.stem($0.path) }
   }
 
-  /// RKE2 and k3s write their components' files themselves, by the configuration beside them.
+  /// Returns a fragment's roles. RKE2 and k3s generate their component manifests from their config,
+  /// so they count as a single role.
   private static func roles(of part: ClusterPart) -> Set<String> {
     part.format == .k3s && !part.roles.isEmpty ? [FormatName.k3s.rawValue] : part.roles
   }
 
-  /// Whether one role occurs twice, so that the parts are of several machines.
+  /// Returns whether the documents must belong to several machines, such as when a role occurs
+  /// twice.
   static func hasSeveral(_ documents: [Document]) -> Bool {
     var seen: Set<String> = []
     for role in documents.flatMap({ roles(of: $0.part) }) where !seen.insert(role).inserted {
       return true
     }
-    // A process and a file of the same machine both tell its address.
+    // A process and its config on one machine have the same address.
     func hints(_ isRunning: Bool) -> Set<String> {
       let own = documents.filter { $0.part.flagSets.contains(where: \.isRunning) == isRunning }
       return Set(own.compactMap(\.part.machineHint?.value))

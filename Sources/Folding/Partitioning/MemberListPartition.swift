@@ -4,12 +4,12 @@ internal import Syntax
 /// Separates the clusters whose per-machine files share a directory. Member lists with no host in common
 /// belong to different clusters. A document without a list follows its file, or else its directory.
 struct MemberListPartition {
-  /// Each cluster's parts; the first are those of the whole cluster, where there is one.
+  /// The documents of each cluster. The first group belongs to the whole-cluster document, if any.
   private(set) var clusters: [[Document]] = []
-  /// What may be of any.
+  /// The documents that could belong to any cluster.
   private(set) var rest: [Document] = []
 
-  /// `wholes` are the documents of the folder's one whole cluster.
+  /// `wholes` are the documents of the directory's only whole cluster.
   init(_ loose: [Document], beside wholes: [Document]) {
     let documents = wholes + loose
     let lists = documents.map(MemberLists.init)
@@ -22,7 +22,7 @@ struct MemberListPartition {
     var firsts: [String: Int] = [:]
     for (index, list) in lists.enumerated() {
       for host in list.hosts {
-        // In another context a node of this name may be another one.
+        // The same node name in another kubectl context may be a different node.
         let isName = list.context != nil && IPAddress.parse(host) == nil
         let key = isName ? "\(list.context ?? "")/\(host)" : host
         guard let first = firsts[key] else {
@@ -49,7 +49,7 @@ struct MemberListPartition {
     }
   }
 
-  /// The leaders of clusters that are not one; `nil` where nothing tells that there are several.
+  /// Returns one set leader per distinct cluster, or `nil` if there is no evidence of several.
   private static func seeds(
     _ lists: [MemberLists], _ leaders: [Int], hasWhole: Bool
   ) -> [Int]? {
@@ -62,8 +62,8 @@ struct MemberListPartition {
     return nil
   }
 
-  /// Members of one name are one, though their addresses have changed; but no cluster runs two that are
-  /// called alike.
+  /// Joins the sets that share a member name, even if its address has changed. Sets that both run a
+  /// member of that name stay separate.
   private static func joinByName(_ lists: [MemberLists], _ sets: inout DisjointSets) {
     var own: [Int: Set<String>] = [:]
     for (index, list) in lists.enumerated() {

@@ -1,8 +1,8 @@
 internal import ClusterModel
 internal import Syntax
 
-/// What pages say again: chapters and editions of a guide show the same machines' components, and go on
-/// with what may happen to them. The first telling counts.
+/// Removes the repetitions in documentation. Chapters and versions of a guide show the same
+/// components again, or later changes to them, so only the first occurrence is used.
 struct Pages {
   private struct Telling: Hashable {
     let role: String
@@ -11,14 +11,14 @@ struct Pages {
   }
 
   private var first: [Telling: FileID] = [:]
-  /// Roles that some page shows with their machines.
+  /// The roles that some page shows with a machine.
   private var placed: Set<String> = []
-  /// Whether some page founds a cluster of etcd.
+  /// Whether some page bootstraps an etcd cluster.
   private var hasFounders = false
-  /// Pages that tell another page's cluster with other members: another edition of it.
+  /// The pages that show another page's cluster with different members.
   private var editions: Set<FileID> = []
 
-  /// The parts without what was told before.
+  /// Returns the documents without those that repeat an earlier page.
   static func withoutRepeats(_ documents: [Document]) -> [Document] {
     guard documents.contains(where: \.isPage) else { return documents }
     var pages = Pages(documents.filter(\.isPage))
@@ -48,7 +48,7 @@ struct Pages {
     }
   }
 
-  /// What a flag of etcd says.
+  /// Returns the value of an etcd flag.
   private static func etcd(_ flag: String, _ part: ClusterPart) -> String? {
     part.flagSets.lazy.filter { $0.component == .etcd }.compactMap { $0.flag(flag)?.text }.first
   }
@@ -61,7 +61,7 @@ struct Pages {
     {
       return false
     }
-    // A command without a machine is one of those that are shown with theirs.
+    // A command without a machine repeats one that is shown with its machine.
     let machine = part.machineHint?.value
     if machine == nil, part.roles.isSubset(of: placed) { return false }
     let member = Self.etcd("name", part)

@@ -1,8 +1,8 @@
 internal import ClusterModel
 internal import Syntax
 
-/// Patches that kustomize lays over an object of another file: what they say of machines, flags and versions
-/// counts, and the object is not applied as it stands there. Each folder of patches makes a cluster.
+/// Applies kustomize patches to their base objects. Each overlay directory yields one cluster with
+/// the patched machines, flags and version, and the unpatched base is dropped.
 enum Patches {
   private struct Overlay: Hashable {
     let base: Int
@@ -16,7 +16,7 @@ enum Patches {
     var used: Set<Int> = []
     for index in documents.indices where documents[index].part.isPatch {
       let patch = documents[index].part
-      // One that names no object is of all.
+      // A patch without a target name applies to any control plane.
       let bases = documents.indices.filter { other in
         let part = documents[other].part
         return !part.isPatch
@@ -42,7 +42,7 @@ enum Patches {
     return result.indices.filter { !used.contains($0) }.map { result[$0] }
   }
 
-  /// Clusters of Cluster API, each with what the class says that it is made from.
+  /// Attaches each ClusterClass to the Cluster API clusters that use it.
   static func withClasses(_ documents: [Document]) -> [Document] {
     func isClass(_ document: Document) -> Bool {
       document.part.format == .clusterAPI && !document.part.isWhole
@@ -80,7 +80,7 @@ enum Patches {
 
   private static func lay(_ patch: ClusterPart, over part: inout ClusterPart) {
     part.kubernetesVersion = patch.kubernetesVersion ?? part.kubernetesVersion
-    // A list stands in place of the one below it.
+    // A patch replaces a list rather than merging with it.
     let lists = patch.flagSets.filter { $0.style == .nameValueList }.map(\.component)
     part.flagSets.removeAll { $0.style == .nameValueList && lists.contains($0.component) }
     part.flagSets += patch.flagSets

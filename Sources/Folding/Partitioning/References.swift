@@ -1,23 +1,22 @@
 package import ClusterModel
 internal import Syntax
 
-/// Which parts belong together because their documents say so: those of one tool that share an
-/// identity or refer to one another.
+/// Groups the documents of one tool that share an identity or refer to each other.
 package struct References {
-  /// Parts by index, together where they belong together; in the order of their first part. A part
-  /// that nothing ties is alone.
+  /// The groups of document indices, in order of their first document. An unlinked document is a
+  /// group of one.
   package private(set) var sets: [[Int]] = []
-  /// References of which two documents are as near, by part.
+  /// The ambiguous references, keyed by document index.
   private var open: [Int: [String]] = [:]
 
   private let documents: [Document]
   private var ties: DisjointSets
   private var wholes = IdentityIndex()
   private var others = IdentityIndex()
-  /// By key and folder: the first part that looked for what is nowhere.
+  /// The first document with an unresolved reference, keyed by reference and directory.
   private var waiting: [IdentityIndex.Place: Int] = [:]
 
-  /// Finds what belongs together; the order of the parts is that of their files.
+  /// Groups `documents`, which must be in file order.
   package init(_ documents: [Document]) {
     self.documents = documents
     ties = DisjointSets(count: documents.count)
@@ -38,7 +37,7 @@ package struct References {
       .sorted { $0[0] < $1[0] }
   }
 
-  /// The keys that some part looks for: those that it refers to, and a loose part's own.
+  /// Returns the keys to look up: all references, and the identities of partial documents.
   private func sought(_ tied: [Int]) -> Set<String> {
     var keys: Set<String> = []
     for index in tied {
@@ -60,7 +59,7 @@ package struct References {
     }
   }
 
-  /// What is left open about the references of a set.
+  /// Returns a missing fact for each ambiguous reference in a group.
   package func gaps(of set: [Int]) -> [Gap] {
     set.flatMap { index in
       (open[index] ?? []).map { key in
@@ -74,7 +73,7 @@ package struct References {
     }
   }
 
-  /// The references that a file answers itself.
+  /// Resolves the references whose targets are in the same file.
   private mutating func joinWithinFiles(_ tied: [Int]) {
     let files = Dictionary(grouping: tied) { documents[$0].part.anchor.file }
     for own in files.values where own.count > 1 {
@@ -92,9 +91,9 @@ package struct References {
     }
   }
 
-  /// kubeadm's configuration of a machine may hold the whole cluster's beside its own: files of one endpoint
-  /// and of different machines are one cluster's. In machines' trees they may each name their own machine, or
-  /// a balancer on it; then those of one etcd belong together.
+  /// Joins per-node kubeadm configs that have the same endpoint but different machines. In copies
+  /// of the nodes' file systems, each endpoint may be the node itself or a local proxy, so the etcd
+  /// endpoints are compared instead.
   private mutating func joinMachines(_ tied: [Int]) {
     var firsts: [IdentityIndex.Place: [Int]] = [:]
     for index in tied {
@@ -143,11 +142,12 @@ package struct References {
     }
   }
 
-  /// Joins a part with what a key means to it: from its own folder upwards, what stands in the
-  /// folder itself, then what stands anywhere below it.
+  /// Joins a document with the nearest target of `key`. The search goes up from the document's
+  /// directory, and at each level prefers the directory itself to its descendants.
   private mutating func seek(_ key: String, _ index: Int) {
     for folder in PathName.foldersUp(from: documents[index].folder) {
-      // Loose parts of one identity in one folder are one cluster's; whole clusters are copies.
+      // Partial documents with one identity in one directory are one cluster. Whole ones are
+      // copies.
       for (found, areOne) in [
         (wholes.direct(key, folder), false), (others.direct(key, folder), true),
         (wholes.below(key, folder), false), (others.below(key, folder), false),
@@ -168,19 +168,19 @@ package struct References {
   }
 }
 
-/// The parts that documents call by a key, by the folder that they stand in.
+/// An index of documents by identity and directory.
 private struct IdentityIndex {
   struct Place: Hashable {
     let key: String
     let folder: String
   }
 
-  /// So many are remembered for a folder and all below it: enough to see that there are several.
+  /// The most documents remembered per subtree, which is enough to detect a tie.
   private static let mostBelow = 8
   private var inFolder: [Place: [Int]] = [:]
   private var belowFolder: [Place: [Int]] = [:]
 
-  /// Takes in a part that is called by `key`.
+  /// Adds a document with the identity `key`.
   mutating func add(_ key: String, _ index: Int, folder: String) {
     inFolder[Place(key: key, folder: folder), default: []].append(index)
     for above in PathName.foldersUp(from: folder) {
@@ -191,12 +191,12 @@ private struct IdentityIndex {
     }
   }
 
-  /// The parts in the folder itself.
+  /// Returns the documents directly in the directory.
   func direct(_ key: String, _ folder: String) -> [Int] {
     inFolder[Place(key: key, folder: folder)] ?? []
   }
 
-  /// The first parts in the folder or anywhere below it.
+  /// Returns the first few documents in or below the directory.
   func below(_ key: String, _ folder: String) -> [Int] {
     belowFolder[Place(key: key, folder: folder)] ?? []
   }

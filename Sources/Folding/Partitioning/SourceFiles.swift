@@ -2,7 +2,7 @@ internal import ClusterModel
 internal import Syntax
 
 extension SourceFact {
-  /// The path of the file, named in a spec that stands at `spec`.
+  /// Returns the source's path, resolved against the path of its spec.
   package func path(besides spec: String) -> String {
     let path = path.value
     guard !path.hasPrefix("/"), let folder = PathName.folder(of: spec) else { return path }
@@ -18,7 +18,7 @@ extension SourceFact {
   }
 }
 
-/// The files that specs name as their `sources`: what they say is said for that spec alone.
+/// Attaches the files in a spec's `sources` to that spec, so that no other cluster uses them.
 struct SourceFiles {
   /// The documents of all other files, with those of their sources attached.
   private(set) var documents: [Document]
@@ -49,8 +49,8 @@ struct SourceFiles {
     documents = documents.indices.filter { !taken.contains($0) }.map { documents[$0] }
   }
 
-  /// What is wrong with a source of a machine that its spec does not have. Where the spec does not
-  /// list all, a source may be of another; a balancer may stand on any machine.
+  /// Returns an error if a source is assigned to a machine that a complete spec does not list. Load
+  /// balancer configs are exempt, because they can run on any machine.
   private static func stray(
     _ source: SourceFact, _ parts: [Document], of spec: ClusterPart
   ) -> InputProblem? {
@@ -67,7 +67,7 @@ struct SourceFiles {
         + (guess.map { "; did you mean `\($0)`?" } ?? ""), node.span)
   }
 
-  /// What machines of members are called; those that are only counted have numbers.
+  /// Returns the machine names of etcd members. Unnamed members are numbered.
   private static func machines(of members: [MemberFact], _ cluster: String) -> [String] {
     members.enumerated().flatMap { index, member in
       [member.name?.value ?? "\(cluster)-\(index + 1)"] + (member.node.map { [$0.value] } ?? [])

@@ -1,23 +1,24 @@
 internal import ClusterModel
 internal import Syntax
 
-/// The balancers of a cluster's documents, folded: keepalived and a proxy on one machine are one balancer
-/// with a virtual address, and a balancer that is described and whose configuration is given too is
-/// one. What its program reads counts.
+/// Merges the load balancer facts of a cluster's documents.
+///
+/// keepalived and a proxy on one machine become one load balancer with a VIP. A declared load
+/// balancer is merged with its actual config, which takes precedence.
 struct BalancerDrafts {
-  /// A balancer before its backends are resolved.
+  /// A load balancer whose backends are not resolved yet.
   struct Draft {
     var name: String
-    /// The program that it is a section of.
+    /// The process whose config contains this section.
     var program: LoadBalancer.Program?
     var fact: BalancerFact
     let format: FormatName
     /// The name of the node that it may run on.
     var host: String?
-    /// Whether a description tells of it; else its program reads what is said.
+    /// Whether it comes from a spec or inventory rather than from its own config.
     let isDescribed: Bool
 
-    /// Puts it where a description does.
+    /// Adopts the node, address and failure domains of a declared load balancer.
     mutating func stand(like described: Draft) {
       host = described.fact.node?.value ?? host
       fact.node = fact.node ?? described.fact.node
@@ -30,21 +31,21 @@ struct BalancerDrafts {
   private(set) var all: [Draft] = []
   private(set) var conflicts: [Conflict] = []
 
-  /// `endpoint` tells which of several virtual addresses is the API's, `nodeNames` which node a
-  /// machine is where the two are called differently.
+  /// `endpoint` selects the API's VIP among several. `nodeNames` maps machine names to node names
+  /// if they differ.
   init(_ documents: [Document], endpoint: Located<String>?, nodeNames: [String: String]) {
     var described: [Draft] = []
     let servers = Set(
       documents.filter { $0.part.roles.contains(Component.apiServer.program) }.map(\.file))
     for document in documents {
-      // A script of its own sets up a machine of its own, and a page says in prose which one it is about.
+      // A standalone script sets up a separate machine, and a page names its machine only in prose.
       let isApart =
         document.part.machineStated == nil
         && (document.isPage || document.isScript && !servers.contains(document.file))
       for fact in document.part.balancers {
         var draft = Self.draft(fact, of: document, nodeNames)
         if isApart { draft.host = fact.node?.value }
-        // What each machine has for itself is told by the configuration of each.
+        // Every machine's config repeats the same node-local load balancer.
         let isKnown = fact.kind == .nodeLocal && all.contains { $0.name == draft.name }
         if isKnown, !fact.name.isEmpty { continue }
         if draft.isDescribed { described.append(draft) } else { all.append(draft) }
@@ -58,8 +59,8 @@ struct BalancerDrafts {
     for draft in described { add(described: draft) }
   }
 
-  /// A configuration of no machine that an inventory has is that of all its balancers; where there are as
-  /// many as these, each has one.
+  /// Assigns unplaced configs to an inventory's load balancer hosts. A single config applies to all
+  /// hosts, and an equal number of configs is assigned one each.
   private mutating func spread(over hosts: [Draft]) {
     let programs = Set(all.map(\.program)).sorted { ($0?.name ?? "") < ($1?.name ?? "") }
     guard !hosts.isEmpty, !programs.contains(nil), [1, hosts.count].contains(programs.count),
@@ -71,7 +72,7 @@ struct BalancerDrafts {
         own.name = draft.fact.section.map { "\(host.name)/\($0)" } ?? host.name
         own.program = draft.program.map { .init(name: host.name, place: $0.place) }
         own.stand(like: host)
-        // Each has a priority of its own, whatever the copy says.
+        // Each host has its own VRRP priority, whatever the shared config says.
         if programs.count == 1, place > 0 { own.fact.vrrp = [] }
         return own
       }
@@ -94,8 +95,8 @@ struct BalancerDrafts {
       isDescribed: document.part.isDescription)
   }
 
-  /// Why nobody gets through who comes by the address of a proxy's machine; `nil` also where another
-  /// balancer may stand before it, which sends the header that it waits for.
+  /// Returns the reason why clients cannot connect through a proxy. A missing PROXY header counts
+  /// only if the endpoint is the proxy itself, because another load balancer in front may send it.
   func mismatch(of draft: Draft, for endpoint: Located<String>?) -> Located<TLSMismatch>? {
     let own = draft.fact.mismatch
     guard own == nil || own?.value == .awaitsHeader else { return own }
@@ -117,7 +118,7 @@ struct BalancerDrafts {
     return isHeard ? own : Located(.listensElsewhere, first.span)
   }
 
-  /// Whether all that a balancer sends to are other balancers, each of which leads to API servers.
+  /// Returns whether all backends are other load balancers that have backends.
   func leadsToOthers(_ draft: Draft) -> Bool {
     let hosts = (draft.fact.backends?.value ?? []).map { HostName.key($0.host) }
     let doors = all.filter { $0.name != draft.name && $0.fact.backends?.value.isEmpty == false }
@@ -125,7 +126,8 @@ struct BalancerDrafts {
     return !hosts.isEmpty && hosts.allSatisfy(doors.contains)
   }
 
-  /// Whether a socket on one address accepts what comes to another; what a name stands for is not known.
+  /// Returns whether a socket bound to `host` accepts connections to `wanted`. Names are not
+  /// resolved, so they are assumed to match.
   private static func hears(_ host: String, at wanted: String, isBoth: Bool) -> Bool {
     guard let own = IPAddress.parse(host) else { return host != "localhost" }
     guard let wanted = IPAddress.parse(wanted) else { return !own.isLoopback }
@@ -133,8 +135,8 @@ struct BalancerDrafts {
     return own == wanted || isEvery && (isBoth || own.bytes.count == wanted.bytes.count)
   }
 
-  /// keepalived that balances nothing itself gives its addresses to the proxies of its machine. One that
-  /// listens to the machine alone is no way in for others, unless the clients' address is there.
+  /// Merges each VIP-only keepalived into the proxies on its machine. A loopback-only proxy stays
+  /// node-local, unless the VIP is the cluster's endpoint.
   private mutating func foldKeepalived(_ endpoint: Located<String>?) {
     let door = endpoint.flatMap { HostPort.parse($0.value) }.map { HostName.key($0.host) }
     var proxies: [String: [Int]] = [:]
@@ -159,8 +161,8 @@ struct BalancerDrafts {
     all = all.indices.filter { !folded.contains($0) }.map { all[$0] }
   }
 
-  /// Amazon's dumps name a balancer and its targets in two answers, neither of which names the other:
-  /// where there is one of each, they are of one balancer.
+  /// Merges an AWS load balancer with its targets. They come from two outputs that do not refer to
+  /// each other, so this works only if there is one of each.
   private mutating func foldDumps() {
     let dumps = all.indices.filter { all[$0].format == .aws }
     let named = dumps.filter { all[$0].fact.backends == nil }
@@ -177,21 +179,21 @@ struct BalancerDrafts {
     draft.fact.kind == .keepalived && draft.fact.backends == nil && !draft.fact.vrrp.isEmpty
   }
 
-  /// What a description adds to the balancer that it tells of. Between two descriptions that differ the
-  /// fact is not known.
+  /// Merges a declared load balancer into the one with the same name. If two declarations disagree,
+  /// the value becomes unknown.
   private mutating func add(described draft: Draft) {
     guard let twin = all.firstIndex(where: { $0.name == draft.name }) else {
       all.append(draft)
       return
     }
-    // The other sections of its program stand there too.
+    // The other sections of the same process run on the same machine.
     let (main, program) = (all[twin].fact, all[twin].program)
     for index in all.indices
     where index == twin || program != nil && all[index].program == program {
       all[index].stand(like: draft)
     }
     let (name, areEqual) = (draft.name, all[twin].isDescribed)
-    // One that listens to its own machine alone may be meant for others.
+    // The declared kind wins, because a loopback-only listener may be a mistake.
     if main.kind == .nodeLocal { all[twin].fact.kind = draft.fact.kind }
     all[twin].fact.vip = choose("vip of \(name)", main.vip, draft.fact.vip, areEqual, false) {
       [$0]
@@ -201,7 +203,8 @@ struct BalancerDrafts {
     ) { list in list.filter { !$0.isBackup }.map(\.text.value) }
   }
 
-  /// `hosts` are what two values are compared and told by.
+  /// Returns the value to use and records any conflict. `hosts` extracts the hosts to compare and
+  /// show.
   private mutating func choose<Value>(
     _ name: String, _ first: Located<Value>?, _ second: Located<Value>?, _ areEqual: Bool,
     _ changesCount: Bool, hosts: (Value) -> [String]
@@ -222,8 +225,7 @@ struct BalancerDrafts {
 }
 
 extension BalancerFact {
-  /// The virtual address that counts: the one that the endpoint names, else the one that it listens
-  /// on, else the first.
+  /// Selects the VIP that matches the endpoint or a listen address, or else the first one.
   mutating func chooseAddress(_ endpoint: Located<String>?) {
     guard vip == nil else { return }
     let addresses = vrrp.flatMap(\.addresses)

@@ -2,7 +2,7 @@ internal import ClusterModel
 internal import Syntax
 
 extension ClusterSealer {
-  /// Gives nodes of which no document says the zone that in which a balancer sees them.
+  /// Gives each node without a zone the one that a load balancer reports for it.
   mutating func adoptBackendZones() {
     let seen = documents.flatMap { $0.part.balancers }.flatMap { $0.backends?.value ?? [] }
     guard seen.contains(where: { $0.zone != nil }) else { return }
@@ -16,7 +16,7 @@ extension ClusterSealer {
     }
   }
 
-  /// The balancers, with their nodes and backends resolved.
+  /// Returns the load balancers with their nodes and backends resolved.
   mutating func sealBalancers(
     apiServers: [APIServer], members: [Member], endpoint: Located<String>?
   ) -> [LoadBalancer] {
@@ -25,7 +25,7 @@ extension ClusterSealer {
       hosts: hosts(), nodes: nodes, apiServers: apiServers, members: members)
     let drafts = BalancerDrafts(documents, endpoint: endpoint, nodeNames: machineNames)
     conflicts += drafts.conflicts
-    // Machines that are only seen are seen as the backends that they are.
+    // If the nodes were inferred, the backends have already been added as nodes.
     if number.basis == .stated, let first = matcher.adoptStrangers(of: drafts.all) {
       gaps.append(
         Gap(
@@ -37,7 +37,7 @@ extension ClusterSealer {
     let balancers = drafts.all.map { draft in
       var fact = draft.fact
       let node = draft.host.flatMap { matcher.hosts[$0] }
-      // Behind the address of a master its own API server answers.
+      // On a control-plane node, the API server itself listens on the endpoint's port.
       let isMaster = node.map { nodes[$0].isControlPlane } ?? false
       let mismatch = drafts.mismatch(of: draft, for: endpoint)
       fact.mismatch = isMaster && mismatch?.value == .listensElsewhere ? nil : mismatch
@@ -79,8 +79,8 @@ extension ClusterSealer {
     }
   }
 
-  /// Where masters hold the address that clients use, these are all the balancers if what every other
-  /// master runs is known too: gives the first.
+  /// Returns the location of the first VIP holder if the holders are known to be the complete list
+  /// of load balancers. That requires the config of every control-plane node that is not a holder.
   func onlyHolders(_ balancers: [LoadBalancer], of endpoint: Located<String>?) -> Span? {
     guard number.basis != .unknown, let host = endpoint.flatMap({ HostPort.parse($0.value)?.host })
     else { return nil }
@@ -96,7 +96,7 @@ extension ClusterSealer {
     return isKnown ? holders.first?.span : nil
   }
 
-  /// Whether a machine's own files say what it runs, or a document that says so of every machine.
+  /// Returns whether a node's own files, or a complete Talos config, show what it runs.
   private func isSeen(_ node: String) -> Bool {
     documents.contains { document in
       document.part.isWhole
@@ -110,24 +110,24 @@ extension LoadBalancer {
   /// Whether a backend is an API server of this cluster.
   fileprivate var leadsHere: Bool { listedBackends.contains { $0.apiServer != nil } }
 
-  /// Whether its backends are addresses, and none an API server of this cluster: beside a section that
-  /// leads here, it is another cluster's.
+  /// Whether all backends are IP addresses that match no API server. If a sibling section routes to
+  /// this cluster, this one serves another cluster.
   fileprivate var leadsElsewhere: Bool {
     hasAllBackends && !listedBackends.isEmpty
       && listedBackends.allSatisfy { $0.apiServer == nil && $0.isAddress }
   }
 }
 
-/// Finds the API server that a backend is.
+/// Matches load balancer backends to API servers.
 struct BackendMatcher {
   private(set) var hosts: HostTable
   private let nodes: [Node]
-  /// By node, the index of its API server.
+  /// The API server indices, keyed by node index.
   private var servers: [Int: Int] = [:]
-  /// Hosts that are taken for those of API servers.
+  /// The hosts that are matched to API servers by elimination.
   private var supposed = HostTable()
 
-  /// A stacked member of etcd tells the address of its machine too.
+  /// Also uses the URLs of stacked etcd members as the addresses of their nodes.
   init(hosts: HostTable, nodes: [Node], apiServers: [APIServer], members: [Member]) {
     self.hosts = hosts
     self.nodes = nodes
@@ -147,8 +147,8 @@ struct BackendMatcher {
     return Backend(fact, apiServer: known ?? guess, isSupposed: guess != nil)
   }
 
-  /// By its host, whatever the port; else by what the balancer calls it, where that is a node's name. A
-  /// loopback address is that of the balancer's own machine.
+  /// Returns a backend's node, matched by host regardless of port, or else by server name. A
+  /// loopback address means the load balancer's own machine.
   private func node(of fact: BackendFact, from machine: String?) -> Int? {
     let host = fact.host
     if host == "localhost" || IPAddress.isLoopback(host) { return machine.flatMap { hosts[$0] } }
@@ -163,8 +163,8 @@ struct BackendMatcher {
 
   private static func label(of host: String) -> String { String(host.prefix { $0 != "." }) }
 
-  /// Takes backends that nobody is known by for the API servers that no other backend is, in order: by an
-  /// address those of which none is known, by a name any. Gives the first.
+  /// Pairs unmatched backends with unmatched API servers in order, and returns the first such
+  /// backend. A host name can match any server, and an IP address only one with no known address.
   mutating func adoptStrangers(of drafts: [BalancerDrafts.Draft]) -> Located<String>? {
     var taken: Set<Int> = []
     var leading: Set<LoadBalancer.Program> = []
@@ -178,7 +178,7 @@ struct BackendMatcher {
     let strangers = drafts.flatMap { draft -> [Located<String>] in
       let all = draft.fact.backends?.value ?? []
       let open = all.filter { node(of: $0, from: draft.host) == nil }
-      // Beside a section that leads here it is another cluster's.
+      // If a sibling section routes to this cluster, this one serves another cluster.
       let isForeign = open.count == all.count && draft.program.map(leading.contains) == true
       return isForeign
         ? []
@@ -190,7 +190,7 @@ struct BackendMatcher {
       !taken.contains(server) && (areNames || nodes[node].addresses.isEmpty)
     }
     guard let first = strangers.first, strangers.count <= free.count else { return nil }
-    // One name may be that of all, unless it has a number.
+    // A single name without a number may be a DNS name for all API servers.
     let isOne = strangers.count > 1 || Self.label(of: first.value).last?.isNumber == true
     guard isOne || !areNames || free.count == 1 else { return nil }
     for (host, server) in zip(strangers, free) { supposed.add(host.value, server.value) }

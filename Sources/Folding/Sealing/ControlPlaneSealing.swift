@@ -5,9 +5,8 @@ extension ClusterSealer {
   /// A command line, and the index of the node that runs it.
   typealias Command = (node: Int?, invocation: Invocation)
 
-  /// The command lines of one component: one for each machine that is known to run it, else one that
-  /// stands for all, where something is said of it. Members of etcd have machines of their own, which
-  /// need be no nodes.
+  /// Returns one command line per machine that runs the component, or else the shared command line
+  /// if there is one. etcd members may run on machines that are not nodes.
   func commands(of component: Component) -> [Command] {
     let machines: [(node: Int?, name: String)] =
       component == .etcd
@@ -23,19 +22,18 @@ extension ClusterSealer {
     return layers.isEmpty ? [] : [(nil, invocation(component, machine: nil, layers))]
   }
 
-  /// Whether a node runs a component: those that a document says where one names the
-  /// node, else those whose command lines were seen.
+  /// Returns whether a node runs a component, according to its declaration or its command lines.
   func runs(_ component: Component, _ index: Int) -> Bool {
     guard nodes[index].isControlPlane else { return false }
     if let components = nodeFacts[nodes[index].name]?.components {
       return components.contains(component)
     }
-    // Of machines that were only seen not every file need be there.
+    // If the nodes were inferred, some of their files may be missing from the input.
     if number.basis == .seen || number.basis == .assumed { return true }
     return !layers(of: component, on: nodes[index].name).isEmpty
   }
 
-  /// A configuration file lies below the command line, wherever it was found.
+  /// Returns the flag sets for a machine in override order. Flags always override a config file.
   private func layers(of component: Component, on machine: String) -> [Int] {
     let own = flagSets.indices.filter { index in
       flagSets[index].component == component
@@ -52,7 +50,7 @@ extension ClusterSealer {
       component: component, machine: machine, layers: layers, sets: layers.map { flagSets[$0] })
   }
 
-  /// The API servers that are known one by one.
+  /// Returns the individually known API servers.
   func sealAPIServers(_ commands: [Command], _ matcher: EndpointMatcher) -> [APIServer] {
     commands.compactMap { node, invocation -> APIServer? in
       guard let node, invocation.component == .apiServer else { return nil }
@@ -62,7 +60,7 @@ extension ClusterSealer {
     }
   }
 
-  /// The API servers of all machines as one, by what is said of them in common.
+  /// Returns an API server with the settings that all machines share, if there are any.
   func commonAPIServer(_ matcher: EndpointMatcher) -> APIServer? {
     let layers = flagSets.indices.filter {
       flagSets[$0].component == .apiServer && flagSets[$0].machines == .all
@@ -122,7 +120,7 @@ extension ClusterSealer {
     if !isUnseen, invocation.layers.contains(where: { flagSets[$0].isOfCommand }) {
       return EtcdServers(source: .missing, span: invocation.anchor, endpoints: [])
     }
-    // Nobody says it: its own member where it has one, else all.
+    // The default is the local member if there is one, and all members otherwise.
     let hasOwn = node.map { node in etcd.members.contains { $0.node == node } } ?? false
     let isLocal = etcd.topology.map { $0.value == .stacked } ?? hasOwn
     return EtcdServers(
@@ -130,7 +128,7 @@ extension ClusterSealer {
       endpoints: matcher.endpoints(isLocal ? .local : .all, of: node, at: etcd.anchor))
   }
 
-  /// The controller managers or schedulers that are known one by one.
+  /// Returns the individually known controller managers or schedulers.
   mutating func sealElectors(
     _ component: Component, _ commands: [Command], _ apiServers: [APIServer]
   ) -> [Elector] {
@@ -147,8 +145,8 @@ extension ClusterSealer {
     }
   }
 
-  /// Where `--master`, which counts before a kubeconfig, leads: to one machine's API server, or by an
-  /// address that is none of theirs; nowhere else than usual where it is not given or not known.
+  /// Returns the target of `--master`, which overrides the kubeconfig: one node's API server, or
+  /// the endpoint. Both values are `nil` if the flag is unset or unknown.
   private mutating func server(
     askedBy invocation: Invocation, on node: Int
   ) -> (path: Elector.Path?, node: Int?) {
@@ -162,7 +160,7 @@ extension ClusterSealer {
     return (.local, owner)
   }
 
-  /// The one machine to which a proxy leads that listens on this port of a machine's own.
+  /// Returns the only backend node of the local proxy that listens on `port`.
   private mutating func loneServer(behind port: Int?, on node: Int) -> Int? {
     let hosts = hosts()
     for document in documents where document.machine.flatMap({ hosts[$0] }) == node {

@@ -1,7 +1,7 @@
 internal import ClusterModel
 internal import Syntax
 
-/// A host and a port, comparable whatever the host's spelling.
+/// A normalized host and port.
 struct EndpointKey: Hashable {
   let host: String
   let port: Int
@@ -12,20 +12,20 @@ struct EndpointKey: Hashable {
   }
 }
 
-/// Which member an endpoint of an API server's list reaches.
+/// Matches the etcd endpoints of API servers to etcd members.
 struct EndpointMatcher {
   let etcd: EtcdCluster
   private var clientURLs: [EndpointKey: Int] = [:]
   private var peerURLs: Set<EndpointKey> = []
   private var hosts = HostTable()
-  /// Whether any member can be told by an address.
+  /// Whether the address of any member is known.
   private(set) var knowsAddresses = false
-  /// Whether a member is known by names alone, so that any address may be its.
+  /// Whether some member is known only by host names, so that any IP address could belong to it.
   private var hasOpenMember = false
   /// The first member on each node.
   private var memberOnNode: [Int: Int] = [:]
 
-  /// The URLs of one member, as they are read.
+  /// The parsed URLs of one member.
   private struct URLs {
     let client: [EndpointURL]
     let peer: [EndpointURL]
@@ -41,7 +41,8 @@ struct EndpointMatcher {
   init(etcd: EtcdCluster, nodes: [Node]) {
     self.etcd = etcd
     let urls = etcd.members.map(URLs.init)
-    // Who listens there and says so counts before who does one of the two.
+    // A member that both listens on and advertises a URL takes precedence over one that does only
+    // one.
     for isSure in [true, false] {
       for (index, urls) in urls.enumerated() {
         let (listening, told) = (
@@ -69,14 +70,14 @@ struct EndpointMatcher {
       hosts.add(nodes[node].name, index)
       for address in nodes[node].addresses { hosts.add(address.value, index) }
     }
-    // Members without a node are told by the hosts of their URLs, whatever the port.
+    // Members without a node are matched by the hosts of their URLs, regardless of port.
     for (index, urls) in urls.enumerated() {
       for url in urls.peer + urls.listen where !url.isLoopback { hosts.add(url.host, index) }
     }
   }
 
-  /// A member of which no client URL is known answers clients where it answers its peers, as long as
-  /// no other member is there.
+  /// Assumes that a member without client URLs serves clients on its peer host, unless another
+  /// member shares that host.
   private mutating func addPeerHosts(_ urls: [URLs]) {
     let open = etcd.members.indices.filter {
       etcd.members[$0].clientURLs.isEmpty && !urls[$0].peer.isEmpty
@@ -97,8 +98,8 @@ struct EndpointMatcher {
     }
   }
 
-  /// By host and port of a client URL; `localhost` by node; else by member or node name or address,
-  /// with or without a domain, unless the port is a peer port: nothing answers clients there.
+  /// Resolves an endpoint by client URL, or by node for loopback, or else by member or node name or
+  /// address. A peer port never matches, because it does not serve clients.
   func endpoint(_ text: Located<String>, from node: Int?) -> EtcdEndpoint {
     guard let url = EndpointURL.parse(text.value) else {
       return EtcdEndpoint(text: text, member: nil)
@@ -116,8 +117,9 @@ struct EndpointMatcher {
       text: text, member: etcd.members[member].answersElsewhere(than: url) ? nil : member)
   }
 
-  /// Why it is not known what a list leads to: a name in it may be any member's, and what is known
-  /// besides is neither the server's own member nor enough to outlast what etcd does.
+  /// Returns the reason why the list's targets are unknown, if an unresolved host matters. It does
+  /// not matter if the resolved endpoints include the local member, or more members than etcd can
+  /// lose.
   func doubt(of endpoints: [EtcdEndpoint], from node: Int?) -> String? {
     guard let open = endpoints.first(where: \.isOpen), etcd.basis == .stated else { return nil }
     let known = Set(endpoints.compactMap(\.member))
@@ -128,14 +130,14 @@ struct EndpointMatcher {
       : "\(open.text.value) may belong to any etcd member that is listed only by name"
   }
 
-  /// Whether it is known that nothing answers: loopback addresses of a node, where each member is
-  /// known to stand on one.
+  /// Returns whether unmatched endpoints are certain to reach no member: all are loopback
+  /// addresses, and the node of every member is known.
   func knows(_ endpoints: [EtcdEndpoint], from node: Int?) -> Bool {
     node != nil && etcd.members.allSatisfy { $0.node != nil }
       && endpoints.allSatisfy { EndpointURL.parse($0.text.value)?.isLoopback == true }
   }
 
-  /// What an API server on `node` lists by a policy; a place for each is `span`.
+  /// Returns the endpoints that a policy gives the API server on `node`, located at `span`.
   func endpoints(_ policy: EndpointPolicy, of node: Int?, at span: Span) -> [EtcdEndpoint] {
     let indices = etcd.members.indices.filter {
       policy == .all || node != nil && etcd.members[$0].node == node

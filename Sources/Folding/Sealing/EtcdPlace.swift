@@ -1,10 +1,10 @@
 internal import ClusterModel
 internal import Syntax
 
-/// Where etcd stands, as far as it was seen.
+/// Inference of the etcd topology.
 extension ClusterSealer {
-  /// Whether every API server asks for a member on its own machine alone, and no document names one; or
-  /// kubeadm's manifests of some of the machines name their own and those that had joined by then.
+  /// Whether etcd is implicitly stacked: API servers list only loopback endpoints, and either no
+  /// file names a member or kubeadm manifests exist for only some of the nodes.
   var isEtcdBeside: Bool {
     let lists = documents.flatMap(\.part.flagSets).filter { $0.component == .apiServer }
       .compactMap { $0.flag("etcd-servers")?.text }
@@ -24,9 +24,9 @@ extension ClusterSealer {
     let masters = Set(nodes.filter(\.isControlPlane).map(\.name))
     var named: Set<String> = []
     for part in documents.map(\.part) where !part.members.isEmpty || part.memberList != .partial {
-      // `crictl ps` of one machine
+      // This is the output of `crictl ps` on one machine.
       let isLook = part.format == .nodeDump && part.members.count == 1 && part.nodes.count == 1
-      // Where a running cluster tells its pods, one that is missing is missing.
+      // In a live pod list, a missing etcd pod is really missing.
       guard part.memberList == .partial, part.machineStated == nil,
         isLook || part.flagSets.contains(where: \.isOfKubeadm),
         [.staticPod, .commandLine, .nodeDump].contains(part.format)
@@ -36,7 +36,7 @@ extension ClusterSealer {
     return !named.isEmpty && named.isSubset(of: masters) && named.count < masters.count
   }
 
-  /// Whether members stand beside API servers: a document says so, or a machine that was seen has both.
+  /// Whether a file declares stacked etcd, or some machine runs both etcd and the control plane.
   var isStackedBySight: Bool {
     if let told = first({ $0.part.placesMembers ? $0.part.topology : nil }) {
       return told.value == .stacked
@@ -49,8 +49,8 @@ extension ClusterSealer {
     } || SeenMachine.all(in: documents).contains { $0.controlPlane != nil && $0.etcd != nil }
   }
 
-  /// Whether a tool puts a member beside each API server, so that where members are, these are: by hand
-  /// they may stand anywhere.
+  /// Whether an installer stacks etcd, so that every member implies a control-plane node. Manually
+  /// managed members can run anywhere.
   var isStackedByTool: Bool {
     isStackedBySight
       && documents.contains { document in
@@ -61,14 +61,14 @@ extension ClusterSealer {
       }
   }
 
-  /// Whether a document says that etcd stands apart.
+  /// Whether a file declares external etcd.
   var isExternalBySight: Bool {
     first { $0.part.topology }?.value == .external
   }
 }
 
 extension FlagSet {
-  /// Whether etcd's certificates are where kubeadm keeps them.
+  /// Whether etcd's certificates are in kubeadm's directory.
   var isOfKubeadm: Bool {
     component == .etcd
       && flag("trusted-ca-file")?.text?.hasPrefix("/etc/kubernetes/pki/etcd/") == true

@@ -6,11 +6,11 @@ extension ClusterSealer {
   struct EndpointList {
     let span: Span
     let endpoints: [Located<String>]
-    /// The machine whose API server has it; `nil`: all.
+    /// The machine whose API server has the list; `nil` for all machines.
     let machine: String?
   }
 
-  /// Every stated list: flags first, then other fields.
+  /// All stated endpoint lists, with those from flags first.
   var endpointLists: [EndpointList] {
     let flags = flagSets.compactMap { set -> EndpointList? in
       guard set.component == .apiServer, let flag = set.flag("etcd-servers"),
@@ -24,7 +24,7 @@ extension ClusterSealer {
       }
   }
 
-  /// The main etcd cluster.
+  /// Builds the main etcd cluster.
   mutating func sealEtcd(_ lists: [EndpointList]) -> EtcdCluster {
     let isPlaced = documents.contains { $0.part.placesMembers }
     let topology = settle(
@@ -38,9 +38,8 @@ extension ClusterSealer {
       membership: membership, anchor: place ?? anchor)
   }
 
-  /// Gives members that are only counted, or named without an address, the endpoints that API servers
-  /// list and nobody else answers to: a spec that says "3 members" and lists three addresses means
-  /// those.
+  /// Assigns unmatched endpoints to the members without an address. A spec with "3 members" and
+  /// three endpoints means those three.
   private mutating func answering(
     _ members: [Member], at endpoints: [Located<String>]
   ) -> [Member] {
@@ -62,7 +61,7 @@ extension ClusterSealer {
       else { return false }
       return seen.insert(EndpointKey(url)).inserted
     }
-    // One name may be a balancer in front of all of them.
+    // A single name may be a load balancer in front of all members.
     let isOneName = open.count == 1 && EndpointURL.parse(open[0].value)?.isNamed == true
     guard open.count <= free.count, !isOneName else { return members }
     var members = members
@@ -72,7 +71,7 @@ extension ClusterSealer {
     return members
   }
 
-  /// Further etcd clusters.
+  /// Builds the declared override clusters.
   mutating func sealOverrides() -> [EtcdCluster] {
     documents.flatMap { $0.part.overrides }.map { fact in
       var members = fact.members
@@ -185,8 +184,8 @@ extension ClusterSealer {
     }
   }
 
-  /// The node that a member is called like, as kubeadm calls them; k3s and RKE2 put eight digits
-  /// behind the name.
+  /// Returns the node that a member is named after. kubeadm uses the node name, and k3s and RKE2
+  /// append eight hex digits.
   mutating func node(ofMember name: String) -> Int? {
     let hosts = hosts()
     let parts = name.split(separator: "-")
@@ -194,8 +193,8 @@ extension ClusterSealer {
     return hosts[name] ?? (isMarked ? hosts[String(name.dropLast(9))] : nil)
   }
 
-  /// Members that are known by addresses, on machines of which none is, where one is not like the
-  /// others: any of them may be on any of these, but those that do not answer on what is down.
+  /// Returns the members whose machines are unknown, if that matters because one is a learner or
+  /// unresponsive. Also moves unresponsive members onto the nodes that are down.
   private mutating func openPlaces(_ facts: [MemberFact], _ places: inout [Int?]) -> [Int] {
     let open = facts.indices.filter { index in
       guard Self.hasAddress(facts[index]), let node = places[index] else { return false }
@@ -216,7 +215,7 @@ extension ClusterSealer {
     return unknown.contains { isOdd(facts[$0]) } ? unknown : []
   }
 
-  /// Whether a member has no vote, or did not answer.
+  /// Returns whether a member is a learner or did not respond.
   private func isOdd(_ fact: MemberFact) -> Bool { fact.isLearner || isSilent(fact) }
 
   private func isSilent(_ fact: MemberFact) -> Bool {
@@ -228,8 +227,8 @@ extension ClusterSealer {
     }
   }
 
-  /// Where every member is called like a machine of the control plane, it stands there. Where every
-  /// machine has one, others may be left.
+  /// Matches members to control-plane nodes by name. Returns `nil` unless every member or every
+  /// node is matched.
   private mutating func placesByName(_ names: [String]) -> [Int?]? {
     let found = names.map { node(ofMember: $0) }
     let places = found.compactMap(\.self)
@@ -239,7 +238,7 @@ extension ClusterSealer {
       && Set(places).count == places.count ? found : nil
   }
 
-  /// The node without a control plane that a member stands on.
+  /// Returns the worker node that a member runs on, if any.
   private func worker(of fact: borrowing MemberFact) -> String? {
     let own = (Self.hosts(of: fact) + [fact.name?.value ?? ""]).map(HostName.key)
     return documents.lazy.compactMap { document in
@@ -247,9 +246,9 @@ extension ClusterSealer {
     }.first
   }
 
-  /// Members that a running etcd counts and that are on none of the machines that there are: all of
-  /// these are known by their addresses, or each has a member of its name, and others of the members
-  /// are on them.
+  /// Returns the members that a running etcd still counts, but whose machines no longer exist. This
+  /// requires that every machine has a known address or a member of its name, and that some other
+  /// member is matched.
   private mutating func gone(
     _ facts: [MemberFact], _ places: [Int?], topology: EtcdCluster.Topology?
   ) -> Set<Int> {
@@ -271,7 +270,7 @@ extension ClusterSealer {
     let isPartial = documents.contains { $0.part.isLive && $0.part.stated.isPartialView }
     guard areNamed || areAddressed, !isPartial else { return [] }
     var known = Set((nodes.map(\.addresses) + others).joined().map { HostName.key($0.value) })
-    // The machines of external members are those that a description of them tells.
+    // The machines of external members are those that the config declares.
     for document in documents where topology == .external && document.part.isDescription {
       known.formUnion(document.part.members.flatMap(Self.hosts).map(HostName.key))
     }
@@ -285,14 +284,14 @@ extension ClusterSealer {
     let gone = facts.indices.filter {
       places[$0] == nil && facts[$0].node == nil && facts[$0].isStarted && isAway($0)
     }
-    // Where one of them answers, there are machines that are no nodes.
+    // If one of them responds, etcd runs on machines that are not nodes.
     let answering = Set(
       documents.flatMap(\.part.stated.answering).compactMap { EndpointURL.parse($0.value)?.host })
     let areOutside = gone.contains { !answering.isDisjoint(with: Self.hosts(of: facts[$0])) }
     return gone.count == facts.count || areOutside ? [] : Set(gone)
   }
 
-  /// The hosts of a member's URLs.
+  /// Returns the hosts of a member's URLs.
   static func hosts(of fact: borrowing MemberFact) -> [String] {
     (fact.clientURLs + fact.peerURLs).compactMap { EndpointURL.parse($0.value)?.host }
   }
@@ -301,7 +300,7 @@ extension ClusterSealer {
     fact.isStarted && hosts(of: fact).contains { IPAddress.parse($0)?.isLoopback == false }
   }
 
-  /// The machine of an external member; members that name one machine share it.
+  /// Returns the index of an external member's machine, and adds the machine if it is new.
   private mutating func ownNode(named name: String, span: Span) -> Int {
     if let index = nodes.firstIndex(where: { $0.name == name }) { return index }
     let fact = documents.lazy.flatMap { $0.part.etcdHosts }.first { $0.name == name }

@@ -2,10 +2,11 @@ internal import ClusterModel
 internal import Syntax
 
 extension ClusterSealer {
-  /// Flags of which other rules compare what they name, however it is written.
+  /// The flags that list members. Dedicated rules compare them by meaning rather than by text.
   private static let namingMembers: Set<String> = ["etcd-servers", "initial-cluster"]
 
-  /// Flags that a spec states and that a machine's own file states otherwise: the file counts.
+  /// Records a conflict for each flag that a spec and a machine's own file set differently. The
+  /// file wins.
   mutating func noteFlagConflicts() {
     describeJoinDifferences()
     let described = documents.filter { $0.part.isWhole && $0.part.format == .haplan }
@@ -23,7 +24,7 @@ extension ClusterSealer {
   private mutating func noteConflicts(
     of set: FlagSet, on machine: String, with described: [FlagSet]
   ) {
-    // What the spec says of the machine lies over what it says of all.
+    // The spec's per-machine flags override its cluster-wide ones.
     let own = described.filter { $0.machines == .named(machine) }
     let layers = own + described.filter { $0.machines == .all }
     if layers.isEmpty { return }
@@ -41,7 +42,7 @@ extension ClusterSealer {
     }
   }
 
-  /// Whether two texts are one value to a program, as far as that is certain for any flag.
+  /// Returns whether two flag values are equivalent as lists, integers, Booleans or durations.
   private static func areOne(_ left: String, _ right: String) -> Bool {
     func words(_ text: String) -> [String] {
       text.split(separator: ",").map { $0.filter { $0 != " " } }.sorted()

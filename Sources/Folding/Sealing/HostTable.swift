@@ -1,20 +1,20 @@
 internal import ClusterModel
 internal import Syntax
 
-/// Who answers to a host: node and member names and addresses, in one comparable form; a name also
-/// with or without its domain. Most clusters have a handful of hosts, for which a list is faster
-/// than a dictionary.
+/// A lookup from host names and addresses to indices. A name matches with or without its domain.
+///
+/// Most clusters have only a few hosts, for which an array is faster than a dictionary.
 struct HostTable {
   private static let mostListed = 16
 
   private var list: [(key: String, index: Int)] = []
   private var indices: [String: Int] = [:]
-  /// By the first part of names that have a domain; below zero where it is that of several.
+  /// The indices keyed by the first label of qualified names; negative if the label is ambiguous.
   private var labels: [String: Int] = [:]
 
   init() {}
 
-  /// Nodes by address, then by name, then by further addresses.
+  /// Indexes nodes by primary address, then by name, then by their other addresses.
   init(nodes: [Node]) {
     if !nodes.isEmpty { list.reserveCapacity(min(2 * nodes.count, Self.mostListed)) }
     for (index, node) in nodes.enumerated() {
@@ -26,7 +26,7 @@ struct HostTable {
     }
   }
 
-  /// The first to claim a host keeps it.
+  /// Adds a host, unless it is already present.
   mutating func add(_ host: String, _ index: Int) {
     let key = HostName.key(host)
     guard find(key) == nil else { return }

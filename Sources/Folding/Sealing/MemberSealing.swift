@@ -2,7 +2,7 @@ internal import ClusterModel
 internal import Syntax
 
 extension ClusterSealer {
-  /// The facts of the main etcd cluster's members, and how they are known.
+  /// Returns the members of the main etcd cluster, and the evidence for that list.
   mutating func memberFacts(
     _ lists: [EndpointList]
   ) -> ([MemberFact], EtcdCluster.Membership) {
@@ -14,7 +14,7 @@ extension ClusterSealer {
     guard let first = sources.firstIndex(where: \.isComplete) else {
       return namedOrSeen(table, lists)
     }
-    // Of lists that differ, the one that a description has too counts.
+    // If lists disagree, prefer the one that a spec or inventory confirms.
     let described = sources.indices.filter {
       sources[$0].isComplete && sources[$0].precedence.format == .declared
     }.map { Set(table.members[$0]) }
@@ -29,7 +29,7 @@ extension ClusterSealer {
     var hasGrown = false
     var fewest = own.count
     var outside: Set<Int> = []
-    // Running machines tell where members should be, etcd's own list which there are.
+    // A node list shows where members should be, but only etcd's own list shows which exist.
     let isDesigned = documents.contains { $0.part.memberList == .onEachNode && !$0.part.isLive }
     for (index, source) in sources.enumerated()
     where index != base && (source.basis == .stated && isDesigned || !source.isByNodes) {
@@ -43,7 +43,7 @@ extension ClusterSealer {
         outside.formUnion(other)
       } else if !other.isSubset(of: own) {
         outside.formUnion(other)
-        // A list of first members, and one that a member was given which joined later.
+        // A superset of the bootstrap list comes from a member that joined later.
         guard !own.isSubset(of: other) || sources[base].precedence != source.precedence else {
           hasGrown = true
           continue
@@ -60,7 +60,7 @@ extension ClusterSealer {
     )
   }
 
-  /// Two sources that do not name the same members: the first is the one that counts.
+  /// Records a conflict between two member lists, of which the first takes effect.
   private mutating func note(
     _ first: Int, _ second: Int, of sources: [MemberSource], _ table: MemberTable
   ) {
@@ -80,14 +80,14 @@ extension ClusterSealer {
   /// The highest authority that any document can have, and so any fact derived from them.
   private var highestLimit: Authority { documents.map(\.part.provenance.limit).max() ?? .observed }
 
-  /// Every source, those that count most first.
+  /// Returns all sources of members, with the highest precedence first.
   private func memberSources() -> [MemberSource] {
     let lists = StartLists(documents)
     var sources = documents.indices.compactMap { source(of: documents[$0], lists.members(of: $0)) }
     let isEtcdBeside = isEtcdBeside
     let isToldOnEach = documents.contains { $0.part.memberList == .onEachNode } && !areFounders
     let isOnEach = isToldOnEach || isSupposed && isEtcdUntold || isEtcdBeside && !areFounders
-    // Machines of which no file is given are taken to be like those that are.
+    // Machines without files are assumed to be like those with files.
     let isLikeOthers = !isOnEach && !unseen.isEmpty && isStackedBySight
     if isOnEach || isLikeOthers {
       let facts = nodes.filter { node in
@@ -126,7 +126,7 @@ extension ClusterSealer {
     var facts = members
     if let machine = node(of: document), etcd != nil, nodes.contains(where: { $0.name == machine })
     {
-      // Who has the file of another's etcd is not that member.
+      // A machine with a copy of another node's etcd config does not run that member.
       let isCopied = nodes.contains { $0.name == ownName && ownName != machine }
       for index in facts.indices where facts[index].node == nil && !isCopied {
         let isOwn = ownName.map { facts[index].name?.value == $0 } ?? (facts.count == 1)
@@ -134,7 +134,7 @@ extension ClusterSealer {
       }
     }
     let isComplete = document.part.memberList.statedAt != nil
-    // The roles of nodes tell where members should be, etcd's own list which there are.
+    // Node roles show where members should be, but only etcd's own list shows which exist.
     let isByRoles = isComplete && !document.part.nodes.isEmpty
     return MemberSource(
       facts: facts, span: span,
@@ -143,15 +143,15 @@ extension ClusterSealer {
       isComplete: isComplete)
   }
 
-  /// Whether the machines are no one cluster: each etcd starts its own, as without a list of members, or
-  /// servers do not join each other.
+  /// Whether the machines form separate clusters, because each etcd bootstraps alone or the servers
+  /// do not join each other.
   private var areFounders: Bool {
     let members = commands(of: .etcd)
     return members.count > 1 && members.allSatisfy(\.invocation.startsAlone)
       || !separate.isEmpty
   }
 
-  /// Servers that are in no cluster with the others, unless they were once told otherwise.
+  /// Returns the servers whose current config does not put them in one cluster with the others.
   func separateServers() -> [SeparateServer] {
     guard documents.contains(where: { $0.part.stated.start != nil }) else { return [] }
     var machines: Set<String> = []
@@ -176,7 +176,7 @@ extension ClusterSealer {
       case .joins: false
       case .lacks, .isSingle:
         servers.contains { other in
-          // Who joins at this port joins RKE2, which needs no such option.
+          // Port 9345 means RKE2, which needs no such option.
           if case .joins(let port) = other.start { port != 9345 } else { other.start == .founds }
         }
       case .asksInVain, .differs: true
@@ -190,8 +190,8 @@ extension ClusterSealer {
 
   // MARK: Lower bounds
 
-  /// Where no source states all members: those that lists of endpoints name, with what was seen of
-  /// them, else those that were seen.
+  /// Infers the members if no source lists them all: from the API servers' endpoints, or else from
+  /// the members that were found.
   private mutating func namedOrSeen(
     _ seen: MemberTable, _ lists: [EndpointList]
   ) -> ([MemberFact], EtcdCluster.Membership) {
@@ -213,7 +213,7 @@ extension ClusterSealer {
       let facts = withoutFormer(seen.entries.map(\.fact))
       return (facts, membership(of: facts))
     }
-    // A unit whose settings are not given is of one of those that are named.
+    // A unit whose settings are missing runs one of the listed members.
     let areOpen = seen.entries.contains { entry in
       entry.fact.name == nil && entry.fact.clientURLs.isEmpty && entry.fact.peerURLs.isEmpty
     }
@@ -226,18 +226,18 @@ extension ClusterSealer {
     let others = table.entries.indices.filter {
       !table.entries[$0].isByNodes && !members.contains($0)
     }
-    // Members of which nothing is known are some of those that are named.
+    // Members without a name or URL are among the listed ones.
     let open = others.filter { entry in
       let fact = table.entries[entry].fact
       return fact.name == nil && fact.clientURLs.isEmpty && fact.peerURLs.isEmpty
     }.prefix(members.count)
     let further = others.filter { !open.contains($0) }
-    // One that was seen, and is not the one that API servers ask, need not be the only other.
+    // If a member was found besides the only endpoint, there may be more.
     if several.isEmpty, !further.isEmpty {
       return (seen.entries.map(\.fact), membership(of: seen.entries.map(\.fact)))
     }
     let facts = (members + further).map { entry in
-      // A member that no document names is called by its host.
+      // An unnamed member is named after its host.
       var fact = table.entries[entry].fact
       if fact.name == nil, let url = fact.clientURLs.first,
         let host = EndpointURL.parse(url.value)?.host
@@ -249,8 +249,8 @@ extension ClusterSealer {
     return (facts, .namedByEndpoints(span))
   }
 
-  /// Without members of which only lists from the start of others tell, where all machines are known and
-  /// they are on none: they have gone since, as far as can be seen.
+  /// Removes the members that appear only in other members' `--initial-cluster` and match none of
+  /// the known machines. They have probably been removed since.
   private mutating func withoutFormer(_ facts: [MemberFact]) -> [MemberFact] {
     guard nodesStatedAt != nil, isStackedBySight else { return facts }
     let hosts = hosts()
@@ -271,7 +271,8 @@ extension ClusterSealer {
     return facts.filter(isPlaced)
   }
 
-  /// Two or more that were seen are taken for all, and so is the one on the only machine.
+  /// Returns the membership of the members that were found. They are assumed to be all if there are
+  /// two or more, or one on every node.
   private func membership(of facts: [MemberFact]) -> EtcdCluster.Membership {
     let isOpen =
       number.basis != .assumed && documents.contains { $0.part.memberList == .open }
@@ -285,8 +286,8 @@ extension ClusterSealer {
     return .all(number.basis == .assumed ? .assumed : .seen, place, count: facts.count)
   }
 
-  /// Whether a list is what every API server has, and its one address is that of a machine: without
-  /// it none has etcd, whoever else is a member. One name may be a balancer in front of several.
+  /// Returns whether every API server uses the same single IP address, which makes that member a
+  /// single point of failure. A host name does not qualify, because it may be a load balancer.
   private func isOfAll(_ list: EndpointList, _ lists: [EndpointList]) -> Bool {
     guard list.endpoints.count == 1, let text = list.endpoints.first,
       !documents.contains(where: { $0.part.memberList == .onEachNode }),
@@ -297,7 +298,7 @@ extension ClusterSealer {
       && lists.allSatisfy { $0.endpoints.map(\.value) == [text.value] }
   }
 
-  /// The members that lists name, loopback apart: the union.
+  /// Returns one member for each distinct endpoint that is not a loopback address.
   private func membersNamed(by lists: [EndpointList]) -> [MemberFact] {
     var seen: Set<EndpointKey> = []
     return lists.flatMap(\.endpoints).compactMap { endpoint in

@@ -1,50 +1,50 @@
 internal import ClusterModel
 internal import Syntax
 
-/// One source's word on the members of etcd: a description's list, the `--initial-cluster` of one
-/// command line, a member list of the running cluster.
+/// One list of etcd members, from a spec, an `--initial-cluster` flag or a running cluster.
 struct MemberSource {
   let facts: [MemberFact]
   let span: Span
   let precedence: Precedence
-  /// Whether it names all members; else only those that it knew of.
+  /// Whether the list is complete.
   let isComplete: Bool
-  /// On what their number rests, where it names all.
+  /// The evidence for the count, if the list is complete.
   var basis = Basis.stated
-  /// Whether it only follows from the nodes: a member beside each API server.
+  /// Whether the list is derived from the nodes, with one member per API server.
   var isByNodes = false
 }
 
-/// The members that all sources together name, each once. Members of one source are always
-/// different; those of two are the same where they share a name, a node, an address with its port, or
-/// a host that is nobody else's.
+/// Merges the members of all sources.
+///
+/// Members of one source are always distinct. Members of different sources are the same if they
+/// share a name, a node, a host and port, or a host that no other member has.
 struct MemberTable {
-  /// One member, with what all sources say of it.
+  /// One member, with the facts from all sources.
   struct Entry {
     var fact: MemberFact
     /// The last source that named it.
     fileprivate var source: Int
-    /// Whether the only sources that name it follow from the nodes.
+    /// Whether only sources derived from the nodes list the member.
     var isByNodes: Bool
-    /// Whether no address of it is known.
+    /// Whether the member has no known address.
     fileprivate var isBare: Bool
   }
 
-  /// What a fact is told by.
+  /// The keys by which a member is matched.
   private struct Keys {
     let name: String?
     let node: Int?
     let endpoints: [EndpointKey]
-    /// The hosts that it is reached at, its node's included.
+    /// The hosts of the member and of its node.
     let hosts: [String]
-    /// Whether no address of it is known: its node may have other names.
+    /// Whether the member has no known address, so that it may match under another name.
     let isBare: Bool
 
     var isEmpty: Bool { name == nil && hosts.isEmpty }
   }
 
   private(set) var entries: [Entry] = []
-  /// By source: its members' places in `entries`, in its order.
+  /// The indices into `entries` of each source's members, in source order.
   private(set) var members: [[Int]] = []
   private let nodes: [Node]
   private let nodeHosts: HostTable
@@ -53,14 +53,14 @@ struct MemberTable {
   private var byHost: [String: [Int]] = [:]
   private var byNode: [Int: [Int]] = [:]
 
-  /// `hosts`: who of the nodes answers to a host.
+  /// `hosts` maps host names and addresses to `nodes`.
   init(_ sources: [MemberSource], nodes: [Node], hosts: HostTable) {
     self.nodes = nodes
     nodeHosts = hosts
     for source in sources { add(source) }
   }
 
-  /// Takes in one source more, which counts less than those before it.
+  /// Adds a source with lower precedence than the earlier ones.
   mutating func add(_ source: MemberSource) {
     let number = members.count
     let keys = source.facts.map(keys)
@@ -69,9 +69,10 @@ struct MemberTable {
       merge(source.facts[index], keys[index], into: entry, number, source)
       return entry
     }
-    // What has no address may be any member that the source has not named yet, in its order.
+    // A member without an address is paired, in order, with an entry that this source has not
+    // matched.
     var free = entries.indices.filter { entries[$0].source != number }[...]
-    // So may be the pods that a running cluster names beside the addresses of as many members.
+    // The same applies to live pods, if at least as many members are known only by address.
     let arePods =
       source.precedence.format == .observed && free.count >= source.facts.count
       && keys.allSatisfy { $0.isBare && $0.node == nil }
@@ -93,7 +94,7 @@ struct MemberTable {
     members.append(places.compactMap(\.self))
   }
 
-  /// The member that a fact is of, where it is known already.
+  /// Returns the existing entry that matches the keys, if any.
   private func find(_ keys: Keys, _ number: Int) -> Int? {
     if entries.isEmpty { return nil }
     func free(_ places: [Int]?) -> [Int] { (places ?? []).filter { entries[$0].source != number } }
@@ -109,7 +110,7 @@ struct MemberTable {
     return nil
   }
 
-  /// What the earlier source says counts; the later one fills in what is missing.
+  /// Fills in an entry's missing values. The earlier source takes precedence.
   private mutating func merge(
     _ fact: MemberFact, _ keys: Keys, into entry: Int, _ number: Int, _ source: MemberSource
   ) {
@@ -131,7 +132,7 @@ struct MemberTable {
     index(keys, at: entry)
   }
 
-  /// What a member is called.
+  /// Returns the display name of an entry.
   func name(of entry: Int) -> String {
     let fact = entries[entry].fact
     return fact.name?.value ?? fact.node?.value ?? fact.clientURLs.first?.value

@@ -1,13 +1,13 @@
 internal import ClusterModel
 internal import Syntax
 
-/// The control-plane nodes of which no document is: those that others name, and those that whoever asks
-/// says are there.
+/// Inference of the control-plane nodes that have no files of their own, from references in other
+/// files or from a count that the user supplied.
 extension ClusterSealer {
-  /// What is supposed where nothing tells how many there are.
+  /// The count that is assumed if the input gives none.
   static let usualMachines = AssumedMachines(count: 3)
 
-  /// Whether a control plane is described of which the number of machines is known to nobody.
+  /// Whether the input describes a control plane without giving its number of nodes.
   var isOneOfUnknownNumber: Bool {
     let isTold = documents.contains { document in
       document.part.isWhole
@@ -18,17 +18,18 @@ extension ClusterSealer {
     return number.basis == .unknown && mayHaveMore && isTold
   }
 
-  /// Whether control-plane nodes are known, and nothing tells where their state is.
+  /// Whether control-plane nodes are known, but their datastore is not.
   var isEtcdUntold: Bool {
     nodes.contains(where: \.isControlPlane) && !documents.contains(where: \.part.locatesEtcd)
   }
 
-  /// Whether there may be control-plane nodes that were not seen: somebody else's are never counted.
+  /// Whether more control-plane nodes may exist. Those of a managed control plane are never
+  /// counted.
   private var mayHaveMore: Bool {
     nodesStatedAt == nil && !documents.contains { $0.part.stated.controlPlaneRunner != nil }
   }
 
-  /// Settles how many control-plane nodes there are, and adds those of which no document is.
+  /// Determines the number of control-plane nodes, and adds those that have no files.
   mutating func completeNodes(assuming machines: AssumedMachines?) {
     if let place = nodesStatedAt {
       number = (.stated, place)
@@ -58,7 +59,7 @@ extension ClusterSealer {
     }
   }
 
-  /// Whether every machine that was seen joined another, which is none of them.
+  /// Whether every known machine joined a server that is not in the input.
   private var isFirstMissing: Bool {
     mutating get {
       let joined = documents.compactMap(\.part.stated.joined)
@@ -78,21 +79,22 @@ extension ClusterSealer {
     }
   }
 
-  // MARK: Named by others
+  // MARK: Nodes that other files refer to
 
-  /// A machine that another's file names.
+  /// A machine that another machine's file refers to.
   private struct NamedMachine {
     let host: Located<String>
     let label: String?
-    /// The balancers that name it.
+    /// The indices of the load balancers that list the machine.
     var balancers: Set<Int> = []
-    /// Whether others than balancers name it.
+    /// Whether a source other than a load balancer lists the machine.
     var isTold = false
 
     var owner: String { label ?? host.value }
 
-    /// Whether it is another with a slip in its address, and nobody names both: of one name, or with the same
-    /// digits. `inPlace`: or in lists that have all the others.
+    /// Returns whether this address is a typo for that of `other`. No load balancer may list both,
+    /// and they must share a name or have transposed digits. If `others` is given, it is also
+    /// enough that this address takes the position of `other` in otherwise complete lists.
     func isSlip(of other: NamedMachine, inPlace others: [NamedMachine]?) -> Bool {
       guard !isTold, !balancers.isEmpty, other.balancers.isDisjoint(with: balancers) else {
         return false
@@ -107,7 +109,8 @@ extension ClusterSealer {
     }
   }
 
-  /// Nodes of which no address is known, or another's: machines that others name are these.
+  /// The control-plane nodes whose address is unknown or a duplicate. Referenced machines are
+  /// matched to these first.
   private var openNodes: [Int] {
     let addresses = nodes.map { $0.address.map { HostName.key($0.value) } }
     return nodes.indices.filter { index in
@@ -117,7 +120,7 @@ extension ClusterSealer {
     }
   }
 
-  /// Without those that are others with a slip in the address: it stays with the balancer that has it.
+  /// Removes the mistyped addresses, so that they stay unmatched backends and do not become nodes.
   private mutating func withoutSlips(_ machines: [NamedMachine]) -> [NamedMachine] {
     let hosts = hosts()
     let open = openNodes
@@ -133,16 +136,16 @@ extension ClusterSealer {
     var slips: Set<Span> = []
     let new = machines.filter { hosts[$0.host.value] == nil }
     var (found, count) = (known.count, known.count + new.count)
-    // What most balancers say counts, else what the first does. What is nearly one that none names is last.
+    // Trust the address that most load balancers list. Those similar to an unlisted node go last.
     let unnamed = right.first(where: \.balancers.isEmpty)?.host.value
     func rank(_ machine: NamedMachine) -> (Int, Int) {
       let likeness = unnamed.map { -Spelling.distance(machine.host.value, $0) } ?? 0
       return (machine.isTold ? .min : -machine.balancers.count, likeness)
     }
     for machine in new.sorted(by: { rank($0) < rank($1) }) {
-      // Nobody has an even number of machines on purpose.
+      // An even number of control-plane nodes is rarely intentional.
       let others = found == count - 1 && count > 3 && count.isMultiple(of: 2) ? right : nil
-      // What some balancers have beside all that every one has was left there.
+      // An extra backend that only some load balancers list is a leftover.
       if !machine.isTold, let others,
         others.allSatisfy({ $0.balancers.isStrictSuperset(of: machine.balancers) })
       {
@@ -160,8 +163,8 @@ extension ClusterSealer {
     return slips.isEmpty ? machines : machines.filter { !slips.contains($0.host.span) }
   }
 
-  /// One that is only told by its address gets a name as the others have: that of its folder, or what
-  /// balancers call it.
+  /// Renames nodes that are known only by address after their directory or backend name, if other
+  /// nodes have names.
   private mutating func callLikeOthers(_ machines: [NamedMachine]) {
     let named = Set(nodes.map(\.name) + machines.compactMap(\.label)).filter(Self.isName)
     guard named.count > 1 else { return }
@@ -188,14 +191,14 @@ extension ClusterSealer {
       let named = hosts[machine.host.value] == nil ? machine.label.flatMap { hosts[$0] } : nil
       return named.map { !nodes[$0].isNeighbour(of: machine.host.value) } ?? true
     }
-    // Those that are known by name get the address first, so that nobody takes their places.
+    // Match by name first, so that other addresses cannot take these nodes.
     for machine in machines {
       guard hosts[machine.host.value] == nil, let index = machine.label.flatMap({ hosts[$0] })
       else { continue }
       nodes[index].answer(at: [machine.host])
       hosts.add(machine.host.value, index)
     }
-    // Of a machine whose member of etcd was seen others tell that it has an API server.
+    // A reference shows that a machine known only from its etcd config also runs an API server.
     for index in machines.compactMap({ hosts[$0.host.value] }) {
       nodes[index].isControlPlane = true
     }
@@ -211,7 +214,7 @@ extension ClusterSealer {
         hosts.add(name, nodes.count - 1)
       }
     }
-    // kubectl names three API servers and counts the others.
+    // kubectl prints three endpoints and only counts the rest.
     let counted = documents.map(\.part.stated.serving).first { $0.contains(where: \.value.isEmpty) }
     for place in (counted ?? []).dropFirst(nodes.count(where: \.isControlPlane)) {
       let number = nodes.count(where: \.isControlPlane) + 1
@@ -219,7 +222,7 @@ extension ClusterSealer {
     }
   }
 
-  /// Members that are called like nodes of which no address is known tell where these are.
+  /// Gives nodes without an address that of the etcd member with the same name.
   private mutating func adoptMemberAddresses() {
     guard nodes.contains(where: { $0.isControlPlane && !$0.hasIP }), !isExternalBySight else {
       return
@@ -227,7 +230,7 @@ extension ClusterSealer {
     for members in documents.map(\.part.members) {
       for member in members {
         let hosts = Self.hosts(of: member).filter { IPAddress.parse($0)?.isLoopback == false }
-        // Of two that are called alike, one is on another machine.
+        // If two members have the same name, one of them is on another machine.
         guard let host = hosts.first, let name = member.name,
           members.count(where: { $0.name?.value == name.value }) == 1,
           let index = node(ofMember: name.value), nodes[index].isControlPlane, !nodes[index].hasIP
@@ -249,8 +252,8 @@ extension ClusterSealer {
     unseen.insert(name)
   }
 
-  /// The API servers that balancers send to and the Service `kubernetes` lists, and, where members stand
-  /// on control-plane nodes, their machines. A balancer that leads to none of the machines known so far is another cluster's.
+  /// Returns the machines that load balancers, the `kubernetes` Service and stacked etcd members
+  /// refer to. A list with no known machine belongs to another cluster.
   private mutating func machinesNamed() -> [NamedMachine] {
     let balancers = documents.flatMap(\.part.balancers)
     let virtual = Set(
@@ -278,7 +281,7 @@ extension ClusterSealer {
     let addressed = nodes.filter { $0.isControlPlane && $0.hasAddress }
     var taken: Set<String> = []
     var found: [NamedMachine] = []
-    // Lists that share a machine are of one cluster.
+    // Lists that share a machine belong to the same cluster.
     while let next = lists.firstIndex(where: { list in
       addressed.isEmpty && found.isEmpty
         || list.contains { machine in
@@ -300,8 +303,8 @@ extension ClusterSealer {
     return found
   }
 
-  /// Whether a member that is not like the others is told by its address, and machines by their names: on which
-  /// it stands is not to be guessed.
+  /// Whether a learner or failed member is known by address while the machines are known by name.
+  /// Its machine must not be guessed.
   private var isOddOneOpen: Bool {
     nodes.count { $0.isControlPlane && !$0.hasAddress } > 1
       && documents.map(\.part).contains { part in
@@ -311,7 +314,8 @@ extension ClusterSealer {
       }
   }
 
-  /// One name may be a balancer in front of all of them.
+  /// Returns a load balancer's backends, or `nil` for a single host name, which may be another load
+  /// balancer.
   private static func machines(behind balancer: BalancerFact) -> [NamedMachine]? {
     guard let backends = balancer.backends?.value else { return nil }
     let own = [balancer.vip?.value, balancer.address?.value, "localhost"]
@@ -323,7 +327,7 @@ extension ClusterSealer {
     return isAddress ? machines : nil
   }
 
-  /// The machines of members that start lists and lists of endpoints name.
+  /// Returns the machines in `--initial-cluster` and `--etcd-servers` lists.
   private func machinesOfMembers() -> [NamedMachine] {
     let lists = StartLists(documents)
     let members = documents.indices.flatMap { lists.members(of: $0) }
@@ -347,14 +351,14 @@ extension ClusterSealer {
     return own + endpoints
   }
 
-  // MARK: Said by whoever asks
+  // MARK: Nodes that the user specifies
 
-  /// Machines beyond those that are known, and zones for those that have none.
+  /// Adds nodes up to the given count, and assigns zones to those that have none.
   private mutating func assume(_ machines: AssumedMachines) {
     func hasZone(_ index: Int) -> Bool { nodes[index].domains.contains { $0.level == "zone" } }
     var zones = machines.zones
     let known = nodes.indices.filter { nodes[$0].isControlPlane }
-    // Nodes that have a zone take their places first.
+    // Match the nodes that already have a zone first.
     for index in known.filter(hasZone) + known.filter({ !hasZone($0) }) {
       let own = nodes[index].domains.first { $0.level == "zone" }?.names.first
       if let place = zones.firstIndex(where: { $0 == own }) ?? zones.indices.first {
@@ -374,21 +378,21 @@ extension ClusterSealer {
 }
 
 extension Node {
-  /// Whether it can be told by an address, its name included.
+  /// Whether the node has an address, or is named by one.
   fileprivate var hasAddress: Bool { !addresses.isEmpty || IPAddress.parse(name) != nil }
 
-  /// Whether its address is another one of the same network: one machine has hardly two in one, the second is
-  /// a slip.
+  /// Returns whether `host` is another address in the node's subnet. One machine rarely has two, so
+  /// `host` is probably a typo.
   func isNeighbour(of host: String) -> Bool {
     address.map { HostName.areNeighbours($0.value, host) } ?? false
   }
 
-  /// Whether an address of it is known that is no name.
+  /// Whether the node has a known IP address.
   var hasIP: Bool { addresses.contains { IPAddress.parse($0.value) != nil } }
 }
 
 extension ClusterPart {
-  /// Whether it tells how many members etcd has, and nothing of where they are.
+  /// Whether the fragment gives the number of etcd members, but not their locations.
   var countsMembersOnly: Bool {
     isLive && topology == nil && nodes.isEmpty && flagSets.isEmpty && !members.isEmpty
       && members.allSatisfy { $0.node == nil && $0.clientURLs.isEmpty && $0.peerURLs.isEmpty }

@@ -2,7 +2,7 @@ internal import ClusterModel
 internal import Syntax
 
 extension ClusterSealer {
-  /// Machine groups, each once, with the places that their names mean.
+  /// Collects the machine groups, and resolves their subnet names to failure domains.
   mutating func gatherMachineGroups() {
     var meanings: [String: DomainPlace] = [:]
     for document in documents { meanings.merge(document.part.placeNames) { first, _ in first } }
@@ -14,14 +14,14 @@ extension ClusterSealer {
     }
   }
 
-  /// Gives nodes the places of the groups that make them.
+  /// Gives nodes the failure domains of their machine groups.
   mutating func placeByGroups() {
     let byName = Dictionary(machineGroups.map { ($0.name.value, $0) }) { first, _ in first }
     var numbers: [String: Int] = [:]
     for (index, node) in nodes.enumerated() {
       guard let name = nodeFacts[node.name]?.group, let group = byName[name] else { continue }
       if group.role == .apiServers, group.unresolved.isEmpty, group.places.count > 1 {
-        // A group that scales spreads its machines evenly, and no volume holds them in a place.
+        // A scaling group spreads its machines evenly, and no volume pins them to a zone.
         let number = numbers[name, default: 0]
         numbers[name] = number + 1
         nodes[index].domains.append(group.places[number % group.places.count])

@@ -35,7 +35,7 @@ extension [Document] {
 }
 
 extension ClusterPart {
-  /// Replaces the addresses that stand for machines with the names of their nodes.
+  /// Replaces machine addresses with the names of their nodes.
   fileprivate mutating func nameAddresses(_ node: (String) -> String?) {
     for index in nodes.indices where IPAddress.parse(nodes[index].name) != nil {
       guard let name = node(nodes[index].name) else { continue }

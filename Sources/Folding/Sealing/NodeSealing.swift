@@ -2,11 +2,11 @@ internal import ClusterModel
 internal import Syntax
 
 extension ClusterSealer {
-  /// The control-plane nodes: those that documents name, each once, then the machines that were seen
-  /// to run the control plane.
+  /// Collects the control-plane nodes: first those that documents list, then the machines whose own
+  /// files run control-plane components.
   mutating func gatherNodes() {
     var gatherer = NodeGatherer()
-    // A whole cluster's documents name the nodes, whatever others call them.
+    // The node names in whole-cluster documents take precedence.
     let unnamed = unnamedNodes
     for document in documents where document.part.isWhole && unnamed.isEmpty {
       gatherer.add(document)
@@ -15,7 +15,7 @@ extension ClusterSealer {
     gatherer.settlePlaces()
     let machines = SeenMachine.all(in: documents) + unnamed
     gatherer.statedAt = nodesStatedAt
-    // Those that are told by a name or an address first, so that nobody takes their places.
+    // Match by name or address first, so that other machines cannot take these nodes.
     if !machines.isEmpty {
       let known = machines.filter(gatherer.knows)
       let others = machines.filter { !gatherer.knows($0) }
@@ -31,8 +31,8 @@ extension ClusterSealer {
     placeByGroups()
   }
 
-  /// Nodes of which the whole cluster's documents tell the address alone, where others list the names of all:
-  /// they are some of these.
+  /// The nodes that whole-cluster documents give only by address, if another document lists all
+  /// nodes by name. They are matched to those names later.
   private var unnamedNodes: [SeenMachine] {
     let lists = documents.filter { !$0.part.isWhole && $0.part.nodesStatedAt != nil }
     let own = documents.filter(\.part.isWhole).flatMap(\.part.nodes)
@@ -47,8 +47,7 @@ extension ClusterSealer {
     }
   }
 
-  /// The machines that run etcd alone: those that were seen, by the name that a document gives
-  /// their host, where one does.
+  /// Adds the machines that run only etcd, under their declared names if they have any.
   private mutating func addEtcdMachines(_ machines: [SeenMachine], _ known: [NodeFact]) {
     let ownMachines = machines.filter { $0.controlPlane == nil && $0.etcd != nil }
     if ownMachines.isEmpty { return }
@@ -56,7 +55,8 @@ extension ClusterSealer {
     let first = nodes.count
     for machine in ownMachines {
       let words = [machine.name] + machine.hints.map(\.value)
-      // Two with one address are two, of which one has the other's file.
+      // Two etcd machines with the same address are distinct, and one has a copy of the other's
+      // config.
       guard words.allSatisfy({ hosts[$0].map { $0 >= first } ?? true }), let span = machine.etcd
       else { continue }
       let fact = known.first { fact in
@@ -74,8 +74,8 @@ extension ClusterSealer {
     }
   }
 
-  /// Sources that each state all control-plane nodes, and not the same. Documents of one tool that
-  /// are tied to one another state them together.
+  /// Records a conflict if complete lists of control-plane nodes disagree. Linked documents of one
+  /// tool form a single list.
   mutating func noteNodeConflicts() {
     guard documents.count(where: { $0.part.nodesStatedAt != nil }) > 1 else { return }
     let stating = nodeStatements()
@@ -117,30 +117,30 @@ extension ClusterSealer {
   }
 }
 
-/// Gathers nodes from what documents name and from machines that were seen.
+/// Merges the nodes that documents list with the machines whose files were found.
 struct NodeGatherer {
   private(set) var nodes: [Node] = []
   private(set) var machineNames: [String: String] = [:]
   private(set) var conflicts: [Conflict] = []
   private(set) var gaps: [Gap] = []
-  /// Where all control-plane nodes are stated, if they are: a machine beyond them is a conflict.
+  /// The location of the complete node list, if any. A machine outside that list is a conflict.
   var statedAt: Span?
-  /// What documents say of the nodes that they name, by the names of `nodes`.
+  /// The facts about each node, keyed by its name in `nodes`.
   private(set) var facts: [String: NodeFact] = [:]
   private var hosts = HostTable()
-  /// Nodes that are only counted, and that no machine has taken.
+  /// The indices of the placeholder nodes that no machine has been matched to.
   private var places: [Int] = []
-  /// By node: what the machines that were taken for it run.
+  /// The roles of the machines matched to each node.
   private var roles: [Int: Set<String>] = [:]
-  /// By node: the precedence of the first document that names it.
+  /// The precedence of the first document that lists each node.
   private var precedences: [Precedence] = []
-  /// By node: what further documents say of where it stands.
+  /// The failure domains that later documents give each node.
   private var further: [Int: [Statement<DomainPlace>]] = [:]
 
   init() {}
 
-  /// The nodes that a document names. Those of one document are all different; one that another
-  /// document names too, or whose address it gives, is the same.
+  /// Adds a document's nodes. Nodes within one document are distinct, and a node with the same name
+  /// or address as one from another document is merged with it.
   mutating func add(_ document: Document) {
     let known = hosts
     let own = document.part.nodes.filter { !$0.name.isEmpty }
@@ -171,10 +171,11 @@ struct NodeGatherer {
     }
   }
 
-  /// By the places of the machines that a running cluster names: the nodes that a description only
-  /// counts, or calls by their group, each in the same zone where there is one. Where as many are
-  /// described as run, the others have been replaced, or the description has names of its own for
-  /// all and no address says that they are others.
+  /// Maps the indices of unmatched live nodes to declared placeholder nodes, preferring the same
+  /// zone.
+  ///
+  /// If the declared and live counts are equal, any unmatched declared node qualifies. It has been
+  /// replaced, or the config uses its own names and no address contradicts the match.
   private func standIns(
     for document: Document, _ own: [NodeFact], _ found: [Int?]
   ) -> [Int: Int] {
@@ -198,7 +199,7 @@ struct NodeGatherer {
     return taken
   }
 
-  /// Machines of which a description has others in their places.
+  /// Records a conflict for declared nodes that live nodes have replaced.
   private mutating func noteReplaced(_ taken: [Int: Int], _ own: [NodeFact]) {
     let gone = taken.values.filter { facts[nodes[$0].name]?.isStandIn != true }.sorted()
     guard let first = gone.first else { return }
@@ -210,8 +211,8 @@ struct NodeGatherer {
         onlyHere: gone.map { nodes[$0].name }, onlyThere: new))
   }
 
-  /// Gives a node the name of its machine where it was only counted, or is another one by now; it
-  /// answers to the other name too. `isKnown`: the description calls others as the cluster does.
+  /// Renames a placeholder or replaced node after its live machine, and keeps the old name as an
+  /// alias. `isKnown` is set if the config and the live cluster agree on some other node.
   private mutating func identify(_ index: Int, _ fact: NodeFact, isKnown: Bool) {
     let node = nodes[index]
     guard var known = facts[node.name], known.isStandIn || isKnown else {
@@ -231,7 +232,7 @@ struct NodeGatherer {
     nodes[index].otherAddresses = fact.otherAddresses + [Located(node.name, node.span)]
   }
 
-  /// Whether a node is named or addressed like a machine.
+  /// Returns whether a node has the machine's name or address.
   func knows(_ machine: SeenMachine) -> Bool { node(of: machine) != nil }
 
   private func node(of machine: SeenMachine) -> Int? {
@@ -242,14 +243,14 @@ struct NodeGatherer {
       .compactMap { hosts[$0] }.first { isOpen($0, to: machine) }
   }
 
-  /// Whether a machine of another name may be the same: two that run one component are two, whatever
-  /// address both give.
+  /// Returns whether a machine with another name may be this node. Two machines that run the same
+  /// component are distinct even if they give the same address.
   private func isOpen(_ node: Int, to machine: SeenMachine) -> Bool {
     roles[node]?.isDisjoint(with: machine.roles) ?? true
   }
 
-  /// A machine that was seen: a node that is named or addressed so, the place of one that is only
-  /// counted, or a further one where it runs the control plane.
+  /// Matches a machine to a node by name or address, or else to a placeholder node. An unmatched
+  /// machine is added if it runs the control plane.
   mutating func add(_ machine: SeenMachine) {
     let addresses = machine.hints.filter { $0.value != machine.name }
     let index: Int
@@ -272,7 +273,8 @@ struct NodeGatherer {
     nodes[index].domains += fact.domains.filter { !levels.contains($0.level) }
   }
 
-  /// The first that says something counts; what one document leaves out does not run.
+  /// Merges a node's facts. The first value wins, and a component runs only if every document lists
+  /// it.
   private mutating func note(_ fact: NodeFact, of name: String) {
     guard var known = facts[name] else {
       facts[name] = fact
@@ -284,8 +286,7 @@ struct NodeGatherer {
     facts[name] = known
   }
 
-  /// A machine that no document names or addresses so: the place of a node that is only counted, or
-  /// of which only the name is known, else one more.
+  /// Assigns an unmatched machine to a node that is only counted or has no address, or adds a node.
   private mutating func take(
     _ name: String, _ addresses: [Located<String>], _ span: Span
   ) -> Int {
@@ -335,7 +336,7 @@ struct NodeGatherer {
     nodes[index].answer(at: fact.addresses + [Located(fact.name, fact.span)])
   }
 
-  /// Where nodes stand of which several documents say it.
+  /// Resolves the failure domains of nodes that several documents describe.
   mutating func settlePlaces() {
     for (index, words) in further.sorted(by: { $0.key < $1.key }) {
       let node = nodes[index]
@@ -370,7 +371,7 @@ struct NodeGatherer {
 }
 
 extension Node {
-  /// Makes it known by these addresses too.
+  /// Adds addresses to the node.
   mutating func answer(at more: [Located<String>]) {
     var known = Set(addresses.map(\.value) + [name])
     var new = more.filter { known.insert($0.value).inserted }

@@ -12,8 +12,8 @@ extension ClusterSealer {
       (stated.outages ?? []) + silentMembers(etcd, answering: stated.answering)
       + silentServers(serving: stated.serving) + absentNodes()
     let named = told.flatMap { resolve($0, etcd, overrides: overrides) }
-    // A kubelet that is there tells when an API server stops. Where none does, the machine is gone: its
-    // node says Ready for up to a minute longer. An API server cannot start on a learner.
+    // A live kubelet reports a stopped API server. Without such a report the machine is gone,
+    // although its node stays Ready for up to a minute. An API server cannot start on a learner.
     let stopped = Set(
       named.filter { $0.failureClass == .apiServer && $0.cause == .silent }.map(\.name)
         + etcd.members.filter(\.isLearner).compactMap(\.node).map { nodes[$0].name })
@@ -23,10 +23,10 @@ extension ClusterSealer {
       return Outage(failureClass, outage.name, outage.cause, at: outage.span)
     }
     let machines = found.filter { $0.failureClass == .node }
-    // Who cordons every master keeps workloads away from them, and takes none out.
+    // Cordoning every control-plane node keeps workloads off them, and is not maintenance.
     let away = Set(machines.map(\.name))
     let isForGood = nodes.allSatisfy { !$0.isControlPlane || away.contains($0.name) }
-    // What stands on a machine that is down is down with it.
+    // A node outage already covers the components on that node.
     let down = Set(machines.filter { $0.cause != .cordoned }.map(\.name))
     let outages = found.filter { outage in
       if outage.cause == .cordoned { return !isForGood && !down.contains(outage.name) }
@@ -59,8 +59,8 @@ extension ClusterSealer {
     return name.map { [outage.of($0)] } ?? []
   }
 
-  /// The masters that a description has beside those of a running cluster: gone, or taken out for good, which
-  /// leaves fewer too. Where others run in their places, nothing is missing.
+  /// Returns an outage for each declared control-plane node that the running cluster lacks. There
+  /// is none if other nodes have replaced them.
   private mutating func absentNodes() -> [Outage] {
     func isList(_ part: ClusterPart) -> Bool {
       part.isLive && !part.stated.isPartialView
@@ -83,14 +83,14 @@ extension ClusterSealer {
     }
   }
 
-  /// The member that leads, by its name.
+  /// Returns the name of the etcd leader.
   mutating func leader(_ stated: StatedFacts, _ etcd: EtcdCluster) -> Located<String>? {
     stated.leader.flatMap { leader in
       member(leader.value, of: etcd).map { Located($0.name, leader.span) }
     }
   }
 
-  /// By name, by the host of a URL, or by the machine that it stands on.
+  /// Returns the member that matches a name, the host of a URL, or a machine.
   mutating func member(_ text: String, of etcd: EtcdCluster) -> Member? {
     if let member = etcd.members.first(where: { $0.name == text }) { return member }
     let host = EndpointURL.parse(text)?.host ?? text
@@ -101,7 +101,8 @@ extension ClusterSealer {
     }
   }
 
-  /// The API servers of known machines that have left the Service. Some clouds put other addresses there.
+  /// Returns an outage for each API server that has left the `kubernetes` Service. There is none if
+  /// no endpoint matches a node, because some clouds publish other addresses.
   private mutating func silentServers(serving: [Located<String>]) -> [Outage] {
     let hosts = hosts()
     let up = Set(serving.compactMap { hosts[$0.value] })
@@ -109,13 +110,13 @@ extension ClusterSealer {
     let away = nodes.indices.filter { index in
       nodes[index].isControlPlane && !nodes[index].addresses.isEmpty && !up.contains(index)
     }
-    // Some may be among those that are only counted.
+    // kubectl truncated the list, so these may be among the omitted endpoints.
     return serving.contains(where: \.value.isEmpty)
       ? [] : away.map { Outage(.apiServer, nodes[$0].name, .unheard, at: place) }
   }
 
-  /// Where several members were asked and answered, the others are silent: one that answers alone may
-  /// be the only one that was asked.
+  /// Returns an outage for each member that did not respond while several others did. A single
+  /// response may mean that only one member was queried.
   private mutating func silentMembers(
     _ etcd: EtcdCluster, answering: [Located<String>]
   ) -> [Outage] {

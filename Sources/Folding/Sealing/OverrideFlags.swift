@@ -4,10 +4,10 @@ internal import Syntax
 /// The etcd clusters that `--etcd-servers-overrides` names: `group/resource#url;url`, separated by
 /// commas (k8s.io/apiserver pkg/server/options/etcd.go).
 struct OverrideFlags {
-  /// One of them; several resources may share it.
+  /// One override cluster, which several resources may share.
   struct Store {
     var resources: [Located<String>]
-    /// Its endpoints, each with the machine whose API server has it; `nil`: all have it.
+    /// The endpoints, each with the machine whose API server lists it, or `nil` for all machines.
     var endpoints: [(url: Located<String>, machine: String?)]
   }
 
@@ -27,7 +27,7 @@ struct OverrideFlags {
     }
   }
 
-  /// What is listed for one resource is one store, and so is what has the same endpoints.
+  /// Adds endpoints to the store with the same resource or the same endpoints, or to a new store.
   private mutating func add(
     _ resource: Located<String>, _ endpoints: [(url: Located<String>, machine: String?)]
   ) {
@@ -54,7 +54,8 @@ struct OverrideFlags {
 }
 
 extension ClusterSealer {
-  /// The clusters of the flag that no document describes, and that are not the main one.
+  /// Builds the override clusters that only the flag defines, except those that are the main
+  /// cluster.
   mutating func sealOverrideFlags(
     _ described: [EtcdCluster], main: EtcdCluster, _ lists: [EndpointList]
   ) -> [EtcdCluster] {
@@ -79,16 +80,15 @@ extension ClusterSealer {
     }
   }
 
-  /// One name may be a balancer in front of all members, and a machine's own address shows one of
-  /// each machine's.
+  /// Returns whether the endpoints list all members. A single name may be a load balancer, and a
+  /// loopback address means one member per node.
   private func isComplete(_ store: OverrideFlags.Store) -> Bool {
     let urls = store.endpoints.compactMap { EndpointURL.parse($0.url.value) }
     if urls.contains(where: \.isLoopback) { return number.place != nil }
     return urls.count > 1 || urls.allSatisfy { IPAddress.parse($0.host) != nil }
   }
 
-  /// A member for each endpoint, on the machine that answers there; for a machine's own address, one
-  /// on each machine that asks it.
+  /// Returns one member per endpoint. A loopback endpoint yields one on each machine that uses it.
   private mutating func members(
     of store: OverrideFlags.Store, besides main: EtcdCluster
   ) -> [MemberFact] {

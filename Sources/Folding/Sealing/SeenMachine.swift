@@ -1,24 +1,24 @@
 internal import ClusterModel
 internal import Syntax
 
-/// A machine of which loose documents were seen, and what they say of it.
+/// A machine whose own files are in the input.
 struct SeenMachine {
   let name: String
   var hints: [Located<String>] = []
-  /// What its member of etcd is called: kubeadm calls it like the node.
+  /// The name of its etcd member, which kubeadm sets to the node name.
   private(set) var member: String?
-  /// Where it is said to run a component of the control plane other than etcd.
+  /// The location that shows a control-plane component other than etcd on the machine.
   var controlPlane: Span?
-  /// Where it is said to run etcd.
+  /// The location that shows etcd on the machine.
   var etcd: Span?
-  /// What its own configuration says of it as a node.
+  /// The node facts from the machine's own config.
   var fact: NodeFact?
-  /// What a machine has at most one of; what runs there is no second one beside its file.
+  /// The machine's roles, as in `ClusterFragment.roles`.
   private(set) var roles: Set<String> = []
-  /// Whether a running cluster named it.
+  /// Whether a running cluster named the machine.
   private(set) var isStated = false
 
-  /// The machines of loose documents, in order.
+  /// Returns the machines of the per-machine documents, in order.
   static func all(in documents: [Document]) -> [SeenMachine] {
     let loose = documents.filter { !$0.part.isWhole }
     let parts = Dictionary(grouping: loose, by: \.machine)
@@ -27,8 +27,8 @@ struct SeenMachine {
       for document in parts[name] ?? [] { machine.take(document) }
       return machine
     }
-    // Of two of a kind with one address, who has no other is there, or is called so: the other's file was
-    // copied.
+    // If two machines with the same role share an address, it belongs to the one that has no other
+    // address or is named by it. The other machine has a copied config.
     let sure = Dictionary(
       machines.flatMap { machine in
         ([machine.name] + (machine.hints.count == 1 ? machine.hints.map(\.value) : []))

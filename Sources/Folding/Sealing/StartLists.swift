@@ -1,12 +1,14 @@
 internal import ClusterModel
 internal import Syntax
 
-/// The members that each was told of when it started. kubeadm's lists grow, and keep who has gone since:
-/// the list of the member that no other list names is the newest, and the others tell of their own
-/// members alone.
+/// The `--initial-cluster` lists that the members started with.
+///
+/// kubeadm's lists grow with each join and keep members that have since been removed. The newest
+/// list is that of the member that no other list names. Older lists contribute only their own
+/// member.
 struct StartLists {
   private let documents: [Document]
-  /// By the places of older lists: the own member of each.
+  /// The own member of each older list, keyed by document index.
   private var older: [Int: MemberFact] = [:]
 
   init(_ documents: [Document]) {
@@ -25,12 +27,12 @@ struct StartLists {
     for (index, member) in own where !Self.areOne(member, last) { older[index] = member }
   }
 
-  /// The members that the document at a place names, as far as that still counts.
+  /// Returns the members of a document that are still current.
   func members(of index: Int) -> [MemberFact] {
     older[index].map { [$0] } ?? documents[index].part.members
   }
 
-  /// The member that a command line itself runs, where it was told of others.
+  /// Returns the member that a command line with a partial member list runs itself.
   private static func own(_ part: ClusterPart) -> MemberFact? {
     guard part.memberList == .partial, !part.members.isEmpty,
       let set = part.flagSets.last(where: { $0.component == .etcd })

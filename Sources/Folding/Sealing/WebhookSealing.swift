@@ -2,7 +2,7 @@ internal import ClusterModel
 internal import Syntax
 
 extension ClusterSealer {
-  /// Returns the webhooks that intercept requests of the control plane, and records the open questions.
+  /// Returns the webhooks that intercept requests of the control plane, and records missing facts.
   ///
   /// Fail-closed entries that call the same Service go down together, so they become one webhook.
   mutating func sealWebhooks(in objects: ClusterObjects) -> [Webhook] {

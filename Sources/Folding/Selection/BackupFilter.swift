@@ -57,7 +57,7 @@ struct BackupFilter {
     let own = Fingerprint(documents)
     let related = inUse.related(
       to: documents, in: PathName.folder(of: backup?.path ?? group[0].path) ?? ".")
-    // A guide that lists real addresses may be about somebody's own cluster.
+    // A guide that lists real addresses may describe the user's own cluster.
     let hasRealNodes = documents.contains { !$0.part.nodes.isEmpty } && own.hasRealAddress
     let isExample = group[0].limit == .sample || PathClassifier.isGuide(name) && !hasRealNodes
     let hasOriginal = isExample ? hasCluster : related.contains(where: \.describesMachines)

@@ -82,7 +82,7 @@ enum HelperScripts {
     return !isInSeries || configs.contains { $0.folder == script[0].folder && $0.folder != $0.root }
   }
 
-  /// Whether a script sets up the same node as a config, or is a blank form of that config.
+  /// Whether a script sets up the same node as a config, or is a template of that config.
   private static func repeats(_ config: ClusterPart, _ script: [Document]) -> Bool {
     if config.format == .kubeadm, config.isWhole, script.allSatisfy({ hasPlaceholders($0.part) }) {
       return true
@@ -128,7 +128,7 @@ enum HelperScripts {
       ? Component.allCases : document.part.flagSets.map(\.component)
   }
 
-  /// Whether a part starts a new cluster, rather than joining one.
+  /// Whether a fragment bootstraps a new cluster, rather than joining one.
   private static func bootstraps(_ part: ClusterPart) -> Bool {
     if case .joins? = part.stated.start?.value { return false }
     let isAnyNode = part.machineHint.map(isUnresolved) == true && part.stated.joined == nil
