@@ -1,7 +1,7 @@
 internal import Rules
 internal import Syntax
 
-/// A problem or a finding, for formats that tell of both alike.
+/// An input problem or a finding, for formats that treat both alike.
 struct CheckEntry {
   let severity: Severity
   let rule: String
@@ -10,11 +10,11 @@ struct CheckEntry {
   var help: String?
   var fixes: [Finding.FixEdits] = []
   let path: String
-  /// `nil`: the file as a whole.
+  /// The source range, or `nil` for the whole file.
   let span: Span?
   /// `path:line:column`, or the path alone.
   let place: String
-  /// What is shown of the files, the place itself first.
+  /// The ranges to underline, primary first.
   let marks: [Snippet.Mark]
 
   /// `path:line:column: severity[rule] message`.
@@ -36,7 +36,7 @@ extension CheckReport {
 }
 
 extension ProblemReport {
-  /// Each problem as an entry.
+  /// The problems as entries.
   var entries: [CheckEntry] {
     problems.map { problem in
       let (message, span) = (problem.problem.message, problem.problem.span)
@@ -52,7 +52,7 @@ extension ProblemReport {
 }
 
 extension Finding {
-  /// Its place, and the related ones.
+  /// The primary range, followed by the related ones.
   var marks: [Snippet.Mark] {
     [Snippet.Mark(span: span, label: label ?? "", isPrimary: true)]
       + related.map { Snippet.Mark(span: $0.span, label: $0.message, isPrimary: false) }

@@ -3,7 +3,7 @@ internal import Syntax
 
 /// The JSON report of `check`.
 package enum CheckJSON {
-  /// What the report says, in the shape of `schema check-report`; its places are in `files`.
+  /// Returns the encoder and schema (`schema check-report`). `files` resolves source locations.
   package static func form(_ files: FileTexts) -> JSONForm<CheckReport> {
     .report("The output of haplan check -o json.") {
       $0.key(
@@ -111,7 +111,7 @@ package enum CheckJSON {
 }
 
 extension JSONForm<[Condition]> {
-  /// What no document says and the figures rest on.
+  /// The encoder for the assumptions behind a verdict.
   static var conditions: Self {
     .list(
       of: .object("A count that no file states.") {
@@ -122,7 +122,7 @@ extension JSONForm<[Condition]> {
 }
 
 extension JSONForm<EtcdFacts> {
-  /// The object `etcd` of all reports.
+  /// The encoder for the `etcd` object that all reports share.
   static var etcd: Self {
     .object("The main etcd cluster. Unknown counts are null.") {
       $0.key("topology", .choice(EtcdFacts.topologies), "Where the members run.") { $0.topology }

@@ -3,30 +3,30 @@ package import FaultTolerance
 package import Rules
 package import Syntax
 
-/// What `check` found.
+/// The result of `haplan check`.
 package struct CheckReport {
   package let version: String
   package let clusters: [ClusterReport]
-  /// By path, offset, rule, then message and cluster.
+  /// The findings, sorted by path, offset, rule, message and cluster.
   package var findings: [Finding]
   package let problems: ProblemReport
   package let skipped: [Skipped]
-  /// How many files are haplan's: read, broken or skipped.
+  /// The number of recognized files, whether read, invalid or skipped.
   package let fileCount: Int
-  /// The rules that were asked, by name: made only for the formats that list them.
+  /// The rules that ran, sorted by name. Computed on demand, because few formats list them.
   package var rules: [RuleAbout] { makeRules() }
   private let makeRules: @Sendable () -> [RuleAbout]
-  /// Findings that somebody accepted; they count nowhere.
+  /// The suppressed findings, which are excluded from all counts.
   package var suppressed: [Suppressed]
 
-  /// What standard error should say.
+  /// Notices for standard error.
   package var remarks: [String] = []
 
-  /// A finding that a comment, an annotation or a baseline accepts; whether that stands in the input itself,
-  /// and why, in the author's words, which may be empty.
+  /// A finding suppressed by a comment or annotation (`isInSource`) or by a baseline, with the
+  /// author's reason, which may be empty.
   package typealias Suppressed = (finding: Finding, isInSource: Bool, reason: String)
 
-  /// A file that a walk left out.
+  /// A file that the directory scan skipped.
   package typealias Skipped = (path: String, reason: String)
 
   package init(
@@ -63,23 +63,23 @@ package struct CheckReport {
     }
   }
 
-  /// The files that places are in.
+  /// The files that source ranges refer to.
   package var files: FileTexts { problems.files }
 
-  /// How many findings have this severity.
+  /// Returns the number of findings with this severity.
   package func count(_ severity: Severity) -> Int {
     findings.reduce(0) { $0 + ($1.severity == severity ? 1 : 0) }
   }
 }
 
 extension String {
-  /// In the order of Unicode scalars, whatever they mean.
+  /// Returns whether this string sorts before `other` by UTF-8 bytes, without normalization.
   func precedes(_ other: String) -> Bool { utf8.lexicographicallyPrecedes(other.utf8) }
 }
 
-/// What could not be read, with the files that places are in.
+/// The errors in the input files, with the files needed to display them.
 package struct ProblemReport {
-  /// One problem, and the input that has it.
+  /// An error and the path of the input it occurs in.
   package struct Problem: Sendable {
     package let path: String
     package let problem: InputProblem
@@ -90,7 +90,7 @@ package struct ProblemReport {
     }
   }
 
-  /// By path, then offset.
+  /// The problems, sorted by path and offset.
   package let problems: [Problem]
   package let files: FileTexts
 
@@ -110,7 +110,7 @@ package struct ProblemReport {
   package var isEmpty: Bool { problems.isEmpty }
 }
 
-/// A cluster as reports name it.
+/// The per-cluster part of a check report.
 package struct ClusterReport {
   package let name: String
   package let sources: [String]

@@ -1,6 +1,6 @@
 internal import Rules
 
-/// How often each rule speaks, instead of the findings.
+/// Renders the number of findings per rule, for `--statistics`.
 package enum CheckStatistics {
   private typealias Row = (rule: String, severity: Severity, count: Int, fixable: Int)
 
@@ -17,7 +17,7 @@ package enum CheckStatistics {
     return Array((lines.joined() + CheckText.summary(report) + "\n").utf8)
   }
 
-  /// The same as JSON.
+  /// Returns the counts as JSON.
   package static func json(_ report: CheckReport) -> [UInt8] {
     let rows = rows(report).map { row -> JSONValue in
       [

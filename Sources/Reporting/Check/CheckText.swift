@@ -1,12 +1,12 @@
 package import Rules
 
-/// Findings as rustc shows them, then what each cluster survives.
+/// Renders findings in rustc's style, followed by each cluster's summary.
 package enum CheckText {
-  /// What decides how a report ends.
+  /// Options for the summaries and the result line that end a report.
   package struct Ending {
-    /// The severity from which on findings fail the run; `nil`: none does.
+    /// The lowest severity that fails the run, or `nil` if findings never fail it.
     package var failOn: Severity?
-    /// Whether every cluster is named, however many there are.
+    /// Whether to list every cluster, however many there are.
     package var isWhole = false
 
     package init(failOn: Severity? = .error, isWhole: Bool = false) {
@@ -15,7 +15,7 @@ package enum CheckText {
     }
   }
 
-  /// The whole report; without an ending, findings alone.
+  /// Returns the report as UTF-8, or only the findings if `ending` is `nil`.
   package static func render(
     _ report: CheckReport, on terminal: Terminal, ending: Ending?
   ) -> [UInt8] {
@@ -24,7 +24,7 @@ package enum CheckText {
       if !report.clusters.isEmpty { blocks.append(clusters(report, terminal, ending)) }
       blocks.append(last(report, terminal, ending))
     }
-    // Findings alone end with a blank line, as the next report may follow.
+    // End with a blank line, because another report may follow.
     if ending == nil, !blocks.isEmpty { blocks.append("") }
     return Array(blocks.joined(separator: "\n").utf8)
   }
@@ -36,7 +36,7 @@ package enum CheckText {
     return list.lines(on: terminal, isWhole: ending.isWhole).joined(separator: "\n") + "\n"
   }
 
-  /// One word that says how it went, then the counts.
+  /// Returns the result line: `passed`, `failed` or similar, then the counts.
   private static func last(
     _ report: CheckReport, _ terminal: Terminal, _ ending: Ending
   ) -> String {

@@ -3,8 +3,8 @@ internal import Rules
 internal import Syntax
 
 extension CheckReport {
-  /// Tells one mistake once, on however many machines it was copied: its first finding names the others.
-  /// For people alone: a program wants each place.
+  /// The report with findings that repeat across machines merged into the first, which names the
+  /// others. Only for human-readable formats; tools need every location.
   package var withoutCopies: CheckReport {
     var report = self
     report.foldCopies()
@@ -13,12 +13,12 @@ extension CheckReport {
 
   private mutating func foldCopies() {
     guard findings.count > 1 else { return }
-    // What several clusters share is wrong once.
+    // Report a finding in a file shared by several clusters only once.
     var told: [Span: Set<String>] = [:]
     findings = findings.filter {
       told[$0.span, default: []].insert("\($0.rule) \($0.message)").inserted
     }
-    // In a file of several clusters each has its own mistakes.
+    // Findings in a file that describes several clusters are not merged.
     var names: [FileID: ThingNames?] = [:]
     for (index, cluster) in clusters.enumerated() {
       let own = ThingNames(cluster.cluster, index)
@@ -30,23 +30,23 @@ extension CheckReport {
       let next = CopiedFinding(finding, names[finding.span.file] ?? nil, files)
       let alike = next.keys.lazy.flatMap { (known[$0] ?? []).prefix(Self.mostTried) }
       let place = alike.first { folded[$0.place].take(next, like: $0.copy) }?.place
-      // Copies of a copy are of the first too.
+      // Index merged findings too, so that their duplicates join the same group.
       for key in next.keys { known[key, default: []].append((place ?? folded.count, next)) }
       if place == nil { folded.append(next) }
     }
     findings = folded.map(\.whole)
   }
 
-  /// Among many alike that one fix would not mend, no more are compared.
+  /// The most candidates compared per key. Bounds the work when many similar findings cannot merge.
   private static let mostTried = 16
 }
 
-/// What the things of a cluster are called that have flags and files of their own.
+/// The names of a cluster's machines and load balancers, as they appear in messages.
 private struct ThingNames {
   let cluster: Int
-  /// Names and addresses, with a number for each thing.
+  /// Maps each name or address to an ID for its machine or load balancer.
   private(set) var things: [String: Int] = [:]
-  /// What is said of an etcd cluster begins with this.
+  /// The etcd cluster titles that messages may start with.
   let titles: [String]
 
   init(_ cluster: Cluster, _ index: Int) {
@@ -68,20 +68,20 @@ private struct ThingNames {
   }
 }
 
-/// A finding, and those that say the same of other machines.
+/// A finding and its duplicates on other machines.
 private struct CopiedFinding {
-  /// What copies have in common.
+  /// A value that duplicate findings share.
   struct Key: Hashable {
     let rule: String
     let cluster: Int
-    /// Where two programs share one line, it; else nothing.
+    /// The range, when matching components configured on the same line; otherwise `nil`.
     let place: Span?
     let text: String
   }
 
   private let first: Finding
   private let text: String
-  /// The names in its message, in order, and whose they are.
+  /// The names in the message, in order, each with its ID in `things`.
   private var names: [(name: String, thing: Int?)] = []
   private(set) var keys: [Key] = []
   private var others: [Finding] = []
@@ -121,8 +121,8 @@ private struct CopiedFinding {
       Key(rule: finding.rule, cluster: known.cluster, place: nil, text: "\(speaker): \(label)"))
   }
 
-  /// Takes a finding in that says the same; `false` where it does not, or where one fix would not mend
-  /// both.
+  /// Merges a duplicate into this finding. Returns `false` if `other` is not a duplicate or its
+  /// fixes cannot be combined.
   mutating func take(_ other: CopiedFinding, like known: CopiedFinding) -> Bool {
     guard first.severity == other.first.severity, let name = known.difference(from: other),
       let fixes = fixes(with: other)
@@ -134,7 +134,7 @@ private struct CopiedFinding {
     return true
   }
 
-  /// Of what the other speaks instead, if that is all in which they differ; `nil` where it is not.
+  /// Returns the subject of `other` if that is the only difference, or `nil` if more differs.
   private func difference(from other: CopiedFinding) -> String? {
     let isSameMistake = keys.dropFirst().contains { other.keys.contains($0) }
     if first.span == other.first.span, isSameMistake { return other.first.speaker }
@@ -144,7 +144,7 @@ private struct CopiedFinding {
     guard let place = pairs.firstIndex(where: { $0.name != $1.name }) else {
       return text == other.text && first.span.file != other.first.span.file ? "" : nil
     }
-    // Later names may be others' things, of which both speak: those decide what is wrong.
+    // Only the subject may differ. If any other name does, the fault is a different one.
     let (own, its) = pairs[place]
     let isAlike = pairs.allSatisfy {
       $0.name == $1.name || $0.thing == own.thing && $1.thing == its.thing

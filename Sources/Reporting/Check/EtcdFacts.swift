@@ -1,7 +1,7 @@
 package import ClusterModel
 internal import Syntax
 
-/// The figures of a cluster's main etcd; `nil` where no document states them.
+/// The member counts of a cluster's main etcd. A count is `nil` if no input states it.
 package struct EtcdFacts: Sendable, Hashable {
   /// One of `topologies`.
   package let topology: String
@@ -10,9 +10,9 @@ package struct EtcdFacts: Sendable, Hashable {
   package let voters: Int?
   package let quorum: Int?
   package let tolerates: Int?
-  /// How many members there are at least, where the number is not known.
+  /// A lower bound on the number of members, if the exact number is unknown.
   package let atLeast: Int?
-  /// On what the numbers rest.
+  /// The source of the counts.
   package let basis: Basis
 
   package init(_ cluster: Cluster) {
@@ -31,9 +31,12 @@ package struct EtcdFacts: Sendable, Hashable {
     }
   }
 
-  /// As the members stand, where all of them are known: a document may call external what runs on
-  /// control-plane nodes. Else as stated. Machines without a control plane make it external only
-  /// where one was seen elsewhere: units of its components may simply not be given.
+  /// Returns the topology implied by member placement if that is fully known, and otherwise the
+  /// stated one.
+  ///
+  /// Placement wins because a config may call etcd external although it runs on control-plane
+  /// nodes. Members on other machines imply `external` only if the control plane was found
+  /// elsewhere, since its unit files may just be missing from the input.
   private static func topology(_ cluster: Cluster) -> String {
     let hosts = cluster.etcd.members.map { member in
       member.node.flatMap { cluster.nodes.indices.contains($0) ? cluster.nodes[$0] : nil }

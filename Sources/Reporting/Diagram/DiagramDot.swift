@@ -1,5 +1,5 @@
-/// The picture for Graphviz. A failure domain is one node, a table of its machines, and nothing is a
-/// cluster: only so do domains keep their order, and arrows end at their frames.
+/// Renders the diagram for Graphviz. Each failure domain is one table node, not a cluster subgraph,
+/// so that domains keep their order and arrows end at their borders.
 package enum DiagramDot {
   /// All clusters in one digraph, as UTF-8.
   package static func render(_ report: TableReport) -> [UInt8] {
@@ -23,7 +23,7 @@ package enum DiagramDot {
     var lines = ["  \(name) [label=\(title), shape=plaintext, fontsize=14];"]
     lines += outline.free.map { "  " + node($0) }
     lines += outline.boxes.map { "  \($0.name) [shape=plain, style=solid, label=<\(table($0))>];" }
-    // What stands in one column keeps its order by arrows that nobody sees.
+    // Invisible edges keep the nodes of a column in order.
     let doors = outline.free.filter { $0.shape == .balancer }.map(\.name)
     for column in [doors, outline.boxes.filter(\.isServing).map(\.name)] where column.count > 1 {
       lines.append("  { rank=same; \(column.joined(separator: " -> ")) [style=invis]; }")
@@ -60,7 +60,7 @@ package enum DiagramDot {
     return "\(node.name) [label=\(quoted(node.text)), shape=\(shape)\(look)];"
   }
 
-  /// A quoted identifier; Graphviz reads `\` in labels, and entities too.
+  /// Returns a quoted label, escaping the backslashes and entities that Graphviz would interpret.
   private static func quoted(_ lines: [String]) -> String {
     let escaped = lines.map { line in
       Visible.text(line).escaped { ["\"": "\\\"", "\\": "\\\\", "&": "&amp;"][$0] }

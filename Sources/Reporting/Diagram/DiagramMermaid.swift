@@ -1,6 +1,6 @@
-/// The picture as a Mermaid flowchart, in the part of the language that GitHub and GitLab have long
-/// drawn: subgraphs, quoted labels, classes. It runs from left to right, so that more machines make
-/// it taller, not wider.
+/// Renders the diagram as a Mermaid flowchart, using only syntax that GitHub and GitLab have long
+/// supported: subgraphs, quoted labels and classes. It runs left to right, so more machines make it
+/// taller, not wider.
 package enum DiagramMermaid {
   /// All clusters in one flowchart, as UTF-8.
   package static func render(_ report: TableReport) -> [UInt8] {
@@ -18,8 +18,7 @@ package enum DiagramMermaid {
   }
 
   private static func lines(_ outline: DiagramOutline, _ name: String) -> [String] {
-    // A title of a box has one line of a few words: Mermaid wraps it, and draws over what is below. So the
-    // verdict stands in the notes.
+    // Mermaid wraps a long subgraph title over the content, so the verdict goes in the notes.
     var lines = ["  subgraph \(name)[\(quoted([outline.name]))]", "    direction LR"]
     let notes = DiagramOutline.Node(name: "\(name)notes", text: [], shape: .note)
     let hasNotes = outline.free.contains(where: \.isNotes)
@@ -27,7 +26,7 @@ package enum DiagramMermaid {
       $0.isNotes ? $0.saying(outline.summary[...]) : $0
     }
     lines += free.map { "    " + node($0) }
-    // The last that is declared is drawn first (Mermaid 11.16).
+    // Mermaid 11.16 draws subgraphs in reverse order of declaration.
     for box in outline.boxes.reversed() {
       lines += ["    subgraph \(box.name)[\(quoted([box.place]))]", "      direction LR"]
       lines += box.nodes.map { "      " + node($0) } + ["    end"]
@@ -47,7 +46,7 @@ package enum DiagramMermaid {
   }
 
   private static func node(_ node: DiagramOutline.Node) -> String {
-    // Mermaid breaks long lines where it likes.
+    // Break lines here, because Mermaid wraps long ones unpredictably.
     let lines = node.text.flatMap { $0.split(separator: ", ").map(String.init) }
     let label = quoted(node.shape == .master ? lines : node.text)
     return switch node.shape {
@@ -58,7 +57,7 @@ package enum DiagramMermaid {
     }
   }
 
-  /// A label of which nothing is markup but the breaks between its lines.
+  /// Returns a quoted label with all markup escaped, joining the lines with `<br>`.
   private static func quoted(_ lines: [String]) -> String {
     let escaped = lines.map { line in
       Visible.text(line).escaped {

@@ -1,23 +1,22 @@
 internal import ClusterModel
 
-/// A picture as nodes in boxes and arrows between them, for languages that lay it out themselves. A box
-/// is a failure domain with its machines; arrows end at boxes, so that none crosses a name, and
-/// there are few.
+/// A diagram as nodes, boxes and arrows, for formats that do their own layout. A box is a failure
+/// domain with its machines. Arrows end at boxes, which keeps them few and clear of labels.
 struct DiagramOutline {
   enum Shape { case clients, balancer, master, member, learner, note }
 
   struct Node {
     let name: String
-    /// Lines.
+    /// The lines of the label.
     let text: [String]
     let shape: Shape
-    /// Whether its loss stops the control plane.
+    /// Whether the node is a single point of failure.
     var isFatal = false
 
-    /// Whether it holds what is said of the whole.
+    /// Whether this node holds the diagram's notes.
     var isNotes: Bool { name.hasSuffix("notes") }
 
-    /// The same with further lines in front.
+    /// Returns a copy with `lines` prepended to the label.
     func saying(_ lines: ArraySlice<String>) -> Node {
       Node(name: name, text: lines + text, shape: shape, isFatal: isFatal)
     }
@@ -25,12 +24,12 @@ struct DiagramOutline {
 
   struct Box {
     let name: String
-    /// `zone a`.
+    /// The failure domain, such as `zone a`.
     let place: String
     let isFatal: Bool
     let nodes: [Node]
 
-    /// The place, and what its loss does.
+    /// The failure domain, marked if it is a single point of failure.
     var title: String { isFatal ? "\(place): single point of failure" : place }
 
     /// Whether an API server is in it.
@@ -39,9 +38,9 @@ struct DiagramOutline {
 
   typealias Arrow = (source: String, target: String)
 
-  /// Arrows between all of two groups beyond which one thing stands between them.
+  /// The most arrows drawn between two groups. Beyond this, they go through a hub node.
   private static let mostArrows = 9
-  /// Letters of a line.
+  /// The maximum line length, in columns.
   private static let widest = 48
 
   let name: String
@@ -51,7 +50,7 @@ struct DiagramOutline {
   private(set) var boxes: [Box] = []
   private(set) var arrows: [Arrow] = []
 
-  /// `prefix`: before every name, so that several clusters share one drawing.
+  /// Creates an outline. `prefix` makes node names unique when clusters share a diagram.
   init(_ model: PictureModel, prefix: String) {
     name = model.name
     summary = ([model.summary.headline] + model.summary.lines.map { "\($0.label): \($0.text)" })
@@ -83,7 +82,7 @@ struct DiagramOutline {
     }
   }
 
-  /// `master-1: API server, etcd-1`.
+  /// Returns the node for a machine, labeled with its name and components.
   private static func node(_ index: Int, _ model: PictureModel, _ prefix: String) -> Node {
     let machine = model.machines[index]
     let members = machine.members.map { model.members[$0] }
@@ -111,7 +110,7 @@ struct DiagramOutline {
       arrows += (doors.isEmpty ? serving : doors).map { (clients, $0) }
       join(doors, serving, "\(prefix)servers", "any API server")
     }
-    // Domains that have members alone.
+    // Connect the domains that contain no API server.
     join(serving, boxes.filter { !$0.isServing }.map(\.name), "\(prefix)etcd", "etcd")
   }
 
@@ -127,7 +126,7 @@ struct DiagramOutline {
     arrows += targets.map { (hub, $0) }
   }
 
-  /// Who reaches whom, in words.
+  /// Returns the text that describes the connections between tiers.
   private static func notes(_ model: PictureModel) -> [[String]] {
     let heads = model.tiers.compactMap { tier -> String? in
       guard let head = model.heads[tier], let title = head.title.first else { return nil }

@@ -1,13 +1,12 @@
 internal import ClusterModel
 internal import FaultTolerance
 
-/// The picture as SVG, laid out here: it needs no other program, font or script, and follows the
-/// light or dark colours of whoever looks.
+/// Renders the diagram as self-contained SVG that follows the viewer's light or dark mode.
 package enum DiagramSVG {
-  /// For a page or a document; and for a phone.
+  /// The widths in pixels for a document and for a phone.
   private static let (wide, narrow) = (830.0, 390.0)
 
-  /// One picture, clusters below one another, as UTF-8.
+  /// Returns one image with the clusters stacked vertically, as UTF-8.
   package static func render(_ report: TableReport, isNarrow: Bool = false) -> [UInt8] {
     let width = isNarrow ? narrow : wide
     var body: [String] = []
@@ -21,8 +20,8 @@ package enum DiagramSVG {
     return Array(svg(report.clusters, width, height, body).utf8)
   }
 
-  /// The picture of one cluster for a page, which says the verdict itself: a wide one and a narrow
-  /// one, of which the page shows one.
+  /// Returns wide and narrow untitled diagrams of one cluster for an HTML page, whose CSS shows one
+  /// of them.
   static func markup(_ assessment: Assessment, hasStyle: Bool) -> String {
     let model = PictureModel(assessment)
     return [(wide, "wide", hasStyle), (370, "narrow", false)].map { width, name, hasStyle in

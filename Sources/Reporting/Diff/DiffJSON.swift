@@ -1,8 +1,8 @@
 internal import ClusterModel
 
-/// What changed, for programs.
+/// The JSON report of `diff`.
 package enum DiffJSON {
-  /// What the report says, in the shape of `schema diff-report`.
+  /// The encoder and schema (`schema diff-report`).
   package static var form: JSONForm<DiffReport> {
     .report("The output of haplan diff -o json.") {
       $0.key("worse", .boolean, "Whether there is a regression that is not accepted.") {

@@ -1,6 +1,6 @@
 internal import Rules
 
-/// What changed, for a comment on a pull request.
+/// Renders a diff report as a pull request comment.
 package enum DiffMarkdown {
   /// The report as UTF-8.
   package static func render(_ report: DiffReport) -> [UInt8] {

@@ -2,18 +2,18 @@ package import ClusterModel
 package import Rules
 internal import Syntax
 
-/// What changed between two descriptions.
+/// The differences between two versions of the config.
 package struct DiffReport {
-  /// Whether a fact is for the better.
+  /// Whether a change is a regression, an improvement or neither.
   package enum Direction: String, Sendable, CaseIterable {
     case worse, better, changed
   }
 
-  /// One figure that changed.
+  /// A metric that changed.
   package struct Fact: Sendable, Hashable {
-    /// `tolerance`, `status`, `voters`, …: for programs.
+    /// The machine-readable name, such as `tolerance`, `status` or `voters`.
     package let name: String
-    /// For people: "zones that may fail: API writes".
+    /// The human-readable name.
     package var title: String
     package var service: Service?
     package let failureClass: FailureClass?
@@ -39,7 +39,7 @@ package struct DiffReport {
       self.direction = direction
     }
 
-    /// With `zone a` for what programs read as `zone:a`.
+    /// A copy for display, with labels such as `zone:a` written as `zone a`.
     var spoken: Fact {
       guard name == "singlePointsOfFailure" else { return self }
       func spoken(_ list: String) -> String {
@@ -53,10 +53,10 @@ package struct DiffReport {
     }
   }
 
-  /// A finding with its place, `path:line:column`.
+  /// A finding with its location as `path:line:column`.
   package typealias Remark = (rule: String, severity: Severity, message: String, place: String)
 
-  /// What became of one cluster, or of the findings that are about files.
+  /// The changes to one cluster, or to the file-level findings.
   package struct Entry: Sendable {
     /// How the cluster itself changed.
     package enum Change: String, Sendable, CaseIterable { case same, changed, added, removed }
@@ -106,7 +106,7 @@ package struct DiffReport {
       facts.contains(where: \.isRegression) || fresh.contains { $0.severity >= .warning }
     }
 
-    /// The facts for people: those that say the same of several services are one.
+    /// The facts for display, with identical changes to several services merged.
     var folded: [Fact] {
       struct Key: Hashable {
         let subject, before, after: String
@@ -132,7 +132,7 @@ package struct DiffReport {
       }.map(\.spoken)
     }
 
-    /// Whether there is something to say.
+    /// Whether the entry has no changes to report.
     package var isSilent: Bool {
       change == .same && facts.isEmpty && fresh.isEmpty && gone.isEmpty && suppressed.isEmpty
     }
@@ -141,7 +141,7 @@ package struct DiffReport {
     var mark: String { change == .added ? " (new)" : change == .removed ? " (removed)" : "" }
   }
 
-  /// By name.
+  /// The entries, sorted by name.
   package let entries: [Entry]
 
   package init(entries: [Entry]) { self.entries = entries }

@@ -1,6 +1,6 @@
 internal import Rules
 
-/// What changed, for a terminal.
+/// Renders a diff report for a terminal.
 package enum DiffText {
   /// The report as UTF-8.
   package static func render(_ report: DiffReport, on terminal: Terminal) -> [UInt8] {

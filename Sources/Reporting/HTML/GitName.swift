@@ -1,11 +1,11 @@
-/// git's name of a file's content: the same wherever the file is, in whatever revision it stands.
+/// Computes Git blob IDs, which identify a file's content regardless of path or revision.
 enum GitName {
-  /// The first ten digits, as git takes them too.
+  /// Returns the first ten hex digits of the blob ID, an abbreviation that Git accepts.
   static func short(of bytes: [UInt8]) -> String {
     String(sha1(Array("blob \(bytes.count)\0".utf8) + bytes).prefix(10))
   }
 
-  /// FIPS 180-4, section 6.1, in hexadecimal digits.
+  /// Returns the SHA-1 digest in hex (FIPS 180-4, section 6.1).
   static func sha1(_ message: [UInt8]) -> String {
     var bytes = message + [0x80]
     bytes += [UInt8](repeating: 0, count: (64 + 56 - bytes.count % 64) % 64)

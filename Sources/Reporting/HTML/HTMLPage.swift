@@ -1,9 +1,9 @@
 internal import FaultTolerance
 
-/// A page that stands alone: its style is in it, it asks for nothing else and runs nothing. It has
-/// room for a picture of 830 pixels, becomes narrow on a phone, dark at night and light on paper.
+/// A self-contained HTML page with inline CSS and no scripts. It fits an 830-pixel diagram and
+/// supports mobile, dark mode and print.
 enum HTMLPage {
-  /// A page with this title and, in its body, this markup.
+  /// Returns a complete document with this title and body markup.
   static func page(title: String, body: String) -> String {
     """
     <!DOCTYPE html>
@@ -26,7 +26,7 @@ enum HTMLPage {
     """
   }
 
-  /// A tick, a cross or a question mark in a square: drawn, as fonts differ.
+  /// Returns a check mark, cross or question mark icon. It is an SVG path because fonts vary.
   static func icon(_ standing: Standing) -> String {
     let path =
       switch standing {
@@ -39,7 +39,8 @@ enum HTMLPage {
       + "aria-label=\"\(label)\"><path d=\"\(path)\"/></svg>"
   }
 
-  /// Text in which names such as `master-1`, and `2-2-1`, never break; longer ones do behind a point.
+  /// Returns escaped text in which names such as `master-1` and `2-2-1` do not wrap. Very long
+  /// names may wrap after a dot.
   static func text(_ text: String) -> String {
     text.split(separator: " ", omittingEmptySubsequences: false).map { word in
       let isName = word.utf8.contains(UInt8(ascii: "-")) && word.contains(where: \.isNumber)
@@ -49,8 +50,8 @@ enum HTMLPage {
     }.joined(separator: " ")
   }
 
-  /// Colours are pairs for light and dark, and what they say is also said in words; the alarm
-  /// colour means that one loss is enough.
+  /// The style sheet. Each color has a light and a dark variant and is never the only signal. The
+  /// `fatal` color marks a single point of failure.
   private static let style = """
     :root{color-scheme:light dark;\(variables(.light));--warn:#7a5200}
     @media screen and (prefers-color-scheme:dark){:root{\(variables(.dark));--warn:#e8b64c}}

@@ -1,15 +1,15 @@
-/// The colours of pages and pictures. Text has a contrast of 4.5 or more on its ground, lines of 3.
+/// The colors of HTML pages and diagrams. Contrast is at least 4.5:1 for text and 3:1 for lines.
 struct Palette {
   let paper, ink, soft: String
-  /// Hairlines, the ground of a domain, and that of its name.
+  /// Hairlines, a failure domain's background, and its label's background.
   let line, band, tab: String
-  /// Frames of machines, and of what is lost or not known.
+  /// The borders of machines and of lost or unknown items.
   let edge: String
-  /// Ways between machines.
+  /// Connections between machines.
   let way: String
-  /// Votes, and what works.
+  /// Voting members and healthy states.
   let up: String
-  /// The alarm: one loss is enough; the ground below it, and text on it.
+  /// A single point of failure: its color, its background tint, and text drawn on that color.
   let fatal, tint, onFatal: String
 
   static let light = Palette(
@@ -21,6 +21,6 @@ struct Palette {
     tab: "#262d36", edge: "#6b7682", way: "#8d98a4", up: "#74b4ff", fatal: "#ff8c6f",
     tint: "#2c130d", onFatal: "#1d0702")
 
-  /// Fonts of equal widths on macOS, Windows and Linux.
+  /// Metric-compatible fonts for macOS, Windows and Linux.
   static let font = #"Helvetica,Arial,"Liberation Sans",sans-serif"#
 }

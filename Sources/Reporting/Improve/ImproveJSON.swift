@@ -3,7 +3,7 @@ internal import FaultTolerance
 
 /// The JSON report of `improve`.
 package enum ImproveJSON {
-  /// What the report says, in the shape of `schema improve-report`; its places are in `files`.
+  /// Returns the encoder and schema (`schema improve-report`). `files` resolves source locations.
   package static func form(_ files: FileTexts) -> JSONForm<ImproveReport> {
     .report("The output of haplan improve -o json.") {
       $0.key("clusters", .list(of: cluster(files)), "The clusters.") { $0.clusters }

@@ -2,24 +2,24 @@ internal import ClusterModel
 package import FaultTolerance
 package import Syntax
 
-/// What `improve` found.
+/// The result of `haplan improve`.
 package struct ImproveReport {
   /// The answer for one cluster.
   package enum Answer {
-    /// Nothing has to change. `open`: what is not known to be survived, and what it takes.
+    /// No changes are needed. `open` gives the placement required if some domains are unknown.
     case kept(open: Improvement?)
-    /// These changes are the fewest; `next` are the best of another kind.
+    /// The smallest set of changes, and in `next` the best alternative of another kind.
     case change(Improvement, Improvement.Option, next: Improvement.Option?)
-    /// Nothing that was looked at does it, for this reason.
+    /// No change in the search space meets the requirements, for the given reason.
     case impossible(String)
-    /// Not enough is known, as the text says.
+    /// Too little is known to suggest changes, for the given reason.
     case unknown(String)
   }
 
   /// A cluster and its answer.
   package struct Entry {
     package let assessment: Assessment
-    /// What it shall survive: `any 1 zone`, as far as it does not yet.
+    /// The requirements that are not met yet, such as `any 1 zone`.
     package let asked: [String]
     package let answer: Answer
 
@@ -32,7 +32,7 @@ package struct ImproveReport {
     /// The cluster's name.
     package var name: String { assessment.cluster.name }
 
-    /// Whether there is something to do, or nothing has to be done.
+    /// Whether the requirements are met or can be met.
     package var isFeasible: Bool {
       switch answer {
       case .kept, .change: true

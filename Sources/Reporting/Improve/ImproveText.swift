@@ -1,7 +1,7 @@
 internal import ClusterModel
 internal import FaultTolerance
 
-/// The answer of `improve` for a terminal.
+/// Renders the result of `improve` for a terminal.
 package enum ImproveText {
   /// The report as UTF-8.
   package static func render(_ report: ImproveReport, on terminal: Terminal) -> [UInt8] {
@@ -43,7 +43,7 @@ package enum ImproveText {
     }
   }
 
-  /// Nobody says where all machines stand: then it is said where they have to.
+  /// Returns placement advice for a cluster in which some machines have no failure domain.
   private static func open(_ improvement: Improvement) -> String? {
     guard let best = improvement.best, let level = improvement.level else { return nil }
     let advice = ImprovementWords(improvement, best).advice

@@ -3,7 +3,7 @@ internal import Syntax
 
 /// The JSON report of `inputs`.
 package enum InputsJSON {
-  /// What the report says, in the shape of `schema inputs-report`; its places are in `files`.
+  /// Returns the encoder and schema (`schema inputs-report`). `files` resolves source locations.
   package static func form(_ files: FileTexts) -> JSONForm<InputsReport> {
     .report("The output of haplan inputs -o json.") {
       $0.key("inputs", .list(of: input(files)), "The input files, sorted by path.") { $0.inputs }

@@ -1,20 +1,20 @@
 package import Syntax
 
-/// What was recognised as what, the facts taken from it, and the facts that are missing.
+/// The result of `haplan inputs`: each file's detected format, its facts, and the missing facts.
 package struct InputsReport: Sendable {
-  /// What became of a file.
+  /// The result of reading a file.
   package enum Status: String, Sendable, CaseIterable {
-    /// Its facts were taken.
+    /// The file was read.
     case read
-    /// It was read with another file, whose facts it completes.
+    /// The file was read as part of another file.
     case readWith = "read-with"
-    /// It was left out of a walk.
+    /// The directory scan skipped the file.
     case skipped
-    /// It cannot be read, is broken, or is no cluster description though it was named.
+    /// The file is unreadable or invalid, or was passed explicitly but is not cluster config.
     case problem
   }
 
-  /// What a file was taken for, and why: what in it says so.
+  /// A detected format and the content that identifies it.
   package typealias Format = (name: String, reason: String)
 
   /// One fact, as the file states it.
@@ -32,12 +32,12 @@ package struct InputsReport: Sendable {
     }
   }
 
-  /// Something that is not known, or was not understood.
+  /// A fact that is missing or could not be interpreted.
   package struct Gap: Sendable, Hashable {
     package let about: String
     package let fact: String
     package let message: String
-    /// What to give so that it is known; `nil` where nothing better can be said.
+    /// The input that would provide the fact, if there is a specific one.
     package let hint: String?
     package let span: Span?
 
@@ -75,7 +75,7 @@ package struct InputsReport: Sendable {
   package struct Input: Sendable {
     package let path: String
     package let status: Status
-    /// Why it was not read, or what it was read with.
+    /// The reason the file was not read, or the file it was read with.
     package var reason: String?
     /// `nil` for a file that states no facts.
     package var disposition: Disposition?
@@ -93,13 +93,13 @@ package struct InputsReport: Sendable {
     }
   }
 
-  /// One cluster that the files make, and what is missing for a verdict.
+  /// A cluster found in the inputs, with the facts missing for its verdict.
   package typealias Cluster = (name: String, sources: [String], verdict: String, missing: [Gap])
 
-  /// By path.
+  /// The inputs, sorted by path.
   package let inputs: [Input]
   package let clusters: [Cluster]
-  /// How many files of the folders walked are somebody else's.
+  /// The number of scanned files that are not control-plane config.
   package let foreignCount: Int
   package let files: [SourceFile]
 

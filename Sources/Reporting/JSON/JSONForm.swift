@@ -1,6 +1,6 @@
 package import Syntax
 
-/// How a value stands in a report: what writes it as JSON, and the shape that its schema gives it.
+/// A JSON encoder paired with its schema, so that the two cannot drift apart.
 package struct JSONForm<Value> {
   package let shape: Shape
   let value: (Value) -> JSONValue
@@ -10,10 +10,10 @@ package struct JSONForm<Value> {
     self.value = value
   }
 
-  /// The value as a whole document.
+  /// Returns `value` as a complete JSON document.
   package func render(_ value: Value) -> [UInt8] { self.value(value).render() }
 
-  /// The same, or `null`.
+  /// A nullable version of this form.
   package var orNull: JSONForm<Value?> {
     JSONForm<Value?>(shape: .nullable(shape)) { $0.map(value) ?? .null }
   }
@@ -30,7 +30,7 @@ package struct JSONForm<Value> {
     }
   }
 
-  /// The object that a report is.
+  /// Returns the form of a report's top-level object, which starts with `formatVersion`.
   package static func report(
     _ about: String, _ describe: (inout JSONKeys<Value>) -> Void
   ) -> JSONForm {
@@ -45,7 +45,7 @@ package struct JSONForm<Value> {
     JSONForm(shape: .list(of: item.shape)) { .list($0.map(item.value)) }
   }
 
-  /// An object whose keys are part of what it says; `keys` is what they are.
+  /// Returns the form of an object with arbitrary keys, which `keys` describes.
   package static func map<Part>(
     of part: JSONForm<Part>, keys: String
   ) -> JSONForm where Value == [(String, Part)] {
@@ -58,7 +58,7 @@ package struct JSONKeys<Value> {
   fileprivate var keys: [ObjectShape.Key] = []
   fileprivate var parts: [(Value) -> (key: String, value: JSONValue)?] = []
 
-  /// A key: its form, what it means, and what of the value stands there.
+  /// Adds a required key. `about` documents it in the schema, and `part` extracts its value.
   package mutating func key<Part>(
     _ name: String, _ form: JSONForm<Part>, _ about: String = "",
     _ part: @escaping (Value) -> Part
@@ -68,7 +68,7 @@ package struct JSONKeys<Value> {
     parts.append { (name, form.value(part($0))) }
   }
 
-  /// A key that is `null` where there is nothing.
+  /// Adds a key whose value is `null` if `part` returns `nil`.
   package mutating func key<Part>(
     _ name: String, _ form: JSONForm<Part>, _ about: String = "",
     _ part: @escaping (Value) -> Part?
@@ -76,7 +76,7 @@ package struct JSONKeys<Value> {
     key(name, form.orNull, about, part)
   }
 
-  /// A key that is left out where there is nothing.
+  /// Adds a key that is omitted if `part` returns `nil`.
   package mutating func optional<Part>(
     _ name: String, _ form: JSONForm<Part>, _ about: String = "",
     _ part: @escaping (Value) -> Part?
@@ -88,15 +88,15 @@ package struct JSONKeys<Value> {
 }
 
 extension JSONForm<String> {
-  /// Any text.
+  /// A string.
   package static var text: Self { Self(shape: .text(example: "")) { .text($0) } }
 
-  /// One of these words.
+  /// Returns the form of a string restricted to `words`.
   package static func choice(_ words: [String]) -> Self {
     Self(shape: .choice(words)) { .text($0) }
   }
 
-  /// A count in decimals: a number up to 2^53, else a text, since readers lose digits above.
+  /// A decimal count: a number up to 2^53, and a string above that, where parsers lose precision.
   static var decimals: Self {
     let shape = Shape.either([
       .integer(0...Int.max), .text(example: "", pattern: "^[0-9]+$"),
@@ -108,15 +108,15 @@ extension JSONForm<String> {
 }
 
 extension JSONForm<[String]> {
-  /// Any texts.
+  /// An array of strings.
   package static var texts: Self { .list(of: .text) }
 }
 
 extension JSONForm<Int> {
-  /// A whole number from 0.
+  /// A non-negative integer.
   package static var count: Self { integer(from: 0) }
 
-  /// A whole number from this one.
+  /// Returns the form of an integer with the given minimum.
   package static func integer(from least: Int) -> Self {
     Self(shape: .integer(least...Int.max)) { .integer($0) }
   }
@@ -125,7 +125,7 @@ extension JSONForm<Int> {
 extension JSONForm<Double> {
   /// Any number.
   package static var number: Self { Self(shape: .number) { .number($0.description) } }
-  /// From 0 to 1.
+  /// A number from 0 to 1.
   package static var fraction: Self { Self(shape: .fraction) { .number($0.description) } }
 }
 
@@ -135,7 +135,7 @@ extension JSONForm<Bool> {
 }
 
 extension JSONForm where Value: RawRepresentable & CaseIterable, Value.RawValue == String {
-  /// One of the words of a type.
+  /// The raw value of an enum case.
   package static var word: Self {
     Self(shape: .choice(Value.allCases.map(\.rawValue))) { .text($0.rawValue) }
   }

@@ -1,20 +1,20 @@
-/// A JSON value, written as a literal has it: keys in their order, and none whose value is `nil`.
+/// A JSON value that preserves key order. Dictionary literals omit keys whose value is `nil`.
 package enum JSONValue: Sendable {
   case text(String)
-  /// In decimals.
+  /// A number in decimal notation.
   case number(String)
   case boolean(Bool)
   case null
   case list([JSONValue])
   case object([(key: String, value: JSONValue)])
 
-  /// A whole number.
+  /// Returns an integer.
   package static func integer(_ value: Int) -> JSONValue { .number(String(value)) }
 
-  /// A list of texts.
+  /// Returns an array of strings.
   package static func texts(_ texts: [String]) -> JSONValue { .list(texts.map(JSONValue.text)) }
 
-  /// Whether it is a collection without anything in it.
+  /// Whether the value is an empty array or object.
   package var isEmpty: Bool {
     switch self {
     case .list(let items): items.isEmpty
@@ -23,13 +23,13 @@ package enum JSONValue: Sendable {
     }
   }
 
-  /// An object with the keys of another behind its own.
+  /// Returns this object with the keys of `other` appended.
   package func with(_ other: JSONValue) -> JSONValue {
     guard case .object(let own) = self, case .object(let more) = other else { return self }
     return .object(own + more)
   }
 
-  /// The value as a whole document: pretty, or on one line.
+  /// Returns the value as a JSON document, pretty-printed or on one line.
   package func render(isCompact: Bool = false) -> [UInt8] {
     JSONWriter(self, isCompact: isCompact).bytes
   }

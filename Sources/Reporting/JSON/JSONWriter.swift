@@ -1,5 +1,5 @@
-/// Writes JSON with the keys in the order given: pretty by two blanks or on one line, numbers as
-/// short as they can be read back, text always valid UTF-8 of which a terminal obeys nothing.
+/// Serializes JSON in key order, indented by two spaces or on one line. Numbers use their shortest
+/// round-trip form. Strings are valid UTF-8 with terminal control characters escaped.
 struct JSONWriter {
   private(set) var bytes: [UInt8] = []
   private let isCompact: Bool
@@ -49,8 +49,7 @@ struct JSONWriter {
     bytes += repeatElement(UInt8(ascii: " "), count: depth * 2)
   }
 
-  /// The shortest decimals that read back as the same number; `null` for what JSON has no number
-  /// for.
+  /// Returns the shortest form that round-trips, or `null` for infinity and NaN.
   private static func shortest(_ decimals: String) -> String {
     if let number = Int(decimals) { return String(number) }
     let number = Double(decimals) ?? .nan

@@ -1,7 +1,7 @@
 internal import Syntax
 
 extension JSONForm<Span> {
-  /// A place in one of these files.
+  /// Returns the form of a source range in one of `files`.
   static func location(in files: FileTexts) -> Self {
     .object("A range in a file.") {
       $0.key("path", .text, "The file path, as given on the command line.") { files.path($0.file) }

@@ -1,7 +1,7 @@
 internal import FaultTolerance
 
-/// What becomes of the control plane when a domain is lost: a mark, a word, a square for each vote,
-/// and the numbers in words.
+/// Draws the effect of losing a failure domain: an icon, a title, one square per vote, and an
+/// explanation.
 extension PictureModel.Band {
   private var mark: (sign: PictureCanvas.Mark, style: String) {
     switch answer?.works {
@@ -11,7 +11,7 @@ extension PictureModel.Band {
     }
   }
 
-  /// Beside the domain; gives its height.
+  /// Draws the result beside the domain and returns its height.
   func draw(_ canvas: inout PictureCanvas, _ x: Double, _ top: Double, _ room: Double) -> Double {
     var y = top
     if let answer {
@@ -36,8 +36,8 @@ extension PictureModel.Band {
     return y - 12 - top
   }
 
-  /// A square for each that counts, filled where it is left, and a bar behind those that are needed;
-  /// gives its height.
+  /// Draws one square per member, filled if it is still up, and a bar after the required minimum.
+  /// Returns the height.
   @discardableResult
   static func gauge(
     _ canvas: inout PictureCanvas, _ count: Aftermath.Count, _ x: Double, _ y: Double,
@@ -46,7 +46,7 @@ extension PictureModel.Band {
     let step = min(17, room / (Double(count.total) + 0.5))
     let size = step - 4
     for index in 0..<count.total {
-      // Room for the bar.
+      // Leave room for the bar.
       let place = x + Double(index) * step + (index >= count.needed ? 5 : 0)
       let style =
         index < count.left
@@ -59,7 +59,7 @@ extension PictureModel.Band {
     return size
   }
 
-  /// The height of the head of a domain on a narrow picture.
+  /// Returns the height of a domain's banner in a narrow diagram.
   func bannerHeight(_ frame: PictureFrame, _ level: String) -> Double {
     let rest = Double(max(0, explanation(frame).count - 1)) * 16
     return (name != nil || answer == nil ? 54 : 74) + rest
@@ -75,12 +75,13 @@ extension PictureModel.Band {
     return TextMeasure.answer.wrapped(title(level) ?? "\(level) unknown", room)
   }
 
-  /// Why, or what is not known, in lines for a narrow picture.
+  /// Returns the explanation or the missing fact, wrapped for a narrow diagram.
   private func explanation(_ frame: PictureFrame) -> [String] {
     TextMeasure.small.wrapped(answer?.why ?? gap, frame.right - frame.left - 24)
   }
 
-  /// The head of a domain on a narrow picture: which, what then, why. Ways pass behind it.
+  /// Draws a domain's banner in a narrow diagram: its name, the result and the reason. Connections
+  /// pass behind it.
   func drawBanner(
     _ canvas: inout PictureCanvas, _ frame: PictureFrame, _ level: String, _ top: Double
   ) {
@@ -114,7 +115,7 @@ extension PictureModel.Band {
     let lines = explanation(frame)
     if let count = answer?.count, lines.count == 1 {
       let free = right - x - 28 - TextMeasure.small.width(lines[0])
-      // Without room for squares the numbers say it.
+      // Omit the squares if they do not fit; the text has the same numbers.
       if free >= Double(count.total) * 7 {
         Self.gauge(&canvas, count, x + 0.5, y + 31, free, isOnAlarm: isFatal)
         x += min(17, free / (Double(count.total) + 0.5)) * Double(count.total) + 16

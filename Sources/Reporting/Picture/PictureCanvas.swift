@@ -1,18 +1,18 @@
 internal import Syntax
 
-/// Writes the elements of a picture. Lengths are in pixels; every text is escaped.
+/// Collects SVG elements. Lengths are in pixels, and all text is escaped.
 struct PictureCanvas {
   private(set) var elements: [String] = []
 
-  /// A cross, a tick or a question mark: drawn, as fonts differ.
+  /// An icon, drawn as a path because fonts vary.
   enum Mark { case cross, tick, question }
   mutating func open(_ title: String) {
     elements.append("<g><title>\(XMLText.escaped(title))</title>")
   }
   mutating func close() { elements.append("</g>") }
 
-  /// A text that starts at a point of its baseline, or ends there. Its measured length goes with it:
-  /// whoever has another font sees the same picture.
+  /// Draws text that starts, or ends, at a baseline point. `textLength` keeps the layout the same
+  /// if the viewer substitutes another font.
   mutating func text(
     _ x: Double, _ y: Double, _ text: String, _ measure: TextMeasure = .plain, _ fill: String,
     isAtEnd: Bool = false
@@ -53,7 +53,7 @@ struct PictureCanvas {
         + "height=\"\(Self.number(height))\"\(corner) class=\"\(style)\"/>")
   }
 
-  /// Commands of a path with the numbers between them.
+  /// Draws a path from SVG path commands.
   mutating func path(_ style: String, _ parts: PathPart...) {
     let text = parts.map { part in
       part.letter + part.numbers.map(Self.number).joined(separator: " ")
@@ -68,12 +68,12 @@ struct PictureCanvas {
     init(_ letter: String, _ numbers: Double...) { (self.letter, self.numbers) = (letter, numbers) }
   }
 
-  /// The head of an arrow to the right, by its tip.
+  /// Draws a right-pointing arrowhead with its tip at the given point.
   mutating func head(_ x: Double, _ y: Double) {
     path("hp-head", .init("M", x, y), .init("l", -7, -4), .init("v", 8), .init("z"))
   }
 
-  /// By its middle; `size` is half its width.
+  /// Draws an icon centered on the given point. `size` is half its width.
   mutating func mark(
     _ x: Double, _ y: Double, _ mark: Mark, _ style: String, size: Double = 5
   ) {
@@ -95,7 +95,7 @@ struct PictureCanvas {
     }
   }
 
-  /// With at most one digit behind the point.
+  /// Formats a number with at most one decimal place.
   static func number(_ value: Double) -> String {
     let tenths = Int((value * 10).rounded())
     return (tenths < 0 ? "-" : "") + abs(tenths).decimals(per: 10)

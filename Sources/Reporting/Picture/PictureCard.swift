@@ -1,4 +1,4 @@
-/// A machine: one card over the columns of all that runs on it.
+/// The card for one machine, which spans the columns of all its components.
 struct PictureCard {
   let model: PictureModel
   let frame: PictureFrame
@@ -48,7 +48,7 @@ struct PictureCard {
     canvas.close()
   }
 
-  /// From what runs on it to what runs on it too.
+  /// Draws the connection between two components on the same machine.
   private func drawWay(_ canvas: inout PictureCanvas, _ column: Int, _ middle: Double) {
     guard let way = model.ways[model.tiers[column]] else { return }
     let start = frame.columns[column] - frame.gap

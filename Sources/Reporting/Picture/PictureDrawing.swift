@@ -1,8 +1,8 @@
 internal import ClusterModel
 internal import FaultTolerance
 
-/// Draws one cluster: a row is a failure domain, a column is a tier, a card is a machine, and a rail
-/// between two columns means each to each.
+/// Draws one cluster. A row is a failure domain, a column is a tier, and a card is a machine. A
+/// rail between two columns connects every source to every target.
 struct PictureDrawing {
   private let model: PictureModel
   private let frame: PictureFrame
@@ -10,14 +10,14 @@ struct PictureDrawing {
   private var ways = PictureCanvas()
   private var cards = PictureCanvas()
   private var y: Double
-  /// By tier, the machines in it and the middles of their cards.
+  /// The machines in each tier, with the vertical centers of their cards.
   private var places: [PictureModel.Tier: [(machine: Int, y: Double)]] = [:]
 
   private(set) var height = 0.0
 
   var elements: [String] { bands.elements + ways.elements + cards.elements }
 
-  /// `hasTitle`: the verdict stands above; a page says it itself.
+  /// Lays out the diagram. `hasTitle` draws the summary above it; HTML pages show their own.
   init(_ model: PictureModel, width: Double, margin: Double? = nil, hasTitle: Bool = true) {
     self.model = model
     let racks = model.machines.indices.compactMap(model.rack).map(TextMeasure.bold.width)
@@ -26,7 +26,7 @@ struct PictureDrawing {
       rackLabel: model.innerLevel.map { max(TextMeasure.small.width($0), racks.max() ?? 0) })
     y = frame.margin
     if hasTitle { drawTitle() }
-    // Of members alone it is not known who reaches them.
+    // If only etcd members are known, there is no client endpoint to draw.
     let isReached = model.tiers.contains { $0 != .member }
     let door = isReached ? drawAddress() : nil
     drawHeads()
@@ -73,7 +73,7 @@ struct PictureDrawing {
     y += frame.isWide ? 28 : 20
   }
 
-  /// Where clients come in; gives the points from which a way may start: below it, and at its end.
+  /// Draws the client endpoint and returns where connections may start: below it or at its right.
   private mutating func drawAddress() -> (below: Double, end: Double, middle: Double) {
     let label = "clients and kubelets"
     var x = frame.left
@@ -93,7 +93,7 @@ struct PictureDrawing {
     if isLabelled { bands.text(x + 14, y + 18.5, label, .plain, "hp-soft") }
     x += own
     y += bands.lines(x + 12, y + 18.5, address, .bold, "hp-ink")
-    // A way that starts at its end needs the room behind it.
+    // Leave room for a connection that starts at the right edge.
     let end = frame.left + width
     let start = (isPastBalancers ? max(end, frame.columns[1]) : end) + 14
     if start + TextMeasure.plain.width(model.addressNote) < frame.right {
@@ -103,7 +103,7 @@ struct PictureDrawing {
     return (y - 18, end, y - 32)
   }
 
-  /// Whether clients go to one API server though there are balancers.
+  /// Whether clients bypass the load balancers and connect to a single API server.
   private var isPastBalancers: Bool {
     model.onlyDoor != nil && model.tiers.first == .balancer && model.tiers.count > 1
   }
@@ -150,7 +150,7 @@ struct PictureDrawing {
       ? max(body, said, tab.height) + 2 * frame.padding : strip + 10 + body + frame.padding
     let style = band.isFatal ? "hp-fatal" : band.name == nil ? "hp-open" : "hp-band"
     bands.box(frame.left, y, frame.right - frame.left, height, style, radius: 6)
-    // What is not known stands at the top, as it has no end.
+    // The content of an unknown domain is top-aligned.
     let isCentred = frame.isWide && band.name != nil
     var top = frame.isWide ? y + frame.padding : y + strip + 10
     if frame.isWide {
@@ -194,7 +194,7 @@ struct PictureDrawing {
     var rows: Int { (places.values.max() ?? -1) + 1 }
   }
 
-  /// The domains inside one, by name; what has none stands last.
+  /// Returns the inner domains sorted by name, followed by the machines that have none.
   private func racks(of band: PictureModel.Band) -> [Rack] {
     let names = Set(band.machines.compactMap(model.rack)).sorted { $0.precedes($1) }
     return (names.map(Optional.some) + [nil]).map { rack in
@@ -223,7 +223,7 @@ struct PictureDrawing {
     bands.lines(x + 6, top + 29 + more, label.name, .bold, isFatal ? "hp-onbad" : "hp-ink")
   }
 
-  // MARK: Ways
+  // MARK: Connections
 
   private mutating func drawWays(from door: (below: Double, end: Double, middle: Double)?) {
     guard let first = model.tiers.first else { return }
@@ -258,7 +258,8 @@ struct PictureDrawing {
     }
   }
 
-  /// One line for all: from each at its left to each at its right; a cross for who is left out.
+  /// Draws a vertical line that joins all sources to all targets, with a cross at each unreached
+  /// target.
   private mutating func drawRail(
     _ x: Double, _ left: [Double], _ right: [Double], _ missed: [Double], from start: Double? = nil
   ) {

@@ -1,6 +1,6 @@
-/// Where columns stand, in pixels: new machines make a picture taller, never wider.
+/// The column layout, in pixels. More machines make a diagram taller, never wider.
 struct PictureFrame {
-  /// Below this width the answers stand above their domains, not beside them.
+  /// The minimum width for showing results beside their domains instead of above them.
   private static let leastWide = 600.0
   /// The space between two cards in a column.
   static let rowGap = 8.0
@@ -8,15 +8,15 @@ struct PictureFrame {
   let width: Double
   let margin: Double
   let isWide: Bool
-  /// Inside a domain, above and below its machines.
+  /// The vertical padding inside a domain.
   let padding: Double
-  /// Between two columns, where ways run.
+  /// The space between two columns, where connections run.
   let gap: Double
-  /// For the name of a domain.
+  /// The width of a domain's label.
   let tab: Double
-  /// For that of a domain inside it; 0 without such.
+  /// The width of an inner domain's label, or 0 if there are no inner domains.
   let rack: Double
-  /// For what is said of its loss.
+  /// The width of the column that shows the effect of losing a domain.
   let answer: Double
   let cardWidth: Double
   /// The left side of each column.
@@ -43,8 +43,7 @@ struct PictureFrame {
     columns = (0..<count).map { start + Double($0) * step }
   }
 
-  /// The rows of machines in one domain: each in the highest where all its columns are free, those
-  /// that span most of them first.
+  /// Assigns each machine in a domain to the first row where its columns are free, widest first.
   static func packed(_ spans: [(machine: Int, columns: ClosedRange<Int>)]) -> [Int: Int] {
     var taken: [Set<Int>] = []
     var rows: [Int: Int] = [:]

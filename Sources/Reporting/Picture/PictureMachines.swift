@@ -2,25 +2,25 @@ internal import ClusterModel
 internal import FaultTolerance
 internal import Syntax
 
-/// The machines of a cluster, each with what runs on it.
+/// The machines of a cluster and the components that run on each.
 struct PictureMachines {
-  /// What runs on machines, in the order of a request's way.
+  /// The component types, in the order that a request passes through them.
   enum Tier: Int, CaseIterable { case balancer, server, member }
 
   struct Machine {
     let name: String
     var address: String?
     var places: [DomainPlace]
-    /// What it fails as.
+    /// The element that represents this machine in the failure model.
     let element: Element
-    /// Indices in the cluster.
+    /// Indices into the cluster's load balancers.
     var balancers: [Int] = []
     var server: Int?
-    /// In the main etcd.
+    /// Indices into the members of the main etcd.
     var members: [Int] = []
-    /// The names of other etcd clusters that it has members of.
+    /// The names of other etcd clusters with a member on this machine.
     var others: [String] = []
-    /// Whether it is of the control plane, also where nothing of it is known.
+    /// Whether this is a control-plane node, even if none of its components was found.
     var isMaster = false
 
     var tiers: [Tier] {
@@ -35,11 +35,11 @@ struct PictureMachines {
   }
 
   private(set) var all: [Machine] = []
-  /// By API server, its machine.
+  /// Maps an API server index to its machine.
   private(set) var ofServer: [Int: Int] = [:]
-  /// By member of the main etcd.
+  /// Maps the index of a main etcd member to its machine.
   private(set) var ofMember: [Int: Int] = [:]
-  /// Balancers that are no machine of the cluster's owner.
+  /// The managed load balancers that have no failure domain, and so get no card.
   private(set) var front: [LoadBalancer] = []
 
   init(_ cluster: Cluster) {
@@ -56,7 +56,7 @@ struct PictureMachines {
     for etcd in cluster.etcdClusters {
       for (index, member) in etcd.members.enumerated() {
         let machine = member.node ?? add(member.name, [], .etcdMember)
-        // An external member's machine stands where its member is said to.
+        // An external member's machine inherits the member's failure domains.
         if !all[machine].isMaster { all[machine].places += member.domains }
         if let name = etcd.name {
           all[machine].others.append(name)
@@ -74,7 +74,8 @@ struct PictureMachines {
       }
       let known = balancer.node ?? balancer.program.flatMap { programs[$0] }
       let name = balancer.program?.name ?? balancer.name
-      // A machine that is lost takes its address along, which a program that ends does not.
+      // Model a self-hosted load balancer as a machine: losing the machine releases its address,
+      // but a process exit does not.
       let machine =
         known ?? add(name, balancer.domains, balancer.kind.isSelfRun ? .machine : .loadBalancer)
       if let program = balancer.program { programs[program] = machine }
@@ -90,26 +91,26 @@ struct PictureMachines {
   }
 }
 
-/// Who reaches whom between two tiers, and how to say it.
+/// The connections between two tiers, and their description.
 struct PictureWay {
-  /// Machines from which a way leads.
+  /// The machines that connections start from.
   let sources: Set<Int>
-  /// Machines to which one does.
+  /// The machines that connections lead to.
   let reached: Set<Int>
-  /// Machines that nobody reaches, and should.
+  /// The machines that should be reached but are not.
   let missed: Set<Int>
-  /// Machines on which one reaches the other.
+  /// The machines that connect to themselves.
   let inner: Set<Int>
-  /// Whether each reaches only what is on its own machine.
+  /// Whether every machine connects only to itself.
   let isLocal: Bool
-  /// In words, the longest first.
+  /// Alternative descriptions of the connections, longest first.
   let rule: [String]
-  /// Machines that do not reach some that they should, together where these are the same.
+  /// The missing connections, with sources grouped by the targets they miss.
   let lacks: [(sources: [Int], targets: [Int])]
-  /// What a target is called.
+  /// Returns the display name of a target.
   let named: (Int) -> String
 
-  /// `ways`: by machine, the machines that it leads to; `wanted`: those that it should.
+  /// Creates a value from each source's actual targets (`ways`) and the expected ones (`wanted`).
   init(
     _ ways: [Int: Set<Int>], wanted: Set<Int>, own: String, all: String,
     named: @escaping (Int) -> String

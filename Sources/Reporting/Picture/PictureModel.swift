@@ -2,35 +2,35 @@ internal import ClusterModel
 internal import FaultTolerance
 internal import Syntax
 
-/// What a picture of a cluster shows: machines in their failure domains, who reaches whom, and what
-/// becomes of the control plane when a domain is lost.
+/// The content of a cluster diagram: machines by failure domain, their connections, and the effect
+/// of losing each domain.
 struct PictureModel {
   typealias Tier = PictureMachines.Tier
 
   struct Answer {
-    /// `nil`: not known.
+    /// Whether the control plane stays up, or `nil` if that is unknown.
     let works: Bool?
     let title: String
     let count: Aftermath.Count?
     let why: String
-    /// Whether it does not work with nothing lost.
+    /// Whether the control plane is down even without a failure.
     var isDown = false
   }
 
   /// A failure domain.
   struct Band {
-    /// `nil`: of these machines it is not known where they stand.
+    /// The domain name, or `nil` for the machines whose domain is unknown.
     let name: String?
     let machines: [Int]
     var answer: Answer?
-    /// What is not known, or what else is to be said.
+    /// A note about a missing fact or another caveat.
     var gap = ""
-    /// Whether these stand in several domains at once, and fall when all of them have fallen.
+    /// Whether the machines span several domains and fail only if all of those fail.
     var isSpread = false
 
     var isFatal: Bool { name != nil && answer?.works == false && answer?.isDown == false }
 
-    /// `zone a`.
+    /// Returns a title such as `zone a`.
     func title(_ level: String) -> String? {
       name.map { isSpread ? "several \(Wording.plural(level))" : "\(level) \($0)" }
     }
@@ -38,11 +38,11 @@ struct PictureModel {
 
   /// A member of the main etcd.
   struct Member {
-    /// Its name, where that is not its machine's.
+    /// The member name, or `etcd` if that equals the machine name.
     let title: String
-    /// Why it has no vote, or cannot use it.
+    /// The reason the member cannot vote, such as `learner` or `down`.
     let remark: String?
-    /// Of its square.
+    /// The CSS class of the member's square.
     let style: String
 
     init(_ member: ClusterModel.Member, of cluster: Cluster) {
@@ -61,27 +61,27 @@ struct PictureModel {
   let machines: [PictureMachines.Machine]
   let members: [Member]
   private let balancers: [LoadBalancer]
-  /// What all hosts' names end with.
+  /// The DNS suffix that all machine names share.
   private let tail: String
-  /// Those that have a machine.
+  /// The tiers that have at least one machine.
   let tiers: [Tier]
   let bands: [Band]
-  /// Machines whose loss stops the control plane.
+  /// The machines that are single points of failure.
   let fatal: Set<Int>
-  /// Domains of `innerLevel` whose loss stops it.
+  /// The domains of `innerLevel` that are single points of failure.
   let fatalRacks: Set<String>
-  /// The level of the bands, and one whose domains stand in single ones of these.
+  /// The failure-domain type of the bands. `innerLevel` is a type nested in it, such as rack.
   let level: String
   let innerLevel: String?
-  /// Where clients connect.
+  /// The endpoint that clients connect to.
   let address: String?
   let addressNote: String
-  /// The machine whose own address it is.
+  /// The node that the endpoint points to, if it is one node's own address.
   let onlyDoor: Int?
   let ways: [Tier: PictureWay]
-  /// A title for each column, and what is said below it, the longest wording first.
+  /// Each column's title and subtitle, as alternatives from longest to shortest.
   let heads: [Tier: (title: [String], rule: [String])]
-  /// What is listed in vain, or missing from a list.
+  /// Notes on stale entries and missing connections.
   let notes: [String]
 
   init(_ described: Assessment) {
@@ -126,7 +126,7 @@ struct PictureModel {
 
   // MARK: Names
 
-  /// `haproxy, keepalived`.
+  /// Returns the load balancer types on a machine, such as `haproxy, keepalived`.
   func kinds(of machine: PictureMachines.Machine) -> String {
     let kinds = machine.balancers.map { balancers[$0].kind }.filter { $0 != .other }
     return Set(kinds.map(\.rawValue)).sorted { $0.precedes($1) }.joined(separator: ", ")
@@ -140,7 +140,7 @@ struct PictureModel {
     machines[machine].places.first { $0.level == innerLevel }?.names.joined(separator: " + ")
   }
 
-  /// A domain that all hosts share.
+  /// Returns the DNS suffix that all names share, or an empty string.
   private static func commonTail(_ names: [String]) -> String {
     let tails = Set(names.filter { $0.contains(".") }.map { String($0.drop { $0 != "." }) })
     guard tails.count == 1, let tail = tails.first,
@@ -150,7 +150,7 @@ struct PictureModel {
     return tail
   }
 
-  /// What all domains' names begin with, up to a hyphen or digit: said small.
+  /// The prefix that all domain names share, up to a hyphen or digit. It is drawn in small type.
   var commonStart: String {
     let names = bands.filter { !$0.isSpread }.compactMap(\.name)
     guard names.count > 1, var start = names.first else { return "" }
@@ -159,7 +159,7 @@ struct PictureModel {
     return start.count > 3 && names.allSatisfy { $0.count > start.count } ? start : ""
   }
 
-  // MARK: Ways
+  // MARK: Connections
 
   private static func ways(
     _ cluster: Cluster, _ machines: PictureMachines
@@ -225,7 +225,7 @@ struct PictureModel {
     ]
   }
 
-  /// What the address is, where that is not said by its way.
+  /// Returns a note on what serves the endpoint, which the connections alone do not show.
   private static func note(on cluster: Cluster, _ machines: PictureMachines) -> String {
     if let node = cluster.endpointNode { return "points only to \(cluster.nodes[node].name)" }
     let holders = cluster.balancers.filter { $0.vip != nil && $0.kind.isSelfRun }.map(\.name)
@@ -240,7 +240,7 @@ struct PictureModel {
     return machines.front.isEmpty ? "" : "workers use a node-local load balancer"
   }
 
-  /// What a rail cannot show: who does not reach whom, and what is listed in vain.
+  /// Returns notes on missing connections and stale entries, which a rail cannot show.
   private static func notes(
     _ cluster: Cluster, _ machines: PictureMachines, _ ways: [Tier: PictureWay]
   ) -> [String] {
@@ -264,10 +264,10 @@ struct PictureModel {
     return lacks + vain(balancers, "API server") + vain(servers, "etcd member")
   }
 
-  /// Who lists something, the indices of what that reaches, and what of it matches nothing.
+  /// A backend or endpoint list: its owners, the indices it reaches, and its stale entries.
   private typealias List = (names: [String], reached: Set<Int>, stale: [String])
 
-  /// What is listed in vain; of those that list the same, together.
+  /// Returns a note for each list with stale entries, grouping identical lists.
   private static func vain(_ lists: [List], _ noun: String) -> [String] {
     var groups: [List] = []
     for list in lists where !list.stale.isEmpty {
@@ -282,7 +282,7 @@ struct PictureModel {
 
   // MARK: Domains
 
-  /// Whether each domain of a level stands in one of another, as racks do in zones.
+  /// Returns whether each domain of `level` is inside one domain of `main`, like racks in zones.
   private static func isNested(
     _ level: String, in main: String, _ machines: [PictureMachines.Machine]
   ) -> Bool {
@@ -294,7 +294,7 @@ struct PictureModel {
     return outer.count > 1 && outer.allSatisfy { $0.key.count == 1 && $0.value.count == 1 }
   }
 
-  /// By name, then what has none.
+  /// Returns the bands sorted by name, followed by one for machines without a domain.
   private static func bands(
     _ assessment: Assessment, _ machines: [PictureMachines.Machine], _ level: String?
   ) -> [Band] {
@@ -316,7 +316,7 @@ struct PictureModel {
       let aftermath = assessment.aftermath(of: [Element(.domain(level ?? ""), name)])
       return Band(name: name, machines: own, answer: works ? answer(aftermath) : nil)
     }
-    // What stands in several is before them: a cloud's balancer.
+    // Multi-domain components, such as a cloud load balancer, come first.
     bands = bands.filter(\.isSpread) + bands.filter { !$0.isSpread }
     let loose = machines.indices.filter {
       place(machines[$0]) == nil && !machines[$0].tiers.isEmpty
@@ -327,7 +327,8 @@ struct PictureModel {
         band.gap = "These machines may share a \(level ?? "zone") with any other."
       } else if works {
         let all = machines.map { assessment.aftermath(of: [$0.element]) }
-        // What may stand in for a balancer that is lost is left out as in the verdict.
+        // Like the verdict, ignore losses whose outcome is unknown, such as a load balancer that
+        // may have a standby.
         let isJudged = assessment.tolerance(of: .controlPlane, against: .machine)?.figures != nil
         let known = all.filter { $0.status.reason == nil }
         let worst = (isJudged ? known : all).min { Self.rank($0) < Self.rank($1) }
@@ -349,7 +350,7 @@ struct PictureModel {
     return bands
   }
 
-  /// The worst first.
+  /// Returns a sort key that orders the worst outcome first.
   private static func rank(_ aftermath: Aftermath) -> (Int, Int) {
     (aftermath.status == .works ? 1 : 0, aftermath.count?.left ?? 0)
   }

@@ -1,5 +1,5 @@
-/// The style of pictures: plain values in classes, without identifiers or variables, so that other
-/// viewers take it and several pictures stand on one page. Print is light.
+/// The CSS for diagrams. It uses only classes and literal values, so that it works in other SVG
+/// viewers and with several diagrams on one page. Printing uses the light palette.
 enum PictureStyle {
   static let text =
     """

@@ -1,5 +1,5 @@
-/// How wide text is in Helvetica, Arial and Liberation Sans, whose letters are equally wide: a picture
-/// is laid out without any font at hand, and says how long each text is, so that others fit too.
+/// Measures text in the metric-compatible fonts Helvetica, Arial and Liberation Sans, so that a
+/// diagram can be laid out without loading a font.
 struct TextMeasure {
   let size: Double
   var isBold = false
@@ -10,7 +10,7 @@ struct TextMeasure {
   static let answer = TextMeasure(size: 15, isBold: true)
   static let large = TextMeasure(size: 22, isBold: true)
 
-  /// In pixels.
+  /// Returns the width of `text` in pixels.
   func width(_ text: String) -> Double {
     let table = isBold ? Self.boldWidths : Self.widths
     let sum = text.unicodeScalars.reduce(0) { sum, scalar in
@@ -73,7 +73,7 @@ struct TextMeasure {
   /// Returns the height that lines need beyond the first.
   func overflow(of lines: [String]) -> Double { Double(max(0, lines.count - 1)) * leading }
 
-  /// Thousandths of the size, from the blank to `~`.
+  /// The glyph widths from space to `~`, in thousandths of the font size.
   private static let widths = [
     278, 278, 355, 556, 556, 889, 667, 191, 333, 333, 389, 584, 278, 333, 278, 278, 556, 556, 556,
     556, 556, 556, 556, 556, 556, 556, 278, 278, 584, 584, 584, 556, 1015, 667, 667, 722, 722,

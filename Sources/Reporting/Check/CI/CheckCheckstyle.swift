@@ -1,7 +1,7 @@
 internal import Rules
 internal import Syntax
 
-/// The XML of Checkstyle, which Jenkins, reviewdog and others read.
+/// Renders a check report as Checkstyle XML, which Jenkins and reviewdog read.
 package enum CheckCheckstyle {
   /// The report as UTF-8: a `file` for each path, an `error` for each finding and problem.
   package static func render(_ report: CheckReport) -> [UInt8] {

@@ -1,14 +1,14 @@
 internal import Rules
 internal import Syntax
 
-/// Annotations as GitHub's runner takes them from a step's log.
+/// Renders a check report as GitHub Actions annotations.
 package enum CheckGitHub {
-  /// Annotations of one kind that GitHub shows of a step; the rest it drops
+  /// The number of annotations per severity that GitHub shows for a step. It drops the rest
   /// (actions/toolkit, docs/problem-matchers.md, "Limitations").
   static let mostOfAKind = 10
 
-  /// The report as UTF-8: errors first, then warnings and notes. What GitHub would not show stands
-  /// in the log as plain lines behind them.
+  /// Returns errors, then warnings and notes. Findings over GitHub's limit follow as plain log
+  /// lines.
   package static func render(_ report: CheckReport, root: SourceRoot) -> [UInt8] {
     var lines: [String] = []
     var hidden: [String] = []
@@ -37,7 +37,7 @@ package enum CheckGitHub {
     return "::\(kind) \(properties.joined(separator: ","))::\(data(message))"
   }
 
-  /// Columns count only within one line.
+  /// Returns the position properties. GitHub accepts columns only for a single-line range.
   private static func place(of span: Span, _ files: FileTexts) -> [(String, Int)] {
     let (start, end) = (files.start(of: span), files.end(of: span))
     let lines = [("line", start.line), ("endLine", end.line)]
@@ -45,7 +45,7 @@ package enum CheckGitHub {
       ? lines + [("col", start.column), ("endColumn", end.column)] : lines
   }
 
-  /// As actions/toolkit, packages/core/src/command.ts has it.
+  /// Escapes a message like actions/toolkit, packages/core/src/command.ts.
   private static func data(_ text: String) -> String {
     text.split(separator: "\n", omittingEmptySubsequences: false)
       .map { Visible.text(String($0).escaped { $0 == "%" ? "%25" : nil }) }.joined(separator: "%0A")

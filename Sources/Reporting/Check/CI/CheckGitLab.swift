@@ -3,7 +3,7 @@ internal import Syntax
 
 /// GitLab's Code Quality report: a JSON array.
 package enum CheckGitLab {
-  /// The report as UTF-8; paths are below the top of the repository.
+  /// Returns the report as UTF-8, with paths relative to the repository root.
   package static func render(_ report: CheckReport, root: SourceRoot) -> [UInt8] {
     let files = report.files
     var prints = Fingerprints(files, root: root)

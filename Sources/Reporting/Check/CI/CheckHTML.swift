@@ -2,7 +2,7 @@ internal import FaultTolerance
 internal import Rules
 internal import Syntax
 
-/// The report as one page that needs nothing else: no script, no font, no picture.
+/// Renders a check report as a self-contained HTML page.
 package enum CheckHTML {
   /// The number of characters that fit on one line of a snippet at the page's full width.
   private static let columns = 100
@@ -24,7 +24,7 @@ package enum CheckHTML {
     return Array(HTMLPage.page(title: "haplan check", body: body).utf8)
   }
 
-  /// Problems, then findings, the worst first, below a heading; nothing where there are none.
+  /// Returns a heading, the problems, and the findings by severity; empty if there are none.
   static func part(
     _ heading: String, _ title: String, _ problems: [ProblemReport.Problem],
     _ findings: [Finding], _ files: FileTexts

@@ -1,7 +1,8 @@
 package import Rules
 internal import Syntax
 
-/// JUnit's XML: a suite for each cluster, a case for each finding and for each rule without one.
+/// Renders a check report as JUnit XML: one suite per cluster, and one test case per finding or
+/// passing rule.
 package enum CheckJUnit {
   struct Suite {
     let name: String
@@ -10,9 +11,9 @@ package enum CheckJUnit {
     var errors = 0
   }
 
-  /// The report as UTF-8. Findings at or above `failOn` are failures of their severity's type, others are
-  /// told of in cases that pass; problems are errors of the suite `inputs`, which also has the findings
-  /// that are about a file.
+  /// Returns the report as UTF-8. Findings at or above `failOn` are failures; the others are
+  /// passing cases with output. The `inputs` suite has input problems (as errors) and file-level
+  /// findings.
   package static func render(_ report: CheckReport, failOn: Severity? = .note) -> [UInt8] {
     var suites = report.clusters.map { cluster in suite(of: cluster.name, report, failOn) }
     let inputs = inputs(report, failOn)

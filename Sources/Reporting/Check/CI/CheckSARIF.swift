@@ -10,8 +10,8 @@ package struct CheckSARIF {
   private let root: SourceRoot
   private var files: FileTexts { report.files }
 
-  /// The report as UTF-8. Places are below `%SRCROOT%`, the top of the repository; findings that
-  /// somebody accepted are there, marked; problems are notifications.
+  /// Returns the report as UTF-8. Paths are relative to `%SRCROOT%`, the repository root.
+  /// Suppressed findings are included and marked, and input problems become notifications.
   package static func render(_ report: CheckReport, root: SourceRoot) -> [UInt8] {
     CheckSARIF(report: report, root: root).document.render()
   }
@@ -151,7 +151,7 @@ package struct CheckSARIF {
     return ["description": ["text": "\(fix.title)\(safety)"], "artifactChanges": .list(changes)]
   }
 
-  // MARK: Places
+  // MARK: Locations
 
   private func place(_ span: Span) -> JSONValue {
     [
@@ -174,7 +174,7 @@ package struct CheckSARIF {
     ]
   }
 
-  /// RFC 3986: what is not unreserved or `/` is written in hexadecimal.
+  /// Percent-encodes every byte except `/` and RFC 3986's unreserved characters.
   package static func encoded(_ path: String) -> String {
     var result = ""
     for byte in path.utf8 {

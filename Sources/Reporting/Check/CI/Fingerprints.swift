@@ -79,7 +79,7 @@ package struct Fingerprints {
     hash(number == 0 ? content : "\(content)\u{0}\(number)")
   }
 
-  /// FNV-1a (draft-eastlake-fnv), twice with 64 bits: names, not secrets.
+  /// Returns two 64-bit FNV-1a hashes (draft-eastlake-fnv) in hex. Not cryptographic.
   static func hash(_ text: String) -> String {
     var first: UInt64 = 0xCBF2_9CE4_8422_2325
     var second: UInt64 = 0x9AE1_6A3B_2F90_404F
