@@ -39,10 +39,12 @@ enum SpecMachinesRule: LinkRule {
   static func allows(_ source: [Document], joining target: [Document]) -> Bool {
     let own = Set(source.flatMap(\.statedHosts).filter(isAddress))
     let listed = Set(target[0].statedHosts.filter(isAddress))
+    // A spec that has only a VIP cannot contradict the addresses of nodes.
+    let hasAddresses = target[0].part.nodes.flatMap(\.addresses).contains { isAddress($0.value) }
     let environments = [source, target].map {
       PathClassifier.environments(in: $0[0].relativeFolder)
     }
-    return (own.isEmpty || listed.isEmpty || !own.isDisjoint(with: listed))
+    return (own.isEmpty || !hasAddresses || !own.isDisjoint(with: listed))
       && (environments.contains(where: \.isEmpty)
         || !environments[0].isDisjoint(with: environments[1]))
   }

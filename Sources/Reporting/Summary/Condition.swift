@@ -89,7 +89,8 @@ extension Cluster {
   /// Whether `clusters` in .haplan.yaml is the place for missing facts. A spec has keys of its own,
   /// and the output of a running cluster is better completed with more output.
   var isDeclarable: Bool {
-    stated.declaration != nil || !formats.contains { [.haplan, .nodeDump, .etcdctl].contains($0) }
+    stated.declaration?.machines != nil
+      || !formats.contains { [.haplan, .nodeDump, .etcdctl].contains($0) }
   }
 
   private var declaringCount: String {

@@ -76,7 +76,10 @@ import Testing
     apiVersion: haplan.dev/v1alpha1
     kind: Cluster
     metadata: {name: p}
-    spec: {controlPlane: {count: 3}, etcd: stacked, loadBalancers: [{name: gate1, kind: haproxy}]}
+    spec:
+      controlPlane: {count: 3}
+      etcd: stacked
+      loadBalancers: [{name: gate1, kind: haproxy, vip: 10.9.0.9}]
 
     """
   private static let endpoint = "controlPlaneEndpoint: api.example.org:6443\n"
