@@ -21,7 +21,7 @@ public struct Webhook: Sendable {
       case .leases: "leader lease renewals"
       case .heartbeats: "node heartbeats"
       case .ownPods: "its own replacement pods"
-      case .systemPods: "new nodes or kube-system pods"
+      case .systemPods: "new system pods or nodes"
       case .writes: "API writes"
       }
     }
@@ -53,6 +53,10 @@ public struct Webhook: Sendable {
 
   /// The blocked requests as a list in a sentence.
   public var blockedRequests: String {
+    // A webhook that blocks ordinary writes blocks nearly everything, which needs no full list.
+    if blocks.contains(.writes), let first = blocks.first, first != .writes {
+      return "API writes, including \(first.requests)"
+    }
     let phrases = blocks.map(\.requests)
     guard let last = phrases.last, phrases.count > 1 else { return phrases.joined() }
     return phrases.dropLast().joined(separator: ", ") + " and " + last

@@ -2,10 +2,10 @@ import ClusterModel
 import Syntax
 
 struct DependsOnItself: Rule {
-  private static let deadlock = Grade.error.only("the plugin needs a Secret that it encrypts")
+  private static let deadlock = Grade.refused.only("the plugin needs a Secret that it encrypts")
 
   static let about = RuleAbout(
-    name: "depends-on-itself", category: .recovery, grades: [.warning, deadlock],
+    name: "depends-on-itself", category: .recovery, grades: [.flaw, deadlock],
     summary: "A KMS plugin needs the API server that it unlocks.",
     rationale: """
       An API server is not ready until its KMS plugin responds. A kubelet starts the pods of a DaemonSet \

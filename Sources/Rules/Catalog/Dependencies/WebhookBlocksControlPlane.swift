@@ -2,11 +2,11 @@ import ClusterModel
 import Syntax
 
 struct WebhookBlocksControlPlane: Rule {
-  private static let stuck = Grade.error.only(
+  private static let stuck = Grade.refused.only(
     "it is down, or one machine can take it down for good")
 
   static let about = RuleAbout(
-    name: "webhook-blocks-control-plane", category: .recovery, grades: [.warning, stuck],
+    name: "webhook-blocks-control-plane", category: .recovery, grades: [.flaw, stuck],
     summary: "A fail-closed admission webhook intercepts requests that the control plane needs.",
     rationale: """
       While a webhook with failurePolicy Fail is down, the API server rejects every request that it \
