@@ -30,11 +30,11 @@ enum ForeignEtcd {
       if hosts.isEmpty {
         return isForItself(loose[index].part) && !known.contains(loose[index].machine ?? "")
       }
-      return hosts.isDisjoint(with: known)
-        && (isBuiltIn
-          || hosts.allSatisfy { host in
-            IPAddress.parse(host) != nil && networks.contains(MemberLists.Network(of: host))
-          })
+      // An address is evidence only if the cluster's known hosts are on the same kind of network.
+      let areComparable = hosts.allSatisfy { host in
+        IPAddress.parse(host) != nil && networks.contains(MemberLists.Network(of: host))
+      }
+      return hosts.isDisjoint(with: known) && (isBuiltIn || areComparable)
     }
   }
 

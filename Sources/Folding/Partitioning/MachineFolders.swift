@@ -39,46 +39,61 @@ struct MachineFolders {
       return depths.0 == depths.1 ? left.key < right.key : depths.0 > depths.1
     }
     for (folder, members) in order {
-      let isRoot = folder == "." || members.contains { $0.root == folder }
-      // A directory such as `1.33.2` is a version of the setup, not a machine.
-      let isVersion =
-        KubernetesVersion.parse(PathName.base(folder)) != nil
-        && members.contains { !$0.part.roles.isEmpty }
-      // Each example is a separate cluster.
-      let isSample = PathClassifier.isExampleCollection(
-        PathName.base(PathName.folder(of: folder) ?? ""))
-      if isRoot || isVersion || isSample || taken.contains(folder)
-        || MachineNames.hasSeveral(members)
-      {
+      if taken.contains(folder) || Self.isClusterDirectory(folder, containing: members) {
         taken.insert(folder)
         clusters[folder, default: []] += MachineNames.assign(
           members, fallback: folder == "." ? currentFolder : PathName.base(folder))
       } else {
-        var above = PathName.folder(of: folder) ?? "."
-        // `etcd/m1/…` beside `kube-apiserver/m1/…`, `units/m1/…` beside `env/m1/…`
-        while Self.components.contains(PathName.base(above))
-          || isRepeated && PathClassifier.isNodeSubdirectory(PathName.base(above)),
-          !taken.contains(above),
-          !members.contains(where: { $0.root == above })
-        {
-          above = PathName.folder(of: above) ?? "."
-        }
+        let above = Self.clusterDirectory(
+          above: folder, containing: members, taken: taken, namesRepeat: isRepeated)
         taken.insert(above)
-        clusters[above, default: []] += members.map { document in
-          guard document.part.isOfMachine else { return document }
-          var document = document
-          let isNamed =
-            document.part.format == .talos || document.part.provenance.medium == .terraform
-          let name = (isNamed ? document.machineHintName : nil)
-            .flatMap { IPAddress.parse($0) == nil ? $0 : nil }
-          document.machine = document.part.machineStated?.value ?? name ?? PathName.base(folder)
-          return document
-        }
+        clusters[above, default: []] += members.map { Self.assigningMachine(to: $0, in: folder) }
       }
     }
     placed = clusters.sorted { $0.key < $1.key }.map { folder, documents in
       (folder, documents.sorted { $0.part.anchor < $1.part.anchor })
     }
+  }
+
+  /// Returns whether a directory holds a whole cluster rather than a single machine.
+  private static func isClusterDirectory(_ folder: String, containing members: [Document]) -> Bool {
+    let isRoot = folder == "." || members.contains { $0.root == folder }
+    // A directory such as `1.33.2` is a version of the setup, not a machine.
+    let isVersion =
+      KubernetesVersion.parse(PathName.base(folder)) != nil
+      && members.contains { !$0.part.roles.isEmpty }
+    let isExample = PathClassifier.isExampleCollection(
+      PathName.base(PathName.folder(of: folder) ?? ""))
+    return isRoot || isVersion || isExample || MachineNames.hasSeveral(members)
+  }
+
+  /// Returns the cluster directory above a machine's directory. It skips levels that group files
+  /// by kind: `etcd/m1` next to `kube-apiserver/m1`, or `units/m1` next to `env/m1`.
+  private static func clusterDirectory(
+    above folder: String, containing members: [Document], taken: Set<String>, namesRepeat: Bool
+  ) -> String {
+    func groupsByKind(_ name: String) -> Bool {
+      components.contains(name) || namesRepeat && PathClassifier.isNodeSubdirectory(name)
+    }
+    var above = PathName.folder(of: folder) ?? "."
+    while groupsByKind(PathName.base(above)), !taken.contains(above),
+      !members.contains(where: { $0.root == above })
+    {
+      above = PathName.folder(of: above) ?? "."
+    }
+    return above
+  }
+
+  /// Returns the document with its machine set: the one that it names, or else the directory.
+  private static func assigningMachine(to document: Document, in folder: String) -> Document {
+    guard document.part.isOfMachine else { return document }
+    var document = document
+    let namesItself =
+      document.part.format == .talos || document.part.provenance.medium == .terraform
+    let name = (namesItself ? document.machineHintName : nil)
+      .flatMap { IPAddress.parse($0) == nil ? $0 : nil }
+    document.machine = document.part.machineStated?.value ?? name ?? PathName.base(folder)
+    return document
   }
 
   /// Returns the root of the support bundle that contains a document. All objects in a bundle

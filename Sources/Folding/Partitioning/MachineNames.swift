@@ -145,8 +145,9 @@ enum MachineNames {
       let own = documents.filter { $0.part.flagSets.contains(where: \.isRunning) == isRunning }
       return Set(own.compactMap(\.part.machineHint?.value))
     }
-    let running = hints(true)
-    return !running.isEmpty && !hints(false).isEmpty && running.isDisjoint(with: hints(false))
-      || Set(documents.compactMap(\.part.machineStated?.value)).count > 1
+    let (running, configured) = (hints(true), hints(false))
+    let addressesDiffer =
+      !running.isEmpty && !configured.isEmpty && running.isDisjoint(with: configured)
+    return addressesDiffer || Set(documents.compactMap(\.part.machineStated?.value)).count > 1
   }
 }

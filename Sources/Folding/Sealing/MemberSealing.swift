@@ -214,12 +214,10 @@ extension ClusterSealer {
       return (facts, membership(of: facts))
     }
     // A unit whose settings are missing runs one of the listed members.
-    let areOpen = seen.entries.contains { entry in
-      entry.fact.name == nil && entry.fact.clientURLs.isEmpty && entry.fact.peerURLs.isEmpty
-    }
+    let hasAnonymousMember = seen.entries.contains(where: \.fact.isAnonymous)
     let list = MemberSource(
       facts: named, span: span, precedence: Precedence(.declared, limit: highestLimit),
-      isComplete: areOpen)
+      isComplete: hasAnonymousMember)
     var table = seen
     table.add(list)
     let members = table.members[seen.members.count]
@@ -227,10 +225,7 @@ extension ClusterSealer {
       !table.entries[$0].isByNodes && !members.contains($0)
     }
     // Members without a name or URL are among the listed ones.
-    let open = others.filter { entry in
-      let fact = table.entries[entry].fact
-      return fact.name == nil && fact.clientURLs.isEmpty && fact.peerURLs.isEmpty
-    }.prefix(members.count)
+    let open = others.filter { table.entries[$0].fact.isAnonymous }.prefix(members.count)
     let further = others.filter { !open.contains($0) }
     // If a member was found besides the only endpoint, there may be more.
     if several.isEmpty, !further.isEmpty {
@@ -274,10 +269,11 @@ extension ClusterSealer {
   /// Returns the membership of the members that were found. They are assumed to be all if there are
   /// two or more, or one on every node.
   private func membership(of facts: [MemberFact]) -> EtcdCluster.Membership {
-    let isOpen =
+    let isDeclaredOpen =
       number.basis != .assumed && documents.contains { $0.part.memberList == .open }
-      || number.basis == .unknown && documents.contains { $0.part.memberList == .onEachNode }
-      || areFounders
+    let followsUnknownNodes =
+      number.basis == .unknown && documents.contains { $0.part.memberList == .onEachNode }
+    let isOpen = isDeclaredOpen || followsUnknownNodes || areFounders
     let hosts = nodes.filter { $0.isControlPlane && hostsMember($0) }
     let isOnAll = number.basis != .unknown && hosts.count == facts.count && isStackedBySight
     guard let place = facts.first?.span, !isOpen, facts.count >= 2 || isOnAll else {
@@ -310,4 +306,9 @@ extension ClusterSealer {
       return fact
     }
   }
+}
+
+extension MemberFact {
+  /// Whether the member has neither a name nor a URL.
+  fileprivate var isAnonymous: Bool { name == nil && clientURLs.isEmpty && peerURLs.isEmpty }
 }

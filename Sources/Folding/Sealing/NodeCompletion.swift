@@ -99,13 +99,11 @@ extension ClusterSealer {
       guard !isTold, !balancers.isEmpty, other.balancers.isDisjoint(with: balancers) else {
         return false
       }
-      let isCalledSo = label != nil && label == other.label
-      return isCalledSo && HostName.areNeighbours(host.value, other.host.value)
-        || HostName.areSwapped(host.value, other.host.value)
-        || (isCalledSo || label == nil || other.balancers.isEmpty)
-          && others?.allSatisfy {
-            $0.owner == other.owner || $0.balancers.isSuperset(of: balancers)
-          } == true
+      let hasSameName = label != nil && label == other.label
+      if hasSameName, HostName.areNeighbours(host.value, other.host.value) { return true }
+      if HostName.areSwapped(host.value, other.host.value) { return true }
+      guard let others, hasSameName || label == nil || other.balancers.isEmpty else { return false }
+      return others.allSatisfy { $0.owner == other.owner || $0.balancers.isSuperset(of: balancers) }
     }
   }
 
@@ -281,15 +279,16 @@ extension ClusterSealer {
     let addressed = nodes.filter { $0.isControlPlane && $0.hasAddress }
     var taken: Set<String> = []
     var found: [NamedMachine] = []
+    func isOfThisCluster(_ machine: NamedMachine) -> Bool {
+      let host = machine.host.value
+      let isKnown = known[host] != nil || machine.label.map { known[$0] != nil } == true
+      let isNearOnlyNode =
+        addressed.count == 1 && found.isEmpty && addressed[0].isNeighbour(of: host)
+      return isKnown || taken.contains(HostName.key(host)) || isNearOnlyNode
+    }
     // Lists that share a machine belong to the same cluster.
-    while let next = lists.firstIndex(where: { list in
-      addressed.isEmpty && found.isEmpty
-        || list.contains { machine in
-          known[machine.host.value] != nil || taken.contains(HostName.key(machine.host.value))
-            || machine.label.map { known[$0] != nil } == true
-            || addressed.count == 1 && found.isEmpty
-              && addressed[0].isNeighbour(of: machine.host.value)
-        }
+    while let next = lists.firstIndex(where: {
+      addressed.isEmpty && found.isEmpty || $0.contains(where: isOfThisCluster)
     }) {
       for machine in lists.remove(at: next)
       where taken.insert(HostName.key(machine.host.value)).inserted {
