@@ -39,7 +39,7 @@ extension DrainAnswer {
 }
 
 extension Cluster {
-  /// That etcd's leader is among the machines that go.
+  /// Returns a clause that warns of an election if the etcd leader is among the drained machines.
   fileprivate func handover(_ machines: [String]) -> String {
     guard let leader = stated.leader?.value else { return "" }
     let machine = machine(ofMember: leader)

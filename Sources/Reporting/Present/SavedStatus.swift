@@ -2,16 +2,16 @@ internal import ClusterModel
 internal import FaultTolerance
 internal import Syntax
 
-/// What a saved `status -o json` said of each cluster, to tell what is new.
+/// An earlier `status -o json` report, used to find what has changed since.
 package struct SavedStatus {
-  /// What is gone is told by its name, such as `node:m1`, without what only the report's reader needs.
+  /// The saved state of one cluster. Unavailable components are stored by ID, such as `node:m1`.
   private typealias Cluster = (
     verdict: String?, gone: Set<String>, unconfirmed: Set<String>, now: String?
   )
 
   private var clusters: [String: Cluster] = [:]
 
-  /// `nil` where the text is no such report.
+  /// Parses a saved report. Returns `nil` if the text is not one.
   package init?(_ text: String) {
     let file = SourceFile(id: FileID(0), path: "status.json", text: text)
     guard let root = JSONParser.parse(file).documents.first?.root, let list = root["clusters"],
@@ -33,7 +33,7 @@ package struct SavedStatus {
     }
   }
 
-  /// What is different now; empty where nothing is.
+  /// Returns a phrase for each change since the saved report.
   func changes(to assessment: Assessment) -> [String] {
     guard let earlier = clusters[assessment.cluster.name] else { return ["new cluster"] }
     var changes: [String] = []
@@ -57,7 +57,7 @@ package struct SavedStatus {
     return changes
   }
 
-  /// The clusters that are gone from the report.
+  /// Returns the names of the saved clusters that are not in `clusters`.
   func missing(in clusters: [Assessment]) -> [String] {
     Set(self.clusters.keys).subtracting(clusters.map(\.cluster.name)).sorted()
   }

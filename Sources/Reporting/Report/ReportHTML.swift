@@ -2,8 +2,8 @@ internal import ClusterModel
 internal import FaultTolerance
 internal import Rules
 
-/// The whole story as one page that stands alone: what is survived, the smallest change, the picture,
-/// the tables, what is not known, and the findings with their places.
+/// Renders `haplan report`: a self-contained page with the summary, diagram, tables, caveats and
+/// findings.
 package enum ReportHTML {
   /// The page as UTF-8.
   package static func render(_ table: TableReport, _ check: CheckReport) -> [UInt8] {
@@ -12,7 +12,7 @@ package enum ReportHTML {
     return TableHTML.page(
       table, title: "control plane report",
       end: {
-        // What is about files, or of no cluster.
+        // The remaining findings belong to files rather than clusters.
         CheckHTML.part("h2", "Other findings", check.problems.problems, findings, check.files)
       },
       more: { assessment, heading in

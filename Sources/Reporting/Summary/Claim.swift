@@ -3,7 +3,7 @@ internal import FaultTolerance
 internal import Rules
 internal import Syntax
 
-/// Words the claims of a summary: the headline, and the outcomes that hold under a condition.
+/// Builds a summary's headline and its conditional outcomes.
 struct Claim {
   private let assessment: Assessment
   private var cluster: Cluster { assessment.cluster }
@@ -102,7 +102,7 @@ struct Claim {
     let count = row?.figures?.guaranteed
     if count == 0 { return notSurvived(main) }
     let proven = row?.isUpperBound == false ? count : nil
-    // It is no news that losing the only region takes everything down.
+    // Skip a level with only one domain, since losing it is obviously fatal.
     let fatal = cluster.levels.first { level in
       let row = assessment.tolerance(of: .controlPlane, against: .domain(level))
       return level != main && (row?.total ?? 0) > 1 && row?.figures?.guaranteed == 0

@@ -1,14 +1,14 @@
 internal import FaultTolerance
 
-/// What each of several clusters survives, a line for each, the worst first.
+/// A list of verdicts, one line per cluster, worst first.
 struct VerdictList {
   typealias Entry = (name: String, standing: Standing, verdict: String)
 
   let entries: [Entry]
 
-  /// Sound clusters that are named one by one, unless all are asked for.
+  /// The most healthy clusters to list individually, unless all are requested.
   private static let mostSound = 8
-  /// Longer names have no column.
+  /// The width of the name column. Longer names are not aligned.
   private static let widestName = 32
 
   init(_ entries: [Entry]) {
@@ -17,8 +17,8 @@ struct VerdictList {
     }
   }
 
-  /// `x` where the loss of one thing stops it, `?` where that is not known. It has no colour, so
-  /// that `grep ^x` finds it.
+  /// Returns `x` for an outage or a single point of failure, and `?` if that is not ruled out. The
+  /// mark has no color, so that `grep ^x` finds it.
   static func mark(_ standing: Standing) -> String {
     switch standing {
     case .fatal: "x "
@@ -27,14 +27,14 @@ struct VerdictList {
     }
   }
 
-  /// `x prod: does not survive zone a`.
+  /// Returns the marked name and verdict of one cluster.
   static func line(_ entry: Entry, on terminal: Terminal) -> [String] {
     terminal.paragraph(
       "\(entry.name): \(entry.verdict)", first: mark(entry.standing), rest: "  ",
       entry.standing == .fatal ? .error : .strong)
   }
 
-  /// `isWhole`: every cluster by name; else many that survive the same have one line together.
+  /// Returns the list. Unless `isWhole`, many healthy clusters with one verdict share a line.
   func lines(on terminal: Terminal, isWhole: Bool) -> [String] {
     if entries.count == 1 { return Self.line(entries[0], on: terminal) }
     let sound = entries.filter { $0.standing == .sound }

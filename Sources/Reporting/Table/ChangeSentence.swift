@@ -1,7 +1,7 @@
 internal import ClusterModel
 internal import FaultTolerance
 
-/// Words the smallest change that would help.
+/// Describes the smallest change that improves fault tolerance.
 enum ChangeSentence {
   /// Returns the change as one instruction, for the Fix line of a summary.
   static func fix(_ assessment: Assessment) -> String? {

@@ -2,9 +2,9 @@ internal import ClusterModel
 internal import FaultTolerance
 internal import Syntax
 
-/// What differs between the facts of a table and those of now, as people say it: `zone: 1 → 0`.
+/// The differences between a table's recorded facts and the current ones, such as `zone: 1 → 0`.
 struct FactChanges {
-  /// One figure; of a service, or of the cluster.
+  /// Identifies one figure of a service, or of the cluster if `service` is `nil`.
   private struct Key: Hashable {
     let subject: String
     let service: Service?
@@ -16,7 +16,7 @@ struct FactChanges {
   }
 
   let texts: [String]
-  /// Whether something was known and is otherwise now; else there is only more to say.
+  /// Whether a recorded fact no longer holds, as opposed to new facts having been added.
   let isStale: Bool
 
   /// Compares two lists of `TableFacts` lines. `showsAllTimings` is true for JSON reports; Markdown and
@@ -41,7 +41,8 @@ struct FactChanges {
     }
     let order = found.map(\.change).uniqued
     let services = Dictionary(grouping: found, by: \.change)
-    // What stops a service alone is said by its class's number, where that has changed.
+    // Omit a changed single point of failure if the tolerance for its type already shows the
+    // change.
     let classes = Set(order.map(\.subject))
     texts = order.filter { change in
       guard change.subject.hasPrefix(Self.stopping) else { return true }
@@ -109,7 +110,7 @@ struct FactChanges {
 
   private static func plain(_ word: String) -> String { String(word.filter { $0 != "," }) }
 
-  /// `nil` where nothing changed.
+  /// Returns a description of the change, or `nil` if there is none.
   private static func text(_ subject: String, _ old: String?, _ new: String?) -> String? {
     guard old != new else { return nil }
     if subject.hasPrefix(missing) {
@@ -120,7 +121,7 @@ struct FactChanges {
     if subject.hasPrefix(TableFacts.requirement) {
       return "\(subject): \(old ?? "not listed") → \(new ?? "removed")"
     }
-    // What cannot stop a service has no figure.
+    // A component type that cannot cause an outage has no recorded figure.
     var (before, after) = (old ?? "any", new ?? "any")
     if let total = before.firstRange(of: " of "),
       before[total.lowerBound...]

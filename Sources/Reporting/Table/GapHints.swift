@@ -1,12 +1,12 @@
 package import ClusterModel
 internal import Syntax
 
-/// What a user can give so that a missing fact is known.
+/// Suggests the input that would provide a missing fact.
 package enum GapHints {
-  /// By the fact that a gap names; `nil` where the gap names the file to give.
+  /// Returns the suggestion for a missing fact, or `nil` if it already names a file to provide.
   package static func hint(for gap: Gap, of cluster: Cluster?) -> String? {
     if gap.file != nil { return nil }
-    // Nobody but its runner can tell more.
+    // Only the provider knows more about a managed control plane.
     if let cluster, cluster.stated.controlPlaneRunner != nil, cluster.nodes.isEmpty { return nil }
     switch gap.fact {
     case "count" where cluster?.gaps.contains { $0.fact == Gap.hiddenControlPlane } == true:
@@ -39,7 +39,7 @@ package enum GapHints {
       + (cluster.stated.showsLabels ? "" : ", or `kubectl get nodes -o yaml`")
   }
 
-  /// Returns the same as an instruction.
+  /// Returns an instruction to assign machines to failure domains of one type.
   static func step(toSet level: String, in cluster: Cluster) -> String {
     let isSpec = cluster.formats.contains(.haplan)
     return "set `domains.\(level)` on each machine" + (isSpec ? "" : " in a haplan spec")

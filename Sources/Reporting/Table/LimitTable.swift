@@ -1,19 +1,20 @@
 internal import ClusterModel
 internal import FaultTolerance
 
-/// How many failures of each kind services survive for sure, and what stops them.
+/// The "failures tolerated" table: the failures of each type that services always survive, and the
+/// smallest outage.
 struct LimitTable {
-  /// What may fail, or why that is not known.
+  /// The number of failures tolerated, or a word such as `unknown`.
   struct Cell: Equatable {
     let text: String
-    /// Whether one failure is too much.
+    /// Whether the service is down or a single failure takes it down.
     var isFatal = false
   }
 
   /// Services with the same figures.
   struct Column {
     var services: [Service]
-    /// By row.
+    /// One cell per row.
     let cells: [Cell]
     let weakest: Cell
 
@@ -22,15 +23,15 @@ struct LimitTable {
     }
   }
 
-  /// Things of one kind: a class, or machines of one kind.
+  /// The subject of a row: a component type, or the machines with one role.
   private struct Kind {
     let title: String
     let failureClass: FailureClass
-    /// `nil`: the whole class.
+    /// The machines, or `nil` for every element of `failureClass`.
     var elements: [Element]?
   }
 
-  /// `10 machines`, `3 zones`.
+  /// The row titles, such as `10 machines` or `3 zones`.
   let rows: [String]
   let columns: [Column]
 
@@ -50,7 +51,7 @@ struct LimitTable {
         $0.cells == column.cells && $0.weakest == column.weakest
       }
       if let same {
-        // All of these together are no service of their own.
+        // The control plane is the sum of the other services, so it is not listed beside them.
         if service != .controlPlane { columns[same].services.append(service) }
       } else {
         columns.append(column)
@@ -59,8 +60,8 @@ struct LimitTable {
     self.columns = columns
   }
 
-  /// What a review asks about: machines where there are several kinds, each kind, members where
-  /// etcd stands apart, balancers, then the domain levels.
+  /// Returns the rows in order: all machines and etcd members if roles are separated, then
+  /// control-plane nodes, load balancers and failure-domain types.
   private static func kinds(_ assessment: Assessment) -> [Kind] {
     let groups = ReviewGroup.machines(of: assessment.cluster)
     var kinds: [Kind] = []
@@ -111,7 +112,7 @@ struct LimitTable {
     return Cell(text: "\(isUpperBound ? "≤ " : "")\(figures.guaranteed)")
   }
 
-  /// The smallest of the weakest sets, those of domains last among equals.
+  /// Returns the cell for the smallest cut set. In a tie, machines come before domains.
   private static func weakest(_ cuts: [[Element]], _ status: ServiceStatus) -> Cell {
     switch status {
     case .down: return Cell(text: "already down", isFatal: true)

@@ -2,9 +2,9 @@ internal import ClusterModel
 internal import FaultTolerance
 internal import Syntax
 
-/// What works when something is lost, in words.
+/// The "failure scenarios" table: the status of each service after each failure.
 struct LossTable {
-  /// What rows have in common, in the order of reading.
+  /// The sections of the table, in display order.
   enum Group: CaseIterable {
     case fatal, survived, tooMuch, unknown
 
@@ -18,10 +18,10 @@ struct LossTable {
     }
   }
 
-  /// What becomes of the services of a column.
+  /// The status of one column's services after a failure.
   struct Answer {
     let outcome: MatrixOutcome
-    /// Of a footnote; may be empty.
+    /// The footnote marker, or an empty string.
     let sign: String
     /// Whether the service is up, but a share of its requests fails.
     var isDegraded = false
@@ -39,25 +39,25 @@ struct LossTable {
   }
 
   struct Row {
-    /// What is lost.
+    /// The failure.
     let title: String
-    /// What stands in it; may be empty.
+    /// The machines lost with a failure domain, or an empty string.
     let contents: String
-    /// What is left then, where that is news.
+    /// The cause of the outage or the remaining redundancy, if worth showing.
     let remark: String
     let answers: [Answer]
 
     var details: String { [contents, remark].filter { !$0.isEmpty }.joined(separator: "; ") }
 
-    /// Whether something that is not known could change an answer.
+    /// Whether a missing fact could change a result.
     var isUnsure: Bool {
       answers.contains { $0.outcome == .unknown || $0.outcome == .worksIfElsewhere }
     }
   }
 
-  /// Of the columns with answers.
+  /// The headings of the status columns.
   let heads: [String]
-  /// Without those that have no rows.
+  /// The non-empty sections.
   let groups: [(group: Group, rows: [Row])]
   /// The numbered footnotes in reading order, then a general note on outages.
   let footnotes: [String]
@@ -70,7 +70,7 @@ struct LossTable {
     let matrix = FailureMatrix(assessment).rows
     let sorted = Group.allCases.compactMap { group -> (group: Group, rows: [FailureMatrix.Row])? in
       let own = matrix.filter { Self.group(of: $0) == group }
-      // Whole domains first: a review asks for them.
+      // Failure domains come first, because design reviews focus on them.
       let rows = own.filter(\.failure.isOfDomains) + own.filter { !$0.failure.isOfDomains }
       return own.isEmpty ? nil : (group, rows)
     }
@@ -193,7 +193,7 @@ struct LossTable {
     return "loses \(Wording.listed(contents.map { Wording.counted([$0]) }))"
   }
 
-  /// Why it stops, or what may fail beside it.
+  /// Returns the cause of the outage, or the further failures that can be tolerated.
   private static func remark(_ row: FailureMatrix.Row, _ assessment: Assessment) -> String {
     if row.outcomes.contains(where: \.isBad) {
       guard case .each(let elements, _) = row.failure else { return "" }
@@ -231,12 +231,13 @@ struct LossTable {
     }
   }
 
-  /// `any 2 masters`, `both balancers`, `all 3 masters`; one alone by its name.
+  /// Returns a title such as `any 2 control-plane nodes` or `both load balancers`. A sole machine
+  /// is named.
   private static func title(_ count: Int, _ group: ReviewGroup) -> String {
     let total = group.elements.count
     let noun = Wording.noun(of: group.kind)
     if total == 1, let name = group.elements.first?.name {
-      // Other members may stand on masters.
+      // Do not say "the only": other members may run on control-plane nodes.
       return group.kind == .etcdMachine ? name : "\(name), the only \(noun)"
     }
     guard count == total else { return "any \(Wording.counted(count, noun))" }
@@ -249,7 +250,7 @@ extension FailureMatrix.Row {
 }
 
 extension FailureMatrix.Failure {
-  /// Whether one thing is lost, whichever it is.
+  /// Whether exactly one element fails.
   fileprivate var isSingle: Bool {
     switch self {
     case .any(let count, _): count == 1

@@ -1,20 +1,20 @@
 internal import FaultTolerance
 
-/// What works when something is lost, for a terminal.
+/// Renders the failure scenarios table for a terminal.
 struct LossText {
   private let table: LossTable
   private let terminal: Terminal
-  /// Of the first column.
+  /// The width of the first column.
   private var room = 0
   private let answers: Int
-  /// Whether details stand in the row itself.
+  /// Whether the details fit in the row itself.
   private var isWide = false
-  /// Whether answers stand below what is lost, as there is no room beside them.
+  /// Whether the statuses go below each failure for lack of room.
   private var isTight = false
 
-  /// The first column, where details have lines of their own.
+  /// The preferred minimum width of the first column when details are on separate lines.
   private static let least = 36
-  /// Where it would be narrower, it has lines of its own.
+  /// The first-column width below which titles get separate lines.
   private static let tight = 20
 
   init(_ table: LossTable, _ terminal: Terminal) {
@@ -75,7 +75,7 @@ struct LossText {
     return lines.map(\.trimmedEnd)
   }
 
-  /// A title and the answers below their heads.
+  /// Returns a line with the title and the statuses aligned under their headings.
   private func cells(
     _ title: String, _ answers: [(text: String, role: Theme.Role?)], _ role: Theme.Role?
   ) -> String {

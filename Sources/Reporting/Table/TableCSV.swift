@@ -1,7 +1,7 @@
 internal import ClusterModel
 internal import FaultTolerance
 
-/// A row for each cluster, service and class (RFC 4180, lines ended by CRLF).
+/// Renders one CSV row per cluster, service and component type (RFC 4180, with CRLF line endings).
 package enum TableCSV {
   private static let header = [
     "cluster", "service", "status", "class", "total", "guaranteed", "bestCase", "weakestCut",
@@ -41,8 +41,7 @@ package enum TableCSV {
     ]
   }
 
-  /// A spreadsheet takes a cell that begins with `=` and its like for a formula: those are quoted as
-  /// text.
+  /// Quotes a cell if needed, and escapes one that a spreadsheet would evaluate as a formula.
   private static func quoted(_ text: String) -> String {
     let text = Visible.text(text)
     let isFormula = text.utf8.first.map("=+-@".utf8.contains) ?? false

@@ -1,15 +1,15 @@
 internal import ClusterModel
 package import FaultTolerance
 
-/// What a table says, without its wording: a comment in the table carries it, so that a later
-/// version, or a team that has changed words, can still tell whether it holds.
+/// The facts of a table without its wording. They are embedded in a comment, so that the table can
+/// be checked after a new release or a user rewords it.
 package struct TableFacts: Equatable {
   static let opening = "<!-- haplan facts v1"
   static let closing = "-->"
   /// The start of a line that records the result of a requirement.
   static let requirement = "requirement "
 
-  /// The cluster's name first, then a line for each thing that is said.
+  /// The cluster name, then one line per fact.
   let lines: [String]
 
   init(lines: [String]) { self.lines = lines }
@@ -62,7 +62,7 @@ package struct TableFacts: Equatable {
     lines.filter { layout.showsRequirements || !$0.hasPrefix(Self.requirement) }
   }
 
-  /// Nothing for what cannot stop the service.
+  /// Returns the fact for a row, or `nil` if that component type cannot cause an outage.
   private static func text(_ row: ToleranceRow) -> String? {
     guard let figures = row.figures else { return "\(plain(row.failureClass.name)) unknown" }
     guard figures.weakestCut != nil || row.isUpperBound else { return nil }
@@ -70,7 +70,7 @@ package struct TableFacts: Equatable {
     return "\(plain(row.failureClass.name)) \(bound)\(figures.guaranteed) of \(row.total)"
   }
 
-  /// Nothing that could end a comment.
+  /// Percent-encodes the characters that could end an HTML comment or separate facts.
   static func plain(_ text: String) -> String {
     var result = ""
     for scalar in Visible.text(text).unicodeScalars {
@@ -94,16 +94,15 @@ package struct TableFacts: Equatable {
   }
 }
 
-/// The figures of a text: what of it is a fact rather than a word.
+/// Extracts the numbers and outcomes from a table, ignoring its wording.
 enum Figures {
-  /// The same for texts with the same numbers and outcomes in the same order; the words around
-  /// them do not matter. 64 bits in hex (FNV-1a).
+  /// Returns a 64-bit FNV-1a checksum, in hex, of the numbers and outcomes in order.
   static func sum(of text: String, layout: TableLayout) -> String {
     let all = figures(of: text, words: layout.outcomeWords).map { $0 + "\0" }.joined()
     return String(Fingerprints.hash(all).prefix(16))
   }
 
-  /// Numbers, and outcomes inside tables.
+  /// Returns the words that contain a digit, and the outcome words in table rows.
   static func figures(of text: String, words: Set<String>) -> [String] {
     var found: [String] = []
     for line in text.split(whereSeparator: \.isNewline) {

@@ -2,15 +2,15 @@ internal import ClusterModel
 internal import FaultTolerance
 internal import Syntax
 
-/// The table as a page of its own.
+/// Renders the table as a standalone HTML page.
 package enum TableHTML {
   /// The report as UTF-8.
   package static func render(_ report: TableReport) -> [UInt8] {
     page(report, title: "control plane fault tolerance") { _, _ in ("", "") }
   }
 
-  /// A page about each cluster, with an overview of several. `more` gives markup for behind the
-  /// verdict of one, and for its end.
+  /// Returns a page with a section per cluster, and an overview if there are several. `more`
+  /// supplies the markup that follows a cluster's summary and that ends its section.
   static func page(
     _ report: TableReport, title: String, end: () -> String = { "" },
     more: (Assessment, String) -> (picture: String, end: String)
@@ -19,7 +19,7 @@ package enum TableHTML {
     let tables = report.clusters.map { ReviewTable($0) }
     var parts = isAlone ? [] : [overview(tables)]
     for (index, (assessment, table)) in zip(report.clusters, tables).enumerated() {
-      // Below the name of one of several clusters everything is a step further down.
+      // With several clusters, headings move down one level.
       let more = more(assessment, isAlone ? "h2" : "h3")
       let block = section(table, assessment, isAlone: isAlone, picture: more.picture)
       let facts = [TableFacts(assessment).wrapping(block), more.end]
@@ -42,7 +42,7 @@ package enum TableHTML {
       section(ReviewTable(assessment), assessment, isAlone: false, picture: ""))
   }
 
-  /// The worst first, each with a link to its part of the page.
+  /// Returns the list of clusters, worst first, with links to their sections.
   private static func overview(_ tables: [ReviewTable]) -> String {
     let rows = Standing.allCases.flatMap { standing in
       tables.enumerated().filter { $0.element.summary.standing == standing }.map { index, table in
@@ -171,12 +171,12 @@ package enum TableHTML {
       ]
   }
 
-  // MARK: How it was made
+  // MARK: Provenance
 
-  /// Files that are named at most.
+  /// The most files that the footer lists.
   private static let mostFiles = 12
 
-  /// With what, and of which files as they were: git finds the commits that have them.
+  /// Returns the footer with haplan's version and the Git blob ID of each input.
   private static func footer(_ report: TableReport) -> String {
     var seen: Set<String> = []
     let files = report.clusters.flatMap(\.cluster.files).compactMap { report.files.file($0) }

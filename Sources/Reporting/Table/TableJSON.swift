@@ -1,9 +1,9 @@
 internal import ClusterModel
 internal import FaultTolerance
 
-/// The JSON report of `table`: everything exact, `null` where it is not known.
+/// The JSON report of `table`. Figures are exact, and `null` if unknown.
 package enum TableJSON {
-  /// What the report says, in the shape of `schema table-report`; its places are in `files`.
+  /// Returns the encoder and schema (`schema table-report`). `files` resolves source locations.
   package static func form(_ files: FileTexts) -> JSONForm<TableReport> {
     .report("The output of haplan table -o json.") {
       $0.key("layout", .count, "The layout version, used by table --check --exact.") { _ in
@@ -43,7 +43,7 @@ package enum TableJSON {
     }
   }
 
-  /// What an assessment says of every service.
+  /// The encoder for the results of all services.
   static var services: JSONForm<Assessment> {
     let list = JSONForm<[Answer]>.list(of: service)
     return JSONForm<Assessment>(shape: list.shape) { assessment in
@@ -51,7 +51,7 @@ package enum TableJSON {
     }
   }
 
-  /// What an assessment says of one service.
+  /// The results for one service.
   private struct Answer {
     let service: Service
     let assessment: Assessment
@@ -150,7 +150,7 @@ package enum TableJSON {
 
   // MARK: Availability
 
-  /// What is beyond the budget is `nil` beside the unavailability.
+  /// The availability figures. `details` is `nil` if it exceeds the computation budget.
   private static var availability: JSONForm<(unavailability: Double, details: Availability?)> {
     .object("Availability under the spec's assumptions.") {
       $0.key("unavailability", .fraction, "The fraction of time the service is down.") {
@@ -200,12 +200,12 @@ package enum TableJSON {
 }
 
 extension JSONForm<String> {
-  /// Whether a service works.
+  /// A service status.
   static var status: Self { .choice(["works", "down", "unknown"]) }
 }
 
 extension JSONForm<[Element]> {
-  /// Things that fail, as `class:name`.
+  /// A list of elements, each as `class:name`.
   static var elements: Self {
     Self(shape: JSONForm<[String]>.texts.shape) { .texts($0.map(\.label)) }
   }

@@ -3,8 +3,8 @@ internal import FaultTolerance
 
 /// The table as Markdown that GitHub and GitLab render.
 package enum TableMarkdown {
-  /// The report as UTF-8, for a design document. Each table stands between two comments, by which
-  /// `--check` finds it and compares its facts.
+  /// Returns the report as UTF-8. Each table is enclosed in comments that `--check` uses to find it
+  /// and compare its facts.
   package static func render(_ report: TableReport) -> [UInt8] {
     var blocks = report.clusters.map { block($0) + "\n" }
     if report.clusters.count > 1 {
@@ -13,7 +13,7 @@ package enum TableMarkdown {
     return Array(blocks.joined(separator: "\n").utf8)
   }
 
-  /// One cluster's table from its first comment to its last.
+  /// Returns one cluster's table, including the enclosing comments.
   static func block(_ assessment: Assessment) -> String {
     TableFacts(assessment).wrapping(text(ReviewTable(assessment)))
   }
@@ -74,7 +74,7 @@ package enum TableMarkdown {
       })
   }
 
-  /// A row that names its group has no answers.
+  /// Returns the failure scenarios table, with a heading row for each section.
   private static func losses(_ table: LossTable) -> [String] {
     let rows = table.groups.flatMap { group, rows -> [[String]] in
       [["*\(group.title)*"] + table.heads.map { _ in "" }]
@@ -114,8 +114,8 @@ package enum TableMarkdown {
     return [line(header), "|\(String(repeating: "---|", count: header.count))"] + rows.map(line)
   }
 
-  /// Nothing of the input is markup. Scalar by scalar: a mark that combines with a `|` leaves it
-  /// the end of a cell.
+  /// Escapes all Markdown syntax. It works on scalars, because a `|` followed by a combining mark
+  /// still ends a cell.
   static func escaped(_ text: String) -> String {
     Visible.text(text).escaped { markup.contains($0) ? "\\\($0)" : nil }
   }

@@ -1,12 +1,12 @@
 package import ClusterModel
 package import FaultTolerance
 
-/// When a service of one cluster is down, as a fault tree in the Open-PSA Model Exchange Format 2.0d,
-/// which risk tools read (SCRAM, XFTA). It has one root gate: such tools take every gate that no
-/// other has for a question of its own.
+/// Renders a service's fault tree in the Open-PSA Model Exchange Format 2.0d, for tools such as
+/// SCRAM and XFTA. There is one root gate, because these tools analyze every unreferenced gate as a
+/// separate top event.
 package enum TableOpenPSA {
-  /// The model as UTF-8; `nil` where the cluster has no assumptions, or it is not known when the
-  /// service stops.
+  /// Returns the model as UTF-8, or `nil` if the cluster has no failure assumptions or the
+  /// service's failure conditions are unknown.
   package static func render(_ assessment: Assessment, service: Service) -> [UInt8]? {
     guard let model = assessment.faultTree(of: service) else { return nil }
     let names = names(of: model)
@@ -55,7 +55,7 @@ package enum TableOpenPSA {
         case .gate(let index): "<gate name=\"gate-\(index + 1)\"/>"
         }
       guard !seen.insert(element).inserted else { return element }
-      // A part that counts twice: the format wants different arguments.
+      // The format requires distinct arguments, so a repeated one is wrapped in its own gate.
       let copy = "\(name)-part-\(seen.count)-\(doubles.count + 1)"
       doubles += ["    <define-gate name=\"\(copy)\">", "      \(element)", "    </define-gate>"]
       return "<gate name=\"\(copy)\"/>"
@@ -75,7 +75,7 @@ package enum TableOpenPSA {
     return ["    <define-gate name=\"\(name)\">"] + inner + ["    </define-gate>"]
   }
 
-  /// An identifier for each event, unlike any other and any gate's.
+  /// Returns an identifier for each event, unique regardless of case.
   private static func names(of model: ServiceFaultTree) -> [String] {
     var taken: Set<String> = []
     return model.events.map { event in
@@ -90,7 +90,7 @@ package enum TableOpenPSA {
     }
   }
 
-  /// Letters, digits and `_`, with single dashes inside: what the format takes for a name.
+  /// Returns a valid MEF name: letters, digits, `_` and single interior hyphens.
   private static func identifier(_ text: String) -> String {
     var name = ""
     for scalar in text.unicodeScalars {

@@ -1,11 +1,11 @@
 package import FaultTolerance
 package import Syntax
 
-/// What `table` is about.
+/// The result of `haplan table`.
 package struct TableReport {
   package let clusters: [Assessment]
   package let files: FileTexts
-  /// haplan's own.
+  /// The haplan version.
   package let version: String
 
   package init(clusters: [Assessment], files: [SourceFile], version: String = "") {

@@ -1,7 +1,7 @@
 internal import FaultTolerance
 
-/// The table for a terminal: it fits its width, words never break, and `grep ^x` finds what one loss
-/// stops.
+/// Renders the table to fit a terminal without breaking words. `grep ^x` finds the single points of
+/// failure.
 package enum TableText {
   /// The report as UTF-8.
   package static func render(_ report: TableReport, on terminal: Terminal) -> [UInt8] {
@@ -73,7 +73,7 @@ package enum TableText {
     "  " + terminal.theme.paint(text, .strong)
   }
 
-  /// A column for services that fare alike; where these do not fit, a block for each.
+  /// Returns the tolerance table, split into one block per column if it is too wide.
   private static func limits(_ limits: LimitTable, _ terminal: Terminal) -> [String] {
     func grid(_ columns: [LimitTable.Column]) -> TextGrid {
       var grid = TextGrid(on: terminal)
@@ -89,7 +89,7 @@ package enum TableText {
     return Array(limits.columns.map { grid([$0]).lines }.joined(separator: [""]))
   }
 
-  /// Loud where one failure is too much.
+  /// Returns a cell that is highlighted if it is fatal.
   private static func cell(_ cell: LimitTable.Cell) -> TextGrid.Cell {
     cell.isFatal ? .init(cell.text == "none" ? "NONE" : cell.text, .error) : .init(cell.text)
   }

@@ -1,16 +1,16 @@
-/// What text is written on.
+/// The width, colors and character set of the output device.
 package struct Terminal: Sendable {
-  /// Columns.
+  /// The width in columns.
   package var width: Int
   package var theme: Theme
-  /// Whether it shows nothing but ASCII.
+  /// Whether output is restricted to ASCII.
   package var isASCII: Bool
 
-  /// Where nothing is known of it: what every terminal has at least.
+  /// The width assumed when the real one is unknown.
   package static let usualWidth = 80
-  /// Narrower than this nothing can be laid out.
+  /// The narrowest width that the layouts support.
   private static let leastWidth = 40
-  /// Prose is no wider than this, however wide the terminal is.
+  /// The maximum width of prose, however wide the terminal is.
   private static let mostOfProse = 100
 
   package init(width: Int = usualWidth, theme: Theme = .plain, isASCII: Bool = false) {
@@ -19,19 +19,19 @@ package struct Terminal: Sendable {
     self.isASCII = isASCII
   }
 
-  /// The text with signs that it can show, and nothing that it would obey.
+  /// Returns the text with control characters escaped and, in ASCII mode, symbols replaced.
   package func shown(_ text: String) -> String {
     guard isASCII, text.utf8.contains(where: { $0 >= 0x80 }) else { return Visible.text(text) }
     return Visible.text(text.escaped { Self.plain[$0] })
   }
 
-  /// haplan's own signs.
+  /// ASCII replacements for the symbols that haplan prints.
   private static let plain: [Unicode.Scalar: String] = [
     "¹": "(1)", "²": "(2)", "³": "(3)", "⁴": "(4)", "–": "-", "≤": "at most", "→": "->", "…": "...",
   ]
 
-  /// A paragraph that breaks at words. Each line begins with `rest`, the first one with `first`,
-  /// which is as wide and keeps its own colour.
+  /// Wraps text at spaces. The first line is prefixed with `first` and the others with `rest`. The
+  /// prefixes must be equally wide, and `role` does not color them.
   package func paragraph(
     _ text: String, first: String? = nil, rest: String = "", _ role: Theme.Role? = nil
   ) -> [String] {
@@ -86,7 +86,7 @@ package struct Terminal: Sendable {
     }
   }
 
-  /// The text with blanks up to a width.
+  /// Returns the text padded with trailing spaces to `width` columns.
   package static func padded(_ text: String, _ width: Int) -> String {
     text + String(repeating: " ", count: max(0, width - DisplayWidth.of(text)))
   }

@@ -1,6 +1,6 @@
-/// Columns below one another that fit a terminal: where they are too wide, cells break at words.
+/// Aligned columns that fit a terminal, wrapping cells at spaces if necessary.
 package struct TextGrid {
-  /// What stands in one row and column.
+  /// The text and color of one cell.
   package struct Cell {
     let text: String
     let role: Theme.Role?
@@ -12,7 +12,7 @@ package struct TextGrid {
   }
 
   private let terminal: Terminal
-  /// Before every line, in columns.
+  /// The indentation of every line, in columns.
   private let indent: Int
   private var rows: [[Cell]] = []
 
@@ -23,19 +23,19 @@ package struct TextGrid {
 
   private static let gap = 2
 
-  /// Every row has as many cells as the first.
+  /// Adds a row, which must have as many cells as the first.
   package mutating func add(_ cells: [Cell]) {
     rows.append(cells.map { Cell(terminal.shown($0.text), $0.role) })
   }
 
-  /// A row of one colour.
+  /// Adds a row in a single color.
   package mutating func add(_ texts: [String], _ role: Theme.Role? = nil) {
     add(texts.map { Cell($0, role) })
   }
 
   private var columns: Range<Int> { 0..<(rows.first?.count ?? 0) }
 
-  /// The least that a column can be: its longest word.
+  /// Returns the minimum width of a column, which is that of its longest word.
   private func leastWidth(_ column: Int) -> Int {
     rows.flatMap { $0[column].text.split(separator: " ") }.map { DisplayWidth.of(String($0)) }.max()
       ?? 0
@@ -46,7 +46,7 @@ package struct TextGrid {
   /// Whether it fits without breaking a word.
   package var fits: Bool { columns.map(leastWidth).reduce(0, +) <= room }
 
-  /// Columns are narrowed where the fewest cells need another line for it.
+  /// The column widths, narrowed wherever that adds the fewest lines.
   private var widths: [Int] {
     let texts = columns.map { column in rows.map { $0[column].text } }
     var widths = texts.map { $0.map(DisplayWidth.of).max() ?? 0 }
@@ -72,7 +72,7 @@ package struct TextGrid {
     return widths
   }
 
-  /// The rows, each as many lines as its highest cell.
+  /// The rendered lines. Each row is as tall as its tallest cell.
   package var lines: [String] {
     let widths = widths
     let lead = String(repeating: " ", count: indent)

@@ -1,18 +1,18 @@
-/// A source line as a terminal shows it: tabs as four blanks, control characters and bytes that are
-/// no UTF-8 written out, a long line cut around the place that matters. However long the line is,
-/// only the bytes around that place are looked at.
+/// A source line prepared for a terminal. Tabs become four spaces, control characters and invalid
+/// UTF-8 are escaped, and a long line is cropped around a focus offset. Only the bytes near the
+/// focus are examined, however long the line is.
 struct DisplayLine {
-  /// Columns shown of a long line.
+  /// The most columns to show.
   static let widest = 120
-  /// Bytes looked at to each side of the place that matters.
+  /// The number of bytes examined on each side of the focus.
   private static let reach = 4 * widest
 
   let text: String
   /// The bytes that are shown, as offsets in the file.
   let shown: Range<Int>
-  /// The first of the bytes that were looked at.
+  /// The offset of the first examined byte.
   private let start: Int
-  /// The column of each of those bytes, and of their end; empty where each byte is a column.
+  /// The column of each examined byte and of the end; empty if every byte is one column.
   private let columns: [Int]
 
   /// `line` is the range of the line in `bytes`, `focus` the offset that has to be seen.
@@ -58,7 +58,7 @@ struct DisplayLine {
     self.columns = columns.map { min(max(0, $0 - shift), last) }
   }
 
-  /// The columns of a byte range of the file, cut at what is shown.
+  /// Returns the columns of a byte range in the file, clamped to the visible part.
   func columns(of range: Range<Int>) -> Range<Int> {
     let from = column(of: range.lowerBound)
     return from..<max(from, column(of: range.upperBound))
@@ -75,7 +75,7 @@ struct DisplayLine {
 
   // MARK: Pieces
 
-  /// What is shown for one scalar, or one byte that belongs to none.
+  /// The display form of one scalar or one invalid byte.
   private struct Piece {
     let text: String
     let offset: Int
@@ -83,7 +83,7 @@ struct DisplayLine {
     let width: Int
   }
 
-  /// Bytes of a scalar that was cut in two at the end of what is looked at are left out.
+  /// Decodes the bytes. If `isCut`, a possibly incomplete scalar at the end is dropped.
   private static func pieces(_ bytes: ArraySlice<UInt8>, isCut: Bool) -> [Piece] {
     var pieces: [Piece] = []
     var rest = bytes

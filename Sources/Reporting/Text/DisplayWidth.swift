@@ -1,6 +1,6 @@
-/// How many columns of a terminal text takes.
+/// Measures text in terminal columns.
 package enum DisplayWidth {
-  /// 0 for marks that combine and for what shows as nothing, 2 for wide ones, else 1.
+  /// Returns 0 for combining and format characters, 2 for wide characters, and otherwise 1.
   static func of(_ scalar: Unicode.Scalar) -> Int {
     if scalar.value < 0x300 { return 1 }
     switch scalar.properties.generalCategory {
@@ -12,7 +12,7 @@ package enum DisplayWidth {
     return isWide(scalar.value) ? 2 : 1
   }
 
-  /// The sum over its scalars.
+  /// Returns the total width of the text's scalars.
   package static func of(_ text: String) -> Int {
     text.unicodeScalars.reduce(0) { $0 + of($1) }
   }

@@ -1,5 +1,5 @@
 extension String {
-  /// With other texts in place of some scalars, whatever combines with these.
+  /// Replaces each scalar for which `escape` returns a string, even inside a grapheme cluster.
   func escaped(_ escape: (Unicode.Scalar) -> String?) -> String {
     unicodeScalars.reduce(into: "") { result, scalar in
       if let text = escape(scalar) {
@@ -12,7 +12,7 @@ extension String {
 }
 
 extension FixedWidthInteger {
-  /// In hexadecimal, with zeros in front up to so many digits.
+  /// Returns the value in hex, zero-padded to `digits`.
   func hex(_ digits: Int) -> String {
     let text = String(self, radix: 16)
     return String(repeating: "0", count: Swift.max(0, digits - text.utf8.count)) + text

@@ -1,7 +1,6 @@
 package import Syntax
 
-/// The files of a report, and where their lines begin, looked up once for each file that has a
-/// place in the report.
+/// The source files of a report, with each file's line map and secrets computed on demand.
 package final class FileTexts {
   private let files: [SourceFile]
   private var maps: [FileID: LineMap] = [:]
@@ -9,10 +8,10 @@ package final class FileTexts {
 
   package init(_ files: [SourceFile]) { self.files = files }
 
-  /// The file of this number; `nil` where there is none.
+  /// Returns the file with this ID, if there is one.
   package func file(_ id: FileID) -> SourceFile? { files[id] }
 
-  /// Each file's place when all are ordered by path.
+  /// The position of each file when sorted by path.
   var ranks: [Int] {
     var ranks = [Int](repeating: 0, count: files.count)
     let order = files.indices.sorted { left, right in
@@ -23,10 +22,10 @@ package final class FileTexts {
     return ranks
   }
 
-  /// The path as it may be printed.
+  /// Returns the file's path, escaped for printing.
   package func path(_ id: FileID) -> String { Visible.text(file(id)?.path ?? "") }
 
-  /// Where the lines of a file begin; looked up once.
+  /// Returns the file's line map, which is cached.
   package func lines(_ id: FileID) -> LineMap {
     if let map = maps[id] { return map }
     let map = LineMap(file(id)?.bytes ?? [])
@@ -42,10 +41,10 @@ package final class FileTexts {
     return secrets
   }
 
-  /// Where a span begins.
+  /// Returns the position at which a span starts.
   func start(of span: Span) -> Position { position(of: Int(span.start), in: span.file) }
 
-  /// Where a span ends.
+  /// Returns the position at which a span ends.
   func end(of span: Span) -> Position {
     position(of: Int(span.end), in: span.file, isEnd: span.end > span.start)
   }

@@ -1,10 +1,10 @@
 internal import Syntax
 
-/// What a fix makes of the lines it touches, as `-` and `+` lines.
+/// Previews a fix as `-` and `+` lines.
 struct FixDiff {
-  /// Lines shown of a fix; a longer change is told by its title alone.
+  /// The most lines to preview. A longer fix shows only its title.
   private static let mostLines = 8
-  /// Bytes of the lines touched; beyond these nothing is shown.
+  /// The largest affected region, in bytes, that is previewed.
   private static let mostBytes = 16_384
 
   private let files: FileTexts
@@ -12,7 +12,8 @@ struct FixDiff {
   /// The columns to the right of the sign.
   private let room: Int
 
-  /// Empty where the fix is not the same in each of its files, too long to read, or changes nothing.
+  /// Returns the preview, or no lines if the fix differs between files, is too long, or changes
+  /// nothing.
   static func lines(
     _ edits: [TextEdit], files: FileTexts, theme: Theme, indent: String = "  ", width: Int = .max
   ) -> [String] {
@@ -37,7 +38,7 @@ struct FixDiff {
     return lines.count <= mostLines ? lines.map { indent + $0 } : []
   }
 
-  /// Lines that some edits touch.
+  /// A run of whole lines and the edits within it.
   private struct Region {
     var bytes: Range<Int>
     var edits: [TextEdit]
@@ -59,7 +60,7 @@ struct FixDiff {
     return regions
   }
 
-  /// The lines of a region that differ; `nil` where there is too much to show.
+  /// Returns the changed lines of a region, or `nil` if it is too large.
   private func lines(of region: Region, in file: SourceFile) -> [String]? {
     guard region.bytes.count <= Self.mostBytes else { return nil }
     let secrets = files.secrets(file.id)

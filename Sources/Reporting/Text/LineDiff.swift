@@ -1,13 +1,13 @@
-/// Which lines differ between two texts: the shortest script by Myers' O(ND) method, up to a bound
-/// on D; beyond it everything between the first and the last difference is one change.
+/// Computes a shortest line diff with Myers' O(ND) algorithm. If D exceeds a limit, everything from
+/// the first difference to the last becomes one change.
 enum LineDiff {
-  /// Lines of the old text and those that stand in their place.
+  /// A range of old lines and the range of new lines that replaces it.
   struct Change: Hashable {
     var old: Range<Int>
     var new: Range<Int>
   }
 
-  /// The largest number of differing lines that is looked into.
+  /// The limit on the edit distance D.
   static let mostDifferences = 800
 
   static func changes<Line: Equatable>(from old: [Line], to new: [Line]) -> [Change] {
@@ -22,7 +22,7 @@ enum LineDiff {
     return joined(path, head: head)
   }
 
-  /// Points where both texts move on together, and at the end; `nil` beyond the bound.
+  /// Returns the index pairs of matching lines and of the end, or `nil` if D exceeds the limit.
   private static func path<Line: Equatable>(_ old: [Line], _ new: [Line]) -> [(Int, Int)]? {
     let bound = min(old.count + new.count, mostDifferences)
     var furthest = [Int](repeating: 0, count: 2 * bound + 2)
@@ -48,7 +48,7 @@ enum LineDiff {
     return nil
   }
 
-  /// The pairs of lines that are the same, walked back from the end.
+  /// Backtracks through the trace and returns the index pairs of matching lines.
   private static func steps(
     _ trace: [[Int]], _ bound: Int, end: (Int, Int)
   ) -> [(Int, Int)] {
@@ -73,7 +73,7 @@ enum LineDiff {
     return pairs.reversed()
   }
 
-  /// The gaps between lines that are the same.
+  /// Returns the changes between the matching lines.
   private static func joined(_ pairs: [(Int, Int)], head: Int) -> [Change] {
     var changes: [Change] = []
     var (x, y) = (0, 0)

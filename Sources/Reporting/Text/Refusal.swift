@@ -1,4 +1,4 @@
-/// Why a job cannot be done, in one sentence for the user.
+/// An error that explains in one sentence why a command cannot proceed.
 package struct Refusal: Error, Hashable, Sendable, CustomStringConvertible {
   package let message: String
   package var description: String { message }

@@ -1,6 +1,6 @@
-/// Text as one word of a POSIX shell.
+/// Quotes text for a POSIX shell.
 package enum ShellWord {
-  /// Bare where that is certain, else between single quotes.
+  /// Returns the text as one shell word, single-quoted unless it is certainly safe.
   package static func quoted(_ text: String) -> String {
     let isPlain =
       !text.isEmpty

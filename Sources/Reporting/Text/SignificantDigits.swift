@@ -1,6 +1,6 @@
 internal import Syntax
 
-/// Numbers as a person reads them: no digit more than is known.
+/// Formats numbers without false precision.
 package enum SignificantDigits {
   /// Two significant digits, and no more than three decimals: `54`, `5400`, `0.032`.
   package static func two(_ value: Double) -> String {

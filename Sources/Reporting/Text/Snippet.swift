@@ -1,29 +1,29 @@
 internal import Syntax
 
-/// Source lines with places underlined, as rustc shows them.
+/// Renders source excerpts with underlined ranges, in rustc's style.
 struct Snippet {
-  /// One place to underline.
+  /// A range to underline, and its label.
   struct Mark {
     let span: Span
     let label: String
     let isPrimary: Bool
   }
 
-  /// Places beyond these are only counted.
+  /// The most marks to show. The rest are only counted.
   private static let mostMarks = 6
-  /// Places of one file that are at most so many lines apart share a block.
+  /// Marks in one file share a block if they are at most this many lines apart.
   private static let nearLines = 12
 
   private let files: FileTexts
   private let theme: Theme
   private let role: Theme.Role
-  /// Columns of the line numbers.
+  /// The width of the line numbers.
   private let gutter: Int
   /// The columns to the right of the gutter.
   private let room: Int
 
-  /// The lines of a finding's places: those near the primary, which is the first, then the others,
-  /// each block below its own header.
+  /// Returns the excerpts for `marks`, the first of which is the primary. Its block comes first,
+  /// and each block has a location header.
   static func lines(
     _ marks: [Mark], files: FileTexts, theme: Theme, role: Theme.Role, width: Int = .max
   ) -> [String] {
@@ -49,7 +49,7 @@ struct Snippet {
     return lines
   }
 
-  /// The primary's block first, then by file in order of mention, then by line.
+  /// Groups marks into blocks: the primary's first, then by file in order of mention, then by line.
   private static func blocks(_ marks: [PlacedMark]) -> [[PlacedMark]] {
     var blocks: [[PlacedMark]] = []
     for file in marks.map(\.file).uniqued {
@@ -80,7 +80,7 @@ struct Snippet {
 
   private var bar: String { theme.paint("|", .place) }
 
-  /// The lines that have marks; one line between two is shown, more are folded.
+  /// Returns the marked lines. A gap of one line is shown, and a longer one is elided.
   private func block(_ marks: [PlacedMark]) -> [String] {
     guard let file = marks.first?.file else { return [] }
     var byLine: [Int: [Underline.Mark]] = [:]
@@ -101,8 +101,8 @@ struct Snippet {
     return lines
   }
 
-  /// The line and what is under it. A line too long to show all of its marks is shown again, around
-  /// those that are left.
+  /// Returns a source line and its underlines. A line too long to show all of its marks is repeated
+  /// for the remaining ones.
   private func source(_ number: Int, in file: FileID, marks: [Underline.Mark]) -> [String] {
     let range = files.lines(file).range(ofLine: number)
     let bytes = files.secrets(file).masked
@@ -146,8 +146,8 @@ private struct PlacedMark {
 
   var file: FileID { mark.span.file }
 
-  /// What is underlined on which line: of several lines, the first from its start and the last to
-  /// its end, where the label is.
+  /// Returns the range to underline on each line. A multiline mark underlines only its first and
+  /// last lines, with the label on the last.
   func parts(_ files: FileTexts) -> [(line: Int, part: Underline.Mark)] {
     let map = files.lines(file)
     let bytes = files.file(file)?.bytes ?? []
@@ -170,7 +170,7 @@ private struct PlacedMark {
 }
 
 extension String {
-  /// Without spaces at the end.
+  /// The string without trailing spaces.
   package var trimmedEnd: String {
     guard utf8.last == UInt8(ascii: " ") else { return self }
     var scalars = unicodeScalars[...]

@@ -1,9 +1,9 @@
-/// The folder that tools which show findings beside the sources start from: the top of the
-/// repository, else the current folder.
+/// The directory that CI reports and diffs make paths relative to: the repository root, or else the
+/// working directory.
 package struct SourceRoot: Sendable {
-  /// Absolute, without a `/` at its end.
+  /// The absolute path of the root, without a trailing slash.
   private let top: String
-  /// The current folder, absolute.
+  /// The absolute path of the working directory.
   private let folder: String
 
   package init(top: String, folder: String) {
@@ -11,7 +11,7 @@ package struct SourceRoot: Sendable {
     self.folder = folder
   }
 
-  /// The path below the top, with `/`; `nil` where the file is outside.
+  /// Returns the path relative to the root, or `nil` if the file is outside it.
   package func relative(_ path: String) -> String? {
     let absolute = absolute(path)
     guard absolute.hasPrefix("\(top)/") else { return nil }
@@ -28,7 +28,7 @@ package struct SourceRoot: Sendable {
     return "/" + segments.joined(separator: "/")
   }
 
-  /// The path below the top, or the absolute one without its first `/`: what a diff names.
+  /// Returns the path for a diff header: relative to the root, or else to `/`.
   package func nameInDiff(_ path: String) -> String {
     relative(path) ?? String(absolute(path).dropFirst())
   }

@@ -1,15 +1,15 @@
 internal import Rules
 
-/// Colours of a terminal, or none.
+/// Whether output is plain or uses ANSI colors.
 package enum Theme: Sendable {
   case plain, ansi
 
-  /// What a text is, to be painted as.
+  /// The purpose of a piece of text, which determines its color.
   package enum Role {
     case error, warning, note, place, strong, faint, help, fix
   }
 
-  /// The text in the colour of its role, where it has one.
+  /// Returns the text in the color for `role`, or unchanged if there is none.
   package func paint(_ text: String, _ role: Role?) -> String {
     guard self == .ansi, let role, !text.isEmpty else { return text }
     let code =

@@ -1,13 +1,13 @@
-/// What stands under one source line: the marks in a row, and their labels. The label of the
-/// rightmost mark follows it, the others hang below theirs:
+/// The underlines and labels below one source line. The rightmost mark has its label inline, and
+/// the other labels hang below their marks:
 ///
 ///     ----  ^^^^ the renew deadline
 ///     |
 ///     the lease
 struct Underline {
-  /// One place on the line.
+  /// A range to underline, and its label.
   struct Mark: Hashable {
-    /// Byte offsets in the file; columns once it is placed on its line.
+    /// Byte offsets in the file, which `Underline.init` converts to columns.
     let range: Range<Int>
     let label: String
     let isPrimary: Bool
@@ -63,7 +63,7 @@ struct Underline {
     }
   }
 
-  /// The row of `^` and `-`; where both would stand, the primary's.
+  /// Returns the row of `^` and `-`. The primary mark wins where they overlap.
   private func signs(_ theme: Theme, _ role: Theme.Role) -> String {
     var row = [UInt8](repeating: UInt8(ascii: " "), count: marks.map(\.range.upperBound).max() ?? 0)
     for mark in marks.sorted(by: { !$0.isPrimary && $1.isPrimary }) {
@@ -85,7 +85,7 @@ struct Underline {
     return text
   }
 
-  /// A bar below the start of each mark, and the column behind the last.
+  /// Returns a bar below the start of each mark, and the column after the last bar.
   private func bars(
     _ marks: [Mark], _ theme: Theme, _ role: Theme.Role
   ) -> (text: String, column: Int) {

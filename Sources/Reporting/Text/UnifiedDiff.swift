@@ -1,8 +1,8 @@
 package import Syntax
 
-/// Two texts as a unified diff, as `git apply` and `patch -p1` take it: bytes as they are, three
-/// lines around each change. A patch must match its file, so secrets cannot be masked; the context
-/// stops before any line that has one.
+/// A byte-exact unified diff with three lines of context, for `git apply` and `patch -p1`. A patch
+/// must match its file, so secrets cannot be masked; the context stops before any line that has
+/// one.
 package struct UnifiedDiff {
   private static let context = 3
 
@@ -18,7 +18,7 @@ package struct UnifiedDiff {
   /// The indices of the old lines that have a secret.
   private let secret: Set<Int>
 
-  /// `name` is the path from the top of the repository.
+  /// Creates the diff. `name` is the path relative to the repository root.
   package init(name: String, from old: [UInt8], to new: [UInt8]) {
     (before, after) = (Self.lines(of: old), Self.lines(of: new))
     secret = Self.linesWithSecrets(in: old)
@@ -63,7 +63,7 @@ package struct UnifiedDiff {
     return output
   }
 
-  /// Lines with their line breaks.
+  /// Splits the bytes into lines, keeping the line breaks.
   private static func lines(of bytes: [UInt8]) -> [ArraySlice<UInt8>] {
     var lines: [ArraySlice<UInt8>] = []
     var start = 0
@@ -75,7 +75,7 @@ package struct UnifiedDiff {
     return lines
   }
 
-  /// Changes whose surroundings meet are one hunk.
+  /// Groups changes into hunks, joining those whose context touches.
   private func grouped(_ changes: [LineDiff.Change]) -> [[LineDiff.Change]] {
     var groups: [[LineDiff.Change]] = []
     for change in changes {
@@ -113,7 +113,7 @@ package struct UnifiedDiff {
     Self.append(before[index..<old.upperBound], " ", to: &bytes)
   }
 
-  /// `start,count`; an empty side names the line before it.
+  /// Returns `start,count` for a hunk header. An empty range refers to the preceding line.
   private static func header(_ range: Range<Int>) -> String {
     let start = range.isEmpty ? range.lowerBound : range.lowerBound + 1
     return range.count == 1 ? "\(start)" : "\(start),\(range.count)"
@@ -131,10 +131,10 @@ package struct UnifiedDiff {
     }
   }
 
-  /// A name with a blank ends with a tab, or tools cut it there.
+  /// Returns the tab that must follow a name with a space, so that tools do not truncate it.
   private static func tab(_ name: String) -> String { name.contains(" ") ? "\t" : "" }
 
-  /// As git quotes names with bytes that a line cannot hold.
+  /// Quotes a name with special characters as Git does.
   private static func quoted(_ name: String) -> String {
     let isPlain = name.utf8.allSatisfy {
       $0 >= 0x20 && $0 != 0x7F && $0 != UInt8(ascii: "\"") && $0 != UInt8(ascii: "\\")

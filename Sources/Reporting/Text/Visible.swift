@@ -1,20 +1,20 @@
-/// Text that cannot harm a terminal: what it would obey is shown, not sent.
+/// Escapes the characters that a terminal would interpret or hide.
 package enum Visible {
-  /// Control characters, line breaks too, as `\u{…}`; so are marks that turn the direction of what
-  /// follows, and characters that show as nothing.
+  /// Returns the text with control characters, line breaks, bidirectional marks and invisible
+  /// characters written as `\u{…}`.
   package static func text(_ text: String) -> String {
     guard text.utf8.contains(where: mayBeginHidden), text.unicodeScalars.contains(where: isHidden)
     else { return text }
     return text.escaped { isHidden($0) ? escape($0) : nil }
   }
 
-  /// `\u{1b}`.
+  /// Returns an escape such as `\u{1b}`.
   static func escape(_ scalar: Unicode.Scalar) -> String {
     "\\u{\(String(scalar.value, radix: 16))}"
   }
 
-  /// Controls, line separators, marks of direction, and what shows as nothing but joiners, which
-  /// scripts and pictographs need.
+  /// Returns whether a scalar is a control, line separator, bidirectional mark or invisible
+  /// character. Joiners are allowed, because some scripts and emoji need them.
   static func isHidden(_ scalar: Unicode.Scalar) -> Bool {
     switch scalar.value {
     case 0..<0x20, 0x7F..<0xA0, 0x61C, 0x200B, 0x200E, 0x200F, 0x2028...0x202E, 0x2060...0x206F,
@@ -24,7 +24,7 @@ package enum Visible {
     }
   }
 
-  /// Whether a hidden scalar may begin with the byte; most text has none such.
+  /// Returns whether a hidden scalar can start with this byte, as a fast precheck.
   static func mayBeginHidden(_ byte: UInt8) -> Bool {
     switch byte {
     case 0..<0x20, 0x7F, 0xC2, 0xD8, 0xE2, 0xEF, 0xF3: true

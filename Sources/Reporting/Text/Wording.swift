@@ -1,7 +1,7 @@
 package import ClusterModel
 internal import FaultTolerance
 
-/// Words with their numbers, and names as people say them.
+/// Formats counts, lists and component names for messages.
 package enum Wording {
   /// `1 node`, `2 nodes`.
   package static func counted(_ count: Int, _ noun: String) -> String {
@@ -23,7 +23,7 @@ package enum Wording {
     listed(words.count > 4 ? words.prefix(3) + ["\(words.count - 3) more"] : words)
   }
 
-  /// What it means that a service is down.
+  /// Returns the symptom of a service being down.
   static func stopped(_ service: Service) -> String {
     switch service {
     case .etcdQuorum: "etcd has no quorum"
@@ -35,7 +35,7 @@ package enum Wording {
     }
   }
 
-  /// What one element of a class is called: `balancer`, `etcd member`, `zone`.
+  /// Returns the singular noun for a component type, such as `load balancer` or `zone`.
   static func noun(of failureClass: FailureClass) -> String {
     switch failureClass {
     case .etcdMember: "etcd member"
@@ -47,12 +47,12 @@ package enum Wording {
     }
   }
 
-  /// What elements of a class are called: `balancers`.
+  /// Returns the plural noun for a component type, such as `load balancers`.
   package static func plural(of failureClass: FailureClass) -> String {
     plural(noun(of: failureClass))
   }
 
-  /// What one thing of a kind is called.
+  /// Returns the singular noun for a kind of machine, member or domain.
   static func noun(of kind: ReviewGroup.Kind) -> String {
     switch kind {
     case .master: "control-plane node"
@@ -65,12 +65,13 @@ package enum Wording {
     }
   }
 
-  /// `1 master, 2 balancers`.
+  /// Returns a list such as `1 control-plane node, 2 load balancers`.
   static func counted(_ counts: [ReviewGroup.Count]) -> String {
     counts.map { counted($0.count, noun(of: $0.kind)) }.joined(separator: ", ")
   }
 
-  /// `2 of 5 voters left, 3 needed`, else why it stops.
+  /// Returns a phrase such as `2 of 5 etcd members left, 3 needed`, or the reason if there is no
+  /// count.
   static func left(_ aftermath: Aftermath) -> String {
     guard let count = aftermath.count else { return aftermath.why }
     let noun = count.tier.rawValue
@@ -81,7 +82,7 @@ package enum Wording {
     return "\(count.left) of \(count.total) \(plural(noun)) left, \(count.needed) needed"
   }
 
-  /// `zone a`, `etcd member e1`; machines and balancers by their names alone.
+  /// Returns a name such as `zone a` or `etcd member e1`. Machines and load balancers get no type.
   static func spoken(_ element: Element) -> String {
     switch element.failureClass {
     case .machine, .loadBalancer: element.name
@@ -89,7 +90,7 @@ package enum Wording {
     }
   }
 
-  /// As `spoken`, where balancers, their machines and nodes stand beside one another.
+  /// Like `spoken`, but includes the type of machines and load balancers to distinguish them.
   static func spokenWithClass(_ element: Element) -> String {
     switch element.failureClass {
     case .node: element.name

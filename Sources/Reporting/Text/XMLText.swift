@@ -1,6 +1,6 @@
-/// Text inside XML or HTML: nothing of it is markup, and what XML forbids is shown as text.
+/// Escapes text for XML and HTML, including the characters that XML forbids.
 enum XMLText {
-  /// For attributes in double quotes and for the text between tags.
+  /// Returns the text escaped for element content or a double-quoted attribute.
   static func escaped(_ text: String) -> String { Visible.text(text).escaped { escapes[$0] } }
 
   private static let escapes: [Unicode.Scalar: String] = [

@@ -3,7 +3,7 @@ internal import FaultTolerance
 
 /// The JSON report of `what-if`.
 package enum WhatIfJSON {
-  /// What the report says, in the shape of `schema what-if-report`.
+  /// The encoder and schema (`schema what-if-report`).
   package static var form: JSONForm<WhatIfReport> {
     .report("The output of haplan what-if -o json.") {
       $0.key("clusters", .list(of: cluster), "The clusters.") { $0.clusters }

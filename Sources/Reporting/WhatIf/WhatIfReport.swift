@@ -1,22 +1,22 @@
 package import ClusterModel
 package import FaultTolerance
 
-/// What `what-if` found.
+/// The result of `haplan what-if`.
 package struct WhatIfReport {
-  /// What happens to one cluster.
+  /// The result for one cluster.
   package struct Entry {
     /// The cluster's name.
     package let name: String
-    /// What has failed, in the order asked; nodes in maintenance too.
+    /// The failed elements in the order given, including nodes in maintenance.
     package let failed: [Element]
     /// The nodes among `failed` that are only in maintenance.
     package let maintained: [Element]
     package let answer: Answer
-    /// What could change the answer for all services.
+    /// An uncertainty that could change the result for every service.
     package let doubt: Doubt?
-    /// What is supposed, where documents leave open what the answer rests on.
+    /// The assumption that the result depends on, if the input is incomplete.
     package let ground: String?
-    /// Why nobody knows whether the control plane works before anything fails.
+    /// The reason why the status is unknown even before any failure.
     package let gap: String?
     /// The names to show in text for etcd members whose own names were generated.
     package let memberAliases: [String: String]
@@ -36,24 +36,24 @@ package struct WhatIfReport {
     }
   }
 
-  /// What works.
+  /// The status of the services, in the form that the question requires.
   package enum Answer {
-    /// Every service, and what may still fail then.
+    /// The status of each service, and the further failures that can be tolerated.
     case services([Outcome], left: [Left])
-    /// Side by side, and the names of the voters that are on several sides.
+    /// The sides of a partition, and the voting members that are on several sides.
     case sides([Side], onSeveralSides: [String])
-    /// One set of further failures after the other.
+    /// The results of a sweep over additional failures.
     case scenarios([Scenario])
   }
 
-  /// So many more failures of a class are survived, whichever they are.
+  /// The number of further failures of one type that are always survived.
   package typealias Left = (failureClass: FailureClass, count: Int)
 
-  /// A side of a partition: its names, as the question has them, and what works there.
+  /// One side of a partition: its names as the user gave them, and the status of its services.
   package typealias Side = (names: [String], services: [Outcome])
 
-  /// Some further failures, what works after them, and the services that work without them and not
-  /// with them, nor with a part of them.
+  /// A set of additional failures, the resulting statuses, and the services that this set takes
+  /// down but no subset of it does.
   package typealias Scenario = (failed: [Element], services: [Outcome], stopped: [Service])
 
   package let clusters: [Entry]

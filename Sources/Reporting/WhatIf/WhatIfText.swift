@@ -1,9 +1,9 @@
 internal import ClusterModel
 internal import FaultTolerance
 
-/// The answer of `what-if` for a terminal: `grep ^x` finds what is down.
+/// Renders the result of `what-if` for a terminal. `grep ^x` finds the outages.
 package enum WhatIfText {
-  /// Scenarios that are listed at most; JSON has them all.
+  /// The most scenarios to list. JSON output has them all.
   private static let mostScenarios = 40
 
   /// The report as UTF-8.
@@ -132,7 +132,7 @@ package enum WhatIfText {
     lines += ground(of: entry, terminal)
     for scenario in bad.prefix(mostScenarios) {
       let names = scenario.failed.map(Wording.spokenWithClass).joined(separator: " plus ")
-      // The mark is that of the table: one loss is enough.
+      // As in `table`, `x` marks a single point of failure.
       lines += terminal.paragraph(
         "losing \(names) takes down \(listed(scenario.stopped))", first: isPairs ? "  " : "x ",
         rest: "  ",
