@@ -1,6 +1,7 @@
 import ArgumentParser
 import ClusterModel
 import HaplanKit
+import Syntax
 
 /// When to colour.
 enum ColorChoice: String, ExpressibleByArgument, CaseIterable {
@@ -76,6 +77,9 @@ struct InputOptions: ParsableArguments {
       """)
   var controlPlanes: String?
 
+  @Option(help: "Check certificates as of this day, such as 2027-03-04. (default: now)")
+  var asOf: String?
+
   @Option(
     name: [.customShort("j", allowingJoined: true), .customLong("jobs")],
     help: "Number of files to read in parallel. Does not affect the output.")
@@ -93,6 +97,9 @@ struct InputOptions: ParsableArguments {
     if let controlPlanes, AssumedMachines.parse(controlPlanes) == nil {
       throw ValidationError(
         "--control-planes must be a number such as 3, or counts per zone such as a=1,b=1,c=1")
+    }
+    if let asOf, Timestamp.seconds(ofDate: asOf) == nil {
+      throw ValidationError("--as-of must be a date such as 2027-03-04")
     }
     if isolated, config != nil {
       throw ValidationError("--isolated and --config cannot be used together")
@@ -118,6 +125,8 @@ struct InputOptions: ParsableArguments {
     request.options.allowsEmpty = allowEmpty
     request.options.merges = merge
     request.options.jobs = jobs
+    // A certificate that expires during the day counts as expired.
+    request.options.asOf = asOf.flatMap(Timestamp.seconds(ofDate:)).map { $0 + 86_399 }
     request.options.controlPlanes = controlPlanes.flatMap(AssumedMachines.parse)
     request.options.configuration = isolated ? .none : ConfigurationChoice(asked: config)
     request.outputFile = outputFile

@@ -17,7 +17,9 @@ package struct PromiseReader {
       survive: survive(node["survive"]),
       duringMaintenance: readMaintenance(node["duringMaintenance"]),
       unavailability: availability(node["availability"]),
-      controllerTakeover: readTakeover(node["controllerTakeover"]))
+      controllerTakeover: readTakeover(node["controllerTakeover"]),
+      certificatesValidFor: Self.seconds("certificatesValidFor", in: node, &problems),
+      dataLoss: Self.seconds("dataLoss", in: node, &problems))
   }
 
   /// Reads the entries of `survive`.

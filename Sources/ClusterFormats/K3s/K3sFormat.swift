@@ -156,6 +156,7 @@ struct K3sReader {
     }
     removeDisabled(from: &part, node)
     addAPIAddresses(to: &part)
+    part.stated.upkeep.serverBackups = [layers.backup(at: anchor)].compactMap(\.self)
     for layer in layers.layers { readers[layer.file.id]?.give(to: &part) }
     return part
   }

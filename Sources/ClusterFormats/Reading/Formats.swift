@@ -33,6 +33,7 @@ package enum Formats {
     (ProcessListFormat.self, .others), (ServiceLogFormat.self, .others),
     (InspectFormat.self, .others), (DqliteFormat.self, .others), (ComposeFormat.self, .others),
     (MachineListFormat.self, .others), (ShellListFormat.self, .others),
+    (CertificateReportFormat.self, .all), (SnapshotFormat.self, .objects),
   ]
 
   /// Returns the formats that apply to this kind of file.
@@ -54,6 +55,7 @@ package enum Formats {
     var result = readText(input)
     if !input.isPage { addAnswers(to: &result, of: input) }
     MachineHeadings.note(in: &result.parts, of: input)
+    UpkeepFacts.add(to: &result, of: input)
     PrintingCommand.note(in: &result.parts, of: input.file)
     return result
   }

@@ -126,6 +126,7 @@ package enum ClusterSchema {
         "otherAddresses", .list(of: .text(example: "203.0.113.10")),
         "Additional IP addresses and host names of the node."),
       domains(of: "node"),
+      certificates,
       .init(
         "runs", .list(of: .choice(Component.allCases.map(\.program))),
         "Components that run on the node (default: all).", example: "[etcd]"),
@@ -203,6 +204,7 @@ package enum ClusterSchema {
     "The main etcd cluster.",
     membership + [
       flags("Command-line flags for all members.", "election-timeout", "2500"),
+      backup,
       .init("overrides", .list(of: override), "Separate etcd clusters for some resources."),
     ])
 
@@ -287,7 +289,7 @@ package enum ClusterSchema {
       .init("availability", availability, "Minimum availability of API writes."),
       .init(
         "controllerTakeover", .text(example: "30s"), "Maximum time for a leader failover."),
-    ])
+    ] + upkeepRequirements)
 
   private static let failing: [ObjectShape.Key] = [
     .init("unavailability", .fraction, "Fraction of the time spent down."),

@@ -27,6 +27,7 @@ public enum FormatName: String, CaseIterable, Hashable, Sendable {
   case componentConfig = "component-config"
   case nodeDump = "node-dump"
   case etcdctl
+  case certificateReport = "certificate-report"
 
   /// Whether its documents list the hosts of a whole cluster.
   public var listsHosts: Bool {

@@ -40,15 +40,22 @@ public struct Requirements: Sendable {
   public let unavailability: Located<Double>?
   /// The latest takeover allowed, in nanoseconds.
   public let controllerTakeover: Located<Int64>?
+  /// The minimum remaining validity of certificates, in seconds.
+  public let certificatesValidFor: Located<Int>?
+  /// The maximum time between etcd backups, in seconds.
+  public let dataLoss: Located<Int>?
 
   public init(
     survive: [Survive], duringMaintenance: Located<[Failures]>?, unavailability: Located<Double>?,
-    controllerTakeover: Located<Int64>?
+    controllerTakeover: Located<Int64>?, certificatesValidFor: Located<Int>? = nil,
+    dataLoss: Located<Int>? = nil
   ) {
     self.survive = survive
     self.duringMaintenance = duringMaintenance
     self.unavailability = unavailability
     self.controllerTakeover = controllerTakeover
+    self.certificatesValidFor = certificatesValidFor
+    self.dataLoss = dataLoss
   }
 }
 

@@ -54,6 +54,7 @@ extension Cluster {
     sealer.sealPresence(&stated, etcd: etcd, overrides: overrides, servers: apiServers)
     stated.leader = sealer.leader(stated, etcd)
     sealer.sealDependencies(&stated, balancers: balancers)
+    stated.upkeep = sealer.sealUpkeep(etcd: etcd)
     let starts = documents.compactMap(\.part.stated.start)
     stated.start = starts.first { $0.value == .lacks("cluster-init") }
     if stated.balancersStatedAt == nil {

@@ -22,7 +22,8 @@ extension Requirements {
       survive: survive.map {
         Survive(failures: called($0.failures), service: $0.service, span: $0.span)
       }, duringMaintenance: duringMaintenance.map { $0.map(called) },
-      unavailability: unavailability, controllerTakeover: controllerTakeover)
+      unavailability: unavailability, controllerTakeover: controllerTakeover,
+      certificatesValidFor: certificatesValidFor, dataLoss: dataLoss)
   }
 
   /// What is not known of them.

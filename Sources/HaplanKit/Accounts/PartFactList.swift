@@ -32,6 +32,9 @@ struct PartFactList {
       add("all load balancers", "\(part.balancers.count)", span)
     }
     add("kubelet connects to", part.stated.kubeletServer)
+    for certificate in part.stated.upkeep.certificates where certificate.role != .loopback {
+      add("expiry of \(certificate.role.rawValue)", certificate.date, certificate.span)
+    }
     add("workers", part.stated.workers.map { $0.map(String.init) })
     for group in part.machineGroups {
       add(group.kind, group.name.value, group.name.span)

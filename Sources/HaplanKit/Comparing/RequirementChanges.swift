@@ -26,6 +26,14 @@ enum RequirementChanges {
         "requirement.controllerTakeover", "takeover limit", old?.controllerTakeover,
         new?.controllerTakeover
       ) { GoDuration.format($0) },
+      limit(
+        "requirement.dataLoss", "data loss limit", old?.dataLoss, new?.dataLoss,
+        text: Timestamp.duration),
+      // This one is a minimum, so it is negated to compare like the other limits.
+      limit(
+        "requirement.certificatesValidFor", "required certificate validity",
+        old?.certificatesValidFor?.map { -$0 }, new?.certificatesValidFor?.map { -$0 }
+      ) { Timestamp.duration(-$0) },
     ]
     return dropped.map { fact($0, isDropped: true) } + added.map { fact($0, isDropped: false) }
       + limits.compactMap(\.self)

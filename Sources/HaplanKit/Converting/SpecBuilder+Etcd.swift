@@ -13,6 +13,7 @@ extension SpecBuilder {
     map.add("members", .list(etcd.members.map(member)))
     map.add("flags", flags)
     map.add("overrides", .list(cluster.overrides.map(override)))
+    map.add("backup", backup)
     return map.value
   }
 

@@ -128,6 +128,7 @@ struct SpecBuilder {
     map.add("address", node.address?.value)
     map.add("otherAddresses", .texts(node.otherAddresses.map(\.value)))
     map.add("domains", domains(node.domains))
+    map.add("certificates", certificates(of: node))
     let running = runs(node)
     if Set(running) != Set(Component.allCases) {
       if running.isEmpty { map.addEmptyList("runs") }

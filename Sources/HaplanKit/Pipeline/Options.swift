@@ -21,6 +21,8 @@ package struct Options: Sendable {
   package var controlPlanes: AssumedMachines?
   /// How running clusters are asked.
   package var live = LiveOptions()
+  /// The time at which certificates are checked, in seconds since 1970; `nil` means now.
+  package var asOf: Int?
   /// How many threads read and judge; `nil`: as many as there are processors. What is said does not
   /// depend on it.
   package var jobs: Int?

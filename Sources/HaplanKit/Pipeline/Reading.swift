@@ -114,6 +114,7 @@ extension Reading {
     reading.inputs = readings
     reading.noteUnused(declared)
     reading.applyPolicy(options)
+    reading.checkUpkeep(options)
     reading.noteRefusals(options)
     if reading.models.isEmpty, let open = readings.first(where: { !$0.notes.isEmpty }) {
       reading.remarks.append("\(open.file.path): \(open.notes[0])")

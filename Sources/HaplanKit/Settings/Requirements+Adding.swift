@@ -19,7 +19,10 @@ extension Requirements {
     return Requirements(
       survive: all, duringMaintenance: duringMaintenance ?? other.duringMaintenance,
       unavailability: Self.lower(unavailability, other.unavailability),
-      controllerTakeover: Self.lower(controllerTakeover, other.controllerTakeover))
+      controllerTakeover: Self.lower(controllerTakeover, other.controllerTakeover),
+      certificatesValidFor: [certificatesValidFor, other.certificatesValidFor].compactMap(\.self)
+        .max { $0.value < $1.value },
+      dataLoss: Self.lower(dataLoss, other.dataLoss))
   }
 
   /// Returns the same requirements, located in the file with this number.
@@ -30,7 +33,9 @@ extension Requirements {
         Survive(failures: $0.failures, service: $0.service, span: moved($0.span))
       }, duringMaintenance: duringMaintenance.map { Located($0.value, moved($0.span)) },
       unavailability: unavailability.map { Located($0.value, moved($0.span)) },
-      controllerTakeover: controllerTakeover.map { Located($0.value, moved($0.span)) })
+      controllerTakeover: controllerTakeover.map { Located($0.value, moved($0.span)) },
+      certificatesValidFor: certificatesValidFor.map { Located($0.value, moved($0.span)) },
+      dataLoss: dataLoss.map { Located($0.value, moved($0.span)) })
   }
 
   private static func lower<Limit: Comparable>(

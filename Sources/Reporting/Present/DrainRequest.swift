@@ -71,7 +71,7 @@ package struct DrainRequest {
       return DrainReport(
         .yes, "yes: \(Wording.listed(machines)) \(verb) no control-plane components")
     }
-    var report = evaluate(asked, assessment)
+    var report = cluster.consideringUpkeep(evaluate(asked, assessment), draining: asked)
     guard let query = cluster.stated.presence.query else { return report }
     // The response to a failed request could have turned any other answer into a no.
     if report.status != .no, let failure = query.failures.first { return .blocked(by: failure) }

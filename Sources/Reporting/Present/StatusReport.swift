@@ -94,7 +94,9 @@ package struct StatusReport {
 extension Assessment {
   fileprivate static let everythingIsUp = "everything is up"
 
-  fileprivate var isAtRisk: Bool { isEndangered || cluster.refusal != nil }
+  fileprivate var isAtRisk: Bool {
+    isEndangered || cluster.refusal != nil || cluster.needsUrgentUpkeep
+  }
 
   /// The summary with the present state in it. If the cluster is at risk, that becomes the headline.
   fileprivate var statusSummary: Summary {
@@ -103,7 +105,8 @@ extension Assessment {
     let failures = cluster.failedRequests.filter(\.affects.isEmpty)
     let isStoreKnown = cluster.etcd.isComplete || cluster.stated.otherDatastore != nil
     let isProven = doubts.isEmpty && cluster.failedRequests.isEmpty && now != nil && isStoreKnown
-    let trouble = troubleSentence
+    let clauses = [troubleSentence].compactMap(\.self) + cluster.upkeepClauses
+    let trouble = clauses.isEmpty ? nil : clauses.joined(separator: "; ")
     let headline = isAtRisk && design.onceFixed == nil ? trouble : nil
     let calm =
       now == nil

@@ -44,6 +44,12 @@ struct RequirementResult {
       results.append(takeover(limit, assessment))
     }
     return results
+      + assessment.cluster.upkeepRequirements.map { result in
+        let subject = result.key == "dataLoss" ? "data loss of at most" : "certificates valid for"
+        return Self(
+          id: "\(result.key)/\(result.limit.value)", text: "\(subject) \(result.limit.value)",
+          status: result.isMet.map { $0 ? .met : .notMet } ?? .notProven, detail: result.detail)
+      }
   }
 
   private static func id(of failures: [Requirements.Failures]) -> String {

@@ -23,6 +23,7 @@ enum ReviewFacts {
     default: break
     }
     if let version = cluster.kubernetesVersion { facts.append(("Kubernetes", version.value)) }
+    facts += assessment.upkeepFacts
     if assessment.status(of: .apiWrite) == .works,
       let share = assessment.unavailability(of: .apiWrite)
     {

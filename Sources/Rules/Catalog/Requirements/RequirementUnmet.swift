@@ -37,7 +37,7 @@ struct RequirementUnmet: Rule {
       + [
         maintenance(requirements, view), availability(requirements, view),
         takeover(requirements, view),
-      ].compactMap(\.self)
+      ].compactMap(\.self) + view.upkeepViolations(isMet: false, "is not met")
   }
 
   private func survive(_ entry: Requirements.Survive, _ view: ClusterView) -> Violation? {

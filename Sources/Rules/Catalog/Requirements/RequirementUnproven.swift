@@ -34,6 +34,7 @@ struct RequirementUnproven: Rule {
     return requirements.allSurvived.filter { entry in !undefined.contains { $0.span == entry.span }
     }
     .compactMap { survive($0, view) } + [takeover(requirements, view)].compactMap(\.self)
+      + view.upkeepViolations(isMet: nil, "cannot be proven")
   }
 
   private func survive(_ entry: Requirements.Survive, _ view: ClusterView) -> Violation? {

@@ -1,0 +1,52 @@
+internal import ClusterModel
+internal import Syntax
+
+/// Adds certificates and database sizes to the parts that other formats have read from a file.
+enum UpkeepFacts {
+  static func add(to result: inout ReadResult, of input: FormatInput) {
+    guard !result.parts.isEmpty, !input.isPage else { return }
+    for (index, part) in result.parts.enumerated()
+    where input.isFile && part.isOfMachine && !part.isLive && part.machineStated == nil {
+      let files = CertificateFiles(of: part, input)
+      result.parts[index].stated.upkeep.certificates += files.certificates
+      result.problems += files.problems
+    }
+    if let index = result.parts.lastIndex(where: { $0.format == .etcdctl }) {
+      result.parts[index].stated.upkeep.databases = DatabaseSizes.read(input)
+    }
+    if input.hasObjects, input.contains("startedAt") {
+      let objects = input.documents.documents.flatMap(\.root.objects)
+      result.parts[result.parts.count - 1].stated.upkeep.certificates += loopbacks(in: objects)
+    }
+  }
+
+  /// Returns the certificate that each running API server created for its own client at startup. It lasts
+  /// one year, and three from 1.33 (k8s.io/apiserver pkg/server/options/serving_with_loopback.go).
+  private static func loopbacks(in objects: [DataNode]) -> [Certificate] {
+    lazy var newest = objects.flatMap(times).max()
+    return objects.compactMap { object in
+      guard let pod = ComponentPod(object), pod.component == .apiServer,
+        let status = object["status"]?["containerStatuses"]?.children.first(where: {
+          $0["name"]?.text == Component.apiServer.program
+        }), let start = status["state"]?["running"]?.located("startedAt"),
+        let started = Timestamp.seconds(start.value),
+        let tag = status["image"]?.text.prefix(while: { $0 != "@" }).split(separator: ":").last,
+        let version = KubernetesVersion.parse(String(tag)), version.major == 1
+      else { return nil }
+      var certificate = Certificate(
+        .loopback, expires: started + (version.minor < 33 ? 365 : 1096) * 86_400, at: start.span,
+        machine: pod.machine.value)
+      certificate.checkedAt = max(started, newest ?? started)
+      return certificate
+    }
+  }
+
+  /// Returns the times at which an object was last updated.
+  private static func times(of object: DataNode) -> [Int] {
+    let conditions = (object["status"]?["conditions"]?.children ?? []).flatMap {
+      [$0["lastHeartbeatTime"], $0["lastTransitionTime"]]
+    }
+    return (conditions + [object["spec"]?["renewTime"], object["metadata"]?["creationTimestamp"]])
+      .compactMap { $0.flatMap { Timestamp.seconds($0.text) } }
+  }
+}

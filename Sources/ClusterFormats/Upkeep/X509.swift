@@ -1,0 +1,102 @@
+internal import SwiftASN1
+internal import Syntax
+
+/// The two fields of an X.509 certificate (RFC 5280) that haplan uses.
+struct X509 {
+  /// `notAfter`, in seconds since 1970.
+  let expires: Int
+  /// The DNS names and IP addresses among the subject alternative names.
+  let names: [String]
+
+  /// Returns each `CERTIFICATE` block of a PEM text, or `nil` for a
+  /// malformed one. Other blocks, such as keys, are not decoded.
+  static func blocks(in file: SourceFile) -> [X509?] {
+    var blocks: [X509?] = []
+    var body: [UInt8]?
+    for line in file.lines {
+      let text = file.bytes[line].drop(while: \.isWhitespace)
+      if text.starts(with: "-----BEGIN CERTIFICATE-----".utf8) {
+        blocks.append(nil)
+        body = []
+      } else if text.starts(with: "-----".utf8) {
+        if let body, text.starts(with: "-----END CERTIFICATE-----".utf8) {
+          blocks[blocks.count - 1] = decodeBase64(body).flatMap { X509(der: $0) }
+        }
+        body = nil
+      } else {
+        body?.append(contentsOf: text)
+      }
+    }
+    return blocks
+  }
+
+  /// Returns the bytes that a base64 text encodes; `nil` if it has other characters.
+  static func decodeBase64(_ text: [UInt8]) -> [UInt8]? {
+    let alphabet = Array("ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/".utf8)
+    var bytes: [UInt8] = []
+    var (buffer, bits) = (0, 0)
+    for byte in text where !byte.isWhitespace && byte != UInt8(ascii: "=") {
+      guard let value = alphabet.firstIndex(of: byte) else { return nil }
+      (buffer, bits) = ((buffer << 6 | value) & 0xFFFF, bits + 6)
+      if bits >= 8 {
+        bits -= 8
+        bytes.append(UInt8(truncatingIfNeeded: buffer >> bits))
+      }
+    }
+    return bytes
+  }
+
+  private init?(der: [UInt8]) {
+    guard let root = try? DER.parse(der), let body = root.children.first else { return nil }
+    // Without the optional version: serial number, algorithm, issuer, validity, subject and key.
+    let fields = body.children.filter { $0.identifier.tagClass == .universal }
+    guard fields.count == 6, fields[3].children.count == 2,
+      let expires = Self.seconds(fields[3].children[1]),
+      let names = try? Self.names(in: body.children.first { $0.hasTag(3) })
+    else { return nil }
+    self.expires = expires
+    self.names = names
+  }
+
+  private static func seconds(_ node: ASN1Node) -> Int? {
+    if let time = try? UTCTime(derEncoded: node) {
+      return Timestamp.seconds(
+        year: time.year, month: time.month, day: time.day, hour: time.hours, minute: time.minutes,
+        second: time.seconds)
+    }
+    guard let time = try? GeneralizedTime(derEncoded: node) else { return nil }
+    return Timestamp.seconds(
+      year: time.year, month: time.month, day: time.day, hour: time.hours, minute: time.minutes,
+      second: time.seconds)
+  }
+
+  private static func names(in extensions: ASN1Node?) throws -> [String] {
+    // The encoding of the object identifier 2.5.29.17, subjectAltName.
+    let entry = extensions?.children.first?.children.first {
+      $0.children.first?.encodedBytes.elementsEqual([0x06, 0x03, 0x55, 0x1D, 0x11]) == true
+    }
+    guard let value = entry?.children.last else { return [] }
+    return try DER.parse(ASN1OctetString(derEncoded: value).bytes).children.compactMap { name in
+      guard case .primitive(let bytes) = name.content else { return nil }
+      if name.hasTag(2) { return String(decoding: bytes, as: UTF8.self) }
+      return name.hasTag(7) ? address(Array(bytes)) : nil
+    }
+  }
+
+  private static func address(_ bytes: [UInt8]) -> String? {
+    if bytes.count == 4 { return bytes.map { String($0) }.joined(separator: ".") }
+    guard bytes.count == 16 else { return nil }
+    let groups = (0..<8).map { String(Int(bytes[2 * $0]) << 8 | Int(bytes[2 * $0 + 1]), radix: 16) }
+    return IPAddress.parse(groups.joined(separator: ":"))?.description
+  }
+}
+
+extension ASN1Node {
+  fileprivate var children: [ASN1Node] {
+    if case .constructed(let nodes) = content { Array(nodes) } else { [] }
+  }
+
+  fileprivate func hasTag(_ number: UInt) -> Bool {
+    identifier.tagClass == .contextSpecific && identifier.tagNumber == number
+  }
+}

@@ -1,0 +1,182 @@
+public import Syntax
+
+extension Cluster {
+  /// The certificates that the control plane needs.
+  public var certificates: [Certificate] { stated.upkeep.certificates }
+
+  /// The etcd members whose database has reached 80% of the quota, the fullest first.
+  public var crowdedDatabases: [EtcdDatabase] {
+    stated.upkeep.databases.filter { $0.percent >= 80 }.sorted { $0.percent > $1.percent }
+  }
+
+  /// The serving certificates that are not valid for the endpoint.
+  public var certificatesLackingEndpoint: [Certificate] {
+    // A load balancer that terminates TLS presents its own certificate.
+    guard !certificates.isEmpty, let host = endpointHost, !Placeholder.isUnknown(host),
+      host != "localhost", !IPAddress.isLoopback(host), balancers.allSatisfy({ $0.endsTLS == nil })
+    else { return [] }
+    let only = endpointNode.map { nodes[$0].name }
+    return certificates.filter { !$0.mayCover(host) && (only == nil || $0.machine == only) }
+  }
+
+  /// Whether no API server has a certificate that is valid for the endpoint.
+  public var isEndpointUncertified: Bool {
+    let lacking = certificatesLackingEndpoint.map(\.machine)
+    guard !lacking.isEmpty else { return false }
+    return endpointNode != nil
+      || isControlPlaneComplete && apiServers.allSatisfy { lacking.contains($0.name) }
+  }
+
+  /// The endpoint without its port.
+  public var endpointHost: String? {
+    endpoint.map { EndpointURL.parse($0.value)?.host ?? HostPort.parse($0.value)?.host ?? $0.value }
+  }
+
+  /// The backups of etcd as a whole; `nil` if the input shows none.
+  public var backup: Backup? {
+    if let declared = stated.upkeep.declaredBackup { return declared }
+    guard stated.otherDatastore == nil, !etcd.members.isEmpty else { return nil }
+    if formats.contains(.kops) {
+      var backup = Backup(at: anchor)
+      (backup.interval, backup.storage, backup.isDefault) = (15 * 60, .elsewhere, true)
+      return backup
+    }
+    let servers = stated.upkeep.serverBackups
+    let active = servers.filter { !$0.isOff }
+    // A server whose config is missing may still take snapshots.
+    guard var backup = active.min(by: { $0.interval ?? .max < $1.interval ?? .max }) else {
+      return servers.count >= etcd.members.count ? servers.first : nil
+    }
+    backup.isDefault = servers.allSatisfy(\.isDefault)
+    if active.contains(where: { $0.storage == .elsewhere }) { backup.storage = .elsewhere }
+    if active.contains(where: { $0.schedule != backup.schedule }) { backup.schedule = "" }
+    return backup
+  }
+
+  /// Returns the cluster with its certificates and etcd space as dependencies. Certificates are checked
+  /// at `time`; unless `isRequested`, those that exist only in a dump are checked at the time of the dump.
+  public func checkingUpkeep(at time: Int, isRequested: Bool) -> Cluster {
+    guard !certificates.isEmpty || !stated.upkeep.databases.isEmpty else { return self }
+    var stated = stated
+    stated.upkeep.certificates = certificates.compactMap { certificate in
+      var certificate = certificate
+      certificate.checkedAt = isRequested ? time : certificate.checkedAt ?? time
+      // Every restart replaces the loopback certificate, so a distant date says nothing.
+      return certificate.role == .loopback && !certificate.expiresSoon ? nil : certificate
+    }
+    stated.upkeep.databases = stated.upkeep.databases.map { database in
+      var database = database
+      database.quota = database.quota ?? configuredQuota(ofMember: database.member)
+      return database
+    }
+    stated.dependencies += with(stated: stated).upkeepDependencies
+    return with(
+      supposed: supposed?.checkingUpkeep(at: time, isRequested: isRequested), stated: stated)
+  }
+
+  private var upkeepDependencies: [Dependency] {
+    var all = certificates.compactMap(\.dependency)
+    if isEndpointUncertified, let host = endpointHost, let first = certificatesLackingEndpoint.first
+    {
+      var dependency = Dependency(.certificate, name: host, at: first.span)
+      dependency.dependents = [.service(.apiWrite)]
+      dependency.hasFailed = true
+      dependency.failure = "no API server has a certificate for the endpoint \(host)"
+      dependency.recovery = "reissue the serving certificates with the name \(host)"
+      dependency.remedy = dependency.recovery
+      all.append(dependency)
+    }
+    return all
+      + crowdedDatabases.map { database in
+        var dependency = Dependency(.etcdSpace, name: database.member, at: database.span)
+        dependency.dependents = [Service.apiWrite, .nodeHeartbeats, .scheduling, .reconciliation]
+          .map { .service($0) }
+        dependency.failure = "etcd member \(database.member) is full, so etcd rejects all writes"
+        dependency.recovery = "free space and run `etcdctl alarm disarm`"
+        dependency.remedy = database.remedy
+        return dependency
+      }
+  }
+
+  /// Returns the member's `--quota-backend-bytes`; `nil` if the input does not show its flags.
+  private func configuredQuota(ofMember name: String) -> Int? {
+    let machine = etcd.members.first { $0.name == name }?.node.map { nodes[$0].name } ?? name
+    let all = invocations(of: .etcd)
+    guard
+      let invocation = all.first(where: { $0.machine == machine })
+        ?? all.first(where: { $0.machine == nil })
+    else { return nil }
+    let fact = invocation.value("quota-backend-bytes", default: 0) {
+      GoInt.parse($0).map { Int($0) }
+    }
+    // Other installers, such as Kubespray and kOps, set a quota in files that are not part of the input.
+    let showsFlags =
+      invocation.layers.contains { flagSets[$0].isOfCommand || flagSets[$0].format == .etcdConfig }
+      || formats.contains { [.kubeadm, .k3s, .talos].contains($0) }
+        && etcd.topology?.value != .external
+    guard fact.isStated || showsFlags else { return nil }
+    return fact.value.map { $0 == 0 ? EtcdDatabase.defaultQuota : $0 }
+  }
+}
+
+/// The result of `certificatesValidFor` or `dataLoss`.
+public struct UpkeepRequirement: Sendable {
+  /// The key under `requirements`.
+  public let key: String
+  /// The required time, as in `60d`.
+  public let limit: Located<String>
+  /// Whether the cluster meets it; `nil` if the input does not show.
+  public let isMet: Bool?
+  /// The evidence, or the missing fact.
+  public let detail: String
+  /// The imperative that meets the requirement, or provides the missing fact.
+  public let help: String
+}
+
+extension Cluster {
+  /// The results of the requirements on certificates and backups.
+  public var upkeepRequirements: [UpkeepRequirement] {
+    [
+      stated.requirements?.certificatesValidFor.map(validity),
+      stated.requirements?.dataLoss.map(dataLoss),
+    ].compactMap(\.self)
+  }
+
+  private func validity(_ limit: Located<Int>) -> UpkeepRequirement {
+    func result(_ isMet: Bool?, _ detail: String, _ help: String) -> UpkeepRequirement {
+      UpkeepRequirement(
+        key: "certificatesValidFor", limit: limit.map(Timestamp.duration), isMet: isMet,
+        detail: detail, help: help)
+    }
+    let short = certificates.filter { $0.expires(withinSeconds: limit.value) }
+    if let clause = short.expiryClause { return result(false, clause, short[0].renewal) }
+    let known = Set(certificates.filter { !$0.role.isAuthority }.map(\.machine))
+    let missing = nodes.first { !known.contains($0.name) }
+    guard missing == nil, isControlPlaneComplete, let first = certificates.map(\.expires).min()
+    else {
+      return result(
+        nil, "the input shows no certificates for \(missing?.name ?? "some nodes")",
+        "add each node's certificate report or PEM files, or set `certificates` in a spec")
+    }
+    return result(true, "the first expires on \(Timestamp.date(first))", "")
+  }
+
+  private func dataLoss(_ limit: Located<Int>) -> UpkeepRequirement {
+    func result(_ isMet: Bool?, _ detail: String, _ help: String) -> UpkeepRequirement {
+      UpkeepRequirement(
+        key: "dataLoss", limit: limit.map(Timestamp.duration), isMet: isMet, detail: detail,
+        help: help)
+    }
+    let help = "back up etcd at least every \(Timestamp.duration(limit.value))"
+    let declare = "set `etcd.backup` in a spec"
+    if backup?.isOff == true { return result(false, "etcd backups are turned off", help) }
+    guard let backup, let interval = backup.interval else {
+      return result(nil, "the input shows no backup schedule", declare)
+    }
+    let detail = "etcd backups are up to \(Timestamp.duration(interval)) apart"
+    if interval <= limit.value { return result(true, detail, "") }
+    return backup.schedule.isEmpty && !backup.isDefault
+      ? result(nil, "the servers have different snapshot schedules", declare)
+      : result(false, detail, help)
+  }
+}

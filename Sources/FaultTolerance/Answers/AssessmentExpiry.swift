@@ -1,0 +1,39 @@
+package import ClusterModel
+internal import Syntax
+
+extension Assessment {
+  /// The day on which services go down unless certificates are renewed.
+  package struct ExpiryOutage {
+    package let date: String
+    package let services: [Service]
+
+    /// A clause such as "API writes and scheduling down from 2027-03-06".
+    package var clause: String {
+      "\(Words.listed(services.map(\.spoken))) down from \(date)"
+    }
+  }
+
+  /// The outages that expiring certificates cause, earliest first. They do not depend on the clock.
+  package var expiryOutages: [ExpiryOutage] {
+    var stated = cluster.stated
+    for index in stated.dependencies.indices where stated.dependencies[index].expires != nil {
+      stated.dependencies[index].hasFailed = false
+    }
+    let byDate = Dictionary(grouping: stated.dependencies.filter { $0.expires != nil }) {
+      Timestamp.date($0.expires ?? 0)
+    }
+    guard !byDate.isEmpty else { return [] }
+    let renewed = Assessment(cluster.with(stated: stated))
+    var up = Service.allCases.filter { $0 != .controlPlane && renewed.status(of: $0) != .down }
+    var expired: [Element] = []
+    var outages: [ExpiryOutage] = []
+    for (date, dependencies) in byDate.sorted(by: { $0.key < $1.key }) where !up.isEmpty {
+      expired += dependencies.map(\.element)
+      let statuses = renewed.afterFailing(expired)
+      let down = up.filter { statuses[$0] == .down }
+      up.removeAll(where: down.contains)
+      if !down.isEmpty { outages.append(ExpiryOutage(date: date, services: down)) }
+    }
+    return outages
+  }
+}

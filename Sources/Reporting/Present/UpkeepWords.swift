@@ -1,0 +1,57 @@
+internal import ClusterModel
+internal import FaultTolerance
+internal import Syntax
+
+extension Assessment {
+  /// The table's lines on certificates, etcd space and backups. They hold dates, never countdowns.
+  var upkeepFacts: [(label: String, text: String)] {
+    var facts: [(label: String, text: String)] = []
+    if let first = cluster.certificates.min(by: { $0.expires < $1.expires }) {
+      let place = first.machine.map { " on \($0)" } ?? ""
+      let outages = expiryOutages.map(\.clause).joined(separator: "; ")
+      facts.append(
+        (
+          "Certificates",
+          "first expiry on \(first.date) (\(first.role.rawValue)\(place))"
+            + (outages.isEmpty ? "" : "; without renewal: \(outages)")
+        ))
+    }
+    if let fullest = cluster.crowdedDatabases.first { facts.append(("etcd space", fullest.clause)) }
+    if let backup = cluster.backup, !backup.isDefault { facts.append(("Backups", backup.phrase)) }
+    return facts
+  }
+}
+
+extension Cluster {
+  /// The certificates and etcd members that need attention now, as clauses.
+  var upkeepClauses: [String] {
+    let expiring = certificates.filter { $0.expiresSoon && !$0.hasExpired }
+    return [
+      certificates.filter(\.hasExpired).expiryClause, crowdedDatabases.first?.clause,
+      expiring.expiryClause,
+    ].compactMap(\.self)
+  }
+
+  /// Whether a certificate has expired, or etcd is about to reject writes.
+  var needsUrgentUpkeep: Bool {
+    certificates.contains(where: \.hasExpired) || crowdedDatabases.contains(where: \.isCritical)
+  }
+
+  /// Returns the answer of `can-drain` with expired certificates and etcd space taken into account.
+  func consideringUpkeep(_ answer: DrainReport, draining machines: [String]) -> DrainReport {
+    let expired = certificates.filter(\.hasExpired)
+    let isRenewed = expired.contains {
+      $0.isRenewedByRestart && $0.machine.map(machines.contains) == true
+    }
+    guard answer.status == .yes else { return answer }
+    guard !isRenewed, nodes.contains(where: { machines.contains($0.name) }),
+      let clause = expired.expiryClause
+    else {
+      var answer = answer
+      answer.notes += upkeepClauses
+      return answer
+    }
+    return DrainReport(
+      .no, "no: \(clause), so closed connections cannot be reopened; \(expired[0].renewal)")
+  }
+}

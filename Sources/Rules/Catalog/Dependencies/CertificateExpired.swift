@@ -1,0 +1,23 @@
+import ClusterModel
+
+struct CertificateExpired: Rule {
+  static let about = RuleAbout(
+    name: "certificate-expired", category: .pki, grades: [.refused],
+    summary: "A certificate that the control plane needs has expired.",
+    rationale: """
+      A component with an expired certificate cannot open or accept new connections. Existing \
+      connections keep working, so the outage often starts only with the next restart.
+      """,
+    remedy: "Renew the certificate, and restart the component that uses it.",
+    sources: [
+      "kubernetes.io, Certificate Management with kubeadm", "docs.k3s.io, k3s certificate",
+    ],
+    examples: [
+      .bad(ExampleCluster.certificate(expiring: "⟦2021-03-04⟧")),
+      .good(ExampleCluster.certificate(expiring: "2099-03-04")),
+    ])
+
+  func violations(in view: ClusterView) -> [Violation] {
+    view.expiryViolation(of: view.cluster.certificates.filter(\.hasExpired))
+  }
+}

@@ -1,0 +1,60 @@
+import ClusterModel
+import Syntax
+
+struct EtcdQuotaNear: Rule {
+  private static let alarmed = Grade.refused.only("the NOSPACE alarm is raised")
+
+  static let about = RuleAbout(
+    name: "etcd-quota-near", category: .recovery, grades: [.flaw, alarmed],
+    summary: "An etcd member's database has reached 80% of its quota.",
+    rationale: """
+      When one member's database file reaches the quota, etcd raises an alarm and all members reject \
+      writes. Reads and /readyz keep working, and the alarm stays until an operator disarms it.
+      """,
+    remedy: "Defragment etcd, delete unused objects, or raise --quota-backend-bytes.",
+    sources: ["etcd server/storage/quota.go", "etcd.io docs, Maintenance: space quota"],
+    examples: [
+      .bad(status(size: "⟦2088763392⟧"), file: "status.json"),
+      .good(status(size: "208876339"), file: "status.json"),
+    ])
+
+  private static func status(size: String) -> String {
+    """
+    [{"Endpoint": "https://10.0.0.1:2379",
+      "Status": {"header": {"member_id": 1}, "leader": 1, "raftTerm": 4, "version": "3.6.6",
+        "dbSize": \(size), "dbSizeQuota": 2147483648}}]
+
+    """
+  }
+
+  func violations(in view: ClusterView) -> [Violation] {
+    if var violation = view.alarmViolation("NOSPACE", "a member has reached its quota") {
+      violation.grade = Self.alarmed
+      violation.help =
+        "run `etcdctl compact` and `etcdctl defrag`, or raise --quota-backend-bytes; then run "
+        + "`etcdctl alarm disarm`"
+      return [violation]
+    }
+    let crowded = view.cluster.crowdedDatabases
+    guard let fullest = crowded.first else { return [] }
+    var violation = Violation(
+      "\(fullest.clause), and one full member stops writes on all members", at: fullest.span)
+    violation.related = crowded.dropFirst().map {
+      .init("\($0.member) is at \($0.percent)%", at: $0.span)
+    }
+    violation.help = fullest.remedy
+    return [violation]
+  }
+}
+
+extension ClusterView {
+  /// Returns a violation if etcd reports the alarm `name`, which it raises because of `reason`.
+  func alarmViolation(_ name: String, _ reason: String) -> Violation? {
+    let alarm = cluster.stated.outages?.first { outage in
+      if case .refusing(let words) = outage.cause { words.contains("alarm \(name)") } else { false }
+    }
+    return alarm.map {
+      Violation("etcd rejects writes because \(reason) (alarm \(name))", at: $0.span)
+    }
+  }
+}
