@@ -1,9 +1,9 @@
-/// How every command ends.
+/// The exit statuses that all commands share.
 enum ExitStatus: Int32, Error {
-  /// Done, nothing at or above `--fail-on`.
+  /// Success, with no findings at or above `--fail-on`.
   case done = 0
-  /// Findings at or above it.
+  /// Findings at or above `--fail-on`, or another negative result.
   case found = 1
-  /// The job could not be done, or an input has a problem.
+  /// The command failed, or an input is invalid.
   case impossible = 2
 }

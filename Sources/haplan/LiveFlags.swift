@@ -1,7 +1,7 @@
 import ArgumentParser
 import Syntax
 
-/// kubectl's own flags: which cluster is asked, and as whom.
+/// The kubectl flags that select a running cluster and the user to query it as.
 struct LiveFlags: ParsableArguments {
   @Option(help: "The kubeconfig context to query. Without a path, that cluster is the input.")
   var context: String?
@@ -21,7 +21,7 @@ struct LiveFlags: ParsableArguments {
   @Option(help: "The timeout for each request, such as 5s (default: 20s).")
   var requestTimeout: String?
 
-  /// The flags as kubectl takes them.
+  /// The flags to pass on to kubectl.
   var flags: [String] {
     let all = [
       ("kubeconfig", kubeconfig), ("cluster", cluster), ("user", user), ("as", impersonated),
@@ -30,12 +30,12 @@ struct LiveFlags: ParsableArguments {
     return all.compactMap { name, value in value.map { "--\(name)=\($0)" } }
   }
 
-  /// How long haplan itself waits: a second more than kubectl does, which tells more of the cause.
+  /// haplan's own timeout. It is a second longer than kubectl's, whose error is more specific.
   var seconds: Int? {
     requestTimeout.flatMap { Self.seconds(in: $0) ?? Int($0) }.flatMap { $0 > 0 ? $0 + 1 : nil }
   }
 
-  /// The whole seconds of a time such as `10m`; `nil` for what is none.
+  /// Parses a Go duration such as `10m` into whole seconds. Returns `nil` if it is invalid.
   static func seconds(in text: String) -> Int? {
     (try? GoDuration.parse(text).get()).map { Int($0 / 1_000_000_000) }
   }

@@ -12,14 +12,16 @@ struct MigrationRun {
   var live: [String] = []
   var migrator = Migrator()
 
-  /// Ends with status 2 where an input has a problem, or the two cannot be compared.
+  /// Plans the migration. Exits with status 2 if an input is invalid or the sides cannot be
+  /// compared.
   func report() throws -> MigrationReport {
     let from = try read(self.from)
     let to = try read(self.to)
     return try report(from: from, to: to)
   }
 
-  /// The way to the fewest changes that survive this; where nothing has to change, there is none.
+  /// Plans the migration to the fewest changes that survive `asked`. It has no steps if none are
+  /// needed.
   func report(
     surviving asked: [Requirements.Survive]
   ) throws -> MigrationReport {

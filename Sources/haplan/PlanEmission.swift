@@ -3,7 +3,7 @@ import HaplanKit
 import Planning
 import Reporting
 
-/// What `plan` writes besides its answer: the files of the tools that will run the cluster.
+/// The options of `plan` that generate config files for the tools that will run the cluster.
 struct PlanEmission: ParsableArguments {
   @Option(
     help: """
@@ -18,7 +18,7 @@ struct PlanEmission: ParsableArguments {
   @ArgumentParser.Flag(help: "Overwrite files in the output directory that have different content.")
   var overwrite = false
 
-  /// Writes a folder, and lists what it wrote.
+  /// Writes the output directory and lists the files.
   func write(_ folder: FolderWriting, list stream: Output.Stream) throws {
     var folder = folder
     try folder.write(overwriting: overwrite)
@@ -36,7 +36,7 @@ struct PlanEmission: ParsableArguments {
     }
   }
 
-  /// `nil` where nothing is to be emitted, or the plan found nothing.
+  /// Returns the files to write, or `nil` if `--emit` was not passed or the plan is infeasible.
   func folder(for plan: Plan) throws(Refusal) -> FolderWriting? {
     guard let tools = try tools() else {
       if outputFolder != nil || overwrite {

@@ -1,17 +1,17 @@
-/// haplan as `kubectl haplan`: the same program under the name `kubectl-haplan`.
+/// Support for running as `kubectl haplan`, when the executable is named `kubectl-haplan`.
 enum Plugin {
   static let isOn =
     CommandLine.arguments.first?.split(separator: "/").last?.hasPrefix("kubectl-") == true
 
-  /// What the program is called in its help.
+  /// The command name shown in help.
   static let title = isOn ? "kubectl haplan" : "haplan"
 
   private static let kubectlFlags = [
     "--context", "--kubeconfig", "--cluster", "--user", "--as", "--request-timeout",
   ]
 
-  /// The words of the command line. Without a command kubectl's plugin tells the status; namespaces mean
-  /// nothing to it, and may be given.
+  /// Returns the arguments adapted for the plugin: `status` is the default command, and namespace
+  /// flags are accepted but ignored.
   static func arguments(_ words: [String], commands: [String]) -> [String] {
     guard isOn else { return words }
     var rest = words[...]

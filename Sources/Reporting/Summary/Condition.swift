@@ -103,11 +103,11 @@ extension Cluster {
     return isOfK0s ? memberCommand(orPods: false) : "the output of `kubectl get nodes -o yaml`"
   }
 
-  /// Its controllers are no nodes where they run no workloads.
+  /// Whether the cluster runs k0s, whose controllers are not nodes unless they run workloads.
   private var isOfK0s: Bool { stated.shutBy?.value == "k0s" || formats.contains(.k0sctl) }
 
-  /// What prints the members of etcd; its pods tell them too, in whatever namespace they are, where a
-  /// distribution has such pods.
+  /// Returns the command output that lists the etcd members. `orPods` also offers the pod list, for
+  /// distributions that run etcd as pods.
   private func memberCommand(orPods: Bool) -> String {
     if isOfK0s { return "the output of `k0s etcd member-list`" }
     if stated.shutBy?.value == "Talos" || formats.contains(.talos) {

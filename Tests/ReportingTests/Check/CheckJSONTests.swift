@@ -168,7 +168,7 @@ import Testing
     #expect(text.contains("\"help\": null"))
   }
 
-  /// By path, offset, rule, whatever the numbers of the files.
+  /// Findings sort by path, offset and rule, regardless of file IDs.
   @Test func order() throws {
     let files = [file("abc", path: "b.yaml"), file("abc", path: "a.yaml", id: 1)]
     let findings = [

@@ -132,7 +132,7 @@ import Testing
     #expect(coloured.contains("\u{1B}[1;31merror[a-rule]\u{1B}[0m"))
   }
 
-  /// Whatever the input says, a terminal gets text and line breaks only.
+  /// Control characters in the input never reach the output.
   @Test func nothingOfTheInputReachesTheTerminal() {
     let evil = "\u{1B}]0;x\u{7}\u{9B}2J\r\u{202E}\u{0}"
     let input = file("\(evil): \(evil)\n", path: "\(evil).yaml")

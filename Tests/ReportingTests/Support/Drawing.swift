@@ -2,12 +2,12 @@ import Syntax
 
 @testable import Reporting
 
-/// A file of a test, by its number and text.
+/// Returns a source file with the given text.
 func file(_ text: String, path: String = "a.yaml", id: UInt32 = 0) -> SourceFile {
   SourceFile(id: FileID(id), path: path, text: text)
 }
 
-/// The place of the nth mention of a text (from 1).
+/// Returns the range of the nth occurrence of `text`, counting from 1.
 func place(_ text: String, in file: SourceFile, nth: Int = 1) -> Span {
   let needle = Array(text.utf8)
   var found = 0
@@ -19,7 +19,7 @@ func place(_ text: String, in file: SourceFile, nth: Int = 1) -> Span {
   preconditionFailure("no such text: \(text)")
 }
 
-/// The snippet of a primary place and others, without colour.
+/// Returns the uncolored snippet for a primary range and any related ones.
 func drawing(
   _ primary: Span, _ label: String = "", others: [(Span, String)] = [], in files: SourceFile...
 ) -> String {

@@ -2,11 +2,12 @@ import ClusterModel
 import Folding
 import Syntax
 
-/// Clusters of a few machines, sealed from a part as a reader would have made it.
+/// Small clusters, each built from one fragment like those that the readers produce.
 enum SampleCluster {
   static let span = Span(FileID(0), 0, 5)
 
-  /// A master in each of these zones, with an etcd member on each; `nil` for no zone.
+  /// Returns a cluster with stacked etcd and one control-plane node per entry of `zones`. A `nil`
+  /// entry has no zone.
   static func stacked(
     name: String = "prod", zones: [String?], balancers: [String?] = [],
     change: (inout ClusterPart) -> Void = { _ in }
@@ -19,7 +20,7 @@ enum SampleCluster {
     return Cluster(sealing: [part], name: name) { _ in nil }
   }
 
-  /// Members on machines of their own, and masters, in these zones.
+  /// Returns a cluster with external etcd members and control-plane nodes in the given zones.
   static func external(
     name: String = "prod", members: [String?], masters: [String?], balancers: [String?] = [],
     change: (inout ClusterPart) -> Void = { _ in }
@@ -37,7 +38,7 @@ enum SampleCluster {
     return Cluster(sealing: [part], name: name) { _ in nil }
   }
 
-  /// One machine's unit, which says nothing of the others.
+  /// Returns a cluster known only from one machine's kube-apiserver unit.
   static func lone() -> Cluster {
     var part = ClusterPart(format: .systemdUnit, anchor: span, isWhole: false)
     part.flagSets = [

@@ -5,7 +5,7 @@ import Syntax
 
 @testable import Reporting
 
-/// A finding of a test.
+/// Returns a finding with placeholder defaults.
 func finding(
   _ rule: String = "a-rule", _ severity: Severity = .error, at span: Span, _ message: String = "m",
   label: String? = nil, notes: [String] = [], help: String? = nil, cluster: String? = "prod",
@@ -16,7 +16,7 @@ func finding(
     notes: notes, help: help, cluster: cluster, span: span, related: related, fixes: fixes)
 }
 
-/// A report of a test.
+/// Returns a check report with placeholder defaults.
 func report(
   _ files: [SourceFile], findings: [Finding] = [], problems: [ProblemReport.Problem] = [],
   clusters: [Cluster] = [], skipped: [CheckReport.Skipped] = []

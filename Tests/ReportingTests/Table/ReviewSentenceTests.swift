@@ -5,7 +5,7 @@ import Testing
 
 @testable import Reporting
 
-/// Sentences and rows that a reader could take for more than is known.
+/// Tests that sentences and rows claim no more than is known.
 @Suite struct ReviewSentenceTests {
   private func lines(_ cluster: Cluster) -> [String] {
     let entry = Assessment(cluster)
@@ -33,7 +33,7 @@ import Testing
     #expect(lines.contains("  Worker proxies  near (node-local)"))
   }
 
-  /// m3 may stand in either zone, and would take quorum along.
+  /// master-3 could be in either zone, and losing that zone would then lose quorum.
   @Test func aZoneIsSurvivedOnlyIfNothingElseIsThere() {
     let lines = lines(SampleCluster.stacked(zones: ["a", "b", nil]))
     let row = lines.first { $0.hasPrefix("? zone a or b (loses 1 control-plane node)") }
@@ -43,14 +43,14 @@ import Testing
       lines.contains { $0.hasSuffix("zone tolerance (master-3 has no zone)") })
   }
 
-  /// The remarks count from one, whichever are used.
+  /// Footnotes are numbered from 1, whichever ones apply.
   @Test func remarksAreNumberedAsTheyAreUsed() {
     let lines = lines(SampleCluster.stacked(zones: [nil, nil, nil], balancers: [nil]))
     #expect(lines.contains { $0.hasPrefix("  ¹ Kubelets cannot reach the API") })
     #expect(lines.contains { $0.hasPrefix("x lb-1, the only load") && $0.contains("DOWN¹") })
   }
 
-  /// Nine masters 3-3-3: after a zone and a node 5 of 9 are up, which is quorum and no more.
+  /// With nine nodes spread 3-3-3, losing a zone plus a node leaves 5 of 9, exactly the quorum.
   @Test func whatIsPromisedSaysWhatIsLeft() {
     func row(_ zones: [String?], _ failures: [Requirements.Failures]) -> String? {
       let cluster = SampleCluster.stacked(zones: zones) { part in

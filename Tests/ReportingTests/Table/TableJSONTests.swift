@@ -14,7 +14,7 @@ import Testing
     return String(decoding: TableJSON.form(report.files).render(report), as: UTF8.self)
   }
 
-  /// The object of the only cluster.
+  /// Returns the JSON object of the only cluster.
   private func object(_ cluster: Cluster) throws -> [String: Any] {
     let json = try JSONSerialization.jsonObject(with: Data(rendered(cluster).utf8))
     let clusters = try #require(json as? [String: Any])["clusters"] as? [[String: Any]]
@@ -102,11 +102,11 @@ import Testing
     #expect(rows.count == 1)
     #expect(rows.first?["failures"] as? [String: Int] == ["zone": 1, "node": 1])
     #expect(rows.first?["survives"] as? Bool == false)
-    // Zone a takes two members along; any further one is the third of five.
+    // Zone a has two members, so losing any other member makes three of five.
     #expect((rows.first?["witness"] as? [String])?.count == 2)
   }
 
-  /// One balancer with 0.003 and nothing else: the service is down as often as it is.
+  /// Only the load balancer can fail, so the service has the same unavailability, 0.003.
   @Test func availability() throws {
     let cluster = SampleCluster.stacked(zones: [nil, nil, nil], balancers: [nil]) { part in
       part.stated.assumptions = Assumptions(

@@ -12,7 +12,7 @@ import Testing
       decoding: TableMarkdown.render(TableReport(clusters: [entry], files: [])), as: UTF8.self)
   }
 
-  /// The cells of the row that begins with this one.
+  /// Returns the cells of the row with this title.
   private func row(_ title: String, _ text: String) -> [String]? {
     for line in text.split(separator: "\n") where line.hasPrefix("| \(title) |") {
       return line.split(separator: "|").map { $0.trimmingBlanks }.filter { !$0.isEmpty }
@@ -20,7 +20,7 @@ import Testing
     return nil
   }
 
-  /// Two masters in zone a and one in b, both balancers in a: worked out by hand.
+  /// Two nodes and both load balancers are in zone a, and one node is in b. Computed by hand.
   @Test func twoZones() {
     let text = rendered(SampleCluster.stacked(zones: ["a", "a", "b"], balancers: ["a", "a"]))
     #expect(
@@ -61,7 +61,7 @@ import Testing
     #expect(text.contains("\n³ Kubelets cannot reach the API"))
   }
 
-  /// 5 members 2-2-1 and 3 masters 1-1-1: worked out by hand.
+  /// Five members are spread 2-2-1 and three nodes 1-1-1. Computed by hand.
   @Test func threeZones() {
     let text = rendered(
       SampleCluster.external(members: ["a", "a", "b", "b", "c"], masters: ["a", "b", "c"]))
@@ -87,7 +87,7 @@ import Testing
     #expect(!text.contains("*Single points of failure*"))
   }
 
-  /// With quorum and an API server lost by different machines, single ones are told apart.
+  /// Machines get separate rows when only some of them are single points of failure.
   @Test func eachMachineWhereSomeStopIt() {
     let text = rendered(
       SampleCluster.external(members: [nil, nil, nil], masters: [nil], balancers: [nil]))
@@ -121,7 +121,7 @@ import Testing
     #expect(text.contains("- **Unknown:** zone tolerance (master-3 has no zone)"))
   }
 
-  /// What the tables suppose is said above them, and the facts behind them are unknown.
+  /// The assumed topology is stated above the tables, and the recorded facts stay unknown.
   @Test func partialViewIsJudgedAsItMostlyIs() throws {
     let text = rendered(SampleCluster.lone())
     #expect(text.contains("etcd: member count unknown (at least 1)"))
@@ -149,7 +149,7 @@ import Testing
     #expect(row(title, rendered(cluster)) == [title, "may fail", "may fail", "may fail"])
   }
 
-  /// A mark that combines with a bar makes one character of both, and still ends a cell.
+  /// A `|` and a combining mark form one character, but the `|` would still end the cell.
   @Test func marksHideNoMarkup() {
     let text = rendered(SampleCluster.stacked(zones: ["a|\u{301}", "b", "c"]))
     #expect(

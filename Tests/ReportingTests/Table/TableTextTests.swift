@@ -20,7 +20,7 @@ import Testing
   private static let two = SampleCluster.stacked(
     name: "two", zones: ["a", "a", "日本"], balancers: ["a", "a"])
 
-  /// The same facts at every width, and no word in two pieces.
+  /// Every width shows the same words, and none is split.
   @Test(arguments: [56, 64, 80, 100, 120, 200]) func fits(_ width: Int) {
     func words(_ text: String) -> [Substring] {
       text.split { $0 == "\n" || $0 == " " || $0 == "(" || $0 == ")" || $0 == ";" }
@@ -33,7 +33,7 @@ import Testing
     #expect(words(text).sorted() == words(rendered(Self.two)).sorted())
   }
 
-  /// On a phone answers stand below what is lost.
+  /// On a narrow terminal, the statuses go below the failure.
   @Test func tight() {
     let lines = rendered(Self.two, on: Terminal(width: 44)).split(separator: "\n")
     for line in lines { #expect(DisplayWidth.of(String(line)) <= 44, "\(line)") }
@@ -50,7 +50,7 @@ import Testing
       ])
   }
 
-  /// Answers stand below their heads, whatever is in a name.
+  /// Statuses align with their headings, even after a name with wide characters.
   @Test func columnsStandBelowOneAnother() {
     let lines = rendered(Self.two).split(separator: "\n").map { Array($0.unicodeScalars) }
     func column(_ word: String, _ line: [Unicode.Scalar]) -> Int? {
@@ -78,7 +78,7 @@ import Testing
     #expect(text.contains("\n\nx alone: not highly available"))
   }
 
-  /// The mark keeps no colour, so that it is found at the start of its line.
+  /// The `x` mark is not colored, so that `grep ^x` finds it.
   @Test func coloursOnlyWhereAsked() {
     #expect(!rendered(Self.two).utf8.contains(0x1B))
     let text = rendered(Self.two, on: Terminal(theme: .ansi))

@@ -17,6 +17,6 @@ import Testing
     #expect(GitName.sha1(Array(text.utf8)) == digits)
   }
 
-  /// What `git hash-object` says of an empty file.
+  /// The expected value is the output of `git hash-object` for an empty file.
   @Test func names() { #expect(GitName.short(of: []) == "e69de29bb2") }
 }

@@ -9,7 +9,7 @@ import Testing
     String(decoding: (["x": value] as JSONValue).render(), as: UTF8.self)
   }
 
-  /// What Foundation reads back for one field.
+  /// Returns the field's value as Foundation parses it.
   private func readBack(_ value: JSONValue) throws -> Any? {
     let json = try JSONSerialization.jsonObject(with: Data(written(value).utf8))
     return try #require(json as? [String: Any])["x"]

@@ -2,7 +2,7 @@ import Testing
 
 @testable import Reporting
 
-/// The lines that differ, compared with the longest common subsequence by dynamic programming.
+/// Checks the diff against a longest common subsequence computed by dynamic programming.
 struct LineDiffTests {
   @Test func `changes make the new text of the old, and are as few as can be`() {
     var generator = Numbers()

@@ -4,7 +4,7 @@ import Testing
 
 @testable import Reporting
 
-/// Any bytes and any places: something safe is printed, and never much.
+/// Tests that arbitrary bytes and ranges produce safe output of bounded size.
 @Suite struct SnippetHostileTests {
   /// SplitMix64, seeded: the same inputs in every run.
   private struct Generator: RandomNumberGenerator {

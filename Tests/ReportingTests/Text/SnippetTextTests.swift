@@ -94,7 +94,7 @@ import Testing
     #expect(DisplayWidth.of(lines[1]) == DisplayWidth.of(lines[0]))
   }
 
-  /// Every cut of a line of many widths still shows the place.
+  /// Cropping a line of mixed-width characters always keeps the focus visible.
   @Test func everyPlaceOfALongLineIsShown() {
     let input = file(String(repeating: "日\u{301}\t\u{1}a", count: 120))
     for start in input.bytes.indices {

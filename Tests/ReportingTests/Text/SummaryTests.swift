@@ -102,7 +102,7 @@ import Testing
     #expect(summary.fix?.hasPrefix("add ") == true)
   }
 
-  /// The cluster of a spec; the lines stand below `spec:`.
+  /// Returns the cluster for a spec, given the lines below `spec:`.
   private func cluster(_ spec: String) -> Cluster {
     let lines = spec.split(separator: "\n", omittingEmptySubsequences: false).map { "  " + $0 }
     let file = SourceFile(

@@ -20,7 +20,7 @@ import Testing
       ])
   }
 
-  /// Few cells break, at words, and the others stay in their columns.
+  /// As few cells as possible wrap, and the columns stay aligned.
   @Test func narrower() {
     #expect(
       grid(48).lines == [
