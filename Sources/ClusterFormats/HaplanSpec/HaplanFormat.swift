@@ -91,6 +91,7 @@ struct ClusterSpecReader {
       guard let path = source.located("path") else { continue }
       part.sources.append(SourceFact(path: path, node: source.located("node")))
     }
+    readDependencies(of: spec)
     var promises = PromiseReader()
     part.stated.requirements = promises.requirements(spec["requirements"])
     part.stated.assumptions = promises.assumptions(spec["assumptions"])

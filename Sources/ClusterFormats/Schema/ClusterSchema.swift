@@ -61,6 +61,12 @@ package enum ClusterSchema {
       .init(
         "failureDomains", .list(of: .text(example: "zone")),
         "Failure-domain types, widest first.", example: "[zone, rack]"),
+      .init(
+        "webhooks", .list(of: webhook), "Admission webhooks that can block the control plane.",
+        example: "[{name: policy, blocks: [leases], nodes: [worker-1, worker-2]}]"),
+      .init(
+        "dependencies", .list(of: dependency), "External services that the control plane needs.",
+        example: "[{name: vault, kind: kms, domains: {zone: a}}]"),
       .init("sources", .list(of: source), "Config files that belong to this cluster."),
       .init(
         "requirements", requirements, "Requirements that `haplan check` enforces.",

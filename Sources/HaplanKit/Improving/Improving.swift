@@ -126,6 +126,9 @@ package enum Improving {
     _ assessment: Assessment, _ goals: ImprovementGoals, _ improvement: Improvement?
   ) -> ImproveReport.Answer {
     if let open = unknown(goals.unmet, assessment) { return open }
+    if let remedy = assessment.dependencyRemedy {
+      return .impossible("the cause is a dependency, not the topology. To fix it, \(remedy).")
+    }
     let limit = improvement.flatMap(ImprovementWords.limit).map { " \($0)" } ?? ""
     return .impossible(
       "no small set of changes meets the requirements.\(limit) Run `haplan plan` to design a new "

@@ -54,6 +54,7 @@ package enum WhatIfJSON {
       $0.key("name", .word, "The service name.") { $0.service }
       $0.key("status", .status, "Whether the service is up.") { $0.status.name }
       $0.key("why", .text, "The reason for the status.") { $0.why }
+      $0.optional("recovery", .text, "The manual step that ends a stuck outage.") { $0.recovery }
     }
   }
 
