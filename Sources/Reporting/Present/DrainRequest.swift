@@ -2,7 +2,7 @@ package import ClusterModel
 internal import FaultTolerance
 internal import Syntax
 
-/// The question whether machines may go down now.
+/// A `can-drain` query: whether some machines can be taken down now.
 package struct DrainRequest {
   /// The answer in one word.
   package enum Status: String, CaseIterable { case yes, no, unknown }
@@ -27,7 +27,7 @@ package struct DrainRequest {
   private func locate(in clusters: [Cluster]) -> DrainReport {
     let all = clusters.flatMap { $0.nodes.map(\.name) + $0.stated.workerNames }
     let machines = self.machines.map { name in
-      // `hostname` may say more or less than the node's name.
+      // A hostname may be fully qualified while the node name is not, or the reverse.
       let near = all.filter { HostName.areOne($0, name) }
       return clusters.lazy.compactMap { $0.machine(at: name) }.first
         ?? (near.count == 1 ? near[0] : name)
@@ -98,7 +98,7 @@ package struct DrainRequest {
     let gap = cluster.gaps.first { [Gap.formerMember, Gap.openPlace].contains($0.fact) }
     let answer = assessment.mayGoDown(asked, leaving: leave)
     guard cluster.stated.outages != nil else {
-      // What the design does not bear, nothing that is up makes bearable.
+      // If the design cannot tolerate the drain, the answer is no whatever is running.
       if gap == nil, case .no = answer {
         var report = DrainReport(.no, answer.sentence(asked, assessment))
         report.isTransient = false
@@ -110,12 +110,12 @@ package struct DrainRequest {
     }
     if let gap { return .unknown(gap.message, isTransient: true) }
     if let refusal = cluster.refusal { return DrainReport(.no, "no: \(refusal)") }
-    // Of fewer members than masters nobody knows which of these have one.
+    // With fewer etcd members than control-plane nodes, it is unknown which nodes have one.
     let areFewer = cluster.etcd.members.count < cluster.controlPlaneNodes.count
     if case .unknown = answer, !areFewer || !cluster.etcd.isComplete,
       let supposed = assessment.withSupposition
     {
-      // Of members that are all known, no more can go with a machine.
+      // If all members are known, a machine cannot take an unknown member down with it.
       if cluster.isControlPlaneComplete, cluster.etcd.isComplete {
         let answer = supposed.assessment.mayGoDown(asked, leaving: leave)
         if answer.status == .yes { return report(answer, asked, supposed.assessment) }
@@ -161,7 +161,7 @@ extension DrainReport {
 }
 
 extension Cluster {
-  /// The name of the machine that an address, or a member's name, is of.
+  /// Returns the name of the machine with this name, address or etcd member.
   package func machine(at address: String) -> String? {
     nodes.first { node in
       node.name == address || node.addresses.contains { $0.value == address }
@@ -177,13 +177,13 @@ extension Cluster {
   /// The requests of the live query that failed and could have changed an answer.
   package var failedRequests: [LiveQuery.Failure] { stated.presence.query?.failures ?? [] }
 
-  /// The machines of members that are on no master, or nobody knows where.
+  /// The machines of etcd members that are external or whose node is unknown.
   fileprivate var membersApart: [String] {
     etcd.members.filter { $0.node.map { !nodes[$0].isControlPlane } ?? true }
       .map { machine(ofMember: $0.name) }
   }
 
-  /// Whether a machine of this name is one of its own.
+  /// Returns whether the cluster has a machine with this name.
   fileprivate func hasMachine(_ name: String) -> Bool {
     nodes.contains { $0.name == name } || stated.workerNames.contains(name)
       || membersApart.contains(name)

@@ -2,7 +2,7 @@ internal import ClusterModel
 package import FaultTolerance
 internal import Syntax
 
-/// What clusters were built to survive, and what they survive now.
+/// The result of `haplan status`: each cluster's designed and current fault tolerance.
 package struct StatusReport {
   /// The outcome of querying one kubeconfig context.
   package struct Query {
@@ -17,7 +17,7 @@ package struct StatusReport {
     }
   }
 
-  /// Those that are told of: the changed ones where an earlier report is given.
+  /// The clusters to report: all of them, or only the changed ones if there is an earlier report.
   package let clusters: [Assessment]
   /// Whether a service is down, or something is missing and no further failure is tolerated.
   package let isEndangered: Bool
@@ -34,7 +34,7 @@ package struct StatusReport {
     missing = earlier?.missing(in: clusters) ?? []
   }
 
-  /// Whether an earlier report said the same.
+  /// Whether there is an earlier report and nothing has changed since.
   package var isUnchanged: Bool { earlier != nil && clusters.isEmpty && missing.isEmpty }
 
   /// Returns a summary block for each cluster. Several healthy clusters share one line.
@@ -64,7 +64,7 @@ package struct StatusReport {
   /// The gauges for a textfile collector.
   package var metrics: [UInt8] { StatusMetrics(clusters, queries: queries).text }
 
-  /// What the report says as JSON, in the shape of `schema status-report`.
+  /// The encoder and schema (`schema status-report`).
   package static var form: JSONForm<StatusReport> {
     .report("The output of haplan status -o json.") {
       $0.key("clusters", .list(of: cluster), "The clusters.") { $0.clusters }
@@ -146,7 +146,7 @@ extension JSONForm<ComponentHealth> {
 }
 
 extension JSONForm<Assessment> {
-  /// What is there at the moment.
+  /// The encoder for a cluster's current state.
   static var present: Self {
     .object("The current state: failed components and the remaining fault tolerance.") {
       $0.key(

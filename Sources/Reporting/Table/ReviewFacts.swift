@@ -2,12 +2,12 @@ internal import ClusterModel
 internal import FaultTolerance
 internal import Syntax
 
-/// The sentences around the tables.
+/// The prose around the review tables.
 enum ReviewFacts {
-  /// One thing that the cluster is made of.
+  /// One labeled line of the topology section.
   typealias Fact = (label: String, text: String)
 
-  /// What there is: etcd, the API servers, the way to them.
+  /// Returns the topology: etcd, the API servers, and how clients reach them.
   static func facts(_ assessment: Assessment) -> [Fact] {
     let cluster = assessment.cluster
     var facts = cluster.etcdClusters.map { (label: $0.title, text: etcd(cluster, $0)) }
@@ -38,14 +38,14 @@ enum ReviewFacts {
     return facts
   }
 
-  /// What of the things that API writes need is assumed never to fail, in saying so often.
+  /// Returns a clause naming the components that the availability figure assumes never fail.
   private static func sure(_ assessment: Assessment) -> String {
     let nouns = assessment.classesTakenForSure(by: .apiWrite).map { Wording.noun(of: $0) }
     return nouns.isEmpty ? "" : "; assumes that no \(Wording.listed(nouns, "or")) fails"
   }
 
-  /// Where one domain of the main level is not survived, what shows it; where each is, those after which
-  /// no further machine may fail. `nil` where there is one domain or too many, or nothing to say.
+  /// Returns a sentence on the first fatal failure domain, or else on the domains whose loss leaves
+  /// no redundancy. Returns `nil` if neither exists, or if there is one domain or too many.
   static func detail(_ assessment: Assessment) -> String? {
     guard let level = assessment.cluster.mainLevel, assessment.status(of: .controlPlane) == .works
     else { return nil }
@@ -55,7 +55,7 @@ enum ReviewFacts {
       let down = assessment.outcomes(afterFailing: [first]).first { $0.status == .down }
       return "After the loss of \(Wording.spoken(first)): \(down?.why ?? "")."
     }
-    // Where no machine may fail anyway, this says nothing more.
+    // This adds nothing if no machine failure is tolerated to begin with.
     let machines = assessment.tolerance(of: .controlPlane, against: .machine)?.figures
     let nodes = assessment.elements(of: .node)
     let bare = domains.filter {
@@ -67,7 +67,7 @@ enum ReviewFacts {
     return "After the loss of \(which), one more machine failure can cause an outage."
   }
 
-  /// Levels of failure domains of which nothing is said at all.
+  /// Returns caveats for the failure-domain types that the input does not mention.
   static func furtherUnknowns(_ assessment: Assessment) -> [ReviewTable.Condition] {
     let cluster = assessment.cluster
     guard !assessment.isPartial, cluster.nodes.count > 1 else { return [] }
@@ -130,7 +130,7 @@ enum ReviewFacts {
     return ", each lists \(listed) of \(total) etcd members"
   }
 
-  /// What clients go through, then what workers have for themselves.
+  /// Returns the facts on how clients reach the API, then on the workers' node-local proxies.
   private static func frontDoor(_ cluster: Cluster) -> [Fact] {
     let address = cluster.endpoint.map { "endpoint \($0.value)" }
     if let node = cluster.endpointNode {
@@ -146,7 +146,7 @@ enum ReviewFacts {
       + (named(workers).map { [("Worker proxies", $0)] } ?? [])
   }
 
-  /// `lb-1, lb-2 (haproxy)`; `nil` for none.
+  /// Returns a list such as `lb-1, lb-2 (haproxy)`, or `nil` if there are no load balancers.
   private static func named(_ balancers: [LoadBalancer]) -> String? {
     var groups: [(kind: String, names: [String])] = []
     for balancer in balancers {
@@ -178,7 +178,7 @@ enum ReviewFacts {
     .controllerManagerTakeover, .schedulerTakeover, .etcdElection,
   ]
 
-  /// How long a new leader takes, of controllers and of etcd.
+  /// Returns the footnote on leader failover times for the controllers and etcd.
   static func takeover(_ assessment: Assessment) -> String {
     let leases = leaseTakeover(assessment)
     let election = assessment.timing(.etcdElection)
@@ -189,7 +189,7 @@ enum ReviewFacts {
       + " If the etcd leader is lost, writes fail for \(decimal(from))–\(decimal(to)) s."
   }
 
-  /// With at most one digit behind the point.
+  /// Formats seconds with at most one decimal place.
   private static func decimal(_ seconds: Double) -> String {
     Int((seconds * 10).rounded()).decimals(per: 10)
   }
