@@ -1,7 +1,7 @@
-/// A configuration of words in blocks: nginx's, where `;` ends a directive, and keepalived's, where
-/// the line's end does.
+/// A parsed nginx or keepalived configuration. A directive ends at `;` in nginx and at the end of
+/// the line in keepalived.
 public struct BlockConfig: Sendable {
-  /// Which program reads it.
+  /// The program whose syntax is parsed.
   public enum Dialect: Sendable {
     /// `src/core/ngx_conf_file.c`.
     case nginx
@@ -9,13 +9,13 @@ public struct BlockConfig: Sendable {
     case keepalived
   }
 
-  /// A line of words, or a block of them with the words before its brace.
+  /// A simple directive, or a block with the words before its opening brace.
   public struct Directive: Sendable {
     /// Never empty.
     public let words: [ConfigWord]
-    /// What stands between its braces; `nil` for a plain directive.
+    /// The directives between the braces, or `nil` for a simple directive.
     public let children: [Directive]?
-    /// From the first word to the last, to `;` where one ends it, or to the closing brace.
+    /// The span from the first word through the last word, semicolon or closing brace.
     public let span: Span
 
     public init(words: [ConfigWord], children: [Directive]?, span: Span) {
@@ -24,24 +24,24 @@ public struct BlockConfig: Sendable {
       self.span = span
     }
 
-    /// The same under another name, in the place of its own.
+    /// Returns a copy with the first word replaced by `name`.
     public func called(_ name: String) -> Directive {
       let word = ConfigWord(text: name, span: nameSpan)
       return Directive(words: [word] + arguments, children: children, span: span)
     }
 
-    /// Its first word.
+    /// The first word.
     public var name: String { words.first?.text ?? "" }
-    /// The place of its first word.
+    /// The span of the first word.
     public var nameSpan: Span { words.first?.span ?? span }
-    /// The words behind the first.
+    /// The words after the name.
     public var arguments: ArraySlice<ConfigWord> { words.dropFirst() }
     /// The first of `arguments`.
     public var argument: ConfigWord? { words.count > 1 ? words[1] : nil }
 
-    /// The plain directives and blocks of a name inside it.
+    /// Returns the child directives with the given name.
     public func all(_ name: String) -> [Directive] { children?.filter { $0.name == name } ?? [] }
-    /// The last one of a name inside it: the one that counts where one overrides another.
+    /// Returns the last child with the given name, which overrides earlier ones.
     public func last(_ name: String) -> Directive? { children?.last { $0.name == name } }
   }
 
@@ -53,14 +53,14 @@ public struct BlockConfig: Sendable {
     reader.read()
     directives = reader.directives
     let program = dialect == .nginx ? "nginx" : "keepalived"
-    // keepalived goes on behind a line of notes that it does not know.
+    // keepalived skips an unknown line, so a BOM only matters directly before a directive.
     let isHarmless = dialect == .keepalived && directives.first?.span.start != 3
     let mark = isHarmless ? nil : InputProblem(byteOrderMarkOf: file, program)
     problems = [mark].compactMap(\.self) + reader.problems
   }
 }
 
-/// Reads tokens into blocks, without recursion.
+/// Builds nested blocks from tokens, without recursion.
 private struct BlockReader {
   private struct Frame {
     var words: [ConfigWord]
@@ -79,7 +79,7 @@ private struct BlockReader {
     self.dialect = dialect
   }
 
-  /// Blocks that the end of the file left open count with what they hold.
+  /// The top-level directives, including blocks that were still unclosed at the end of the file.
   var directives: [BlockConfig.Directive] { frames.first?.children ?? [] }
 
   mutating func read() {
@@ -94,7 +94,7 @@ private struct BlockReader {
         }
         words.append(word)
       case .end(let place):
-        // keepalived takes a brace on the next line too.
+        // keepalived allows the opening brace on the next line.
         if dialect == .keepalived, tokens.isOpeningNext { continue }
         if dialect == .nginx, words.isEmpty, !isForeign {
           problems.report("nginx rejects a semicolon with no directive before it", place)
@@ -126,13 +126,13 @@ private struct BlockReader {
     words = []
   }
 
-  /// Whether what stands here is another language: `content_by_lua_block {`.
+  /// Whether the reader is inside embedded Lua, such as `content_by_lua_block {`.
   private var isForeign: Bool {
     frames.contains { $0.words.first?.text.hasSuffix("_by_lua_block") == true }
   }
 
   private mutating func close(at place: Span) {
-    // A template's mark may stand for a whole line.
+    // A template placeholder may expand to a whole line, including the semicolon.
     if dialect == .nginx, let last = words.last, !isForeign,
       words[0].text.utf8.allSatisfy(\.isNamePart), !Placeholder.isUnknown(words[0].text)
     {
@@ -143,7 +143,7 @@ private struct BlockReader {
       problems.report("unmatched closing brace", place)
       return
     }
-    // A brace without a word before it is no block of anything.
+    // Drop a block that has no name.
     guard let first = frame.words.first else { return }
     add(
       BlockConfig.Directive(

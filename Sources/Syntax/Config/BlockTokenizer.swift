@@ -1,4 +1,4 @@
-/// Splits a configuration of blocks into words, ends and braces.
+/// Splits an nginx or keepalived configuration into words, terminators and braces.
 struct BlockTokenizer {
   enum Token {
     case word(ConfigWord)
@@ -22,7 +22,7 @@ struct BlockTokenizer {
 
   var end: Span { Span(file.id, file.bytes.count, file.bytes.count) }
 
-  /// Whether the next token is an opening brace, line ends apart.
+  /// Whether the next token, ignoring line breaks, is an opening brace.
   var isOpeningNext: Bool {
     var copy = self
     while let byte = copy.byte, byte.isWhitespace || copy.isComment { copy.skip() }
@@ -72,7 +72,7 @@ struct BlockTokenizer {
     byte == UInt8(ascii: "#") || (dialect == .keepalived && byte == UInt8(ascii: "!"))
   }
 
-  /// Past a blank, a comment up to its line's end, or a tag of a template.
+  /// Skips one whitespace byte, a comment or a `{% … %}` template tag.
   private mutating func skip() {
     if isComment {
       offset = file.bytes[offset...].firstIndex(of: 0x0A) ?? file.bytes.count
@@ -120,7 +120,7 @@ struct BlockTokenizer {
     }
   }
 
-  /// Bytes of `${name}` or `{{ … }}` that begin here, of which the braces are no block's.
+  /// The length of the `${name}` or `{{ … }}` at the current offset, whose braces open no block.
   private var braced: Int? {
     if has("{{") { return (file.bytes.templateEnd(at: offset) ?? offset + 2) - offset }
     guard has("${") else { return nil }
@@ -132,7 +132,7 @@ struct BlockTokenizer {
     let start = offset
     offset += 1
     while let byte, byte != quote {
-      // A line's end closes keepalived's quote.
+      // In keepalived, a quoted string ends at the end of the line.
       if byte == 0x0A, dialect == .keepalived { break }
       if byte == .backslash {
         text.appendEscape(of: file.bytes[...], at: &offset, bare: " ;")
@@ -146,7 +146,7 @@ struct BlockTokenizer {
     } else {
       unclosedQuote = unclosedQuote ?? Span(file.id, start, start + 1)
       guard dialect == .nginx else { return }
-      // It was to end on its line.
+      // Recover by assuming that the string ends at the next semicolon or line break.
       let line = file.bytes[(start + 1)...].prefix { $0 != 0x0A && $0 != UInt8(ascii: ";") }
       (text, offset) = (Array(line), line.endIndex)
     }

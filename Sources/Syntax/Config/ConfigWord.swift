@@ -1,8 +1,8 @@
-/// One word of a configuration of words: haproxy, nginx, keepalived.
+/// A word in an HAProxy, nginx or keepalived configuration.
 public struct ConfigWord: Sendable, Hashable {
-  /// Without quotes and escapes.
+  /// The text with quotes removed and escapes decoded.
   public let text: String
-  /// As written, quotes included.
+  /// The source span, including quotes.
   public let span: Span
   public let isQuoted: Bool
 
@@ -12,35 +12,35 @@ public struct ConfigWord: Sendable, Hashable {
     self.isQuoted = isQuoted
   }
 
-  /// A word of a file, with what the shell that writes the file puts into it.
+  /// Creates a word, expanding shell variables if the file is the body of a heredoc.
   init(_ text: [UInt8], _ range: Range<Int>, of file: SourceFile, isQuoted: Bool) {
     self.text = String(decoding: ShellLexer.fill(text, of: file) ?? text, as: UTF8.self)
     span = Span(file.id, range.lowerBound, range.upperBound)
     self.isQuoted = isQuoted
   }
 
-  /// The word's text without its quotes, with the place of what stands between them: what an edit
-  /// may replace. `nil` where an escape makes the two differ.
+  /// The text with its span inside the quotes, which an edit can replace. `nil` if an escape makes
+  /// the text differ from the source.
   public var value: Located<String>? {
     let inset = isQuoted ? 1 : 0
     guard span.range.count - 2 * inset == text.utf8.count else { return nil }
     return Located(text, Span(span.file, Int(span.start) + inset, Int(span.end) - inset))
   }
 
-  /// The word's text at the nearest place to what it says.
+  /// The text with the narrowest available span.
   public var located: Located<String> { value ?? Located(text, span) }
 }
 
-/// What one configuration of words may ask of its readers.
+/// Limits that bound the work of parsing one configuration file.
 public enum ConfigLimits {
-  /// Words of one file: far above any real configuration, and no more than a moment's work.
+  /// The maximum number of words in a file, far above any real configuration.
   public static let words = 200_000
-  /// Blocks inside each other.
+  /// The maximum nesting depth of blocks.
   public static let depth = 64
 }
 
 extension InputProblem {
-  /// The problem with a byte-order mark, where a file begins with one.
+  /// Creates a problem for the file's byte order mark, or returns `nil` if it has none.
   init?(byteOrderMarkOf file: SourceFile, _ program: String) {
     guard file.byteOrderMarkLength > 0 else { return nil }
     self.init(
@@ -50,8 +50,9 @@ extension InputProblem {
 }
 
 extension [UInt8] {
-  /// Appends what an escape stands for, and goes behind it: `\n`, `\r`, `\t`, a quote, a backslash, or one
-  /// of `bare`, which means something else without a backslash; before any other byte a backslash is one.
+  /// Decodes the escape at `offset`, appends the result and advances past it. Recognizes `\n`,
+  /// `\r`, `\t`, quotes, backslashes and the characters in `bare`; before any other byte, the
+  /// backslash is kept.
   mutating func appendEscape(of bytes: ArraySlice<UInt8>, at offset: inout Int, bare: String) {
     guard offset + 1 < bytes.endIndex else {
       append(.backslash)
@@ -72,7 +73,7 @@ extension [UInt8] {
 }
 
 extension [InputProblem] {
-  /// Adds one, unless there are so many that the rest would repeat them.
+  /// Appends a problem unless the limit on problems has been reached.
   mutating func report(_ message: String, _ span: Span?) {
     if count < SyntaxLimits.problems { append(InputProblem(message, span)) }
   }

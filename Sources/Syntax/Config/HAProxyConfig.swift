@@ -1,50 +1,49 @@
-/// A haproxy configuration: sections of lines of words, as haproxy splits them (`parse_line` in
-/// haproxy src/tools.c).
+/// An HAProxy configuration, split into sections, lines and words as `parse_line` in HAProxy's
+/// src/tools.c does.
 public struct HAProxyConfig: Sendable {
-  /// One line that is not empty.
+  /// A non-empty line.
   public struct Line: Sendable {
     /// Never empty.
     public let words: [ConfigWord]
-    /// From its first word to its last.
+    /// The span from the first word through the last.
     public let span: Span
 
-    /// Its first word.
+    /// The first word.
     public var keyword: String { words.first?.text ?? "" }
-    /// The words behind the first.
+    /// The words after the keyword.
     public var arguments: ArraySlice<ConfigWord> { words.dropFirst() }
 
-    /// Whether it begins with these words.
+    /// Returns whether the line starts with the given words.
     public func begins(_ wanted: String...) -> Bool {
       words.count >= wanted.count && zip(words, wanted).allSatisfy { $0.text == $1 }
     }
   }
 
-  /// `backend NAME` and the lines below it.
+  /// A header such as `backend NAME` and the lines below it.
   public struct Section: Sendable {
     public let header: Line
-    /// `backend`, `frontend`, `listen`, `defaults`, `global` …; the one that is meant where its name is
-    /// misspelt.
+    /// The section type, such as `backend` or `global`, with any typo corrected.
     public let keyword: String
-    /// In order of writing, the header apart.
+    /// The lines after the header, in source order.
     public fileprivate(set) var lines: [Line] = []
 
-    /// Whether it is about proxies, or the program itself.
+    /// Whether this is a `global`, `defaults`, `frontend`, `backend` or `listen` section.
     public var isOfProxies: Bool { HAProxyConfig.ownKeywords.contains(keyword) }
-    /// Empty for `global` and unnamed `defaults`.
+    /// The section's name, which is empty for `global` and unnamed `defaults`.
     public var name: String { header.arguments.first?.text ?? "" }
   }
 
   public private(set) var sections: [Section] = []
   public private(set) var problems: [InputProblem] = []
-  /// Lines above the first section; notes may stand there.
+  /// The number of lines before the first section, which may be prose.
   private var strayLines = 0
-  /// Whether it is called as the whole configuration of a machine is.
+  /// Whether the path suggests a complete configuration: `haproxy.cfg` outside a `.d` directory.
   public let isNamedWhole: Bool
 
-  /// Sections of proxies, and of the program itself.
+  /// The sections that configure proxies or the HAProxy process.
   private static let ownKeywords = ["global", "defaults", "frontend", "backend", "listen"]
 
-  /// Words that begin a section.
+  /// The keywords that start a section.
   public static let sectionKeywords: Set<String> = [
     "global", "defaults", "frontend", "backend", "listen", "peers", "resolvers", "userlist",
     "mailers", "program", "ring", "cache", "http-errors", "log-forward", "fcgi-app", "crt-store",
@@ -78,10 +77,11 @@ public struct HAProxyConfig: Sendable {
     }
   }
 
-  /// Whether what stands behind a `.if` counts, and whether one of its branches did, for each that is open.
+  /// For each open `.if`, whether the current branch is active and whether any branch was taken.
   private var branches: [(counts: Bool, isDecided: Bool)] = []
 
-  /// Follows `.if`, `.elif`, `.else` and `.endif` (manual, 2.4); `false` for lines that haproxy reads.
+  /// Tracks `.if`, `.elif`, `.else` and `.endif` (manual, section 2.4). Returns `true` for these
+  /// directives and for lines in an inactive branch.
   private mutating func follow(_ line: Line) -> Bool {
     switch line.keyword {
     case ".if":
@@ -97,7 +97,7 @@ public struct HAProxyConfig: Sendable {
     return true
   }
 
-  /// What holds for a usual haproxy, in an environment that sets nothing.
+  /// Evaluates a condition for a typical HAProxy build with no environment variables set.
   private static func holds(_ condition: ArraySlice<ConfigWord>) -> Bool {
     let text = condition.first?.text ?? ""
     let isNegative = text.hasPrefix("!")
@@ -124,7 +124,7 @@ public struct HAProxyConfig: Sendable {
     }
   }
 
-  /// Servers in a frontend are those of its backend, whose heading was lost.
+  /// Recovers from a `server` line in a frontend by assuming that a `backend` header is missing.
   private mutating func openBackend(above line: Line) {
     let index = sections.count - 1
     let lines = sections[index].lines
@@ -142,7 +142,7 @@ public struct HAProxyConfig: Sendable {
       line.words[0].span)
   }
 
-  /// The section that a line is meant to begin: `Backend masters`.
+  /// Returns the section keyword that a line such as `Backend masters` misspells.
   private func misspeltSection(_ line: Line) -> String? {
     guard line.words.count <= 2, !sections.isEmpty || strayLines < 100 else { return nil }
     let names = sections.isEmpty ? Self.sectionKeywords.sorted() : Self.ownKeywords
@@ -150,8 +150,8 @@ public struct HAProxyConfig: Sendable {
   }
 }
 
-/// Splits one line into words: blanks part them, `\` takes the next byte as it is, `"` and `'`
-/// quote, `#` outside quotes begins a comment.
+/// Splits a line at whitespace. `\` escapes the next byte, `"` and `'` quote, and an unquoted `#`
+/// starts a comment.
 private struct HAProxyLineSplitter {
   private let file: SourceFile
   private var offset: Int
@@ -201,7 +201,7 @@ private struct HAProxyLineSplitter {
         readEscape(&text)
         continue
       } else if let end = file.bytes.templateEnd(at: offset) {
-        // Blanks in it part no words.
+        // Whitespace inside a template expression does not end the word.
         text += file.bytes[offset..<end]
         offset = end
         continue
@@ -214,7 +214,7 @@ private struct HAProxyLineSplitter {
     words.append(ConfigWord(text, start..<offset, of: file, isQuoted: hasQuote))
   }
 
-  /// `\xHH`, or what other configurations escape too.
+  /// Reads `\xHH` or one of the escapes shared with nginx.
   private mutating func readEscape(_ text: inout [UInt8]) {
     guard offset + 1 < end, file.bytes[offset + 1] == UInt8(ascii: "x") else {
       return text.appendEscape(of: file.bytes[..<end], at: &offset, bare: " \t#$")

@@ -1,11 +1,12 @@
-/// Times as nginx reads them: `ngx_parse_time` in src/core/ngx_parse.c.
+/// Parses durations as nginx's `ngx_parse_time` (src/core/ngx_parse.c) does.
 public enum NginxTime {
   private static let units: [(name: String, milliseconds: Int64)] = [
     ("ms", 1), ("s", 1000), ("m", 60_000), ("h", 3_600_000), ("d", 86_400_000),
     ("w", 604_800_000),
   ]
 
-  /// Milliseconds of `10s`, `1m30s`, `500ms`, `60` (a bare number is seconds); `nil` for all else.
+  /// Returns the milliseconds in a duration such as `10s`, `1m30s` or `500ms`, or `nil` if it is
+  /// invalid. A bare number means seconds.
   public static func milliseconds(_ text: String) -> Int64? {
     var rest = text.utf8[...]
     var total: Int64 = 0

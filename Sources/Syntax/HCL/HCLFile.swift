@@ -1,10 +1,10 @@
-/// A Terraform file: blocks and attributes, and the values that are written out. Tolerant: what it
-/// does not understand is unknown, and it goes on with the next line.
+/// A parsed Terraform file with its blocks, attributes and literal values. Unsupported syntax
+/// becomes an unknown value, and parsing resumes on the next line.
 public struct HCLFile: Sendable {
-  /// What stands at its top.
+  /// The top-level attributes and blocks.
   public private(set) var body = HCLBody()
   public private(set) var problems: [InputProblem] = []
-  /// The texts of heredocs: the lines between `<<EOT` and the word alone.
+  /// The spans of heredoc bodies, excluding the delimiter lines.
   public private(set) var heredocs: [Span] = []
   /// Whether the file has too many tokens, so that its end was skipped.
   public let isTruncated: Bool
@@ -18,7 +18,7 @@ public struct HCLFile: Sendable {
   }
 }
 
-/// A parser by recursive descent, as deep as `ConfigLimits.depth`.
+/// A recursive descent parser whose depth is limited to `ConfigLimits.depth`.
 private struct HCLParser {
   private let file: SourceFile
   private var tokens: [HCLTokenizer.Token] = []
@@ -73,7 +73,7 @@ private struct HCLParser {
 
   // MARK: Bodies
 
-  /// Up to the closing brace (which is taken), or the end of the file.
+  /// Reads through the closing brace, or to the end of the file.
   mutating func readBody(depth: Int, closes: Bool) -> HCLBody {
     var body = HCLBody()
     while let token {
@@ -130,7 +130,7 @@ private struct HCLParser {
         at: span(first.range.lowerBound..<end)))
   }
 
-  /// An identifier, or a string without its quotes.
+  /// Returns an identifier, or a string without its quotes.
   private func name(_ token: HCLTokenizer.Token) -> Located<String> {
     guard case .string = token.kind else { return located(token) }
     let range =
@@ -140,7 +140,7 @@ private struct HCLParser {
 
   // MARK: Values
 
-  /// A value up to the end of its line, or to the comma or bracket behind it.
+  /// Reads a value up to the next line break, comma or closing bracket.
   private mutating func readValue(depth: Int) -> HCLValue {
     let start = place
     let value = readPrimary(depth: depth)
@@ -169,7 +169,7 @@ private struct HCLParser {
     case .punctuation(let byte) where "[{".utf8.contains(byte):
       place += 1
       skipNewlines()
-      // What a loop makes is computed.
+      // A `for` expression is computed, so its value is unknown.
       let isLoop = self.token.map { file.text($0.range) == "for" } ?? false
       guard depth < ConfigLimits.depth, !isLoop else {
         skipBalanced()
@@ -183,7 +183,7 @@ private struct HCLParser {
     }
   }
 
-  /// `"${aws_lb.api.id}"` and nothing else is a reference, as older files write it.
+  /// Treats a string that is only `"${aws_lb.api.id}"` as a reference, as in older Terraform.
   private func template(_ token: HCLTokenizer.Token) -> HCLValue {
     let text = name(token)
     guard text.value.hasPrefix("${"), text.value.hasSuffix("}") else {
@@ -256,9 +256,9 @@ private struct HCLParser {
       span(open.range.lowerBound..<tokens[place - 1].range.upperBound))
   }
 
-  // MARK: Going on
+  // MARK: Error recovery
 
-  /// Past the rest of an expression: to the line's end, or the comma or bracket that ends it.
+  /// Skips to the line break, comma or bracket that ends the current expression.
   private mutating func skipExpression() {
     var depth = 0
     while let token, depth > 0 || !endsValue {
@@ -280,7 +280,7 @@ private struct HCLParser {
     }
   }
 
-  /// Past the bracket that closes the one just taken.
+  /// Skips past the bracket that closes the one just consumed.
   private mutating func skipBalanced() {
     var depth = 1
     while let token, depth > 0 {
@@ -289,7 +289,7 @@ private struct HCLParser {
     }
   }
 
-  /// How many brackets more are open behind a token.
+  /// Returns the change in bracket depth that a token causes.
   private static func deepening(_ token: HCLTokenizer.Token) -> Int {
     guard case .punctuation(let byte) = token.kind else { return 0 }
     return "{[(".utf8.contains(byte) ? 1 : "}])".utf8.contains(byte) ? -1 : 0

@@ -1,8 +1,8 @@
-/// Splits a Terraform file into tokens; never fails, whatever stands there.
+/// Splits a Terraform file into tokens. Accepts any input.
 struct HCLTokenizer {
   enum Kind: Equatable {
     case identifier, number, heredoc, newline
-    /// A string; `isTemplate` where `${` or `%{` stands in it.
+    /// A string, which is a template if it contains `${` or `%{`.
     case string(isTemplate: Bool)
     case punctuation(UInt8)
   }
@@ -14,8 +14,8 @@ struct HCLTokenizer {
 
   private let bytes: [UInt8]
   private var offset: Int
-  /// Whether a string over several lines had no end: from there on none has more than one line, so that
-  /// each byte is read twice at most.
+  /// Whether an unterminated multiline string was found. Later strings are then limited to one
+  /// line, so that no byte is read more than twice.
   private var endsWithLine = false
 
   init(_ file: SourceFile) {
@@ -46,7 +46,7 @@ struct HCLTokenizer {
     }
   }
 
-  /// `10`, `1.5`, `1e3`; the dot of `master.0.id` is no number's.
+  /// Reads a number such as `10`, `1.5` or `1e3`, but not the second dot in `master.0.id`.
   private mutating func readNumber() {
     skip(while: \.isDigit)
     let mark = UInt8(ascii: ".")
@@ -80,8 +80,8 @@ struct HCLTokenizer {
     }
   }
 
-  /// Quotes inside `${ … }` are not its end, nor are line breaks; without an end it
-  /// ends with its line.
+  /// Reads a string. Quotes and line breaks inside `${ … }` do not end it, and an unterminated
+  /// string ends with its first line.
   private mutating func string() -> Token {
     let start = offset
     var depth = 0
@@ -117,7 +117,7 @@ struct HCLTokenizer {
     return Token(kind: .string(isTemplate: true), range: start..<offset)
   }
 
-  /// `<<EOF` up to the line that is `EOF`; `<<` without a word is an operator of no matter.
+  /// Reads from `<<EOF` through the `EOF` line. Without a delimiter, `<<` is punctuation.
   private mutating func heredoc() -> Token {
     let start = offset
     offset += 2

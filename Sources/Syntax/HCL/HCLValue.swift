@@ -1,17 +1,17 @@
-/// A value of a Terraform file, as far as it is written out: anything that is computed is unknown.
+/// A Terraform value. Only literals and references are represented; computed values are unknown.
 public indirect enum HCLValue: Sendable {
   case string(Located<String>)
-  /// As written.
+  /// A number in its source form.
   case number(Located<String>)
   case bool(Located<Bool>)
   case list([HCLValue], Span)
   case object([(key: Located<String>, value: HCLValue)], Span)
-  /// `aws_lb.api.arn`, `aws_instance.master[0].id`, without blanks.
+  /// A reference such as `aws_lb.api.arn` or `aws_instance.master[0].id`, without whitespace.
   case reference(Located<String>)
-  /// A call, an operator, a variable's part of a string, a heredoc.
+  /// A function call, an operator expression, an interpolated string or a heredoc.
   case unknown(Span)
 
-  /// The value's place.
+  /// The source span of the value.
   public var span: Span {
     switch self {
     case .string(let text), .number(let text), .reference(let text): text.span
@@ -20,7 +20,7 @@ public indirect enum HCLValue: Sendable {
     }
   }
 
-  /// What a string or a number says; a string's place is that between its quotes.
+  /// The text of a string or number. A string's span excludes its quotes.
   public var text: Located<String>? {
     switch self {
     case .string(let text), .number(let text): text
@@ -28,23 +28,23 @@ public indirect enum HCLValue: Sendable {
     }
   }
 
-  /// A whole number, also written as a string.
+  /// The value as an integer, even if it is quoted.
   public var int: Located<Int>? {
     text.flatMap { text in Int(text.value).map { Located($0, text.span) } }
   }
 
-  /// The items of a list; a single value is one item, as Terraform has it for blocks.
+  /// The items of a list. Any other value is a single item, as Terraform treats blocks.
   public var items: [HCLValue] {
     if case .list(let items, _) = self { items } else { [self] }
   }
 
-  /// What it refers to; `nil` for all else.
+  /// The referenced path, or `nil` if the value is not a reference.
   public var reference: String? {
     if case .reference(let text) = self { text.value } else { nil }
   }
 }
 
-/// What stands between a block's braces, or in a file.
+/// The contents of a block or file.
 public struct HCLBody: Sendable {
   /// `name = value`.
   public struct Attribute: Sendable {
@@ -74,9 +74,9 @@ public struct HCLBody: Sendable {
     }
   }
 
-  /// In order of writing.
+  /// The attributes in source order.
   public internal(set) var attributes: [Attribute] = []
-  /// In order of writing.
+  /// The blocks in source order.
   public internal(set) var blocks: [Block] = []
 
   public init(attributes: [Attribute] = [], blocks: [Block] = []) {
@@ -84,9 +84,9 @@ public struct HCLBody: Sendable {
     self.blocks = blocks
   }
 
-  /// The value of an attribute.
+  /// Returns the value of the last attribute with the given name.
   public subscript(name: String) -> HCLValue? { attributes.last { $0.name.value == name }?.value }
 
-  /// The blocks of a type, in order.
+  /// Returns the blocks of the given type in source order.
   public func all(_ type: String) -> [Block] { blocks.filter { $0.type.value == type } }
 }

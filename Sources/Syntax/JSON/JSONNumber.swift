@@ -1,4 +1,4 @@
-/// The grammar of RFC 8259, section 6.
+/// Validates numbers against RFC 8259, section 6.
 enum JSONNumber {
   static func isValid(_ bytes: UnsafeBufferPointer<UInt8>) -> Bool {
     var rest = bytes[...]

@@ -1,8 +1,8 @@
-/// Reads JSON (RFC 8259) into the same trees as YAML. Not libyaml's job: it refuses surrogate
-/// pairs such as `"\ud83d\ude00"`. Values that follow each other are documents of their own, as
-/// tools that print one object per line need it.
+/// Parses JSON (RFC 8259) into the same trees as YAML. libyaml is not used because it rejects
+/// surrogate pairs such as `"\ud83d\ude00"`. Consecutive values become separate documents, to
+/// support tools that print one object per line.
 public enum JSONParser {
-  /// All values of a file. A byte order mark is skipped.
+  /// Parses every top-level value in a file, skipping a byte order mark.
   public static func parse(_ file: SourceFile) -> ParsedDocuments {
     let range = file.byteOrderMarkLength..<file.bytes.count
     return file.bytes.withUnsafeBufferPointer { bytes in

@@ -1,6 +1,6 @@
-/// One pass over a JSON text. Without recursion: what is open is a stack of brackets.
+/// A single-pass JSON reader that uses a stack of brackets instead of recursion.
 struct JSONReader {
-  /// What the grammar allows at a place inside the innermost collection.
+  /// The tokens that the grammar allows next in the innermost collection.
   private enum Expectation { case value, valueOrEnd, key, keyOrEnd, separatorOrEnd }
 
   struct Failure: Error {
@@ -21,7 +21,7 @@ struct JSONReader {
     end = range.upperBound
   }
 
-  /// Feeds the builder until the text ends, breaks or exceeds a limit.
+  /// Feeds the builder until the input ends, is invalid or exceeds a limit.
   mutating func read(into builder: inout TreeBuilder) {
     do throws(Failure) {
       skipBlanks()
@@ -38,8 +38,8 @@ struct JSONReader {
     builder.abandonDocument()
   }
 
-  /// What `kubectl cluster-info dump` prints between its objects:
-  /// `==== START logs for container etcd of pod … ====` up to `==== END logs … ====`.
+  /// Skips the container logs that `kubectl cluster-info dump` prints between objects, from
+  /// `==== START logs … ====` through `==== END logs … ====`.
   private mutating func skipLogs() {
     while bytes[position..<end].starts(with: "==== START logs".utf8) {
       var isOver = false
@@ -102,7 +102,7 @@ struct JSONReader {
     return .separatorOrEnd
   }
 
-  /// A number or one of the three names.
+  /// Reads a number, `true`, `false` or `null`.
   private mutating func readWord(_ builder: inout TreeBuilder) throws(Failure) {
     let start = position
     while position < end, Self.isWordByte(bytes[position]) { position += 1 }

@@ -1,4 +1,4 @@
-/// Reads one JSON string, and decodes it where it has escapes.
+/// Scans one JSON string and decodes its escapes.
 struct JSONStringScan {
   let bytes: UnsafeBufferPointer<UInt8>
   var position: Int
@@ -6,7 +6,7 @@ struct JSONStringScan {
   var decoded: [UInt8] = []
   var hasEscapes = false
 
-  /// Goes behind the closing quote of the string that opens at `start`.
+  /// Advances past the closing quote of the string that opens at `start`.
   mutating func run(from start: Int) throws(JSONReader.Failure) {
     var copied = position
     var isASCII = true

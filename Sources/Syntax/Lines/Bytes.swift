@@ -1,26 +1,26 @@
-/// Questions about single bytes that every reader of lines asks.
+/// ASCII character classes shared by the parsers.
 extension UInt8 {
-  /// Blank or tab.
+  /// Whether the byte is a space or tab.
   public var isBlank: Bool { self == 0x20 || self == 0x09 }
-  /// Blank, tab, line feed, carriage return: systemd's WHITESPACE.
+  /// Whether the byte is a space, tab, line feed or carriage return (systemd's `WHITESPACE`).
   public var isWhitespace: Bool { isBlank || isLineBreak }
-  /// Line feed or carriage return.
+  /// Whether the byte is a line feed or carriage return.
   public var isLineBreak: Bool { self == 0x0A || self == 0x0D }
-  /// `"` or `'`.
+  /// Whether the byte is `"` or `'`.
   public var isQuote: Bool { self == 0x22 || self == 0x27 }
-  /// `0` to `9`.
+  /// Whether the byte is an ASCII digit.
   public var isDigit: Bool { self >= 0x30 && self <= 0x39 }
-  /// `A` to `Z`.
+  /// Whether the byte is an uppercase ASCII letter.
   public var isUppercase: Bool { self >= 0x41 && self <= 0x5A }
-  /// `a` to `z`.
+  /// Whether the byte is a lowercase ASCII letter.
   public var isLowercase: Bool { self >= 0x61 && self <= 0x7A }
-  /// A letter of ASCII.
+  /// Whether the byte is an ASCII letter.
   public var isLetter: Bool { isUppercase || isLowercase }
-  /// May begin a variable's name.
+  /// Whether the byte can start a variable name.
   public var isNameStart: Bool { isLetter || self == 0x5F }
-  /// A letter, a digit or `_`.
+  /// Whether the byte is a letter, a digit or `_`.
   public var isNamePart: Bool { isNameStart || isDigit }
-  /// `\\`.
+  /// The ASCII backslash.
   public static let backslash = UInt8(ascii: "\\")
 
   var hexValue: Int? {
@@ -34,10 +34,10 @@ extension UInt8 {
 }
 
 extension Collection<UInt8> {
-  /// Whether these are a variable's name.
+  /// Whether the bytes form a valid variable name.
   var isName: Bool { first?.isNameStart == true && allSatisfy(\.isNamePart) }
 
-  /// The number that these are the decimals of, so many at most; `nil` for anything else.
+  /// Parses a decimal number of at most `most` digits, or returns `nil`.
   func number(digits most: Int) -> Int? {
     guard (1...most).contains(count), allSatisfy(\.isDigit) else { return nil }
     return reduce(0) { $0 * 10 + Int($1 - 48) }
@@ -45,14 +45,14 @@ extension Collection<UInt8> {
 }
 
 extension [UInt8] {
-  /// Whether the text stands at an offset.
+  /// Returns whether `text` appears at the offset.
   func has(_ text: StaticString, at offset: Int) -> Bool {
     withUnsafeBufferPointer {
       offset >= 0 && ByteSearch.starts(with: text, at: offset, in: $0, limit: $0.count)
     }
   }
 
-  /// The end of a `{{ … }}` that begins at an offset and ends on its line.
+  /// Returns the end of a single-line `{{ … }}` that starts at the offset.
   func templateEnd(at offset: Int) -> Int? {
     guard has("{{", at: offset) else { return nil }
     let rest = self[(offset + 2)...].prefix(160).prefix { $0 != 0x0A }
@@ -61,14 +61,14 @@ extension [UInt8] {
 }
 
 extension MappedText {
-  /// A physical line: its text without the line break, and where the next line begins.
+  /// The range of a line without its line break, and the offset of the next line.
   struct PhysicalLine {
     let content: Range<Int>
     let next: Int
   }
 
-  /// The line that begins at an offset. LF, CRLF, LFCR and CR end it, as in systemd's `read_line`
-  /// where `breaksAtCarriageReturn`, otherwise only LF and CRLF.
+  /// Returns the line that starts at the offset. LF and CRLF end a line. With
+  /// `breaksAtCarriageReturn`, so do LFCR and CR, as in systemd's `read_line`.
   func physicalLine(at start: Int, breaksAtCarriageReturn: Bool = false) -> PhysicalLine {
     var end = start
     while end < count, bytes[end] != 0x0A, !(breaksAtCarriageReturn && bytes[end] == 0x0D) {
@@ -85,7 +85,7 @@ extension MappedText {
     return PhysicalLine(content: start..<end, next: next)
   }
 
-  /// The range without blanks and line breaks at both ends.
+  /// Returns the range without leading and trailing whitespace.
   func trimmed(_ range: Range<Int>) -> Range<Int> {
     var low = range.lowerBound
     var high = range.upperBound
@@ -94,7 +94,7 @@ extension MappedText {
     return low..<high
   }
 
-  /// Number of backslashes that end the range.
+  /// Returns the number of backslashes at the end of the range.
   func trailingBackslashes(_ range: Range<Int>) -> Int {
     var count = 0
     while range.upperBound - count > range.lowerBound,
@@ -105,6 +105,6 @@ extension MappedText {
     return count
   }
 
-  /// Whether the ASCII text stands at an offset.
+  /// Returns whether the ASCII `text` appears at the offset.
   func has(_ text: StaticString, at offset: Int) -> Bool { bytes.has(text, at: offset) }
 }

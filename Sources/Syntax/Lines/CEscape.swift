@@ -1,11 +1,11 @@
-/// One escape of C as systemd's `cunescape_one` takes it.
+/// A C escape sequence, decoded as systemd's `cunescape_one` does.
 struct CEscape {
-  /// What it stands for.
+  /// The decoded bytes.
   let bytes: [UInt8]
   /// Number of bytes after the backslash.
   let length: Int
 
-  /// The escape whose first byte after the backslash is at `offset`; `nil` where it is none.
+  /// Decodes the escape whose backslash precedes `offset`, or returns `nil` if it is invalid.
   init?(_ text: MappedText, at offset: Int) {
     guard let first = text.byte(offset) else { return nil }
     if let byte = Self.simple(first) {

@@ -2,18 +2,18 @@
 public struct EnvironmentAssignment: Sendable, Hashable {
   public let name: String
   public let nameSpan: Span
-  /// Decoded.
+  /// The value with quotes removed and escapes decoded.
   public let value: MappedText
-  /// From the name to the end of the value, quotes included.
+  /// The span from the name through the value, including quotes.
   public let span: Span
-  /// Whether the next line, which systemd leaves out, goes on with its flags.
+  /// Whether the value's flags continue on the next line, which systemd ignores.
   public internal(set) var isCut = false
 
-  /// The value as written, without the quotes around it.
+  /// The span of the value, excluding the surrounding quotes.
   public var valueSpan: Span { value.span }
 
-  /// The assignments of an `Environment=` line: words with C escapes, `%%` decoded. A word without
-  /// a name is left out; of one with another specifier the name is known alone.
+  /// Parses an `Environment=` line, decoding C escapes and `%%`. Words without a name are skipped.
+  /// If a value contains another specifier, only its name is returned.
   public static func read(
     _ entry: UnitFile.Entry
   ) -> (known: [EnvironmentAssignment], unknownNames: [String]) {
@@ -38,7 +38,7 @@ public struct EnvironmentAssignment: Sendable, Hashable {
 }
 
 extension EnvironmentAssignment {
-  /// A word `NAME=value`; `nil` for any other.
+  /// Parses a `NAME=value` word, or returns `nil` for any other word.
   public init?(_ word: Word) {
     guard let equals = word.equalsSign else { return nil }
     let text = word.text

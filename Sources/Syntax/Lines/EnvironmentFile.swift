@@ -1,6 +1,6 @@
 extension EnvironmentAssignment {
-  /// The assignments of an environment file, in order, as systemd's `EnvironmentFile=` reads it
-  /// (systemd.exec(5)); no shell does. Of one name the last counts.
+  /// Parses an environment file with the rules of `EnvironmentFile=` (systemd.exec(5)), which
+  /// differ from a shell's. Assignments are in source order, and the last one for a name wins.
   public static func read(file text: MappedText) -> [EnvironmentAssignment] {
     var reader = EnvironmentFileReader(text)
     reader.read()
@@ -8,8 +8,8 @@ extension EnvironmentAssignment {
   }
 }
 
-/// The state machine of systemd's `parse_env_file_internal` (env-file.c). A backslash at the end of
-/// a comment does not continue it, as from version 254 on.
+/// The state machine of systemd's `parse_env_file_internal` (env-file.c). As in systemd 254 and
+/// later, a trailing backslash does not continue a comment.
 private struct EnvironmentFileReader {
   private let text: MappedText
   private var offset = 0
@@ -45,7 +45,7 @@ private struct EnvironmentFileReader {
     let value = readValue()
     guard text.bytes[name].isName else {
       if text.bytes[name].starts(with: "--".utf8), let last = assignments.last {
-        // Behind a closing quotation mark the value was meant to end.
+        // A value with a closing quote was meant to end there, so it is not truncated.
         assignments[assignments.count - 1].isCut = last.value.span.end == last.span.end
       }
       return
@@ -56,8 +56,8 @@ private struct EnvironmentFileReader {
         span: text.span(of: text.trimmed(start..<offset))))
   }
 
-  /// Reads up to the line break that ends the value. Quotes count only where a value (or what
-  /// follows a closed quote) begins; inside an unquoted value they are text.
+  /// Reads up to the line break that ends the value. Quotes are special only at the start of the
+  /// value or after a closing quote; inside an unquoted value they are literal.
   private mutating func readValue() -> MappedText {
     var value = MappedText(anchor: text.span(of: offset..<offset))
     while let byte = text.byte(offset), !byte.isLineBreak {
@@ -105,7 +105,7 @@ private struct EnvironmentFileReader {
     }
   }
 
-  /// Lets an empty quoted value stand between its quotes.
+  /// Anchors an empty quoted value between its quotes.
   private func anchorIfEmpty(_ value: inout MappedText) {
     if value.isEmpty { value = MappedText(anchor: text.span(of: offset..<offset)) }
   }

@@ -1,24 +1,24 @@
-/// One command of an `Exec…=` line, as systemd would start it (systemd.service(5), "Command lines").
+/// A command in an `Exec…=` line, as systemd would run it (systemd.service(5), "Command lines").
 public struct ExecCommand: Sendable {
   /// Prefixes of the program (`@`, `-`, `:`, `+`, `!`), in the order written.
   public let prefixes: String
-  /// The program and its arguments, variables put in; never empty.
+  /// The program and its arguments, with variables expanded. Never empty.
   public let words: [Word]
-  /// From the first word to the last.
+  /// The span from the first word through the last.
   public let span: Span
-  /// Each end of a line of the entry at which systemd ends its command: it reads less than `words`
-  /// holds.
+  /// The broken line continuations at which systemd ends the command, ignoring the rest of `words`.
   public let breaks: [UnitFile.Break]
 
-  /// What follows the program; the name that `@` gives the process is no argument.
+  /// The arguments, excluding the process name that the `@` prefix introduces.
   public var arguments: [Word] {
     Array(words.dropFirst(prefixes.contains("@") ? 2 : 1))
   }
 
-  /// Reads the commands of one entry's value.
-  /// - Parameter environment: values of the variables that the unit's `Environment=` and
-  ///   environment files state. A variable that is not in it stays in its word, which is unknown.
-  /// - Returns: no command where a quote is left open (systemd drops the line), with its place.
+  /// Parses the commands in an entry's value.
+  /// - Parameter environment: The variables from the unit's `Environment=` lines and environment
+  ///   files. Any other variable is left unexpanded and marked as unknown.
+  /// - Returns: The commands. If a quote is unclosed, systemd drops the line, so only the quote's
+  ///   span is returned.
   public static func read(
     _ entry: UnitFile.Entry, environment: [String: MappedText] = [:]
   ) -> (commands: [ExecCommand], unbalancedQuote: Span?) {
@@ -49,7 +49,7 @@ public struct ExecCommand: Sendable {
     let prefixes = first.text.string(0..<count)
     var program = first.slice(count..<first.text.count)
     program.span = first.span
-    // `:` asks systemd to leave variables alone. The program itself is never expanded.
+    // The `:` prefix disables variable expansion. The program itself is never expanded.
     let expands = !prefixes.contains(":")
     var expansion = ExecExpansion(environment: expands ? environment : [:], isOn: expands)
     let arguments = words.dropFirst().flatMap { expansion.expand($0) }

@@ -1,9 +1,9 @@
-/// Puts variables into the words of a unit's command, as systemd's `replace_env_argv` does:
-/// `$NAME` only as a whole word, which its value's blanks split; `${NAME}` anywhere, unsplit.
+/// Expands variables in a unit's command as systemd's `replace_env_argv` does. `$NAME` expands only
+/// as a whole word and is split at whitespace. `${NAME}` expands anywhere and is not split.
 struct ExecExpansion {
   let environment: [String: MappedText]
   let isOn: Bool
-  /// Number of bytes that variables may still add; what no longer fits is unknown.
+  /// The number of bytes that expansion may still add. A value that exceeds it becomes unknown.
   var budget = expansionLimit
 
   mutating func expand(_ word: Word) -> [Word] {
@@ -13,7 +13,7 @@ struct ExecExpansion {
     return [replaceBraced(word)]
   }
 
-  /// The NAME of a word that is `$NAME`.
+  /// Returns the variable name if the whole word is `$NAME`.
   private func wholeVariable(_ word: Word) -> String? {
     let name = word.text.bytes.dropFirst()
     guard word.text.has("$", at: 0), name.isName else { return nil }
@@ -105,8 +105,8 @@ struct ExecExpansion {
   }
 }
 
-/// Splits the value of a variable that is a word of its own: quotes count, escapes lose their
-/// backslash, and an open quote ends with the value.
+/// Splits the value of a whole-word variable. Quotes group words, escapes lose their backslash, and
+/// an unclosed quote extends to the end of the value.
 private struct EnvironmentValueSplitter {
   let text: MappedText
   private var offset = 0

@@ -1,5 +1,5 @@
-/// Splits a unit's value into words as systemd's `extract_first_word` does with unquoting and C
-/// escapes; an unknown escape stays as it is written, as systemd leaves it after its warning.
+/// Splits a unit's value into words as systemd's `extract_first_word` does, with unquoting and C
+/// escapes. An unknown escape is kept verbatim, since systemd only warns about it.
 struct ExecWordSplitter {
   private let text: MappedText
   private var offset = 0
@@ -8,9 +8,9 @@ struct ExecWordSplitter {
 
   enum Result {
     case word(Word)
-    /// A `;` that stands alone.
+    /// A standalone `;`.
     case separator
-    /// A quote that nothing closes: systemd drops the whole line.
+    /// An unclosed quote, which makes systemd drop the whole line.
     case unbalanced(Span)
     case end
   }
@@ -30,7 +30,7 @@ struct ExecWordSplitter {
     return readWord()
   }
 
-  /// Whether a `;` stands alone at a place.
+  /// Returns whether a standalone `;` is at the offset.
   private func isSeparator(_ place: Int) -> Bool {
     text.byte(place) == UInt8(ascii: ";") && text.byte(place + 1)?.isWhitespace != false
   }
@@ -44,7 +44,7 @@ struct ExecWordSplitter {
         readEscape(into: &word.text)
         word.isQuoted = true
       } else if let close = text.bytes.templateEnd(at: offset) {
-        // Its blanks would end the word: they go away when the template is rendered.
+        // Whitespace in a template expression disappears on rendering, so it ends no word.
         let part = text.slice(offset..<close)
         word.append(part, unknown: .template, from: part.span)
         offset = close

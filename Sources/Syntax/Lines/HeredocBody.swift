@@ -1,5 +1,5 @@
 extension ShellLexer {
-  /// What a command reads of the body of a heredoc whose delimiter has no quotes.
+  /// Expands the body of a heredoc whose delimiter is unquoted.
   mutating func expand(_ raw: MappedText) -> MappedText {
     var text = MappedText(anchor: raw.span(of: 0..<0))
     var offset = 0
@@ -16,7 +16,7 @@ extension ShellLexer {
           expansionBudget -= value.count
           text.append(value)
         } else {
-          // What a command prints is one word, whatever it is asked with.
+          // Keep an unknown expansion as one word by replacing its spaces and double quotes.
           for place in expansion.range {
             let byte = raw.bytes[place]
             let own = byte == UInt8(ascii: "\"") ? UInt8(ascii: "'") : byte
@@ -32,7 +32,7 @@ extension ShellLexer {
     return text
   }
 
-  /// A word of a file with what the shell that writes the file puts into it; `nil` where that is nothing.
+  /// Expands shell variables in a word of a heredoc file, or returns `nil` if none can apply.
   static func fill(_ word: some Sequence<UInt8>, of file: SourceFile) -> [UInt8]? {
     guard let variables = file.variables, word.contains(UInt8(ascii: "$")) else { return nil }
     var text = MappedText(anchor: file.span)
@@ -41,7 +41,7 @@ extension ShellLexer {
     return lexer.expand(text).bytes
   }
 
-  /// Bytes of the escape at a backslash, 0 where the backslash stands for itself.
+  /// Returns the length of the escape at a backslash, or 0 if the backslash is literal.
   private static func escapeLength(_ raw: MappedText, _ offset: Int) -> Int {
     switch raw.byte(offset + 1) {
     case UInt8(ascii: "$"), UInt8(ascii: "`"), .backslash, 0x0A: 2

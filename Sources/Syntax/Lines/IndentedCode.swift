@@ -1,8 +1,8 @@
-/// Finds the indented code blocks of a Markdown or reStructuredText page: lines indented by four
-/// columns or a tab behind an empty line (CommonMark 4.4).
+/// Finds the indented code blocks in Markdown or reStructuredText: lines indented by four columns
+/// or a tab after a blank line (CommonMark 4.4).
 public enum IndentedCode {
-  /// The blocks in order, outside of the ranges that are something else. What a list indents that
-  /// far is taken for code too.
+  /// Returns the blocks in order, skipping the ranges in `others`. List content that is indented as
+  /// far is also treated as code.
   public static func find(_ text: MappedText, besides others: [Range<Int>]) -> [MappedText] {
     var blocks: [MappedText] = []
     var start: Int?

@@ -1,16 +1,16 @@
-/// A text that was made from source text (continuation lines joined, escapes decoded, variables put
-/// in), in which each byte still knows the source bytes that it stands for.
+/// Text derived from a source file by joining lines, decoding escapes or expanding variables, in
+/// which each byte maps back to its source span.
 public struct MappedText: Sendable, Hashable {
   public private(set) var bytes: [UInt8] = []
-  /// For each byte the place that it was made from; as long as `bytes`.
+  /// The source span of each element of `bytes`.
   public private(set) var places: [Span] = []
-  /// Where the text begins in the source, for a text without bytes.
+  /// The source position to use if the text is empty.
   public let anchor: Span
 
-  /// An empty text that stands at `anchor`.
+  /// Creates an empty text at `anchor`.
   public init(anchor: Span) { self.anchor = anchor }
 
-  /// A part of a file as it stands; the range is cut to the file.
+  /// Creates a verbatim copy of a range, clamped to the file.
   public init(_ file: SourceFile, _ range: Range<Int>) {
     let range = range.clamped(to: 0..<file.bytes.count)
     bytes = Array(file.bytes[range])
@@ -18,7 +18,7 @@ public struct MappedText: Sendable, Hashable {
     anchor = Span(file.id, range.lowerBound, range.lowerBound)
   }
 
-  /// A whole file, without its byte order mark.
+  /// Creates the text of a whole file without its byte order mark, expanding any heredoc variables.
   public init(_ file: SourceFile) {
     let text = MappedText(file, file.byteOrderMarkLength..<file.bytes.count)
     var lexer = file.variables.map {
@@ -27,42 +27,42 @@ public struct MappedText: Sendable, Hashable {
     self = lexer?.expand(text) ?? text
   }
 
-  /// Number of bytes.
+  /// The number of bytes.
   public var count: Int { bytes.count }
-  /// Whether there is no byte.
+  /// Whether the text has no bytes.
   public var isEmpty: Bool { bytes.isEmpty }
 
-  /// Decoded as UTF-8; what is none becomes U+FFFD.
+  /// The text decoded as UTF-8, with invalid sequences replaced by U+FFFD.
   public var string: String { String(decoding: bytes, as: UTF8.self) }
 
-  /// A range (cut to the text), decoded as `string` is.
+  /// Returns a range, clamped to the text, decoded as UTF-8.
   public func string(_ range: Range<Int>) -> String {
     String(decoding: bytes[range.clamped(to: 0..<count)], as: UTF8.self)
   }
 
-  /// The byte at an offset, or `nil` outside the text.
+  /// Returns the byte at the offset, or `nil` if it is out of bounds.
   public func byte(_ offset: Int) -> UInt8? {
     offset >= 0 && offset < bytes.count ? bytes[offset] : nil
   }
 
-  /// Appends one byte and the place that it was made from.
+  /// Appends a byte with its source span.
   public mutating func append(_ byte: UInt8, _ place: Span) {
     bytes.append(byte)
     places.append(place)
   }
 
-  /// Appends a text; its bytes keep their places.
+  /// Appends another text, preserving its source spans.
   public mutating func append(_ other: MappedText) {
     bytes += other.bytes
     places += other.places
   }
 
-  /// Several bytes that were made from one place.
+  /// Appends bytes that share one source span.
   public mutating func append(_ string: some Sequence<UInt8>, from place: Span) {
     for byte in string { append(byte, place) }
   }
 
-  /// A range (cut to the text) as a text of its own.
+  /// Returns the text in a range, clamped to the bounds.
   public func slice(_ range: Range<Int>) -> MappedText {
     let range = range.clamped(to: 0..<count)
     var part = MappedText(anchor: span(of: range.lowerBound..<range.lowerBound))
@@ -71,8 +71,8 @@ public struct MappedText: Sendable, Hashable {
     return part
   }
 
-  /// The source place of a range: from its first byte's to its last's where they are of one file,
-  /// otherwise the first byte's. An empty range has the zero-width place before its next byte.
+  /// Returns the source span of a range, or only that of its first byte if the range crosses files.
+  /// An empty range has a zero-width span.
   public func span(of range: Range<Int>) -> Span {
     let range = range.clamped(to: 0..<count)
     guard !range.isEmpty else { return emptySpan(at: range.lowerBound) }
@@ -82,10 +82,10 @@ public struct MappedText: Sendable, Hashable {
     return first.union(last)
   }
 
-  /// The source place of the whole text.
+  /// The source span of the whole text.
   public var span: Span { span(of: 0..<count) }
 
-  /// Whether the source holds exactly these bytes in a row, so that an edit can replace them alone.
+  /// Returns whether the range maps byte for byte to contiguous source, so an edit can replace it.
   public func isVerbatim(_ range: Range<Int>) -> Bool {
     let range = range.clamped(to: 0..<count)
     for offset in range {

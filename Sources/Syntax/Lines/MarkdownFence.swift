@@ -1,9 +1,9 @@
 /// A fenced code block of a Markdown text.
 public struct MarkdownFence: Sendable, Hashable {
-  /// What stands behind the opening fence: `bash`, `yaml`.
+  /// The info string after the opening fence, such as `bash` or `yaml`.
   public let info: String
-  /// The lines between the fences, in the text.
+  /// The range of the lines between the fences.
   public let range: Range<Int>
-  /// The same lines without the indentation of the fence, which is no part of the code.
+  /// The code with the fence's indentation removed.
   public let content: MappedText
 }

@@ -1,8 +1,7 @@
-/// Finds the fenced code blocks of a Markdown text (CommonMark 4.5), also inside lists.
+/// Finds the fenced code blocks in Markdown (CommonMark 4.5), including those inside lists.
 public enum MarkdownFences {
-  /// All blocks in order. A fence may be indented by any depth of lists; the closing fence by no
-  /// more than three columns beyond the opening one.
-  /// In AsciiDoc lines of dashes stand around a listing.
+  /// Returns the blocks in order. An opening fence may have any indentation, and its closing fence
+  /// at most three columns more. In AsciiDoc, `----` also delimits a block.
   public static func find(_ text: MappedText, isAsciiDoc: Bool = false) -> [MarkdownFence] {
     var fences: [MarkdownFence] = []
     var offset = 0
@@ -20,14 +19,14 @@ public enum MarkdownFences {
     let length: Int
     let indent: Int
     let info: String
-    /// Whether it stands in a block quote, whose lines all begin with `>`.
+    /// Whether the fence is in a block quote, whose lines all start with `>`.
     let isQuoted: Bool
 
     init?(_ text: MappedText, _ line: Range<Int>, _ isAsciiDoc: Bool) {
       var start = line.lowerBound
       while start < line.upperBound, text.bytes[start].isBlank { start += 1 }
       isQuoted = text.byte(start) == UInt8(ascii: ">")
-      // A list's mark may stand before the fence; its width is indentation then.
+      // A list marker before the fence counts as indentation.
       start = Opening.skipListMark(text, start, line.upperBound)
       guard start < line.upperBound else { return nil }
       mark = text.bytes[start]
@@ -66,7 +65,7 @@ public enum MarkdownFences {
     var content = MappedText(anchor: text.span(of: start..<start))
     while offset < text.count {
       let line = text.physicalLine(at: offset)
-      // A quote's end is its fence's.
+      // The end of a block quote also closes the fence.
       guard let inner = opening.isQuoted ? unquoted(text, line.content) : line.content else {
         break
       }
@@ -79,7 +78,7 @@ public enum MarkdownFences {
     return MarkdownFence(info: opening.info, range: start..<end, content: content)
   }
 
-  /// A line of a block quote without its mark; `nil` where it is none.
+  /// Returns a line without its `>` marker, or `nil` if it is not in a block quote.
   private static func unquoted(_ text: MappedText, _ line: Range<Int>) -> Range<Int>? {
     var start = line.lowerBound
     while start < line.upperBound, text.bytes[start].isBlank { start += 1 }

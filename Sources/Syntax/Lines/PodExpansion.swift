@@ -1,21 +1,20 @@
-/// Puts a container's variables into the words of its command, as the kubelet does: `$(NAME)` where
-/// there is such a variable; two dollar signs are one (k8s.io/kubernetes
-/// third_party/forked/golang/expansion).
+/// Expands `$(NAME)` in a container's command as the kubelet does, with `$$` as an escaped dollar
+/// sign (k8s.io/kubernetes third_party/forked/golang/expansion).
 public struct PodExpansion: Sendable {
   /// The values that are known before the pod starts.
   public let values: [String: MappedText]
-  /// The variables whose values are not.
+  /// The variables whose values are known only at run time.
   private let others: Set<String>
-  /// How far a `)` is looked for.
+  /// The maximum distance to search for the closing `)`.
   private static let longestName = 1000
 
-  /// - Parameter others: names of variables that the pod gets when it starts.
+  /// - Parameter others: The names of the variables that are set when the pod starts.
   public init(values: [String: MappedText], others: Set<String>) {
     self.values = values
     self.others = others
   }
 
-  /// The word as the program gets it; what is not known stands in it as written.
+  /// Returns the word as the program receives it. Unknown variables keep their source form.
   public func expand(_ word: Word) -> Word {
     let text = word.text
     guard text.bytes.contains(UInt8(ascii: "$")) else { return word }
@@ -28,7 +27,7 @@ public struct PodExpansion: Sendable {
         let end = text.bytes[offset...].prefix(Self.longestName).firstIndex(of: UInt8(ascii: ")"))
       {
         let name = text.string(offset + 2..<end)
-        // The kubelet leaves a reference as it is that names no variable.
+        // The kubelet leaves a reference to an undefined variable unchanged.
         if values[name] != nil || others.contains(name) {
           result.append(values[name], of: name, for: text.slice(offset..<end + 1), &budget)
           offset = end + 1

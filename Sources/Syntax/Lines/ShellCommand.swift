@@ -1,18 +1,19 @@
-/// One simple command.
+/// A simple command in a shell script.
 public struct ShellCommand: Sendable {
   /// `NAME=value` before the program.
   public internal(set) var assignments: [Assignment] = []
   /// The program and its arguments; empty where there are only assignments or redirections.
   public internal(set) var words: [Word] = []
-  /// In order; their targets are no words of the command.
+  /// The redirections in source order. Their targets are not in `words`.
   public internal(set) var redirections: [Redirection] = []
   /// Indices into the script's heredocs.
   public internal(set) var heredocs: [Int] = []
-  /// From the first word to the last, with assignments and redirections.
+  /// The span of the whole command, including assignments and redirections.
   public internal(set) var span: Span
-  /// Whether its output goes to the next command.
+  /// Whether the output is piped to the next command.
   public internal(set) var isPiped = false
-  /// Whether it stands in an `if`, a `case`, a loop or a function: it may run never, or often.
+  /// Whether the command is in an `if`, `case`, loop or function, so it may run any number of
+  /// times.
   public internal(set) var isInBranch = false
 
   /// `NAME=value` before the command.
@@ -22,23 +23,23 @@ public struct ShellCommand: Sendable {
     public let span: Span
   }
 
-  /// `>file` and its like.
+  /// A redirection such as `>file`.
   public struct Redirection: Sendable {
-    /// Without a descriptor's number: `>`, `>>`, `<`, `&>`, `<<<` …
+    /// The operator without its file descriptor, such as `>`, `>>`, `<`, `&>` or `<<<`.
     public let operation: String
     public let target: Word
   }
 
-  /// The words without what only starts the program: `sudo -E`, `exec`, `nohup`, `env A=b` ….
+  /// The words after leading wrappers such as `sudo -E`, `exec`, `nohup` and `env A=b`.
   public var effectiveWords: ArraySlice<Word> { words[...].withoutRunners }
 
-  /// The last path component of the program, wrappers left out; empty where there is none.
+  /// The base name of the program after any wrappers, or an empty string if there is none.
   public var program: String { effectiveWords.first?.program ?? "" }
 
-  /// What follows the program, wrappers left out.
+  /// The arguments of the program after any wrappers.
   public var arguments: [Word] { Array(effectiveWords.dropFirst()) }
 
-  /// The file that standard output goes to: by `>`, `>>`, or the first file of a `tee`.
+  /// The file that receives standard output through `>`, `>>` or the first operand of `tee`.
   public var outputFile: Word? {
     let last = redirections.last { item in
       [">", ">>", ">|", "&>"].contains(item.operation)
@@ -51,7 +52,7 @@ public struct ShellCommand: Sendable {
 }
 
 extension ArraySlice<Word> {
-  /// From the program on that does the work: without those that only start another.
+  /// The words without leading wrappers that only launch another program.
   public var withoutRunners: ArraySlice<Word> {
     var rest = self
     while let first = rest.first?.program {
@@ -84,8 +85,8 @@ extension ArraySlice<Word> {
     return rest
   }
 
-  /// Whether an option of `sudo`, `nice` or `ionice` has its value behind it: `-u etcd`, `-Eu etcd`, `-n 5`,
-  /// but not `sudo -n`.
+  /// Returns whether an option of `sudo`, `nice` or `ionice` takes the next word as its value, as
+  /// in `-u etcd`, `-Eu etcd` and `-n 5`, but not `sudo -n`.
   private static func takesWord(_ word: String, before next: String?) -> Bool {
     guard let next, let last = word.last, word.hasPrefix("-") else { return false }
     if word.hasPrefix("--") { return ["--user", "--group", "--adjustment"].contains(word) }

@@ -1,19 +1,19 @@
-/// One `$…` or backtick expansion of a shell, found but not carried out.
+/// An unevaluated `$…` or backtick expansion in shell text.
 struct ShellExpansion {
-  /// What it is where its value is not known.
+  /// The kind of unknown part that results if the value is not known.
   let kind: UnknownPart.Kind
-  /// `${NAME:-…}`: the variable's value stands here only if it is not empty.
+  /// Whether the variable's value is used only when non-empty, as in `${NAME:-…}`.
   var wantsText = false
 
-  /// Longest `$(…)` that is looked for, in bytes, so that many open ones cost no more than they
-  /// are long. What is longer is read as text.
+  /// The maximum length of an expansion in bytes, which keeps parsing linear when many are
+  /// unclosed. A longer one is read as literal text.
   static let longest = 16_384
 
-  /// Deepest nesting of brackets and quotes that is followed.
+  /// The maximum nesting depth of brackets and quotes.
   static let deepest = 64
   let range: Range<Int>
 
-  /// The expansion that begins at an offset; `nil` where the byte there stands for itself.
+  /// Parses the expansion at the offset, or returns `nil` if the byte there is literal.
   init?(_ text: MappedText, at offset: Int) {
     guard let first = text.byte(offset) else { return nil }
     if first == UInt8(ascii: "`") {
@@ -62,7 +62,8 @@ struct ShellExpansion {
     return nil
   }
 
-  /// The offset behind the bracket that closes the one at `start`, over quotes and inner brackets.
+  /// Returns the offset after the bracket that closes the one at `start`, skipping quoted text and
+  /// nested brackets.
   static func closing(_ text: MappedText, _ start: Int) -> Int? {
     var open: [UInt8] = []
     var offset = start

@@ -1,16 +1,15 @@
-/// Number of bytes that the variables of one script or one command may give in all.
+/// The maximum number of bytes that variable expansion may produce in one script or command.
 let expansionLimit = 4_194_304
 
-/// Cuts a shell text into words and operators; words come out with quotes removed and known
-/// variables put in.
+/// Splits shell text into words and operators, removing quotes and expanding known variables.
 struct ShellLexer {
   enum Token {
-    /// What one written word gives: none or several where an unquoted variable gave it.
+    /// The result of one source word. An unquoted variable can expand to any number of words.
     case words([Word], span: Span)
     case newline
     /// `;`, `&`, `&&`, `||`, `|`, `|&`, `;;`
     case separator(String)
-    /// `>`, `<<` and so on, without a descriptor's number.
+    /// An operator such as `>` or `<<`, without its file descriptor.
     case redirection(String)
     case open
     case close
@@ -21,10 +20,10 @@ struct ShellLexer {
   let isDocument: Bool
   var offset = 0
   var variables: [String: MappedText]
-  /// Parts of the text that are unknown whatever the shell does, by where they begin.
+  /// The parts that were already unknown before shell expansion, keyed by start offset.
   let opaque: [Int: UnknownPart]
-  /// Number of bytes that variables may still add to the text. Values that hold one another grow
-  /// without bound; what no longer fits is unknown.
+  /// The number of bytes that expansion may still add. Values that refer to each other can grow
+  /// exponentially, so a value that exceeds the budget becomes unknown.
   var expansionBudget = expansionLimit
   private var isAtLineStart = true
 
@@ -67,7 +66,7 @@ struct ShellLexer {
     }
   }
 
-  /// Blanks, continued lines and comments.
+  /// Skips whitespace, line continuations and comments.
   private mutating func skipBlanks() {
     while let byte = text.byte(offset) {
       if byte.isBlank || (byte == 0x0D && text.byte(offset + 1) == 0x0A) {
@@ -82,7 +81,8 @@ struct ShellLexer {
     }
   }
 
-  /// Length of a backslash and line break (with the next line's `> ` in a document).
+  /// Returns the length of a line continuation, including the next line's `> ` prompt in
+  /// documentation.
   func continuationLength(_ place: Int) -> Int? {
     guard text.byte(place) == .backslash else { return nil }
     var length = 0
@@ -113,7 +113,7 @@ struct ShellLexer {
     return take(["<<<", "<<-", "<<", "<>", "<&", "<", ">>", ">&", ">|", ">"])
   }
 
-  /// Skips a prompt at the beginning of a line of a document.
+  /// Skips a shell prompt at the start of a line in documentation.
   private mutating func skipPrompt() {
     let line = text.physicalLine(at: offset).content
     let start = text.trimmed(line).lowerBound
@@ -124,13 +124,13 @@ struct ShellLexer {
     } else if let end = hostPromptEnd(start..<line.upperBound) {
       offset = end
     } else {
-      // `  412  kubeadm init`, as `history` numbers its lines.
+      // `history` numbers its lines: `  412  kubeadm init`.
       let number = text.bytes[start..<line.upperBound].prefix(while: \.isDigit)
       if !number.isEmpty, text.has("  ", at: number.endIndex) { offset = number.endIndex + 2 }
     }
   }
 
-  /// The end of `user@host:~$ ` or `[root@host ~]# `.
+  /// Returns the end of a prompt such as `user@host:~$ ` or `[root@host ~]# `.
   private func hostPromptEnd(_ line: Range<Int>) -> Int? {
     let head = text.bytes[line].prefix(80)
     let first = head.prefix { !$0.isBlank }
@@ -146,7 +146,7 @@ struct ShellLexer {
     return nil
   }
 
-  /// Programs that mark a line `# …` as a root prompt; any other such line is a comment.
+  /// Returns whether the text after `# ` is a command at a root prompt rather than a comment.
   private static func isCommandName(_ text: MappedText, _ offset: Int) -> Bool {
     let word = text.bytes[offset...].prefix { !$0.isWhitespace }
     let name = word.split(separator: UInt8(ascii: "/")).last ?? word
@@ -155,8 +155,8 @@ struct ShellLexer {
       "kube-apiserver", "kube-controller-manager", "kube-scheduler", "docker", "mkdir", "curl",
     ]
     guard known.contains(where: { name.elementsEqual($0.utf8) }) else { return false }
-    // A sentence about a program ends in a word; a command goes on with an option, path or mark, and one of a
-    // component at once.
+    // Unlike prose about a program, a command contains an option, path or operator. A `kube-*`
+    // component must be followed directly by a flag, line continuation or variable.
     let line = text.physicalLine(at: offset).content
     let next = text.bytes[word.endIndex..<line.upperBound].first { !$0.isBlank }
     if name.starts(with: "kube-".utf8), next.map("-\\$".utf8.contains) != true { return false }
@@ -171,7 +171,7 @@ struct ShellLexer {
     let dropsTabs: Bool
   }
 
-  /// The word after `<<`, which no variable changes.
+  /// Reads the delimiter after `<<`, in which variables are not expanded.
   mutating func heredocDelimiter(dropsTabs: Bool) -> PendingHeredoc {
     while let byte = text.byte(offset), byte.isBlank { offset += 1 }
     var delimiter: [UInt8] = []

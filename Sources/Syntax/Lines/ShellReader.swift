@@ -1,38 +1,38 @@
-/// Puts a shell's words together into simple commands.
+/// Assembles shell tokens into simple commands.
 struct ShellReader {
   private(set) var script = ShellScript()
   private var lexer: ShellLexer
   private var current: ShellCommand
   private var isEmpty = true
   private var pending: [ShellLexer.PendingHeredoc] = []
-  /// Number of `if`, loops, `case` and functions around the current place.
+  /// The number of enclosing `if`, `case` and loop statements.
   private var depth = 0
   private var parentheses = 0
-  /// By brace that is open: whether it is a function's.
+  /// For each open brace, whether it starts a function body.
   private var braces: [Bool] = []
   private var isFunctionNext = false
-  /// Whether the command is run only if another succeeds or fails.
+  /// Whether the command follows `&&` or `||`.
   private var isConditional = false
-  /// The loops around the current place; `nil` where it is not known what they go through.
+  /// The enclosing loops, with `nil` for a loop whose values are unknown.
   private var loops: [Loop?] = []
-  /// Values of variables of which a part is not known.
+  /// The variables whose values are only partly known.
   private var partial: [String: Word] = [:]
-  /// How many bodies were read again.
+  /// The number of times that loop bodies have been reread.
   private var repeats = 0
 
-  /// `for NAME in A B`: its body is read once for each word.
+  /// A `for NAME in A B` loop, whose body is read once per value.
   private struct Loop {
     let name: String
     var values: ArraySlice<MappedText>
     var isRepeating = false
-    /// Where the body begins, and what was read before.
+    /// The offset of the body. The properties below record the reader's state at that point.
     let start: Int
     let commands: Int
     let heredocs: Int
     let variables: [String: MappedText]
   }
 
-  /// Bodies that are read again at most, and words of one loop.
+  /// The limits on rereading loop bodies and on the values of one loop.
   private static let mostRepeats = 64
   private static let mostValues = 16
   /// Reading this many bytes of a loop body again counts as another repeat.
@@ -95,7 +95,7 @@ struct ShellReader {
     }
   }
 
-  /// The words that an unquoted variable gives though some of its value is not known, as in
+  /// Splits an unquoted variable into words even though part of its value is unknown, as in
   /// `start="kubeadm init --apiserver-advertise-address $(hostname -i)"`.
   private mutating func parted(_ word: Word) -> [Word] {
     guard !word.isQuoted, let unknown = word.unknowns.first, unknown.range == 0..<word.text.count,
@@ -170,7 +170,7 @@ struct ShellReader {
     script.commands.append(current)
   }
 
-  /// What `for NAME in …`, which has just been read, goes through.
+  /// The loop described by the `for NAME in …` that was just read, if its values are known.
   private var loop: Loop? {
     let words = current.words
     guard words.count > 3, words.count <= Self.mostValues + 3, words[2].text.string == "in",
@@ -182,7 +182,7 @@ struct ShellReader {
       variables: lexer.variables)
   }
 
-  /// `{1..3}` stands for three words.
+  /// Expands a brace range such as `{1..3}`.
   private static func expanded(_ word: Word) -> [MappedText] {
     let text = word.text.string
     guard !word.isQuoted, text.hasPrefix("{"), text.hasSuffix("}"), text.utf8.count < 12 else {
@@ -197,8 +197,9 @@ struct ShellReader {
     }
   }
 
-  /// At the end of a loop's body: goes back to its beginning for the next word, the first time for the first
-  /// one. What a body writes to files is read once, as it is for all.
+  /// Rewinds to the start of the loop body for the next value, and returns whether it did. The
+  /// first pass, in which the variable was unknown, is discarded. A body with a heredoc is read
+  /// only once, since the heredoc applies to every value.
   private mutating func repeatBody() -> Bool {
     guard var loop = loops.popLast() ?? nil, let value = loop.values.popFirst(),
       script.heredocs.count == loop.heredocs, pending.isEmpty,
@@ -219,7 +220,7 @@ struct ShellReader {
     return true
   }
 
-  /// Learns what variables the command sets.
+  /// Records the variables that the command sets.
   private mutating func note(_ command: ShellCommand) {
     guard let first = command.words.first?.text.string else {
       for assignment in command.assignments { set(assignment.name, assignment.value) }
@@ -233,7 +234,7 @@ struct ShellReader {
     case "for", "select", "read", "unset", "mapfile", "readarray", "getopts":
       for word in command.words.dropFirst() { forget(word.text.string) }
     default:
-      // `NAME+=x` and the like change a variable in a way that is not followed.
+      // `NAME+=x` is not evaluated, so the variable becomes unknown.
       let name = command.words[0].text.bytes.prefix(while: \.isNamePart)
       if command.words[0].text.has("+=", at: name.count) {
         forget(String(decoding: name, as: UTF8.self))
@@ -246,7 +247,7 @@ struct ShellReader {
     partial[name] = nil
   }
 
-  /// A value set under a condition hides the one before it; neither can be relied on.
+  /// Sets a variable. A conditional assignment that changes its value makes it unknown.
   private mutating func set(_ name: String, _ value: Word) {
     let isCertain = depth == 0 && !isConditional
     let old = lexer.variables[name]
@@ -270,7 +271,7 @@ struct ShellReader {
 
   private mutating func closeParenthesis() {
     if parentheses == 0 {
-      // The end of a pattern of `case`.
+      // An unmatched `)` ends a `case` pattern.
       return discard()
     }
     parentheses -= 1

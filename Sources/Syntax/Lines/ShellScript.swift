@@ -1,20 +1,20 @@
-/// The simple commands of a shell text and its heredocs, in order. Conditions are not
-/// followed: the commands of every branch are listed once, those of a loop's body for each word that it
-/// goes through, where these are known.
+/// The simple commands and heredocs of a shell script. Conditions are not evaluated, so the
+/// commands of every branch are listed. A loop body is listed once per value if the values are
+/// known.
 public struct ShellScript: Sendable {
-  /// In order of writing.
+  /// The commands in source order.
   public internal(set) var commands: [ShellCommand] = []
-  /// In order of writing.
+  /// The heredocs in source order.
   public internal(set) var heredocs: [Heredoc] = []
-  /// What variables hold at its end.
+  /// The values of the variables at the end of the script.
   public internal(set) var variables: [String: MappedText] = [:]
-  /// How much they may still give.
+  /// The number of bytes that variable expansion may still add.
   var expansionBudget = expansionLimit
 
-  /// - Parameter isDocument: the text is an excerpt of a terminal, as in documentation: prompts
-  ///   (`$ `, `# `, `user@host:~$ `, and `> ` after a continuation) are no part of the commands.
-  /// - Parameter variables: values that are known before the text begins.
-  /// - Parameter opaque: parts of the text that are unknown already, such as systemd's specifiers.
+  /// - Parameter isDocument: Whether the text is a terminal transcript, as in documentation. If so,
+  ///   prompts (`$ `, `# `, `user@host:~$ `, and `> ` after a continuation) are skipped.
+  /// - Parameter variables: The variables that are set before the script starts.
+  /// - Parameter opaque: The parts that are already unknown, such as systemd specifiers.
   public init(
     _ text: MappedText, isDocument: Bool = false, variables: [String: MappedText] = [:],
     opaque: [UnknownPart] = []
@@ -25,7 +25,7 @@ public struct ShellScript: Sendable {
     self = reader.script
   }
 
-  /// What the same shell is given after another text, as the blocks of a page are.
+  /// Parses a documentation code block that continues the shell session of `earlier`.
   public init(_ text: MappedText, after earlier: ShellScript?) {
     var lexer = ShellLexer(
       text, isDocument: true, variables: earlier?.variables ?? [:], opaque: [])
@@ -37,8 +37,7 @@ public struct ShellScript: Sendable {
 
   init() {}
 
-  /// The script that a shell is started with: the text for its `-c`, read as the shell will read it.
-  /// `nil` where the words start no shell with a script.
+  /// Parses the script passed to a shell with `-c`, or returns `nil` if `words` is another command.
   public static func inner(
     of words: [Word], variables: [String: MappedText] = [:]
   ) -> ShellScript? {

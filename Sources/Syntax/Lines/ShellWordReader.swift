@@ -1,9 +1,9 @@
-/// Reads one written word; an unquoted variable may make several of it, or none.
+/// Reads one source word, which an unquoted variable can expand to any number of words.
 extension ShellLexer {
   private struct Builder {
     var finished: [Word] = []
     var current: Word
-    /// Whether the current word exists: something was put in it, if only empty quotes.
+    /// Whether the current word has begun. Empty quotes are enough to begin one.
     var isStarted = false
 
     init(_ anchor: Span) { current = Word(MappedText(anchor: anchor), span: anchor) }
@@ -28,7 +28,7 @@ extension ShellLexer {
     {
       step(byte, &builder)
     }
-    // A byte that neither ends nor belongs to a word must not stop the reader.
+    // Always advance, so that an unexpected byte cannot cause an infinite loop.
     if offset == start { offset += 1 }
     let span = text.span(of: start..<offset)
     builder.finish(span)
@@ -55,7 +55,8 @@ extension ShellLexer {
       && text.bytes[start..<offset - 1].allSatisfy { $0.isNamePart || $0 == UInt8(ascii: "+") }
   }
 
-  /// The end of a blank that a document leaves to be filled in, as `<token>`; `<in >out` is none.
+  /// The end of a documentation placeholder such as `<token>` at the current offset. The
+  /// redirections `<in >out` do not match.
   var blankEnd: Int? {
     guard isDocument, text.byte(offset) == UInt8(ascii: "<"),
       text.byte(offset + 1)?.isNamePart == true,
@@ -97,11 +98,11 @@ extension ShellLexer {
     }
   }
 
-  /// The byte at the current offset as it stands, marked where the text is known to be unknown.
+  /// Appends the literal byte at the current offset, or the whole unknown part that starts there.
   private mutating func appendLiteral(_ builder: inout Builder) {
     if let part = opaque[offset] {
       if case .variable = part.kind {
-        // The shell's own syntax says it.
+        // The shell's own expansion handles variables.
       } else {
         appendUnknown(part.kind, part.range, &builder)
         offset = max(part.range.upperBound, offset + 1)
@@ -141,7 +142,7 @@ extension ShellLexer {
   }
 
   private mutating func readSingleQuoted(_ builder: inout Builder) {
-    // A quote that nothing closes is an apostrophe.
+    // Treat an unclosed single quote as an apostrophe.
     guard let end = text.bytes[(offset + 1)...].firstIndex(of: UInt8(ascii: "'")) else {
       return appendLiteral(&builder)
     }
@@ -153,7 +154,7 @@ extension ShellLexer {
   }
 
   private mutating func readDoubleQuoted(_ builder: inout Builder) {
-    // Nothing tells what a quote that nothing closes is meant to hold.
+    // The intended extent of an unclosed double quote is unknown.
     guard text.bytes[(offset + 1)...].contains(UInt8(ascii: "\"")) else {
       appendUnknown(.expression, offset..<offset + 1, &builder)
       offset += 1
@@ -181,7 +182,7 @@ extension ShellLexer {
     offset = min(offset + 1, text.count)
   }
 
-  /// `$'…'`, with C's escapes.
+  /// Reads `$'…'`, which supports C escapes.
   private mutating func readANSIQuoted(_ builder: inout Builder) {
     builder.isStarted = true
     builder.current.isQuoted = true
