@@ -38,6 +38,7 @@ let package = Package(
       providers: [.apt(["libyaml-dev"]), .brew(["libyaml"])]),
     .systemLibrary(name: "CSystem"),
     module("Syntax", ["CLibYAML"]),
+    module("SystemCalls", ["Syntax", "CSystem"]),
     module("ClusterModel", ["Syntax"]),
     module(
       "ClusterFormats",
@@ -55,19 +56,48 @@ let package = Package(
       ]),
     module("Migrating", ["Reporting", "ClusterModel", "Syntax"]),
     module(
+      "Settings", ["Reporting", "Rules", "ClusterFormats", "ClusterModel", "SystemCalls", "Syntax"]),
+    module(
+      "Discovery",
+      [
+        "Settings", "Reporting", "Folding", "ClusterFormats", "ClusterModel", "SystemCalls",
+        "Syntax",
+      ]),
+    module(
       "HaplanKit",
       [
-        "Migrating", "Planning", "Reporting", "Rules", "FaultTolerance", "Folding",
-        "ClusterFormats", "ClusterModel", "Syntax", "CSystem",
+        "Discovery", "Settings", "Reporting", "Rules", "FaultTolerance", "Folding",
+        "ClusterFormats", "ClusterModel", "SystemCalls", "Syntax",
+      ]),
+    module(
+      "Fixing",
+      [
+        "HaplanKit", "Discovery", "Reporting", "Rules", "FaultTolerance", "ClusterFormats",
+        "ClusterModel", "SystemCalls", "Syntax",
+      ]),
+    module(
+      "Documentation",
+      [
+        "HaplanKit", "Settings", "Migrating", "Planning", "Reporting", "Rules", "FaultTolerance",
+        "ClusterFormats", "ClusterModel", "Syntax",
+      ]),
+    module(
+      "LanguageService",
+      [
+        "Documentation", "Fixing", "HaplanKit", "Discovery", "Settings", "Planning", "Reporting",
+        "Rules", "FaultTolerance", "ClusterFormats", "ClusterModel", "SystemCalls", "Syntax",
       ]),
     .executableTarget(
       name: "haplan",
       dependencies: [
-        "HaplanKit", .product(name: "ArgumentParser", package: "swift-argument-parser"),
+        "Documentation", "LanguageService", "Fixing", "HaplanKit", "Discovery", "Settings",
+        "Migrating", "Planning", "Reporting", "Rules", "FaultTolerance", "ClusterModel",
+        "SystemCalls", "Syntax", .product(name: "ArgumentParser", package: "swift-argument-parser"),
       ],
       swiftSettings: settings),
     tests(of: "Syntax"),
-    tests(of: "ClusterModel"),
+    tests(of: "SystemCalls", ["CSystem"]),
+    tests(of: "ClusterModel", ["Folding", "Syntax"]),
     tests(of: "ClusterFormats", ["Folding", "ClusterModel", "Syntax"]),
     tests(of: "Folding", ["ClusterModel", "Syntax"], exclude: ["testdata"]),
     tests(of: "Reliability"),
@@ -84,10 +114,15 @@ let package = Package(
     tests(
       of: "Reporting",
       ["Rules", "FaultTolerance", "Folding", "ClusterFormats", "ClusterModel", "Syntax"]),
+    tests(of: "Discovery", ["SystemCalls", "Syntax"]),
     tests(
       of: "HaplanKit",
-      ["Reporting", "Rules", "FaultTolerance", "Folding", "ClusterModel", "Syntax", "CSystem"],
-      exclude: ["Answers/cases"]),
+      [
+        "Discovery", "Planning", "Reporting", "Rules", "FaultTolerance", "Folding", "ClusterModel",
+        "Syntax",
+      ], exclude: ["Answers/cases"]),
+    tests(
+      of: "Fixing", ["HaplanKit", "Discovery", "Reporting", "Rules", "ClusterModel", "Syntax"]),
     .testTarget(
       name: "CommandTests", dependencies: ["haplan"], exclude: ["Fixtures"],
       swiftSettings: settings),

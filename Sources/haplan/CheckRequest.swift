@@ -1,6 +1,8 @@
 import HaplanKit
 import Reporting
 import Rules
+import Settings
+import SystemCalls
 
 /// One call of `check`, as plain values.
 struct CheckRequest {

@@ -1,3 +1,5 @@
+import Discovery
+import Fixing
 import HaplanKit
 import Reporting
 

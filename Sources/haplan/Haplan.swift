@@ -2,6 +2,7 @@ import ArgumentParser
 import HaplanKit
 import Reporting
 import Syntax
+import SystemCalls
 
 /// The command line. Each command is one file below `Commands/`.
 @main

@@ -1,7 +1,10 @@
 import ArgumentParser
 import ClusterModel
+import Discovery
 import HaplanKit
+import Settings
 import Syntax
+import SystemCalls
 
 /// When to colour.
 enum ColorChoice: String, ExpressibleByArgument, CaseIterable {

@@ -1,5 +1,7 @@
+import Discovery
 import HaplanKit
 import Reporting
+import SystemCalls
 
 /// What to read, and where and how to write: the flags of every command that reads inputs, as plain
 /// values.

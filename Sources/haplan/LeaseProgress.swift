@@ -1,5 +1,5 @@
-import HaplanKit
 import Reporting
+import SystemCalls
 
 /// The progress line of a lease watch. It appears only if standard error is a terminal.
 enum LeaseProgress {

@@ -1,6 +1,9 @@
+import Fixing
 import HaplanKit
 import Reporting
+import Settings
 import Syntax
+import SystemCalls
 
 /// Where a command writes.
 enum Output {

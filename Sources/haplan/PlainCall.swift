@@ -1,4 +1,5 @@
 import HaplanKit
+import SystemCalls
 
 /// The call that people and editors make most, `haplan check PATH…`, understood without the argument
 /// parser, which reflects over every command and so costs several times what a small file does.

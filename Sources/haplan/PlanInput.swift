@@ -1,4 +1,5 @@
 import ClusterModel
+import Discovery
 import HaplanKit
 import Planning
 import Reporting

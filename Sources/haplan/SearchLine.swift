@@ -1,5 +1,5 @@
-import HaplanKit
 import Planning
+import SystemCalls
 
 /// One line on the terminal that says how far a search has come, from its second second on; nothing
 /// where standard error is no terminal.

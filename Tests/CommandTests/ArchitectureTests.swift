@@ -5,6 +5,7 @@ import Testing
   /// Which module may import which: the arrows of the architecture, which only point down.
   static let arrows: [String: Set<String>] = [
     "Syntax": ["CLibYAML"],
+    "SystemCalls": ["Syntax", "CSystem"],
     "ClusterModel": ["Syntax"],
     "ClusterFormats": ["ClusterModel", "Syntax", "SwiftASN1"],
     "Folding": ["ClusterModel", "Syntax"],
@@ -16,19 +17,36 @@ import Testing
       "Reporting", "Rules", "FaultTolerance", "Folding", "ClusterFormats", "ClusterModel", "Syntax",
     ],
     "Migrating": ["Reporting", "ClusterModel", "Syntax"],
+    "Settings": ["Reporting", "Rules", "ClusterFormats", "ClusterModel", "SystemCalls", "Syntax"],
+    "Discovery": [
+      "Settings", "Reporting", "Folding", "ClusterFormats", "ClusterModel", "SystemCalls", "Syntax",
+    ],
     "HaplanKit": [
-      "Migrating", "Planning", "Reporting", "Rules", "FaultTolerance", "Folding",
-      "ClusterFormats", "ClusterModel", "Syntax", "CSystem",
+      "Discovery", "Settings", "Reporting", "Rules", "FaultTolerance", "Folding", "ClusterFormats",
+      "ClusterModel", "SystemCalls", "Syntax",
+    ],
+    "Fixing": [
+      "HaplanKit", "Discovery", "Reporting", "Rules", "FaultTolerance", "ClusterFormats",
+      "ClusterModel", "SystemCalls", "Syntax",
+    ],
+    "Documentation": [
+      "HaplanKit", "Settings", "Migrating", "Planning", "Reporting", "Rules", "FaultTolerance",
+      "ClusterFormats", "ClusterModel", "Syntax",
+    ],
+    "LanguageService": [
+      "Documentation", "Fixing", "HaplanKit", "Discovery", "Settings", "Planning", "Reporting",
+      "Rules", "FaultTolerance", "ClusterFormats", "ClusterModel", "SystemCalls", "Syntax",
     ],
     "haplan": [
-      "HaplanKit", "Migrating", "Planning", "Reporting", "Rules", "FaultTolerance",
-      "ClusterModel", "Syntax", "ArgumentParser",
+      "Documentation", "LanguageService", "Fixing", "HaplanKit", "Discovery", "Settings",
+      "Migrating", "Planning", "Reporting", "Rules", "FaultTolerance", "ClusterModel",
+      "SystemCalls", "Syntax", "ArgumentParser",
     ],
   ]
 
   /// The C library, and who may call it.
   static let platforms: Set<String> = ["Glibc", "Musl", "Darwin"]
-  static let callers: Set<String> = ["Syntax", "HaplanKit"]
+  static let callers: Set<String> = ["Syntax", "SystemCalls", "Discovery", "HaplanKit"]
 
   @Test func `every source is seen`() {
     #expect(Sources.all.count > 100)

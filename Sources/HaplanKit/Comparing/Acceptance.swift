@@ -1,7 +1,9 @@
 internal import ClusterModel
 internal import Reporting
 internal import Rules
+internal import Settings
 internal import Syntax
+internal import SystemCalls
 
 /// Decides which regressions of one cluster the change itself accepts. A suppression that was
 /// already there accepts nothing new: otherwise one comment would disable `diff` for good.

@@ -1,4 +1,5 @@
 internal import ClusterModel
+internal import Discovery
 internal import FaultTolerance
 package import Reporting
 internal import Rules

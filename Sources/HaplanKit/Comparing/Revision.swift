@@ -1,5 +1,8 @@
+package import Discovery
 package import Reporting
+package import Settings
 internal import Syntax
+internal import SystemCalls
 
 /// Reads the files of a git revision, through git; the work tree is left alone.
 package enum Revision {

@@ -1,6 +1,6 @@
-internal import ClusterModel
+package import ClusterModel
 internal import Reporting
-internal import Syntax
+package import Syntax
 
 /// Writes what was read as haplan's own documents.
 package enum Converting {
@@ -9,7 +9,8 @@ package enum Converting {
     yaml(of: reading.clusters, in: reading.files)
   }
 
-  static func yaml(of clusters: [Cluster], in files: [SourceFile]) -> [UInt8] {
+  /// Returns one YAML document for each of `clusters`, whose locations refer to `files`.
+  package static func yaml(of clusters: [Cluster], in files: [SourceFile]) -> [UInt8] {
     let sources = SpecSources(files)
     let documents = clusters.map { SpecYAML(SpecBuilder($0, sources).document).text }
     return Array(documents.joined(separator: "---\n").utf8)

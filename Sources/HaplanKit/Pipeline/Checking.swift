@@ -1,9 +1,12 @@
 internal import ClusterFormats
 internal import ClusterModel
+internal import Discovery
 internal import FaultTolerance
 package import Reporting
 internal import Rules
+internal import Settings
 internal import Syntax
+internal import SystemCalls
 
 /// Judges what was read.
 package enum Checking {

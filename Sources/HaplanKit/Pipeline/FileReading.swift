@@ -1,7 +1,10 @@
 internal import ClusterFormats
 internal import ClusterModel
+internal import Discovery
 internal import Folding
+internal import Settings
 internal import Syntax
+internal import SystemCalls
 
 /// What became of one input.
 struct FileReading: Sendable {

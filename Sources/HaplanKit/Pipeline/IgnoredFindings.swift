@@ -3,6 +3,7 @@ internal import FaultTolerance
 internal import Folding
 internal import Rules
 internal import Syntax
+internal import SystemCalls
 
 /// Checks the files that were ignored or superseded, so that `check` can say which of them would
 /// have had a warning or an error.

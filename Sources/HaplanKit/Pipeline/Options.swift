@@ -1,5 +1,7 @@
 package import ClusterModel
+package import Discovery
 package import Rules
+package import Settings
 
 /// What a run is asked for, whatever the command.
 package struct Options: Sendable {

@@ -1,7 +1,9 @@
 internal import ClusterFormats
 internal import ClusterModel
+internal import Discovery
 internal import Folding
 internal import Syntax
+internal import SystemCalls
 
 extension Reading {
   /// Removes the files and documents that `SourceSelection` does not use.

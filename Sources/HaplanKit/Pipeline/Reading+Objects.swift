@@ -1,4 +1,5 @@
 internal import ClusterModel
+internal import Discovery
 internal import Folding
 internal import Syntax
 

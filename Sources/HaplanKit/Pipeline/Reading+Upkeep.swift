@@ -1,4 +1,5 @@
 internal import ClusterModel
+internal import SystemCalls
 
 extension Reading {
   /// Checks each cluster's certificates against the clock or `--as-of`. The model itself has no clock.

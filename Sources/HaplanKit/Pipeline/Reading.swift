@@ -1,10 +1,13 @@
 internal import ClusterFormats
 package import ClusterModel
+package import Discovery
 internal import FaultTolerance
 internal import Folding
 package import Reporting
 internal import Rules
+package import Settings
 package import Syntax
+internal import SystemCalls
 
 /// All that was read in a run: the clusters, and what could not be understood.
 package struct Reading: Sendable {
@@ -32,7 +35,7 @@ package struct Reading: Sendable {
   /// The directories of test data that contain control-plane config and were not read.
   var testData: [String] = []
   /// By file: the machines whose parts it has.
-  var machines: [FileID: [String]] = [:]
+  package var machines: [FileID: [String]] = [:]
   /// Of the files that have one.
   var configurations: [FileID: Configuration] = [:]
   /// Configurations that say what they must not; nothing else of the run counts then.
@@ -46,6 +49,9 @@ package struct Reading: Sendable {
 
   /// What each document says, also where another's cluster took it.
   package var parts: [ClusterPart] { inputs.flatMap(\.documents).map(\.part) }
+
+  /// The paths of the files that have a supported format.
+  package var recognizedPaths: Set<String> { Set(inputs.filter(\.isRecognised).map(\.file.path)) }
 
   /// The file of this number; `nil` where there is none.
   package func file(_ id: FileID) -> SourceFile? { files[id] }

@@ -2,6 +2,7 @@ internal import ClusterModel
 internal import FaultTolerance
 package import Reporting
 internal import Syntax
+internal import SystemCalls
 
 /// Assesses what was read.
 package enum Tabling {

@@ -2,6 +2,7 @@ internal import ClusterModel
 internal import FaultTolerance
 package import Reporting
 internal import Syntax
+internal import SystemCalls
 
 /// What `what-if` is asked: what fails, and how it is looked at.
 package struct WhatIfQuestion: Sendable {

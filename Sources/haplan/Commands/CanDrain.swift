@@ -1,7 +1,9 @@
 import ArgumentParser
+import Discovery
 import HaplanKit
 import Reporting
 import Syntax
+import SystemCalls
 
 struct CanDrain: ParsableCommand {
   static let configuration = CommandConfiguration(

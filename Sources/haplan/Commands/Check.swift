@@ -1,9 +1,11 @@
 import ArgumentParser
 import ClusterModel
+import Fixing
 import HaplanKit
 import Planning
 import Reporting
 import Rules
+import Settings
 import Syntax
 
 /// The formats of `check`.
@@ -46,12 +48,12 @@ struct Check: ParsableCommand {
 
   @Option(
     help: "Run only these rules or categories (comma-separated).",
-    completion: .list(Catalogue.names.sorted()))
+    completion: .list(RuleSelector.names.sorted()))
   var select: String?
 
   @Option(
     help: "Skip these rules or categories (comma-separated).",
-    completion: .list(Catalogue.names.sorted()))
+    completion: .list(RuleSelector.names.sorted()))
   var ignore: String?
 
   @Option(help: "Override the severity of a rule, as RULE=LEVEL. Repeatable.")
@@ -183,6 +185,6 @@ struct Check: ParsableCommand {
   }
 
   private static func expectKnown(_ name: String) throws {
-    if let objection = Catalogue.objection(to: name) { throw ValidationError(objection) }
+    if let objection = RuleSelector.objection(to: name) { throw ValidationError(objection) }
   }
 }

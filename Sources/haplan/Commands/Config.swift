@@ -1,5 +1,5 @@
 import ArgumentParser
-import HaplanKit
+import Settings
 
 struct Config: ParsableCommand {
   static let configuration = CommandConfiguration(

@@ -1,6 +1,7 @@
 import ArgumentParser
 import HaplanKit
 import Reporting
+import Settings
 import Syntax
 
 struct Diff: ParsableCommand {

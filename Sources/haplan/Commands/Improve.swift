@@ -1,5 +1,6 @@
 import ArgumentParser
 import ClusterModel
+import Fixing
 import HaplanKit
 import Planning
 import Reporting

@@ -1,5 +1,8 @@
 import ArgumentParser
+import Documentation
 import HaplanKit
+import Settings
+import SystemCalls
 
 extension Starter: ExpressibleByArgument {}
 

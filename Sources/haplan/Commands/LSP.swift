@@ -1,5 +1,6 @@
 import ArgumentParser
-import HaplanKit
+import LanguageService
+import SystemCalls
 
 struct LSP: ParsableCommand {
   static let configuration = CommandConfiguration(

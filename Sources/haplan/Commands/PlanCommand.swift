@@ -4,6 +4,7 @@ import HaplanKit
 import Migrating
 import Planning
 import Reporting
+import SystemCalls
 
 /// The formats of `plan`.
 enum PlanFormat: String, ExpressibleByArgument, CaseIterable {

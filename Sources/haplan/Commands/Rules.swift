@@ -1,5 +1,5 @@
 import ArgumentParser
-import HaplanKit
+import Documentation
 
 /// The formats of `rules`.
 enum RulesFormat: String, ExpressibleByArgument, CaseIterable {

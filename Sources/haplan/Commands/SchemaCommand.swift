@@ -1,5 +1,5 @@
 import ArgumentParser
-import HaplanKit
+import Documentation
 import Reporting
 
 struct SchemaCommand: ParsableCommand {

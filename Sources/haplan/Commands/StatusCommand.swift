@@ -1,9 +1,11 @@
 import ArgumentParser
 import ClusterModel
+import Discovery
 import FaultTolerance
 import HaplanKit
 import Reporting
 import Syntax
+import SystemCalls
 
 /// The formats of `status`.
 enum StatusFormat: String, ExpressibleByArgument, CaseIterable {

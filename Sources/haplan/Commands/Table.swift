@@ -3,6 +3,7 @@ import ClusterModel
 import FaultTolerance
 import HaplanKit
 import Reporting
+import SystemCalls
 
 /// The formats of `table`.
 enum TableFormat: String, ExpressibleByArgument, CaseIterable {

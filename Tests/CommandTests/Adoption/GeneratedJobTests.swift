@@ -39,7 +39,7 @@ import Testing
 
   @Test func `the release script builds its URL in, and restores the source`() throws {
     let folder = try Folder()
-    let address = "Sources/HaplanKit/Documents/ReleaseAddress.swift"
+    let address = "Sources/Documentation/ReleaseAddress.swift"
     let script = """
       set -e; mkdir -p "$0/bin" "$0/$(dirname "$1")"; cp bin/release "$0/bin"; cp "$1" "$0/$1"
       printf '#!/bin/sh\\n' >"$0/bin/install-needs"

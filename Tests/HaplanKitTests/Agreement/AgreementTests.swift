@@ -1,4 +1,5 @@
 import ClusterModel
+import Discovery
 import FaultTolerance
 import Foundation
 import Reporting

@@ -1,4 +1,5 @@
 import ClusterModel
+import Discovery
 import Syntax
 
 @testable import HaplanKit

@@ -1,0 +1,373 @@
+internal import ClusterFormats
+internal import Folding
+package import Settings
+internal import Syntax
+internal import SystemCalls
+
+/// Finds and reads the files that the paths of a command line mean.
+package struct InputGatherer {
+  /// The name of standard input where no other is given.
+  package static let standardInputName = "stdin"
+  /// Folders deeper than this are not entered.
+  static let deepestFolder = 64
+  /// Folders whose contents never describe a cluster.
+  private static let skippedFolders: Set<String> = [
+    ".git", ".build", "node_modules", ".history", ".terraform", ".terragrunt-cache", ".venv",
+    ".tox",
+  ]
+
+  private var list = InputList()
+  private var found: [Found] = []
+  private var seen: Set<String> = []
+  private var finder: ConfigurationFinder
+  private let live: LiveOptions
+  /// Whether the folder given is itself one that walks leave out: it is read all the same.
+  private var isWanted = false
+
+  private struct Found {
+    let path: String
+    let origin: InputList.Origin
+    let bytes: [UInt8]
+    let sourceMap: SourceMap?
+    var copy: Copy?
+    var isLink = false
+  }
+
+  private typealias Copy = BackupMarker
+
+  private init(_ configuration: ConfigurationChoice, _ live: LiveOptions) {
+    finder = ConfigurationFinder(configuration)
+    self.live = live
+  }
+
+  /// Reads `paths`: files, folders (walked), or `-`. Sorted by path, each once, so that the order
+  /// of the arguments changes nothing.
+  package static func gather(
+    _ paths: [String], standardInputName: String? = nil,
+    configuration: ConfigurationChoice = .nearest, live: LiveOptions = LiveOptions()
+  ) -> InputList {
+    var gatherer = InputGatherer(configuration, live)
+    for path in paths.isEmpty ? ["."] : paths {
+      gatherer.add(path, standardInputName: standardInputName ?? Self.standardInputName)
+    }
+    return gatherer.finish()
+  }
+
+  /// Reads the paths under `clusters` that a scan has skipped, such as those in .gitignore.
+  private mutating func addDeclaredPaths(below root: String) {
+    guard let configuration = finder.configuration(inFolder: root), !configuration.clusters.isEmpty
+    else { return }
+    let top = finder.absolute(root)
+    list.declaringScans.append((top, configuration))
+    for listed in configuration.clusters.flatMap(\.paths) {
+      let absolute = finder.absolute(configuration.path(of: listed.value))
+      guard absolute.hasPrefix("\(top)/") else { continue }
+      let below = String(absolute.dropFirst(top.count + 1))
+      let path = root == "." ? below : "\(root)/\(below)"
+      let count = found.count
+      switch System.kind(of: path) {
+      case .file: read(path, .walked(folder: root))
+      case .folder where !found.contains(where: { $0.path.hasPrefix("\(path)/") }):
+        walk(path, root: root, depth: 0, ignores: [])
+      default: continue
+      }
+      guard found.count > count else { continue }
+      list.testData.removeAll { "\(path)/".hasPrefix("\($0)/") }
+      list.remarks.removeAll { $0.hasPrefix("skipped \(path):") }
+    }
+  }
+
+  private mutating func add(_ path: String, standardInputName: String) {
+    if path == "-" {
+      do throws(System.Failure) {
+        take(standardInputName, .named, try InputText.read(descriptor: 0))
+      } catch {
+        list.unreadable.append((standardInputName, error.message))
+      }
+    } else if PathName.liveContext(of: path) != nil {
+      ask(path)
+    } else if System.kind(of: path) == .folder {
+      let folder = Self.trimmed(path)
+      isWanted =
+        finder.configuration(inFolder: folder)?.excludes(allOf: finder.absolute(folder)) ?? false
+      walk(folder, root: folder, depth: 0, ignores: ignoresAbove(folder))
+      addDeclaredPaths(below: folder)
+    } else {
+      read(path, .named)
+    }
+  }
+
+  private mutating func ask(_ path: String) {
+    do throws(System.Failure) {
+      let cluster = try LiveCluster.read(path, live)
+      take(cluster.path, .named, InputText(bytes: cluster.bytes))
+      list.remarks += cluster.remarks
+    } catch {
+      list.unreadable.append((path, error.message))
+    }
+  }
+
+  private mutating func read(_ path: String, _ origin: InputList.Origin) {
+    guard !seen.contains(path) else { return }
+    do throws(System.Failure) {
+      if System.Temporary.isName(PathName.base(path)) {
+        throw System.Failure(message: "is a temporary file from an interrupted run: delete it")
+      }
+      take(path, origin, try InputText.read(path))
+    } catch {
+      seen.insert(path)
+      list.unreadable.append((path, error.message))
+    }
+  }
+
+  private mutating func take(
+    _ path: String, _ origin: InputList.Origin, _ text: InputText, copy: Copy? = nil,
+    isLink: Bool = false
+  ) {
+    guard seen.insert(path).inserted else { return }
+    found.append(
+      Found(
+        path: path, origin: origin, bytes: TextEncoding.utf8(text.bytes) ?? text.bytes,
+        sourceMap: text.sourceMap, copy: copy, isLink: isLink))
+  }
+
+  /// Keeps the backup marker only on files whose original exists. keepalived calls the
+  /// machine that stands in for another BACKUP, and so do people its files: what has a priority of its own is
+  /// no copy.
+  private mutating func settleCopies() {
+    for index in found.indices where found[index].isLink && found[index].copy == nil {
+      let link = found[index]
+      let target = found.first {
+        !$0.isLink && $0.bytes == link.bytes && System.isSame($0.path, link.path)
+      }
+      if let target { found[index].copy = Copy(path: target.path, isLink: true) }
+    }
+    guard found.contains(where: { $0.copy != nil }) else { return }
+    let inUse = found.filter { $0.copy == nil }
+    let names = Set(inUse.map { PathName.base($0.path) })
+    let priorities = Set(inUse.compactMap { Self.priority($0.bytes) })
+    let machines = Set(
+      found.compactMap { file -> String? in
+        guard let copy = file.copy, PathName.stem(copy.path).lowercased().hasSuffix("backup"),
+          let priority = Self.priority(file.bytes), !priorities.contains(priority)
+        else { return nil }
+        return copy.path
+      })
+    func isCopy(_ file: Found) -> Bool {
+      guard let copy = file.copy, !machines.contains(copy.path) else { return false }
+      guard copy.isStored else { return true }
+      let name = PathName.base(file.path)
+      return [name, PathClassifier.nameInUse(name)].contains(where: names.contains)
+    }
+    for index in found.indices where found[index].copy?.isLink != true && !isCopy(found[index]) {
+      found[index].copy = nil
+    }
+  }
+
+  /// The first priority that a configuration of keepalived states.
+  private static func priority(_ bytes: [UInt8]) -> String? {
+    guard ByteSearch.contains("vrrp_instance", in: bytes) else { return nil }
+    let words = String(decoding: bytes, as: UTF8.self).split(whereSeparator: \.isWhitespace)
+    return words.firstIndex(of: "priority").flatMap { words[($0 + 1)...].first.map(String.init) }
+  }
+
+  private mutating func finish() -> InputList {
+    settleCopies()
+    found.sort { ByteSearch.isOrdered($0.path, $1.path) }
+    for (index, item) in found.enumerated() {
+      let file = SourceFile(
+        id: FileID(UInt32(index)), path: item.path, bytes: item.bytes, sourceMap: item.sourceMap)
+      let configuration = finder.configuration(inFolder: PathName.folder(of: item.path) ?? ".")
+      list.inputs.append(
+        .init(file: file, origin: item.origin, copy: item.copy, configuration: configuration))
+    }
+    list.faults = finder.faults
+    list.unreadable.sort { ByteSearch.isOrdered($0.path, $1.path) }
+    return list
+  }
+
+  /// A folder as the paths in it name it.
+  package static func trimmed(_ path: String) -> String {
+    var path = Substring(path)
+    while path.count > 1, path.hasSuffix("/") { path = path.dropLast() }
+    while path.hasPrefix("./"), path.count > 2 { path = path.dropFirst(2) }
+    return String(path)
+  }
+
+  // MARK: Folders
+
+  private struct Ignores {
+    let folder: String
+    let patterns: IgnorePatterns
+  }
+
+  /// `copy`: why what stands in it is no more in use.
+  private mutating func walk(
+    _ folder: String, root: String, depth: Int, ignores: [Ignores], copy: Copy? = nil
+  ) {
+    guard depth < Self.deepestFolder else {
+      list.leftOut.append((folder, "is more than \(Self.deepestFolder) directories deep"))
+      return
+    }
+    let entries: [System.Entry]
+    do throws(System.Failure) {
+      entries = try System.list(folder)
+    } catch {
+      list.unreadable.append((folder, error.message))
+      return
+    }
+    if depth > 0, entries.contains(where: { $0.name == ".git" && $0.kind == .file }),
+      let text = try? System.read("\(folder)/.git", limit: 4096),
+      ByteSearch.contains("/worktrees/", in: text)
+    {
+      // Another branch of the same repository
+      return
+    }
+    var ignores = ignores
+    if entries.contains(where: { $0.name == ".gitignore" }),
+      let own = readIgnores(in: folder)
+    {
+      ignores.append(own)
+    }
+    let configuration = finder.configuration(inFolder: folder)
+    let prefix = folder == "." ? "" : folder == "/" ? "/" : folder + "/"
+    let kinds = entries.map { entry in
+      entry.kind ?? System.kind(of: prefix + entry.name, followingLinks: false)
+    }
+    let folders = Set(zip(entries, kinds).lazy.filter { $0.1 == .folder }.map(\.0.name))
+    let files = Set(entries.lazy.map(\.name)).subtracting(folders)
+    // Of what was saved again and again the last counts.
+    let dates = entries.map { PathClassifier.dated($0.name) }
+    let last = Dictionary(
+      dates.compactMap(\.self).map { ($0.series, $0.date) }, uniquingKeysWith: max)
+    for ((entry, kind), date) in zip(zip(entries, kinds), dates) {
+      let name = entry.name
+      if kind == .file, ProgramSource.isName(name) { continue }
+      let path = prefix + name
+      if !isWanted, let configuration,
+        configuration.excludes(finder.absolute(path), isFolder: entry.kind == .folder)
+      {
+        continue
+      }
+      let isCopy =
+        kind == .folder
+        ? PathClassifier.original(of: name).map(folders.contains) ?? false
+        : PathClassifier.isBackup(name, among: files)
+      let isCertain = kind != .folder && PathClassifier.isCertainBackup(name)
+      let isOff = PathClassifier.isDisabled(name, in: folder, isFolder: kind == .folder)
+      let isOld = date.map { $0.date < last[$0.series] ?? "" } ?? false
+      let copy =
+        isOld
+        ? Copy(path: path, isEarlier: true)
+        : copy
+          ?? (isOff || isCopy
+            ? Copy(path: path, isOff: isOff, isCertain: isCertain && isCopy) : nil)
+      switch kind {
+      case .folder:
+        // Go keeps the sources of Kubernetes in the one, and Vagrant its disks in the other.
+        let isForeign = ["vendor/k8s.io", ".vagrant/machines"].contains {
+          $0 == "\(PathName.base(folder))/\(name)"
+        }
+        guard !isForeign, !Self.skippedFolders.contains(name),
+          !PathClassifier.isKubeadmBackup(name),
+          !isLeftOut(path, isFolder: true, ignores)
+        else { continue }
+        // Nobody's machines: they are only named.
+        if PathClassifier.isTestData(name, in: folder) {
+          if copy == nil, describes(path) { list.testData.append(path) }
+          continue
+        }
+        walk(
+          path, root: root, depth: depth + 1, ignores: ignores,
+          copy: copy
+            ?? (PathClassifier.isArchive(name) ? Copy(path: path, isStored: true) : nil))
+      case .file: visit(path, name, root: root, ignores, copy)
+      case .link where System.kind(of: path) == .file:
+        visit(path, name, root: root, ignores, copy, isLink: true)
+      case .link where System.kind(of: path) == nil && copy == nil && Description.isName(name):
+        list.leftOut.append((path, "is a broken symlink"))
+      default: continue
+      }
+    }
+  }
+
+  private mutating func visit(
+    _ path: String, _ name: String, root: String, _ ignores: [Ignores], _ copy: Copy?,
+    isLink: Bool = false
+  ) {
+    guard !ConfigurationFinder.isName(name), name != ".gitignore", !ProgramSource.isName(name),
+      !isLeftOut(path, isFolder: false, ignores)
+    else { return }
+    guard !seen.contains(path) else { return }
+    do throws(System.Failure) {
+      let text = try InputText.read(path)
+      let bytes = text.bytes
+      let isBinary = ByteSearch.firstIndex(of: 0, in: bytes).map { $0 < 4096 } ?? false
+      if copy == nil, let reason = Description.reason(path, bytes, isBinary: isBinary) {
+        list.leftOut.append((path, reason))
+      }
+      if isBinary ? TextEncoding.utf8(bytes) == nil : ProgramSource.isProgram(name, bytes) {
+        return
+      }
+      if ScriptLimit.isExceeded(
+        by: FormatInput(SourceFile(id: FileID(0), path: path, bytes: bytes)))
+      {
+        throw System.Failure(message: ScriptLimit.reason)
+      }
+      take(path, .walked(folder: root), text, copy: copy, isLink: isLink)
+    } catch {
+      if copy == nil { list.leftOut.append((path, error.message)) }
+    }
+  }
+
+  /// Whether .gitignore names it. People keep the inventory of their own machines out of repositories: that
+  /// it was not read is said.
+  private mutating func isLeftOut(_ path: String, isFolder: Bool, _ ignores: [Ignores]) -> Bool {
+    guard isIgnored(path, isFolder, ignores) else { return false }
+    let steps = path.split(separator: "/").suffix(2)
+    if steps.contains(where: { $0.hasPrefix("inventor") || $0.hasPrefix("hosts") }), describes(path)
+    {
+      list.remarks.append(
+        "skipped \(path): listed in .gitignore; pass the path explicitly to check it")
+    }
+    return true
+  }
+
+  /// Whether a file is a description, or a folder has one in it, as a look at the bytes tells.
+  private func describes(_ path: String, depth: Int = 0) -> Bool {
+    if let entries = try? System.list(path) {
+      return depth < 8
+        && entries.contains { entry in
+          (entry.kind == .folder
+            || entry.kind == .file && !PathClassifier.isCertainBackup(entry.name))
+            && describes("\(path)/\(entry.name)", depth: depth + 1)
+        }
+    }
+    guard let bytes = try? System.read(path, limit: 1 << 20) else { return false }
+    return Formats.isCertain(FormatInput(SourceFile(id: FileID(0), path: path, bytes: bytes)))
+  }
+
+  private func readIgnores(in folder: String) -> Ignores? {
+    let path = folder == "." ? ".gitignore" : "\(folder)/.gitignore"
+    guard let text = try? System.read(path, limit: 1 << 20) else { return nil }
+    let patterns = IgnorePatterns(text: text)
+    return patterns.isEmpty ? nil : Ignores(folder: folder, patterns: patterns)
+  }
+
+  /// .gitignore files of the folders above, up to the repository's top, where the path is relative.
+  private func ignoresAbove(_ folder: String) -> [Ignores] {
+    guard !folder.hasPrefix("/"), folder != ".", !folder.hasPrefix("..") else { return [] }
+    return PathName.foldersUp(from: folder).dropFirst().reversed().compactMap(readIgnores)
+  }
+
+  private func isIgnored(_ path: String, _ isFolder: Bool, _ ignores: [Ignores]) -> Bool {
+    for ignore in ignores.reversed() {
+      let relative =
+        ignore.folder == "." ? path : String(path.dropFirst(ignore.folder.count + 1))
+      if let verdict = ignore.patterns.verdict(path: relative, isFolder: isFolder) {
+        return verdict
+      }
+    }
+    return false
+  }
+}

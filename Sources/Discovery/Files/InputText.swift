@@ -1,0 +1,97 @@
+internal import Syntax
+internal import SystemCalls
+
+#if canImport(Glibc)
+  internal import Glibc
+#elseif canImport(Musl)
+  internal import Musl
+#else
+  internal import Darwin
+#endif
+
+/// The text of an input. An input over the size limit is streamed through `ListFilter`.
+struct InputText {
+  /// The maximum size of a streamed input. A dump of 5,000 nodes and 150,000 pods has about 1.5 GB.
+  static let streamBytes = 16 << 30
+
+  let bytes: [UInt8]
+  /// The original positions, if the input was filtered.
+  var sourceMap: SourceMap?
+
+  /// Reads a file or a named pipe.
+  static func read(_ path: String) throws(System.Failure) -> InputText {
+    var status = stat()
+    guard stat(path, &status) == 0, status.st_mode & S_IFMT != S_IFDIR,
+      status.st_mode & S_IFMT != S_IFREG || status.st_size > SyntaxLimits.fileBytes
+    else { return InputText(bytes: try System.read(path, limit: SyntaxLimits.fileBytes)) }
+    let descriptor = open(path, O_RDONLY | O_CLOEXEC)
+    guard descriptor >= 0 else { throw failure("cannot be opened") }
+    defer { close(descriptor) }
+    return try read(descriptor: descriptor)
+  }
+
+  /// Reads a descriptor to its end.
+  static func read(descriptor: Int32) throws(System.Failure) -> InputText {
+    try read { () throws(System.Failure) in
+      guard let part = System.readSome(descriptor) else { throw failure("cannot be read") }
+      return part
+    }
+  }
+
+  /// Reads the parts that `next` returns, up to an empty one.
+  static func read(
+    limit: Int = SyntaxLimits.fileBytes, streamLimit: Int = streamBytes,
+    next: () throws(System.Failure) -> [UInt8]
+  ) throws(System.Failure) -> InputText {
+    var part: [UInt8] = []
+    while part.count <= limit {
+      let more = try next()
+      if more.isEmpty { return InputText(bytes: part) }
+      part += more
+    }
+    var filter = ListFilter(limit: limit)
+    var total = 0
+    while true {
+      total += part.count
+      guard total <= streamLimit else {
+        throw System.Failure(
+          message: "is larger than \(streamLimit >> 30) GiB, the limit for a Kubernetes List")
+      }
+      do throws(ListFilter.Failure) {
+        if part.isEmpty { try filter.finish() } else { try filter.append(part) }
+      } catch {
+        throw System.Failure(message: message(for: error, limit: limit))
+      }
+      if part.isEmpty { break }
+      part = try next()
+    }
+    let anchors = filter.text.anchors.map {
+      SourceMap.Anchor(
+        keptOffset: $0.keptOffset, line: $0.line, column: $0.column, offset: $0.offset)
+    }
+    return InputText(bytes: filter.text.bytes, sourceMap: SourceMap(anchors))
+  }
+
+  private static func message(for failure: ListFilter.Failure, limit: Int) -> String {
+    switch failure {
+    case .tooLarge: "is larger than \(limit >> 20) MiB"
+    case .keepsTooMuch:
+      "has more than \(limit >> 20) MiB of objects that haplan uses: "
+        + "select fewer with `kubectl get -n` or `-l`, or check `live:` instead"
+    case .truncated(let line): "is truncated: the list breaks off after line \(line)"
+    case .malformed(let line):
+      "is not valid JSON: expected a comma and an object after the item that ends on line \(line)"
+    }
+  }
+
+  private static func failure(_ message: String) -> System.Failure {
+    System.Failure(message: "\(message): \(String(cString: strerror(errno)))")
+  }
+}
+
+extension InputList {
+  /// Returns whether only part of an input is in memory.
+  package func isFiltered(_ path: String) -> Bool {
+    inputs.contains { $0.file.path == path && $0.file.sourceMap != nil }
+  }
+}

@@ -1,0 +1,56 @@
+internal import Syntax
+
+/// Texts that Windows and PowerShell's `>` write in UTF-16, or others in UTF-32; and those whose lines end
+/// with a carriage return alone, or that a crash left zeros behind.
+package enum TextEncoding {
+  /// The text in UTF-8 with line feeds; `nil` where it is so already, or broken.
+  package static func utf8(_ bytes: [UInt8]) -> [UInt8]? {
+    if ByteSearch.firstIndex(of: 0x0A, in: bytes) == nil,
+      ByteSearch.firstIndex(of: 0x0D, in: bytes) != nil,
+      ByteSearch.firstIndex(of: 0, in: bytes) == nil
+    {
+      return bytes.map { $0 == 0x0D ? 0x0A : $0 }
+    }
+    if let zero = ByteSearch.firstIndex(of: 0, in: bytes), zero > 0, bytes[zero - 1] == 0x0A,
+      bytes[zero...].allSatisfy({ $0 == 0 })
+    {
+      return utf8(Array(bytes[..<zero])) ?? Array(bytes[..<zero])
+    }
+    guard let (width, isBig, start) = form(of: bytes), (bytes.count - start) % width == 0 else {
+      return nil
+    }
+    var units: [UInt32] = []
+    for place in stride(from: start, to: bytes.count, by: width) {
+      let unit = bytes[place..<place + width]
+      let ordered = isBig ? Array(unit) : unit.reversed()
+      units.append(ordered.reduce(0) { $0 << 8 | UInt32($1) })
+    }
+    let text =
+      width == 4
+      ? String(validating: units, as: UTF32.self)
+      : String(validating: units.map { UInt16($0) }, as: UTF16.self)
+    return text.map { Array($0.utf8) }
+  }
+
+  /// Whether a text says that it is UTF-16 or UTF-32.
+  package static func isMarked(_ bytes: [UInt8]) -> Bool {
+    [[0xFF, 0xFE], [0xFE, 0xFF], [0, 0, 0xFE, 0xFF]].contains { bytes.starts(with: $0) }
+  }
+
+  /// Bytes of a unit, whether the greatest comes first, and where the text begins: by the mark, else
+  /// by the zeros of its first letters (YAML 1.2, 5.2).
+  private static func form(of bytes: [UInt8]) -> (width: Int, isBig: Bool, start: Int)? {
+    guard bytes.count >= 4 else { return nil }
+    return switch (bytes[0], bytes[1], bytes[2], bytes[3]) {
+    case (0xFF, 0xFE, 0, 0): (4, false, 4)
+    case (0, 0, 0xFE, 0xFF): (4, true, 4)
+    case (0xFF, 0xFE, _, _): (2, false, 2)
+    case (0xFE, 0xFF, _, _): (2, true, 2)
+    case (1..., 0, 0, 0): (4, false, 0)
+    case (0, 0, 0, 1...): (4, true, 0)
+    case (1..., 0, 1..., 0): (2, false, 0)
+    case (0, 1..., 0, 1...): (2, true, 0)
+    default: nil
+    }
+  }
+}

@@ -1,0 +1,55 @@
+internal import Syntax
+internal import SystemCalls
+
+/// Runs the user's kubectl against one context.
+struct Kubectl {
+  typealias Response = Result<[LiveObject], System.Failure>
+
+  private let prefix: [String]
+  private let options: LiveOptions
+
+  /// An empty `context` means the current one.
+  init(context: String, options: LiveOptions) {
+    prefix = ["kubectl"] + options.flags + (context.isEmpty ? [] : ["--context=\(context)"])
+    self.options = options
+  }
+
+  /// The name of the current context; empty if the kubeconfig has none, as inside a pod.
+  var currentContext: String {
+    let results = System.run(
+      sideBySide: [prefix + ["config", "current-context"]], seconds: timeout(options.seconds))
+    guard case .ended(let result)? = results.first, result.status == 0 else { return "" }
+    return String(decoding: result.output, as: UTF8.self).filter { !$0.isWhitespace }
+  }
+
+  /// Sends the requests in parallel, and returns their responses in the same order.
+  func get(_ requests: [LiveRequest], seconds: Int = .max) -> [Response] {
+    let seconds = timeout(min(seconds, options.seconds))
+    return System.run(sideBySide: requests.map { prefix + $0.words }, seconds: seconds).map {
+      Self.response($0, seconds: seconds)
+    }
+  }
+
+  /// Returns the timeout, shortened to the deadline if there is one.
+  private func timeout(_ seconds: Int) -> Int {
+    options.deadline.map { min(seconds, max(1, ($0 - System.milliseconds + 999) / 1000)) }
+      ?? seconds
+  }
+
+  private static func response(_ result: System.TimedResult, seconds: Int) -> Response {
+    func failure(_ message: String) -> Response { .failure(System.Failure(message: message)) }
+    switch result {
+    case .ended(let result) where result.status == 0:
+      return LiveObject.split(result.output).map { .success($0) }
+        ?? failure("kubectl's output is truncated")
+    case .ended(let result):
+      let lines = String(decoding: result.errors, as: UTF8.self).split(separator: "\n")
+      let error = lines.last { !$0.hasPrefix("Warning") } ?? "exited with status \(result.status)"
+      return failure("kubectl: \(error)")
+    case .tooLate:
+      return failure(
+        "kubectl timed out after \(seconds) s (if it needs a login, run `kubectl get nodes` first)")
+    case .failed: return failure(LiveOptions.kubectlMissing)
+    }
+  }
+}

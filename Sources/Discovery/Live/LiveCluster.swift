@@ -1,0 +1,185 @@
+internal import ClusterModel
+internal import Reporting
+internal import Syntax
+internal import SystemCalls
+
+/// Reads a running cluster, `live:` or `live:CONTEXT`, into the same text as a saved `kubectl get -o json`.
+///
+/// Requests select the control plane's own objects, so the number of workers rarely matters.
+struct LiveCluster {
+  private typealias Entry = (object: LiveObject, fields: LiveObject.Fields)
+
+  private let kubectl: Kubectl
+  /// The objects of the control plane, each once.
+  private var entries: [Entry] = []
+  /// Nodes that were picked from the rest. They stay out of the list, which would otherwise count the workers.
+  private var workers: [Entry] = []
+  private var sample: [LiveObject] = []
+  /// The webhook configurations, with the namespaces and endpoints that they need.
+  private var webhooks: [LiveObject] = []
+  private var failures: [(request: LiveRequest, error: String)] = []
+
+  /// More node names than this are not fetched one by one.
+  private static let mostNamedNodes = 64
+
+  /// Queries the cluster. The returned path names the context, and `remarks` name the requests that failed.
+  static func read(
+    _ path: String, _ options: LiveOptions
+  ) throws(System.Failure) -> (path: String, bytes: [UInt8], remarks: [String]) {
+    let context = PathName.liveContext(of: path) ?? ""
+    var cluster = LiveCluster(kubectl: Kubectl(context: context, options: options))
+    let title = context.isEmpty ? cluster.kubectl.currentContext : context
+    // The snapshot comes after the watch, so that it includes a cordon set in the meantime.
+    let watch = options.awaitedLeases.isEmpty ? nil : cluster.watchLeases(options)
+    try cluster.readControlPlane()
+    cluster.readNamedNodes(asked: options.machines)
+    cluster.readDistribution()
+    cluster.readEtcdNodes()
+    cluster.readWebhooks()
+    let remarks = cluster.failures.map { "could not read \($0.request.subject): \($0.error)" }
+    return (PathName.live(context: title), cluster.text(watch: watch), remarks.uniqued)
+  }
+
+  private init(kubectl: Kubectl) { self.kubectl = kubectl }
+
+  private mutating func watchLeases(_ options: LiveOptions) -> LiveQuery.Watch {
+    switch LeaseWatch(kubectl: kubectl, options: options).run() {
+    case .success(let watch): return watch
+    case .failure(let failure):
+      failures.append((.identityLeases, failure.message))
+      return LiveQuery.Watch(renewed: [], isComplete: false)
+    }
+  }
+
+  private mutating func readControlPlane() throws(System.Failure) {
+    let requests = LiveRequest.all.filter { if case .always = $0.condition { true } else { false } }
+    let responses = kubectl.get(requests)
+    if case .failure(let failure)? = responses.first { throw failure }
+    add(zip(requests, responses).flatMap { objects(in: $1, to: $0) })
+  }
+
+  /// Fetches the nodes that pods and leases name, whatever their labels, and those named on the command line.
+  private mutating func readNamedNodes(asked: [String]) {
+    func isMissing(_ name: String) -> Bool { !hasNode(name) && !name.hasPrefix("-") }
+    let hosts = Array(
+      entries.compactMap(\.fields.machine).uniqued.filter(isMissing).prefix(Self.mostNamedNodes))
+    let names = hosts + asked.filter { isMissing($0) && !hosts.contains($0) }
+    let needsSample = !entries.contains { $0.fields.kind == "Node" }
+    let requests = names.map(LiveRequest.node) + (needsSample ? [.sampleNode] : [])
+    for (index, response) in kubectl.get(requests).enumerated() {
+      let found = objects(in: response, to: requests[index])
+      if index < hosts.count {
+        add(found)
+      } else if index < names.count {
+        workers += found.map { ($0, $0.fields) }
+      } else {
+        sample = found
+      }
+    }
+    if entries.contains(where: { $0.fields.kind == "Node" }) { sample = [] }
+  }
+
+  private mutating func readDistribution() {
+    let seen = entries.map(\.object) + sample
+    func isSeen(_ mark: StaticString) -> Bool {
+      seen.contains { ByteSearch.contains(mark, in: $0.bytes) }
+    }
+    let requests = LiveRequest.all.filter { request in
+      switch request.condition {
+      case .always: false
+      case .ifSeen(let mark): isSeen(mark)
+      case .unlessSeen(let marks): !marks.contains(where: isSeen)
+      }
+    }
+    add(zip(requests, kubectl.get(requests)).flatMap { objects(in: $1, to: $0) })
+  }
+
+  /// Looks among the workers for the hosts in `--etcd-servers` that are not control-plane nodes.
+  private mutating func readEtcdNodes() {
+    let hosts = entries.flatMap(\.fields.etcdHosts).uniqued.filter { !hasNode($0) }
+    guard !hosts.isEmpty else { return }
+    for object in objects(in: kubectl.get([.remainingNodes])[0], to: .remainingNodes) {
+      let fields = object.fields
+      let isHost = fields.hosts.contains { own in hosts.contains { HostName.areOne(own, $0) } }
+      if isHost, !fields.hosts.prefix(1).contains(where: hasNode) {
+        workers.append((object, fields))
+      }
+    }
+  }
+
+  /// Reads the webhooks. Their endpoints and nodes are read only if they may block the control plane.
+  private mutating func readWebhooks() {
+    webhooks = objects(in: kubectl.get([.webhooks])[0], to: .webhooks)
+    let requests = LiveRequest.details(ofWebhooks: webhooks)
+    let details = zip(requests, kubectl.get(requests)).flatMap { objects(in: $1, to: $0) }
+    webhooks += details
+    let names = details.flatMap { $0.clusterObjects.endpoints.values.joined() }
+      .compactMap(\.machine).uniqued.filter { !hasNode($0) && !$0.hasPrefix("-") }
+    let nodes = names.prefix(Self.mostNamedNodes).map { name in
+      var request = LiveRequest.node(named: name)
+      request.role = .optional
+      return request
+    }
+    let found = zip(nodes, kubectl.get(nodes)).flatMap { objects(in: $1, to: $0) }
+    workers += found.map { ($0, $0.fields) }
+  }
+
+  private func hasNode(_ host: String) -> Bool {
+    (entries + workers).contains { $0.fields.hosts.contains { HostName.areOne($0, host) } }
+  }
+
+  private mutating func add(_ objects: [LiveObject]) {
+    entries = (entries + objects.map { ($0, $0.fields) }).uniqued(by: \.fields.identity)
+  }
+
+  /// Returns the objects of a response, or records its failure. An unknown resource type is an empty answer.
+  private mutating func objects(in response: Kubectl.Response, to request: LiveRequest)
+    -> [LiveObject]
+  {
+    switch response {
+    case .success(let objects): return objects
+    case .failure(let failure):
+      let isAbsent = ["doesn't have a resource type", "(NotFound)"].contains(
+        where: failure.message.contains)
+      if !isAbsent { failures.append((request, failure.message)) }
+      return []
+    }
+  }
+
+  private func text(watch: LiveQuery.Watch?) -> [UInt8] {
+    func list(_ kind: String, _ items: [[UInt8]]) -> [UInt8] {
+      guard !items.isEmpty else { return [] }
+      return Array("{\n\"apiVersion\": \"v1\",\n\"kind\": \"\(kind)\",\n\"items\": [\n".utf8)
+        + items.joined(separator: ",\n".utf8) + "\n]\n}\n".utf8
+    }
+    let items = entries.map(\.object.bytes)
+    let isEmpty = items.isEmpty && sample.isEmpty && workers.isEmpty
+    return list("NodeList", sample.map(\.bytes))
+      + list("List", isEmpty ? [] : items + [record(watch: watch).render()])
+      + workers.flatMap { $0.object.bytes + [0x0A] }
+      + list("List", isEmpty ? [] : webhooks.map(\.bytes))
+  }
+
+  /// Returns the `LiveQuery` object, which `PresenceFormat` reads back.
+  private func record(watch: LiveQuery.Watch?) -> JSONValue {
+    let failed = failures.compactMap { request, error -> JSONValue? in
+      let (affects, concernsWorkers): ([FailureClass], Bool)
+      switch request.role {
+      case .topology(let classes): (affects, concernsWorkers) = (classes, true)
+      case .health(let classes): (affects, concernsWorkers) = (classes, false)
+      case .optional: return nil
+      }
+      let remedy =
+        error.lowercased().contains("forbidden")
+        ? "grant \(request.permission)" : "retry when `\(request.command)` works"
+      return [
+        "subject": .text(request.subject), "remedy": .text(remedy),
+        "affects": .texts(affects.map(\.name)), "concernsWorkers": .boolean(concernsWorkers),
+      ]
+    }
+    let watched: JSONValue? = watch.map {
+      ["renewed": .texts($0.renewed.sorted()), "isComplete": .boolean($0.isComplete)]
+    }
+    return ["kind": .text(LiveQuery.kind), "failures": .list(failed), "watch": watched]
+  }
+}

@@ -1,0 +1,23 @@
+/// The options for querying a running cluster.
+package struct LiveOptions: Sendable {
+  /// The error for a missing kubectl, which no retry can fix.
+  package static let kubectlMissing =
+    "kubectl was not found on the PATH; haplan needs it to query a running cluster"
+
+  /// The flags that are passed through to kubectl, such as `--kubeconfig=…`.
+  package var flags: [String] = []
+  /// The nodes to fetch even if they have no control-plane role.
+  package var machines: [String] = []
+  /// The timeout of each request.
+  package var seconds = 20
+  /// The value of `System.milliseconds` at which requests and the lease watch are cut short.
+  package var deadline: Int?
+  /// The hosts whose identity leases are watched for a renewal before the cluster is read.
+  package var awaitedLeases: [String] = []
+  /// The value of `System.milliseconds` before which the lease watch does not end, unless `deadline` is near.
+  package var settledAt = 0
+  /// Receives a status line during the lease watch, and `nil` when it ends.
+  package var progress: (@Sendable (String?) -> Void)?
+
+  package init() {}
+}

@@ -1,0 +1,125 @@
+internal import HaplanKit
+
+/// The CI jobs that `init --ci` writes. Both install haplan with the same shell commands.
+struct CIJob {
+  /// The default for `HAPLAN_RELEASE`; without it, the user must set that variable.
+  let release: ReleaseAddress?
+
+  /// Where the variable is set on GitHub.
+  static let gitHubSetting =
+    "the repository variable HAPLAN_RELEASE (Settings > Secrets and variables > Actions)"
+  /// Where the variable is set on GitLab.
+  static let gitLabSetting = "the CI/CD variable HAPLAN_RELEASE (Settings > CI/CD > Variables)"
+  /// The value that the variable needs.
+  static var value: String {
+    "the URL of the directory with haplan-\(HaplanVersion.text)-linux-amd64.tar.gz and checksums.txt"
+  }
+
+  /// Returns the commands that unpack a verified release into `$name` in the current directory.
+  private func install(setting: String, indent: Int) -> String {
+    """
+    if [ -z "${HAPLAN_RELEASE:-}" ]; then
+      echo "Set \(setting)" >&2
+      echo "to \(Self.value)." >&2
+      exit 2
+    fi
+    case "$(uname -m)" in x86_64) arch=amd64 ;; *) arch=arm64 ;; esac
+    name="haplan-\(HaplanVersion.text)-linux-$arch"
+    curl -fsSLO "${HAPLAN_RELEASE%/}/$name.tar.gz"
+    curl -fsSLO "${HAPLAN_RELEASE%/}/checksums.txt"
+    grep " $name.tar.gz\\$" checksums.txt | sha256sum --check
+    tar xzf "$name.tar.gz"
+    """.split(separator: "\n").joined(separator: "\n" + String(repeating: " ", count: indent))
+  }
+
+  /// The GitHub Actions workflow.
+  var gitHub: String {
+    """
+    # Checks the control plane on every change, and reports regressions in pull requests.
+    name: haplan
+    on:
+      pull_request:
+      push:
+        branches: [main, master]
+    permissions:
+      actions: read
+      contents: read
+      security-events: write
+    jobs:
+      haplan:
+        runs-on: ubuntu-latest
+        env:
+          # The URL of the directory with the release files.
+          HAPLAN_RELEASE: ${{ vars.HAPLAN_RELEASE\(release.map { " || '\($0.url)'" } ?? "") }}
+        steps:
+          - uses: actions/checkout@v4
+            with:
+              fetch-depth: 0
+          - name: Install haplan
+            id: install
+            run: |
+              cd "$RUNNER_TEMP"
+              \(install(setting: Self.gitHubSetting, indent: 10))
+              echo "$PWD/$name" >> "$GITHUB_PATH"
+          - name: Check
+            run: |
+              haplan check -o github --report sarif=haplan.sarif \\
+                --report markdown="$GITHUB_STEP_SUMMARY" .
+          - name: Compare
+            if: always() && steps.install.outcome == 'success' && github.event_name == 'pull_request'
+            run: |
+              haplan diff --rev "origin/${GITHUB_BASE_REF}...HEAD" -o markdown \\
+                > "$RUNNER_TEMP/haplan-diff.md" || status=$?
+              tee -a "$GITHUB_STEP_SUMMARY" < "$RUNNER_TEMP/haplan-diff.md"
+              exit "${status:-0}"
+          - uses: github/codeql-action/upload-sarif@v3
+            if: always() && hashFiles('haplan.sarif') != ''
+            # The upload fails in repositories that do not have code scanning.
+            continue-on-error: true
+            with:
+              sarif_file: haplan.sarif
+
+    """
+  }
+
+  /// The GitLab CI job.
+  var gitLab: String {
+    """
+    # Checks the control plane on every change, and reports findings in merge requests.
+    haplan:
+      stage: test
+      image: debian:stable-slim
+      rules:
+        # Only a merge request pipeline has a base to compare with.
+        - if: $CI_PIPELINE_SOURCE == "merge_request_event"
+        - if: $CI_COMMIT_BRANCH == $CI_DEFAULT_BRANCH
+      variables:
+        # The URL of the directory with the release files. A CI/CD variable overrides it.
+        HAPLAN_RELEASE: "\(release?.url ?? "")"
+        GIT_DEPTH: "0"
+      before_script:
+        - |
+          if ! command -v curl > /dev/null || ! command -v git > /dev/null; then
+            apt-get update -q
+            apt-get install -y -q --no-install-recommends ca-certificates curl git
+          fi
+        - |
+          cd "$(mktemp -d)"
+          \(install(setting: Self.gitLabSetting, indent: 6))
+          export PATH="$PWD/$name:$PATH"
+          cd "$CI_PROJECT_DIR"
+      script:
+        - haplan check --report gitlab=gl-code-quality-report.json --report junit=haplan.xml .
+        - |
+          if [ -n "${CI_MERGE_REQUEST_DIFF_BASE_SHA:-}" ]; then
+            haplan diff --rev "$CI_MERGE_REQUEST_DIFF_BASE_SHA..HEAD"
+          fi
+      artifacts:
+        when: always
+        reports:
+          codequality: gl-code-quality-report.json
+          junit: haplan.xml
+
+    """
+  }
+}

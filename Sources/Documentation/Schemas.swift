@@ -1,0 +1,44 @@
+internal import ClusterFormats
+internal import HaplanKit
+internal import Migrating
+internal import Planning
+internal import Reporting
+internal import Settings
+internal import Syntax
+
+/// The JSON Schemas that haplan publishes, generated from the shapes that it reads and writes by.
+package enum Schemas {
+  private static let shapes: [(name: String, shape: Shape, isOpen: Bool)] = [
+    ("cluster", ClusterSchema.document, false),
+    ("plan-request", PlanRequestSchema.document, false),
+    ("check-report", CheckJSON.form(FileTexts([])).shape, true),
+    ("table-report", TableJSON.form(FileTexts([])).shape, true),
+    ("table-summary-report", FleetSummary.form.shape, true),
+    ("status-report", StatusReport.form.shape, true),
+    ("can-drain-report", DrainReport.form.shape, true),
+    ("what-if-report", WhatIfJSON.form.shape, true),
+    ("inputs-report", InputsJSON.form(FileTexts([])).shape, true),
+    ("diff-report", DiffJSON.form.shape, true),
+    ("improve-report", ImproveJSON.form(FileTexts([])).shape, true),
+    ("plan-report", PlanJSON.form(MigrationJSON.form).shape, true),
+    ("migration-report", MigrationJSON.form.shape, true),
+    ("config", ConfigurationShape.document, false),
+    ("baseline", Baseline.shape, false),
+  ]
+
+  /// The names that `schema` knows.
+  package static var names: [String] { shapes.map(\.name) }
+
+  /// The shape that a schema is made from; `nil` where there is none.
+  static func shape(of name: String) -> Shape? { shapes.first { $0.name == name }?.shape }
+
+  /// The schema of this name; `nil` where there is none.
+  package static func bytes(of name: String) -> [UInt8]? {
+    guard let (_, shape, isOpen) = shapes.first(where: { $0.name == name }) else { return nil }
+    let head: JSONValue = [
+      "$schema": "https://json-schema.org/draft/2020-12/schema",
+      "$id": "https://haplan.dev/schemas/\(name).schema.json", "title": "haplan \(name)",
+    ]
+    return head.with(SchemaWriter(isOpen: isOpen).schema(of: shape)).render()
+  }
+}

@@ -1,0 +1,62 @@
+package import Discovery
+package import HaplanKit
+internal import Syntax
+internal import SystemCalls
+
+/// Writes fixed files, and says which may not be written.
+package enum FixedFiles {
+  /// Folders that a kubelet watches: it starts whatever it finds there, in whatever state.
+  private static let liveFolder = "/etc/kubernetes/manifests/"
+  private static let liveFolderName = "pod-manifests"
+
+  /// Why a file may not be changed; `nil` where it may.
+  package static func refusal(of path: String) -> String? {
+    if PathName.liveContext(of: path) != nil {
+      return "haplan never modifies a running cluster; edit the cluster's source files"
+    }
+    let real = System.realPath(path) ?? path
+    if isLive(real) {
+      return "the kubelet watches this directory and would apply the change immediately; "
+        + "use --diff instead"
+    }
+    return System.reasonNotToWrite(real).map { "the file \($0)" }
+  }
+
+  /// Whether a kubelet watches the folder of an absolute path without links.
+  package static func isLive(_ path: String) -> Bool {
+    path.hasPrefix(liveFolder)
+      || path.split(separator: "/").dropLast().contains { $0 == liveFolderName }
+  }
+
+  /// Writes the changes of `result`, but for `except`, and takes away what killed runs left beside
+  /// the inputs. Gives the files that could not be written, with the reason.
+  package static func write(
+    _ result: FixResult, of list: InputList, except standardInputName: String?
+  ) -> [(path: String, reason: String)] {
+    for folder in Set(list.files.map { PathName.folder(of: $0.path) ?? "." }) {
+      System.Temporary.removeLeftOvers(in: folder)
+    }
+    var failures: [(path: String, reason: String)] = []
+    for change in result.changes where change.path != standardInputName {
+      do throws(System.Failure) {
+        try System.rewriteFile(change.path, from: change.before, to: change.after)
+      } catch {
+        failures.append((change.path, error.message))
+      }
+    }
+    return failures
+  }
+
+  /// What is left of `list` where these files kept what they hold on disk.
+  package static func reading(
+    _ list: InputList, options: Options, after result: FixResult,
+    failures: [(path: String, reason: String)]
+  ) -> Reading {
+    var texts: [String: [UInt8]] = [:]
+    for change in result.changes { texts[change.path] = change.after }
+    for failure in failures {
+      texts[failure.path] = try? System.read(failure.path, limit: SyntaxLimits.fileBytes)
+    }
+    return Reading.read(list.with(texts), options: options, texts: texts)
+  }
+}

@@ -1,0 +1,275 @@
+package import Discovery
+package import HaplanKit
+internal import Reporting
+internal import Rules
+internal import Syntax
+
+/// Applies fixes until nothing is left to apply: each round takes those that do not touch one
+/// another, reads and checks again, and takes back what did harm. Nothing is written.
+package struct Fixer {
+  /// What is done about a finding.
+  package enum Way: Sendable {
+    /// Its first safe fix is applied; where `unsafe` says so, also one that is not.
+    case fix(unsafe: Bool)
+    /// A comment above its line accepts it.
+    case accept(reason: String)
+  }
+
+  /// One change of the inputs, and the findings that it is for.
+  struct Proposal {
+    let findings: [Finding]
+    let fix: Finding.FixEdits
+  }
+
+  /// Rounds after which what is left is reported, not applied.
+  package static let mostRounds = 10
+  /// How often a round tries proposals one by one, where together they do harm.
+  static let mostTrials = 64
+
+  private let list: InputList
+  private let options: Options
+  private let way: Way
+  /// Why a file may not be changed; `nil` where it may.
+  private let refusal: (String) -> String?
+
+  /// Texts that differ from those on disk, by path.
+  private var texts: [String: [UInt8]] = [:]
+  private var originals: [String: [UInt8]] = [:]
+  private var result: FixResult
+  private var rejected: [Identity: String] = [:]
+
+  /// A fix as long as it is the same: places move.
+  private struct Identity: Hashable {
+    let rule: String
+    let path: String
+    let message: String
+    let title: String
+  }
+
+  /// Fixes what `list` names, in memory.
+  package static func fix(
+    _ list: InputList, options: Options, way: Way, refusal: @escaping (String) -> String?
+  ) -> FixResult {
+    var fixer = Fixer(list, options, way, refusal)
+    fixer.run()
+    return fixer.result
+  }
+
+  private init(
+    _ list: InputList, _ options: Options, _ way: Way, _ refusal: @escaping (String) -> String?
+  ) {
+    self.list = list
+    self.options = options
+    self.way = way
+    self.refusal = refusal
+    let reading = Reading.read(list, options: options)
+    result = FixResult(
+      reading: reading, report: Checking.report(of: reading, options: options))
+  }
+
+  private mutating func run() {
+    for file in result.reading.files { originals[file.path] = file.bytes }
+    var hasMore = true
+    for _ in 0..<Self.mostRounds where hasMore { hasMore = round() }
+    result.skipped = result.report.findings.compactMap(skipped)
+    result.changes = texts.sorted { ByteSearch.isOrdered($0.key, $1.key) }.compactMap {
+      let before = originals[$0.key] ?? []
+      return before == $0.value ? nil : .init(path: $0.key, before: before, after: $0.value)
+    }
+  }
+
+  /// One round; false where there was nothing to apply.
+  private mutating func round() -> Bool {
+    let batch = choose()
+    guard !batch.isEmpty else { return false }
+    var trial = attempt(batch)
+    var kept = batch
+    if !trial.conflicts.isEmpty {
+      kept = separate(batch, trial.conflicts)
+      guard !kept.isEmpty else { return true }
+      trial = attempt(kept)
+      guard trial.conflicts.isEmpty else {
+        for proposal in kept { rejected[identity(proposal)] = "conflicts with other fixes" }
+        return true
+      }
+    }
+    result.applied += kept.sorted { $0.findings[0].span < $1.findings[0].span }.flatMap {
+      proposal in
+      proposal.findings.map { entry($0, proposal.fix, reason: nil) }
+    }
+    // What could not stand beside these may stand after them.
+    let changed = Set(kept.map(path))
+    rejected = rejected.filter { !changed.contains($0.key.path) }
+    texts.merge(trial.texts) { $1 }
+    result.reading = trial.reading
+    result.report = trial.report
+    return true
+  }
+
+  // MARK: Choosing
+
+  /// What may be applied together, none touching another. The louder findings' go first, the safe
+  /// ones of equals: where two touch or do harm together, the first stays.
+  private func choose() -> [Proposal] {
+    let possible = proposals().filter {
+      rejected[identity($0)] == nil && reasonToRefuse($0.fix) == nil
+    }
+    let ranked = possible.enumerated().sorted { left, right in
+      Self.rank(left.element, left.offset) < Self.rank(right.element, right.offset)
+    }
+    var edits = EditSet()
+    return ranked.map(\.element).filter { edits.add($0.fix.edits, path: path) }
+  }
+
+  private func proposals() -> [Proposal] {
+    switch way {
+    case .accept(let reason):
+      IgnoreComments.proposals(for: result.report, reason: reason)
+    case .fix:
+      result.report.findings.compactMap { finding in
+        fix(of: finding).map { Proposal(findings: [finding], fix: $0) }
+      }
+    }
+  }
+
+  /// The first fix that may be applied.
+  private func fix(of finding: Finding) -> Finding.FixEdits? {
+    guard case .fix(let unsafe) = way else { return nil }
+    return finding.fixes.first {
+      !$0.edits.isEmpty && ($0.safety == .safe || unsafe && $0.safety == .unsafe)
+    }
+  }
+
+  private static func rank(_ proposal: Proposal, _ place: Int) -> (Int, Int, Int) {
+    let loudness = Severity.allCases.firstIndex(of: proposal.findings[0].severity) ?? 0
+    return (-loudness, proposal.fix.safety == .safe ? 0 : 1, place)
+  }
+
+  private func identity(_ proposal: Proposal) -> Identity {
+    identity(proposal.findings[0], proposal.fix)
+  }
+
+  private func identity(_ finding: Finding, _ fix: Finding.FixEdits) -> Identity {
+    Identity(
+      rule: finding.rule, path: path(finding.span.file), message: finding.message,
+      title: fix.title)
+  }
+
+  private func reasonToRefuse(_ fix: Finding.FixEdits) -> String? {
+    fix.edits.lazy.compactMap { refusal(path($0.span.file)) ?? reasonToKeep($0.span.file) }.first
+  }
+
+  /// Only part of a filtered dump is in memory, so it cannot be written back.
+  private func reasonOfSize(_ id: FileID) -> String? {
+    result.reading.file(id)?.sourceMap == nil ? nil : "the file is too large to edit"
+  }
+
+  /// What the API server told of its pods changes nothing when it is edited: only there a pod of the
+  /// control plane has the name of its node.
+  private func reasonToKeep(_ id: FileID) -> String? {
+    if let reason = reasonOfSize(id) { return reason }
+    guard let bytes = result.reading.file(id)?.bytes,
+      ByteSearch.contains("nodeName: ", in: bytes)
+        || ByteSearch.contains("\"nodeName\":", in: bytes),
+      ByteSearch.contains("kube-system", in: bytes)
+    else { return nil }
+    return "this file is a dump of a running cluster; edit the manifests on its nodes"
+  }
+
+  private func path(_ proposal: Proposal) -> String { path(proposal.findings[0].span.file) }
+
+  private func path(_ id: FileID) -> String { result.reading.file(id)?.path ?? "" }
+
+  // MARK: Trying
+
+  /// What a set of proposals makes of the round's texts.
+  private func attempt(_ batch: [Proposal]) -> (
+    texts: [String: [UInt8]], reading: Reading, report: CheckReport, conflicts: [FixConflict]
+  ) {
+    var edits = EditSet()
+    for proposal in batch { _ = edits.add(proposal.fix.edits, path: path) }
+    var changed: [String: [UInt8]] = [:]
+    for path in edits.byPath.keys {
+      changed[path] = edits.apply(to: texts[path] ?? originals[path] ?? [], path: path)
+    }
+    let all = texts.merging(changed) { $1 }
+    let reading = Reading.read(list.with(all), options: options, texts: all)
+    let report = Checking.report(of: reading, options: options)
+    let conflicts = FixConflict.all(
+      before: result.report, after: report, edits: edits, fixed: batch.flatMap(\.findings))
+    return (changed, reading, report, conflicts)
+  }
+
+  /// The proposals that may stay: those of file groups that show no harm, and of the others those
+  /// that do none when they are tried one after another, one of each group at a time.
+  private mutating func separate(
+    _ batch: [Proposal], _ conflicts: [FixConflict]
+  ) -> [Proposal] {
+    let groups = FileGroups(result.reading)
+    var suspects: [String: [Proposal]] = [:]
+    var kept: [Proposal] = []
+    let harmed = Set(conflicts.map { groups.group(of: $0.path) })
+    for proposal in batch {
+      let group = groups.group(of: path(proposal))
+      if harmed.contains(group) {
+        suspects[group, default: []].append(proposal)
+      } else {
+        kept.append(proposal)
+      }
+    }
+    for turn in 0..<Self.mostTrials {
+      let next = suspects.compactMapValues { $0.indices.contains(turn) ? $0[turn] : nil }
+      guard !next.isEmpty else { return kept }
+      var reasons: [String: String] = [:]
+      for conflict in attempt(kept + next.values).conflicts.reversed() {
+        reasons[groups.group(of: conflict.path)] = conflict.reason
+      }
+      for (group, proposal) in next {
+        if let reason = reasons[group] {
+          rejected[identity(proposal)] = reason
+        } else {
+          kept.append(proposal)
+        }
+      }
+    }
+    for proposal in suspects.values.flatMap({ $0.dropFirst(Self.mostTrials) }) {
+      rejected[identity(proposal)] = "conflicts with other fixes"
+    }
+    return kept
+  }
+
+  // MARK: Telling
+
+  private func entry(
+    _ finding: Finding, _ fix: Finding.FixEdits, reason: String?, isRefused: Bool = false
+  ) -> FixResult.Entry {
+    FixResult.Entry(
+      place: result.report.files.place(finding.span), path: path(finding.span.file),
+      rule: finding.rule, title: fix.title, safety: fix.safety, reason: reason,
+      isRefused: isRefused, changed: Set(fix.edits.map { path($0.span.file) }))
+  }
+
+  /// What is said of a finding that is left; `nil` where nothing could have been done about it.
+  private func skipped(_ finding: Finding) -> FixResult.Entry? {
+    if case .accept = way {
+      guard finding.category != .suppression else { return nil }
+      let refusal = refusal(path(finding.span.file)) ?? reasonOfSize(finding.span.file)
+      return entry(
+        finding, IgnoreComments.fix([]), reason: refusal ?? "a comment cannot be added here",
+        isRefused: refusal != nil)
+    }
+    if let fix = fix(of: finding) {
+      let refusal = reasonToRefuse(fix)
+      let reason =
+        rejected[identity(finding, fix)] ?? refusal
+        ?? "stopped after \(Self.mostRounds) rounds of fixes"
+      return entry(finding, fix, reason: reason, isRefused: refusal != nil)
+    }
+    return finding.fixes.first.map { fix in
+      entry(
+        finding, fix,
+        reason: fix.safety == .unsafe
+          ? "unsafe fix; pass --unsafe-fixes to apply it" : "only a suggestion; apply it manually")
+    }
+  }
+}

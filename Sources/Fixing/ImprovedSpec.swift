@@ -1,0 +1,210 @@
+internal import ClusterFormats
+internal import ClusterModel
+package import Discovery
+internal import FaultTolerance
+package import HaplanKit
+package import Reporting
+internal import Syntax
+
+/// The descriptions of clusters as they should be.
+package struct ImprovedSpec {
+  private let list: InputList
+  private let options: Options
+  private let reading: Reading
+  private let report: ImproveReport
+
+  package init(_ report: ImproveReport, of reading: Reading, _ list: InputList, _ options: Options)
+  {
+    self.report = report
+    self.reading = reading
+    self.list = list
+    self.options = options
+  }
+
+  /// One haplan document for each cluster, changed or not.
+  package var yaml: [UInt8] {
+    Converting.yaml(of: report.clusters.map(\.improved), in: reading.files)
+  }
+
+  /// The user's own specs with the changes in their text, and why others are left as they are.
+  package var edited: (files: [FixResult.Change], refusals: [String]) {
+    var edits = EditSet()
+    var refusals: [String] = []
+    for entry in report.clusters {
+      guard case .change(let improvement, let best, _) = entry.answer else { continue }
+      let name = entry.assessment.cluster.name
+      let cluster = entry.assessment.cluster
+      guard [[.haplan], [.ansibleInventory]].contains(cluster.formats) else {
+        refusals.append(
+          "cannot edit \(name), which is not a haplan spec or an inventory; use -o yaml to print a spec with the changes"
+        )
+        continue
+      }
+      var further = edits
+      let wanted =
+        cluster.formats == [.haplan]
+        ? self.edits(cluster, improvement, best) : inventoryEdits(cluster, best)
+      guard let own = wanted, further.add(own, path: path), keeps(improvement, further, name)
+      else {
+        refusals.append(
+          "cannot edit \(name) in place; use -o yaml to print a spec with the changes")
+        continue
+      }
+      edits = further
+    }
+    let files = edits.byPath.keys.sorted().map { path in
+      let before = reading.text(ofInput: path) ?? []
+      return FixResult.Change(
+        path: path, before: before, after: edits.apply(to: before, path: path))
+    }
+    return (files, refusals)
+  }
+
+  private func path(_ id: FileID) -> String { reading.file(id)?.path ?? "" }
+
+  /// Whether the changed text says what was meant.
+  private func keeps(_ improvement: Improvement, _ edits: EditSet, _ name: String) -> Bool {
+    var texts: [String: [UInt8]] = [:]
+    for path in edits.byPath.keys {
+      texts[path] = edits.apply(to: reading.text(ofInput: path) ?? [], path: path)
+    }
+    let after = Reading.read(list.with(texts), options: options, texts: texts)
+    guard let cluster = after.clusters.first(where: { $0.name == name }) else { return false }
+    return after.problems.count <= reading.problems.count
+      && Assessment(cluster).keeps(improvement.goals)
+  }
+
+  // MARK: Edits
+
+  private func edits(
+    _ cluster: Cluster, _ improvement: Improvement, _ option: Improvement.Option
+  ) -> [TextEdit]? {
+    guard let file = reading.file(cluster.anchor.file),
+      let text = SpecEditing(file, specAt: cluster.anchor, level: improvement.level)
+    else { return nil }
+    var changes: [SpecEditing.List: [SpecEditing.Change]] = [:]
+    for change in option.changes {
+      switch change {
+      case .completeBackends: break
+      case .start, .house, .seat, .mendBalancers, .holdOnEachMaster, .listMembers, .askOwnServers,
+        .shareEndpoint, .leaseLocally, .promote:
+        return nil
+      case .forget(let member):
+        changes[.members, default: []].append(.remove(member, from: nil))
+      case .place(let machine, let to):
+        changes[list(machine.kind), default: []].append(
+          .stand(machine.name, from: nil, in: to.name))
+      case .move(let machine, let from, let to):
+        changes[list(machine.kind), default: []].append(
+          .stand(machine.name, from: from, in: to.name))
+      case .add(let machine, let to):
+        changes[list(machine.kind), default: []].append(
+          .add(machine.name, to: to?.name, node: nil))
+        if let member = member(on: machine, option.cluster), text.isWrittenOut(.members) {
+          changes[.members, default: []].append(.add(member, to: nil, node: machine.name))
+        }
+      case .remove(let machine, let from):
+        changes[list(machine.kind), default: []].append(.remove(machine.name, from: from))
+        if let member = member(on: machine, cluster), text.isWrittenOut(.members) {
+          changes[.members, default: []].append(.remove(member, from: nil))
+        }
+      }
+    }
+    var edits: [TextEdit] = []
+    for list in SpecEditing.List.allCases {
+      guard let own = text.edits(list, changes[list] ?? []) else { return nil }
+      edits += own
+    }
+    return (edits + backends(cluster, option, file)).withoutOverlap
+  }
+
+  /// Machines that come and go, in an inventory.
+  private func inventoryEdits(_ cluster: Cluster, _ option: Improvement.Option) -> [TextEdit]? {
+    guard let file = reading.file(cluster.anchor.file), let text = InventoryEditing(file) else {
+      return nil
+    }
+    var edits: [TextEdit] = []
+    var added: [TopologyChange.Kind: [String]] = [:]
+    for change in option.changes {
+      switch change {
+      case .add(let machine, _): added[machine.kind, default: []].append(machine.name)
+      case .seat(let names):
+        let seats = cluster.etcd.members.compactMap { $0.node.map { cluster.nodes[$0].name } }
+        guard let own = text.add(names, like: seats) else { return nil }
+        edits += own
+      case .remove(let machine, _):
+        guard let own = text.remove(machine.name) else { return nil }
+        edits += own
+      case .move(let machine, let from, let to):
+        // Where it says the zone, the zone is what changes.
+        guard let place = machine.span, place.file == file.id, file.text(place) == from else {
+          return nil
+        }
+        edits.append(TextEdit(place, to.name))
+      default: return nil
+      }
+    }
+    for (kind, names) in added.sorted(by: { $0.key.rawValue < $1.key.rawValue }) {
+      guard let own = text.add(names, like: machines(of: kind, cluster)) else { return nil }
+      edits += own
+    }
+    return edits.withoutOverlap
+  }
+
+  /// The names of the machines of a kind that there are.
+  private func machines(of kind: TopologyChange.Kind, _ cluster: Cluster) -> [String] {
+    switch kind {
+    case .master: cluster.controlPlaneNodes.map(\.name)
+    case .etcdMember:
+      cluster.etcd.members.compactMap { member in member.node.map { cluster.nodes[$0] } }
+        .filter { !$0.isControlPlane }.map(\.name)
+    case .balancer: cluster.balancers.map(\.name)
+    }
+  }
+
+  private func list(_ kind: TopologyChange.Kind) -> SpecEditing.List {
+    switch kind {
+    case .master: .nodes
+    case .etcdMember: .members
+    case .balancer: .balancers
+    }
+  }
+
+  /// The name of a member on a control-plane node.
+  private func member(on machine: TopologyChange.Machine, _ cluster: Cluster) -> String? {
+    guard machine.kind == .master else { return nil }
+    return cluster.etcd.members.first { member in
+      member.node.map { cluster.nodes[$0].name } == machine.name
+    }?.name
+  }
+
+  /// Balancers that list backends list the API servers that come.
+  private func backends(
+    _ cluster: Cluster, _ option: Improvement.Option, _ file: SourceFile
+  ) -> [TextEdit] {
+    let isCompleted = option.changes.contains(.completeBackends)
+    let new = option.changes.compactMap { change -> String? in
+      guard case .add(let machine, _) = change, machine.kind == .master else { return nil }
+      return machine.name
+    }
+    return cluster.balancers.flatMap { balancer -> [TextEdit] in
+      guard case .stated(let backends, _) = balancer.backends else { return [] }
+      let listed = Set(backends.compactMap(\.apiServer))
+      let missing = cluster.apiServers.indices.filter { isCompleted && !listed.contains($0) }
+        .map { index in
+          let node = cluster.apiServers[index].node.map { cluster.nodes[$0] }
+          return node?.address?.value ?? cluster.apiServers[index].name
+        }
+      let hosts = (missing + new).map { BalancerChange.NewBackend(name: $0, host: $0) }
+      guard !hosts.isEmpty else { return [] }
+      return BalancerEditing.edits(.addBackends(hosts), of: balancer, file: file) ?? []
+    }
+  }
+}
+
+extension ImproveReport.Entry {
+  /// The cluster after the changes.
+  fileprivate var improved: Cluster {
+    if case .change(_, let best, _) = answer { best.cluster } else { assessment.cluster }
+  }
+}

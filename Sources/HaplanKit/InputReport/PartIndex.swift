@@ -1,0 +1,25 @@
+internal import ClusterModel
+package import Syntax
+
+/// What was read, by file.
+package struct PartIndex {
+  private(set) var parts: [FileID: [ClusterPart]] = [:]
+  /// The files with which a file was read, as a unit with its environment file.
+  package private(set) var readers: [FileID: [FileID]] = [:]
+  /// The names of the clusters that a file says something of.
+  private(set) var clusters: [FileID: [String]] = [:]
+
+  package init(_ reading: Reading) {
+    for part in reading.parts {
+      parts[part.anchor.file, default: []].append(part)
+      for file in part.includedFiles where file != part.anchor.file {
+        if readers[file]?.contains(part.anchor.file) != true {
+          readers[file, default: []].append(part.anchor.file)
+        }
+      }
+    }
+    for cluster in reading.describedClusters {
+      for file in cluster.files { clusters[file, default: []].append(cluster.name) }
+    }
+  }
+}

@@ -1,0 +1,145 @@
+internal import ClusterFormats
+internal import Discovery
+internal import Syntax
+internal import SystemCalls
+
+#if canImport(Glibc)
+  internal import Glibc
+#elseif canImport(Musl)
+  internal import Musl
+#else
+  internal import Darwin
+#endif
+
+/// The inputs of a run, and the files beside them that formats ask for: each is read once and keeps
+/// its number. Inputs may be read by several threads; a file that is none of them gets its number only
+/// when all inputs before the one that asks are read, so that numbers do not depend on the threads.
+final class FileCache: @unchecked Sendable {
+  private let lock = UnsafeMutablePointer<pthread_mutex_t>.allocate(capacity: 1)
+  private let hasTurn = UnsafeMutablePointer<pthread_cond_t>.allocate(capacity: 1)
+  private(set) var files: [SourceFile]
+  /// Made when somebody first asks.
+  private lazy var byPath: [String: Int?] = Dictionary(
+    files.indices.map { (files[$0].path, $0) }, uniquingKeysWith: { _, last in last })
+  /// By input: whether it is read to its end.
+  private var isRead: [Bool]
+  private var firstUnread = 0
+  /// Texts in place of what stands on disk.
+  private let texts: [String: [UInt8]]
+  /// Whether `texts` is all that there is.
+  private let isClosed: Bool
+  /// The Terraform modules of the inputs. They span files, so they are read first and only once.
+  fileprivate private(set) var terraform: TerraformWorkspace?
+
+  init(_ inputs: [SourceFile], texts: [String: [UInt8]] = [:], isClosed: Bool = false) {
+    self.isClosed = isClosed
+    files = inputs
+    isRead = Array(repeating: false, count: inputs.count)
+    self.texts = texts
+    pthread_mutex_init(lock, nil)
+    pthread_cond_init(hasTurn, nil)
+    terraform = TerraformWorkspace(
+      inputs: inputs, companions: CompanionFiles(cache: self, input: 0))
+  }
+
+  deinit {
+    pthread_cond_destroy(hasTurn)
+    hasTurn.deallocate()
+    pthread_mutex_destroy(lock)
+    lock.deallocate()
+  }
+
+  /// Gives `read` the files beside one input; `nil`: beside a file that is read after all inputs.
+  func withCompanions<Result>(of input: Int?, _ read: (any Companions) -> Result) -> Result {
+    let result = read(CompanionFiles(cache: self, input: input ?? isRead.count))
+    guard let input else { return result }
+    pthread_mutex_lock(lock)
+    isRead[input] = true
+    while firstUnread < isRead.count, isRead[firstUnread] { firstUnread += 1 }
+    pthread_cond_broadcast(hasTurn)
+    pthread_mutex_unlock(lock)
+    return result
+  }
+
+  /// The file of a path, for the input that asks.
+  fileprivate func file(_ path: String, for input: Int) -> SourceFile? {
+    pthread_mutex_lock(lock)
+    defer { pthread_mutex_unlock(lock) }
+    if let known = byPath[path] { return known.map { files[$0] } }
+    guard isClosed || System.kind(of: path) == .file else { return nil }
+    while firstUnread < input { pthread_cond_wait(hasTurn, lock) }
+    if let known = byPath[path] { return known.map { files[$0] } }
+    guard let bytes = try? bytes(of: path) else {
+      byPath[path] = .some(nil)
+      return nil
+    }
+    return add(path, bytes)
+  }
+
+  /// The bytes that stand for a path.
+  func bytes(of path: String) throws(System.Failure) -> [UInt8] {
+    if let text = texts[path] { return text }
+    if isClosed { throw System.Failure(message: "is not one of the files being compared") }
+    // Nobody may ever write to a named pipe, and a device may never end.
+    if System.kind(of: path) == .other { throw System.Failure(message: "is not a regular file") }
+    let bytes = try System.read(path, limit: SyntaxLimits.fileBytes)
+    return TextEncoding.utf8(bytes) ?? bytes
+  }
+
+  /// Takes a file in under the next number; no input may be read meanwhile.
+  func add(_ path: String, _ bytes: [UInt8]) -> SourceFile {
+    let file = SourceFile(id: FileID(UInt32(files.count)), path: path, bytes: bytes)
+    byPath[path] = files.count
+    files.append(file)
+    return file
+  }
+
+  fileprivate func names(inFolder folder: String) -> (files: [String], folders: [String]) {
+    if isClosed { return namesOfTexts(inFolder: folder) }
+    guard System.kind(of: folder) == .folder, let entries = try? System.list(folder) else {
+      return ([], [])
+    }
+    let names = Dictionary(grouping: entries.map(\.name)) { System.kind(of: "\(folder)/\($0)") }
+    return (names[.file] ?? [], names[.folder] ?? [])
+  }
+
+  private func namesOfTexts(inFolder folder: String) -> (files: [String], folders: [String]) {
+    let prefix = folder == "." ? "" : "\(folder)/"
+    var files: [String] = []
+    var folders: Set<String> = []
+    for path in texts.keys where path.hasPrefix(prefix) {
+      let rest = path.dropFirst(prefix.count)
+      if let slash = rest.firstIndex(of: "/") {
+        folders.insert(String(rest[..<slash]))
+      } else {
+        files.append(String(rest))
+      }
+    }
+    return (files.sorted(by: ByteSearch.isOrdered), folders.sorted(by: ByteSearch.isOrdered))
+  }
+}
+
+/// What one input gets to see of the cache.
+private final class CompanionFiles: Companions {
+  private let cache: FileCache
+  private let input: Int
+
+  init(cache: FileCache, input: Int) {
+    self.cache = cache
+    self.input = input
+  }
+
+  var terraform: TerraformWorkspace? { cache.terraform }
+
+  func file(_ path: String) -> SourceFile? { cache.file(path, for: input) }
+
+  func names(inFolder folder: String) -> (files: [String], folders: [String]) {
+    cache.names(inFolder: folder)
+  }
+
+  func files(inFolder folder: String, ending: String) -> [SourceFile] {
+    names(inFolder: folder).files.filter { $0.hasSuffix(ending) }.compactMap {
+      file(folder == "." ? $0 : "\(folder)/\($0)")
+    }
+  }
+}

@@ -1,0 +1,194 @@
+internal import ClusterFormats
+package import Reporting
+internal import Rules
+package import Settings
+package import Syntax
+internal import SystemCalls
+
+/// Findings that a team has accepted for now, in a file of their own: who answers for each, and
+/// until when.
+package struct Baseline: Sendable {
+  /// One accepted finding.
+  struct Entry: Sendable, Hashable {
+    let rule: String
+    let path: String
+    let message: String
+    let fingerprint: String
+    var owner: String?
+    var expires: String?
+    var reason: String?
+  }
+
+  /// More are not read, and so not written.
+  package static let mostBytes = SyntaxLimits.fileBytes
+
+  /// The shape of a baseline file.
+  package static let shape = Shape.object(
+    "Known findings that do not fail a check.",
+    [
+      .init("formatVersion", .choice(["1"]), isRequired: true, "The version of this format."),
+      .init("accepted", .list(of: entry, atMost: .max), isRequired: true, "The findings."),
+    ])
+
+  private static let entry = Shape.object(
+    "A baselined finding.",
+    [
+      .init("rule", .text(example: "etcd-two-members"), isRequired: true, "The rule name."),
+      .init("path", .text(example: "cluster.yaml"), isRequired: true, "The file path."),
+      .init("message", .text(example: ""), isRequired: true, "The message of the finding."),
+      .init("fingerprint", .text(example: ""), isRequired: true, "The ID of the finding."),
+      .init("owner", .nullable(.text(example: "team-x")), "The responsible person or team."),
+      .init("expires", .nullable(.text(example: "2027-01-31")), "The last day the entry applies."),
+      .init("reason", .nullable(.text(example: "")), "Why the finding is not fixed yet."),
+    ])
+
+  private(set) var entries: [Entry] = []
+  /// The file that it was read from; `nil` for a new one.
+  package private(set) var text: [UInt8]?
+
+  package init() {}
+
+  // MARK: Reading
+
+  /// The baseline of a file, or what is wrong with it.
+  package static func read(
+    _ path: String
+  ) -> (baseline: Baseline?, fault: ConfigurationFinder.Fault?) {
+    var file = SourceFile(id: FileID(0), path: path, bytes: [])
+    var problems: [InputProblem] = []
+    do throws(System.Failure) {
+      let bytes = try System.read(path, limit: mostBytes)
+      file = SourceFile(id: FileID(0), path: path, bytes: bytes)
+      let parsed = YAMLParser.parse(file)
+      problems = parsed.problems
+      if let root = parsed.documents.first?.root, problems.isEmpty {
+        problems = ShapeCheck.problems(of: root, shape: shape, name: "")
+        if problems.isEmpty {
+          var (baseline, faults) = read(root)
+          baseline.text = bytes
+          if faults.isEmpty { return (baseline, nil) }
+          problems = faults
+        }
+      } else if problems.isEmpty {
+        problems = [InputProblem("the file is empty", nil)]
+      }
+    } catch {
+      problems = [InputProblem(error.message, nil)]
+    }
+    return (nil, .init(file: file, problems: problems))
+  }
+
+  private static func read(_ root: DataNode) -> (Baseline, [InputProblem]) {
+    var baseline = Baseline()
+    var faults: [InputProblem] = []
+    for item in root["accepted"].map({ Array($0.items) }) ?? [] {
+      func text(_ key: String) -> String? {
+        item[key].flatMap { $0.isNull ? nil : $0.text }
+      }
+      if let expires = item["expires"], !expires.isNull, CalendarDay(expires.text) == nil {
+        faults.append(
+          InputProblem("`\(expires.text)` is not a date such as 2027-01-31", expires.span))
+      }
+      baseline.entries.append(
+        Entry(
+          rule: text("rule") ?? "", path: text("path") ?? "", message: text("message") ?? "",
+          fingerprint: text("fingerprint") ?? "", owner: text("owner"),
+          expires: text("expires"), reason: text("reason")))
+    }
+    return (baseline, faults)
+  }
+
+  // MARK: Applying
+
+  /// Takes the accepted findings out of a report, and says what standard error should say.
+  func apply(to report: inout CheckReport) -> [String] {
+    let today = CalendarDay(daysSince1970: System.daysSince1970)
+    let matches = matches(report)
+    var remarks: [String] = []
+    var fresh: [Finding] = []
+    for (finding, match) in zip(report.findings, matches) {
+      guard let entry = match.entry else {
+        fresh.append(finding)
+        continue
+      }
+      if let day = entry.expires.flatMap({ CalendarDay($0) }), today > day {
+        let owner = entry.owner.map { ", owner \($0)" } ?? ""
+        remarks.append(
+          "\(report.files.place(finding.span)): the baseline entry for \(finding.rule) expired "
+            + "on \(day)\(owner)")
+        fresh.append(finding)
+      } else {
+        report.suppressed.append((finding, isInSource: false, entry.reason ?? ""))
+      }
+    }
+    report.findings = fresh
+    let met = Set(matches.compactMap { $0.entry?.fingerprint })
+    let idle = Set(entries.map(\.fingerprint)).subtracting(met).count
+    if idle > 0 {
+      remarks.append(
+        "\(idle) baseline \(idle == 1 ? "entry no longer matches" : "entries no longer match") "
+          + "a finding; run --write-baseline to remove \(idle == 1 ? "it" : "them")")
+    }
+    return remarks
+  }
+
+  /// For each finding of a report its name, and what is accepted of it: under that name, or under one that an
+  /// earlier release gave it.
+  private func matches(_ report: CheckReport) -> [(print: String, entry: Entry?)] {
+    let root = Repository.root
+    var prints = Fingerprints(report.files, root: root)
+    let known = Dictionary(entries.map { ($0.fingerprint, $0) }, uniquingKeysWith: { $1 })
+    var matches = report.findings.map { finding in
+      let print = prints.fingerprint(of: finding)
+      return (print: print, entry: known[print].flatMap { $0.rule == finding.rule ? $0 : nil })
+    }
+    let met = Set(matches.compactMap { $0.entry?.fingerprint })
+    var idle = Dictionary(grouping: entries.filter { !met.contains($0.fingerprint) }) {
+      [$0.rule, $0.path]
+    }
+    let formerNames = Dictionary(report.clusters.map { ($0.name, $0.formerName) }) { $1 }
+    let copies = Dictionary(
+      entries.map { ([$0.rule, $0.path, $0.message], 1) }, uniquingKeysWith: +)
+    for (index, finding) in report.findings.enumerated() where matches[index].entry == nil {
+      let path = report.files.file(finding.span.file)?.path ?? ""
+      let own = [finding.rule, root.relative(path) ?? path]
+      let place = idle[own]?.firstIndex { entry in
+        let duplicates = copies[[entry.rule, entry.path, entry.message]] ?? 1
+        return prints.isLegacy(
+          entry.fingerprint, of: finding, message: entry.message, duplicates: duplicates,
+          formerName: finding.cluster.flatMap { formerNames[$0] ?? nil })
+      }
+      if let place { matches[index].entry = idle[own]?.remove(at: place) }
+    }
+    return matches
+  }
+
+  // MARK: Writing
+
+  /// The findings of a report as a baseline, with what `self` says of those that it knows.
+  package func updated(with report: CheckReport) -> Baseline {
+    let root = Repository.root
+    var baseline = Baseline()
+    baseline.entries = zip(report.findings, matches(report)).map { finding, match in
+      let old = match.entry
+      let path = report.files.file(finding.span.file)?.path ?? ""
+      return Entry(
+        rule: finding.rule, path: root.relative(path) ?? path, message: finding.message,
+        fingerprint: match.print, owner: old?.owner, expires: old?.expires, reason: old?.reason)
+    }
+    return baseline
+  }
+
+  /// As JSON, for a file that people read and complete.
+  package func write() -> [UInt8] {
+    func text(_ text: String?) -> JSONValue { text.map(JSONValue.text) ?? .null }
+    let accepted = entries.map { entry -> JSONValue in
+      [
+        "rule": .text(entry.rule), "path": .text(entry.path), "message": .text(entry.message),
+        "fingerprint": .text(entry.fingerprint), "owner": text(entry.owner),
+        "expires": text(entry.expires), "reason": text(entry.reason),
+      ]
+    }
+    return JSONValue.object([("formatVersion", "1"), ("accepted", .list(accepted))]).render()
+  }
+}

@@ -1,0 +1,83 @@
+internal import ClusterModel
+internal import Folding
+internal import Settings
+internal import Syntax
+
+extension Reading {
+  /// Adds the requirements of `--survive` and `.haplan.yaml` to each cluster's own, so that every
+  /// command sees them. The config files join `files`, so that findings can point into them.
+  mutating func applyPolicy(_ options: Options) {
+    let hasPolicy = configurations.values.contains { $0.hasClusterPolicy }
+    guard hasPolicy || !options.survive.isEmpty else { return }
+    let settings = RuleSettings(options, self)
+    let flags = Self.requirements(ofFlags: options.survive)
+    var numbers: [String: FileID] = [:]
+    // A config that declares clusters is among the files already.
+    for id in models.compactMap(\.stated.declaration?.name.span.file) {
+      if let path = file(id)?.path { numbers[path] = id }
+    }
+    // A fragment may be all there is of a real cluster, so it is covered too. An example is not.
+    let examples = Set(inputs.filter { $0.limit <= .sample }.map(\.file.id))
+    let count = describedClusters.count
+    for (index, cluster) in models.enumerated()
+    where index < count || count == 0 || !examples.isSuperset(of: cluster.files) {
+      var added: [Requirements] = []
+      for (configuration, policies) in settings.policies(for: cluster) {
+        for requirements in policies.compactMap(\.requirements) {
+          let id = numbers[configuration.path] ?? FileID(UInt32(files.count))
+          if numbers.updateValue(id, forKey: configuration.path) == nil {
+            files.append(SourceFile(id: id, path: configuration.path, bytes: configuration.bytes))
+          }
+          added.append(requirements.located(in: id))
+        }
+      }
+      added += flags
+      guard !added.isEmpty else { continue }
+      if index < count {
+        describedClusters[index] = cluster.requiring(added)
+      } else {
+        fragments[index - count] = cluster.requiring(added)
+      }
+    }
+    noteIdleOverrides(options, settings)
+  }
+
+  /// Locates each flag in a file that does not exist, which is how rules recognize it as a flag.
+  private static func requirements(ofFlags flags: [Requirements.Survive]) -> [Requirements] {
+    flags.enumerated().map { index, flag in
+      let span = Span(FileID(.max), index, index)
+      return Requirements(
+        survive: [.init(failures: flag.failures, service: flag.service, span: span)],
+        duringMaintenance: nil, unavailability: nil, controllerTakeover: nil)
+    }
+  }
+
+  /// Reports overrides that match no cluster, because a mistyped path would disable a policy
+  /// silently. This is only known when the config's whole directory was scanned.
+  private mutating func noteIdleOverrides(_ options: Options, _ settings: RuleSettings) {
+    var finder = ConfigurationFinder(.none)
+    let roots = (options.paths.isEmpty ? ["."] : options.paths).map { finder.absolute($0) }
+    let paths = models.flatMap(settings.paths)
+    let distinct = Dictionary(configurations.values.map { ($0.path, $0) }) { first, _ in first }
+    for (name, configuration) in distinct.sorted(by: { $0.key < $1.key })
+    where roots.contains(where: { "\(configuration.folder)/".hasPrefix("\($0)/") }) {
+      let below = paths.compactMap(configuration.below)
+      for entry in configuration.overrides where !below.contains(where: entry.matches) {
+        remarks.append(
+          "\(name): the override for \(entry.paths.joined(separator: ", ")) matches no cluster")
+      }
+    }
+  }
+}
+
+extension Cluster {
+  /// Returns the cluster with these requirements added to its own.
+  fileprivate func requiring(_ added: [Requirements]) -> Cluster {
+    var stated = stated
+    for requirements in added {
+      let named = requirements.calling(levels)
+      stated.requirements = stated.requirements?.adding(named) ?? named
+    }
+    return with(supposed: supposed?.requiring(added), stated: stated)
+  }
+}

@@ -1,0 +1,83 @@
+internal import ClusterModel
+internal import Rules
+internal import Settings
+internal import Syntax
+
+/// What is judged how, for each file: the command line first, then the file's configuration.
+struct RuleSettings: Sendable {
+  private let options: Options
+  private let configurations: [FileID: Configuration]
+  /// Absolute paths of the files that have a configuration.
+  private let paths: [FileID: String]
+
+  init(_ options: Options, _ reading: Reading) {
+    self.options = options
+    configurations = reading.configurations
+    var finder = ConfigurationFinder(.none)
+    var paths: [FileID: String] = [:]
+    for id in configurations.keys {
+      paths[id] = reading.file(id).map { finder.absolute($0.path) }
+    }
+    self.paths = paths
+  }
+
+  /// Whether every file is judged alike.
+  var isUniform: Bool { configurations.isEmpty }
+
+  /// Whether every rule is judged for every file.
+  var wantsAll: Bool { isUniform && options.selected.isEmpty && options.ignored.isEmpty }
+
+  /// Whether a rule is judged for a file; without one: where no configuration speaks.
+  func isWanted(_ about: RuleAbout, in file: FileID? = nil) -> Bool {
+    let configured = file.flatMap { configurations[$0]?.selected } ?? []
+    let selected = options.selected.isEmpty ? configured : options.selected
+    return !isIgnored(about, in: file)
+      && (selected.isEmpty || !selected.isDisjoint(with: [about.name, about.category.rawValue]))
+  }
+
+  /// Whether somebody wants to hear nothing of a rule in a file.
+  func isIgnored(_ about: RuleAbout, in file: FileID?) -> Bool {
+    let names: Set<String> = [about.name, about.category.rawValue]
+    let ignored = file.flatMap { configurations[$0]?.ignored(for: paths[$0] ?? "") } ?? []
+    return !options.ignored.isDisjoint(with: names) || !ignored.isDisjoint(with: names)
+  }
+
+  /// How loud a rule is in a file: as somebody asks for, else as it is graded; `nil`: silent.
+  func severity(of about: RuleAbout, in file: FileID, graded: Severity?) -> Severity? {
+    guard isWanted(about, in: file) else { return nil }
+    let asked = options.severities
+    if let severity = asked[about.name] ?? asked[about.category.rawValue] { return severity }
+    let configured = configurations[file]?.severities ?? [:]
+    return configured[about.name] ?? configured[about.category.rawValue] ?? graded
+  }
+
+  /// The profile of a cluster: the command line's, its own, the configuration's, the automatic one.
+  func profile(of cluster: Cluster) -> Profile {
+    chosenProfile(of: cluster) ?? ProfileChoice.profile(of: cluster)
+  }
+
+  /// Returns the profile that a flag, the cluster or a config sets; `nil` if it is automatic.
+  func chosenProfile(of cluster: Cluster) -> Profile? {
+    if let profile = options.profile { return profile }
+    if let own = cluster.stated.profile { return own.value }
+    return policies(for: cluster).lazy.compactMap(\.policies.profile).first
+  }
+
+  /// Returns the configs that cover a cluster's files, each with its policies for that cluster.
+  func policies(for cluster: Cluster) -> [(configuration: Configuration, policies: [Policy])] {
+    guard !isUniform else { return [] }
+    var seen: Set<String> = []
+    let paths = paths(of: cluster)
+    let declared = cluster.stated.declaration?.name
+    let declaring = declared.flatMap { configurations[$0.span.file] }
+    let all = [declaring].compactMap(\.self) + cluster.files.compactMap { configurations[$0] }
+    return all.filter { seen.insert($0.path).inserted }.map { configuration in
+      let entries = configuration.path == declaring?.path ? configuration.clusters : []
+      let own = entries.filter { $0.name.value == declared?.value }.map(\.policy)
+      return (configuration, configuration.policies(forFiles: paths) + own)
+    }
+  }
+
+  /// Returns the absolute paths of the cluster's files that have a config.
+  func paths(of cluster: Cluster) -> [String] { cluster.files.compactMap { paths[$0] } }
+}

@@ -1,0 +1,287 @@
+internal import ClusterModel
+internal import Discovery
+internal import FaultTolerance
+internal import Fixing
+internal import HaplanKit
+internal import Reporting
+internal import Rules
+internal import Settings
+internal import Syntax
+internal import SystemCalls
+
+/// One document of the editor: its text, and what there is to say of it.
+struct OpenDocument {
+  let uri: String
+  let path: String
+  let version: Int?
+  let bytes: [UInt8]
+  /// Its number among the files that were read with it.
+  private let id: FileID
+  private let reading: Reading
+  private let report: CheckReport
+  private let list: InputList
+  private let options: Options
+  private var redactor = Redactor()
+
+  /// Checks a text in place of the file at its path, with the others of the workspace. A file that is not
+  /// haplan's is nobody's.
+  init(
+    uri: String, path: String, version: Int?, bytes: [UInt8], texts: [String: [UInt8]],
+    workspace: Workspace?
+  ) {
+    self.uri = uri
+    self.path = path
+    self.version = version
+    self.bytes = bytes
+    var options = Options()
+    options.paths = [path]
+    (list, id) = Workspace.inputs(workspace, with: path, texts: texts)
+    self.options = options
+    reading = Reading.read(list, options: options, texts: texts)
+    report = Checking.report(of: reading, options: options)
+    redactor.learn(reading)
+  }
+
+  // MARK: Places
+
+  private var file: SourceFile { SourceFile(id: id, path: path, bytes: bytes) }
+
+  /// The findings that begin in this document.
+  private var findings: [Finding] { report.findings.filter { $0.span.file == id } }
+
+  /// A place as the protocol counts: lines and UTF-16 units from 0.
+  private func value(of range: Range<Int>, in file: SourceFile) -> JSONValue {
+    // An open config is not an input, so its number may be unused or belong to another file.
+    let isInput = reading.file(file.id)?.bytes == file.bytes
+    let map = isInput ? report.files.lines(file.id) : LineMap(file.bytes)
+    func place(_ offset: Int) -> JSONValue {
+      let position = map.position(of: offset)
+      let line = map.range(ofLine: position.line)
+      let text = file.text(line.lowerBound..<max(line.lowerBound, min(offset, line.upperBound)))
+      return ["line": .integer(position.line - 1), "character": .integer(text.utf16.count)]
+    }
+    return ["start": place(range.lowerBound), "end": place(range.upperBound)]
+  }
+
+  /// The line and the UTF-16 unit of a place of the protocol.
+  private static func place(_ node: DataNode?) -> (line: Int, character: Int) {
+    (node?["line"]?.int() ?? 0, node?["character"]?.int() ?? 0)
+  }
+
+  /// The byte offset of a place of the protocol; beyond a line's end it is that end.
+  private func offset(of node: DataNode?) -> Int {
+    let place = Self.place(node)
+    let range = LineMap(bytes).range(ofLine: place.line + 1)
+    var units = 0
+    var offset = range.lowerBound
+    for scalar in file.text(range).unicodeScalars {
+      guard units < place.character else { break }
+      units += UTF16.width(scalar)
+      offset += UTF8.width(scalar)
+    }
+    return offset
+  }
+
+  // MARK: Answers
+
+  /// The parameters of `textDocument/publishDiagnostics`.
+  var diagnostics: JSONValue { diagnostics(uri, version, file, configurationProblems) }
+
+  /// The paths of all files that were read with it, its own too.
+  var paths: [String] { list.inputs.map(\.file.path) }
+
+  /// The same of another of these files; `open`: as the editor names it.
+  func diagnostics(of path: String, open: OpenDocument?) -> JSONValue {
+    guard let file = list.inputs.first(where: { $0.file.path == path })?.file else { return [:] }
+    return diagnostics(open?.uri ?? Self.uri(of: path), open?.version, file, [])
+  }
+
+  /// Whether there is anything to say of one of them.
+  func speaks(of path: String) -> Bool {
+    guard let file = list.inputs.first(where: { $0.file.path == path })?.file else { return false }
+    return report.findings.contains { $0.span.file == file.id }
+      || reading.problems.contains { $0.path == path }
+  }
+
+  private func diagnostics(
+    _ uri: String, _ version: Int?, _ file: SourceFile, _ more: [InputProblem]
+  ) -> JSONValue {
+    let problems = more + report.problems.problems.filter { $0.path == file.path }.map(\.problem)
+    let findings = report.findings.filter { $0.span.file == file.id }
+    let diagnostics =
+      problems.map { problem -> JSONValue in
+        [
+          "range": value(of: problem.span?.range ?? 0..<0, in: file), "severity": 1,
+          "code": "input-problem", "source": "haplan", "message": .text(problem.message),
+        ]
+      } + findings.map { value(of: $0, in: file) }
+    return [
+      "uri": .text(uri), "version": version.map(JSONValue.integer),
+      "diagnostics": .list(diagnostics),
+    ]
+  }
+
+  private var configurationProblems: [InputProblem] {
+    ConfigurationFinder.isName(PathName.base(path))
+      ? ConfigurationReader.read(file, folder: PathName.folder(of: path) ?? "/").problems : []
+  }
+
+  private func value(of finding: Finding, in file: SourceFile) -> JSONValue {
+    let related = finding.related.compactMap { note -> JSONValue? in
+      guard let other = reading.file(note.span.file) else { return nil }
+      return [
+        "location": [
+          "uri": .text(Self.uri(of: other.path)), "range": value(of: note.span.range, in: other),
+        ],
+        "message": .text(note.message),
+      ]
+    }
+    return [
+      "range": value(of: finding.span.range, in: file),
+      "severity": .integer(finding.severity.protocolNumber), "code": .text(finding.rule),
+      "source": "haplan",
+      "message": .text(finding.message + (finding.help.map { "\n\($0)" } ?? "")),
+      // Shown as text that is not needed.
+      "tags": finding.category == .suppression ? [1] : nil,
+      "relatedInformation": related.isEmpty ? nil : .list(related),
+    ]
+  }
+
+  /// Fixes whose findings touch a range, then all safe ones at once.
+  func codeActions(_ parameters: DataNode) -> [JSONValue] {
+    let asked = parameters["range"]
+    let start = offset(of: asked?["start"])
+    let end = max(start, offset(of: asked?["end"]))
+    let only = parameters["context"]?["only"].map { $0.items.map(\.text) }
+    func wants(_ kind: String) -> Bool {
+      only?.contains { kind == $0 || kind.hasPrefix("\($0).") } ?? true
+    }
+    let touched = findings.filter {
+      $0.span.range.lowerBound <= end && start <= $0.span.range.upperBound
+    }
+    let actions = (wants("quickfix") ? touched : []).flatMap { finding in
+      finding.fixes.filter { !$0.edits.isEmpty }.map { action($0, for: finding) }
+    }
+    let all = wants("source.fixAll.haplan") ? fixed() : nil
+    guard let all, all != bytes else { return actions }
+    let edits = report.files.narrowed(UnifiedDiff.edits(of: file, to: all)).map {
+      edit -> JSONValue in
+      ["range": value(of: edit.span.range, in: file), "newText": .text(edit.replacement)]
+    }
+    return actions + [
+      [
+        "title": "Apply all safe fixes", "kind": "source.fixAll.haplan",
+        "edit": ["changes": .object([(uri, .list(edits))])],
+      ]
+    ]
+  }
+
+  private func fixed() -> [UInt8]? {
+    let path = path
+    let result = Fixer.fix(list, options: options, way: .fix(unsafe: false)) { other in
+      other == path ? nil : "another file"
+    }
+    return result.changes.first { $0.path == path }?.after
+  }
+
+  private func action(_ fix: Finding.FixEdits, for finding: Finding) -> JSONValue {
+    let byFile = Dictionary(grouping: report.files.narrowed(fix.edits), by: \.span.file).sorted {
+      $0.key < $1.key
+    }
+    let changes = byFile.compactMap { id, edits -> (key: String, value: JSONValue)? in
+      guard let other = reading.file(id) else { return nil }
+      let edits = edits.map { edit -> JSONValue in
+        ["range": value(of: edit.span.range, in: other), "newText": .text(edit.replacement)]
+      }
+      return (id == self.id ? uri : Self.uri(of: other.path), .list(edits))
+    }
+    let safety = fix.safety == .safe ? "" : " (\(fix.safety.rawValue))"
+    return [
+      "title": "\(fix.title)\(safety)", "kind": "quickfix",
+      "isPreferred": .boolean(fix.safety == .safe), "diagnostics": [value(of: finding, in: file)],
+      "edit": ["changes": .object(changes)],
+    ]
+  }
+
+  /// What each cluster survives, above where it begins.
+  var codeLenses: [JSONValue] {
+    reading.clusters.filter { $0.anchor.file == id }.map { cluster in
+      let start = Int(cluster.anchor.start)
+      return [
+        "range": value(of: start..<start, in: file),
+        "command": ["title": .text(redactor.message(Assessment(cluster).verdict)), "command": ""],
+      ]
+    }
+  }
+
+  /// The rule of the finding that stands there, else what the clusters of the document survive; `nil`
+  /// where there is nothing to say.
+  func hover(_ parameters: DataNode) -> JSONValue? {
+    let (line, character) = Self.place(parameters["position"])
+    let offset = offset(of: parameters["position"])
+    let own = findings.filter {
+      $0.span.range.lowerBound <= offset && offset <= $0.span.range.upperBound
+    }
+    let blocks = own.compactMap { Catalog.rule(named: $0.rule)?.about }.map { about in
+      "**\(about.name)**: \(about.summary)\n\n\(about.rationale)\n\n\(about.remedy)"
+    }
+    let key = KeyHelp(path: path, bytes: bytes)?.text(line: line, character: character)
+    let clusters = reading.clusters.filter { $0.files.contains(id) }
+    let text =
+      [key].compactMap(\.self) + blocks + clusters.map(Self.tolerance).map(redactor.message)
+    if text.isEmpty { return nil }
+    return [
+      "contents": ["kind": "markdown", "value": .text(text.joined(separator: "\n\n---\n\n"))]
+    ]
+  }
+
+  /// The keys and values that may be typed at a place.
+  func completions(_ parameters: DataNode) -> [JSONValue] {
+    let (line, character) = Self.place(parameters["position"])
+    let words = KeyHelp(path: path, bytes: bytes)?.words(line: line, character: character) ?? []
+    return words.map { word in
+      [
+        "label": .text(word.text),
+        // `Property` and `Value` of the protocol.
+        "kind": word.isKey ? 10 : 12,
+        "insertText": .text(word.isKey ? "\(word.text): " : word.text),
+        "documentation": word.about.isEmpty ? nil : .text(word.about),
+      ]
+    }
+  }
+
+  private static func tolerance(of cluster: Cluster) -> String {
+    let assessment = Assessment(cluster)
+    let rows = (assessment.mended ?? assessment).tolerance(of: .controlPlane).map { row in
+      let number = row.figures.map { figures in
+        figures.weakestCut == nil
+          ? "any"
+          : figures.guaranteed == 0
+            ? "**none**" : "\(row.isUpperBound ? "≤ " : "")\(figures.guaranteed)"
+      }
+      return "| \(Wording.plural(of: row.failureClass)) | \(row.total) | \(number ?? "unknown") |"
+    }
+    let summary = assessment.summary
+    let items = summary.markdownItems()
+    return
+      (["**\(cluster.name)**: \(summary.headline)", ""] + (items.isEmpty ? [] : items + [""])
+      + (rows.isEmpty ? [] : ["| | total | failures tolerated |", "|---|---|---|"] + rows))
+      .joined(separator: "\n")
+  }
+
+  private static func uri(of path: String) -> String {
+    // The path of a config is relative to the current directory.
+    "file://" + CheckSARIF.encoded(path.hasPrefix("/") ? path : "\(System.currentFolder)/\(path)")
+  }
+}
+
+extension Severity {
+  /// `DiagnosticSeverity` of the protocol.
+  fileprivate var protocolNumber: Int {
+    switch self {
+    case .error: 1
+    case .warning: 2
+    case .note: 3
+    }
+  }
+}

@@ -1,0 +1,62 @@
+internal import Discovery
+internal import HaplanKit
+internal import Settings
+internal import Syntax
+
+/// The files of the editor's folder that haplan knows, so that a document is judged with all that it belongs
+/// with, as `check` does in that folder.
+struct Workspace {
+  private let root: String
+  private var list = InputList()
+
+  init(root: String) {
+    self.root = root
+    refresh()
+  }
+
+  /// The first file; `nil` where there is none.
+  var first: SourceFile? { list.inputs.first?.file }
+
+  /// Looks at the disk again.
+  mutating func refresh() {
+    var options = Options()
+    options.paths = [root]
+    let gathered = Reading.gather(options)
+    let known = Reading.read(gathered, options: options).recognizedPaths
+    list = InputList()
+    list.inputs = gathered.inputs.filter { known.contains($0.file.path) }
+  }
+
+  /// The inputs of a run with these texts in place of what is on disk, and the number that a document has
+  /// among them; without a folder, the document alone.
+  static func inputs(
+    _ workspace: Workspace?, with document: String, texts: [String: [UInt8]]
+  ) -> (list: InputList, id: FileID) {
+    var inputs = workspace?.list.inputs ?? []
+    // A configuration is no input.
+    if !ConfigurationFinder.isName(PathName.base(document)),
+      !inputs.contains(where: { $0.file.path == document })
+    {
+      let folder = PathName.folder(of: document) ?? "/"
+      var finder = ConfigurationFinder(.nearest)
+      let file = SourceFile(id: FileID(0), path: document, bytes: [])
+      inputs.append(
+        .init(
+          file: file, origin: .walked(folder: workspace?.root(above: document) ?? folder),
+          configuration: finder.configuration(inFolder: folder)))
+    }
+    var list = InputList()
+    list.inputs = inputs.enumerated().map { index, input in
+      InputList.Input(
+        file: SourceFile(
+          id: FileID(UInt32(index)), path: input.file.path,
+          bytes: texts[input.file.path] ?? input.file.bytes),
+        origin: input.origin, configuration: input.configuration)
+    }
+    let index = list.inputs.firstIndex { $0.file.path == document } ?? list.inputs.count
+    return (list, FileID(UInt32(index)))
+  }
+
+  /// The workspace's folder where a document lies in it.
+  private func root(above path: String) -> String? { path.hasPrefix("\(root)/") ? root : nil }
+}

@@ -1,0 +1,88 @@
+package import ClusterModel
+package import Syntax
+
+/// An entry of `clusters` in a `.haplan.yaml`. Its locations are in that file.
+package struct ClusterEntry: Sendable {
+  private static let groups = Shape.either([
+    .text(example: "masters"), .list(of: .text(example: "masters"), atLeast: 1),
+  ])
+  private static let count = Shape.integer(1...AssumedMachines.most)
+
+  static let shape = Shape.object(
+    "A cluster that consists of exactly these files.",
+    [
+      .init("name", .text(example: "north"), isRequired: true, "The cluster's name in all output."),
+      .init(
+        "paths", .list(of: .text(example: "inventory/fleet.ini"), atLeast: 1), isRequired: true,
+        "Files and directories, relative to this directory. Clusters may share a file."),
+      .init(
+        "control-plane-group", groups, "The Ansible inventory group of the control-plane nodes.",
+        example: "north_heads"),
+      .init(
+        "etcd-group", groups, "The Ansible inventory group of the etcd members.",
+        example: "north_etcd"),
+      .init(
+        "control-planes", .either([count, .map(of: count, keys: "zone")]),
+        "The number of control-plane nodes, in total or by zone.", example: "{a: 1, b: 1, c: 1}"),
+      .init(
+        "endpoint", .text(example: "10.72.0.1:6443"),
+        "The address that kubelets and clients connect to."),
+    ] + Policy.keys)
+
+  package let name: Located<String>
+  package let paths: [Located<String>]
+  package let controlPlaneGroups: [Located<String>]
+  package let etcdGroups: [Located<String>]
+  package let endpoint: Located<String>?
+  package let policy: Policy
+  private(set) var machines: Located<AssumedMachines>?
+  /// The keys other than the policy's, each as one line of YAML.
+  let lines: [String]
+
+  /// Reads an entry whose shape has been checked.
+  init(_ entry: DataNode, problems: inout [InputProblem]) {
+    func texts(_ key: String) -> [Located<String>] {
+      let nodes = entry[key].map { $0.kind == .sequence ? Array($0.items) : [$0] } ?? []
+      return nodes.map { Located($0.text, $0.span) }
+    }
+    name = texts("name").first ?? Located("", entry.span)
+    paths = texts("paths")
+    controlPlaneGroups = texts("control-plane-group")
+    etcdGroups = texts("etcd-group")
+    endpoint = texts("endpoint").first
+    policy = Policy(entry, problems: &problems)
+    lines = ["name", "paths", "control-plane-group", "etcd-group", "control-planes", "endpoint"]
+      .compactMap { key in entry[key].map { "\(key): \(Policy.flowText($0))" } }
+    if let endpoint, endpoint.value.contains(where: { $0 == "/" || $0.isWhitespace }) {
+      let message = "endpoint must be a host or host:port, such as 10.72.0.1:6443"
+      problems.append(InputProblem(message, endpoint.span))
+    }
+    guard let node = entry["control-planes"] else { return }
+    let zones = node.entries.map { "\($0.key.text)=\($0.value.int() ?? 0)" }
+    let text = node.int().map { "\($0)" } ?? zones.joined(separator: ",")
+    machines = AssumedMachines.parse(text).map { Located($0, node.span) }
+    if machines == nil {
+      let message = "control-planes must add up to between 1 and \(AssumedMachines.most) nodes"
+      problems.append(InputProblem(message, node.span))
+    }
+  }
+
+  /// Returns the entry's facts, located in the file with this ID.
+  package func declaration(in file: FileID) -> Declaration {
+    func moved<Value>(_ value: Located<Value>) -> Located<Value> {
+      Located(value.value, Span(file, Int(value.span.start), Int(value.span.end)))
+    }
+    var declaration = Declaration(name: moved(name))
+    declaration.machines = machines.map(moved)
+    declaration.endpoint = endpoint.map(moved)
+    declaration.namesGroup = !controlPlaneGroups.isEmpty
+    return declaration
+  }
+}
+
+extension Configuration {
+  /// Returns a path of an entry of `clusters` as it is reached from the root directory.
+  package func path(of listed: String) -> String {
+    listed.hasPrefix("/") ? listed : "\(folder)/\(listed)"
+  }
+}

@@ -1,0 +1,132 @@
+internal import Reporting
+package import Syntax
+internal import SystemCalls
+
+/// Finds the configuration of each input; each file is read once.
+package struct ConfigurationFinder {
+  /// A configuration that cannot be read, or says what it must not.
+  package struct Fault: Sendable {
+    package let file: SourceFile
+    package let problems: [InputProblem]
+
+    package init(file: SourceFile, problems: [InputProblem]) {
+      self.file = file
+      self.problems = problems
+    }
+  }
+
+  /// The names of a configuration, the first before the second.
+  package static let fileNames = [".haplan.yaml", ".haplan.yml"]
+
+  /// Whether a file of this name is a configuration.
+  package static func isName(_ name: String) -> Bool { fileNames.contains(name) }
+  /// More bytes are no configuration.
+  package static let mostBytes = 1 << 20
+
+  private let choice: ConfigurationChoice
+  /// The current folder, asked for once.
+  private lazy var current = System.currentFolder
+  private var byFolder: [String: Configuration?] = [:]
+  private var chosen: Configuration??
+  package private(set) var faults: [Fault] = []
+
+  /// The config files of a git revision, by absolute path; `nil` to search the disk.
+  private var revision: [String: [UInt8]]?
+
+  package init(_ choice: ConfigurationChoice) { self.choice = choice }
+
+  /// Creates a finder that searches the files of a git revision, given by relative path.
+  package init(_ choice: ConfigurationChoice, revision texts: [String: [UInt8]]) {
+    self.choice = choice
+    guard choice == .nearest else { return }
+    var files: [String: [UInt8]] = [:]
+    for (path, bytes) in texts where Self.isName(PathName.base(path)) {
+      files[absolute(path)] = bytes
+    }
+    revision = files
+  }
+
+  /// The configuration for the inputs of a folder as paths name it; `nil` where there is none.
+  package mutating func configuration(inFolder folder: String) -> Configuration? {
+    switch choice {
+    case .none: return nil
+    case .file(let path):
+      if let chosen { return chosen }
+      let configuration = load(path, shown: path, folder: current)
+      chosen = .some(configuration)
+      return configuration
+    case .nearest:
+      if let known = byFolder[folder] { return known }
+      let found = search(from: absolute(folder))
+      byFolder[folder] = .some(found)
+      return found
+    }
+  }
+
+  /// An input's path, absolute and without `.` and `..`.
+  package mutating func absolute(_ path: String) -> String {
+    let slash = UInt8(ascii: "/")
+    var bytes: [UInt8] = []
+    let whole = path.utf8.first == slash ? path : "\(current)/\(path)"
+    for segment in Array(whole.utf8).split(separator: slash) {
+      if segment.elementsEqual(".".utf8) { continue }
+      if segment.elementsEqual("..".utf8) {
+        bytes.removeSubrange((bytes.lastIndex(of: slash) ?? 0)...)
+      } else {
+        bytes.append(slash)
+        bytes += segment
+      }
+    }
+    return bytes.isEmpty ? "/" : String(decoding: bytes, as: UTF8.self)
+  }
+
+  /// Up to the top of the repository. Above the input's own folder those are passed over that
+  /// everybody may write to: what stands in /tmp is nobody's configuration.
+  private mutating func search(from start: String) -> Configuration? {
+    var folder = start
+    var passed: [String] = []
+    var found: Configuration?
+    while true {
+      if folder != start, let known = byFolder[folder] {
+        found = known
+        break
+      }
+      passed.append(folder)
+      let base = folder == "/" ? "" : folder
+      let path = Self.fileNames.map { "\(base)/\($0)" }.first { path in
+        revision.map { $0[path] != nil } ?? (System.kind(of: path) == .file)
+      }
+      if let path, revision != nil || folder == start || !System.isOpenToAll(folder) {
+        found = load(path, shown: shown(path), folder: base)
+        break
+      }
+      guard folder != "/", System.kind(of: "\(base)/.git") == nil,
+        let above = PathName.folder(of: folder)
+      else { break }
+      folder = above
+    }
+    for folder in passed where folder == start || !System.isOpenToAll(folder) {
+      byFolder[folder] = .some(found)
+    }
+    return found
+  }
+
+  private mutating func shown(_ path: String) -> String {
+    path.hasPrefix("\(current)/") ? String(path.dropFirst(current.count + 1)) : path
+  }
+
+  private mutating func load(_ path: String, shown: String, folder: String) -> Configuration? {
+    do throws(System.Failure) {
+      let bytes =
+        if let text = revision?[path] { text } else { try System.read(path, limit: Self.mostBytes) }
+      let file = SourceFile(id: FileID(0), path: shown, bytes: bytes)
+      let (configuration, problems) = ConfigurationReader.read(file, folder: folder)
+      if !problems.isEmpty { faults.append(Fault(file: file, problems: problems)) }
+      return configuration
+    } catch {
+      let file = SourceFile(id: FileID(0), path: shown, bytes: [])
+      faults.append(Fault(file: file, problems: [InputProblem(error.message, nil)]))
+      return nil
+    }
+  }
+}

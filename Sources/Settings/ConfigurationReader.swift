@@ -1,0 +1,86 @@
+internal import ClusterFormats
+internal import Rules
+package import Syntax
+
+/// Reads a `.haplan.yaml`; what is wrong with it is located.
+package struct ConfigurationReader {
+  private let file: SourceFile
+  private let folder: String
+  private(set) var problems: [InputProblem] = []
+
+  /// The configuration, or what is wrong with it. `folder` is what its patterns are below.
+  package static func read(
+    _ file: SourceFile, folder: String
+  ) -> (configuration: Configuration?, problems: [InputProblem]) {
+    var reader = ConfigurationReader(file: file, folder: folder)
+    let configuration = reader.read()
+    return (reader.problems.isEmpty ? configuration : nil, reader.problems)
+  }
+
+  private mutating func read() -> Configuration {
+    let parsed = YAMLParser.parse(file)
+    problems = parsed.problems
+    var configuration = Configuration(file, folder: folder)
+    guard let root = parsed.documents.first?.root, !root.isNull, problems.isEmpty else {
+      return configuration
+    }
+    if parsed.documents.count > 1 {
+      problems.append(InputProblem("expected a single YAML document", parsed.documents[1].span))
+    }
+    problems += ShapeCheck.problems(of: root, shape: ConfigurationShape.document, name: "")
+    guard problems.isEmpty else { return configuration }
+    for (key, value) in root.children("severity") {
+      expectKnown(key)
+      configuration.severities[key.text] = Severity(rawValue: value.text)
+    }
+    configuration.fileIgnores = root.children("per-file-ignores").map { key, value in
+      Configuration.FileIgnores(
+        pattern: key.text, patterns: IgnorePatterns(text: Array(key.text.utf8)),
+        names: names(value))
+    }
+    configuration.selected = names(root["select"])
+    configuration.ignored = names(root["ignore"])
+    configuration.excluded = root["exclude"].map { $0.items.map(\.text) } ?? []
+    configuration.policy = Policy(root, problems: &problems)
+    for entry in root["overrides"].map({ Array($0.items) }) ?? [] {
+      configuration.overrides.append(PolicyOverride(entry, problems: &problems))
+    }
+    var taken: Set<String> = []
+    for node in root["clusters"].map({ Array($0.items) }) ?? [] {
+      let entry = ClusterEntry(node, problems: &problems)
+      if !taken.insert(entry.name.value).inserted {
+        problems.append(
+          InputProblem("duplicate cluster name `\(entry.name.value)`", entry.name.span))
+      }
+      configuration.clusters.append(entry)
+    }
+    configuration.failOn = root["fail-on"]?.text
+    configuration.baseline = root["baseline"].map { besides(file.path, $0.text) }
+    return configuration
+  }
+
+  /// A path that is said in a file, from where the file itself is named from.
+  private func besides(_ file: String, _ path: String) -> String {
+    guard !path.hasPrefix("/"), let folder = PathName.folder(of: file) else { return path }
+    return "\(folder == "/" ? "" : folder)/\(path)"
+  }
+
+  private mutating func names(_ list: DataNode?) -> Set<String> {
+    guard let list else { return [] }
+    for item in list.items { expectKnown(item) }
+    return Set(list.items.map(\.text))
+  }
+
+  private mutating func expectKnown(_ name: DataNode) {
+    if let objection = RuleSelector.objection(to: name.text) {
+      problems.append(InputProblem(objection, name.span))
+    }
+  }
+}
+
+extension DataNode {
+  /// The entries of the mapping under a key; none where there is no such key.
+  fileprivate func children(_ key: String) -> [(key: DataNode, value: DataNode)] {
+    self[key].map { node in node.entries.map { ($0.key, $0.value) } } ?? []
+  }
+}

@@ -1,0 +1,66 @@
+internal import Reporting
+internal import Rules
+internal import Syntax
+internal import SystemCalls
+
+/// A configuration for people, as a `.haplan.yaml` that would say the same.
+package enum ConfigurationText {
+  /// What holds for an input, or what is wrong with it.
+  package static func text(
+    for path: String, _ choice: ConfigurationChoice
+  ) -> (text: String, faults: [ConfigurationFinder.Fault]) {
+    var finder = ConfigurationFinder(choice)
+    let isFolder = System.kind(of: path) == .folder
+    let folder = isFolder ? path : PathName.folder(of: path) ?? "."
+    let configuration = finder.configuration(inFolder: folder)
+    guard finder.faults.isEmpty else { return ("", finder.faults) }
+    guard let configuration else {
+      return ("# no configuration file found; all rules use their defaults\n", [])
+    }
+    let ignored =
+      isFolder ? configuration.ignored : configuration.ignored(for: finder.absolute(path))
+    var lines = ["# from \(Visible.text(configuration.path))"]
+    lines += list("select", configuration.selected.sorted())
+    lines += list("ignore", ignored.sorted())
+    if !configuration.severities.isEmpty {
+      lines.append("severity:")
+      lines += configuration.severities.sorted { $0.key < $1.key }
+        .map { "  \($0.key): \($0.value.rawValue)" }
+    }
+    if isFolder, !configuration.fileIgnores.isEmpty {
+      lines.append("per-file-ignores:")
+      lines += configuration.fileIgnores.map { entry in
+        "  \(YAMLText.singleQuoted(entry.pattern)): [\(entry.names.sorted().joined(separator: ", "))]"
+      }
+    }
+    lines += list("exclude", configuration.excluded.map(YAMLText.singleQuoted))
+    lines += self.lines(of: configuration.policy, indent: "")
+    if let failOn = configuration.failOn { lines.append("fail-on: \(failOn)") }
+    if let baseline = configuration.baseline {
+      lines.append("baseline: \(YAMLText.singleQuoted(baseline))")
+    }
+    let below = configuration.below(finder.absolute(path))
+    let overrides = configuration.overrides.filter { isFolder || below.map($0.matches) == true }
+    if !overrides.isEmpty { lines.append("overrides:") }
+    for entry in overrides {
+      lines += list("  - paths", entry.paths.map(YAMLText.singleQuoted))
+      lines += self.lines(of: entry.policy, indent: "    ")
+    }
+    if !configuration.clusters.isEmpty { lines.append("clusters:") }
+    for entry in configuration.clusters {
+      lines += entry.lines.enumerated().map { ($0 == 0 ? "  - " : "    ") + $1 }
+      lines += self.lines(of: entry.policy, indent: "    ")
+    }
+    return (lines.joined(separator: "\n") + "\n", [])
+  }
+
+  private static func lines(of policy: Policy, indent: String) -> [String] {
+    var lines = policy.profileName.map { ["\(indent)profile: \($0)"] } ?? []
+    if let text = policy.requirementsText { lines.append("\(indent)requirements: \(text)") }
+    return lines
+  }
+
+  private static func list(_ key: String, _ items: [String]) -> [String] {
+    items.isEmpty ? [] : ["\(key): [\(items.joined(separator: ", "))]"]
+  }
+}

@@ -1,0 +1,61 @@
+#if canImport(Glibc)
+  internal import Glibc
+#elseif canImport(Musl)
+  internal import Musl
+#else
+  internal import Darwin
+#endif
+
+extension System {
+  /// A file or a folder that is to take its place under another name. It is locked as long as its
+  /// run lives: what is not locked was left by a run that was killed.
+  package struct Temporary {
+    /// What such names have behind the dot that they begin with, and before digits alone. Earlier
+    /// versions had the name of the file before it.
+    private static let mark = ".haplan-"
+
+    let path: String
+    let descriptor: Int32
+
+    /// Makes one beside a path: a file of this mode, or without one a folder.
+    init(beside path: String, mode: mode_t?) throws(Failure) {
+      while true {
+        let name = System.folder(of: path) + "/\(Self.mark)\(UInt64.random(in: 0 ... .max))"
+        var descriptor: Int32 = -1
+        if let mode {
+          descriptor = open(name, O_RDWR | O_CREAT | O_EXCL | O_CLOEXEC, mode)
+        } else if mkdir(name, 0o777) == 0 {
+          descriptor = open(name, O_RDONLY | O_CLOEXEC)
+        }
+        guard descriptor >= 0 else { throw Failure.ofWriting }
+        var status = stat()
+        // Another run may have taken it for a leftover before it was locked.
+        let isLocked = flock(descriptor, LOCK_EX | LOCK_NB) == 0 || errno != EWOULDBLOCK
+        if isLocked, fstat(descriptor, &status) == 0, status.st_nlink > 0 {
+          (self.path, self.descriptor) = (name, descriptor)
+          return
+        }
+        close(descriptor)
+      }
+    }
+
+    /// Whether a name in a folder is one of these.
+    package static func isName(_ name: String) -> Bool {
+      guard name.hasPrefix(".") else { return false }
+      var rest = name[...]
+      while let last = rest.utf8.last, (0x30...0x39).contains(last) { rest.removeLast() }
+      return rest.endIndex < name.endIndex && rest.hasSuffix(mark)
+    }
+
+    /// Takes away what killed runs left in a folder.
+    package static func removeLeftOvers(in folder: String) {
+      for entry in (try? System.entries(folder)) ?? [] where isName(entry.name) {
+        let path = folder == "/" ? "/\(entry.name)" : "\(folder)/\(entry.name)"
+        let descriptor = open(path, O_RDONLY | O_NOFOLLOW | O_NONBLOCK | O_CLOEXEC)
+        guard descriptor >= 0 else { continue }
+        if flock(descriptor, LOCK_EX | LOCK_NB) == 0 { System.remove(path) }
+        close(descriptor)
+      }
+    }
+  }
+}

@@ -1,0 +1,66 @@
+import CSystem
+import Foundation
+import SystemCalls
+import Testing
+
+/// A file is rewritten only where it still is what was read.
+struct RewriteTests {
+  private let file: URL
+
+  init() throws {
+    file = FileManager.default.temporaryDirectory
+      .appendingPathComponent("haplan-rewrite-\(UUID().uuidString)")
+    try Data("old".utf8).write(to: file)
+  }
+
+  @Test func `a file that changed meanwhile is left alone`() throws {
+    defer { try? FileManager.default.removeItem(at: file) }
+    let failure = #expect(throws: System.Failure.self) {
+      try System.rewriteFile(file.path, from: Array("older".utf8), to: Array("new".utf8))
+    }
+    #expect(failure?.message == "changed while haplan was running; try again")
+    #expect(try Data(contentsOf: file) == Data("old".utf8))
+  }
+
+  @Test func `what holds the new text already is done`() throws {
+    defer { try? FileManager.default.removeItem(at: file) }
+    try System.rewriteFile(file.path, from: Array("older".utf8), to: Array("old".utf8))
+    try System.rewriteFile(file.path, from: Array("old".utf8), to: Array("new".utf8))
+    #expect(try Data(contentsOf: file) == Data("new".utf8))
+  }
+
+  /// Somebody appends a line at any moment of the writing.
+  @Test func `what is saved meanwhile is never lost`() throws {
+    defer { try? FileManager.default.removeItem(at: file) }
+    for round in 0..<200 {
+      try Data("old\n".utf8).write(to: file)
+      let file = file
+      let other = Thread {
+        usleep(UInt32(round * 20))
+        guard let handle = try? FileHandle(forWritingTo: file) else { return }
+        _ = try? handle.seekToEnd()
+        try? handle.write(contentsOf: Data("mine\n".utf8))
+        try? handle.close()
+      }
+      other.start()
+      try? System.rewriteFile(file.path, from: Array("old\n".utf8), to: Array("new\n".utf8))
+      while !other.isFinished { usleep(100) }
+      #expect(try String(contentsOf: file, encoding: .utf8).hasSuffix("mine\n"))
+    }
+  }
+
+  #if os(Linux)
+    @Test func `attributes stay`() throws {
+      defer { try? FileManager.default.removeItem(at: file) }
+      let value = Array("ours".utf8)
+      // Not every file system has them.
+      guard setxattr(file.path, "user.note", value, numericCast(value.count), 0) == 0 else {
+        return
+      }
+      try System.rewriteFile(file.path, from: Array("old".utf8), to: Array("new".utf8))
+      var kept = [UInt8](repeating: 0, count: 9)
+      #expect(getxattr(file.path, "user.note", &kept, 9) == value.count)
+      #expect(kept.prefix(4) == value[...])
+    }
+  #endif
+}
