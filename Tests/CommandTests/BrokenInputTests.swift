@@ -195,7 +195,10 @@ import Testing
     ] {
       let result = try Haplan.run(["check", "-o", "json", name], cwd: folder.url)
       let messages = try result.problems().compactMap { $0["message"] as? String }
-      let expected = "--\(flag) has more than 1000 items and was skipped"
+      let expected =
+        flag == "initial-cluster"
+        ? "the number of control-plane machines exceeds the limit of 1000"
+        : "--\(flag) has more than 1000 items and was skipped"
       #expect(messages == (isTooMany ? [expected] : []), "\(name)")
     }
   }

@@ -9,22 +9,22 @@ import Testing
   @Test func `API servers are judged, and the database is named`() throws {
     let table = try Haplan.run(["table", "-o", "json", "-"], text: Self.spec).json()
     let cluster = try #require((table["clusters"] as? [[String: Any]])?.first)
-    #expect(
-      cluster["verdict"] as? String
-        == "survives any 1 machine as long as postgres answers; zones unknown")
+    #expect(cluster["verdict"] as? String == "the API servers survive the loss of any 1 machine")
+    let summary = try #require(cluster["summary"] as? [String: Any])
+    #expect(summary["assumed"] as? [String] == ["postgres stays available"])
     let services = try #require(cluster["services"] as? [[String: Any]])
     let statuses = services.map { $0["status"] as? String ?? "" }
     #expect(statuses == ["unknown", "works", "works", "works", "works", "works"])
     let quorum = try #require(services.first)
-    #expect(quorum["reason"] as? String == "postgres keeps the state, not etcd")
+    #expect(quorum["reason"] as? String == "the datastore is postgres, not etcd")
   }
 
   @Test func `what is left after a failure`() throws {
     let one = try Haplan.run(["what-if", "-", "--fail", "node=master-1"], text: Self.spec)
-    #expect(one.stdout.contains("API writes     works    postgres is taken to answer; master-2"))
+    #expect(one.stdout.contains("API writes     up       postgres is assumed to be up; master-2"))
     let both = try Haplan.run(
       ["what-if", "-", "--fail", "node=master-1,node=master-2"], text: Self.spec)
-    #expect(both.stdout.contains("no API server serves"), "\(both.stdout)")
+    #expect(both.stdout.contains("no API server is serving"), "\(both.stdout)")
   }
 
   /// k3s-ansible starts its only server without a cluster of etcd.
@@ -41,6 +41,6 @@ import Testing
 
       """
     let result = try Haplan.run(["check", "-"], text: inventory)
-    #expect(result.stdout.contains("survives no machine failure: 10.0.0.1 stops it alone"))
+    #expect(result.stdout.contains("not highly available: 10.0.0.1 is a single point of failure"))
   }
 }

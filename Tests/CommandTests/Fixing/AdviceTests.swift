@@ -43,12 +43,12 @@ import Testing
 
       """
     let improved = try Haplan.run(["improve", "-"], text: table)
-    #expect(improved.stdout.contains("node4, a master, is added"))
+    #expect(improved.stdout.contains("add control-plane node node4"))
     let folder = try Folder()
     try folder.write("nodes.txt", table)
     let migrated = try Haplan.run(
       ["migrate", "nodes.txt", "--survive", "node=1"], cwd: folder.url)
-    #expect(migrated.stderr.contains("RKE2 runs the members of etcd itself"))
+    #expect(migrated.stderr.contains("RKE2, which manages etcd itself"))
   }
 
   @Test func `nor one that a list of hosts gives to a worker`() throws {
@@ -56,7 +56,7 @@ import Testing
       "- {address: n\(number), role: [\(number < 3 ? "controlplane, etcd" : "worker")]}\n"
     }
     let improved = try Haplan.run(["improve", "-"], text: "nodes:\n" + nodes.joined())
-    #expect(improved.stdout.contains("n5, a master, is added"), "\(improved)")
+    #expect(improved.stdout.contains("add control-plane node n5"), "\(improved)")
   }
 
   @Test func `what one machine refuses becomes what the others have`() throws {

@@ -18,7 +18,8 @@ import Testing
     #expect(result.status == 0)
     #expect(
       result.stderr == """
-        haplan: fixed c.yaml:8:45: raise the lease to 15s [leader-elect-lease-not-greater-than-renew]
+        haplan: fixed c.yaml:8:45: raise --leader-elect-lease-duration to 15s \
+        [leader-elect-lease-not-greater-than-renew]
         haplan: 1 fix in 1 file, 0 skipped
 
         """)
@@ -50,8 +51,8 @@ import Testing
           + "  server c 10.0.0.3:6443 check\n"))
     let arguments = ["check", "--profile", "prod", "--fix", "--unsafe-fixes", "haproxy.cfg"]
     let result = try Haplan.run(arguments, cwd: folder.url)
-    #expect(result.stderr.hasSuffix("haplan: 2 fixes in 1 file, 0 skipped\n"))
-    let tls = "check check-ssl verify none"
+    #expect(result.stderr.hasSuffix("haplan: 3 fixes in 1 file, 0 skipped\n"))
+    let tls = "check check-ssl verify none on-marked-down shutdown-sessions"
     #expect(
       try folder.read("haproxy.cfg")
         == text(
@@ -143,7 +144,7 @@ import Testing
     try folder.write("pod-manifests/c.yaml", Self.faulty)
     let result = try Haplan.run(["check", "--fix", "pod-manifests"], cwd: folder.url)
     #expect(result.status == 2)
-    #expect(result.stderr.contains("see --diff"))
+    #expect(result.stderr.contains("use --diff instead"))
     #expect(try folder.read("pod-manifests/c.yaml") == Self.faulty)
     #expect(
       try Haplan.run(["check", "--diff", "pod-manifests"], cwd: folder.url).stdout.contains("'15s'")
