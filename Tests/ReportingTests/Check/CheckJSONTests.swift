@@ -154,14 +154,14 @@ import Testing
 
     """
 
-  @Test func nothingAtAll() throws {
+  @Test func `an empty report has no findings and zero counts`() throws {
     let json = try JSONSerialization.jsonObject(with: Data(rendered(report([])).utf8))
     let object = try #require(json as? [String: Any])
     #expect((object["findings"] as? [Any])?.isEmpty == true)
     #expect((object["summary"] as? [String: Int])?.values.allSatisfy { $0 == 0 } == true)
   }
 
-  @Test func findingsOnFilesHaveNoCluster() {
+  @Test func `file-level findings have no cluster`() {
     let input = file("a\n")
     let text = rendered(report([input], findings: [finding(at: input.span, cluster: nil)]))
     #expect(text.contains("\"cluster\": null"))

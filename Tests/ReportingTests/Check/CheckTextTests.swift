@@ -110,12 +110,12 @@ import Testing
         """)
   }
 
-  @Test func quietIsFindingsAlone() {
+  @Test func `quiet output has only findings`() {
     let cluster = SampleCluster.stacked(zones: [nil, nil, nil])
     #expect(text(report([file("a\n")], clusters: [cluster]), isQuiet: true) == "")
   }
 
-  @Test func coloursOnlyWhereAsked() {
+  @Test func `color is used only when requested`() {
     let input = file("a: 1\n")
     let report = report(
       [input], findings: [ReportingTests.finding(at: input.span, notes: ["n"], help: "h")])
@@ -133,7 +133,7 @@ import Testing
   }
 
   /// Control characters in the input never reach the output.
-  @Test func nothingOfTheInputReachesTheTerminal() {
+  @Test func `control characters in the input are escaped`() {
     let evil = "\u{1B}]0;x\u{7}\u{9B}2J\r\u{202E}\u{0}"
     let input = file("\(evil): \(evil)\n", path: "\(evil).yaml")
     let cluster = SampleCluster.stacked(name: evil, zones: [nil])

@@ -20,7 +20,7 @@ import Testing
     return balancer
   }
 
-  @Test func clientsAndWorkersGoTheirOwnWays() {
+  @Test func `load balancers and worker proxies are listed separately`() {
     let cluster = SampleCluster.stacked(zones: [nil, nil, nil], balancers: [nil]) { part in
       part.balancers = [
         balancer("near", .nodeLocal), balancer("front", .haproxy), balancer("nlb", .cloud),
@@ -34,7 +34,7 @@ import Testing
   }
 
   /// master-3 could be in either zone, and losing that zone would then lose quorum.
-  @Test func aZoneIsSurvivedOnlyIfNothingElseIsThere() {
+  @Test func `zone survival is qualified when a machine has no zone`() {
     let lines = lines(SampleCluster.stacked(zones: ["a", "b", nil]))
     let row = lines.first { $0.hasPrefix("? zone a or b (loses 1 control-plane node)") }
     #expect(row?.contains("up¹") == true)
@@ -44,14 +44,14 @@ import Testing
   }
 
   /// Footnotes are numbered from 1, whichever ones apply.
-  @Test func remarksAreNumberedAsTheyAreUsed() {
+  @Test func `footnotes are numbered in order of use`() {
     let lines = lines(SampleCluster.stacked(zones: [nil, nil, nil], balancers: [nil]))
     #expect(lines.contains { $0.hasPrefix("  ¹ Kubelets cannot reach the API") })
     #expect(lines.contains { $0.hasPrefix("x lb-1, the only load") && $0.contains("DOWN¹") })
   }
 
   /// With nine nodes spread 3-3-3, losing a zone plus a node leaves 5 of 9, exactly the quorum.
-  @Test func whatIsPromisedSaysWhatIsLeft() {
+  @Test func `a required failure shows the remaining redundancy`() {
     func row(_ zones: [String?], _ failures: [Requirements.Failures]) -> String? {
       let cluster = SampleCluster.stacked(zones: zones) { part in
         part.stated.requirements = Requirements(

@@ -88,7 +88,7 @@ import Testing
   }
 
   /// Machines get separate rows when only some of them are single points of failure.
-  @Test func eachMachineWhereSomeStopIt() {
+  @Test func `single points of failure get their own rows`() {
     let text = rendered(
       SampleCluster.external(members: [nil, nil, nil], masters: [nil], balancers: [nil]))
     #expect(
@@ -115,14 +115,14 @@ import Testing
     }
   }
 
-  @Test func upperBoundsSaySo() {
+  @Test func `upper bounds are marked`() {
     let text = rendered(SampleCluster.stacked(zones: ["a", "b", nil], balancers: ["a", "b"]))
     #expect(row("2 zones", text)?.contains("≤ 1") == true)
     #expect(text.contains("- **Unknown:** zone tolerance (master-3 has no zone)"))
   }
 
   /// The assumed topology is stated above the tables, and the recorded facts stay unknown.
-  @Test func partialViewIsJudgedAsItMostlyIs() throws {
+  @Test func `a partial view is evaluated with a typical topology`() throws {
     let text = rendered(SampleCluster.lone())
     #expect(text.contains("etcd: member count unknown (at least 1)"))
     #expect(text.contains("- **Next:** pass --control-planes N"))
@@ -133,7 +133,7 @@ import Testing
   }
 
   /// A zone holds two of five members; with it and one more, three are gone.
-  @Test func promisesOfSeveralClasses() {
+  @Test func `a requirement can combine component types`() {
     let span = SampleCluster.span
     let cluster = SampleCluster.external(
       members: ["a", "a", "b", "b", "c"], masters: ["a", "b", "c"]
@@ -150,13 +150,13 @@ import Testing
   }
 
   /// A `|` and a combining mark form one character, but the `|` would still end the cell.
-  @Test func marksHideNoMarkup() {
+  @Test func `a combining mark does not prevent escaping`() {
     let text = rendered(SampleCluster.stacked(zones: ["a|\u{301}", "b", "c"]))
     #expect(
       text.contains("| zone a\\|\u{301}, b or c: loses 1 control-plane node; no redundancy left |"))
   }
 
-  @Test func namesAreNoMarkup() {
+  @Test func `markup in names is escaped`() {
     let name = "a|b`c`<b>*x*\n# h [l](u) & ~y~ _z_"
     let text = rendered(SampleCluster.stacked(name: name, zones: ["<i>|", "b", "c"]))
     #expect(

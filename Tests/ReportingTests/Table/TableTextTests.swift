@@ -41,7 +41,7 @@ import Testing
     #expect(place.map { lines[$0 + 1] } == "    DOWN        DOWN        DOWN")
   }
 
-  @Test func whatOneLossStopsHasAMark() {
+  @Test func `single points of failure are marked`() {
     let marked = rendered(Self.two).split(separator: "\n").filter { $0.hasPrefix("x") }
     #expect(
       marked == [
@@ -51,7 +51,7 @@ import Testing
   }
 
   /// Statuses align with their headings, even after a name with wide characters.
-  @Test func columnsStandBelowOneAnother() {
+  @Test func `columns are aligned`() {
     let lines = rendered(Self.two).split(separator: "\n").map { Array($0.unicodeScalars) }
     func column(_ word: String, _ line: [Unicode.Scalar]) -> Int? {
       let word = Array(word.unicodeScalars)
@@ -79,14 +79,14 @@ import Testing
   }
 
   /// The `x` mark is not colored, so that `grep ^x` finds it.
-  @Test func coloursOnlyWhereAsked() {
+  @Test func `color is used only when requested`() {
     #expect(!rendered(Self.two).utf8.contains(0x1B))
     let text = rendered(Self.two, on: Terminal(theme: .ansi))
     #expect(text.contains("\u{1B}[1;31mDOWN\u{1B}[0m"))
     #expect(text.contains("\nx \u{1B}[1;31mzone a\u{1B}[0m"))
   }
 
-  @Test func plainSignsForPlainTerminals() {
+  @Test func `an ASCII terminal gets ASCII symbols`() {
     let cluster = SampleCluster.stacked(zones: ["a", "b", nil], balancers: ["a", "b"])
     let text = rendered(cluster, on: Terminal(isASCII: true))
     #expect(text.utf8.allSatisfy { $0 < 0x80 })
@@ -106,7 +106,7 @@ import Testing
       ))
   }
 
-  @Test func namesCannotHarm() {
+  @Test func `control characters in names are escaped`() {
     let text = rendered(SampleCluster.stacked(name: "x\u{1B}[2J\n", zones: ["\u{9B}\u{202E}"]))
     #expect(text.hasPrefix("x x\\u{1b}[2J\\u{a}: not highly"))
     #expect(text.contains("zone \\u{9b}\\u{202e}"))
@@ -138,14 +138,14 @@ import Testing
       csv(SampleCluster.stacked(name: "a\r\nb", zones: [nil]))[1].hasPrefix(#"a\u{d}\u{a}b,"#))
   }
 
-  @Test func marksHideNoSeparators() {
+  @Test func `a combining mark does not prevent CSV quoting`() {
     let name = "a,\u{301}\"\u{301}"
     #expect(
       csv(SampleCluster.stacked(name: name, zones: [nil]))[1].utf8
         .starts(with: "\"a,\u{301}\"\"\u{301}\",etcd".utf8))
   }
 
-  @Test func whatIsNotKnownIsEmpty() {
+  @Test func `unknown figures are empty CSV cells`() {
     for line in csv(SampleCluster.lone()).dropFirst() {
       let cells = line.split(separator: ",", omittingEmptySubsequences: false)
       #expect(cells.count == 10 && cells[2] == "unknown")

@@ -22,7 +22,7 @@ import Testing
         == ["- x: [a, b, c]", "+ x: [b, z]"])
   }
 
-  @Test func aLineMore() {
+  @Test func `an inserted line`() {
     let input = file("a: 1\nb: 2\n")
     let start = Int(place("b", in: input).start)
     #expect(diff(input, TextEdit(Span(input.id, start, start), "new: 3\n")) == ["+ new: 3"])
@@ -31,7 +31,7 @@ import Testing
     #expect(diff(input, TextEdit(Span(input.id, end, end), "new: 3\n")) == ["+ new: 3"])
   }
 
-  @Test func aLineLess() {
+  @Test func `a deleted line`() {
     let input = file("a: 1\r\nb: 2\r\nc: 3\r\n")
     #expect(diff(input, TextEdit(place("b: 2\r\n", in: input), "")) == ["- b: 2"])
   }
@@ -45,7 +45,7 @@ import Testing
         == ["- a \\\\", "+ a \\", "- c \\\\", "+ c \\"])
   }
 
-  @Test func longChangesAreLeftOut() {
+  @Test func `long changes are not previewed`() {
     let input = file("a: 1\n")
     let long = String(repeating: "x\n", count: 20)
     #expect(diff(input, TextEdit(place("1", in: input), long)).isEmpty)

@@ -53,13 +53,13 @@ import Testing
     0.1 + 0.2, 9804, 1e21,
     2.0 / 3,
   ])
-  func doublesReadBackAsTheyWere(_ value: Double) throws {
+  func `doubles round-trip`(_ value: Double) throws {
     let text = written(JSONForm<Double>.number.value(value))
     #expect(try JSONDecoder().decode([String: Double].self, from: Data(text.utf8))["x"] == value)
   }
 
   @Test(arguments: [Double.nan, .infinity, -.infinity])
-  func whatIsNoNumberIsNull(_ value: Double) throws {
+  func `infinity and NaN are null`(_ value: Double) throws {
     #expect(try readBack(JSONForm<Double>.number.value(value)) is NSNull)
   }
 
@@ -72,7 +72,7 @@ import Testing
     #expect(Array(read.unicodeScalars) == Array(text.unicodeScalars))
   }
 
-  @Test func nothingThatATerminalObeys() {
+  @Test func `terminal control characters are escaped`() {
     let text = written(.text("\u{1B}[31m\u{9B}\u{7F}\u{202E}\u{2028}\u{E0001}\u{0}é日"))
     #expect(
       text.contains(
@@ -85,7 +85,7 @@ import Testing
       String(decoding: value.render(isCompact: true), as: UTF8.self) == "{\"a\\\"\\n\":1}\n")
   }
 
-  @Test func countsBeyondDoublesAreTexts() {
+  @Test func `counts too large for a double are strings`() {
     func written(_ count: String) -> String {
       String(decoding: JSONForm<String>.decimals.render(count), as: UTF8.self)
     }

@@ -4,7 +4,7 @@ import Testing
 
 /// Checks the diff against a longest common subsequence computed by dynamic programming.
 struct LineDiffTests {
-  @Test func `changes make the new text of the old, and are as few as can be`() {
+  @Test func `the diff is correct and minimal`() {
     var generator = Numbers()
     for _ in 0..<2000 {
       let old = (0..<Int.random(in: 0...12, using: &generator)).map { _ in

@@ -27,7 +27,7 @@ import Testing
   ]
 
   @Test(arguments: 0..<300)
-  func anything(_ seed: UInt64) {
+  func `arbitrary input gives safe, bounded output`(_ seed: UInt64) {
     var random = Generator(state: seed)
     let count = Int.random(in: 0..<30, using: &random)
     let bytes = (0..<count).flatMap { _ in Self.pieces.randomElement(using: &random) ?? [] }

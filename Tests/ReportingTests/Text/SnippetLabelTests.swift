@@ -52,7 +52,7 @@ import Testing
           """)
   }
 
-  @Test func onTheSamePlace() {
+  @Test func `two labels on the same range`() {
     let input = file("a: 10s\n")
     let value = place("10s", in: input)
     #expect(
@@ -66,13 +66,13 @@ import Testing
         """)
   }
 
-  @Test func labelsOfTheInputCannotHarm() {
+  @Test func `control characters in labels are escaped`() {
     let input = file("a: 1\n")
     let drawn = drawing(place("1", in: input), "two\nlines \u{1B}[31m", in: input)
     #expect(drawn.hasSuffix("|    ^ two\\u{a}lines \\u{1b}[31m"))
   }
 
-  @Test func coloursEachMarkAsItsOwn() {
+  @Test func `each mark has its own color`() {
     let input = file("abcdef\n")
     let marks = [
       Snippet.Mark(span: place("cd", in: input), label: "x", isPrimary: true),

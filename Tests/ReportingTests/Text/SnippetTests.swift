@@ -4,7 +4,7 @@ import Testing
 @testable import Reporting
 
 @Suite struct SnippetTests {
-  @Test func underlinesAPlace() {
+  @Test func `a range is underlined`() {
     let input = file("first\nlease: 10s\n")
     #expect(
       drawing(place("10s", in: input), "must be more", in: input) == """
@@ -15,7 +15,7 @@ import Testing
         """)
   }
 
-  @Test func secondPlaceNearby() {
+  @Test func `a nearby range shares the block`() {
     let input = file("lease: 10s\nrenew: 10s\n")
     #expect(
       drawing(
@@ -44,7 +44,7 @@ import Testing
         """)
   }
 
-  @Test func linesBetweenAreFolded() {
+  @Test func `lines between marks are elided`() {
     let input = file("a: 1\nb: 2\nc: 3\nd: 4\n")
     #expect(
       drawing(place("1", in: input), others: [(place("4", in: input), "four")], in: input) == """
@@ -58,7 +58,7 @@ import Testing
         """)
   }
 
-  @Test func farPlaceHasItsOwnBlock() {
+  @Test func `a distant range has its own block`() {
     let input = file("a: 1\n" + String(repeating: "-\n", count: 98) + "z: 9\n")
     #expect(
       drawing(place("9", in: input), "here", others: [(place("1", in: input), "one")], in: input)
@@ -92,7 +92,7 @@ import Testing
           """)
   }
 
-  @Test func manyPlacesAreCounted() {
+  @Test func `ranges over the limit are only counted`() {
     let input = file((0..<9).map { "k\($0): v\n" }.joined())
     let others = (1..<9).map { (place("k\($0)", in: input), "") }
     let drawn = drawing(place("k0", in: input), others: others, in: input)

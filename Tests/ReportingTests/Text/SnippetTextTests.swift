@@ -38,7 +38,7 @@ import Testing
     #expect(two(text, marked) == [source, under])
   }
 
-  @Test func bytesThatAreNoText() {
+  @Test func `invalid UTF-8 is escaped`() {
     let input = SourceFile(id: FileID(0), path: "a", bytes: [0x61, 0xFF, 0xC3, 0x28, 0xE2, 0x82])
     #expect(two(input, Span(FileID(0), 3, 4)) == ["1 | a\\xFF\\xC3(\\xE2\\x82", "  |          ^"])
   }
@@ -55,13 +55,13 @@ import Testing
     #expect(two(ended, Span(FileID(0), 5, 5)) == ["2 |", "  | ^"])
   }
 
-  @Test func placesOutsideTheFile() {
+  @Test func `ranges outside the file`() {
     let input = file("a: 1")
     #expect(two(input, Span(FileID(0), 900, 950)) == ["1 | a: 1", "  |     ^"])
     #expect(drawing(Span(FileID(7), 3, 4), in: input).contains("1 |"))
   }
 
-  @Test func longLineIsCutAroundThePlace() throws {
+  @Test func `a long line is cropped around the range`() throws {
     let input = file(
       String(repeating: "x", count: 900) + "HERE" + String(repeating: "y", count: 900))
     let lines = two(input, place("HERE", in: input))
@@ -75,7 +75,7 @@ import Testing
     #expect(under.hasSuffix(" ^^^^"))
   }
 
-  @Test func longLineIsShownAgainForAPlaceFarAway() {
+  @Test func `a long line is repeated for a distant range`() {
     let input = file("FIRST" + String(repeating: "x", count: 5_000) + "LAST")
     let drawn = drawing(
       place("FIRST", in: input), "one", others: [(place("LAST", in: input), "two")], in: input)
@@ -87,7 +87,7 @@ import Testing
     #expect(lines[5].hasSuffix(" ---- two"))
   }
 
-  @Test func longPlaceEndsWithTheLineShown() {
+  @Test func `a long underline ends with the visible text`() {
     let input = file("a: " + String(repeating: "日", count: 1_000))
     let lines = two(input, Span(FileID(0), 3, input.bytes.count))
     #expect(DisplayWidth.of(lines[0]) <= 4 + 121)
@@ -95,7 +95,7 @@ import Testing
   }
 
   /// Cropping a line of mixed-width characters always keeps the focus visible.
-  @Test func everyPlaceOfALongLineIsShown() {
+  @Test func `every offset of a long line can be shown`() {
     let input = file(String(repeating: "日\u{301}\t\u{1}a", count: 120))
     for start in input.bytes.indices {
       let line = DisplayLine(input.bytes, line: 0..<input.bytes.count, focus: start)
