@@ -1,13 +1,13 @@
 package import ClusterModel
 internal import Reliability
 
-/// What a cluster survives; each answer is computed when somebody first asks for it. An assessment
-/// belongs to the task that asks it.
+/// The fault tolerance analysis of one cluster. Results are computed lazily and cached, so an
+/// assessment must not be shared between tasks.
 package final class Assessment {
-  /// What is assessed.
+  /// The cluster under analysis.
   package let cluster: Cluster
 
-  /// What is not there at the moment.
+  /// The elements that are treated as already down.
   package let gone: Set<Element>
 
   private(set) lazy var model = SystemModel(cluster, gone: gone)
@@ -18,31 +18,31 @@ package final class Assessment {
   private var statuses: [Service: ServiceStatus] = [:]
   private var rows: [Service: [ToleranceRow]] = [:]
   private var answers: [ClassAnswers] = []
-  /// By level, of the model that suspects it.
+  /// The cached results of the worst-case model for each failure domain level.
   private var suspectAnswers: [FailureClass: ClassAnswers] = [:]
   private var suspectModels: [Set<String>: SystemModel] = [:]
   private var singlePoints: [Service: [Element]] = [:]
-  /// By base event; see `chances(for:)`.
+  /// The probability of each base event. See `chances(for:)`.
   private(set) lazy var chances = assumedChances
   private var weighed: [WeighedFormula] = []
-  /// What it would be if the programs started that refuse their flags; `nil` where it works as it is, or
-  /// does not work then either.
+  /// The assessment after the startup failures are fixed; `nil` if the control plane is not down,
+  /// or would still not be up.
   package private(set) lazy var mended = findMended()
-  /// What is survived if what nothing tells is as it mostly is; `nil` where all that counts is told.
+  /// The assessment under default assumptions for the missing facts; `nil` if none are needed.
   package private(set) lazy var supposed = cluster.supposed.map {
     Assessment($0, without: gone)
   }
-  /// The fewest changes after which what is promised is kept, else any one machine and any one domain is
-  /// survived; `nil` where that is so already, or not known.
+  /// The smallest change that meets the requirements, or else removes the single points of failure;
+  /// `nil` if none is needed or the cluster is not known well enough.
   package private(set) lazy var improvement = findImprovement()
 
-  /// What is survived now, without what is not there at the moment; `nil` where nothing is said of the
-  /// present.
+  /// The assessment with the current outages applied; `nil` if the input has no live state.
   package private(set) lazy var now = cluster.stated.outages.map { outages in
     func element(_ outage: Outage) -> Element { Element(outage.failureClass, outage.name) }
     var present = Assessment(
       cluster, without: Set(outages.filter { $0.cause != .cordoned }.map(element)))
-    // A cordoned machine works until it is drained: it counts as gone as far as the others do without.
+    // A cordoned node works until it is drained, so it counts as gone only if the cluster can spare
+    // it.
     for outage in outages where outage.cause == .cordoned {
       let later = Assessment(cluster, without: present.gone.union([element(outage)]))
       if case .down = later.margin { continue }
@@ -51,7 +51,7 @@ package final class Assessment {
     return present
   }
 
-  /// Computes nothing yet.
+  /// Creates an assessment in which the `gone` elements are already down.
   package init(_ cluster: Cluster, without gone: Set<Element> = []) {
     self.cluster = cluster
     self.gone = gone
@@ -61,18 +61,18 @@ package final class Assessment {
   /// `controller-manager`, `scheduler`, `load-balancer`, `machine`, then the domain levels.
   package var classes: [FailureClass] { model.classes.map(\.failureClass) }
 
-  /// A class's elements by name in Unicode scalars; none where the cluster has no such class.
+  /// Returns the elements of a class in name order, or none if the cluster has no such class.
   package func elements(of failureClass: FailureClass) -> [Element] {
     model.elementClass(failureClass)?.elements.map(\.element) ?? []
   }
 
-  /// The base events of elements; of those that the cluster does not have, none.
+  /// Returns the base events of the elements, and ignores unknown elements.
   func events(of elements: [Element]) -> Set<Int> {
     model.settled(Set(elements.compactMap { eventsByElement[$0] }))
   }
 
-  /// Answers now what every table asks, so that it is known when it is printed; what the answers
-  /// came from is given back. `advises`: what would help, too.
+  /// Precomputes the results that tables print, and frees the intermediate data. With `advises`,
+  /// this includes `improvement`.
   package func answerTables(advises: Bool) {
     if advises { _ = improvement }
     for service in Service.allCases {
@@ -83,7 +83,7 @@ package final class Assessment {
     (answers, suspectAnswers, suspectModels) = ([], [:], [:])
   }
 
-  /// What is known of a service with nothing failed.
+  /// Returns the status of a service with no additional failures.
   package func status(of service: Service) -> ServiceStatus {
     if let status = statuses[service] { return status }
     let status = model.status(of: service, in: model.formulas.states(failed: []))
@@ -91,12 +91,12 @@ package final class Assessment {
     return status
   }
 
-  /// One row for each of `classes`.
+  /// Returns one row for each of `classes`.
   package func tolerance(of service: Service) -> [ToleranceRow] {
     model.classes.map { tolerance(of: service, against: $0) }
   }
 
-  /// The row of one class; `nil` where the cluster has no such class.
+  /// Returns the row for one class, or `nil` if the cluster has no such class.
   package func tolerance(
     of service: Service, against failureClass: FailureClass
   ) -> ToleranceRow? {
@@ -111,11 +111,11 @@ package final class Assessment {
     return row
   }
 
-  /// How a formula takes the failures of some base events, given in name order, all others staying
-  /// up; `nil` beyond the budget.
+  /// Returns a formula's tolerance for the given events while all others stay up, or `nil` if that
+  /// exceeds the budget. The events must be in name order.
   func classAnswer(to formula: Formula, failing events: [Int]) -> ClassAnswer? {
     if events.count <= Self.mostElements { return answers(events).answer(to: formula) }
-    // What a formula does not ask for changes nothing, and may fail as well.
+    // Events outside the formula have no effect, so they only add to the best case.
     let support = Set(model.formulas.events(under: formula))
     let relevant = events.filter(support.contains)
     guard relevant.count <= Self.mostElements else { return nil }
@@ -134,8 +134,8 @@ package final class Assessment {
     return new
   }
 
-  /// What failures at a level come to where all that has no name there hangs on each domain; `nil`
-  /// beyond the budget.
+  /// Returns the diagram for a level in which unplaced machines fail with every domain, or `nil` if
+  /// it exceeds the budget.
   func worstDiagram(of service: Service, against elements: ElementClass) -> DecisionDiagram? {
     guard elements.elements.count <= Self.mostElements else { return nil }
     let worst = model(suspecting: [elements.failureClass.name])
@@ -146,8 +146,8 @@ package final class Assessment {
     return new.diagram(of: formula)
   }
 
-  /// Elements of any class whose failure alone stops the service, in class, then name order; `nil`
-  /// where the status is not works.
+  /// Returns a service's single points of failure by class and name, or `nil` if it is not known to
+  /// be up.
   package func singlePointsOfFailure(of service: Service) -> [Element]? {
     guard status(of: service) == .works, case .when(let formula)? = model.failing[service] else {
       return nil
@@ -159,7 +159,7 @@ package final class Assessment {
     return points
   }
 
-  /// What the assumptions say of a formula; services often share it. `nil` beyond the budget.
+  /// Returns the cached probability model of a formula, or `nil` if it exceeds the budget.
   func weighed(_ formula: Formula, _ chances: [Double]) -> WeighedFormula? {
     if let known = weighed.first(where: { $0.formulas.contains(formula) }) { return known }
     guard
@@ -175,8 +175,8 @@ package final class Assessment {
     return new
   }
 
-  /// The model in which everything without a name at these levels is suspected to hang on the
-  /// domain that happens to fail.
+  /// Returns the worst-case model, in which every machine without a failure domain at these levels
+  /// is in whichever domain fails.
   func model(suspecting levels: Set<String>) -> SystemModel {
     if let model = suspectModels[levels] { return model }
     let model = SystemModel(cluster, suspectLevels: levels, gone: gone)

@@ -1,41 +1,41 @@
 internal import ClusterModel
 
-/// How much of the time a service is down under the cluster's assumptions: events fail
-/// independently of one another and are repaired; what they share is in the failure domains.
+/// The availability of a service under the cluster's failure rates. Events fail and are repaired
+/// independently. Common causes are modeled as failure domains.
 package struct Availability: Sendable {
-  /// What one event contributes.
+  /// The importance measures of one event.
   package struct Importance: Sendable, Hashable {
-    /// `class:name`.
+    /// The name of the event, as `class:name`.
     package let event: String
-    /// How much likelier the service is down when this has failed than when it has not.
+    /// The increase in the probability of an outage when this event has occurred.
     package let birnbaum: Double
-    /// The probability that this has failed and is critical, given that the service is down.
+    /// The probability that the event has occurred and is critical, given an outage.
     package let critical: Double?
-    /// The probability that this has failed, given that the service is down.
+    /// The probability that the event has occurred, given an outage.
     package let diagnostic: Double?
-    /// By how much the unavailability grows when this has failed for good.
+    /// The factor by which unavailability grows if the element stays down.
     package let riskAchievement: Double?
-    /// By how much it falls when this never fails; `nil` where nothing would be left.
+    /// The factor by which unavailability falls if the element never fails; `nil` if it falls to 0.
     package let riskReduction: Double?
   }
 
-  /// The fraction of time.
+  /// The fraction of time that the service is down.
   package let unavailability: Double
-  /// The number of minimal cut sets over all events with a probability, in decimals.
+  /// The number of minimal cut sets over the events with a failure rate, as a decimal string.
   package let cutSets: String
-  /// How many have how many events, by that size, in decimals.
+  /// The number of minimal cut sets of each size, as decimal strings.
   package let cutSetsByOrder: [Int: String]
-  /// At most 20, in order of size, then names; each as `class:name`.
+  /// Up to 20 cut sets, ordered by size and name. Each event is written as `class:name`.
   package let smallestCutSets: [[String]]
-  /// By `critical` falling, then by name.
+  /// The importance of each event, by descending criticality and then by name.
   package let importance: [Importance]
-  /// How often the service goes down; `nil` where a time to repair is not given.
+  /// The outages per hour; `nil` if a repair time is missing.
   package let frequencyPerHour: Double?
-  /// How long the service is up between two failures; `nil` also where it never goes down.
+  /// The mean uptime between outages; `nil` if it is unknown or the service never goes down.
   package let meanHoursBetweenFailures: Double?
-  /// How long it is down each time.
+  /// The mean duration of an outage.
   package let meanHoursDown: Double?
 
-  /// The time the service is down in an average year.
+  /// The downtime in an average year.
   package var downtimeMinutesPerYear: Double { unavailability * Requirements.minutesPerYear }
 }

@@ -1,6 +1,6 @@
 package import ClusterModel
 
-/// Something that can fail, by class and name.
+/// A machine, component, failure domain or dependency that can fail.
 package struct Element: Hashable, Sendable {
   package let failureClass: FailureClass
   package let name: String
@@ -10,10 +10,10 @@ package struct Element: Hashable, Sendable {
     self.name = name
   }
 
-  /// As reports name it: `node:m1`.
+  /// The name used in reports, such as `node:m1`.
   package var label: String { "\(failureClass.name):\(name)" }
 
-  /// By name in the order of Unicode scalars, which is that of UTF-8: `node-10` before `node-2`.
+  /// Compares names by Unicode scalar, so that `node-10` precedes `node-2`.
   static func precedes(_ left: String, _ right: String) -> Bool {
     left.utf8.lexicographicallyPrecedes(right.utf8)
   }

@@ -1,16 +1,16 @@
-/// Whether a service works with nothing failed.
+/// The status of a service.
 package enum ServiceStatus: Sendable, Hashable {
   case works
   case down
-  /// Not enough is known, or the exact answer is beyond the budget; the text says which.
+  /// A fact is missing or the analysis exceeds its budget, as the string explains.
   case unknown(String)
 
-  /// Why it is unknown.
+  /// The reason why the status is unknown.
   package var reason: String? {
     if case .unknown(let reason) = self { reason } else { nil }
   }
 
-  /// As the reports say it.
+  /// The name used in reports.
   package var name: String {
     switch self {
     case .works: "works"

@@ -1,11 +1,11 @@
-/// How long a takeover takes, in seconds; all `nil` where it is not known.
+/// The duration of a failover in seconds. Unknown values are `nil`.
 package struct Takeover: Sendable, Hashable {
   package var earliestSeconds: Double?
   package var meanSeconds: Double?
   package var latestSeconds: Double?
-  /// ⌊lease⌋ − renew deadline − retry period.
+  /// The safety margin against two active leaders: ⌊lease⌋ − renew deadline − retry period.
   package var marginSeconds: Double?
 
-  /// Where no time is known.
+  /// A failover whose duration is unknown.
   package static let unknown = Takeover()
 }

@@ -1,27 +1,27 @@
 package import ClusterModel
 
-/// What a service survives of failures of one class.
+/// A service's tolerance for failures of one class.
 package struct ToleranceRow: Sendable, Hashable {
-  /// Exact figures; a status of works goes with them.
+  /// The exact figures for a service that is up.
   package struct Figures: Sendable, Hashable {
     /// The greatest k such that the service survives every set of k failures.
     package let guaranteed: Int
     /// The greatest k such that the service survives some set of k failures.
     package let bestCase: Int
-    /// The first in name order among the smallest sets that stop the service; `nil`: nothing of the
-    /// class can stop it.
+    /// The smallest cut set that is first in name order; `nil` if the class cannot take the service
+    /// down.
     package let weakestCut: [Element]?
-    /// The number of minimal cut sets inside the class, in decimals: exact at any size.
+    /// The number of minimal cut sets in the class, as a decimal string so that it cannot overflow.
     package let cuts: String
   }
 
   package let failureClass: FailureClass
-  /// How many elements the class has.
+  /// The number of elements in the class.
   package let total: Int
-  /// `nil` where the service's status is down or unknown, or the figures are beyond the budget.
+  /// The figures; `nil` if the service is down or unknown, or the analysis exceeds its budget.
   package let figures: Figures?
-  /// Why `figures` is nil for this class alone; `nil` where the service's status says it.
+  /// The reason why only this class has no figures; `nil` if the service's status explains it.
   package let reason: String?
-  /// What has no name at this level could lower the figures.
+  /// Whether missing facts, such as unplaced machines, could lower the figures.
   package let isUpperBound: Bool
 }

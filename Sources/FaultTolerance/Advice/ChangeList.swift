@@ -1,12 +1,12 @@
 internal import ClusterModel
 
-/// Which machines a spread moves, adds and removes, by name.
+/// Turns a target distribution of machines into named moves, additions and removals.
 struct ChangeList {
-  /// Balancers first, then members, then masters.
+  /// The changes to load balancers, then to etcd members, then to control-plane nodes.
   private(set) var changes: [TopologyChange] = []
   private let estate: Estate
   private let further: [TopologyChange.Target]
-  /// By type, the names that there are.
+  /// The existing machine names, keyed by type.
   private var names: [MachineType: [String]] = [:]
 
   init(_ estate: Estate, _ spread: Spread) {

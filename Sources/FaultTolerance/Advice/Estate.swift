@@ -1,38 +1,40 @@
 internal import ClusterModel
 internal import Syntax
 
-/// What a cluster is made of, machine by machine, with where each stands at one level.
+/// The machines of a cluster, with their failure domains at one level.
 struct Estate {
   struct Machine {
     let type: MachineType
     let name: String
     let span: Span
-    /// Index of the node; `nil` where the machine is known by what stands on it alone.
+    /// The index of the node; `nil` if only the member or load balancer on the machine is known.
     let node: Int?
-    /// Members of the main etcd on it.
+    /// The indices of the main etcd cluster's members on the machine.
     let members: [Int]
-    /// Balancers on it that clients go through.
+    /// The indices of the client-facing load balancers on the machine.
     let balancers: [Int]
-    /// Index among `places`; `nil`: nobody says.
+    /// The index into `places`; `nil` if the failure domain is unknown.
     let place: Int?
   }
 
   let cluster: Cluster
-  /// `nil`: places do not matter.
+  /// The failure domain level; `nil` if failure domains do not matter.
   let level: String?
-  /// Names at the level; several are redundant feeds, which fall when all have fallen.
+  /// The failure domains at the level. An entry with several names has redundant feeds, and fails
+  /// only when all of them do.
   let places: [[String]]
-  /// The types that there are, and those that can be added.
+  /// The machine types that exist or can be added.
   private(set) var types: [MachineType] = []
   private(set) var addable: Set<MachineType> = []
   private(set) var machines: [Machine] = []
-  /// Members that count and are not there.
+  /// The indices of the members that count toward quorum size but are missing.
   let gone: [Int]
-  /// The balancers that clients go through, where all of them can fail.
+  /// The client-facing load balancers; empty if any of them cannot fail.
   private let door: [Int]
   private let backends: [[Int]]
 
-  /// Whether clients need a balancer that can fail: a setting gives every master what one alone has.
+  /// Whether clients depend on a load balancer that can fail. A lone VIP holder does not count,
+  /// because a config change extends it to every control-plane node.
   var needsBalancer: Bool { !door.isEmpty && cluster.loneHolder == nil }
 
   init(_ cluster: Cluster, level: String?) {
@@ -49,12 +51,12 @@ struct Estate {
     }
   }
 
-  /// The usual machine of each kind that the cluster has.
+  /// The standard machine type for each kind that the cluster has.
   private var usualTypes: Set<MachineType> {
     var types: Set<MachineType> = []
     let masters = machines.filter { $0.type.kind == .master && $0.type.serves }
     if !masters.isEmpty {
-      // What runs on every master runs on a new one too.
+      // A new control-plane node runs whatever all existing ones run.
       types.insert(
         MachineType(
           kind: .master, votes: masters.contains { $0.type.votes }, serves: true,
@@ -69,8 +71,8 @@ struct Estate {
     return types
   }
 
-  /// Masters without a member of etcd, by name, where others have one; those first in whose place the
-  /// fewest members stand.
+  /// The control-plane nodes without an etcd member in a stacked cluster, starting with those whose
+  /// failure domain has the fewest members.
   var idleMasters: [String] {
     let masters = machines.filter { $0.type.kind == .master && $0.type.serves }
     guard masters.contains(where: \.type.votes) else { return [] }
@@ -83,7 +85,7 @@ struct Estate {
     }.map(\.name)
   }
 
-  /// How many machines of each type stand in each place.
+  /// Returns the number of machines by type and failure domain.
   func loads() -> [[Int]] {
     types.map { type in
       places.indices.map { place in
@@ -92,14 +94,14 @@ struct Estate {
     }
   }
 
-  /// Machines of a type in a place, the last first: those go before the others.
+  /// Returns the machines of a type in a failure domain, last first, which is the order of removal.
   func machines(of type: MachineType, in place: Int?) -> [Int] {
     machines.indices.reversed().filter {
       machines[$0].type == type && machines[$0].place == place
     }
   }
 
-  /// A machine that a new one of this type is like.
+  /// Returns an existing machine to use as the template for a new one of this type.
   func model(of type: MachineType) -> Int? {
     let exact = machines.firstIndex { $0.type == type }
     return exact
@@ -119,7 +121,7 @@ struct Estate {
       + named.filter { $0.count > 1 }.uniqued
   }
 
-  /// What clients go through once the endpoint is no single machine's.
+  /// Returns the load balancers that clients would use if the endpoint were not a single machine.
   private static func door(of cluster: Cluster) -> [Int] {
     var stated = cluster.stated
     stated.isEndpointShared = true
@@ -180,12 +182,14 @@ struct Estate {
         members: members, balancers: balancers, place: place(domains)))
   }
 
-  /// The object of kOps that makes it: a subnet, which names the zone, is others' too.
+  /// Returns the location of the node's kOps InstanceGroup. The subnet that names the zone is
+  /// shared with other nodes, so it is a poor location for a change.
   private func group(of node: Node) -> Span? {
     cluster.machineGroups.first { $0.format == .kops && $0.name.value == node.name }?.name.span
   }
 
-  /// It starts, stands behind every balancer, and lists its own member or all of them.
+  /// Returns whether an API server starts, is behind every load balancer, and lists either its
+  /// local member or all members.
   private func isUsual(server: Int) -> Bool {
     let members = cluster.etcd.members
     let listed = cluster.apiServers[server].servers.members

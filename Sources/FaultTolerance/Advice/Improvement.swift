@@ -1,37 +1,38 @@
 package import ClusterModel
 
-/// The fewest changes after which a cluster survives what it is to survive. Each answer has been
-/// assessed whole, on the changed cluster.
+/// The smallest set of changes that makes a cluster meet its goals. Each option is verified by a
+/// full assessment of the changed cluster.
 package struct Improvement: Sendable {
-  /// Changes that are enough.
+  /// A set of changes that meets the goals.
   package struct Option: Sendable {
-    /// Settings first, then balancers, members and masters.
+    /// The changes to settings, load balancers, etcd members and control-plane nodes.
     package let changes: [TopologyChange]
-    /// The cluster after them.
+    /// The cluster after the changes.
     package let cluster: Cluster
-    /// How many voters each domain has then, most first; empty without domains.
+    /// The resulting number of voting members per failure domain, in descending order; empty
+    /// without failure domains.
     package let voters: [Int]
 
-    /// How many things have to be done.
+    /// The number of changes that require work.
     package var count: Int { changes.count(where: \.isWork) }
-    /// Whether domains are needed that there are not yet.
+    /// Whether the option needs new failure domains.
     package var opensDomains: Bool { changes.contains { $0.target?.isNew ?? false } }
   }
 
   package let goals: ImprovementGoals
-  /// The level of failure domains at which things are placed.
+  /// The failure domain level at which machines are placed.
   package let level: String?
-  /// How many domains there are at it.
+  /// The current number of failure domains at that level.
   package let domains: Int
-  /// `nil`: none was found.
+  /// The best option; `nil` if none was found.
   package let best: Option?
-  /// Whether nothing smaller does it, so far as machines, what they list and the endpoint can change.
+  /// Whether the search proved that no smaller set of supported changes meets the goals.
   package let isProven: Bool
-  /// Whether so few domains cannot do it, however many machines stand in them.
+  /// Whether there are too few failure domains, regardless of the number of machines.
   package let isHopeless: Bool
   private let search: ImprovementSearch
 
-  /// Searches at once.
+  /// Runs the search.
   package init(_ cluster: Cluster, _ goals: ImprovementGoals) {
     self.goals = goals
     level = goals.level(in: cluster)
@@ -44,28 +45,29 @@ package struct Improvement: Sendable {
     self.search = search
   }
 
-  /// The best of another kind: without further domains where the first needs some, else by other
-  /// means; `nil` where there is none that is about as small.
+  /// The best alternative to `best`: one without new failure domains if `best` needs them, or else
+  /// one of another kind and similar size.
   package var next: Option? {
     guard let best else { return nil }
     var search = search
     return search.first(besides: best)
   }
 
-  /// The same changes for machines that are new ones: without the addresses of those that they replace.
+  /// Returns the changed cluster in which moved machines are replacements without the old
+  /// addresses.
   package func clusterOfNewMachines(_ option: Option) -> Cluster? {
     TopologyEditor.result(of: option.changes, search.estate, keepsAddresses: false)
   }
 
-  /// Whether members alone are enough in the domains that are new: a small machine each, which may
-  /// stand further away.
+  /// Returns whether an etcd-only witness is enough in each new failure domain. A witness can be a
+  /// small machine at a more distant site.
   package func needsWitnessAlone(_ option: Option) -> Bool {
-    // What other tools add are whole control planes.
+    // Other installers can only add whole control-plane nodes.
     !Self.addingMembersAlone.isDisjoint(with: search.estate.cluster.formats)
       && search.needsWitnessAlone(option)
   }
 
-  /// Formats whose tools, or people, run a member on a machine without a control plane.
+  /// The formats whose setups can run an etcd member on a machine without a control plane.
   private static let addingMembersAlone: Set<FormatName> = [
     .haplan, .ansibleInventory, .rke, .kubekey, .machinePools, .k3s, .systemdUnit, .etcdConfig,
     .environmentFile,
@@ -73,7 +75,7 @@ package struct Improvement: Sendable {
 }
 
 extension Assessment {
-  /// See `improvement`, which keeps it.
+  /// Computes the value that `improvement` caches.
   func findImprovement() -> Improvement? {
     if cluster.isOnOneComputer { return nil }
     guard status(of: .controlPlane) == .works, cluster.isControlPlaneComplete,
@@ -84,6 +86,6 @@ extension Assessment {
 }
 
 extension Cluster {
-  /// Whether its machines are containers of one computer, so that more of them outlast nothing more.
+  /// Whether the nodes are containers on one host, so that adding more tolerates no more failures.
   package var isOnOneComputer: Bool { formats.contains(.kind) }
 }

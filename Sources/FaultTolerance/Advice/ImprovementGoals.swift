@@ -1,21 +1,21 @@
 package import ClusterModel
 internal import Syntax
 
-/// What a cluster shall survive, and does not.
+/// The failures that a cluster should survive but does not.
 package struct ImprovementGoals: Sendable {
-  /// What is asked for, and not kept.
+  /// The goals that are not met.
   package let unmet: [Requirements.Survive]
-  /// What has to hold afterwards too: what else is asked for, and what is survived now.
+  /// The conditions that must still hold afterward: the other goals, and the current tolerance.
   let kept: [Requirements.Survive]
-  /// The greatest unavailability of `api-write` that is promised, where it is not kept.
+  /// The required maximum unavailability of `api-write`, if it is exceeded.
   package let unavailability: Double?
-  /// Whether the cluster's own description asks for it.
+  /// Whether the goals come from the cluster's own requirements.
   package let isPromised: Bool
 
-  /// Everything at once.
+  /// All conditions that must hold after the changes.
   var all: [Requirements.Survive] { unmet + kept }
 
-  /// The level of failure domains that is spoken of; `nil` where places do not matter.
+  /// Returns the failure domain level that the goals concern, or `nil` if there is none.
   func level(in cluster: Cluster) -> String? {
     func level(of goals: [Requirements.Survive]) -> String? {
       let asked = goals.flatMap(\.failures).map(\.failureClass).compactMap { failureClass in
@@ -28,7 +28,7 @@ package struct ImprovementGoals: Sendable {
 }
 
 extension Assessment {
-  /// What these come to for this cluster; `nil` where all of them hold.
+  /// Returns the goals for the requested failures, or `nil` if the cluster survives all of them.
   package func goals(asking asked: [Requirements.Survive]) -> ImprovementGoals? {
     goals(asked, unavailability: nil, isPromised: false)
   }
@@ -72,7 +72,7 @@ extension Assessment {
     }
   }
 
-  /// Whether all of these hold.
+  /// Returns whether the cluster meets all of the goals.
   package func keeps(_ goals: ImprovementGoals) -> Bool {
     guard status(of: .controlPlane) == .works,
       goals.all.allSatisfy({ survives($0.failures, service: $0.service) == .survives })
@@ -81,7 +81,7 @@ extension Assessment {
     return unavailability(of: .apiWrite).map { $0 <= limit } ?? false
   }
 
-  /// Machines, and the domains that are spoken of first.
+  /// The machine class and the main failure domain level.
   private var mainClasses: [FailureClass] {
     [.machine] + (cluster.mainLevel.map { [.domain($0)] } ?? [])
   }
@@ -104,7 +104,7 @@ extension Assessment {
     }
     guard !unmet.isEmpty || unavailability != nil else { return nil }
     var kept = asked.filter { entry in !unmet.contains(entry) }
-    // Nobody wants to lose a voter to spare for it.
+    // A change must not reduce the current tolerance.
     for failureClass in mainClasses {
       if let row = tolerance(of: .controlPlane, against: failureClass),
         let count = row.figures?.guaranteed, count > 0, count < row.total, !row.isUpperBound
@@ -116,7 +116,8 @@ extension Assessment {
       unmet: unmet, kept: kept, unavailability: unavailability, isPromised: isPromised)
   }
 
-  /// Whether a goal may be open only because nobody says where machines stand: that can be settled.
+  /// Returns whether a goal may be undecided only because failure domains are missing, which
+  /// placing the machines can resolve.
   package func canBePlaced(_ goal: Requirements.Survive) -> Bool {
     goal.failures.contains { failures in
       guard case .domain(let level) = failures.failureClass else { return false }
@@ -126,7 +127,8 @@ extension Assessment {
 }
 
 extension Requirements {
-  /// What is to be survived, in maintenance too: a drained node is one more that is down.
+  /// All failures to survive, including during maintenance, when a drained node is one more
+  /// failure.
   package var allSurvived: [Survive] {
     survive
       + [duringMaintenance].compactMap(\.self).map { entry in

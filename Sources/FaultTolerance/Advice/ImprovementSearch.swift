@@ -1,12 +1,12 @@
 internal import ClusterModel
 internal import Syntax
 
-/// Looks through changes in the order of their number: what passes by counting is assessed, the best
-/// first, until one keeps every goal.
+/// Searches sets of changes in order of size. Candidates that pass a quick counting test are fully
+/// assessed, best first, until one meets every goal.
 struct ImprovementSearch: Sendable {
-  /// More changes than these are a new cluster: `plan` is for those.
+  /// The most changes to consider. Anything larger is a redesign, for which there is `plan`.
   private static let mostChanges = 12
-  /// Changed clusters that are assessed for the best, and for what stands beside it.
+  /// The most candidates to assess for the best option, and for the alternative.
   private static let (mostAssessed, mostBeside) = (150, 24)
 
   let estate: Estate
@@ -22,7 +22,8 @@ struct ImprovementSearch: Sendable {
     settings = Self.settings(of: estate.cluster)
   }
 
-  /// Half of the voters or more always stand in as many domains as are lost.
+  /// Whether the failure domains that may be lost always contain at least half of the voting
+  /// members.
   var isHopeless: Bool {
     let count = estate.places.count { $0 != [""] }
     return count > 0 && test.mostDomains > 0 && count <= 2 * test.mostDomains
@@ -74,9 +75,9 @@ struct ImprovementSearch: Sendable {
 
   // MARK: The search
 
-  /// The best option; `other`: the best that is of another kind than this one.
+  /// Returns the best option, or the best one of a different kind than `other`.
   mutating func first(besides other: Improvement.Option?) -> Improvement.Option? {
-    // A member that is there already is the least work.
+    // Promoting an existing learner is the least work.
     let learners = estate.cluster.etcd.members.filter { $0.isLearner && $0.isThere }.map(\.name)
     if other == nil, !learners.isEmpty, let option = option([.promote(learners)]) { return option }
     let idle = estate.idleMasters
@@ -117,7 +118,8 @@ struct ImprovementSearch: Sendable {
     var rank: [Int] { [-settings.count] + spread.rank }
   }
 
-  /// Everything of so many changes that passes by counting; settings are the least work.
+  /// Returns the candidates with `count` changes that pass the counting test. Those with more
+  /// changes to settings come first, because they are less work.
   private func drafts(_ count: Int, _ spreads: inout SpreadSearch) -> [Draft] {
     var drafts: [Draft] = []
     let forgotten = estate.gone.map { estate.cluster.etcd.members[$0].name }
@@ -134,12 +136,12 @@ struct ImprovementSearch: Sendable {
     return drafts.sorted { $0.rank.lexicographicallyPrecedes($1.rank) }
   }
 
-  /// What is done to what, whatever the names.
+  /// Returns the actions and machine kinds of the changes, without names.
   private static func kinds(_ changes: [TopologyChange]) -> [String] {
     changes.filter(\.isWork).map { $0.action + ($0.machine?.kind.rawValue ?? "") }.sorted()
   }
 
-  // MARK: Judging
+  // MARK: Evaluation
 
   private func option(_ changes: [TopologyChange]) -> Improvement.Option? {
     guard let cluster = TopologyEditor.result(of: changes, estate),
@@ -149,7 +151,7 @@ struct ImprovementSearch: Sendable {
       changes: changes, cluster: cluster, voters: cluster.voterSpread(at: estate.level))
   }
 
-  /// Whether none of its changes can be left out.
+  /// Returns whether every change in the option is necessary.
   private func isLean(_ option: Improvement.Option) -> Bool {
     option.changes.indices.filter { option.changes[$0].isWork }.allSatisfy { index in
       var fewer = option.changes
@@ -188,7 +190,8 @@ struct ImprovementSearch: Sendable {
 }
 
 extension Cluster {
-  /// `kube-scheduler on m1 and m2`, of what refuses its flags or timings; empty where all start.
+  /// The components that reject their config, as in `kube-scheduler on m1 and m2`; empty if all
+  /// start.
   fileprivate var spokenRefusals: String {
     let balancers = balancers.filter { $0.kubeVIP?.isRefused == true }.map {
       (LoadBalancer.Kind.kubeVIP.rawValue, Optional($0.name))
@@ -203,7 +206,7 @@ extension Cluster {
       })
   }
 
-  /// How many voters stand in each domain of a level, most first.
+  /// Returns the number of voting members in each failure domain of a level, in descending order.
   fileprivate func voterSpread(at level: String?) -> [Int] {
     var voters: [[String]: Int] = [:]
     for member in etcd.voters {

@@ -1,7 +1,7 @@
 package import ClusterModel
 internal import Syntax
 
-/// An improvement in words: the same for the table, the findings and the command.
+/// The wording of an improvement, which tables, findings and `improve` share.
 package struct ImprovementWords {
   private let improvement: Improvement
   private let option: Improvement.Option
@@ -37,12 +37,13 @@ package struct ImprovementWords {
     "the loss of " + Words.listed(goals.map { $0.replacing(" + ", with: " plus ") }, "or")
   }
 
-  /// `any 1 zone`, `1 zone + 1 node`.
+  /// Formats simultaneous failures, as in `any 1 zone` or `1 zone + 1 node`.
   package static func spoken(_ failures: [Requirements.Failures]) -> String {
     (failures.count == 1 && failures[0].count == 1 ? "any " : "") + failures.described
   }
 
-  /// `etcd members per zone: 1-1-1`; `nil` if failure domains do not matter.
+  /// The resulting distribution, as in `etcd members per zone: 1-1-1`; `nil` if failure domains do
+  /// not matter.
   package var spread: String? {
     let isOfDomains = improvement.goals.unmet.flatMap(\.failures).contains {
       $0.className == improvement.level
@@ -125,10 +126,10 @@ package struct ImprovementWords {
     return "\(isFirstMention ? "a" : "the") \(ordinal) \(level)"
   }
 
-  /// Where no domain is named: over how many the machines that there are have to stand.
+  /// The phrases for distributing the existing machines, if the input names no failure domains.
   private var spreads: [String] {
     guard improvement.domains == 0 else { return [] }
-    // Masters and members of etcd vote together: a place of the one is no further place for the other.
+    // Control-plane nodes and etcd machines form one quorum, so they are counted together.
     return [[TopologyChange.Kind.master, .etcdMember], [.balancer]].compactMap { kinds in
       var counts: [String: Int] = [:]
       var totals: [TopologyChange.Kind: Int] = [:]
@@ -189,7 +190,7 @@ package struct ImprovementWords {
     }
   }
 
-  /// Where so few domains can never do: says so.
+  /// Returns a sentence that says there are too few failure domains, if that is so.
   package static func limit(of improvement: Improvement) -> String? {
     let level = improvement.level ?? ""
     guard improvement.isHopeless else { return nil }

@@ -1,19 +1,19 @@
-/// What makes machines alike, so that one can be moved as well as another.
+/// A class of interchangeable machines.
 struct MachineType: Hashable {
   let kind: TopologyChange.Kind
-  /// Whether a voter of the main etcd stands on it.
+  /// Whether the machine runs a voting member of the main etcd cluster.
   var votes = false
-  /// Whether an API server does, with its controllers.
+  /// Whether the machine runs an API server and its controllers.
   var serves = false
-  /// Whether clients go through a balancer on it.
+  /// Whether the machine runs a client-facing load balancer.
   var balances = false
-  /// Tells apart what others reach, or what reaches others, in a way of its own; 0 is the usual one.
+  /// A value that distinguishes machines with nonstandard connections; 0 for standard ones.
   var wiring = 0
 
-  /// What voters stand on first, then what API servers do: their counts settle most.
+  /// The search order: voting members, then API servers, because their counts prune the most.
   var rank: [Int] { [votes ? 0 : 1, serves ? 0 : 1, balances ? 0 : 1, wiring] }
 
-  /// How much work one of it is, beside the others.
+  /// The relative effort of changing one machine of this type.
   var weight: Int {
     switch kind {
     case .balancer: 1

@@ -1,8 +1,9 @@
 internal import Syntax
 
-/// Names for what is added: the next in the row of those that are there.
+/// Generates names for new machines and failure domains that continue the existing series.
 enum NewName {
-  /// `master-4` after `master-3`, `node4.prod` after `node3.prod`; `nil` where the last has no number.
+  /// Returns `master-4` after `master-3`, or `node4.prod` after `node3.prod`. The result is `nil`
+  /// if the last name has no number.
   static func next(after names: [String], besides others: Set<String> = []) -> String? {
     guard let last = names.last, IPAddress.parse(last) == nil else { return nil }
     let label = last.prefix { $0 != "." }
@@ -17,7 +18,7 @@ enum NewName {
     }.first { !taken.contains($0) }
   }
 
-  /// So many domains that there are not yet.
+  /// Returns `count` new failure domains.
   static func domains(
     _ count: Int, besides names: [String], _ level: String
   ) -> [TopologyChange.Target] {
@@ -30,7 +31,7 @@ enum NewName {
     }
   }
 
-  /// `eu-1c` after `eu-1a` and `eu-1b`.
+  /// Returns the next name in a lettered series, such as `eu-1c` after `eu-1a` and `eu-1b`.
   private static func letterAfter(_ names: [String]) -> String? {
     guard let last = names.last else { return "a" }
     let stem = last.dropLast()

@@ -1,32 +1,32 @@
-/// A spread of machines over places, as a change of what is there.
+/// A target distribution of machines over failure domains.
 struct Spread {
-  /// By type, then place: those of the estate first, then new ones.
+  /// The machine counts by type and failure domain. Existing domains precede new ones.
   let loads: [[Int]]
-  /// Smaller is better: what the team would rather not do stands first.
+  /// The cost, compared lexicographically. Lower is better.
   let rank: [Int]
 }
 
-/// Goes through all spreads that take so many moves, additions and removals, and pass the test by
-/// counting. Places that are alike are filled in their order, since swapping them changes nothing.
+/// Enumerates the distributions that take a given number of moves, additions and removals, and that
+/// pass `SpreadTest`. Equivalent failure domains are filled in order to skip symmetric results.
 struct SpreadSearch {
-  /// Spreads that are looked at, and parts of them.
+  /// The most search steps, including partial distributions.
   static let mostSteps = 400_000
-  /// The most domains that are opened.
+  /// The most new failure domains.
   static let mostNew = 7
 
   let estate: Estate
   let test: SpreadTest
   let mayOpen: Bool
-  /// Whether every spread was looked at.
+  /// Whether the search finished within its step limit.
   private(set) var isComplete = true
   private var steps = 0
   private let start: [[Int]]
-  /// By type, machines of which nobody says where they stand.
+  /// The number of machines of each type whose failure domain is unknown.
   private let nowhere: [Int]
-  /// By need, the last type that counts for it.
+  /// The index of the last machine type that contributes to each need.
   private let lastType: [SpreadTest.Need: Int]
 
-  // What is being looked at.
+  // The state of the current search.
   private var loads: [[Int]] = []
   private var groups: [Int] = []
   private var gone = 0
@@ -55,7 +55,8 @@ struct SpreadSearch {
     }
   }
 
-  /// Those of exactly so many changes, with so many members that are not there, the best first.
+  /// Returns the distributions with exactly `changes` changes, best first. `gone` is the number of
+  /// missing etcd members.
   mutating func spreads(changes: Int, gone: Int) -> [Spread] {
     let further =
       estate.level == nil || !mayOpen
@@ -68,11 +69,11 @@ struct SpreadSearch {
     return found.sorted { $0.rank.lexicographicallyPrecedes($1.rank) }
   }
 
-  /// The number of each place's group.
+  /// Returns the equivalence group of each failure domain.
   private func alike(_ further: Int) -> [Int] {
     var numbers: [[Int]: Int] = [:]
     let old = estate.places.indices.map { place in
-      // Redundant feeds are like no other place.
+      // A location with redundant feeds is equivalent to no other.
       let own = estate.places[place].count > 1 ? [place] : []
       let key = start.map { $0[place] } + own
       let number = numbers[key] ?? numbers.count
@@ -94,7 +95,7 @@ struct SpreadSearch {
     }
     guard index < groups.count else { return settle(type, come: come, go: go, left: left) }
     let old = index < estate.places.count ? start[type][index] : 0
-    // Nothing goes to where two feeds are.
+    // Machines are never added to a location with redundant feeds.
     let isOpen = index >= estate.places.count || estate.places[index].count == 1
     let most = isOpen ? old + left + nowhere[type] : old
     for load in stride(from: most, through: max(0, old - left), by: -1) {
@@ -108,7 +109,8 @@ struct SpreadSearch {
     loads[type][index] = old
   }
 
-  /// What comes in one place and goes from another is one machine that moves.
+  /// Completes one machine type. An arrival in one domain and a departure from another are one
+  /// move.
   private mutating func settle(_ type: Int, come: Int, go: Int, left: Int) {
     let added = come - nowhere[type]
     let changes = added >= 0 ? max(added, go) : go - added
@@ -129,7 +131,7 @@ struct SpreadSearch {
     return counts
   }
 
-  /// Whether a place holds no more than the one before of its group.
+  /// Returns whether a domain holds no more machines than the previous one in its group.
   private func isInOrder(_ type: Int, _ place: Int) -> Bool {
     guard let before = groups[..<place].lastIndex(of: groups[place]) else { return true }
     for type in 0...type where loads[type][before] != loads[type][place] {
@@ -138,8 +140,8 @@ struct SpreadSearch {
     return true
   }
 
-  /// No further domains, then few things in them, then few machines, light ones before heavy ones,
-  /// voters spread evenly, and more in earlier places.
+  /// The cost, in order of priority: new domains, machines in them, total machines, effort, the
+  /// most voting members in one domain, and a preference for earlier domains.
   private var rank: [Int] {
     let old = estate.places.count
     let further = (old..<max(old, groups.count)).map { place in

@@ -1,19 +1,19 @@
 internal import ClusterModel
 
-/// Whether a spread of machines could survive failures, by counting. Whatever fails this test does not
-/// survive; what passes it does where machines are reached as usual, which the model itself tells.
+/// A quick counting test of whether a distribution of machines can meet the goals. Passing it is
+/// necessary but not sufficient, because it ignores how the machines are connected.
 struct SpreadTest {
-  /// What is lost in turn: a majority of voters, the last API server, the last balancer.
+  /// The resources that must remain: an etcd quorum, an API server and a load balancer.
   enum Need: CaseIterable { case votes, serves, balances }
 
   private struct Losses {
     var domains = 0
-    /// By need, what may go beside the domains.
+    /// The individual failures that affect each need, in addition to the lost domains.
     var single: [Need: Int] = [:]
   }
 
   private let losses: [(needs: Set<Need>, losses: Losses)]
-  /// Places that fall with one domain; redundant feeds are taken never to fall.
+  /// Whether each location fails with a single domain. Redundant feeds are assumed never to fail.
   private let isSimple: [Bool]
 
   init(_ goals: [Requirements.Survive], _ estate: Estate) {
@@ -45,13 +45,14 @@ struct SpreadTest {
     let door: Set<Need> = estate.needsBalancer ? [.balances] : []
     return switch service {
     case .etcdQuorum: [.votes]
-    // Kubelets and controllers may have a way of their own.
+    // Kubelets and controllers may bypass the load balancer.
     case .nodeHeartbeats, .scheduling, .reconciliation: [.votes, .serves]
     case .apiWrite, .controlPlane: door.union([.votes, .serves])
     }
   }
 
-  /// Whether so many in each place are enough for one need; `gone` are voters that never answer.
+  /// Returns whether the machine counts per domain satisfy a need. `gone` is the number of missing
+  /// voting members.
   func holds(_ need: Need, _ counts: [Int], gone: Int) -> Bool {
     let total = counts.reduce(0, +)
     return losses.allSatisfy { entry in
@@ -63,6 +64,6 @@ struct SpreadTest {
     }
   }
 
-  /// The most domains that a goal loses at once.
+  /// The most failure domains that any goal loses at once.
   var mostDomains: Int { losses.map(\.losses.domains).max() ?? 0 }
 }

@@ -1,68 +1,68 @@
 package import Syntax
 
-/// One change of a cluster that a team may decide on, at one level of failure domains.
+/// One proposed change to a cluster's machines or settings.
 package enum TopologyChange: Sendable, Hashable {
-  /// What a machine is to its cluster.
+  /// The role of a machine.
   package enum Kind: String, Sendable, CaseIterable {
-    /// A control-plane node, with all that runs on it.
+    /// A control-plane node, with everything that runs on it.
     case master
     /// A machine with an etcd member and no control plane.
     case etcdMember = "etcd-member"
-    /// A balancer on a machine of its own.
+    /// A dedicated load balancer machine.
     case balancer = "load-balancer"
   }
 
-  /// A machine that changes.
+  /// A machine that is placed, moved, added or removed.
   package struct Machine: Sendable, Hashable {
     package let kind: Kind
     package let name: String
-    /// The nearest place that speaks of it; of a new one `nil`.
+    /// The location that declares the machine; `nil` for a new one.
     package let span: Span?
-    /// Its number in the estate; of a new one that of what it is like.
+    /// The index into the layout's machines. For a new machine, this is the index of its template.
     let number: Int
   }
 
-  /// A failure domain to go to.
+  /// A destination failure domain.
   package struct Target: Sendable, Hashable {
     package let name: String
-    /// Whether nothing stands there yet.
+    /// Whether the failure domain does not exist yet.
     package let isNew: Bool
-    /// Whether the name of a new one follows from those that there are, and is not made up.
+    /// Whether the name is real or continues an existing series, rather than being made up.
     package let isNamed: Bool
   }
 
-  /// Programs that refuse their flags start, as these words name them.
+  /// Fixes the flags that keep components from starting. The string names the components.
   case start(String)
-  /// Members of etcd, by name, of which nobody knows the machine have one each.
+  /// Assumes a separate machine for each named etcd member whose machine is unknown.
   case house([String])
-  /// Masters, by name, that stand beside those with a member of etcd get one each.
+  /// Adds an etcd member to each named control-plane node that lacks one.
   case seat([String])
-  /// Every balancer that lists backends lists every API server.
+  /// Adds every API server to every load balancer that lists backends.
   case completeBackends
-  /// Balancers through which nobody gets, or not to every server that they list, let clients through.
+  /// Fixes load balancers that pass no traffic (`isShut`), or none to some of their backends.
   case mendBalancers([String], isShut: Bool)
-  /// Every master can hold the address that one alone holds.
+  /// Lets every control-plane node hold the VIP that only one can hold now.
   case holdOnEachMaster
-  /// Every API server lists every etcd member.
+  /// Makes every API server list every etcd member.
   case listMembers
-  /// Controller managers and schedulers use the API server of their own machine.
+  /// Points controller managers and schedulers at their local API server.
   case askOwnServers
-  /// The endpoint is no longer the address of one machine.
+  /// Points the endpoint at a shared address instead of a single machine.
   case shareEndpoint
   /// kube-vip requests its lease from the local API server instead of through the VIP.
   case leaseLocally
-  /// Members of etcd, by name, that have no vote yet get it.
+  /// Promotes the named etcd learners to voting members.
   case promote([String])
-  /// Takes a member out of etcd's list that is not there.
+  /// Removes a missing member from etcd's member list.
   case forget(member: String)
-  /// Nobody says where it stands, and it has to be here.
+  /// Assigns a failure domain to a machine that has none.
   case place(Machine, in: Target)
   case move(Machine, from: String, to: Target)
-  /// `nil`: no level is named.
+  /// Adds a machine. The target is `nil` if there is no failure domain level.
   case add(Machine, to: Target?)
   case remove(Machine, from: String?)
 
-  /// What is done, as reports name it.
+  /// The name of the action in reports.
   package var action: String {
     switch self {
     case .start: "start-programs"
@@ -84,7 +84,7 @@ package enum TopologyChange: Sendable, Hashable {
     }
   }
 
-  /// The machine that changes; `nil` where a setting does.
+  /// The affected machine; `nil` for a change to settings.
   package var machine: Machine? {
     switch self {
     case .place(let machine, _), .move(let machine, _, _), .add(let machine, _),
@@ -94,7 +94,7 @@ package enum TopologyChange: Sendable, Hashable {
     }
   }
 
-  /// Where it goes.
+  /// The destination failure domain, if there is one.
   package var target: Target? {
     switch self {
     case .place(_, let target), .move(_, _, let target): target
@@ -103,7 +103,7 @@ package enum TopologyChange: Sendable, Hashable {
     }
   }
 
-  /// Whether something has to be done: naming where a machine stands is no work.
+  /// Whether the change requires work. Declaring where a machine runs does not.
   package var isWork: Bool {
     switch self {
     case .place, .house: false

@@ -2,7 +2,7 @@ internal import ClusterModel
 internal import Syntax
 
 extension TopologyEditor {
-  /// `false` where nothing is there that it could be like.
+  /// Adds a machine. Returns `false` if there is no existing machine to use as a template.
   mutating func add(_ new: TopologyChange.Machine, to target: TopologyChange.Target?) -> Bool {
     guard estate.machines.indices.contains(new.number) else { return false }
     let model = estate.machines[new.number]
@@ -45,7 +45,8 @@ extension TopologyEditor {
         name: name, isNameStated: model.members.first.map { members[$0].isNameStated } ?? false,
         clientURLs: [], peerURLs: [], node: node, isLearner: false,
         domains: master == nil ? places(target, like: old, named: name, span) : [], span: span))
-    // Whoever lists every member lists the new one too, and a master that had none its own.
+    // Servers that list all members get the new one, and so does its own node's if that listed
+    // none.
     apiServers = zip(apiServers, own).map { server, isLocal in
       let listed = server.servers.members
       let isNewcomer = listed.isEmpty && master != nil && server.node == master
@@ -53,7 +54,7 @@ extension TopologyEditor {
     }
   }
 
-  /// Whether an API server asks the member of its own machine alone, also where that is the only one.
+  /// Returns whether an API server is configured to use only its local member.
   private func keepsToItself(_ server: APIServer) -> Bool {
     let own = members.indices.filter {
       members[$0].node != nil && members[$0].node == server.node
@@ -64,7 +65,7 @@ extension TopologyEditor {
     return server.servers.members == own && (members.count > 1 || isLocal)
   }
 
-  /// A member for a master that is there and has none.
+  /// Adds an etcd member to an existing control-plane node.
   mutating func addMember(onMaster name: String) {
     guard let index = nodes.firstIndex(where: { $0.isControlPlane && $0.name == name }),
       let model = estate.machines.first(where: { !$0.members.isEmpty })
@@ -115,7 +116,7 @@ extension TopologyEditor {
     return true
   }
 
-  /// A stacked member is called as the others are: like its node, or by a number.
+  /// Returns a name for a stacked member in the style of the others: its node's name, or a number.
   private func memberName(besides node: String) -> String {
     let isLikeNodes = members.allSatisfy { member in
       member.node.map { nodes[$0].name == member.name } ?? false

@@ -1,11 +1,11 @@
 internal import ClusterModel
 internal import Syntax
 
-/// Applies changes to a cluster, as a team would: new machines are like those that are there. What is
-/// taken out goes when the result is asked for, so that numbers hold until then.
+/// Applies changes to a cluster, and models new machines on existing ones. Removals are deferred
+/// until the result is built, so that indices stay valid.
 struct TopologyEditor {
   let estate: Estate
-  /// Whether a machine that moves is taken to be the same one, with its addresses.
+  /// Whether a moved machine keeps its addresses.
   var keepsAddresses = true
   var nodes: [Node]
   var members: [Member]
@@ -33,13 +33,13 @@ struct TopologyEditor {
     balancers = cluster.balancers
   }
 
-  /// The cluster after all of these; `nil` where one cannot be made.
+  /// Returns the cluster after the changes, or `nil` if one of them cannot be applied.
   static func result(
     of changes: [TopologyChange], _ estate: Estate, keepsAddresses: Bool = true
   ) -> Cluster? {
     var editor = TopologyEditor(estate)
     editor.keepsAddresses = keepsAddresses
-    // What API servers and balancers list is settled for all that there will be.
+    // Change machines first, so that endpoint and backend lists include the new ones.
     for change in changes where change.machine != nil && !editor.make(change) { return nil }
     for change in changes where change.machine == nil && !editor.make(change) { return nil }
     return editor.result
@@ -102,8 +102,8 @@ struct TopologyEditor {
     }
   }
 
-  /// The target, and what goes with it: wider domains are those of whatever stands there, narrower
-  /// ones nobody shares.
+  /// Returns the failure domains of a machine in `target`. It shares the wider domains of its
+  /// neighbors there, and gets narrower domains of its own.
   func places(
     _ target: TopologyChange.Target?, like old: [DomainPlace], named name: String, _ span: Span
   ) -> [DomainPlace] {

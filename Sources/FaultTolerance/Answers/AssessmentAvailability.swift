@@ -2,15 +2,14 @@ package import ClusterModel
 internal import Reliability
 
 extension Assessment {
-  /// The fraction of time the service is down under the cluster's assumptions, by independent
-  /// failures of what has a probability; `nil` without any, or where it is not known.
+  /// Returns the fraction of time that a service is down, assuming independent failures at the
+  /// stated rates. The result is `nil` if there are no rates or the service's status is unknown.
   package func unavailability(of service: Service) -> Double? {
     weighed(service)?.unavailability
   }
 
-  /// All that the assumptions say of a service; `nil` where `unavailability(of:)` is, where it
-  /// does not work with nothing failed, and where the
-  /// minimal cut sets or the importance of events are beyond the budget.
+  /// Returns the full availability analysis of a service. The result is `nil` if its unavailability
+  /// is unknown, if it is already down, or if the analysis exceeds the budget.
   package func availability(of service: Service) -> Availability? {
     guard status(of: service) == .works, let weighed = weighed(service) else { return nil }
     if let known = weighed.details { return known }
@@ -19,7 +18,7 @@ extension Assessment {
     return details
   }
 
-  /// The classes that can stop a service and of which no element is given a probability.
+  /// Returns the classes that can take a service down, but have no failure rate.
   package func classesTakenForSure(by service: Service) -> [FailureClass] {
     guard let chances, case .when(let formula)? = model.failing[service] else { return [] }
     let support = Set(model.formulas.events(under: formula))
@@ -54,8 +53,8 @@ extension Assessment {
       meanHoursDown: frequency.flatMap { isMoving ? unavailability / $0 : nil })
   }
 
-  /// By event, how likely it has happened, 0 where nothing is assumed; `nil` without assumptions,
-  /// and where machines are assumed to fail of which it is not known what stands on them.
+  /// Returns the probability of each event, with 0 for those without a rate. The result is `nil` if
+  /// there are no rates, or if machines have one but their etcd members are unknown.
   func chances(for service: Service) -> [Double]? {
     guard let chances else { return nil }
     let machines = model.elementClass(.machine)?.events ?? []
@@ -65,7 +64,7 @@ extension Assessment {
     return chances
   }
 
-  /// By event; `nil` without assumptions, and where all are about things that are not there.
+  /// The probability of each event; `nil` if no rate applies to any element of the cluster.
   var assumedChances: [Double]? {
     guard let assumptions = cluster.stated.assumptions,
       !assumptions.classes.isEmpty || !assumptions.elements.isEmpty
@@ -74,7 +73,7 @@ extension Assessment {
     return assumed.allSatisfy { $0 == nil } ? nil : assumed.map { $0 ?? 0 }
   }
 
-  /// A node is an element of two classes; what is said of nodes is nearer.
+  /// Returns an element's failure rate. For a node, the `node` rate overrides the `machine` rate.
   private func failing(of element: Element) -> Assumptions.Failing? {
     let found = cluster.stated.assumptions?.failing(of: element.failureClass.name, element.name)
     guard found == nil, element.failureClass == .node else { return found }

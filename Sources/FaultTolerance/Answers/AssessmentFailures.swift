@@ -2,16 +2,16 @@ package import ClusterModel
 internal import Reliability
 
 extension Assessment {
-  /// Whether a service survives failures.
+  /// The result of checking a service against a set of failures.
   package enum Survival: Sendable, Hashable {
     case survives
-    /// These stop it; none where it is down as described.
+    /// The service fails. `witness` is a minimal example, and is empty if it is already down.
     case fails(witness: [Element])
     case unknown(String)
   }
 
-  /// What still works after all of these have failed; what the cluster does not have changes
-  /// nothing. `suspectingUnplaced`: whatever may stand there too has failed with them.
+  /// Returns the status of each service after the elements fail. Unknown elements are ignored. With
+  /// `suspectingUnplaced`, anything that may share a failed domain or machine fails too.
   package func afterFailing(
     _ elements: [Element], suspectingUnplaced: Bool = false
   ) -> [Service: ServiceStatus] {
@@ -23,8 +23,8 @@ extension Assessment {
       uniqueKeysWithValues: Service.allCases.map { ($0, model.status(of: $0, in: states)) })
   }
 
-  /// Whether the service survives every combination of these failures at the same time. A witness
-  /// is as small as any, in the order of `failures`.
+  /// Returns whether a service survives every combination of these simultaneous failures. A witness
+  /// has minimal size, and follows the order of `failures`.
   package func survives(_ failures: [Requirements.Failures], service: Service) -> Survival {
     switch status(of: service) {
     case .down: return .fails(witness: [])
@@ -48,7 +48,7 @@ extension Assessment {
     return .survives
   }
 
-  /// Whether the service survives these failures while any one node is drained.
+  /// Returns whether a service survives these failures while any one node is drained.
   package func duringMaintenance(
     _ failures: [Requirements.Failures], service: Service
   ) -> Survival {
@@ -59,8 +59,8 @@ extension Assessment {
       [.init(className: FailureClass.node.name, count: nodes)] + others, service: service)
   }
 
-  /// Failures that stop the service, as few as possible; empty where none do, `nil` where that is
-  /// beyond the budget.
+  /// Returns a smallest set of failures that takes the service down. The result is empty if there
+  /// is none, and `nil` if the search exceeds the budget.
   private func witness(
     _ failures: [Requirements.Failures], _ service: Service, in model: SystemModel
   ) -> [Element]? {
@@ -77,7 +77,7 @@ extension Assessment {
     }
   }
 
-  /// Each event under the first of the classes that it was counted in.
+  /// Returns the elements of a cut set, each under the first requested class that contains it.
   private func elements(of stop: [Int], _ failures: [Requirements.Failures]) -> [Element] {
     var left = Set(stop)
     return failures.compactMap { model.elementClass($0.failureClass) }.flatMap { elements in

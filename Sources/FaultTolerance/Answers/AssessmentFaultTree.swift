@@ -1,34 +1,34 @@
 package import ClusterModel
 internal import Reliability
 
-/// When a service is down, as gates over events, for programs that compute fault trees.
+/// The fault tree of a service, for export to fault tree analysis tools.
 package struct ServiceFaultTree: Sendable {
-  /// What a gate is made of.
+  /// An input of a gate.
   package enum Part: Sendable, Hashable {
-    /// A basic event, by its place in `events`.
+    /// A basic event, by its index in `events`.
     case event(Int)
-    /// A gate before this one, by its place in `gates`.
+    /// An earlier gate, by its index in `gates`.
     case gate(Int)
   }
 
   /// A basic event.
   package struct Event: Sendable {
-    /// `class:name`.
+    /// The name of the event, as `class:name`.
     package let label: String
     package let unavailability: Double
   }
 
-  /// Down with `need` of their parts. The last one is the root; empty where the service is never down,
-  /// or always.
+  /// The gates, each of which fails when `need` of its inputs do. The last is the root. There are
+  /// none if the service is never down or always down.
   package let gates: [(need: Int, parts: [Part])]
-  /// Whether it is down, whatever happens; of use where there are no gates.
+  /// Whether the service is always down, which disambiguates an empty tree.
   package let isAlwaysDown: Bool
   package let events: [Event]
 }
 
 extension Assessment {
-  /// The fault tree of a service over the events that the assumptions give a probability; `nil`
-  /// where `unavailability(of:)` is.
+  /// Returns the fault tree of a service over the events that have a failure rate, or `nil` if its
+  /// unavailability is unknown.
   package func faultTree(of service: Service) -> ServiceFaultTree? {
     guard case .when(let formula)? = model.failing[service], let chances = chances(for: service)
     else { return nil }

@@ -2,17 +2,16 @@ internal import ClusterModel
 internal import Reliability
 
 extension Assessment {
-  /// Elements of one question beyond which no answer is sought: it would take seconds.
+  /// The most elements in one query. Larger queries would take seconds.
   static let mostElements = 256
   static let budgetReason =
     "the cluster is too large for an exact answer (budget: \(mostElements) components, "
     + "\(BudgetExceeded.standardNodeBudget) decision diagram nodes)"
 
-  /// Why failures of machines are not judged; `nil` where they are.
+  /// The reason why machine failures cannot be evaluated, if there is one.
   package var machineGap: String? { model.machineGaps[.controlPlane] }
 
-  /// Why failures of one class cannot be counted for a service whose status is known; `nil` where
-  /// they can.
+  /// Returns the reason why failures of a class cannot be counted for a service, if there is one.
   func gap(of service: Service, against failureClass: FailureClass) -> String? {
     switch failureClass {
     case .node, .machine: return model.machineGaps[service]
@@ -22,8 +21,7 @@ extension Assessment {
     }
   }
 
-  /// The same, once it is known what those elements do that are known: one that stops the service
-  /// alone does so wherever the rest stands.
+  /// Returns the same reason, unless a single point of failure makes the missing facts irrelevant.
   func gap(
     of service: Service, against failureClass: FailureClass, _ answer: ClassAnswer
   ) -> String? {

@@ -1,10 +1,11 @@
 package import ClusterModel
 
 extension Assessment {
-  /// How long after its holder's crash a standby takes the lease over, of the controller managers
-  /// (`.controllerManager`) or schedulers (`.scheduler`). Nothing is known, or there is none, where
-  /// flags are not known, refused or switch leader election off, and where there is one replica.
-  /// The mean is there where the replicas are counted and have the same timings.
+  /// Returns the time from a leader's crash until a standby controller manager or scheduler takes
+  /// over.
+  ///
+  /// The time is unknown if there is one replica, or if the flags are unknown, invalid or disable
+  /// leader election. The mean requires a known number of replicas with identical timings.
   package func takeover(of component: Component) -> Takeover {
     let invocations = cluster.invocations(of: component)
     let replicas = cluster.isControlPlaneComplete ? invocations.count : nil
@@ -23,7 +24,7 @@ extension Assessment {
       latestSeconds: latest(timings), marginSeconds: timings.map(\.marginSeconds).min())
   }
 
-  /// Any replica may hold the lease; the keenest of the others takes it over at the latest then.
+  /// Returns the worst case over all possible leaders, in which the fastest standby takes over.
   private func latest(_ timings: [LeaseTiming]) -> Double? {
     timings.indices.map { holder in
       let others = timings.indices.filter { $0 != holder }.map { timings[$0].retrySeconds }

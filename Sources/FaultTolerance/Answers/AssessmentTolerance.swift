@@ -2,7 +2,7 @@ package import ClusterModel
 internal import Reliability
 
 extension Assessment {
-  /// What one service survives of one class.
+  /// Computes a service's tolerance for failures of one class.
   func findTolerance(of service: Service, against elements: ElementClass) -> ToleranceRow {
     func row(
       _ figures: ToleranceRow.Figures?, reason: String? = nil, isUpperBound: Bool = false
@@ -25,8 +25,8 @@ extension Assessment {
       isUpperBound: known != nil || couldBeLess(than: figures, of: service, against: elements))
   }
 
-  /// Whether names that are missing at this level could lower a figure: a cut is at its smallest
-  /// when all that has no name hangs on one of the domains in it.
+  /// Returns whether missing failure domains could lower the figures. The worst case is that every
+  /// unplaced machine is in a domain that fails.
   private func couldBeLess(
     than figures: ToleranceRow.Figures, of service: Service, against elements: ElementClass
   ) -> Bool {
@@ -36,9 +36,8 @@ extension Assessment {
     return least < figures.guaranteed || (diagram.largestSurvived() ?? 0) < figures.bestCase
   }
 
-  /// How many further failures of some elements of one class the service survives for sure once
-  /// others have failed: 0 where it works with nothing to spare. `nil` where it is down then, where
-  /// that is not known, or where none of them can stop it.
+  /// Returns how many of `elements` can still fail after `others` have failed. The result is `nil`
+  /// if the service is already down or unknown, or if those elements cannot take it down.
   package func left(
     of service: Service, among elements: [Element], afterFailing others: [Element]
   ) -> Int? {
@@ -56,8 +55,8 @@ extension Assessment {
     return diagram.smallestCut().map { $0 - 1 }
   }
 
-  /// What a service survives of some elements of one class; `nil` where it does not work with
-  /// nothing failed, or that is not known.
+  /// Returns a service's tolerance for failures among some elements of one class, or `nil` if the
+  /// service is down or its status is unknown.
   package func figures(of service: Service, among elements: [Element]) -> ToleranceRow.Figures? {
     guard status(of: service) == .works, let failureClass = elements.first?.failureClass,
       case .when(let formula)? = model.failing[service],
@@ -72,7 +71,7 @@ extension Assessment {
 }
 
 extension ClassAnswer {
-  /// The figures of so many elements; `stopping` are those that are these base events.
+  /// Returns the figures for `total` elements. `stopping` maps base events to elements.
   fileprivate func figures(
     of total: Int, stopping: (Set<Int>) -> [Element]
   ) -> ToleranceRow.Figures {

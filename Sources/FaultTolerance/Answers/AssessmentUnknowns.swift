@@ -2,12 +2,12 @@ package import ClusterModel
 internal import Syntax
 
 extension Assessment {
-  /// What is not known, and what was taken for granted instead; last, what nobody has the time to answer.
+  /// The missing facts and resulting assumptions, followed by any query that exceeded the budget.
   package var unknowns: [Gap] { openFacts + budgetGaps }
 
-  /// What is not known of the cluster: its own gaps first, then those that show when it is assessed.
+  /// The cluster's own missing facts, followed by those that the assessment finds.
   package var openFacts: [Gap] {
-    // Several machines may leave the same open.
+    // Several machines may report the same missing fact.
     var messages: Set<String> = []
     var gaps = cluster.gaps.filter { messages.insert("\($0.about) \($0.message)").inserted }
     if cluster.stated.controlPlaneRunner != nil, cluster.nodes.isEmpty { return gaps }
@@ -39,12 +39,12 @@ extension Assessment {
           "the number of \(title.isEmpty ? "etcd " : "")members\(title) is unknown", at: etcd.anchor
         ))
     }
-    // Where only etcd is described, its members are what is asked for.
+    // If the input describes only etcd, its member count matters most.
     let isEtcdAlone = cluster.controlPlaneNodes.isEmpty && !cluster.etcd.members.isEmpty
     return isEtcdAlone ? gaps.reversed() : gaps
   }
 
-  /// Lists of etcd endpoints that nobody states, or that cannot be known.
+  /// The missing fact about the API servers' etcd endpoints, if they are assumed or unknown.
   private var endpointGap: Gap? {
     if cluster.otherStore != nil { return nil }
     for server in cluster.apiServers {
@@ -113,7 +113,7 @@ extension Assessment {
       at: cluster.kubernetesVersion?.span)
   }
 
-  /// What has no name at a level at which the others have one, where that could lower a figure.
+  /// The missing failure domains that could lower a tolerance figure.
   private var levelGaps: [Gap] {
     cluster.levels.flatMap { level -> [Gap] in
       guard let unplaced = model.unplaced[level] else { return [] }

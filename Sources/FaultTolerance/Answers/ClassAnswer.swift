@@ -1,9 +1,9 @@
-/// What some base events can do to a formula.
+/// The tolerance of a failure formula for one set of base events.
 struct ClassAnswer {
-  /// The first in name order among the smallest sets that make it true; `nil` where none does.
+  /// The smallest cut set that is first in name order; `nil` if there is none.
   let weakestCut: [Int]?
-  /// The most events that may have happened with it still false; `nil` where it is never false.
+  /// The most events that can occur while the formula stays false; `nil` if it is always true.
   let bestCase: Int?
-  /// The number of minimal sets, in decimals.
+  /// The number of minimal cut sets, as a decimal string.
   let cuts: String
 }

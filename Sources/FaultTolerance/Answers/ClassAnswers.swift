@@ -1,13 +1,13 @@
 internal import Reliability
 
-/// How the formulas of a model take the failures of the same base events. Different formulas often
-/// come to the same diagram there, which is answered once.
+/// A cache of `ClassAnswer` values for one set of base events. Different formulas often reduce to
+/// the same decision diagram, which is then analyzed only once.
 final class ClassAnswers {
   let model: SystemModel
-  /// In name order.
+  /// The base events, in name order.
   let events: [Int]
-  /// `nil` once all formulas together are beyond the budget: then each is built alone, so that it
-  /// does not matter what was asked before.
+  /// The shared diagrams; `nil` once they exceed the budget together. Each formula is then built
+  /// separately, so that results do not depend on the order of queries.
   private var diagrams: FormulaDiagrams?
   private var answers: [Int: ClassAnswer?] = [:]
 
@@ -17,7 +17,7 @@ final class ClassAnswers {
     diagrams = FormulaDiagrams(order: model.inOrder(events))
   }
 
-  /// `nil` beyond the budget, also where only the count of cuts is.
+  /// Returns the result for a formula, or `nil` if the diagram or its cut sets exceed the budget.
   func answer(to formula: Formula) -> ClassAnswer? {
     guard let number = number(of: formula) else { return diagram(of: formula).flatMap(answer) }
     if let known = answers[Int(number)] { return known }
@@ -26,7 +26,7 @@ final class ClassAnswers {
     return answer
   }
 
-  /// `nil` beyond the budget.
+  /// Returns the decision diagram of a formula, or `nil` if it exceeds the budget.
   func diagram(of formula: Formula) -> DecisionDiagram? {
     if let number = number(of: formula) { return diagrams?.diagram(number) }
     return try? DecisionDiagram(model.formulas, root: formula, order: model.inOrder(events))

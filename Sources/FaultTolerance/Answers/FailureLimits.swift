@@ -1,15 +1,15 @@
 internal import ClusterModel
 internal import Reliability
 
-/// Failures of several classes at the same time, as limits on base events.
+/// Simultaneous failures of several classes, expressed as limits on base events.
 struct FailureLimits {
   let limits: [FailureLimit]
-  /// Every event that may happen.
+  /// The events that may occur.
   let events: Set<Int>
-  /// The events class by class as they were asked for, in name order.
+  /// The events in the requested class order, and by name within each class.
   let ranking: [Int]
 
-  /// A node is an element of `node` and of `machine`: where both may fail, either may pay for it.
+  /// A node is in both `node` and `machine`, so its failure may count against either limit.
   init(_ failures: [Requirements.Failures], _ classes: [ElementClass]) {
     let asked = failures.compactMap { failure in
       classes.first { $0.failureClass == failure.failureClass }.map { ($0, max(0, failure.count)) }

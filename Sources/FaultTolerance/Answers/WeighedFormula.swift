@@ -1,15 +1,16 @@
 internal import Reliability
 
-/// What assumptions say of a formula; the details are added when somebody asks for them.
+/// A failure formula with its event probabilities. The detailed analysis is cached on first use.
 final class WeighedFormula {
-  /// All that come to the same diagram.
+  /// The formulas that reduce to this diagram.
   var formulas: Set<Formula>
   let diagram: DecisionDiagram
-  /// By base event.
+  /// The probability of each base event.
   let chances: [Double]
-  /// How likely the formula holds.
+  /// The probability that the formula is true.
   let unavailability: Double
-  /// `nil`: nobody has asked; `nil` in it: beyond the budget.
+  /// The cached analysis; `nil` if it is not computed yet, and `.some(nil)` if it exceeds the
+  /// budget.
   var details: Availability??
 
   init(_ formula: Formula, _ diagram: DecisionDiagram, _ chances: [Double]) {
@@ -19,13 +20,13 @@ final class WeighedFormula {
     unavailability = diagram.probability(of: chances)
   }
 
-  /// What single events contribute, by `critical` falling, then by name; `birnbaum` is that of the
-  /// diagram.
+  /// Returns the importance measures of each event, by descending criticality and then by name.
+  /// `birnbaum` has the diagram's Birnbaum importances.
   func importance(_ birnbaum: [Int: Double], named labels: [String]) -> [Availability.Importance] {
     diagram.order.map { event in
       let own = chances[event]
       let difference = birnbaum[event] ?? 0
-      // Down with the event: what is down anyway, and what only the event brings down.
+      // P(down | event) = P(down) + (1 − p) · Birnbaum importance.
       let failed = unavailability + (1 - own) * difference
       let sound = probability(without: event, own * difference)
       return Availability.Importance(
@@ -38,8 +39,8 @@ final class WeighedFormula {
     }
   }
 
-  /// How often it goes down in an hour; `nil` where a time to repair is missing. An event goes down
-  /// once in `repairHours / unavailability` hours.
+  /// Returns the outages per hour, or `nil` if a repair time is missing. An event occurs once every
+  /// `repairHours / unavailability` hours.
   func frequency(_ birnbaum: [Int: Double], repairHours: (Int) -> Double?) -> Double? {
     var total = 0.0
     for event in diagram.order {
@@ -50,7 +51,7 @@ final class WeighedFormula {
   }
 
   private func probability(without event: Int, _ share: Double) -> Double {
-    // A difference loses one digit where it is a tenth of what it is taken from.
+    // Recompute if the subtraction would lose more than one digit to cancellation.
     let difference = unavailability - share
     if difference > 0.1 * unavailability { return difference }
     var changed = chances

@@ -1,7 +1,7 @@
 internal import ClusterModel
 
-/// A class of things that fail, with its elements in name order. An element is a base event under
-/// the class's name: a node is an element of `node` and of `machine`.
+/// The elements of one failure class, in name order. Classes can share base events: a node is an
+/// element of both `node` and `machine`.
 struct ElementClass {
   let failureClass: FailureClass
   private(set) var elements: [(element: Element, event: Int)]
@@ -13,17 +13,17 @@ struct ElementClass {
     }.map { (Element(failureClass, $0.name), $0.event) }
   }
 
-  /// The class without these events; `nil` where nothing is left of it.
+  /// Returns the class without these events, or `nil` if it would be empty.
   func without(_ events: Set<Int>) -> ElementClass? {
     var left = self
     left.elements.removeAll { events.contains($0.event) }
     return left.elements.isEmpty ? nil : left
   }
 
-  /// In name order.
+  /// The base events, in name order.
   var events: [Int] { elements.map(\.event) }
 
-  /// The elements that are these base events, in name order.
+  /// Returns the elements for these base events, in name order.
   func elements(of events: Set<Int>) -> [Element] {
     elements.filter { events.contains($0.event) }.map(\.element)
   }

@@ -2,11 +2,11 @@ internal import ClusterModel
 internal import Syntax
 
 extension Inventory {
-  /// Events that stand in one place and their domains.
+  /// The events of one machine, with its failure domains.
   private typealias Block = (places: [DomainPlace], events: [Int])
 
-  /// The order of base events in decision diagrams: by the outermost failure domain, then the next,
-  /// then by machine with all that runs on it. Such blocks keep diagrams small.
+  /// Returns the variable order for decision diagrams: by failure domain from the widest level
+  /// down, and then by machine. Keeping related events adjacent keeps the diagrams small.
   func order(of cluster: Cluster) -> [Int] {
     let levels = cluster.levels
     let blocks = blocks(of: cluster).map { block in

@@ -1,16 +1,16 @@
 internal import ClusterModel
 internal import Syntax
 
-/// Through what clients reach API servers.
+/// The path by which clients reach the API servers.
 enum FrontDoor {
-  /// Not every balancer is known: these API servers, by index, are taken to be reachable. Balancers that
-  /// nobody names know the same ones as those that are known.
+  /// The list of load balancers may be incomplete, and these API servers are assumed to be
+  /// reachable. Unknown load balancers are assumed to have the same backends as the known ones.
   case open([Int])
   /// The endpoint is the address of one API server's node.
   case server(Int)
-  /// Any one of these balancers, by index.
+  /// Clients can use any of these load balancers, given by index.
   case balancers([Int])
-  /// Which balancer clients depend on is not known; the text says why.
+  /// The load balancer that clients use is unknown, for the given reason.
   case unknown(String)
 
   init(of cluster: Cluster) {
@@ -26,11 +26,11 @@ enum FrontDoor {
       self = .balancers(cluster.endpointBalancers)
       return
     }
-    // Workers' own balancers are no way in for other clients, unless nothing else is given.
+    // Node-local load balancers serve only their own node, so they are a last resort.
     let all = Array(cluster.balancers.indices)
     let shared = all.filter { cluster.balancers[$0].kind != .nodeLocal }
-    // A partial list of balancers would make the front door look weaker than it is, unless none of those
-    // that are known lets anybody through.
+    // A partial list of load balancers would understate the redundancy. Use it only if all the
+    // known ones are broken.
     guard cluster.stated.balancersStatedAt != nil, !all.isEmpty else {
       let isShut = !shared.isEmpty && shared.allSatisfy { Self.isShut($0, cluster) }
       self = isShut ? .balancers(shared) : .open(Self.known(shared, cluster))
@@ -39,7 +39,7 @@ enum FrontDoor {
     self = Self.standingIn(shared.isEmpty ? all : shared, cluster)
   }
 
-  /// The balancers that lead clients to API servers, where there may be others.
+  /// Returns the known working load balancers, if the list may be incomplete.
   static func somePart(of cluster: Cluster) -> FrontDoor? {
     guard case .open = FrontDoor(of: cluster) else { return nil }
     let known = cluster.balancers.indices.filter {
@@ -49,19 +49,20 @@ enum FrontDoor {
     return known.isEmpty ? nil : standingIn(known, cluster)
   }
 
-  /// Whether a balancer sends to none of the API servers behind it, however well they are.
+  /// Returns whether a load balancer routes to none of its API servers even when they are healthy.
   private static func isShut(_ balancer: Int, _ cluster: Cluster) -> Bool {
     let balancer = cluster.balancers[balancer]
     return !cluster.apiServers.isEmpty && balancer.leadsSomewhere(evenDisabled: true)
       && cluster.apiServers(behind: balancer).isEmpty
   }
 
-  /// The API servers that these balancers send to; all of them where one may know any.
+  /// Returns the API servers behind these load balancers, or all of them if a backend list is
+  /// uncertain.
   private static func known(_ balancers: [Int], _ cluster: Cluster) -> [Int] {
     let all = Array(cluster.apiServers.indices)
     guard case .balancers(let balancers) = standingIn(balancers, cluster) else { return all }
     let servers = balancers.map { cluster.balancers[$0] }.flatMap { balancer in
-      // One that is only assumed is taken to be behind it.
+      // An assumed API server is also assumed to be a backend.
       let missing = cluster.apiServers(missingBehind: balancer).filter { server in
         cluster.controlPlaneBasis == .stated
           || cluster.apiServers[server].node.map { !cluster.nodes[$0].addresses.isEmpty } ?? false
@@ -71,7 +72,7 @@ enum FrontDoor {
     return servers.isEmpty ? all : Set(servers).sorted()
   }
 
-  /// Of balancers with virtual addresses, those that hold the one that clients use.
+  /// Returns the load balancers that can hold the VIP that clients use, or all if there is no VIP.
   private static func standingIn(_ balancers: [Int], _ cluster: Cluster) -> FrontDoor {
     let vips = Set(balancers.compactMap { cluster.balancers[$0].vip.map { host(of: $0.value) } })
     if vips.isEmpty { return .balancers(balancers) }
@@ -85,7 +86,7 @@ enum FrontDoor {
     return .unknown("the endpoint matches none of the load balancers' VIPs (\(names))")
   }
 
-  /// Through what kubelets reach API servers, where that is not the way of all clients.
+  /// Returns the kubelets' path to the API servers, if it differs from that of other clients.
   static func ofKubelets(in cluster: Cluster) -> FrontDoor? {
     let local = cluster.balancers.indices.filter { cluster.balancers[$0].kind == .nodeLocal }
     if !local.isEmpty { return .balancers(local) }
@@ -102,7 +103,7 @@ enum FrontDoor {
     }
   }
 
-  /// The host of an address with or without a port, in one comparable form.
+  /// Returns the normalized host of an address with or without a port.
   private static func host(of endpoint: String) -> String {
     let host = EndpointURL.parse(endpoint)?.host ?? endpoint
     return IPAddress.parse(host).map { String(describing: $0) } ?? host.lowercased()

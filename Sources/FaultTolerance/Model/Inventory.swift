@@ -1,19 +1,20 @@
 package import ClusterModel
 internal import Syntax
 
-/// The base events of a cluster: what can fail by itself, numbered, and in which classes it counts.
+/// The numbered base events of a cluster, and their failure classes. A base event is something that
+/// can fail on its own.
 struct Inventory {
   private(set) var events: [Element] = []
   private(set) var classes: [ElementClass] = []
   private(set) var nodes: [Int] = []
-  /// By etcd cluster, the main one first, then member.
+  /// The events of the etcd members, grouped by etcd cluster with the main one first.
   private(set) var members: [[Int]] = []
   private(set) var apiServers: [Int] = []
   private(set) var controllerManagers: [Int] = []
   private(set) var schedulers: [Int] = []
-  /// `nil`: a balancer that never fails.
+  /// The event of each load balancer; `nil` if it never fails.
   private(set) var balancers: [Int?] = []
-  /// The balancer's own machine; `nil` where it has none.
+  /// The event of each load balancer's dedicated machine; `nil` if it has none.
   private(set) var hosts: [Int?] = []
   private(set) var domains: [String: [String: Int]] = [:]
   private(set) var dependencies: [Int] = []
@@ -40,14 +41,14 @@ struct Inventory {
     classes = makeClasses(cluster)
   }
 
-  /// Sections of one program fail together, and stand on one machine.
+  /// Adds the load balancers. Sections of one process share a machine and fail together.
   private mutating func addBalancers(_ cluster: Cluster) {
     var programs: [LoadBalancer.Program: Int] = [:]
     var machines: [LoadBalancer.Program: Int] = [:]
     for balancer in cluster.balancers {
       let fails = Self.canFail(balancer, cluster.stated.assumptions)
       balancers.append(fails ? add(.loadBalancer, balancer, &programs) : nil)
-      // kube-vip is a pod on masters, whichever they are.
+      // kube-vip runs on control-plane nodes, even if it is unknown which ones.
       let ownsHost =
         balancer.kind.isSelfRun && balancer.node == nil && balancer.kubeVIP == nil
       hosts.append(ownsHost ? add(.machine, balancer, &machines) : nil)
@@ -65,8 +66,8 @@ struct Inventory {
     return event
   }
 
-  /// Clouds, DNS and workers' own balancers are taken to be always there, unless something is said
-  /// about their failing.
+  /// Returns whether a load balancer can fail. Cloud, DNS and node-local ones are assumed not to,
+  /// unless they have a failure domain or a failure rate.
   static func canFail(_ balancer: LoadBalancer, _ assumptions: Assumptions?) -> Bool {
     balancer.kind.isSelfRun || !balancer.domains.isEmpty
       || assumptions?.failing(of: FailureClass.loadBalancer.name, balancer.name) != nil
@@ -81,7 +82,7 @@ struct Inventory {
     let numbers: [(FailureClass, [Int])] = [
       (.node, nodes), (.etcdMember, members.flatMap(\.self)), (.apiServer, apiServers),
       (.controllerManager, controllerManagers), (.scheduler, schedulers),
-      // Sections of one program have one event.
+      // Sections of one process share an event.
       (.loadBalancer, balancers.compactMap(\.self).uniqued),
       (.machine, nodes + hosts.compactMap(\.self).uniqued + workers.values),
     ]
@@ -101,12 +102,12 @@ struct Inventory {
 }
 
 extension Cluster {
-  /// The places of something that has some of its own and stands on a node.
+  /// Returns a component's own failure domains plus those of its node.
   package func places(_ own: [DomainPlace], on node: Int?) -> [DomainPlace] {
     own + (node.map { nodes[$0].domains } ?? [])
   }
 
-  /// Every place in which something is said to stand.
+  /// The failure domains of all nodes, etcd members and load balancers.
   package var places: [DomainPlace] {
     nodes.flatMap(\.domains) + etcdClusters.flatMap(\.members).flatMap(\.domains)
       + balancers.flatMap(\.domains)

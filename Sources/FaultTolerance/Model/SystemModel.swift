@@ -2,31 +2,31 @@ internal import ClusterModel
 internal import Reliability
 internal import Syntax
 
-/// A cluster as failure formulas over base events, from places over machines and processes to
-/// services: what has to fail for each service to stop.
+/// A cluster expressed as Boolean failure formulas over base events. The formulas build up from
+/// failure domains, through machines and processes, to the condition that takes each service down.
 final class SystemModel {
-  /// What is known of when a service stops.
+  /// The failure condition of a service.
   enum Failing {
-    /// It stops when this formula is true.
+    /// The service is down when this formula is true.
     case when(Formula)
-    /// Not enough is known; the text says what is missing.
+    /// The condition is unknown, for the given reason.
     case unknown(String)
   }
 
   let cluster: Cluster
   let inventory: Inventory
   let frontDoor: FrontDoor
-  /// The way of kubelets.
+  /// The kubelets' path to the API servers.
   let kubeletDoor: FrontDoor
-  /// By balancer, the API servers that it sends to while they are well.
+  /// The healthy API servers that each load balancer routes to.
   let backends: [[Int]]
-  /// The other etcd clusters that an API server needs to serve.
+  /// The indices of the override clusters that API servers need in order to be ready.
   let neededOverrides: [Int]
   var formulas = FailureModel()
   var failing: [Service: Failing] = [:]
-  /// Why failures of machines cannot be counted, where that is so, by service.
+  /// The reason why machine failures cannot be counted, for each affected service.
   var machineGaps: [Service: String] = [:]
-  /// When failures take away every balancer that is known, of which there may be others.
+  /// True when every known load balancer is lost, if the list may be incomplete.
   var knownDoorClosed = Formula.never
   /// True when the VIP is lost because no remaining kube-vip can reach its lease.
   var leaseUnreachable = Formula.never
@@ -35,31 +35,32 @@ final class SystemModel {
   private(set) var workersDown: [String: Formula] = [:]
   /// The condition under which each dependency is down.
   private(set) var dependenciesDown: [Formula] = []
-  /// By etcd cluster, the main one first, then member.
+  /// The condition under which each member is down, grouped by etcd cluster with the main one
+  /// first.
   private(set) var membersDown: [[Formula]] = []
   private(set) var balancersDown: [Formula] = []
-  /// What takes a balancer's machine away, and its virtual address with it.
+  /// The condition under which each load balancer's machine is down, which releases its VIP.
   private(set) var balancerHostsDown: [Formula] = []
-  /// What stops an API server, lost quorum apart, which stops all of them.
+  /// The condition under which each API server is down, apart from a loss of quorum.
   private(set) var serversDown: [Formula] = []
-  /// What has no name at a level, though it stands somewhere, by level.
+  /// The elements that have no failure domain, keyed by level.
   private(set) var unplaced: [String: [(element: Element, span: Span)]] = [:]
-  /// What is not there, whatever else happens.
+  /// The elements that are already down.
   let gone: Set<Element>
-  /// Any domain of a suspect level.
+  /// The condition that any domain has failed, for each worst-case level.
   private var suspectDown: [String: Formula] = [:]
-  /// Base events in an order that keeps what stands together, together: small diagrams.
+  /// The variable order for decision diagrams.
   private(set) lazy var order = inventory.order(of: cluster)
-  /// The classes that have elements which can still fail, in the order of reports.
+  /// The classes with elements that can still fail, in report order.
   private(set) lazy var classes = inventory.classes.compactMap { [lost = lostEvents] in
     $0.without(lost)
   }
 
-  /// The base events, each under the class that it has in reports.
+  /// The base events, each under the class that reports use.
   var events: [Element] { inventory.events }
 
-  /// Everything that has no name at one of `suspectLevels` falls with each of its domains: the
-  /// worst that the missing names could mean. What is `gone` is down already, and can fail no more.
+  /// Builds the model. At each of `suspectLevels`, an element without a failure domain fails with
+  /// every domain, which is the worst case. The `gone` elements are already down.
   init(_ cluster: Cluster, suspectLevels: Set<String> = [], gone: Set<Element> = []) {
     self.cluster = cluster
     self.gone = gone
@@ -79,12 +80,13 @@ final class SystemModel {
 
   // MARK: Building
 
-  /// That something has failed by itself.
+  /// Returns the condition that a base event has occurred.
   func failed(_ event: Int) -> Formula {
     gone.contains(events[event]) ? .always : formulas.event(event)
   }
 
-  /// Falls when one level of the places has fallen whole: names of one level are redundant feeds.
+  /// Returns the condition that one of the failure domains is down. Several names at one level are
+  /// redundant feeds, so all of them must fail.
   func down(_ places: [DomainPlace]) -> Formula {
     formulas.any(
       of: places.filter { inventory.domains[$0.level] != nil }.map { place in
@@ -93,8 +95,8 @@ final class SystemModel {
       })
   }
 
-  /// The levels at which something that stands there has no name, noted under its name. What is on a
-  /// control-plane node is placed with that.
+  /// Records the levels at which an element has no failure domain, and returns its worst-case
+  /// condition. A component on a control-plane node is covered by that node.
   private func suspects(
     _ event: Int, _ span: Span, own: [DomainPlace], node: Int? = nil
   ) -> Formula {
@@ -106,12 +108,12 @@ final class SystemModel {
     return formulas.any(of: missing.compactMap { suspectDown[$0] })
   }
 
-  /// What falls with the node, or never where the machine is not known.
+  /// Returns the condition that a node is down, which is never true for an unknown node.
   func down(node: Int?) -> Formula { node.map { nodesDown[$0] } ?? .never }
 
   private func buildMachines() {
     nodesDown = zip(cluster.nodes, inventory.nodes).map { node, event in
-      // The machine of an external member counts with its member, which may have names of its own.
+      // An external member's machine is checked with the member, which may have its own domains.
       let suspect = node.isControlPlane ? suspects(event, node.span, own: node.domains) : .never
       return formulas.any(of: [failed(event), down(node.domains), suspect])
     }
@@ -133,7 +135,7 @@ final class SystemModel {
   }
 
   private func downMember(_ member: Member, _ event: Int) -> Formula {
-    // It counts, and is not there.
+    // A missing member still counts toward quorum size.
     guard member.isThere, cluster.starts(member) else { return .always }
     let suspect = suspects(event, member.span, own: member.domains, node: member.node)
     return formulas.any(of: [
@@ -167,7 +169,7 @@ final class SystemModel {
     }
   }
 
-  /// Stopped when no elector is up that reaches an API server by its own path.
+  /// Returns the condition that no instance is both up and able to reach an API server.
   func stopped(_ electors: [Elector], _ events: [Int], door: Formula) -> Formula {
     formulas.all(
       of: zip(electors, events).map { elector, event in
@@ -182,7 +184,7 @@ final class SystemModel {
       })
   }
 
-  /// The events of what is down already with something that is gone, which can fail no more.
+  /// The events that are already down because of `gone`, and so cannot fail again.
   private var lostEvents: Set<Int> {
     if gone.isEmpty { return [] }
     var lost = Set(events.indices.filter { gone.contains(events[$0]) })
@@ -199,17 +201,17 @@ final class SystemModel {
     return lost
   }
 
-  // MARK: Asking
+  // MARK: Queries
 
-  /// These base events in the order of diagrams.
+  /// Returns the events in the variable order for decision diagrams.
   func inOrder(_ wanted: some Sequence<Int>) -> [Int] {
     var isWanted = Array(repeating: false, count: events.count)
     for event in wanted { isWanted[event] = true }
     return order.filter { isWanted[$0] }
   }
 
-  /// These base events without proxies whose machines are gone too: an address leaves with its machine,
-  /// whatever became of the proxy before.
+  /// Removes the failures of proxies whose machines are down too. A VIP leaves a failed machine
+  /// regardless of the proxy's state.
   func settled(_ failed: Set<Int>) -> Set<Int> {
     guard failed.count > 1 else { return failed }
     let proxies = inventory.balancers.indices.filter { index in
@@ -225,7 +227,7 @@ final class SystemModel {
     classes.first { $0.failureClass == failureClass }
   }
 
-  /// Whether a service works, with these formulas holding.
+  /// Returns the status of a service, given the evaluated formulas.
   func status(of service: Service, in states: FormulaStates) -> ServiceStatus {
     switch failing[service] {
     case .when(let formula): states.holds(formula) ? .down : .works
@@ -234,7 +236,8 @@ final class SystemModel {
     }
   }
 
-  /// Without quorum nothing is written, and the control plane is down with any of its services.
+  /// Returns `.down` if a service of unknown status is certain to be down: etcd has lost quorum, or
+  /// the service is the whole control plane and another service is down.
   private func downByPart(of service: Service, in states: FormulaStates) -> ServiceStatus? {
     let parts = service == .controlPlane ? Service.allCases : [.etcdQuorum]
     for part in parts {

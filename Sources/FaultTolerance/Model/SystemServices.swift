@@ -2,7 +2,7 @@ internal import ClusterModel
 internal import Reliability
 
 extension SystemModel {
-  /// When each service stops, or what is missing to say it.
+  /// Builds the failure condition of each service, or records why it is unknown.
   func buildServices() {
     let quorum = lostQuorum(of: 0)
     let store = formulas.any(of: [quorum] + neededOverrides.map { lostQuorum(of: $0 + 1) })
@@ -36,20 +36,21 @@ extension SystemModel {
     noteMachineGaps()
   }
 
-  /// Lost when not more than half of the voters are up.
+  /// Returns the condition that at most half of the voting members are up.
   private func lostQuorum(of position: Int) -> Formula {
     if position == 0, cluster.otherStore != nil { return .never }
     let etcd = cluster.etcdClusters[position]
     let voters = etcd.members.indices.filter { !etcd.members[$0].isLearner }
     let down = voters.map { membersDown[position][$0] }
-    // Two machines that fence each other go on with one (OpenShift, two nodes with fencing).
+    // Two nodes with fencing keep running on one (OpenShift's two-node topology).
     if position == 0, cluster.stated.fencing != nil, down.count == 2 {
       return formulas.all(of: down)
     }
     return formulas.atLeast(down.count - down.count / 2, of: down)
   }
 
-  /// Closed when no path leads to an API server that lacks nothing but quorum.
+  /// Returns the condition that the path reaches no working API server, apart from a loss of
+  /// quorum.
   private func closed(_ door: FrontDoor) -> Formula {
     switch door {
     case .open(let servers): return formulas.all(of: servers.map { serversDown[$0] })
@@ -67,8 +68,8 @@ extension SystemModel {
     formulas.all(of: backends[balancer].map { serversDown[$0] })
   }
 
-  /// When clients are sent to a machine whose proxy is gone, though others would serve: its virtual
-  /// address stays there as long as the machine does, unless another takes it.
+  /// Returns the conditions under which a VIP stays on a machine whose proxy cannot serve, because
+  /// no other machine takes it over.
   private func stranded(among balancers: [Int]) -> [Formula] {
     let holds = balancers.compactMap { index in
       cluster.hold(of: cluster.balancers[index]).map { (index: index, hold: $0) }
@@ -80,7 +81,7 @@ extension SystemModel {
           && own.hold.yields(to: $0.hold)
       }
       let lost = rivals.map { rival in
-        // A rival without its proxy is none where it falls as low.
+        // A peer whose own proxy is down cannot take over if its priority drops as far.
         own.hold.outlasts(rival.hold)
           ? balancersDown[rival.index] : balancerHostsDown[rival.index]
       }
@@ -115,7 +116,7 @@ extension SystemModel {
       ? nil : "no file gives the number of etcd members"
   }
 
-  /// What is missing to say when API servers serve.
+  /// The missing fact that makes the API servers' failure condition unknown, if there is one.
   private var servingGap: String? {
     if let etcdGap { return etcdGap }
     for index in neededOverrides where !cluster.overrides[index].isComplete {
@@ -153,7 +154,7 @@ extension SystemModel {
       ? "no file says which machines run \(etcd.title)" : nil
   }
 
-  /// The events of members that stand on machines that nobody knows, by cluster.
+  /// The events of the voting members whose machines are unknown, grouped by etcd cluster.
   var unhoused: [[Int]] {
     ([0] + neededOverrides.map { $0 + 1 }).map { position in
       zip(cluster.etcdClusters[position].members, inventory.members[position])
@@ -163,6 +164,6 @@ extension SystemModel {
 }
 
 extension Member {
-  /// Whether it votes on a machine that nobody knows.
+  /// Whether this is a voting member whose machine is unknown.
   var isUnhoused: Bool { !isLearner && node == nil && isThere }
 }

@@ -1,14 +1,14 @@
 package import ClusterModel
 
-/// Whether machines may go down now.
+/// The answer to whether machines can be taken down now.
 package enum DrainAnswer: Hashable, Sendable {
-  /// What shows that the control plane goes on.
+  /// The control plane stays up, as the outcome shows.
   case yes(Outcome)
-  /// The first service that would stop, and what shows it.
+  /// A service would go down. The outcome is that of the first such service.
   case no(Outcome)
-  /// It goes on, and then bears fewer further failures than are asked for.
+  /// The control plane stays up, but tolerates only this many more failures, fewer than requested.
   case leavesLess(Int)
-  /// It is down already.
+  /// The control plane is already down.
   case isDown(Outcome)
   /// The answer would be yes if these components were confirmed up.
   case unconfirmed([ComponentHealth])
@@ -90,7 +90,7 @@ extension Assessment {
     _ machines: [String], leaving spare: Int, in present: Assessment
   ) -> DrainAnswer {
     let cordoned = (cluster.stated.outages ?? []).filter { $0.cause == .cordoned }.map(\.name)
-    // A member that is on no machine that is known is a machine of its own.
+    // A member whose machine is unknown is treated as its own machine.
     let apart = cluster.etcd.members.filter { $0.node == nil }.map(\.name)
     let members = present.elements(of: .etcdMember).filter { apart.contains($0.name) }
     let elements = (present.elements(of: .machine) + members).filter {
@@ -111,7 +111,7 @@ extension Assessment {
       let left = present.left(of: .controlPlane, among: others, afterFailing: elements)
       if let left, left < spare { return .leavesLess(left) }
     }
-    // A voter may go with them, though nobody knows which.
+    // A voting member whose machine is unknown may be on one of these machines.
     let suspects = present.suspects(withFailing: elements)
     guard
       let outcome = suspects?.remaining.outcome(of: .apiWrite)

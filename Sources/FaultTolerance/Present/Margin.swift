@@ -1,10 +1,10 @@
 package import ClusterModel
 
-/// What may still fail.
+/// The number of additional failures that the control plane tolerates.
 package enum Margin: Hashable, Sendable {
-  /// So many machines, whichever they are.
+  /// Any this many machines can fail.
   case machines(Int)
-  /// So many members of etcd: of the rest nothing is known.
+  /// This many etcd members can fail, and the rest of the control plane is unknown.
   case members(Int)
   /// This service is down.
   case down(Service)
@@ -12,7 +12,7 @@ package enum Margin: Hashable, Sendable {
 }
 
 extension Assessment {
-  /// What may still fail of the control plane; where nothing tells of etcd, with a member on each master.
+  /// The control plane's margin. If the datastore is unknown, stacked etcd is assumed.
   package var margin: Margin {
     if let service = Service.allCases.first(where: { status(of: $0) == .down }) {
       return .down(service)

@@ -1,9 +1,9 @@
 package import ClusterModel
 internal import Syntax
 
-/// What works when something fails: a row for each failure that a review asks about.
+/// A table of the failures that a design review covers, with the status of each service after each.
 package struct FailureMatrix {
-  /// What a column tells of.
+  /// A group of services.
   package enum Column: Int, CaseIterable, Sendable {
     case writes, controllers, heartbeats
 
@@ -16,45 +16,45 @@ package struct FailureMatrix {
     }
   }
 
-  /// What fails.
+  /// The failure that a row describes.
   package enum Failure: Sendable {
-    /// Any so many of a group.
+    /// Any combination of this many elements of a group.
     case any(Int, of: ReviewGroup)
-    /// Each of these alone, which fare alike, with what stands in each.
+    /// Any one of these elements, which all have the same outcome and the same contents.
     case each([Element], contents: [ReviewGroup.Count])
-    /// One machine of a kind drained, and any other failed.
+    /// One machine of a kind is drained, and any other one fails.
     case maintenance(ReviewGroup.Kind)
-    /// All of these at the same time.
+    /// All of these failures at the same time.
     case together([Requirements.Failures])
   }
 
-  /// One failure, and what becomes of the services.
+  /// One failure and its effect on the services.
   package struct Row: Sendable {
-    /// What fails.
+    /// The failure that the row describes.
     package internal(set) var failure: Failure
-    /// By column.
+    /// The outcome for each column.
     package let outcomes: [MatrixOutcome]
-    /// Controllers and schedulers work, but maybe others than before.
+    /// Whether controllers and schedulers stay up, but may have to elect a new leader.
     package let movesLeader: Bool
-    /// Clients can write, by an address that moves to another balancer.
+    /// Whether writes stay up after the VIP moves to another load balancer.
     package let movesAddress: Bool
-    /// What may fail beside it; empty where nothing may, or it is not known.
+    /// The additional failures that are tolerated; empty if the service is down or that is unknown.
     package let left: [ReviewGroup.Count]
   }
 
-  /// Domains of one level that are looked at one by one; with more, the level gets rows by number.
+  /// The most failure domains that get individual rows. A larger level gets rows by count.
   package static let mostDomains = 12
 
   let assessment: Assessment
   let groups: [ReviewGroup]
-  /// Balancers that can fail; of a partial list nothing can be said.
+  /// The load balancers that can fail; `nil` if there are none or the list may be incomplete.
   let balancers: ReviewGroup?
-  /// Empty where the control plane does not work with nothing failed, or that is not known.
+  /// The rows; empty unless the control plane is known to be up.
   package internal(set) var rows: [Row] = []
   private let knowsTakeover: Bool
 
   var cluster: Cluster { assessment.cluster }
-  /// Masters where these are all; else every machine, the balancers' own too.
+  /// All machines, or the only group of nodes if there is just one.
   private var all: ReviewGroup {
     groups.count == 1
       ? groups[0] : ReviewGroup(kind: .machine, elements: assessment.elements(of: .machine))
@@ -79,7 +79,8 @@ package struct FailureMatrix {
     addRequirements()
   }
 
-  /// A row; `movesLeader` where what fails may run the active controller manager or scheduler.
+  /// Returns a row. Set `movesLeader` if the failure may include the active controller manager or
+  /// scheduler.
   func row(
     _ failure: Failure, movesLeader: Bool = true, movesAddress: Bool = false,
     left: [ReviewGroup.Count], _ outcome: (Service) -> MatrixOutcome
@@ -100,7 +101,7 @@ package struct FailureMatrix {
       if let group = groups.first { addCounts(of: group, movesLeader: true) }
       return
     }
-    // Any machines first; then each kind, where that says more.
+    // Add a row for any machine first, then rows for each kind that tolerates more.
     let survived = assessment.figures(of: .controlPlane, among: all.elements)?.guaranteed ?? 0
     if survived > 0 { addCount(survived, of: all, movesLeader: true) }
     for group in groups {
@@ -108,8 +109,8 @@ package struct FailureMatrix {
     }
   }
 
-  /// Any k of a kind: the greatest number that is survived, and one more; where single ones stop
-  /// something and others do not, each by its name.
+  /// Adds rows for the most failures that a group tolerates, and for one more. If the group has a
+  /// single point of failure, its elements are listed by name.
   private mutating func addCounts(
     of group: ReviewGroup, movesLeader: Bool, beyond known: Int = 0
   ) {
@@ -160,7 +161,7 @@ package struct FailureMatrix {
 
   // MARK: Maintenance and requirements
 
-  /// One machine in maintenance while others fail.
+  /// Adds the row for one failure while another machine is in maintenance.
   private mutating func addMaintenance() {
     let all = all
     guard let figures = assessment.figures(of: .controlPlane, among: all.elements),
@@ -172,7 +173,7 @@ package struct FailureMatrix {
       })
   }
 
-  /// What the team promises to survive of several classes at the same time.
+  /// Adds a row for each requirement that combines several classes.
   private mutating func addRequirements() {
     for failures in cluster.combinedFailures {
       rows.append(
@@ -182,7 +183,7 @@ package struct FailureMatrix {
     }
   }
 
-  /// How many machines more may fail beside all of these.
+  /// Returns the number of additional machines that can fail after these failures.
   private func left(after failures: [Requirements.Failures]) -> [ReviewGroup.Count] {
     let all = all
     guard let className = all.elements.first?.failureClass.name else { return [] }
@@ -197,14 +198,14 @@ package struct FailureMatrix {
 }
 
 extension Cluster {
-  /// The failures of several classes that it is to survive at the same time, each once.
+  /// The distinct requirements that combine failures of several classes.
   package var combinedFailures: [[Requirements.Failures]] {
     (stated.requirements?.survive ?? []).map(\.failures).filter { $0.count > 1 }.uniqued
   }
 }
 
 extension [Requirements.Failures] {
-  /// With further failures of one class, counted with those of it that are there.
+  /// Returns the failures with `more` added to the count of its class.
   func adding(_ more: Requirements.Failures) -> [Requirements.Failures] {
     let others = filter { $0.className != more.className }
     let count = filter { $0.className == more.className }.reduce(more.count) { $0 + $1.count }

@@ -1,8 +1,8 @@
 internal import ClusterModel
 
-/// The rows of single things, those that fare alike in one.
+/// The rows for individual elements and failure domains.
 extension FailureMatrix {
-  /// What stands in a domain: how many of each kind.
+  /// Returns the number of machines of each kind in a failure domain.
   private func contents(_ level: String, _ name: String) -> [ReviewGroup.Count] {
     func holds(_ places: [DomainPlace]) -> Bool {
       places.contains { $0.level == level && $0.names == [name] }
@@ -43,7 +43,7 @@ extension FailureMatrix {
     guard let row = assessment.tolerance(of: .controlPlane, against: .domain(level)),
       let figures = row.figures, figures.weakestCut != nil
     else { return }
-    // The first number that is too much, unless single domains have said it.
+    // Add the tolerated count and one more, except a count of 1 that individual rows already cover.
     for count in [figures.guaranteed, figures.guaranteed + 1]
     where count >= (isShort ? 2 : 1) && count <= domains.count {
       let left = figures.guaranteed - count
@@ -59,7 +59,7 @@ extension FailureMatrix {
     }
   }
 
-  /// A row for each of these, with what stands in it, or one for all that fare alike.
+  /// Adds a row for each element, and combines those with the same contents and outcome.
   mutating func addEach(
     of items: [(element: Element, contents: [ReviewGroup.Count], movesLeader: Bool)]
   ) {
@@ -86,7 +86,7 @@ extension FailureMatrix {
     }
   }
 
-  /// What may fail beside it, of machines and of balancers.
+  /// Returns the number of additional machines and load balancers that can fail after an element.
   private func left(after element: Element) -> [ReviewGroup.Count] {
     (groups + [balancers].compactMap(\.self)).compactMap { group in
       assessment.left(of: .controlPlane, among: group.elements, afterFailing: [element])

@@ -1,15 +1,15 @@
-/// What becomes of services, in the order of what a column of two services says: one that is down
-/// decides, one that is not known only beside one that works.
+/// A cell of the failure matrix, from best to worst. A column with two services shows the worse
+/// one.
 package enum MatrixOutcome: Int, Sendable {
   case works
-  /// Unless what has no name at a level stands in the domain that falls.
+  /// The service stays up unless an unplaced machine is in the failed domain.
   case worksIfElsewhere
   case unknown
-  /// Some of these failures stop it, others do not.
+  /// Some combinations of these failures take the service down, and others do not.
   case mayFail
   case down
 
-  /// Whether a reader should see it at once.
+  /// Whether the outcome should be highlighted.
   package var isBad: Bool { self == .mayFail || self == .down }
 
   init(_ status: ServiceStatus?) {
@@ -20,14 +20,13 @@ package enum MatrixOutcome: Int, Sendable {
     }
   }
 
-  /// After something has failed; `worst` is what becomes of it should everything of which it is not
-  /// known where it stands have fallen too.
+  /// Creates the outcome of a failure. `worst` is the status if all unplaced machines fail too.
   init(_ status: ServiceStatus?, worst: ServiceStatus?) {
     let (outcome, least) = (MatrixOutcome(status), MatrixOutcome(worst))
     self = outcome == .works && least == .down ? .worksIfElsewhere : outcome
   }
 
-  /// After any `count` failures of what the figures are about.
+  /// Creates the outcome of any `count` failures in the class that `figures` describes.
   init(_ figures: ToleranceRow.Figures?, after count: Int, isUpperBound: Bool = false) {
     guard let figures else {
       self = .unknown

@@ -1,17 +1,17 @@
 package import ClusterModel
 
-/// Things of one kind, as a review speaks of them.
+/// The elements of one kind that the failure matrix counts together.
 package struct ReviewGroup: Sendable {
-  /// What they are.
+  /// The kind of element.
   package enum Kind: Hashable, Sendable {
     case master, etcdMachine, etcdMember, learner, balancer
-    /// Masters, etcd's machines and the balancers' own together.
+    /// Control-plane nodes, etcd machines and dedicated load balancer machines together.
     case machine
-    /// Domains of a level.
+    /// The failure domains of a level.
     case domain(String)
   }
 
-  /// So many of a kind.
+  /// A number of elements of one kind.
   package struct Count: Hashable, Sendable {
     package let kind: Kind
     package let count: Int
@@ -20,7 +20,7 @@ package struct ReviewGroup: Sendable {
   package let kind: Kind
   package let elements: [Element]
 
-  /// Control-plane nodes; where etcd has machines of its own, those first.
+  /// Returns the dedicated etcd machines and the control-plane nodes, without empty groups.
   package static func machines(of cluster: Cluster) -> [ReviewGroup] {
     func nodes(_ kind: Kind, isControlPlane: Bool) -> ReviewGroup {
       let nodes = cluster.nodes.indices.filter { cluster.isControlPlaneNode($0) == isControlPlane }
@@ -33,7 +33,7 @@ package struct ReviewGroup: Sendable {
 }
 
 extension Cluster {
-  /// The level of failure domains that a review speaks of first: zones, else the widest.
+  /// The primary failure domain level: `zone` if it exists, or else the widest.
   package var mainLevel: String? { levels.contains("zone") ? "zone" : levels.first }
 
   /// Returns whether a node runs a Kubernetes component. An etcd-only witness does not, even if it is
@@ -49,7 +49,7 @@ extension Cluster {
 }
 
 extension Assessment {
-  /// Whether the description is of single machines, so that nothing can be counted.
+  /// Whether the input covers only some machines, so that failures cannot be counted.
   package var isPartial: Bool {
     guard !cluster.isControlPlaneComplete, case .unknown = status(of: .controlPlane) else {
       return false

@@ -1,24 +1,24 @@
 internal import ClusterModel
 
-/// How a control plane stands, the worst first.
+/// The overall grade of a control plane, from worst to best.
 package enum Standing: String, Sendable, CaseIterable {
-  /// It is down, or the loss of one thing stops it.
+  /// The control plane is down, or has a single point of failure.
   case fatal
-  /// No such thing is known, and not enough is known to say that there is none.
+  /// No single point of failure is known, but the input is too incomplete to rule one out.
   case open
-  /// Any one machine and any one domain is survived.
+  /// The control plane survives the loss of any one machine or any one failure domain.
   case sound
 }
 
 extension Assessment {
-  /// How the control plane stands, as its verdict says in words.
+  /// The grade that corresponds to the verdict.
   package var standing: Standing {
     switch status(of: .controlPlane) {
     case .down: return .fatal
     case .unknown: return .open
     case .works: break
     }
-    // Of what was seen alone nothing is certain.
+    // A partial view of the cluster proves nothing.
     guard cluster.isControlPlaneComplete else { return .open }
     let machines = tolerance(of: .controlPlane, against: .machine)
     if machines?.figures?.guaranteed == 0 { return .fatal }
@@ -26,7 +26,8 @@ extension Assessment {
     for level in cluster.levels {
       guard let row = tolerance(of: .controlPlane, against: .domain(level)) else { continue }
       let isMain = level == cluster.mainLevel
-      // Where all stand in one domain of a further level, that it stops all is no news.
+      // A secondary level with only one domain is trivially a single point of failure, so ignore
+      // it.
       if row.figures?.guaranteed == 0, isMain || row.total > 1 { return .fatal }
       if isMain, row.figures == nil || row.isUpperBound { isOpen = true }
     }

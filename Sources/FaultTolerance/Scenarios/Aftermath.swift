@@ -1,13 +1,13 @@
 internal import ClusterModel
 
-/// What becomes of the control plane after some failures, and what decides it.
+/// The status of the control plane after some failures, and the deciding count.
 package struct Aftermath: Sendable, Hashable {
-  /// Things of which enough have to be left, as people call one.
+  /// A tier of which enough instances must remain. The raw value is its noun.
   package enum Tier: String, Sendable {
     case voter = "voting member", apiServer = "API server", balancer = "load balancer"
   }
 
-  /// How many of them are left.
+  /// The number of instances that remain in a tier.
   package struct Count: Sendable, Hashable {
     package let tier: Tier
     package let left: Int
@@ -16,18 +16,19 @@ package struct Aftermath: Sendable, Hashable {
   }
 
   package let status: ServiceStatus
-  /// Of what stops it, else of the votes; `nil` where it stops for another reason, or is not known.
+  /// The count for the tier that is down, or else for the voting members; `nil` if the status is
+  /// unknown or has another cause.
   package let count: Count?
-  /// The witness, as a sentence without a full stop.
+  /// The explanation, as a sentence without a period.
   package let why: String
 }
 
 extension Assessment {
-  /// The control plane after all of these have failed.
+  /// Returns the state of the control plane after the elements fail.
   package func aftermath(of elements: [Element]) -> Aftermath {
     let remaining = Remaining(model, failed: events(of: elements))
     var status = remaining.status(of: .controlPlane)
-    // What has no name at a level is drawn apart; a machine that nobody knows is not.
+    // Diagrams show unplaced machines separately, but cannot show a member's unknown machine.
     if status == .works, machineGap != nil, let doubt = doubt(afterFailing: elements) {
       status = .unknown(doubt.sentence)
     }
@@ -50,14 +51,14 @@ extension Remaining {
     let etcd = cluster.etcdClusters[store]
     let total = etcd.voters.count
     guard etcd.isComplete, total > 0 else { return nil }
-    // Two machines that fence each other go on with one.
+    // Two nodes with fencing keep running on one.
     let isFenced = store == 0 && total == 2 && cluster.stated.fencing != nil
     return .init(
       tier: .voter, left: votersUp(of: store).count, total: total,
       needed: isFenced ? 1 : etcd.quorum)
   }
 
-  /// With quorum: the API servers where none serves, else the balancers where none leads to one.
+  /// The count of API servers if none is serving, or of load balancers if none reaches one.
   private var closedDoor: Aftermath.Count? {
     if serving.isEmpty {
       return .init(tier: .apiServer, left: 0, total: cluster.apiServers.count, needed: 1)

@@ -1,13 +1,14 @@
 internal import ClusterModel
 
 extension Assessment {
-  /// Every service after these have failed, in the order of reports; what the cluster does not have
-  /// changes nothing.
+  /// Returns the outcome of every service after the elements fail, in report order. Unknown
+  /// elements are ignored.
   package func outcomes(afterFailing elements: [Element]) -> [Outcome] {
     Service.allCases.map(Remaining(model, failed: events(of: elements)).outcome)
   }
 
-  /// The same, where what works stays unknown while a voter on a machine that nobody knows may have failed too.
+  /// Returns the outcomes, with a service unknown rather than up if it depends on a voting member
+  /// whose machine is unknown.
   package func certainOutcomes(afterFailing elements: [Element]) -> [Outcome] {
     let outcomes = outcomes(afterFailing: elements)
     guard let machineGap, let suspects = suspects(withFailing: elements) else { return outcomes }
@@ -21,14 +22,14 @@ extension Assessment {
     }
   }
 
-  /// Each side of a partition, where a side is what is on it. It is judged as if everything on the
-  /// other sides had failed, and `elements` too; what is on no side is on all.
+  /// Returns the outcomes on each side of a network partition. Each side is evaluated as if the
+  /// other sides and `elements` had failed. An element on no side is reachable from all.
   package func sides(of partition: [[Element]], afterFailing elements: [Element]) -> [[Outcome]] {
     partition.indices.map { outcomes(afterFailing: elements + elsewhere($0, partition)) }
   }
 
-  /// The voters, by name, that more than one side of a partition has: where there are none, at most
-  /// one side can have quorum.
+  /// Returns the names of the voting members that several sides can reach. If there are none, at
+  /// most one side can have quorum.
   package func votersOnSeveralSides(
     of partition: [[Element]], afterFailing elements: [Element]
   ) -> [String] {
@@ -44,7 +45,7 @@ extension Assessment {
     partition.indices.filter { $0 != side }.flatMap { partition[$0] }
   }
 
-  /// What can fail by itself, each once, in the order of classes, then names.
+  /// Every element that can fail, once each, ordered by class and name.
   package var everything: [Element] {
     var seen: Set<Int> = []
     return model.classes.flatMap(\.elements).filter { seen.insert($0.event).inserted }

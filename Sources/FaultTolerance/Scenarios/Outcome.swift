@@ -1,11 +1,11 @@
 package import ClusterModel
 
-/// Whether a service works after some failures, and what shows it.
+/// The status of a service after some failures, with an explanation.
 package struct Outcome: Sendable, Hashable {
   package let service: Service
   package let status: ServiceStatus
-  /// The witness, as a sentence without a full stop: which members remain of which quorum, which
-  /// API server serves through what.
+  /// The explanation, as a sentence without a period. It names the remaining etcd members and the
+  /// path to a serving API server.
   package let why: String
   /// The imperative that ends the outage, if it is stuck until an operator acts.
   package var recovery: String?

@@ -1,9 +1,9 @@
 package import ClusterModel
 internal import Reliability
 
-/// Says why services work or not, by what is left of a cluster.
+/// The explanations of why each service is up or down.
 extension Remaining {
-  /// Names that a sentence lists at most.
+  /// The most names that a sentence lists.
   private static let mostNames = 5
 
   func outcome(of service: Service) -> Outcome {
@@ -22,7 +22,7 @@ extension Remaining {
     return Outcome(service: service, status: status, why: why)
   }
 
-  // MARK: What works
+  // MARK: Services that are up
 
   private func working(_ service: Service) -> String {
     switch service {
@@ -59,7 +59,7 @@ extension Remaining {
     stores(of: .apiWrite).map { quorum(of: $0, isNamed: false) }.joined(separator: ", ")
   }
 
-  // MARK: What does not
+  // MARK: Services that are down
 
   private func stopped(_ service: Service) -> String {
     if service == .controlPlane { return downParts }
@@ -74,7 +74,7 @@ extension Remaining {
     }
   }
 
-  /// Which services are down, and why the first of them is.
+  /// The list of services that are down, with the cause for the first.
   private var downParts: String {
     let parts = Service.allCases.filter { $0 != .controlPlane && status(of: $0) == .down }
     guard let first = parts.first else { return "the control plane is down" }
@@ -123,7 +123,7 @@ extension Remaining {
     }
   }
 
-  /// The balancer without a proxy that keeps the virtual address.
+  /// Returns the load balancer that keeps the VIP although its proxy is down.
   private func stuck(_ balancers: [Int]) -> (name: String, address: String)? {
     let down = balancers.filter { !isUp(balancer: $0) }
     return (down + balancers).lazy.compactMap { index in

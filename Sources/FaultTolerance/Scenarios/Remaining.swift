@@ -1,11 +1,11 @@
 internal import ClusterModel
 internal import Reliability
 
-/// What is left of a cluster after certain failures.
+/// The state of a cluster after a specific set of failures.
 struct Remaining {
   let model: SystemModel
   let states: FormulaStates
-  /// API servers that serve, lost quorum apart, which stops all of them.
+  /// The indices of the API servers that can serve, provided that etcd has quorum.
   let serving: [Int]
   let failed: Set<Int>
 
@@ -27,7 +27,7 @@ struct Remaining {
     return .unknown("no known load balancer routes to an API server, but others may exist")
   }
 
-  /// Whether it goes by the way of all clients.
+  /// Returns whether a service depends on the clients' path to the API.
   private func needsDoor(_ service: Service) -> Bool {
     switch service {
     case .etcdQuorum: false
@@ -41,7 +41,7 @@ struct Remaining {
 
   // MARK: etcd
 
-  /// The names of the voters that are up, of the main etcd (0) or an override.
+  /// Returns the names of the voting members that are up. Position 0 is the main etcd cluster.
   func votersUp(of position: Int) -> [String] {
     let members = cluster.etcdClusters[position].members
     return members.indices.filter {
@@ -54,18 +54,18 @@ struct Remaining {
     return votersUp(of: position).count >= cluster.etcdClusters[position].quorum
   }
 
-  /// The etcd clusters without whose quorum a service stops.
+  /// Returns the positions of the etcd clusters whose quorum a service needs.
   func stores(of service: Service) -> [Int] {
     if service == .etcdQuorum { return [0] }
     let further = service == .apiWrite ? [] : cluster.leaseOverrides
     return [0] + (model.neededOverrides + further).map { $0 + 1 }
   }
 
-  // MARK: The front door
+  // MARK: Client path
 
   func isUp(balancer: Int) -> Bool { !states.holds(model.balancersDown[balancer]) }
 
-  /// The first way through a door: an API server that serves, and the balancer that leads to it.
+  /// Returns the first serving API server that a path reaches, and the load balancer on the way.
   func way(through door: FrontDoor) -> (server: Int, balancer: Int?)? {
     switch door {
     case .open(let known): return serving.first(where: known.contains).map { ($0, nil) }
@@ -83,7 +83,8 @@ struct Remaining {
 
   // MARK: Processes
 
-  /// Why an API server does not serve, as the end of a sentence; `nil` where it does.
+  /// Returns a predicate such as "is down" that says why an API server is not serving, or `nil` if
+  /// it is.
   func trouble(ofServer index: Int) -> String? {
     let server = cluster.apiServers[index]
     guard states.holds(model.serversDown[index]) else { return nil }
@@ -110,7 +111,7 @@ struct Remaining {
       && !lostDependencies.contains { $0.isNeeded(by: component, named: names) }
   }
 
-  /// Whether it is up and reaches an API server by its own path.
+  /// Returns whether an instance is up and can reach an API server.
   func isActive(_ elector: Elector, _ kind: FailureClass) -> Bool {
     guard isUp(elector, kind) else { return false }
     if let server = cluster.server(of: elector) { return serving.contains(server) }
@@ -118,7 +119,7 @@ struct Remaining {
       && !states.holds(model.leaseUnreachable)
   }
 
-  /// Whether it is active by an API server of its own.
+  /// Returns whether an instance is active without going through the endpoint.
   private func isActiveAlone(_ elector: Elector, _ kind: FailureClass) -> Bool {
     cluster.server(of: elector) != nil && isActive(elector, kind)
   }

@@ -1,11 +1,10 @@
 internal import ClusterModel
 
-/// What would stop too, should something have failed with the rest of which nobody knows where it
-/// stands.
+/// An outage that would also occur if a machine of unknown location were affected by a failure.
 package struct Doubt: Sendable, Hashable {
-  /// What may stand there, the first of many by name.
+  /// The names of the elements that may be affected, as a phrase.
   package let subject: String
-  /// The first service that would be down then, and why.
+  /// The outcome of the first service that would then be down.
   package let outcome: Outcome
 
   /// The doubt as a sentence, such as `m3 may be there too, which would take down API writes: …`.
@@ -15,7 +14,7 @@ package struct Doubt: Sendable, Hashable {
 }
 
 extension Assessment {
-  /// `nil` where nothing can change the answers that `outcomes(afterFailing:)` gives.
+  /// Returns the outage that unknown locations could add to `outcomes(afterFailing:)`, if any.
   package func doubt(afterFailing elements: [Element]) -> Doubt? {
     guard let suspects = suspects(withFailing: elements) else { return nil }
     let changed = outcomes(afterFailing: elements).first {
@@ -31,9 +30,9 @@ extension Assessment {
     }
   }
 
-  /// What may have failed with these, as nobody knows where it stands, by name, and what is left then:
-  /// what has no name at a level of one of them, and members of etcd on machines that nobody knows.
-  /// `nil` where there is no such thing.
+  /// Returns the names of the elements that may have failed too, and the resulting worst case, or
+  /// `nil` if there are none. These are the machines without a failure domain at a failed level,
+  /// and the etcd members whose machines are unknown.
   func suspects(
     withFailing elements: [Element]
   ) -> (names: [String], remaining: Remaining)? {
@@ -41,7 +40,7 @@ extension Assessment {
       elements.contains { $0.failureClass == .domain(level) }
     }
     let failed = events(of: elements)
-    // A machine has one member of a cluster at most.
+    // A machine runs at most one member of each etcd cluster.
     let machines = elements.count { [.node, .machine].contains($0.failureClass) }
     let unhoused =
       machines == 0

@@ -2,7 +2,7 @@ package import ClusterModel
 internal import Syntax
 
 extension Assessment {
-  /// From a failure to its end; nothing where it is not known, or cannot come about.
+  /// Returns the time from a failure to recovery, or `.unknown` if it is unknown or does not apply.
   package func timing(_ timing: Timing) -> Takeover {
     switch timing {
     case .controllerManagerTakeover: takeover(of: .controllerManager)
@@ -10,7 +10,7 @@ extension Assessment {
     case .etcdElection: etcdElection
     case .etcdEndpointFailover: etcdEndpointFailover
     case .kubernetesEndpointRemoval: kubernetesEndpointRemoval
-    // When a balancer looks is not among the facts that are read.
+    // The ejection time is not computed.
     case .balancerEjection: .unknown
     case .nodeToEviction: nodeToEviction
     case .clientReconnect: clientReconnect
@@ -18,7 +18,8 @@ extension Assessment {
     }
   }
 
-  /// With fewer than three voters the loss of the leader is the loss of quorum.
+  /// The etcd leader election time. With fewer than three voting members, losing the leader loses
+  /// quorum.
   private var etcdElection: Takeover {
     let voters = cluster.etcd.voters.count
     guard cluster.etcd.isComplete, voters >= 3 else { return .unknown }
@@ -34,8 +35,9 @@ extension Assessment {
       meanSeconds: timing.meanSeconds(survivors: voters - 1), latestSeconds: timing.latestSeconds)
   }
 
-  /// A closed connection is seen at once, a silent one when a ping stays without answer: 30 s and
-  /// 10 s (apiserver storagebackend/factory/etcd3.go `keepaliveTime`, `keepaliveTimeout`).
+  /// The time until an API server switches etcd members. It notices a closed connection at once,
+  /// and a silent one after a 30 s keepalive plus a 10 s timeout (apiserver
+  /// storagebackend/factory/etcd3.go `keepaliveTime`, `keepaliveTimeout`).
   private var etcdEndpointFailover: Takeover {
     let lists = cluster.apiServers.map(\.servers)
     guard cluster.isControlPlaneComplete, !lists.isEmpty,
@@ -47,8 +49,9 @@ extension Assessment {
     return Takeover(earliestSeconds: 0, latestSeconds: 40)
   }
 
-  /// An API server renews its lease of 15 s every 10 s, when it also drops those that have run out
-  /// (pkg/controlplane/instance.go `DefaultEndpointReconcilerTTL`, `…Interval`).
+  /// The time until a failed API server leaves the `kubernetes` Service. Each server renews its 15
+  /// s lease every 10 s, and removes expired ones at the same time (pkg/controlplane/instance.go
+  /// `DefaultEndpointReconcilerTTL`, `…Interval`).
   private var kubernetesEndpointRemoval: Takeover {
     let servers = cluster.apiServers.count
     guard cluster.isControlPlaneComplete, servers > 1 else { return .unknown }
@@ -57,13 +60,13 @@ extension Assessment {
         return .unknown
       }
     }
-    // The lease has 10 s left on average; the first of the others looks after 10/n s.
+    // On average the lease has 10 s left, and the first peer reconciles 10/n s after it expires.
     return Takeover(
       earliestSeconds: 5, meanSeconds: 10 + 10 / Double(servers), latestSeconds: 25)
   }
 
-  /// A kubelet renews its lease every 10 s, the controller manager looks every monitor period, and
-  /// pods tolerate an unreachable node for a while.
+  /// The time until a failed node's pods are evicted. A kubelet renews its lease every 10 s, the
+  /// controller manager checks once per monitor period, and then the pods' toleration runs out.
   private var nodeToEviction: Takeover {
     let managers = cluster.invocations(of: .controllerManager)
     let tolerations = cluster.invocations(of: .apiServer).map { invocation in
@@ -81,7 +84,7 @@ extension Assessment {
       latestSeconds: grace + period + toleration)
   }
 
-  /// What all of these are; `nil` where one is not known or unlike the others.
+  /// Returns the value that all share, or `nil` if one is unknown or differs.
   private func common<Value: Equatable>(_ values: [Value?], orNone standard: Value? = nil) -> Value?
   {
     guard let first = values.first else { return standard }
@@ -104,8 +107,8 @@ extension Assessment {
 }
 
 extension Cluster {
-  /// After how many seconds without word of a node the controller manager takes it to be gone, unless a
-  /// flag says it (pkg/controller/nodelifecycle/config/v1alpha1/defaults.go); `nil` without a version.
+  /// The default `--node-monitor-grace-period` in seconds; `nil` if the version is unknown
+  /// (pkg/controller/nodelifecycle/config/v1alpha1/defaults.go).
   package var standardGrace: Int64? {
     version.map { $0 >= KubernetesVersion(major: 1, minor: 32, patch: nil) ? 50 : 40 }
   }

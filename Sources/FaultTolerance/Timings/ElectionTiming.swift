@@ -1,12 +1,14 @@
-/// How long etcd is without a leader after its leader has crashed (raft `tickElection`,
-/// `resetRandomizedElectionTimeout`): a follower stands after E to 2E − 1 ticks without word from a
-/// leader, drawn evenly; a tick is a heartbeat interval, E the election timeout in ticks.
+/// The time that etcd has no leader after a leader crash.
+///
+/// A follower starts an election after a uniformly random E to 2E − 1 ticks without a heartbeat. A
+/// tick is one heartbeat interval, and E is the election timeout in ticks (raft `tickElection`,
+/// `resetRandomizedElectionTimeout`).
 struct ElectionTiming {
   let heartbeatMilliseconds: Int64
-  /// E.
+  /// The election timeout in ticks.
   let ticks: Int
 
-  /// `nil` where etcd refuses the timings or they are beyond what it takes.
+  /// Returns `nil` if etcd would reject the timings.
   init?(heartbeatMilliseconds: Int64, electionMilliseconds: Int64) {
     guard heartbeatMilliseconds > 0, electionMilliseconds <= 50_000,
       electionMilliseconds / heartbeatMilliseconds >= 5
@@ -15,13 +17,14 @@ struct ElectionTiming {
     ticks = Int(electionMilliseconds / heartbeatMilliseconds)
   }
 
-  /// The last heartbeat was up to one interval old, and the first tick comes up to one early.
+  /// The best case, in which the last heartbeat is one interval old and the first tick is
+  /// immediate.
   var earliestSeconds: Double { seconds(ticks: ticks - 2) }
 
-  /// Where votes are not split: each round without a winner adds up to as much again.
+  /// The worst case without a split vote. Each failed round can add as much again.
   var latestSeconds: Double { seconds(ticks: 2 * ticks - 1) }
 
-  /// The mean of the least of the survivors' timeouts, less the mean age of the last heartbeat.
+  /// Returns the mean of the survivors' shortest timeout, minus the mean age of the last heartbeat.
   func meanSeconds(survivors: Int) -> Double {
     let waits = (1..<ticks).reduce(0.0) { sum, passed in
       let share = 1 - Double(passed) / Double(ticks)

@@ -1,12 +1,13 @@
-/// How late a standby is, in retry periods: it polls every 1 + 1.2·u periods, u uniform in [0, 1).
-/// It sees the last renewal after what is left of one poll, and acts on its end after what is left
-/// of another; both are taken at random moments, independent of one another.
+/// The distribution of a standby's delay, in retry periods.
+///
+/// A standby polls every 1 + 1.2·u periods, with u uniform in [0, 1). Its delay is the sum of two
+/// independent residual poll intervals: one to see the last renewal, and one to see the expiry.
 enum PollDelay {
   /// The longest time between two polls.
   private static let longest = 2.2
   private static let mean = 1.6
 
-  /// The mean of the least delay among so many standbys.
+  /// Returns the mean of the shortest delay among the standbys.
   static func meanOfLeast(of standbys: Int) -> Double {
     guard standbys > 0 else { return .infinity }
     return points.reduce(0.0) { total, point in
@@ -14,8 +15,8 @@ enum PollDelay {
     }
   }
 
-  /// Where the chance of a longer delay is looked at, and what each point weighs in its integral by
-  /// Simpson's rule. The curve is smooth between the breaks.
+  /// Samples of the delay's survival function, with their weights for Simpson's rule. The function
+  /// is smooth between the breaks.
   private static let points: [(beyond: Double, weight: Double)] = {
     let steps = 128
     let breaks = [0, 1, 2, longest, 1 + longest, 2 * longest]
@@ -29,7 +30,7 @@ enum PollDelay {
     }
   }()
 
-  /// The density of what is left of a poll at a random moment: P(poll > x) / mean.
+  /// Returns the density of the residual poll interval: P(poll > x) / mean.
   private static func density(_ time: Double) -> Double {
     if time < 0 || time > longest { return 0 }
     return (time <= 1 ? 1 : (longest - time) / 1.2) / mean
@@ -43,7 +44,8 @@ enum PollDelay {
     return 1 - rest * rest / (2 * 1.2 * mean)
   }
 
-  /// Piece by piece a polynomial of third degree, for which Simpson's rule is exact.
+  /// Returns the CDF of the sum of two residuals. The integrand is piecewise cubic, so Simpson's
+  /// rule is exact.
   private static func distributionOfSum(_ sum: Double) -> Double {
     let inner = [1, sum - 1, sum - longest, sum].filter { $0 > 0 && $0 < longest }.sorted()
     let breaks = [0] + inner + [longest]
@@ -51,7 +53,7 @@ enum PollDelay {
     for (start, end) in zip(breaks, breaks.dropFirst()) where end > start {
       let middle = (start + end) / 2
       let pieces = [(start, 1.0), (middle, 4.0), (end, 1.0)]
-      // Only the ends of the density's support jump, and they are ends of pieces.
+      // The density is discontinuous only at the ends of its support, which are also breaks.
       total +=
         pieces.reduce(0) { $0 + $1.1 * density($1.0) * distribution(sum - $1.0) }
         * (end - start) / 6

@@ -1,4 +1,4 @@
-/// The times that pass between a failure and its end; in the order of reports.
+/// The recovery times that haplan reports, in report order.
 package enum Timing: String, CaseIterable, Sendable {
   /// From the crash of the active controller manager to the next one's first action.
   case controllerManagerTakeover
@@ -9,7 +9,7 @@ package enum Timing: String, CaseIterable, Sendable {
   case etcdEndpointFailover
   /// From an API server's crash to its removal from the `kubernetes` Service.
   case kubernetesEndpointRemoval
-  /// From an API server's crash to the balancer's leaving it out.
+  /// From an API server's crash until the load balancer marks it down.
   case balancerEjection
   /// From a worker's crash to the eviction of its pods.
   case nodeToEviction
