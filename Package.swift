@@ -1,11 +1,11 @@
 // swift-tools-version: 6.2
 import PackageDescription
 
-/// Warnings are errors where HAPLAN_STRICT is set, as it is in CI; elsewhere they only warn,
-/// so that a newer compiler does not stop a user's build.
+/// Treats warnings as errors if HAPLAN_STRICT is set, as in CI. Otherwise a newer compiler could
+/// break a user's build.
 let isStrict = Context.environment["HAPLAN_STRICT"] != nil
 
-/// The language features that keep the arrows of the architecture visible in each file.
+/// Language features that make each file declare its module dependencies explicitly.
 let settings: [SwiftSetting] =
   [
     .enableUpcomingFeature("ExistentialAny"),

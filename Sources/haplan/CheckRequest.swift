@@ -4,36 +4,36 @@ import Rules
 import Settings
 import SystemCalls
 
-/// One call of `check`, as plain values.
+/// One invocation of `check`, independent of the argument parser.
 struct CheckRequest {
   var input = InputRequest()
   var output = CheckFormat.text
-  /// `nil`: as the configuration says, else error.
+  /// The `--fail-on` level, or `nil` to use the config file's, which defaults to `error`.
   var failOn: FailOn?
-  /// A file of accepted findings; `nil`: as the configuration says.
+  /// The path of the baseline, or `nil` to use the config file's.
   var baseline: String?
-  /// Reports beside the one that is printed.
+  /// Additional reports to write to files.
   var reports: [(format: CheckFormat, path: String)] = []
-  /// Counts of the rules in place of the findings.
+  /// Whether to print counts per rule instead of findings.
   var showsStatistics = false
   /// Whether to check again whenever something changes.
   var isWatching = false
-  /// Between two looks at the files.
+  /// The polling interval of `--watch`.
   private static let pauseMilliseconds = 500
-  /// Where all findings are written to as accepted.
+  /// The path to write a new baseline to.
   var newBaseline: String?
-  /// `nil`: nothing is mended.
+  /// The requested edits, or `nil` to leave the files unchanged.
   var fix: FixRequest?
 
-  /// Checks, prints, and ends the program with the status that the findings demand. The memory of
-  /// thousands of clusters is left to the system: giving it back piece by piece takes longer.
+  /// Runs the check, prints the report and exits. Memory is deliberately not freed first, which
+  /// would be slow with thousands of clusters.
   func run() throws(ExitStatus) -> Never {
     var request = self
     try request.takeConfiguration()
     try request.check()
   }
 
-  /// What holds for the whole run and the command line does not say.
+  /// Applies the config file's run-wide settings where the command line gives none.
   private mutating func takeConfiguration() throws(ExitStatus) {
     let configuration = Configuration.ofRun(input.options)
     failOn = failOn ?? configuration?.failOn.flatMap(FailOn.init)
@@ -56,7 +56,7 @@ struct CheckRequest {
     try finish(left.reading, left.report, isWhole: left.isWhole)
   }
 
-  /// From which severity on the status is 1; `nil`: never.
+  /// The lowest severity that causes exit status 1, or `nil` for `never`.
   private var level: Severity? { (failOn ?? .error).severity }
 
   private func finish(
@@ -66,7 +66,7 @@ struct CheckRequest {
     withExtendedLifetime((reading, report)) { Output.exit(status) }
   }
 
-  /// Prints the report; gives the status that it demands.
+  /// Prints the report and returns the exit status.
   private func tell(_ report: CheckReport, isWhole: Bool) throws(ExitStatus) -> ExitStatus {
     var report = report
     for remark in report.remarks { Output.remark(remark) }
@@ -77,7 +77,7 @@ struct CheckRequest {
       report.findings.removeAll { finding in level.map { finding.severity < $0 } ?? true }
     }
     for extra in reports { try Output.deliver(render(report, extra.format), to: extra.path) }
-    // Standard output holds the mended text where standard input was mended.
+    // When fixing standard input, standard output carries the fixed text.
     if fix != nil, input.standardInputPath != nil, input.outputFile == nil {
       Output.say(render(report, output))
     } else {
@@ -87,7 +87,7 @@ struct CheckRequest {
     return !isDone ? .impossible : isFailing == true ? .found : .done
   }
 
-  /// Checks now and whenever something that was read has changed, until the user ends it.
+  /// Checks the inputs now and whenever one changes, until interrupted.
   private func watch() throws(ExitStatus) -> Never {
     var last: [String: [UInt8]]?
     while true {
@@ -105,7 +105,7 @@ struct CheckRequest {
     }
   }
 
-  /// Writes the findings as a baseline; what the file there says of those it knows is kept.
+  /// Writes the findings as a baseline, keeping the details of existing entries.
   private func accept(_ report: inout CheckReport, in path: String) throws(ExitStatus) {
     var known = Baseline()
     if System.kind(of: path) == .file {

@@ -3,13 +3,13 @@ import Fixing
 import HaplanKit
 import Reporting
 
-/// What `--fix`, `--diff` and `--add-ignore` do before the findings are told.
+/// The edits that `--fix`, `--diff` and `--add-ignore` request before findings are reported.
 struct FixRequest {
   var way: Fixer.Way
-  /// Whether what would change is printed, and nothing written.
+  /// Whether to print a diff instead of writing files.
   var isDiff = false
 
-  /// Prints the diff, says on standard error what it mends, and ends the program.
+  /// Prints the diff, lists the fixes on standard error, and exits.
   func printDiff(_ input: InputRequest) throws(ExitStatus) -> Never {
     let result = try fix(input, Reading.gather(input.options)) { _ in nil }
     try Output.deliverPatch(of: result.changes, to: input.outputFile)
@@ -19,8 +19,8 @@ struct FixRequest {
     Output.exit(hasProblems ? .impossible : result.changes.isEmpty ? .done : .found)
   }
 
-  /// Writes what can be fixed. Gives what is left, as it then stands on disk, and whether all
-  /// could be written.
+  /// Writes the fixes. Returns the resulting inputs and findings, and whether every write
+  /// succeeded.
   func write(
     _ input: InputRequest
   ) throws(ExitStatus) -> (reading: Reading, report: CheckReport, isWhole: Bool) {
@@ -57,7 +57,7 @@ struct FixRequest {
     return result
   }
 
-  /// What was applied, and what was not and why, on standard error.
+  /// Lists the applied and skipped fixes on standard error.
   private func tell(_ result: FixResult, _ input: InputRequest) {
     guard !input.isQuiet else { return }
     var (done, one, many) = (isDiff ? "would fix" : "fixed", "fix", "fixes")

@@ -45,7 +45,7 @@ struct Haplan: ParsableCommand {
     configuration.subcommands.compactMap { $0.configuration.commandName }
   }
 
-  /// The command that a first word which is none is nearest to.
+  /// The command closest to the first argument, if that is not a command itself.
   private static var nearestCommand: String? {
     guard let word = CommandLine.arguments.dropFirst().first, !word.hasPrefix("-"),
       !commandNames.contains(word)
@@ -53,7 +53,7 @@ struct Haplan: ParsableCommand {
     return Spelling.nearest(to: word, among: commandNames)
   }
 
-  /// Runs, and ends with haplan's own exit status: 2, not the parser's 64, for a wrong command line.
+  /// Runs the command. A usage error exits with status 2 instead of the parser's 64.
   static func main() {
     System.ignoreBrokenPipes()
     do {
@@ -71,7 +71,7 @@ struct Haplan: ParsableCommand {
     }
   }
 
-  /// Prints what the parser has to say: help or a version that was asked for, else what is wrong.
+  /// Prints the parser's message: the requested help or version, or a usage error.
   private static func told(_ text: String, isAsked: Bool) -> ExitStatus {
     guard isAsked else {
       Output.say(text + "\n")

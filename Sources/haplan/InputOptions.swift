@@ -6,7 +6,7 @@ import Settings
 import Syntax
 import SystemCalls
 
-/// When to colour.
+/// The values of `--color`.
 enum ColorChoice: String, ExpressibleByArgument, CaseIterable {
   case auto, always, never
 }
@@ -16,18 +16,18 @@ enum ProfileChoice: String, ExpressibleByArgument, CaseIterable {
   case auto, lab, standard, prod
 }
 
-/// The formats of an answer.
+/// The output formats of most commands.
 enum AnswerFormat: String, ExpressibleByArgument, CaseIterable {
   case text, json
 }
 
-/// The formats of an answer that a pull request or a runbook may hold.
+/// The output formats of commands whose result can go in a pull request or a runbook.
 enum PageFormat: String, ExpressibleByArgument, CaseIterable {
   case text, markdown, json
 }
 
 extension NameSpecification {
-  /// `-o FORMAT`, `-oFORMAT`, `--output FORMAT`: as kubectl has it, and the same in every command.
+  /// `-o FORMAT`, `-oFORMAT` or `--output FORMAT`, as in kubectl.
   static var output: NameSpecification { [.customShort("o", allowingJoined: true), .long] }
 }
 
@@ -115,8 +115,8 @@ struct InputOptions: ParsableArguments {
     }
   }
 
-  /// The flags as plain values. Those of running clusters stand beside these, not among them: a debug
-  /// build looks at each group again for every group around it.
+  /// Returns the flags as plain values. `LiveFlags` is a sibling group rather than a nested one,
+  /// because a debug build revalidates each group once per enclosing group.
   func request(_ live: LiveFlags) -> InputRequest {
     var request = InputRequest()
     request.options.paths = live.paths(paths)
@@ -141,7 +141,7 @@ struct InputOptions: ParsableArguments {
 }
 
 extension ConfigurationChoice {
-  /// The file that is asked for, here or by the environment, else the nearest.
+  /// Selects the given file, then the one in HAPLAN_CONFIG, then the nearest .haplan.yaml.
   init(asked file: String?) {
     let other = System.environment("HAPLAN_CONFIG").flatMap { $0.isEmpty ? nil : $0 }
     self = (file ?? other).map { .file($0) } ?? .nearest

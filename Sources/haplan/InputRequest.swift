@@ -3,8 +3,7 @@ import HaplanKit
 import Reporting
 import SystemCalls
 
-/// What to read, and where and how to write: the flags of every command that reads inputs, as plain
-/// values.
+/// The input and output options that most commands share, independent of the argument parser.
 struct InputRequest {
   var options = Options()
   var outputFile: String?
@@ -12,7 +11,7 @@ struct InputRequest {
   var isQuiet = false
   var isVerbose = false
 
-  /// What results are written on: as wide as COLUMNS says, else the terminal, else as most are.
+  /// The output device. Its width comes from COLUMNS, then the terminal, then the default.
   var terminal: Terminal {
     let isWatched = outputFile == nil && System.isTerminal(1)
     let asked = System.environment("COLUMNS").flatMap { Int($0) }.flatMap { $0 > 0 ? $0 : nil }
@@ -21,7 +20,7 @@ struct InputRequest {
       theme: theme, isASCII: isWatched && !System.isLocaleUTF8)
   }
 
-  /// `--color` first, then NO_COLOR, FORCE_COLOR, then whether a person is looking.
+  /// The theme, decided by `--color`, NO_COLOR, FORCE_COLOR, then whether output is a terminal.
   var theme: Theme {
     switch color {
     case .always: return .ansi
@@ -34,14 +33,14 @@ struct InputRequest {
       ? .ansi : .plain
   }
 
-  /// Reads the inputs; says on standard error what was left out; ends where nothing was to be read.
+  /// Reads the inputs and validates them with `expectSomething`.
   func read() throws(ExitStatus) -> Reading {
     let reading = Reading.read(options)
     try expectSomething(reading)
     return reading
   }
 
-  /// Says on standard error what was left out; ends where nothing was to be read.
+  /// Prints notices on standard error, and throws if the config is invalid or no input was found.
   func expectSomething(_ reading: Reading) throws(ExitStatus) {
     Output.hideSecrets(of: reading)
     guard reading.faults.isEmpty else { throw Output.tell(reading.faults) }
@@ -69,7 +68,7 @@ struct InputRequest {
     }
   }
 
-  /// The name that standard input is read under; `nil` where it is no input.
+  /// The path used for standard input, or `nil` if it is not an input.
   var standardInputPath: String? {
     options.paths.contains("-")
       ? options.standardInputName ?? InputGatherer.standardInputName : nil

@@ -5,12 +5,12 @@ import Settings
 import Syntax
 import SystemCalls
 
-/// Where a command writes.
+/// Writes to standard output, standard error and files, masking secrets.
 enum Output {
   enum Stream: Int32 {
-    /// What was asked for: standard output.
+    /// Standard output, for the command's result.
     case results = 1
-    /// Everything else: standard error.
+    /// Standard error, for everything else.
     case remarks = 2
   }
 
@@ -38,15 +38,15 @@ enum Output {
 
   static func print(_ text: String) throws(ExitStatus) { try print(Array(text.utf8)) }
 
-  /// Writes to standard error; there is nowhere to say that this failed.
+  /// Writes to standard error, ignoring failures because there is nowhere to report them.
   static func say(_ text: String) { say(Array(text.utf8)) }
 
   static func say(_ bytes: [UInt8]) {
     _ = System.write(redactor.document(bytes), to: Stream.remarks.rawValue)
   }
 
-  /// Writes to the file asked for, else to standard output. Where `old` is given, the file must still
-  /// hold it.
+  /// Writes to `path`, or to standard output if it is `nil`. If `old` is given, the file must still
+  /// have that content.
   static func deliver(
     _ bytes: [UInt8], to path: String?, from old: [UInt8]? = nil, makingFolder: Bool = false
   ) throws(ExitStatus) {
@@ -86,7 +86,7 @@ enum Output {
     }
   }
 
-  /// The text of a document that haplan or somebody else wrote before.
+  /// Returns the text of a file such as a saved report or a design document.
   static func document(at path: String) throws(ExitStatus) -> String {
     do throws(System.Failure) {
       return String(
@@ -97,7 +97,7 @@ enum Output {
     }
   }
 
-  /// One line for whoever watches; a path in it cannot break the line or colour the terminal.
+  /// Prints a one-line notice on standard error, with control characters escaped.
   static func remark(_ text: String) { say("haplan: \(Visible.text(redactor.message(text)))\n") }
 
   /// Shows the problems of the inputs on standard error.
@@ -117,13 +117,13 @@ enum Output {
     say(CheckText.renderProblems(of: problems, on: terminal))
   }
 
-  /// Shows the problems of the inputs, and ends the command where there are some.
+  /// Shows the problems of the inputs, and throws exit status 2 if there are any.
   static func endOnProblems(of reading: Reading) throws(ExitStatus) {
     tellProblems(of: reading)
     if !reading.problems.isEmpty { throw .impossible }
   }
 
-  /// What is wrong with a configuration or a baseline; gives the status to end with.
+  /// Shows the errors in a config file or baseline, and returns the exit status.
   static func tell(_ faults: [ConfigurationFinder.Fault]) -> ExitStatus {
     for fault in faults {
       let problems = fault.problems.map {

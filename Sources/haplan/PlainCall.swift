@@ -1,11 +1,11 @@
 import HaplanKit
 import SystemCalls
 
-/// The call that people and editors make most, `haplan check PATH…`, understood without the argument
-/// parser, which reflects over every command and so costs several times what a small file does.
-/// Whatever has a flag that is not listed here goes to the parser, which says what is wrong.
+/// A fast path for the most common invocation, `haplan check PATH…`. The argument parser reflects
+/// over every command, which takes several times longer than checking a small file. Any other flag
+/// falls back to the parser.
 enum PlainCall {
-  /// The call, where it is one of these: `check`, paths, `-o FORMAT`.
+  /// Returns the request if the arguments are only `check`, paths and `-o FORMAT`.
   static func check(_ arguments: [String]) -> CheckRequest? {
     guard arguments.first == "check", System.environment("HAPLAN_PROFILE") == nil,
       System.environment("HAPLAN_CONFIG") == nil

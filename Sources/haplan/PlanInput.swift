@@ -5,9 +5,9 @@ import Planning
 import Reporting
 import Syntax
 
-/// What to plan for, from a file: a request, or a cluster with what it promises.
+/// Reads the input of `plan`: a plan request, or a cluster with requirements.
 enum PlanInput {
-  /// Ends with status 2 where the file has a problem, or is neither.
+  /// Returns the request. Exits with status 2 if the file is invalid or of another kind.
   static func request(_ path: String) throws -> PlanRequest {
     let list = InputGatherer.gather([path])
     let name = path == "-" ? InputGatherer.standardInputName : path

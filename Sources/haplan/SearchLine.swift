@@ -1,18 +1,18 @@
 import Planning
 import SystemCalls
 
-/// One line on the terminal that says how far a search has come, from its second second on; nothing
-/// where standard error is no terminal.
+/// The progress line of a plan search. It appears after one second, and only if standard error is a
+/// terminal.
 final class SearchLine {
   private let isShown = System.isTerminal(Output.Stream.remarks.rawValue)
   private let start = System.milliseconds
   private var next: Int
   private var isWritten = false
 
-  /// Shorter searches are left alone.
+  /// The delay in milliseconds before the line first appears.
   private static let patience = 1000
   private static let interval = 200
-  /// Back to the line's beginning, and its old text away (ECMA-48, EL).
+  /// Returns to the start of the line and erases it (ECMA-48, EL).
   private static let fresh = "\r\u{1B}[K"
 
   init() { next = start + Self.patience }
@@ -27,7 +27,7 @@ final class SearchLine {
     Output.say(Self.fresh + text)
   }
 
-  /// Takes the line away.
+  /// Erases the line.
   func end() {
     if isWritten { Output.say(Self.fresh) }
     isWritten = false

@@ -46,7 +46,7 @@ struct CanDrain: ParsableCommand {
   @OptionGroup var input: InputOptions
   @OptionGroup(title: "Running clusters") var live: LiveFlags
 
-  /// Between two questions.
+  /// The delay between retries with `--wait`.
   private static let pauseSeconds = 5
 
   /// The minimum time between the question and the final snapshot.
@@ -60,14 +60,14 @@ struct CanDrain: ParsableCommand {
 
   private var patience: Int? { wait.flatMap(LiveFlags.seconds(in:)) }
 
-  /// As `kubectl get nodes -o name` prints them, too.
+  /// The machine names, without the `node/` prefix that `kubectl get nodes -o name` prints.
   private var names: [String] {
     machines.split(separator: ",").map { String($0.hasPrefix("node/") ? $0.dropFirst(5) : $0) }
   }
 
   func validate() throws {
     if names.isEmpty { throw ValidationError("name a machine: haplan can-drain NODE[,NODE]") }
-    // As `kubectl delete node a b` takes them.
+    // Catch space-separated names, which kubectl accepts but which would be read as paths here.
     if let name = input.paths.first(where: Self.isNoPath) {
       throw ValidationError(
         "\(name) is not a file; separate machines with commas: haplan can-drain \(machines),\(name)"

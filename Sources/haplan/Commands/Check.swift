@@ -13,7 +13,7 @@ enum CheckFormat: String, ExpressibleByArgument, CaseIterable {
   case text, concise, json, sarif, junit, github, gitlab, checkstyle, markdown, html
 }
 
-/// From which severity on findings make the status 1.
+/// The lowest severity that causes exit status 1.
 enum FailOn: String, ExpressibleByArgument, CaseIterable {
   case error, warning, note, never
 

@@ -48,7 +48,7 @@ struct Diff: ParsableCommand {
   func run() throws {
     let request = input.request(live)
     let (base, head) = try rev.map { try sides(of: $0, request) } ?? sides(request)
-    // What one side has not is new or gone; what neither has is no comparison.
+    // One empty side means added or removed clusters, but two leave nothing to compare.
     if base.reading.fileCount + head.reading.fileCount == 0, !request.options.allowsEmpty {
       throw Refusal("no control-plane config found on either side")
     }

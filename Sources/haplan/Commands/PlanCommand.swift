@@ -13,7 +13,7 @@ enum PlanFormat: String, ExpressibleByArgument, CaseIterable {
 
 extension PlanRequest.EtcdLayout: ExpressibleByArgument {}
 
-/// What API servers list, as `EndpointPolicy` has it.
+/// The command-line form of `EndpointPolicy`.
 enum EndpointChoice: String, ExpressibleByArgument, CaseIterable {
   case local, all
 }
@@ -149,7 +149,7 @@ struct PlanCommand: ParsableCommand {
     if format != .text { tell(plan) }
     let way = try from.flatMap { try MigrationRun(from: [$0]).report(to: plan) }
     let folder = try emission.folder(for: plan)
-    // The list of what was written is the result, unless another is asked for.
+    // Without -o, the list of generated files is the only output.
     if let folder, output == nil { return try emission.write(folder, list: .results) }
     let bytes =
       switch format {
@@ -170,17 +170,17 @@ struct PlanCommand: ParsableCommand {
     }
   }
 
-  /// How a run ends that found nothing, with the reason where no output says it.
+  /// Returns the exit status when no plan was found, and prints the reason if the output lacks it.
   private func refusal(_ plan: Plan, _ output: PlanFormat) -> ExitStatus {
     if output == .yaml {
       let answer = plan.isProven ? "not possible" : "no plan found"
       Output.remark("\(answer): \(plan.reason ?? "")")
     }
-    // Nobody knows whether it is possible where the search was given up.
+    // A search that was cut short does not prove that no plan exists.
     return plan.isProven ? .found : .impossible
   }
 
-  /// What the text says and other outputs have no place for.
+  /// Prints to standard error the notes that only the text format includes.
   private func tell(_ plan: Plan) {
     if plan.isAvailabilityOpen { Output.remark(PlanText.unassumed) }
     if let assumption = PlanText.assumption(plan.request) { Output.remark(assumption) }
@@ -189,7 +189,7 @@ struct PlanCommand: ParsableCommand {
     }
   }
 
-  /// What the file asks for, with the flags laid over it.
+  /// Returns the request from the file, with the flags applied on top.
   private func request() throws -> PlanRequest {
     guard file != nil || from != nil || zones != nil || witness != nil || !survive.isEmpty else {
       throw Refusal("pass a request file, or --zones and --survive; see `haplan plan --help`")
@@ -236,7 +236,7 @@ struct PlanCommand: ParsableCommand {
 
   private func settleZones(of request: inout PlanRequest) throws(Refusal) {
     if file == nil, from == nil, zones == nil, witness == nil {
-      // As many as what is to be survived needs: a quorum outside of those that fail.
+      // Use enough zones that a quorum remains outside the failed ones.
       let failing = survive.flatMap(\.failures).filter { $0.className == request.level }
       let count = min(2 * (failing.map(\.count).max() ?? 0) + 1, PlanRequest.mostZones)
       request.zones = Self.letters(count).map { PlanRequest.Zone(name: $0) }
@@ -247,7 +247,7 @@ struct PlanCommand: ParsableCommand {
           : "assumed zones \(names); pass --zones to use your own")
     }
     if let zones {
-      // What stays keeps its names.
+      // With --fewest-changes, keep the settings of existing zones.
       let known = fewestChanges ? request.zones : []
       let count = Int(zones).flatMap { $0 > 1 ? $0 : nil }
       request.zones = (count.map(Self.letters) ?? Self.list(zones)).map { name in
@@ -274,7 +274,7 @@ struct PlanCommand: ParsableCommand {
     }
   }
 
-  /// Names for zones that have none.
+  /// Returns the default zone names `a`, `b`, `c` and so on.
   private static func letters(_ count: Int) -> [String] {
     "abcdefghijklmnopqrstuvwxyz".prefix(count).map(String.init)
   }

@@ -128,7 +128,7 @@ struct Table: ParsableCommand {
     }
   }
 
-  /// One root gate, so one cluster.
+  /// Returns the Open-PSA model, which has one root gate and so requires exactly one cluster.
   private func model(_ report: TableReport) -> [UInt8]? {
     guard report.clusters.count == 1, let assessment = report.clusters.first,
       let service = Service(rawValue: service)
