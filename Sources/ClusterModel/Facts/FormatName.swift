@@ -1,4 +1,4 @@
-/// The formats haplan reads, by the name that users see.
+/// The formats that haplan reads. The raw values are the names that users see.
 public enum FormatName: String, CaseIterable, Hashable, Sendable {
   case haplan
   case haproxy, nginx, keepalived, envoy, aws, terraform
@@ -29,7 +29,7 @@ public enum FormatName: String, CaseIterable, Hashable, Sendable {
   case etcdctl
   case certificateReport = "certificate-report"
 
-  /// Whether its documents list the hosts of a whole cluster.
+  /// Whether the format lists the hosts of a whole cluster.
   public var listsHosts: Bool {
     switch self {
     case .haplan, .ansibleInventory, .k0sctl, .rke, .kubekey, .kubeone, .sealos, .machinePools: true

@@ -1,13 +1,13 @@
 public import Syntax
 
-/// What a team promises of its control plane; `requirement-unmet` holds the cluster to it.
+/// The availability requirements of a control plane, which `requirement-unmet` checks.
 public struct Requirements: Sendable {
-  /// So many failures of one class.
+  /// A number of failures in one class.
   public struct Failures: Sendable, Hashable {
-    /// `node`, `zone`, `load-balancer`, …
+    /// The name of the class, such as `node`, `zone` or `load-balancer`.
     public let className: String
     public let count: Int
-    /// What `className` means.
+    /// The class that `className` names.
     public var failureClass: FailureClass { FailureClass(className) }
 
     public init(className: String, count: Int) {
@@ -16,10 +16,10 @@ public struct Requirements: Sendable {
     }
   }
 
-  /// One entry of `survive`: these failures at the same time, the service goes on.
+  /// One entry of `survive`: simultaneous failures that a service must survive.
   public struct Survive: Sendable, Hashable {
     public let failures: [Failures]
-    /// The whole control plane where nothing else is said.
+    /// The service, which defaults to the whole control plane.
     public let service: Service
     public let span: Span
 
@@ -30,15 +30,15 @@ public struct Requirements: Sendable {
     }
   }
 
-  /// An average year of 365.25 days, in which promises of downtime count.
+  /// The minutes in an average year of 365.25 days, used for downtime requirements.
   public static let minutesPerYear = 525_960.0
 
   public let survive: [Survive]
-  /// Failures to survive while any one node is drained.
+  /// The failures to survive while any one node is drained.
   public let duringMaintenance: Located<[Failures]>?
-  /// The greatest unavailability of `api-write` allowed, a fraction of time from 0 to 1.
+  /// The maximum unavailability of `api-write`, as a fraction of time from 0 to 1.
   public let unavailability: Located<Double>?
-  /// The latest takeover allowed, in nanoseconds.
+  /// The maximum leader takeover time, in nanoseconds.
   public let controllerTakeover: Located<Int64>?
   /// The minimum remaining validity of certificates, in seconds.
   public let certificatesValidFor: Located<Int>?
@@ -60,18 +60,19 @@ public struct Requirements: Sendable {
 }
 
 extension [Requirements.Failures] {
-  /// As messages say it: `1 zone + 2 nodes`.
+  /// The failures as messages show them: `1 zone + 2 nodes`.
   public var described: String {
     map { "\($0.count) \($0.className)\($0.count == 1 ? "" : "s")" }.joined(separator: " + ")
   }
 }
 
 extension Requirements {
-  /// A promise of which a level has no domain, or balancers are not described: it cannot be judged.
+  /// A requirement that cannot be checked, because the input lacks its failure domains or load
+  /// balancers.
   public struct Unjudged: Sendable {
-    /// The first such level, or class.
+    /// The first level or class that is missing.
     public let level: String
-    /// What is missing.
+    /// A clause that names the missing fact.
     public var reason: String {
       FailureClass.names.contains(level)
         ? "the input has no \(level)" : "no machine has the failure domain `\(level)` set"
@@ -80,8 +81,8 @@ extension Requirements {
     public let span: Span
   }
 
-  /// The promises of failures at a level that is none of these, those at which something stands, or
-  /// of balancers where none is described.
+  /// Returns the requirements that refer to a level outside `levels`, or to load balancers if there
+  /// are none.
   public func unjudged(_ levels: [String], hasBalancers: Bool) -> [Unjudged] {
     let entries =
       survive.map { ($0.failures, $0.span) }

@@ -18,7 +18,7 @@ public struct EtcdDatabase: Sendable {
   /// etcd's default quota of 2 GiB.
   public static let defaultQuota = 2 << 30
 
-  /// The member's name; before sealing, the endpoint that answered.
+  /// The name of the member. Until the cluster is built, this is the endpoint that responded.
   public var member: String
   /// The member's hexadecimal ID.
   public var id: String?

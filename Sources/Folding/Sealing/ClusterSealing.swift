@@ -2,9 +2,10 @@ package import ClusterModel
 package import Syntax
 
 extension Cluster {
-  /// Folds the documents of one cluster, in the order of their files, into what the cluster is.
-  /// `name` is what the cluster is called where no part names it. `file` gives the text of a file,
-  /// for the places of single endpoints inside a list.
+  /// Merges the fragments of one cluster, given in file order.
+  ///
+  /// `name` is used if no fragment names the cluster. `file` returns a file's text, which is needed
+  /// to locate individual endpoints in a list.
   package convenience init(
     sealing parts: [ClusterPart], name: String, assuming machines: AssumedMachines? = nil,
     file: @escaping (FileID) -> SourceFile?
@@ -14,10 +15,10 @@ extension Cluster {
       sealing: parts.map { Document($0) }, name: own ?? name, assuming: machines, file: file)
   }
 
-  /// The same, of documents whose machines are known, under this name. Each step reads what the steps
-  /// before it settled. `machines` are those of the control plane where no document says how many there
-  /// are. `isSupposed`: what it would be, with a member of etcd on each control-plane node where nothing
-  /// tells of etcd.
+  /// Merges documents whose machines are already assigned. Each step builds on the earlier ones.
+  ///
+  /// `machines` are the control-plane nodes to assume if no document gives their number. With
+  /// `isSupposed`, a missing datastore is assumed to be stacked etcd.
   convenience init(
     sealing documents: [Document], name: String, formerName: String? = nil,
     assuming machines: AssumedMachines?,
@@ -87,7 +88,7 @@ extension Cluster {
   }
 }
 
-/// The folding of documents: what the steps so far have settled.
+/// The intermediate state while documents are merged into a `Cluster`.
 struct ClusterSealer {
   let documents: [Document]
   var flagSets: [FlagSet] = []
@@ -95,22 +96,22 @@ struct ClusterSealer {
     didSet { knownHosts = nil }
   }
   private var knownHosts: HostTable?
-  /// What the node of a machine is called, where it is not called like the machine's folder.
+  /// The node name for each machine whose directory has a different name.
   var machineNames: [String: String] = [:]
-  /// The nodes that documents name as control-plane nodes, with what they say of each, by name.
+  /// The facts about each control-plane node, keyed by name.
   var nodeFacts: [String: NodeFact] = [:]
   var machineGroups: [MachineGroup] = []
-  /// On what the number of control-plane nodes rests, and the place that tells it.
+  /// The evidence for the number of control-plane nodes, and its location.
   var number: (basis: Basis, place: Span?) = (.unknown, nil)
-  /// Nodes of which no document is, by name: others name them, or whoever asks says that they are there.
+  /// The names of the nodes that have no files, because they were inferred or assumed.
   var unseen: Set<String> = []
   var conflicts: [Conflict]
   var gaps: [Gap]
 
-  /// Servers that are in no cluster with the others.
+  /// The servers that are not in the same cluster as the others.
   var separate: [SeparateServer] = []
 
-  /// Whether what nothing tells is taken to be as it is mostly.
+  /// Whether default assumptions replace the missing facts.
   let isSupposed: Bool
   let file: (FileID) -> SourceFile?
 
@@ -123,7 +124,7 @@ struct ClusterSealer {
     gaps = documents.flatMap { $0.gaps }
   }
 
-  /// What is only carried from documents to their cluster, each fact in one line.
+  /// Merges the facts that pass from the documents to the cluster directly.
   mutating func statedFacts() -> StatedFacts {
     var facts = StatedFacts()
     facts.profile = settle("profile", { $0.part.stated.profile }) { $0?.rawValue ?? "auto" }
@@ -159,7 +160,7 @@ struct ClusterSealer {
     return facts
   }
 
-  /// The machine whose API server the kubelets of all others ask, as their own settings say.
+  /// Returns the one node whose API server all other kubelets are configured to use, if any.
   private mutating func askedByKubelets() -> Located<KubeletPath>? {
     var asked: Located<Int>?
     for document in documents {
@@ -173,7 +174,7 @@ struct ClusterSealer {
     return asked.map { $0.map { .machine(nodes[$0].name) } }
   }
 
-  /// Who of the nodes answers to a host.
+  /// Returns the lookup from host names and addresses to nodes.
   mutating func hosts() -> HostTable {
     if let knownHosts { return knownHosts }
     let hosts = HostTable(nodes: nodes)
@@ -198,7 +199,7 @@ struct ClusterSealer {
     return strongest { $0.part.stated.requirements }
   }
 
-  /// What the first part says that says it.
+  /// Returns the value from the first document that has one.
   func first<Value>(_ property: (Document) -> Value?) -> Value? {
     for document in documents {
       if let value = property(document) { return value }
@@ -206,12 +207,13 @@ struct ClusterSealer {
     return nil
   }
 
-  /// What the node is called whose part a document is; `nil` for what is of a whole cluster.
+  /// Returns the name of the node that a document configures, or `nil` for a whole-cluster
+  /// document.
   func node(of document: Document) -> String? {
     document.part.isWhole ? nil : document.machine.map { machineNames[$0] ?? $0 }
   }
 
-  /// A whole-cluster document's place counts before a part's.
+  /// The anchor of the first whole-cluster document, or else of the first document.
   var anchor: Span {
     (documents.first(where: { $0.part.isWhole }) ?? documents.first)?.part.anchor
       ?? Span(FileID(0), 0, 0)
@@ -221,12 +223,12 @@ struct ClusterSealer {
     documents.flatMap { [$0.part.anchor.file] + $0.part.includedFiles }.uniqued.sorted()
   }
 
-  /// Where a document says how many control-plane nodes there are.
+  /// The location that gives the number of control-plane nodes.
   var nodesStatedAt: Span? { first { $0.part.nodesStatedAt } }
 
   private var declaredLevels: [String] { documents.flatMap(\.part.stated.levels).uniqued }
 
-  /// Levels in the order declared, then further ones that somebody stands in, by name.
+  /// The failure domain levels in use: the declared ones in order, then the others by name.
   var levels: [String] {
     let members = documents.flatMap { $0.part.members + $0.part.overrides.flatMap(\.members) }
     let places =
@@ -239,7 +241,7 @@ struct ClusterSealer {
   }
 
   mutating func gatherFlagSets() {
-    // kubeadm's configurations for several machines are each for one.
+    // Per-node kubeadm configs each apply only to their own node.
     let owners = documents.map { document -> String? in
       let part = document.part
       return part.isWhole && part.nodesStatedAt == nil && part.nodes.count == 1
@@ -253,14 +255,14 @@ struct ClusterSealer {
       let name = node(of: document) ?? (areApart ? owner.map { machineNames[$0] ?? $0 } : nil)
       flagSets += name.map { name in own.map { $0.on(machine: name) } } ?? own
     }
-    // Of machines that a running cluster names, one is like the others.
+    // Nodes that a running cluster lists are assumed to be configured alike.
     let areTold = documents.contains { $0.part.isLive && $0.part.nodes.count > 1 }
     guard number.basis == .seen && !areTold || number.basis == .assumed else { return }
     for node in nodes where node.isControlPlane { addOpenFlags(of: node) }
   }
 
-  /// What a machine tells a component of which no file is given stands in files of its own, where that of
-  /// the others does.
+  /// Marks a component's flags as unknown on a node that has no file for it, if other nodes have
+  /// per-machine files.
   private mutating func addOpenFlags(of node: Node) {
     for component in Component.allCases where component != .etcd {
       let sets = flagSets.filter { $0.component == component }
@@ -275,8 +277,8 @@ struct ClusterSealer {
     }
   }
 
-  /// The one value of a fact that several documents may state. The document of the highest
-  /// precedence decides; if equals disagree, the fact is unknown.
+  /// Returns the value of a fact that several documents may state. The document with the highest
+  /// precedence decides. If documents of equal precedence disagree, the fact is unknown.
   mutating func settle<Value: Equatable>(
     _ fact: String, _ property: (Document) -> Located<Value>?,
     areOne: (Value, Value) -> Bool = { $0 == $1 }, describe: (Value) -> String
@@ -295,9 +297,9 @@ struct ClusterSealer {
     return value
   }
 
-  /// `v1.33.1` and `1.33.1` are one version, and `stable-1.33` may be.
+  /// Returns the Kubernetes version. `v1.33.1`, `1.33.1` and `stable-1.33` do not conflict.
   mutating func settleVersion() -> Located<String>? {
-    // A page shows an upgrade below what it upgrades.
+    // A documentation page shows an upgrade after the version that it upgrades.
     if documents.allSatisfy(\.isPage) {
       return documents.compactMap(\.part.kubernetesVersion).last
     }
@@ -310,7 +312,7 @@ struct ClusterSealer {
         && (one.patch == nil || other.patch == nil)
     }
     let own = documents.filter { $0.part.kubernetesVersion != nil }
-    // During an upgrade machines' own files name versions of their own: how far apart is another's business.
+    // Per-node files differ during an upgrade. That is version skew, not a conflict.
     if own.count > 1, own.allSatisfy({ !$0.part.isWhole && $0.part.format == .talos }) {
       let versions = own.compactMap(\.part.kubernetesVersion)
       return versions.allSatisfy { areOne($0.value, versions[0].value) } ? versions[0] : nil
@@ -318,8 +320,8 @@ struct ClusterSealer {
     return settle("kubernetesVersion", { $0.part.kubernetesVersion }, areOne: areOne) { $0 }
   }
 
-  /// Where clients connect. What a machine joins by may be any API server: it counts only where
-  /// nothing else is said.
+  /// Returns the control-plane endpoint. A node may join through any API server, so a join address
+  /// is only a fallback.
   mutating func settleEndpoint() -> Located<String>? {
     let isStated = documents.contains { $0.part.isWhole && $0.part.endpoint != nil }
     return settle(
@@ -328,7 +330,7 @@ struct ClusterSealer {
     ) { $0 }
   }
 
-  /// The control-plane node whose own address or name an endpoint is.
+  /// Returns the control-plane node whose own address or name is the endpoint, if any.
   mutating func endpointNode(_ endpoint: String) -> Int? {
     let host = HostPort.parse(endpoint)?.host ?? endpoint
     guard let index = hosts()[host], nodes[index].isControlPlane else { return nil }

@@ -2,8 +2,8 @@ package import ClusterModel
 internal import Syntax
 
 extension Requirements {
-  /// The same, with classes called as what stands there has them: `1 Zone` and `1 zones` are of the
-  /// level `zone`.
+  /// Returns the requirements with their class names normalized, so that `1 Zone` and `1 zones`
+  /// refer to the level `zone`.
   package func calling(_ levels: [String]) -> Requirements {
     let names = levels + FailureClass.names
     func bare(_ name: String) -> String {
@@ -26,7 +26,7 @@ extension Requirements {
       certificatesValidFor: certificatesValidFor, dataLoss: dataLoss)
   }
 
-  /// What is not known of them.
+  /// Returns a missing fact for each requirement that cannot be checked.
   func gaps(_ levels: [String], hasBalancers: Bool) -> [Gap] {
     unjudged(levels, hasBalancers: hasBalancers).map { entry in
       Gap(
