@@ -25,15 +25,7 @@ extension Cluster {
     isSupposed: Bool = false, file: @escaping (FileID) -> SourceFile?
   ) {
     var sealer = ClusterSealer(documents: documents, isSupposed: isSupposed, file: file)
-    sealer.gatherMachineGroups()
-    sealer.gatherNodes()
-    sealer.separate = sealer.separateServers()
-    sealer.completeNodes(assuming: machines)
-    sealer.noteDeclaredCount()
-    sealer.gatherFlagSets()
-    sealer.adoptBackendZones()
-    sealer.noteNodeConflicts()
-    sealer.noteFlagConflicts()
+    sealer.resolveMachines(assuming: machines)
     let found = sealer.settleEndpoint()
     let endpoint = sealer.declaredEndpoint(overriding: found)
     let lists = sealer.endpointLists
@@ -62,11 +54,11 @@ extension Cluster {
       stated.balancersStatedAt = sealer.onlyHolders(balancers, of: endpoint)
     }
     let isCounted = !sealer.isOneOfUnknownNumber
-    let areOpen =
+    let areMembersUnplaced =
       !apiServers.isEmpty && !etcd.members.isEmpty && etcd.members.allSatisfy { $0.node == nil }
       && documents.contains(where: \.part.isLive)
     let supposed =
-      !isSupposed && (!isCounted || areOpen || sealer.isEtcdUntold)
+      !isSupposed && (!isCounted || areMembersUnplaced || sealer.isEtcdUntold)
       ? Cluster(
         sealing: documents, name: name,
         assuming: isCounted ? machines : ClusterSealer.usualMachines, isSupposed: true, file: file)
@@ -122,6 +114,19 @@ struct ClusterSealer {
     self.file = file
     conflicts = documents.flatMap { $0.part.conflicts }
     gaps = documents.flatMap { $0.gaps }
+  }
+
+  /// Determines the nodes and their flags, which all later steps depend on.
+  mutating func resolveMachines(assuming machines: AssumedMachines?) {
+    gatherMachineGroups()
+    gatherNodes()
+    separate = separateServers()
+    completeNodes(assuming: machines)
+    noteDeclaredCount()
+    gatherFlagSets()
+    adoptBackendZones()
+    noteNodeConflicts()
+    noteFlagConflicts()
   }
 
   /// Merges the facts that pass from the documents to the cluster directly.
