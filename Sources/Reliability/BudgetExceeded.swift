@@ -1,13 +1,12 @@
-/// A diagram outgrew the number of nodes that it was allowed, or has more variables than are taken.
-/// The question stays open: what was built so far bounds nothing, so the caller reports "unknown"
-/// and never an estimate.
+/// The error thrown when a diagram exceeds its limit on nodes or variables. A partial diagram gives
+/// no bound, so the caller must report "unknown" rather than an estimate.
 package struct BudgetExceeded: Error, Equatable, Sendable {
-  /// Enough for some hundreds of elements whose order follows their failure domains: ten zones of
-  /// ten machines with three events each need 13,000. Running into it takes about a second and a
-  /// hundred megabytes.
+  /// The default node limit, enough for hundreds of elements ordered by failure domain. Ten zones
+  /// of ten machines with three events each need 13,000 nodes. Reaching the limit takes about a
+  /// second and 100 MB.
   package static let standardNodeBudget = 1_000_000
 
-  /// The most events that a formula may have as variables. Operations on diagrams recur once for
-  /// each, and this keeps them far from the end of a thread's stack.
+  /// The maximum number of variables. Diagram operations recurse once per variable, so this
+  /// prevents a stack overflow.
   package static let mostVariables = 2_000
 }

@@ -1,10 +1,9 @@
-/// Families of sets as zero-suppressed decision diagrams (Minato 1993): terminal 0 is no set at
-/// all, terminal 1 the empty set alone, and `high` holds the sets with the level's event, which is
-/// left out of them. Recursion goes down one level at least with each call.
+/// Builds families of sets as zero-suppressed decision diagrams (Minato 1993). Terminal 0 is the
+/// empty family, and terminal 1 contains only the empty set. `high` holds the sets that contain the
+/// level's event, with that event removed. Each recursive call descends at least one level.
 struct CutSetBuilder {
   private(set) var table: NodeTable
-  /// How many events the sets of each node have, from the fewest to the most; for terminal 0 it
-  /// says nothing.
+  /// The range of set sizes under each node. The entry for terminal 0 is meaningless.
   private(set) var sizes: [ClosedRange<Int>] = [0...0, 0...0]
   private var differences = TripleTable()
   private var selections = TripleTable()
@@ -13,7 +12,7 @@ struct CutSetBuilder {
     table = NodeTable(nodeBudget: nodeBudget)
   }
 
-  /// The sets of `low` and, each with the event added, those of `high`.
+  /// Returns the union of `low` and the sets of `high` with the level's event added.
   mutating func family(_ level: Int32, low: Int32, high: Int32) throws(BudgetExceeded) -> Int32 {
     if high == 0 { return low }
     let index = try table.node(level, low: low, high: high)
@@ -28,8 +27,8 @@ struct CutSetBuilder {
     return index
   }
 
-  /// The minimal cut sets of a coherent diagram (Rauzy 1993): without the event those of `low`,
-  /// with it those of `high` that are not already cuts without it.
+  /// Returns the minimal cut sets for each node of a coherent diagram (Rauzy 1993): those of `low`,
+  /// plus the event combined with those of `high` that are not already cuts without it.
   mutating func minimalCuts(of nodes: [NodeTable.Node]) throws(BudgetExceeded) -> [Int32] {
     var cuts: [Int32] = [0, 1]
     for node in nodes.dropFirst(2) {
@@ -40,11 +39,12 @@ struct CutSetBuilder {
     return cuts
   }
 
-  /// The sets of `sets` that contain no set of `smaller`, in which none contains another.
+  /// Returns the members of `sets` that contain no member of `smaller`, which must be a minimal
+  /// family.
   mutating func without(_ sets: Int32, _ smaller: Int32) throws(BudgetExceeded) -> Int32 {
     if smaller == 0 { return sets }
     if sets == 0 || smaller == 1 || sets == smaller { return 0 }
-    // Sets never contain larger ones. Thresholds lead here, and would cost cubic time otherwise.
+    // A set cannot contain a larger one. Without this shortcut, k-of-n gates take cubic time.
     if sizes[Int(sets)].upperBound < sizes[Int(smaller)].lowerBound { return sets }
     let (one, two) = (table[sets], table[smaller])
     if one.level > two.level { return try without(sets, two.low) }
@@ -61,7 +61,7 @@ struct CutSetBuilder {
     return result
   }
 
-  /// The sets with exactly `size` events.
+  /// Returns the sets with exactly `size` events.
   mutating func sets(of sets: Int32, size: Int32) throws(BudgetExceeded) -> Int32 {
     if sets < 2 || size < 0 { return size == 0 ? sets : 0 }
     let range = sizes[Int(sets)]
@@ -77,7 +77,7 @@ struct CutSetBuilder {
     return result
   }
 
-  /// Takes over the nodes of a finished family, under their own numbers.
+  /// Imports the nodes of a finished family, preserving their indices.
   mutating func adopt(_ nodes: [NodeTable.Node]) throws(BudgetExceeded) {
     for node in nodes.dropFirst(2) {
       _ = try family(node.level, low: node.low, high: node.high)

@@ -1,7 +1,6 @@
-/// The first sets of a family, all of one size, by rank. It asks the family again and again which
-/// event comes first among the sets that have certain events and lack others: a pass over the
-/// family's nodes each time, and about as many passes as events are listed, however many sets
-/// there are.
+/// Lists the highest-ranked sets in a family of equally sized sets. It repeatedly finds the first
+/// event among the sets that include and exclude certain events. That takes about one pass over the
+/// nodes per listed event, regardless of the number of sets.
 struct CutSetList {
   private enum Mark: UInt8 {
     case free, chosen, excluded
@@ -17,7 +16,7 @@ struct CutSetList {
   private var chosen: [Int32] = []
   private(set) var sets: [[Int32]] = []
 
-  /// Lists at most `limit` of the sets of `nodes`, the root last; all have `size` events.
+  /// Lists up to `limit` sets, each with `size` events. The root must be last in `nodes`.
   init(_ nodes: [NodeTable.Node], size: Int, limit: Int, levelRanks: [Int]) {
     self.nodes = nodes
     self.size = size
@@ -45,10 +44,10 @@ struct CutSetList {
     for level in done { marks[level] = .free }
   }
 
-  /// Of the free events of the sets that are looked for, the first by rank.
+  /// Returns the highest-ranked undecided level among the sets that match the current marks.
   private func firstLevel() -> Int? {
-    // The most chosen events on a way from each node to terminal 1; a set that has all of them has
-    // more than any other.
+    // For each node, the maximum number of chosen events on a path to terminal 1. A set that
+    // contains all of them reaches the maximum.
     var below = [Self.impossible, 0]
     below.reserveCapacity(nodes.count)
     for node in nodes.dropFirst(2) {
@@ -73,7 +72,7 @@ struct CutSetList {
     return first
   }
 
-  /// The most chosen events on a way through the node's own event.
+  /// Returns the maximum number of chosen events on a path through the node's high edge.
   private func through(_ node: NodeTable.Node, _ below: [Int32]) -> Int32 {
     switch marks[Int(node.level)] {
     case .free: below[Int(node.high)]

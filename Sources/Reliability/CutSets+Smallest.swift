@@ -1,7 +1,6 @@
 extension CutSets {
-  /// The first `limit` minimal cut sets, smaller ones first, sets of one size compared event by
-  /// event in the order of `ranking`, in which each set is written too. Events that `ranking`
-  /// leaves out come last, as `order` has them.
+  /// Returns the first `limit` minimal cut sets, ordered by size and then lexicographically by
+  /// `ranking`. Each set is also sorted by `ranking`, with unranked events last in `order`.
   package func smallest(
     limit: Int, inOrder ranking: [Int] = []
   ) throws(BudgetExceeded) -> [[Int]] {

@@ -1,7 +1,7 @@
-/// The minimal cut sets of a diagram, kept folded: they can be counted when they are far too many
-/// to be listed.
+/// The minimal cut sets of a diagram, stored compactly so that they can be counted even when there
+/// are too many to list.
 package struct CutSets: Sendable {
-  /// The events that the sets are made of, as the diagram had them.
+  /// The diagram's variable order.
   package let order: [Int]
   let nodes: [NodeTable.Node]
   let root: Int
@@ -14,7 +14,7 @@ package struct CutSets: Sendable {
     nodeBudget = builder.table.nodeBudget
   }
 
-  /// How many minimal cut sets there are. One that is always down has one, the empty set.
+  /// The number of minimal cut sets. A formula that always holds has one: the empty set.
   package var count: ExactCount {
     var counts: [ExactCount] = [.zero, .one]
     for node in nodes.dropFirst(2) {
@@ -23,9 +23,9 @@ package struct CutSets: Sendable {
     return counts[root]
   }
 
-  /// How many minimal cut sets have how many events; sizes without any are left out.
+  /// Returns the number of minimal cut sets of each size, omitting sizes that have none.
   package func countByOrder() -> [Int: ExactCount] {
-    // For each node the counts by size, from the least size on: most nodes have few sizes.
+    // Store each node's counts starting at its smallest size, since most nodes have few sizes.
     var least = [0, 0]
     var counts: [[ExactCount]] = [[], [.one]]
     for node in nodes.dropFirst(2) {
@@ -46,7 +46,7 @@ package struct CutSets: Sendable {
 }
 
 extension DecisionDiagram {
-  /// All minimal cut sets. The budget is that of the diagram unless given.
+  /// Returns all minimal cut sets. The node budget defaults to the diagram's.
   package func minimalCutSets(
     nodeBudget: Int? = nil
   ) throws(BudgetExceeded) -> CutSets {

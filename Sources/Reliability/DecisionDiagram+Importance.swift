@@ -1,11 +1,11 @@
 extension DecisionDiagram {
-  /// By event, how much likelier it is down when the event has happened than when it has not
-  /// (Birnbaum 1969), with probabilities as `probability(of:)` takes them; events that the diagram
-  /// does not ask for are left out.
+  /// Returns each event's Birnbaum importance (1969): how much more likely an outage is with the
+  /// event than without it. `p` is as in `probability(of:)`. Events that the diagram does not
+  /// depend on are omitted.
   ///
-  /// For a coherent formula this is the probability of all that is down with the event and up
-  /// without it, which is summed directly: the difference of two near probabilities would keep few
-  /// digits of what hardly matters.
+  /// For a coherent formula, this equals the probability of the states that are down with the event
+  /// and up without it. Summing those directly avoids the loss of precision from subtracting two
+  /// nearly equal probabilities.
   package func birnbaum(of p: [Double]) throws(BudgetExceeded) -> [Int: Double] {
     let failing = order.map { p.indices.contains($0) ? p[$0] : 0 }
     var differences = DifferenceTable(nodes, failing, nodeBudget: nodeBudget)
@@ -24,13 +24,14 @@ extension DecisionDiagram {
   }
 }
 
-/// How likely one node holds while another, which implies it, does not; for pairs of one diagram.
+/// Computes the probability that one node holds while another node that implies it does not.
 private struct DifferenceTable {
   private let nodes: [NodeTable.Node]
-  /// By level.
+  /// The failure probability of each level's event.
   private let failing: [Double]
   private let nodeBudget: Int
-  /// By node, the probability that it holds, and that it does not: neither is one minus the other.
+  /// For each node, the probabilities that it holds and that it does not. Both are stored because
+  /// computing `1 - p` would lose precision.
   private var holds: [Double] = [0, 1]
   private var fails: [Double] = [1, 0]
   private var known = TripleTable()

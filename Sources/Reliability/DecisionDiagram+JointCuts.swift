@@ -1,21 +1,21 @@
 extension DecisionDiagram {
-  /// The first, as in `firstSmallestCut`, among the smallest cuts that keep every limit; nil where
-  /// failures within the limits never bring it down. Events under no limit may all happen.
+  /// Returns the first smallest cut within all the limits, ordered as in `firstSmallestCut`, or
+  /// `nil` if there is none. Events that no limit covers are unrestricted.
   ///
-  /// With "at most one zone" and "at most one further machine" it answers whether the loss of a
-  /// zone and a machine at once is survived, and if not, which ones are not.
+  /// For example, the limits "at most one zone" and "at most one machine" find a zone and a machine
+  /// whose simultaneous loss causes an outage.
   package func smallestJointCut(
     limits: [FailureLimit], inOrder ranking: [Int] = []
   ) throws(BudgetExceeded) -> [Int]? {
     try limited(by: limits).firstSmallestCut(inOrder: ranking)
   }
 
-  /// It is down and the limits are kept. This is no longer coherent, but a smallest set of events
-  /// that makes it hold is still the shortest path to the terminal.
+  /// Returns the diagram of outages within the limits. It is no longer coherent, but a smallest cut
+  /// is still a shortest path to terminal 1.
   private func limited(by limits: [FailureLimit]) throws(BudgetExceeded) -> DecisionDiagram {
     var builder = DiagramBuilder(nodeBudget: nodeBudget)
     try builder.adopt(nodes)
-    // A smallest cut has no event that the diagram does not ask for.
+    // A smallest cut contains only events that the diagram depends on.
     let levels = Set(nodes.dropFirst(2).map(\.level)).sorted()
     var top = Int32(root)
     for limit in limits {

@@ -1,9 +1,9 @@
 extension DecisionDiagram {
-  /// The probability that it is down, where event number `i` has happened with probability `p[i]`
-  /// independently of all others, and never where `p` ends before `i`.
+  /// Returns the probability of an outage if each event `i` occurs independently with probability
+  /// `p[i]`. Events beyond the end of `p` never occur.
   ///
-  /// A sum of products of what is not negative: nothing cancels, and small results keep their
-  /// relative precision, which 1 − availability would lose.
+  /// The result is a sum of non-negative products, so small values keep the relative precision that
+  /// 1 − availability would lose.
   package func probability(of p: [Double]) -> Double {
     let failing = order.map { p.indices.contains($0) ? p[$0] : 0 }
     var isDown: [Double] = [0, 1]

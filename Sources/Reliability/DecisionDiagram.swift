@@ -1,5 +1,5 @@
-/// When one formula holds, as a reduced ordered binary decision diagram: every question below is
-/// one pass, or as many passes as the answer has elements, over its nodes.
+/// A failure formula as a reduced ordered binary decision diagram. Each query takes one pass over
+/// the nodes, or one pass per element of its result.
 package struct DecisionDiagram: Sendable {
   /// The events that may happen, outermost variable first.
   package let order: [Int]
@@ -7,11 +7,11 @@ package struct DecisionDiagram: Sendable {
   let root: Int
   let nodeBudget: Int
 
-  /// The diagram of `root` with the events of `order` as its variables. Every other event has
-  /// happened if it is in `failed` and has not if it is not; an event in both is a variable.
+  /// Builds the diagram of `root` with the events in `order` as its variables. Any other event has
+  /// occurred if and only if it is in `failed`. Events are non-negative array indices.
   ///
-  /// The order decides the size. Keep together what fails together: each outermost failure
-  /// domain, then what it holds. Events are numbers from 0 on, which index arrays.
+  /// The order determines the size. Keep events that fail together adjacent: each outermost failure
+  /// domain, followed by its contents.
   package init(
     _ model: FailureModel, root: Formula, order: [Int], failed: Set<Int> = [],
     nodeBudget: Int = BudgetExceeded.standardNodeBudget
@@ -31,24 +31,24 @@ package struct DecisionDiagram: Sendable {
   /// The number of nodes without the two terminals.
   package var nodeCount: Int { nodes.count - 2 }
 
-  /// It is down with none of the order's events happened.
+  /// Whether the formula holds even if none of the events in `order` occur.
   package var isAlwaysDown: Bool { root == 1 }
 
-  /// Whether both hold for the same events: a reduced diagram of one order is unique.
+  /// Returns whether two diagrams are equivalent. A reduced diagram is unique for a given order.
   package func isSame(as other: DecisionDiagram?) -> Bool {
     guard let other, root == other.root, nodes.count == other.nodes.count, order == other.order
     else { return false }
     return nodes == other.nodes
   }
 
-  /// The least number of events that bring it down; nil where none can.
+  /// Returns the minimum number of events that cause an outage, or `nil` if none can.
   package func smallestCut() -> Int? {
     let cost = costsOfFailing(given: Array(repeating: false, count: order.count))[root]
     return cost < Self.impossible ? Int(cost) : nil
   }
 
-  /// The largest number of the order's events that may all have happened with it still up, in the
-  /// best case; nil where it is down from the start.
+  /// Returns the maximum number of events that can occur without an outage in the best case, or
+  /// `nil` if the formula always holds.
   package func largestSurvived() -> Int? {
     var kept: [Int32] = [0, Self.impossible]
     kept.reserveCapacity(nodes.count)
@@ -58,9 +58,8 @@ package struct DecisionDiagram: Sendable {
     return kept[root] < Self.impossible ? Set(order).count - Int(kept[root]) : nil
   }
 
-  /// Of the smallest cuts, the one that comes first when each is written in the order of `ranking`
-  /// and they are compared event by event; nil where nothing brings it down. Events that
-  /// `ranking` leaves out come last, as the diagram's order has them.
+  /// Returns the smallest cut that is lexicographically first by `ranking`, or `nil` if there is no
+  /// cut. Unranked events come last, in the diagram's order.
   package func firstSmallestCut(inOrder ranking: [Int] = []) -> [Int]? {
     guard let size = smallestCut() else { return nil }
     let ranks = order.ranks(by: ranking)
@@ -73,13 +72,13 @@ package struct DecisionDiagram: Sendable {
     return chosen
   }
 
-  /// Of the further levels of all smallest cuts that contain the chosen ones, which are part of
-  /// one, the first by rank.
+  /// Returns the highest-ranked level that extends the chosen levels toward a smallest cut. The
+  /// chosen levels must be part of such a cut.
   private func firstLevel(beside isChosen: [Bool], _ ranks: [Int]) -> Int? {
     let costs = costsOfFailing(given: isChosen)
     let total = costs[root]
-    // The cheapest way from the root to each node; a cut runs through a node if this and the
-    // node's own cost make the total.
+    // The cheapest path from the root to each node. A smallest cut passes through a node if this
+    // cost plus the node's remaining cost equals the total.
     var spent = Array(repeating: Self.impossible, count: nodes.count)
     spent[root] = 0
     var first: Int?
@@ -99,11 +98,11 @@ package struct DecisionDiagram: Sendable {
     return first
   }
 
-  /// More than any number of events.
+  /// A cost greater than any number of events.
   private static let impossible = Int32.max / 4
 
-  /// For each node the least number of further events that make it hold, with the events at the
-  /// levels of `isGiven` happened; `impossible` or more where none do.
+  /// Returns, for each node, the minimum number of additional events that make it hold after the
+  /// events in `isGiven`. The cost is at least `impossible` if no events do.
   private func costsOfFailing(given isGiven: [Bool]) -> [Int32] {
     var costs: [Int32] = [Self.impossible, 0]
     costs.reserveCapacity(nodes.count)
@@ -117,7 +116,7 @@ package struct DecisionDiagram: Sendable {
 }
 
 extension [Int] {
-  /// The place of each event in `ranking`; those that it leaves out come last, as they stand here.
+  /// Returns each event's index in `ranking`. Unranked events come last, in their current order.
   func ranks(by ranking: [Int]) -> [Int] {
     let ranks = Dictionary(zip(ranking, ranking.indices), uniquingKeysWith: { first, _ in first })
     return enumerated().map { ranks[$1] ?? ranking.count + $0 }

@@ -1,5 +1,5 @@
-/// Builds reduced ordered binary decision diagrams (Bryant 1986) with one operation,
-/// if-then-else. Recursion goes down one level at least with each call.
+/// Builds reduced ordered binary decision diagrams (Bryant 1986) from a single if-then-else
+/// operation. Each recursive call descends at least one level.
 struct DiagramBuilder {
   private(set) var table: NodeTable
   private var results = TripleTable()
@@ -8,12 +8,12 @@ struct DiagramBuilder {
     table = NodeTable(nodeBudget: nodeBudget)
   }
 
-  /// The diagram that is a single variable.
+  /// Returns the diagram of a single variable.
   mutating func variable(_ level: Int) throws(BudgetExceeded) -> Int32 {
     try table.node(Int32(level), low: 0, high: 1)
   }
 
-  /// `condition` ? `then` : `otherwise`.
+  /// Returns the diagram of `condition ? then : otherwise`.
   mutating func choose(
     _ condition: Int32, _ then: Int32, _ otherwise: Int32
   ) throws(BudgetExceeded) -> Int32 {
@@ -39,11 +39,11 @@ struct DiagramBuilder {
     return isHigh ? node.high : node.low
   }
 
-  /// At least `need` of these diagrams hold. For plain variables in ascending order that makes
-  /// need · (n − need + 1) nodes, where need = 1 is "or" and need = n is "and".
+  /// Returns the diagram that holds if at least `need` parts do: "or" for 1 and "and" for n. For
+  /// plain variables in ascending order, it has need · (n − need + 1) nodes.
   mutating func atLeast(_ need: Int, of parts: [Int32]) throws(BudgetExceeded) -> Int32 {
-    // From the deepest part up, so that each step mostly adds on top. `holds[k]` answers whether
-    // at least k hold of the parts so far.
+    // Start with the deepest part, so that each step mostly adds nodes on top. `holds[k]` is true
+    // if at least k of the parts so far hold.
     let parts = parts.sorted { table[$0].level > table[$1].level }
     guard need > 0 else { return 1 }
     guard need <= parts.count else { return 0 }
@@ -57,7 +57,7 @@ struct DiagramBuilder {
     return holds[need]
   }
 
-  /// Takes over the nodes of a finished diagram, under their own numbers.
+  /// Imports the nodes of a finished diagram, preserving their indices.
   mutating func adopt(_ nodes: [NodeTable.Node]) throws(BudgetExceeded) {
     for node in nodes.dropFirst(2) {
       _ = try table.node(node.level, low: node.low, high: node.high)

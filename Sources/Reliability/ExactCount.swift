@@ -1,14 +1,14 @@
-/// A count without an upper bound: cut sets of a large cluster outnumber every machine integer.
+/// An arbitrary-precision count. A large cluster has more cut sets than a fixed-width integer
+/// holds.
 package struct ExactCount: Hashable, Comparable, Sendable, CustomStringConvertible {
-  /// Digits to the base 2³², the least one first, without leading zeros.
+  /// The base-2³² digits, least significant first, without leading zeros.
   private var limbs: [UInt32] = []
 
-  /// Nothing.
+  /// The count 0.
   package static let zero = ExactCount(0)
-  /// A single one.
+  /// The count 1.
   package static let one = ExactCount(1)
 
-  /// The count of this value.
   package init(_ value: UInt) {
     var rest = UInt64(value)
     while rest > 0 {
@@ -17,14 +17,14 @@ package struct ExactCount: Hashable, Comparable, Sendable, CustomStringConvertib
     }
   }
 
-  /// Never overflows.
+  /// Returns the sum, which never overflows.
   package static func + (left: ExactCount, right: ExactCount) -> ExactCount {
     var sum = left
     sum += right
     return sum
   }
 
-  /// Never overflows.
+  /// Adds a count without overflow.
   package static func += (left: inout ExactCount, right: ExactCount) {
     var carry: UInt64 = 0
     for place in 0..<max(left.limbs.count, right.limbs.count) {
@@ -37,15 +37,14 @@ package struct ExactCount: Hashable, Comparable, Sendable, CustomStringConvertib
     if carry > 0 { left.limbs.append(UInt32(carry)) }
   }
 
-  /// By value.
   package static func < (left: ExactCount, right: ExactCount) -> Bool {
     if left.limbs.count != right.limbs.count { return left.limbs.count < right.limbs.count }
     return left.limbs.reversed().lexicographicallyPrecedes(right.limbs.reversed())
   }
 
-  /// In decimal, ungrouped.
+  /// The decimal representation, without separators.
   package var description: String {
-    // Nearly every count: the long way costs a program that prints one count as much as the rest.
+    // Fast path for nearly every count. The general path costs as much as the rest of a short run.
     if limbs.count <= 2 { return String(limbs.reversed().reduce(0) { $0 << 32 | UInt64($1) }) }
     let digitsPerStep = 9
     let base: UInt64 = 1_000_000_000

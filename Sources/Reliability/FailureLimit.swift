@@ -1,11 +1,10 @@
-/// At most `most` of these events together.
+/// A limit on how many events of a set may occur together.
 package struct FailureLimit: Hashable, Sendable {
   /// The events that are counted.
   package let events: Set<Int>
-  /// How many of them may happen; with less than 0 nothing keeps the limit.
+  /// The maximum number of events that may occur. A negative limit can never be met.
   package let most: Int
 
-  /// At most `most` of `events`.
   package init(atMost most: Int, of events: Set<Int>) {
     self.events = events
     self.most = most

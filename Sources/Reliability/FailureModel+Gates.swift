@@ -1,22 +1,22 @@
-/// One gate of a fault tree: down with at least `need` of its parts.
+/// A fault tree gate, which fails if at least `need` of its inputs fail.
 package struct Gate: Sendable, Equatable {
-  /// What a gate is made of: a basic event by its number, or a gate by its place in the list.
+  /// A gate's input: a basic event's ID or another gate's index.
   package struct Part: Sendable, Equatable {
     package let isGate: Bool
     package let index: Int
   }
 
   package let need: Int
-  /// Never empty; a part that counts twice is there twice.
+  /// The inputs, of which there is at least one. An input that counts twice is listed twice.
   package let parts: [Part]
 
-  /// The numbers of the basic events among the parts.
+  /// The IDs of the inputs that are basic events.
   package var events: [Int] { parts.filter { !$0.isGate }.map(\.index) }
 }
 
 extension FailureModel {
-  /// `root` as gates where only `events` can happen, for other programs: the last one is the root,
-  /// and each stands behind those that it is made of. None where it is never down, or always.
+  /// Returns `root` as a fault tree for export, assuming that only `events` can occur. Each gate
+  /// follows its inputs, so the root is last. The result is empty if the formula is constant.
   package func gates(under root: Formula, events: Set<Int>) -> [Gate] {
     var model = FailureModel()
     var known: [Int: Formula] = [:]

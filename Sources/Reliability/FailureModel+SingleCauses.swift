@@ -1,10 +1,10 @@
 extension FailureModel {
-  /// The events that bring `root` down alone; none where it is down anyway.
+  /// Returns the single points of failure of `root`, or an empty set if it is already down.
   package func singleCauses(of root: Formula) -> Set<Int> {
     let indices = indices(under: root)
     var events = events(under: root)[...]
     var causes: Set<Int> = []
-    // A bit for each case: one event has happened, or none in the last one.
+    // Each bit simulates one event. The top bit simulates no event.
     let perWord = UInt64.bitWidth - 1
     while !events.isEmpty {
       let cases = events.prefix(perWord)
@@ -16,7 +16,7 @@ extension FailureModel {
     return causes
   }
 
-  /// Bit by bit whether `root` holds when the event of that bit alone has happened.
+  /// Returns a word in which each bit is set if `root` holds after only that bit's event.
   private func holds(
     _ root: Formula, _ indices: [Int], eachAlone events: ArraySlice<Int>
   ) -> UInt64 {
@@ -28,7 +28,7 @@ extension FailureModel {
       case .never: break
       case .always: words[index] = .max
       case .event(let id): words[index] = bits[id] ?? 0
-      // Most formulas are such, and this is the short way.
+      // Fast path for "or", the most common gate.
       case .atLeast(1, let parts): words[index] = parts.reduce(0) { $0 | words[$1.index] }
       case .atLeast(let k, let parts):
         words[index] = Self.bits(setAtLeast: k, in: parts.lazy.map { words[$0.index] })
@@ -37,8 +37,8 @@ extension FailureModel {
     return words[root.index]
   }
 
-  /// The bits that at least `need` of the words have: all bits count at once, in binary, each
-  /// digit of the counts a word of its own.
+  /// Returns the bits that are set in at least `need` words. The counters are bit-sliced: each word
+  /// in `digits` holds one binary digit of all 64 counts.
   private static func bits(setAtLeast need: Int, in words: some Sequence<UInt64>) -> UInt64 {
     var digits: [UInt64] = []
     for word in words {

@@ -1,14 +1,14 @@
-/// Says when something is down, as formulas over basic events ("this element has failed").
+/// Failure conditions as formulas over basic events ("this element has failed").
 ///
-/// Formulas are coherent: built from events, constants, or, and, and at-least, with no negation,
-/// so that a further failure never repairs anything. All of them share one arena, where each node
-/// stands behind its children; every walk is therefore a loop over indices.
+/// Formulas are coherent: they have no negation, so an additional failure never repairs anything.
+/// They share one arena in which each node follows its children, so every traversal is a loop over
+/// indices.
 package struct FailureModel: Sendable {
   enum Node: Equatable, Sendable {
     case never
     case always
     case event(Int)
-    /// So many hold: of one any, of as many as there are all.
+    /// A k-of-n gate: "or" for k = 1 and "and" for k = n.
     case atLeast(Int, [Formula])
   }
 
@@ -16,13 +16,14 @@ package struct FailureModel: Sendable {
   /// Indices of nodes by a hash of their parts.
   private var known: [Int: [Int]] = [:]
 
-  /// A model with nothing but the constants.
+  /// Creates a model that contains only the two constants.
   package init() {}
 
-  /// The element with this number has failed. Numbers are the caller's; they need not be dense.
+  /// Returns the formula for the failure of an element. The caller chooses IDs, which may be
+  /// sparse.
   package mutating func event(_ id: Int) -> Formula { formula(.event(id)) }
 
-  /// At least one part holds; `.never` without parts.
+  /// Returns a formula that holds if any part does, or `.never` if there are no parts.
   package mutating func any(of parts: [Formula]) -> Formula {
     if parts.contains(.always) { return .always }
     let parts = distinct(parts, without: .never)
@@ -30,7 +31,7 @@ package struct FailureModel: Sendable {
     return parts.count == 1 ? parts[0] : formula(.atLeast(1, parts))
   }
 
-  /// Every part holds; `.always` without parts.
+  /// Returns a formula that holds if every part does, or `.always` if there are no parts.
   package mutating func all(of parts: [Formula]) -> Formula {
     if parts.contains(.never) { return .never }
     let parts = distinct(parts, without: .always)
@@ -38,7 +39,7 @@ package struct FailureModel: Sendable {
     return parts.count == 1 ? parts[0] : formula(.atLeast(parts.count, parts))
   }
 
-  /// At least `k` parts hold. A part that is given twice counts twice.
+  /// Returns a formula that holds if at least `k` parts do. A repeated part counts each time.
   package mutating func atLeast(_ k: Int, of parts: [Formula]) -> Formula {
     let need = k - parts.count { $0 == .always }
     let parts = parts.filter { $0 != .always && $0 != .never }.sorted()
@@ -48,15 +49,15 @@ package struct FailureModel: Sendable {
     return need == parts.count ? all(of: parts) : formula(.atLeast(need, parts))
   }
 
-  /// The events that `root` asks for, each once.
+  /// Returns the distinct events that `root` depends on.
   package func events(under root: Formula) -> [Int] {
     indices(under: root).compactMap { index in
       if case .event(let id) = nodes[index] { id } else { nil }
     }
   }
 
-  /// The indices of the nodes that `root` is made of, children first. Where `known` has 0 or more
-  /// for a node, that one is left out, with what is only under it.
+  /// Returns the indices of the nodes reachable from `root`, children first. The traversal skips
+  /// any node with a non-negative entry in `known`.
   func indices(under root: Formula, besides known: [Int32] = []) -> [Int] {
     var isUsed = Array(repeating: false, count: root.index + 1)
     isUsed[root.index] = true
@@ -82,7 +83,7 @@ package struct FailureModel: Sendable {
     return formula
   }
 
-  /// Each part once, in order.
+  /// Returns the parts sorted, without duplicates or `constant`.
   private func distinct(_ parts: [Formula], without constant: Formula) -> [Formula] {
     var result: [Formula] = []
     for part in parts.sorted() where part != constant && part != result.last {

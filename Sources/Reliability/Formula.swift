@@ -1,14 +1,14 @@
-/// A formula of one `FailureModel`: the place of its root in the model's arena. Equal formulas of
-/// one model are often, but not always, the same value; of two models they say nothing.
+/// A handle to a formula in a `FailureModel`. Equivalent formulas do not always have equal handles,
+/// and handles from different models cannot be compared.
 package struct Formula: Hashable, Comparable, Sendable {
   let index: Int
 
-  /// Does not hold, whatever fails.
+  /// The formula that never holds.
   package static let never = Formula(index: 0)
 
-  /// Holds, even with nothing failed.
+  /// The formula that holds even if nothing has failed.
   package static let always = Formula(index: 1)
 
-  /// Parts come before the formulas made of them.
+  /// Orders subformulas before the formulas that contain them.
   package static func < (left: Formula, right: Formula) -> Bool { left.index < right.index }
 }

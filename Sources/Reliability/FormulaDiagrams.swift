@@ -1,17 +1,17 @@
-/// The diagrams of a model's formulas over the same events: what several of them share is built once.
+/// Builds diagrams for several formulas over the same events, sharing common subformulas.
 package struct FormulaDiagrams: Sendable {
   /// The events that may happen, outermost variable first.
   private let order: [Int]
   private let failed: Set<Int>
-  /// By event its place in the order, or −1.
+  /// Each event's index in `order`, or −1.
   private var levels: [Int32] = []
   private var builder: DiagramBuilder
-  /// By formula its node, or −1.
+  /// Each formula's diagram node, or −1 if it has not been built.
   private var built: [Int32] = []
   private var variableCount = 0
 
-  /// No diagram yet. The order and `failed` are those of `DecisionDiagram`; the budget is for all
-  /// formulas together.
+  /// Creates an empty collection. `order` and `failed` are as in `DecisionDiagram`, and all
+  /// formulas share the node budget.
   package init(
     order: [Int], failed: Set<Int> = [], nodeBudget: Int = BudgetExceeded.standardNodeBudget
   ) {
@@ -24,8 +24,8 @@ package struct FormulaDiagrams: Sendable {
     }
   }
 
-  /// A number for when `formula` holds: equal for formulas that hold for the same events. All
-  /// formulas must be of one model.
+  /// Returns the ID of a formula's diagram. Equivalent formulas have the same ID. All formulas must
+  /// belong to one model.
   package mutating func number(
     of formula: Formula, in model: FailureModel
   ) throws(BudgetExceeded) -> Int32 {
@@ -44,7 +44,7 @@ package struct FormulaDiagrams: Sendable {
     return built[formula.index]
   }
 
-  /// The diagram with this number.
+  /// Returns the diagram with the given ID.
   package func diagram(_ number: Int32) -> DecisionDiagram {
     DecisionDiagram(builder, top: number, order: order)
   }
@@ -58,8 +58,8 @@ package struct FormulaDiagrams: Sendable {
     return try builder.variable(Int(levels[event]))
   }
 
-  /// At least `need` of these formulas hold. Constants are counted rather than built upon: nearly
-  /// all parts are constant where few events may happen.
+  /// Returns the diagram of a k-of-n gate. Constant parts are counted directly, because nearly all
+  /// parts are constant when few events can occur.
   private mutating func gate(_ need: Int, _ parts: [Formula]) throws(BudgetExceeded) -> Int32 {
     var need = need
     var open: [Int32] = []

@@ -1,4 +1,4 @@
-/// Which formulas of a model hold after certain failures; all of them from one pass.
+/// The value of every formula in a model after a set of failures, computed in one pass.
 package struct FormulaStates: Sendable {
   fileprivate let values: [Bool]
 
@@ -7,7 +7,7 @@ package struct FormulaStates: Sendable {
 }
 
 extension FailureModel {
-  /// What holds when exactly these events have happened.
+  /// Evaluates every formula for exactly the given failures.
   package func states(failed: Set<Int>) -> FormulaStates {
     FormulaStates(values: values(upTo: nodes.count, failed: failed))
   }

@@ -1,5 +1,5 @@
-/// The nodes of a decision diagram, each made once. Nodes 0 and 1 are the terminals, and a node
-/// stands behind its children, so that one pass over the indices is a pass from the leaves up.
+/// The unique table of a decision diagram. Nodes 0 and 1 are the terminals. Each node follows its
+/// children, so iterating over the indices is a bottom-up traversal.
 struct NodeTable: Sendable {
   struct Node: Sendable, Equatable {
     /// The position of its variable in the diagram's order.
@@ -8,7 +8,7 @@ struct NodeTable: Sendable {
     let high: Int32
   }
 
-  /// Below every variable.
+  /// The level of the terminals, below every variable.
   static let terminalLevel = Int32.max
 
   private(set) var nodes = [
@@ -23,7 +23,7 @@ struct NodeTable: Sendable {
 
   subscript(index: Int32) -> Node { nodes[Int(index)] }
 
-  /// The node with these parts. What makes a node superfluous is the business of the caller.
+  /// Returns the unique node with these fields. The caller applies the reduction rule.
   mutating func node(_ level: Int32, low: Int32, high: Int32) throws(BudgetExceeded) -> Int32 {
     if let same = known.value(level, low, high) { return same }
     guard nodes.count - 2 < nodeBudget else { throw BudgetExceeded() }
@@ -33,14 +33,14 @@ struct NodeTable: Sendable {
     return index
   }
 
-  /// Guards a table of intermediate results, which can outgrow the nodes that they lead to.
+  /// Enforces the budget on a memo table, which can grow larger than the diagram itself.
   func checkMemo(count: Int) throws(BudgetExceeded) {
     let resultsPerNode = 8
     guard count / resultsPerNode <= nodeBudget else { throw BudgetExceeded() }
   }
 
-  /// The nodes that `root` reaches, renumbered, terminals included; the root is the last one
-  /// unless it is a terminal.
+  /// Returns the terminals and the nodes reachable from `root`, renumbered. The root is last unless
+  /// it is a terminal.
   func nodes(under root: Int32) -> [Node] {
     var newIndex = Array(repeating: Int32(-1), count: max(Int(root) + 1, 2))
     newIndex[Int(root)] = 0

@@ -1,5 +1,5 @@
-/// A hash table from three small numbers to one: open addressing, no deletion. Diagrams live in such
-/// tables; this one costs a fraction of what a `Dictionary` does, at start-up too.
+/// An open-addressing hash table from three integers to one, without deletion. It is much cheaper
+/// than `Dictionary` for diagram operations, including at startup.
 struct TripleTable: Sendable {
   private struct Slot {
     var first: Int32
@@ -14,14 +14,14 @@ struct TripleTable: Sendable {
   private var slots: [Slot] = []
   private(set) var count = 0
 
-  /// The value of a key; `nil` where none was stored.
+  /// Returns the value for a key, if any.
   func value(_ first: Int32, _ second: Int32, _ third: Int32) -> Int32? {
     guard !slots.isEmpty else { return nil }
     let slot = slots[place(first, second, third)]
     return slot.value == Self.empty ? nil : slot.value
   }
 
-  /// Stores the value of a key that has none. Values are above `Int32.min`.
+  /// Stores a value for a new key. The value must be greater than `Int32.min`.
   mutating func insert(_ value: Int32, _ first: Int32, _ second: Int32, _ third: Int32) {
     if count * 4 >= slots.count * 3 { grow() }
     let place = place(first, second, third)
@@ -29,7 +29,7 @@ struct TripleTable: Sendable {
     slots[place] = Slot(first: first, second: second, third: third, value: value)
   }
 
-  /// The slot of a key, or the empty one where it belongs.
+  /// Returns the key's slot, or the empty slot where it belongs.
   private func place(_ first: Int32, _ second: Int32, _ third: Int32) -> Int {
     let mask = slots.count - 1
     var index = Self.hash(first, second, third) & mask
@@ -54,7 +54,7 @@ struct TripleTable: Sendable {
     }
   }
 
-  /// Multiply and fold; the high bits, which a product mixes best, are folded down.
+  /// A multiply-xorshift hash. The shifts move the well-mixed high bits into the low bits.
   private static func hash(_ first: Int32, _ second: Int32, _ third: Int32) -> Int {
     var hash = UInt64(UInt32(bitPattern: first)) &* 0x9E37_79B9_7F4A_7C15
     hash = (hash ^ UInt64(UInt32(bitPattern: second))) &* 0xBF58_476D_1CE4_E5B9

@@ -1,14 +1,14 @@
-/// What a value in a document of haplan's own kinds may look like: the one place that says so. Both
-/// the checking of inputs and the published JSON Schemas come from it.
+/// The schema of a value in one of haplan's own file formats. Both input validation and the
+/// published JSON Schemas are derived from it.
 package indirect enum Shape: Sendable {
-  /// A mapping with these keys and no others; keys that begin with `x-` are free.
+  /// A mapping with only these keys, plus any that start with `x-`.
   case object(ObjectShape)
-  /// A mapping with free keys, each value of one shape.
+  /// A mapping with arbitrary keys whose values share one shape.
   case map(of: Shape, keys: String)
   case list(of: Shape, atLeast: Int = 0, atMost: Int = Shape.mostItems)
-  /// Text; an example of it, and the regular expression that a schema gives for it, where one does.
+  /// A string, with an example and an optional regular expression for the JSON Schema.
   case text(example: String, pattern: String? = nil)
-  /// A whole number in a range.
+  /// An integer in a range.
   case integer(ClosedRange<Int>)
   /// A number from 0 to 1.
   case fraction
@@ -19,23 +19,23 @@ package indirect enum Shape: Sendable {
   case nullable(Shape)
   /// One of these words.
   case choice([String])
-  /// Any scalar: read as the program that gets it reads it.
+  /// Any scalar, interpreted by the program that receives it.
   case scalar
-  /// One of these, told apart by their kind of node.
+  /// One of several shapes, distinguished by node kind.
   case either([Shape])
 }
 
-/// The keys of a mapping, in the order of documentation.
+/// The keys of a mapping, in documentation order.
 package struct ObjectShape: Sendable {
   /// One key of a mapping.
   package final class Key: Sendable {
     package let name: String
     package let isRequired: Bool
-    /// What it means, one sentence for the schema.
+    /// A one-sentence description for the schema.
     package let about: String
     /// A value in YAML flow style for the reference; `nil` if the shape's own example fits.
     package let example: String?
-    /// Made for the keys that a document has: it may hold many others.
+    /// Builds the shape lazily, because it may be large and most keys are absent from a document.
     private let makeShape: @Sendable () -> Shape
 
     package init(
@@ -49,7 +49,7 @@ package struct ObjectShape: Sendable {
       makeShape = shape
     }
 
-    /// What its value may look like.
+    /// The shape of the key's value.
     package var shape: Shape { makeShape() }
   }
 
@@ -61,15 +61,15 @@ package struct ObjectShape: Sendable {
     self.keys = keys
   }
 
-  /// The key of this name, if there is one.
+  /// Returns the key with the given name, if any.
   package func key(_ name: String) -> Key? { keys.first { $0.name == name } }
 }
 
 extension Shape {
-  /// Of any list, where no other number is given: a mistake, not a cluster.
+  /// The default maximum length of a list. A longer one is assumed to be a mistake.
   package static let mostItems = 1000
 
-  /// A mapping with these keys.
+  /// Returns the shape of a mapping with the given keys.
   package static func object(_ about: String, _ keys: [ObjectShape.Key]) -> Shape {
     .object(ObjectShape(about, keys))
   }

@@ -1,47 +1,46 @@
-/// A systemd unit or drop-in, read as systemd's `config_parse` reads it (systemd.syntax(7)), with one
-/// exception: a control-plane command whose lines hang together for its author alone is read on as it
-/// was meant, and says so.
+/// A systemd unit or drop-in, parsed as systemd's `config_parse` does (systemd.syntax(7)). As the
+/// one exception, a control-plane command with a broken line continuation is joined as its author
+/// intended, and the break is recorded.
 public struct UnitFile: Sendable {
-  /// In order; a section that is given twice is here twice.
+  /// The sections in source order, including repeated ones.
   public internal(set) var sections: [Section] = []
-  /// Lines that systemd ignores: no `=`, no possible key, or before any section.
+  /// The lines that systemd ignores because they have no `=`, an invalid key or no section.
   public internal(set) var orphanLines: [OrphanLine] = []
 
-  /// `[Name]` and what follows it.
+  /// A `[Name]` header and its entries.
   public struct Section: Sendable {
     public let name: String
-    /// The header with its brackets.
+    /// The span of the header, including its brackets.
     public let span: Span
-    /// In order.
+    /// The entries in source order.
     public internal(set) var entries: [Entry] = []
   }
 
-  /// `Key=value`, continued lines joined.
+  /// A `Key=value` setting with its continuation lines joined.
   public struct Entry: Sendable {
     public let section: String
     public let key: String
     public let keySpan: Span
-    /// The value with its continuation lines joined, without blanks at both ends. Quotes and
-    /// escapes stand in it as written.
+    /// The joined value, trimmed of whitespace. Quotes and escapes are not decoded.
     public let value: MappedText
-    /// From the key to the end of the last line that belongs to it, without the line break.
+    /// The span from the key to the end of the entry's last line, excluding the line break.
     public let span: Span
-    /// Each line's end after which the command goes on for its author and ends for systemd. Not
-    /// empty: the entry was read on.
+    /// The broken line continuations, where systemd ends the command but `value` continues.
     public let breaks: [Break]
 
-    /// A bare `Key=`, which empties a list that lines before it filled.
+    /// Whether this is a bare `Key=`, which clears the values set by earlier lines.
     public var isReset: Bool { value.isEmpty }
   }
 
-  /// The end of a line at which systemd ends a command.
+  /// A broken line continuation, at which systemd ends a command.
   public struct Break: Sendable, Hashable {
-    /// What keeps systemd from going on.
+    /// The reason that systemd does not continue the line.
     public enum Cause: Sendable, Hashable {
       case doubledBackslash, blankBehindBackslash, noBackslash
     }
     public let cause: Cause
-    /// The backslashes with the blanks behind them; the last letter where there is none.
+    /// The span of the backslashes and trailing whitespace, or of the last character if there is no
+    /// backslash.
     public let span: Span
   }
 
@@ -51,7 +50,7 @@ public struct UnitFile: Sendable {
     public let span: Span
   }
 
-  /// The programs whose commands are read on.
+  /// The programs whose commands are joined across broken line continuations.
   public static let controlPlanePrograms = [
     "etcd", "kube-apiserver", "kube-controller-manager", "kube-scheduler", "apiserver",
     "controller-manager", "hyperkube",
@@ -59,13 +58,13 @@ public struct UnitFile: Sendable {
 
   init() {}
 
-  /// Reads a unit from any text; a unit in a heredoc or a fence is one part of a file.
+  /// Parses a unit, which may be part of a file such as a heredoc or fenced block.
   public init(_ text: MappedText) {
     var reader = UnitFileReader(text)
     self = reader.read()
   }
 
-  /// All entries with a key, in order of the text, over sections of the same name.
+  /// Returns the entries for a key in source order, across all sections with the given name.
   public func entries(_ section: String, _ key: String) -> [Entry] {
     sections.filter { $0.name == section }.flatMap(\.entries).filter { $0.key == key }
   }

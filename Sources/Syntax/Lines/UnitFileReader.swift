@@ -1,4 +1,4 @@
-/// Reads the lines of a unit; the rules are those of systemd's `config_parse` (conf-parser.c).
+/// Parses a unit with the rules of systemd's `config_parse` (conf-parser.c).
 struct UnitFileReader {
   private let text: MappedText
   private var unit = UnitFile()
@@ -6,10 +6,10 @@ struct UnitFileReader {
 
   init(_ text: MappedText) { self.text = text }
 
-  /// An assignment, a header or nothing: one or more physical lines.
+  /// One or more physical lines joined by continuations.
   private struct LogicalLine {
     var value: MappedText
-    /// In the text: from the first byte that is no blank to the end of the last line.
+    /// The range from the first non-whitespace byte to the end of the last line.
     var extent: Range<Int>
     var breaks: [UnitFile.Break] = []
   }
@@ -24,7 +24,7 @@ struct UnitFileReader {
 
   // MARK: Lines
 
-  /// The next line with what continues it; `nil` for a comment or an empty line.
+  /// Returns the next logical line, or `nil` for a comment or blank line.
   private mutating func nextLine() -> LogicalLine? {
     let first = text.physicalLine(at: offset, breaksAtCarriageReturn: true)
     offset = first.next
@@ -37,7 +37,7 @@ struct UnitFileReader {
     return line
   }
 
-  /// Puts a physical line behind the logical one, and goes on while it is continued.
+  /// Appends a physical line and all of its continuations to the logical line.
   private mutating func append(_ firstContent: Range<Int>, to line: inout LogicalLine) {
     var content = firstContent
     while true {
@@ -61,7 +61,8 @@ struct UnitFileReader {
     }
   }
 
-  /// What follows a line that systemd does not continue but its author did; `nil` to end there.
+  /// Returns the next line if the author meant to continue onto it although systemd does not, and
+  /// records the break.
   private mutating func readOn(
     _ ending: LineEnding, _ content: Range<Int>, in line: inout LogicalLine
   ) -> Range<Int>? {
@@ -82,14 +83,14 @@ struct UnitFileReader {
     return nextContinuation()
   }
 
-  /// Whether the next line begins with a dash, as no setting does.
+  /// Returns whether the next line starts with a dash, which no setting does.
   private func followingLineIsFlag() -> Bool {
     guard offset < text.count else { return false }
     let line = text.physicalLine(at: offset, breaksAtCarriageReturn: true)
     return text.byte(text.trimmed(line.content).lowerBound) == UInt8(ascii: "-")
   }
 
-  /// The next line that is no comment; `nil` at the end of the text.
+  /// Returns the next line that is not a comment, or `nil` at the end of the text.
   private mutating func nextContinuation() -> Range<Int>? {
     while offset < text.count {
       let line = text.physicalLine(at: offset, breaksAtCarriageReturn: true)
@@ -100,7 +101,7 @@ struct UnitFileReader {
     return nil
   }
 
-  /// Whether the next line is empty, a header or an assignment of its own.
+  /// Returns whether the next line is blank, a header or a separate assignment.
   private func followingLineStandsAlone() -> Bool {
     var next = offset
     while next < text.count {
@@ -133,7 +134,7 @@ struct UnitFileReader {
     }
   }
 
-  // MARK: What a line says
+  // MARK: Headers and assignments
 
   private mutating func take(_ line: LogicalLine) {
     let value = line.value
@@ -181,20 +182,21 @@ struct UnitFileReader {
   }
 }
 
-/// How a physical line ends, as far as backslashes go.
+/// The trailing backslashes of a physical line.
 private struct LineEnding {
   enum Kind {
     case plain
     /// An odd number of backslashes, directly before the break.
     case continued
-    /// An even number, blanks after it or not.
+    /// An even number of backslashes, with or without trailing whitespace.
     case doubled
-    /// An odd number, and blanks after it.
+    /// An odd number of backslashes followed by whitespace.
     case blankAfterBackslash
   }
 
   var kind: Kind
-  /// The last backslash, or the last two of an even number; the line's end where it has none.
+  /// The offset of the last backslash (the last two if doubled), or the line's end if there is
+  /// none.
   var start: Int
 
   init(_ text: MappedText, _ content: Range<Int>) {

@@ -1,26 +1,26 @@
-/// A part of a text that only the machine it runs on knows.
+/// A part of a text whose value is known only at run time.
 public struct UnknownPart: Sendable, Hashable {
   /// Why the part is not known.
   public enum Kind: Sendable, Hashable {
-    /// `$NAME`, `${NAME}`: no value was given.
+    /// A `$NAME` or `${NAME}` with no known value.
     case variable(String)
     /// `$(…)`, backticks, `$((…))`, `<(…)`.
     case commandOutput
-    /// systemd's `%i` and the like; without the percent sign.
+    /// A systemd specifier such as `%i`, without the percent sign.
     case specifier(String)
-    /// `${NAME##…}`, an array: more than the name decides.
+    /// An expression that depends on more than a variable's name, such as `${NAME##…}` or an array.
     case expression
-    /// `{{ … }}`: whoever renders the template decides.
+    /// An unrendered `{{ … }}`.
     case template
   }
 
-  /// Why it is unknown.
+  /// The reason that the value is unknown.
   public let kind: Kind
-  /// In the text that it is a part of.
+  /// The part's range in the enclosing text.
   public let range: Range<Int>
   public let span: Span
 
-  /// - Parameter range: in the text that it is a part of.
+  /// - Parameter range: The part's range in the enclosing text.
   public init(_ kind: Kind, _ range: Range<Int>, _ span: Span) {
     self.kind = kind
     self.range = range

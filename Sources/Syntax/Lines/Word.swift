@@ -1,24 +1,24 @@
-/// One word of a command line, decoded, with the places that its bytes come from.
+/// A decoded command-line word whose bytes map back to the source.
 public struct Word: Sendable, Hashable {
-  /// The word as the program receives it. A part that cannot be known stands in it as written.
+  /// The word as the program receives it. Unknown parts keep their source form.
   public var text: MappedText
-  /// What of `text` cannot be known, in order.
+  /// The unknown parts of `text`, in order.
   public var unknowns: [UnknownPart] = []
-  /// What of `text` a variable gave, in order.
+  /// The parts of `text` that came from variables, in order.
   public var substitutions: [Substitution] = []
-  /// The word as written at its place of use, quotes included; a word that a variable gave has the
-  /// variable's place here and its bytes' places in `text`.
+  /// The span where the word is used, including quotes. For an expanded variable this is the
+  /// reference, while `text` maps to the definition.
   public var span: Span
-  /// Whether any of it was written in quotes or after a backslash.
+  /// Whether any part of the word was quoted or escaped.
   public var isQuoted = false
 
-  /// A known word without quotes or variables.
+  /// Creates a known word without quotes or variables.
   public init(_ text: MappedText, span: Span) {
     self.text = text
     self.span = span
   }
 
-  /// A variable whose value was put in.
+  /// An expanded variable reference.
   public struct Substitution: Sendable, Hashable {
     public let range: Range<Int>
     public let variable: String
@@ -26,7 +26,7 @@ public struct Word: Sendable, Hashable {
     public let useSite: Span
   }
 
-  /// The last path component, as far as it is known: `etcd` of `/usr/local/bin/etcd`.
+  /// The last path component, such as `etcd` for `/usr/local/bin/etcd`.
   public var program: String {
     let slash = UInt8(ascii: "/")
     guard let last = text.bytes.lastIndex(where: { $0 != slash }) else { return text.string }
@@ -37,21 +37,21 @@ public struct Word: Sendable, Hashable {
   /// Whether all of the word is known.
   public var isKnown: Bool { unknowns.isEmpty }
 
-  /// The whole value, `nil` where a part of it is unknown.
+  /// The text, or `nil` if any part of it is unknown.
   public var value: String? { isKnown ? text.string : nil }
 
-  /// The `$NAME` that gave the whole word, which is then written elsewhere.
+  /// The span of the `$NAME` reference, if the whole word came from one variable.
   public var useSite: Span? {
     guard let only = substitutions.first, substitutions.count == 1 else { return nil }
     return only.range == 0..<text.count ? only.useSite : nil
   }
 
-  /// The parts that are unknown within a range of `text`.
+  /// Returns the unknown parts that overlap a range of `text`.
   public func unknowns(in range: Range<Int>) -> [UnknownPart] {
     unknowns.filter { $0.range.overlaps(range) }
   }
 
-  /// A part of the word, as a word.
+  /// Returns a range of `text` as a word.
   public func slice(_ range: Range<Int>) -> Word {
     let range = range.clamped(to: 0..<text.count)
     let part = text.slice(range)
@@ -71,20 +71,20 @@ public struct Word: Sendable, Hashable {
 }
 
 extension Word {
-  /// Where the `=` of a word `NAME=value` stands; `nil` for any other.
+  /// The offset of the `=` if the word is `NAME=value`.
   var equalsSign: Int? {
     text.bytes.firstIndex(of: UInt8(ascii: "=")).flatMap { text.bytes[..<$0].isName ? $0 : nil }
   }
 
-  /// Appends a part that is not known, as it is written.
+  /// Appends an unknown part in its source form.
   mutating func append(_ part: MappedText, unknown kind: UnknownPart.Kind, from place: Span) {
     let start = text.count
     text.append(part)
     unknowns.append(UnknownPart(kind, start..<text.count, place))
   }
 
-  /// Appends what a variable holds in place of a reference to it; the reference as it is written where
-  /// that is not known, or more than may still be put in.
+  /// Appends a variable's value, or the unexpanded reference if the value is unknown or exceeds the
+  /// budget.
   mutating func append(
     _ value: MappedText?, of variable: String, for reference: MappedText, _ budget: inout Int
   ) {

@@ -1,6 +1,6 @@
 /// Base64 (RFC 4648, section 4).
 package enum Base64 {
-  /// The bytes up to the padding, or to what is no Base64.
+  /// Decodes `text` up to the padding or the first invalid character.
   package static func decoded(_ text: [UInt8]) -> [UInt8] {
     var bytes: [UInt8] = []
     var (bits, count) = (0, 0)

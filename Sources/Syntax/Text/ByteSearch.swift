@@ -6,14 +6,14 @@
   internal import Darwin
 #endif
 
-/// Looking for words among bytes, and ordering texts by them: what is asked of every file.
+/// Fast byte-level search and comparison for code that runs on every file.
 public enum ByteSearch {
-  /// Whether a word stands anywhere among the bytes.
+  /// Returns whether the bytes contain `word`.
   public static func contains(_ word: StaticString, in bytes: [UInt8]) -> Bool {
     bytes.withUnsafeBufferPointer { contains(word, in: $0) }
   }
 
-  /// Whether a word stands anywhere in a buffer.
+  /// Returns whether the buffer contains `word`.
   public static func contains(
     _ word: StaticString, in bytes: UnsafeBufferPointer<UInt8>
   ) -> Bool {
@@ -21,7 +21,7 @@ public enum ByteSearch {
     return firstIndex(of: word, in: bytes) != nil
   }
 
-  /// The first place of a word in a buffer.
+  /// Returns the offset of the first occurrence of `word`.
   static func firstIndex(
     of word: UnsafeBufferPointer<UInt8>, in bytes: UnsafeBufferPointer<UInt8>
   ) -> Int? {
@@ -40,8 +40,8 @@ public enum ByteSearch {
     return nil
   }
 
-  /// Whether a byte is rarer in configuration than the letters that most words are made of: looking
-  /// for such a byte of a word skips the most.
+  /// Returns whether a byte is uncommon in configuration files. Searching for such a byte first
+  /// skips the most input.
   private static func isRare(_ byte: UInt8) -> Bool {
     switch byte {
     case UInt8(ascii: "b"), UInt8(ascii: "f"), UInt8(ascii: "g"), UInt8(ascii: "k"),
@@ -54,7 +54,7 @@ public enum ByteSearch {
     }
   }
 
-  /// The first place of a byte in a range of a buffer; `range` must lie in the buffer.
+  /// Returns the first offset of a byte in `range`, which must be within the buffer.
   public static func firstIndex(
     of byte: UInt8, in bytes: UnsafeBufferPointer<UInt8>, _ range: Range<Int>
   ) -> Int? {
@@ -64,14 +64,15 @@ public enum ByteSearch {
     }
   }
 
-  /// The first place of a byte at or behind `start`; `nil` where it does not stand there.
+  /// Returns the first offset of a byte at or after `start`, if any.
   public static func firstIndex(of byte: UInt8, in bytes: [UInt8], from start: Int = 0) -> Int? {
     bytes.withUnsafeBufferPointer {
       firstIndex(of: byte, in: $0, min(start, $0.count)..<$0.count)
     }
   }
 
-  /// Whether a word begins at a place and ends before `limit`, which must lie in the buffer.
+  /// Returns whether `word` starts at the offset and ends by `limit`, which must be within the
+  /// buffer.
   public static func starts(
     with word: StaticString, at place: Int, in bytes: UnsafeBufferPointer<UInt8>, limit: Int
   ) -> Bool {
@@ -80,7 +81,7 @@ public enum ByteSearch {
     return memcmp(base + place, word.utf8Start, count) == 0
   }
 
-  /// Whether all bytes are ASCII.
+  /// Returns whether all bytes are ASCII.
   public static func isASCII(_ bytes: [UInt8]) -> Bool {
     bytes.withUnsafeBufferPointer { isASCII($0) }
   }
@@ -96,7 +97,7 @@ public enum ByteSearch {
     return bytes[offset...].allSatisfy { $0 < 0x80 }
   }
 
-  /// Whether a range of bytes is this text.
+  /// Returns whether a range of the bytes equals `text`.
   public static func isEqual(_ bytes: [UInt8], _ range: Range<Int>, _ text: String) -> Bool {
     guard range.upperBound <= bytes.count else { return false }
     var text = text
@@ -113,7 +114,7 @@ public enum ByteSearch {
     return memcmp(one, other, left.count) == 0
   }
 
-  /// The order of Unicode scalars, which is that of UTF-8.
+  /// Returns whether `left` precedes `right` in UTF-8 order, which is also Unicode scalar order.
   public static func isOrdered(_ left: String, _ right: String) -> Bool {
     var (left, right) = (left, right)
     return left.withUTF8 { left in

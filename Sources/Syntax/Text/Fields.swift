@@ -1,6 +1,6 @@
 extension Substring {
-  /// The pieces between characters of ASCII, which are found by their bytes. `split` looks for the borders of
-  /// whole characters, which takes ten times as long.
+  /// Splits at an ASCII separator by comparing bytes. This is about ten times as fast as `split`,
+  /// which looks for character boundaries.
   public func fields(at separator: Unicode.Scalar, keepsEmpty: Bool = false) -> [Substring] {
     let separator = UInt8(ascii: separator)
     var fields: [Substring] = []

@@ -1,4 +1,4 @@
-/// A file's number in the run's ordered list of inputs; two files never share one.
+/// A file's unique index in the ordered list of inputs.
 public struct FileID: Hashable, Comparable, Sendable {
   public let rawValue: UInt32
 

@@ -1,15 +1,16 @@
-/// Something that keeps an input from being read as its author meant it: a fact about the file,
-/// with its place, never a reason to stop reading the others.
+/// An error that prevents a file from being read as its author intended. It never stops other files
+/// from being read.
 public struct InputProblem: Hashable, Sendable {
   public let message: String
-  /// `nil` where the file as a whole cannot be read.
+  /// The location, or `nil` if the whole file is unreadable.
   public let span: Span?
-  /// A second place that the message speaks of, with its label: the first of two duplicate keys.
+  /// Related locations, such as the first of two duplicate keys.
   public let related: [Note]
-  /// What is read otherwise than it is meant: nothing else is wrong there, and no edit of its file is sure.
+  /// The range that was not read as intended. Other findings in it are suppressed, and no edit to
+  /// the file is considered safe.
   public var misread: Span?
 
-  /// A label at a second place.
+  /// A message attached to a related location.
   public struct Note: Hashable, Sendable {
     public let message: String
     public let span: Span

@@ -1,5 +1,5 @@
-/// Where the lines of a text begin: turns byte offsets into the lines and columns people count.
-/// A line ends with LF or CRLF. NEL and the Unicode separators end none, as in editors.
+/// Converts byte offsets to lines and columns. Only LF and CRLF end a line; as in editors, NEL and
+/// the Unicode separators do not.
 public struct LineMap: Sendable {
   private let bytes: [UInt8]
   /// Byte offset of each line's first byte; never empty.
@@ -14,11 +14,11 @@ public struct LineMap: Sendable {
     lineStarts = starts
   }
 
-  /// The number of lines, an empty last one included.
+  /// The number of lines, including an empty last line.
   public var lineCount: Int { lineStarts.count }
 
-  /// Line and column of a byte offset, both from 1; the column counts Unicode scalars. A byte order
-  /// mark is no column. An offset past the end is taken as the end.
+  /// Returns the 1-based line and column of a byte offset, clamped to the text. Columns count
+  /// Unicode scalars and exclude a byte order mark.
   public func position(of offset: Int) -> Position {
     let offset = min(max(offset, lineStarts[0]), bytes.count)
     let line = lineIndex(of: offset)
@@ -26,7 +26,7 @@ public struct LineMap: Sendable {
     return Position(line: line + 1, column: column + 1, offset: offset)
   }
 
-  /// The byte range of a line (from 1) without its line break.
+  /// Returns the byte range of a 1-based line, excluding its line break.
   public func range(ofLine line: Int) -> Range<Int> {
     guard line >= 1, line <= lineStarts.count else { return bytes.count..<bytes.count }
     let start = lineStarts[line - 1]
@@ -45,13 +45,13 @@ public struct LineMap: Sendable {
     return low
   }
 
-  /// Number of Unicode scalars in valid UTF-8: the bytes that do not continue one.
+  /// Counts the Unicode scalars in valid UTF-8 by skipping continuation bytes.
   private static func scalarCount(_ bytes: ArraySlice<UInt8>) -> Int {
     bytes.reduce(0) { $0 + ($1 & 0xC0 == 0x80 ? 0 : 1) }
   }
 }
 
-/// A place as people name it: line and column from 1 (in Unicode scalars), byte offset from 0.
+/// A source position: a 1-based line and column (in Unicode scalars) and a 0-based byte offset.
 public struct Position: Hashable, Sendable {
   public let line: Int
   public let column: Int

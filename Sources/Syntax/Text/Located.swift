@@ -1,4 +1,4 @@
-/// A value and the place that states it.
+/// A value with its source location.
 public struct Located<Value> {
   public let value: Value
   public let span: Span
@@ -8,7 +8,7 @@ public struct Located<Value> {
     self.span = span
   }
 
-  /// Another value at the same place.
+  /// Returns a transformed value with the same location.
   public func map<Other>(_ transform: (Value) -> Other) -> Located<Other> {
     Located<Other>(transform(value), span)
   }

@@ -1,17 +1,17 @@
-/// Parts of a path with `/`.
+/// String operations on `/`-separated paths.
 package enum PathName {
   private static let livePrefix = "live:"
 
-  /// The context of a running cluster that is given in place of a path, `live:prod`; empty for the
-  /// current one, `nil` for a path.
+  /// Returns the context of a live-cluster argument such as `live:prod`, an empty string for the
+  /// current context, or `nil` for an ordinary path.
   package static func liveContext(of path: String) -> String? {
     path.hasPrefix(livePrefix) ? String(path.dropFirst(livePrefix.count)) : nil
   }
 
-  /// What stands for the running cluster of a context.
+  /// Returns the pseudo-path of a context's live cluster.
   package static func live(context: String) -> String { livePrefix + context }
 
-  /// The last component without its last extension; `stdin` and dot files stay whole.
+  /// Returns the last component without its last extension. `stdin` and dotfiles are unchanged.
   package static func stem(_ path: String) -> String {
     let name = base(path)
     guard let dot = name.utf8.lastIndex(of: UInt8(ascii: ".")), dot != name.startIndex else {
@@ -24,7 +24,7 @@ package enum PathName {
     "md", "markdown", "mdx", "rst", "adoc", "asciidoc", "qmd", "rmd",
   ]
 
-  /// Whether a file is a page by its ending: what it shows as code is indented or fenced.
+  /// Returns whether the extension marks a documentation file, whose code is indented or fenced.
   package static func isPage(_ path: String) -> Bool {
     let ending = path.utf8.suffix(10).split(
       separator: UInt8(ascii: "."), omittingEmptySubsequences: false)
@@ -32,7 +32,7 @@ package enum PathName {
     return pages.contains(String(Substring(last)).lowercased())
   }
 
-  /// The last component.
+  /// Returns the last component.
   package static func base(_ path: String) -> String {
     var path = path[...]
     while path.utf8.count > 1, path.utf8.last == UInt8(ascii: "/") { path.removeLast() }
@@ -40,7 +40,7 @@ package enum PathName {
     return String(path[path.utf8.index(after: slash)...])
   }
 
-  /// The last folder that all paths begin with.
+  /// Returns the deepest directory that contains all the paths.
   package static func common(_ paths: [String]) -> String {
     let steps = paths.map { $0.fields(at: "/", keepsEmpty: true) }
     guard var shared = steps.first?[...] else { return "." }
@@ -50,7 +50,7 @@ package enum PathName {
     return shared.isEmpty ? "." : shared == [""] ? "/" : shared.joined(separator: "/")
   }
 
-  /// A folder, and every one above it; the last is `.` or `/`, above everything.
+  /// Returns a directory and its ancestors, ending with `.` or `/`.
   package static func foldersUp(from folder: String) -> [String] {
     var folders = [folder]
     while let last = folders.last, last != ".", let above = Self.folder(of: last), above != last {
@@ -60,7 +60,7 @@ package enum PathName {
     return folders
   }
 
-  /// The folder of a path; `nil` where the path has none.
+  /// Returns the parent directory, or `nil` if the path has no slash.
   package static func folder(of path: String) -> String? {
     guard let slash = path.utf8.lastIndex(of: UInt8(ascii: "/")) else { return nil }
     return slash == path.startIndex ? "/" : String(path[..<slash])

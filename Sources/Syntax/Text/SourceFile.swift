@@ -1,12 +1,12 @@
-/// One input as it was read: its bytes, untouched, and the name that the user knows it by.
+/// An input file's path and contents.
 public final class SourceFile: Sendable {
   public let id: FileID
-  /// As given on the command line, or below the folder given, with `/`.
+  /// The `/`-separated path, as given on the command line or found under a given directory.
   public let path: String
   public let bytes: [UInt8]
   /// The last component of the path.
   public let name: String
-  /// What variables hold that a shell puts into the text when it writes it; `nil` where none does.
+  /// The shell variables to expand if the text is a heredoc body, or `nil` if none are expanded.
   public let variables: [String: MappedText]?
   /// The original positions if `bytes` is only the kept part of a large input, which cannot be edited.
   public let sourceMap: SourceMap?
@@ -23,24 +23,24 @@ public final class SourceFile: Sendable {
     name = PathName.base(path)
   }
 
-  /// A file whose bytes are this text in UTF-8.
+  /// Creates a file from the UTF-8 encoding of `text`.
   public convenience init(id: FileID, path: String, text: String) {
     self.init(id: id, path: path, bytes: Array(text.utf8))
   }
 
-  /// The whole file.
+  /// The span of the whole file.
   public var span: Span { Span(id, 0, bytes.count) }
 
-  /// The text of a byte range; bytes that are not UTF-8 become U+FFFD.
+  /// Returns the text of a byte range, with invalid UTF-8 replaced by U+FFFD.
   public func text(_ range: Range<Int>) -> String {
     String(decoding: bytes[range.clamped(to: 0..<bytes.count)], as: UTF8.self)
   }
 
-  /// The text at a place of this file.
+  /// Returns the text of a span in this file.
   public func text(_ span: Span) -> String { text(span.range) }
 
-  /// Whether the text begins as JSON does. A template that begins with `{{` does not, `[Service]` does
-  /// not, and YAML documents in braces with `---` between them are none.
+  /// Whether the text starts like JSON. Templates that start with `{{`, headers such as `[Service]`
+  /// and flow-style YAML documents separated by `---` do not count.
   public var looksLikeJSON: Bool {
     let text = bytes.dropFirst(byteOrderMarkLength).drop { $0 <= 0x20 }
     let second = text.dropFirst().first { $0 > 0x20 }
@@ -53,7 +53,7 @@ public final class SourceFile: Sendable {
     return isBegun && !ByteSearch.contains("\n---", in: bytes)
   }
 
-  /// The ranges of its lines, without their line feeds and the byte order mark.
+  /// The ranges of the lines, excluding line feeds and the byte order mark.
   public var lines: some Sequence<Range<Int>> { bytes.lines(from: byteOrderMarkLength) }
 
   /// Length of a leading UTF-8 byte order mark, 0 or 3.
@@ -63,7 +63,7 @@ public final class SourceFile: Sendable {
 }
 
 extension [UInt8] {
-  /// The ranges of the lines from an offset on, without their line feeds.
+  /// Returns the ranges of the lines from `start`, excluding line feeds.
   public func lines(from start: Int = 0) -> some Sequence<Range<Int>> {
     sequence(state: start) { start in
       guard start < count else { return nil }

@@ -1,5 +1,5 @@
 extension [SourceFile] {
-  /// The file of a number; `nil` where there is none.
+  /// Returns the file with the given ID, if any.
   public subscript(id: FileID) -> SourceFile? {
     let index = Int(id.rawValue)
     return indices.contains(index) ? self[index] : nil

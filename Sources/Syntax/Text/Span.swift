@@ -1,5 +1,5 @@
-/// A place in a file: a half-open range of byte offsets from 0. Twelve plain bytes, so that a fact
-/// can carry it everywhere; lines and columns are looked up only when something is printed.
+/// A half-open range of byte offsets in a file. It takes only 12 bytes, so every fact can carry
+/// one; lines and columns are computed only for output.
 public struct Span: Hashable, Comparable, Sendable {
   public let file: FileID
   public let start: UInt32
@@ -14,7 +14,7 @@ public struct Span: Hashable, Comparable, Sendable {
   /// The byte offsets.
   public var range: Range<Int> { Int(start)..<Int(end) }
 
-  /// The smallest span that holds both; `other` must be of the same file.
+  /// Returns the smallest span that covers both. `other` must be in the same file.
   public func union(_ other: Span) -> Span {
     Span(file, Int(min(start, other.start)), Int(max(end, other.end)))
   }

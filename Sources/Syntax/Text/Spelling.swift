@@ -1,7 +1,7 @@
-/// Guesses of what a misspelt word was meant to be.
+/// Spelling suggestions based on edit distance.
 public enum Spelling {
-  /// The candidate with the fewest edits, where that is at most a third of the word's length (and
-  /// at least one) and no more than `most`; the first of equals.
+  /// Returns the first candidate with the smallest edit distance. The distance may be up to a third
+  /// of the word's length (at least 1), but no more than `most`.
   public static func nearest(
     to word: String, among candidates: [String], most: Int = .max
   ) -> String? {
@@ -16,20 +16,20 @@ public enum Spelling {
     return best?.word
   }
 
-  /// Whether no more edits than that lie between two words.
+  /// Returns whether the edit distance between two words is at most `limit`.
   public static func isWithin(_ limit: Int, _ left: String, _ right: String) -> Bool {
     mayBe(within: limit, left, right) && distance(left, right) <= limit
   }
 
-  /// A look at their letters. One that only one of them has costs an edit, which may replace one that only
-  /// the other has.
+  /// A fast prefilter on length and letters. A letter that occurs in only one word costs an edit,
+  /// and one substitution accounts for at most two such letters.
   private static func mayBe(within limit: Int, _ left: String, _ right: String) -> Bool {
     let (left, right) = (letters(of: left), letters(of: right))
     return abs(left.count - right.count) <= limit
       && (left.kinds ^ right.kinds).nonzeroBitCount <= 2 * limit
   }
 
-  /// How many a word has, and those of ASCII in any case, a bit for each.
+  /// Returns a word's length and a case-insensitive bit set of its ASCII characters.
   private static func letters(of word: String) -> (count: Int, kinds: UInt32) {
     var (count, kinds) = (0, UInt32(0))
     for byte in word.utf8 where byte & 0xC0 != 0x80 {
@@ -39,7 +39,8 @@ public enum Spelling {
     return (count, kinds)
   }
 
-  /// Edits (a scalar inserted, removed, replaced, or two neighbours swapped) between two words.
+  /// Returns the number of insertions, deletions, substitutions and adjacent transpositions between
+  /// two words.
   public static func distance(_ left: String, _ right: String) -> Int {
     let a = Array(left.unicodeScalars)
     let b = Array(right.unicodeScalars)

@@ -1,6 +1,6 @@
 extension Substring {
-  /// Where a text first stands in this one, byte for byte. The standard library compares whole characters,
-  /// which takes many times as long in large files.
+  /// Returns the first range that matches `other` byte for byte. The standard library compares
+  /// characters, which is many times slower on large files.
   public func firstRange(of other: String) -> Range<Index>? {
     var (text, other) = (self, other)
     let offset = text.withUTF8 { text in
@@ -11,7 +11,7 @@ extension Substring {
     return start..<utf8.index(start, offsetBy: other.utf8.count)
   }
 
-  /// Whether a text stands in this one; see `firstRange`.
+  /// Returns whether the text contains `other`, comparing bytes.
   public func contains(_ other: String) -> Bool { firstRange(of: other) != nil }
 }
 

@@ -1,5 +1,5 @@
 extension Sequence where Element: Hashable {
-  /// Without later repeats.
+  /// The elements in order, with duplicates removed.
   public var uniqued: [Element] {
     var seen: Set<Element> = []
     return filter { seen.insert($0).inserted }

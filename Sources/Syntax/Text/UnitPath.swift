@@ -1,24 +1,25 @@
-/// Where systemd looks for a unit: of files with one name it reads the first, and the drop-ins of all
-/// folders (systemd.unit(5)).
+/// The identity of a unit across systemd's search path. systemd reads the first unit file with a
+/// given name, plus the drop-ins from every directory (systemd.unit(5)).
 package struct UnitPath: Hashable, Sendable {
   private static let searched = [
     "etc/systemd/system", "run/systemd/system", "usr/local/lib/systemd/system",
     "usr/lib/systemd/system", "lib/systemd/system",
   ]
 
-  /// The folder that the machine's tree begins in, with a `/` at its end; else the unit's own.
+  /// The root of the machine's file tree, or else the unit's directory, with a trailing `/`.
   private let root: String
   private let isInTree: Bool
   private let name: String
 
-  /// How late systemd gets to this file; what lies in `x.wants` is a link, and its copy comes last.
+  /// Returns a file's position in the search order. A file in `x.wants` is a copy of a symlink's
+  /// target, so it comes last.
   package static func rank(_ path: String) -> Int {
     let (folder, isLinked) = folder(of: path)
     let place = searched.firstIndex { isEnd($0, of: folder) } ?? 0
     return isLinked ? searched.count + place : place
   }
 
-  /// What all files of one unit share.
+  /// Creates the identity shared by all files of the unit at `path`.
   package init(_ path: String) {
     let folder = Self.folder(of: path).folder
     let end = Self.searched.first { Self.isEnd($0, of: folder) }
@@ -27,7 +28,7 @@ package struct UnitPath: Hashable, Sendable {
     name = PathName.base(path)
   }
 
-  /// Each place that the unit may have, the first to count first.
+  /// The possible paths of the unit, highest precedence first.
   package var places: [String] {
     isInTree ? Self.searched.map { "\(root)\($0)/\(name)" } : [root + name]
   }

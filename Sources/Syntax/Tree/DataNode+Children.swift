@@ -1,21 +1,22 @@
 extension DataNode {
-  /// A mapping's entries in the order of the text, merge keys as they stand; empty for other kinds.
+  /// A mapping's entries in source order, with merge keys unexpanded. Empty for other kinds.
   public var entries: Entries { Entries(self) }
 
-  /// A sequence's items in the order of the text; empty for other kinds.
+  /// A sequence's items in source order. Empty for other kinds.
   public var items: Items { Items(self) }
 
-  /// The value of a mapping's key; `nil` where there is no such key or this is no mapping.
-  /// Merge keys count; the mapping's own keys win, and of two equal ones the later.
+  /// Returns the value for a key, or `nil` if the key is missing or this is not a mapping. Explicit
+  /// keys override merged ones, and the last duplicate wins.
   public subscript(key: String) -> DataNode? { entry(key)?.value }
 
-  /// As the subscript, with the key's node.
+  /// Returns the key node and value that the subscript would find.
   public func entry(_ key: String) -> (key: DataNode, value: DataNode)? {
     var sourcesLeft = SyntaxLimits.mergeSources
     return entry(key, mergeDepth: 0, &sourcesLeft)
   }
 
-  /// The item at a place from 0; `nil` beyond the end or where this is no sequence.
+  /// Returns the item at a 0-based index, or `nil` if it is out of bounds or this is not a
+  /// sequence.
   public func item(_ position: Int) -> DataNode? {
     guard position >= 0, position < count else { return nil }
     var iterator = items
@@ -36,7 +37,7 @@ extension DataNode {
       let record = tree.records[position]
       let value = Int(record.subtreeEnd)
       guard value < end else { break }
-      // Most keys differ in length already, which spares their handles.
+      // Most keys differ in length, which avoids comparing their text.
       if Int(record.textLength) == length || record.flags.contains(.alias) {
         let target = record.flags.contains(.alias) ? tree.target(of: position) : record
         if tree.textEquals(of: target, key) { own = (position, value) }
@@ -70,7 +71,7 @@ extension DataNode {
   }
 }
 
-/// The entries of a mapping, one after the other, without an array.
+/// A non-allocating sequence of a mapping's entries.
 public struct Entries: Sequence, IteratorProtocol {
   private let tree: DataTree
   private var position: Int
@@ -82,7 +83,7 @@ public struct Entries: Sequence, IteratorProtocol {
     end = node.kind == .mapping ? Int(node.target.subtreeEnd) : position
   }
 
-  /// The next entry, key and value as they stand in the text.
+  /// Returns the next entry in source order.
   public mutating func next() -> (key: DataNode, value: DataNode)? {
     guard position < end else { return nil }
     let value = Int(tree.records[position].subtreeEnd)
@@ -92,7 +93,7 @@ public struct Entries: Sequence, IteratorProtocol {
   }
 }
 
-/// The items of a sequence, one after the other, without an array.
+/// A non-allocating sequence of a YAML or JSON list's items.
 public struct Items: Sequence, IteratorProtocol {
   private let tree: DataTree
   private var position: Int
@@ -104,7 +105,7 @@ public struct Items: Sequence, IteratorProtocol {
     end = node.kind == .sequence ? Int(node.target.subtreeEnd) : position
   }
 
-  /// The next item.
+  /// Returns the next item.
   public mutating func next() -> DataNode? {
     guard position < end else { return nil }
     defer { position = Int(tree.records[position].subtreeEnd) }

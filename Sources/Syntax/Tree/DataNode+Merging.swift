@@ -1,10 +1,10 @@
 extension DataNode {
-  /// Whether a mapping has a merge key.
+  /// Whether this is a mapping with a merge key.
   public var mergesOthers: Bool { entries.contains { $0.key.isMergeKey } }
 
-  /// A mapping's entries with those that merge keys bring: its own in the order of the text, then
-  /// what it has no key for, the first source before the next. As they stand where there is no
-  /// merge key; what is no mapping brings nothing.
+  /// A mapping's explicit entries in source order, followed by the merged entries that they do not
+  /// override. Earlier merge sources take precedence, and sources that are not mappings are
+  /// ignored.
   public var mergedEntries: [(key: DataNode, value: DataNode)] {
     guard mergesOthers else { return Array(entries) }
     var sourcesLeft = SyntaxLimits.mergeSources

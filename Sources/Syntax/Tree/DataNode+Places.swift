@@ -1,7 +1,7 @@
 extension DataNode {
-  /// The scalar's value, in which each byte knows what it is written as: quotes, escapes, folds and
-  /// indentation may stand between. Where that cannot be told, as of an alias, each byte has the
-  /// place of the whole value. Empty for other kinds.
+  /// The scalar's value with each byte mapped to its source, across quotes, escapes, folding and
+  /// indentation. If that is impossible, as for an alias, every byte maps to the whole value. Empty
+  /// for other kinds.
   public var mappedText: MappedText {
     let target = target
     if kind == .scalar, !isAlias, !target.flags.contains(.pooled) {
@@ -16,14 +16,14 @@ extension DataNode {
     return text
   }
 
-  /// Whether the scalar stands in the file as its reader gets it, line by line, so that an edit may
-  /// be made within it.
+  /// Whether each line of the value appears unchanged in the file, so that it can be edited in
+  /// place.
   public var isVerbatim: Bool {
     !isAlias && (style == .literal || !target.flags.contains(.pooled))
   }
 }
 
-/// Walks over a scalar as it is written, along with its value.
+/// Aligns a scalar's source text with its decoded value.
 private struct ScalarScan {
   private let file: SourceFile
   private let style: DataNode.Style
@@ -44,7 +44,7 @@ private struct ScalarScan {
 
   private var byte: UInt8? { place < end ? file.bytes[place] : nil }
 
-  /// The value with its places; `nil` where the two do not go together.
+  /// Maps each byte of the value to its source, or returns `nil` if the two do not match.
   mutating func place(_ value: [UInt8]) -> MappedText? {
     var text = MappedText(anchor: Span(file.id, place, place))
     while text.count < value.count {
@@ -57,7 +57,7 @@ private struct ScalarScan {
         guard skipEscape(count) else { continue }
       case let byte? where byte.isWhitespace:
         place += 1
-        // What a fold or an indentation leaves away.
+        // Skip whitespace that folding or indentation removed.
         guard wanted.isWhitespace else { continue }
       case nil where wanted.isWhitespace: break
       case wanted?:
@@ -72,14 +72,14 @@ private struct ScalarScan {
     return text
   }
 
-  /// Goes behind an escape; `false` for the end of a line, which stands for nothing. `count`: the
-  /// bytes of what it stands for.
+  /// Skips an escape that decodes to `count` bytes. Returns `false` for an escaped line break,
+  /// which decodes to nothing.
   private mutating func skipEscape(_ count: Int) -> Bool {
     place += 1
     guard let byte, !byte.isLineBreak else { return false }
     switch byte {
     case UInt8(ascii: "x"): place += 3
-    // Two of them make a character that needs four bytes.
+    // A four-byte character is written as a surrogate pair.
     case UInt8(ascii: "u"): place += count == 4 ? 11 : 5
     case UInt8(ascii: "U"): place += 9
     default: place += 1
@@ -89,7 +89,7 @@ private struct ScalarScan {
 }
 
 extension UTF8 {
-  /// The number of bytes of the character that a byte begins.
+  /// Returns the length of the UTF-8 sequence that starts with a byte.
   fileprivate static func width(of first: UInt8) -> Int {
     switch first {
     case 0xC0...0xDF: 2

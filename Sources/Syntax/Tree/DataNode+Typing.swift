@@ -1,13 +1,13 @@
-/// What a scalar is to Kubernetes' loader, `sigs.k8s.io/yaml`: YAML 1.1 typing of plain scalars,
-/// as in its copy of go-yaml v2 (`goyaml.v2/resolve.go`). A JSON scalar has JSON's types.
+/// Scalar types as Kubernetes' loader, `sigs.k8s.io/yaml`, resolves them: plain scalars follow YAML
+/// 1.1 as in its copy of go-yaml v2 (`goyaml.v2/resolve.go`). JSON scalars have JSON's types.
 extension DataNode {
-  /// Neither quoted nor a block scalar nor tagged as a string, so that its text decides its type.
+  /// Whether this is a plain scalar without a string tag, so that its text determines its type.
   var isTyped: Bool {
     let target = target
     return target.kind == .scalar && target.style == .plain && !target.flags.contains(.stringTag)
   }
 
-  /// A missing value, `~` or `null`, or an alias that names nothing.
+  /// Whether this is a missing value, `~`, `null` or an unresolved alias.
   public var isNull: Bool {
     guard isTyped else { return false }
     let target = target
@@ -15,15 +15,15 @@ extension DataNode {
     return target.textLength <= 4 && PlainScalar.isNull(text)
   }
 
-  /// The value of `true`, `yes`, `on`, `y` and their opposites in lower, upper and title case,
-  /// unquoted; `nil` for all else.
+  /// Returns the value of an unquoted `true`, `yes`, `on`, `y` or their opposites, in lower, upper
+  /// or title case.
   public func bool() -> Bool? {
     guard isTyped, target.textLength <= 5, withText(PlainScalar.mayBeBool) else { return nil }
     return PlainScalar.bool(text)
   }
 
-  /// The value of an unquoted integer, also binary, octal or hexadecimal, with `_` between digits;
-  /// `nil` for all else, and for integers that do not fit.
+  /// Returns the value of an unquoted integer that fits in `Int`. Binary, octal, hexadecimal and
+  /// `_` separators are accepted.
   public func int() -> Int? {
     guard isTyped, target.textLength <= 80, withText(PlainScalar.mayBeInt) else { return nil }
     return PlainScalar.int(text)

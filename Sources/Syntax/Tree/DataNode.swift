@@ -1,7 +1,7 @@
-/// A node of a document: a handle that is cheap to copy and compare. An alias reads as the node
-/// that it names, but keeps its own place.
+/// A lightweight handle to a node in a YAML or JSON document. An alias behaves like its target but
+/// keeps its own span.
 public struct DataNode: Sendable {
-  /// What a node holds: one value, entries, or items.
+  /// The kind of content in a node.
   public enum Kind: UInt8, Sendable { case scalar, mapping, sequence }
 
   /// How a node is written: the first five are scalars, the last two collections.
@@ -9,9 +9,9 @@ public struct DataNode: Sendable {
     case plain, singleQuoted, doubleQuoted, literal, folded, flow, block
   }
 
-  /// The document that the node is of.
+  /// The document that contains the node.
   public let tree: DataTree
-  /// The node's number in its document, in the order of the text: 0 is the root.
+  /// The node's index in document order. The root is 0.
   public let index: Int
 
   init(tree: DataTree, index: Int) {
@@ -19,10 +19,10 @@ public struct DataNode: Sendable {
     self.index = index
   }
 
-  /// The node itself, an alias not followed.
+  /// The node's own record, without following an alias.
   var site: NodeRecord { tree.records[index] }
 
-  /// The node that gives kind, text and children; an alias that names nothing is an empty scalar.
+  /// The record after following an alias. An unresolved alias is an empty scalar.
   var target: NodeRecord { tree.target(of: index) }
 
   var targetIndex: Int {
@@ -30,28 +30,28 @@ public struct DataNode: Sendable {
     return site.flags.contains(.alias) && site.textStart != 0 ? Int(site.textStart) : index
   }
 
-  /// An alias has its target's kind; one that names nothing is a scalar.
+  /// The kind of the node, or of an alias's target. An unresolved alias is a scalar.
   public var kind: Kind { target.kind }
-  /// An alias has its target's style.
+  /// The style of the node, or of an alias's target.
   public var style: Style { target.style }
-  /// The node is written `*name` and stands for another.
+  /// Whether the node is a `*name` alias.
   public var isAlias: Bool { site.flags.contains(.alias) }
 
-  /// The node's place, with its properties: a scalar with its quotes, a flow collection with its
-  /// brackets, a block collection from its first key or dash to the end of its last child, a
-  /// missing value zero bytes right after the colon or dash. Without trailing blank lines.
+  /// The node's span, including its anchor, tag, quotes or brackets but not trailing blank lines. A
+  /// block collection runs from its first key or dash through its last child. A missing value has
+  /// an empty span after the colon or dash.
   public var span: Span {
     let site = site
     return Span(tree.file.id, Int(site.start), Int(site.end))
   }
 
-  /// As `span`, without an anchor or a tag: what an edit may replace.
+  /// The span without the anchor and tag, which an edit can replace.
   public var bodySpan: Span {
     let site = site
     return Span(tree.file.id, Int(site.bodyStart), Int(site.end))
   }
 
-  /// As `bodySpan`, without the quotes of a quoted scalar.
+  /// The `bodySpan` without a quoted scalar's quotes.
   public var valueSpan: Span {
     let site = site
     let isQuoted = site.style == .singleQuoted || site.style == .doubleQuoted
@@ -59,7 +59,7 @@ public struct DataNode: Sendable {
     return Span(tree.file.id, Int(site.bodyStart) + 1, Int(site.end) - 1)
   }
 
-  /// Entries of a mapping, items of a sequence, 0 for a scalar.
+  /// The number of entries or items, or 0 for a scalar.
   public var count: Int { Int(target.count) }
 
   /// The scalar's decoded value; empty for the other kinds.
@@ -89,7 +89,7 @@ public struct DataNode: Sendable {
 }
 
 extension DataNode: Equatable {
-  /// The same node of the same tree.
+  /// Returns whether both handles refer to the same node of the same tree.
   public static func == (left: DataNode, right: DataNode) -> Bool {
     left.tree === right.tree && left.index == right.index
   }

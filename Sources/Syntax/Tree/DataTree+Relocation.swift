@@ -1,6 +1,6 @@
 extension YAMLParser {
-  /// The documents of a text that was made from a file's, such as the value of a scalar; places are
-  /// those of the file.
+  /// Parses text derived from a file, such as a scalar's value. The resulting spans refer to the
+  /// original file.
   public static func parse(_ text: MappedText, in file: SourceFile) -> ParsedDocuments {
     let parsed = parse(SourceFile(id: file.id, path: file.path, bytes: text.bytes))
     return ParsedDocuments(
@@ -10,8 +10,8 @@ extension YAMLParser {
 }
 
 extension DataTree {
-  /// The same document with the places of the file that its text was made from; the document's own
-  /// part of the text goes along.
+  /// Returns the document with its spans mapped to the original file. The document's part of `text`
+  /// is copied into the pool.
   fileprivate func relocated(by text: MappedText, to file: SourceFile) -> DataTree {
     let own = root.span.range
     return DataTree(
@@ -21,10 +21,10 @@ extension DataTree {
 }
 
 extension NodeRecord {
-  /// `own` is the part of the text that the pool begins with.
+  /// Maps the record to the original file. `own` is the range of `text` that starts the pool.
   fileprivate func relocated(by text: MappedText, _ own: Range<Int>) -> NodeRecord {
     var record = self
-    // The places of a value's quotes are reckoned from those of the value.
+    // The offsets of the quotes are derived from those of the value.
     let quote = style == .singleQuoted || style == .doubleQuoted ? 1 : 0
     let value = text.span(of: Int(bodyStart) + quote..<max(Int(bodyStart), Int(end) - quote))
     record.start = min(text.span(of: Int(start)..<Int(end)).start, value.start)

@@ -1,10 +1,10 @@
-/// What records say, without a handle to their nodes.
+/// Access to records without creating node handles.
 extension DataTree {
-  /// The record that gives kind, text and children: an alias's target, unless it names nothing.
+  /// Returns the record at an index, following an alias if it resolves.
   func target(of index: Int) -> NodeRecord { records.target(of: index) }
 
-  /// Calls `body` with a scalar's decoded value in UTF-8, without a copy; empty for other kinds and
-  /// for an alias that names nothing.
+  /// Calls `body` with a scalar's decoded UTF-8 value, without copying. The value is empty for
+  /// other kinds and for an unresolved alias.
   func withText<Result>(
     of target: NodeRecord, _ body: (UnsafeBufferPointer<UInt8>) -> Result
   ) -> Result {

@@ -1,12 +1,11 @@
-/// One document of a YAML or JSON file, with the place of every node. Immutable; the nodes are
-/// handles into it.
+/// An immutable YAML or JSON document that records the span of every node.
 public final class DataTree: Sendable {
-  /// The two notations that give this tree; edits differ between them.
+  /// The source syntax, which determines how edits are written.
   public enum Notation: Sendable { case yaml, json }
 
-  /// The file that all places of the tree are in.
+  /// The file that the tree's spans refer to.
   public let file: SourceFile
-  /// How the document is written.
+  /// The document's source syntax.
   public let notation: Notation
   let records: [NodeRecord]
   let pool: [UInt8]
@@ -20,9 +19,9 @@ public final class DataTree: Sendable {
     self.pool = pool
   }
 
-  /// The document's outermost node. A tree is never without one.
+  /// The top-level node, which always exists.
   public var root: DataNode { DataNode(tree: self, index: 0) }
 
-  /// The root's place.
+  /// The span of the root.
   public var span: Span { root.span }
 }

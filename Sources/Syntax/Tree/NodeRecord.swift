@@ -1,34 +1,33 @@
-/// One node in a tree's arena: 32 plain bytes in document order, so that a tree costs no
-/// allocation per node and the children of a node are found by skipping subtrees.
+/// A 32-byte node in a tree's arena. Records are stored in document order, so nodes need no
+/// allocation and children are found by skipping subtrees.
 struct NodeRecord {
   struct Flags: OptionSet {
     let rawValue: UInt8
     static let alias = Flags(rawValue: 1)
-    /// The decoded text is in the tree's pool, as it differs from the source bytes.
+    /// The decoded text differs from the source bytes and is stored in the tree's pool.
     static let pooled = Flags(rawValue: 2)
-    /// A tag says that the scalar is a string.
+    /// The scalar is tagged as a string.
     static let stringTag = Flags(rawValue: 4)
   }
 
-  /// With properties, quotes and brackets.
+  /// The start offset, including any anchor, tag, quote or bracket.
   var start: UInt32
   var end: UInt32
-  /// Where the node begins behind its properties.
+  /// The start offset after any anchor and tag.
   var bodyStart: UInt32
-  /// Index of the first record that is no descendant.
+  /// The index of the first record after this node's descendants.
   var subtreeEnd: UInt32 = 0
-  /// Entries of a mapping, items of a sequence.
+  /// The number of entries or items.
   var count: UInt32 = 0
-  /// Where the decoded text begins, in the file or the pool; an alias's target, 0 for none: the
-  /// root can be no target, as an alias to it would stand inside itself.
+  /// The offset of the decoded text in the file or pool. For an alias, the index of its target, or
+  /// 0 if unresolved: the root is never a target, because that alias would be recursive.
   var textStart: UInt32 = 0
   var textLength: UInt32 = 0
   var kind: DataNode.Kind
   var style: DataNode.Style
   var flags: Flags = []
 
-  /// The decoded text in the bytes that hold it; empty for what is no scalar and for an alias that names
-  /// nothing.
+  /// Returns the decoded text from its storage. It is empty for collections and aliases.
   func text(in bytes: UnsafeBufferPointer<UInt8>) -> UnsafeBufferPointer<UInt8> {
     let isText = kind == .scalar && !flags.contains(.alias)
     let start = isText ? Int(textStart) : 0
@@ -38,7 +37,7 @@ struct NodeRecord {
 }
 
 extension [NodeRecord] {
-  /// The record that gives kind, text and children: an alias's target, unless it names nothing.
+  /// Returns the record at an index, following an alias if it resolves.
   func target(of index: Int) -> NodeRecord {
     let site = self[index]
     guard site.flags.contains(.alias), site.textStart != 0 else { return site }

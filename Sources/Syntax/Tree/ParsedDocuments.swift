@@ -1,11 +1,11 @@
-/// What was understood of a YAML or JSON text.
+/// The result of parsing YAML or JSON.
 public struct ParsedDocuments: Sendable {
-  /// In the order of the text, without empty ones. The last may be incomplete.
+  /// The non-empty documents in source order. The last may be incomplete.
   public let documents: [DataTree]
-  /// In the order in which they were found; a syntax error is the last.
+  /// The problems in the order found. A syntax error is always last.
   public let problems: [InputProblem]
 
-  /// Whether the text goes on behind what could be read.
+  /// Whether parsing stopped before the end of the text.
   public let isCut: Bool
 
   public init(documents: [DataTree], problems: [InputProblem], isCut: Bool = false) {

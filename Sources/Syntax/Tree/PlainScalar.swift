@@ -8,12 +8,12 @@ enum PlainScalar {
     }
   }
 
-  /// A look at the bytes that every boolean passes, and few other texts.
+  /// A fast prefilter that accepts every Boolean and few other strings.
   static func mayBeBool(_ bytes: UnsafeBufferPointer<UInt8>) -> Bool {
     bytes.first.map { "yntfo".utf8.contains($0 | 0x20) } ?? false
   }
 
-  /// A look at the bytes that every integer passes, and few other texts.
+  /// A fast prefilter that accepts every integer and few other strings.
   static func mayBeInt(_ bytes: UnsafeBufferPointer<UInt8>) -> Bool {
     guard let first = bytes.first, first <= UInt8(ascii: "9") else { return false }
     return bytes.allSatisfy { $0.hexValue != nil || "_xXoO+-".utf8.contains($0) }
@@ -27,7 +27,7 @@ enum PlainScalar {
     }
   }
 
-  /// Of any base that Go knows; `_` between the digits counts for nothing.
+  /// Parses an integer in any base that Go supports, ignoring `_` separators.
   static func int(_ text: String) -> Int? {
     text.hasPrefix("_") ? nil : GoInt.parse(text.filter { $0 != "_" })
   }

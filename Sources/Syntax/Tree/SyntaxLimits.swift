@@ -1,20 +1,21 @@
-/// What one file may ask of the readers. Beyond a limit the file gets one problem with its place,
-/// and what was read before it is kept.
+/// Limits on parsing one file. Exceeding a limit reports one located problem and keeps the content
+/// parsed so far.
 public enum SyntaxLimits {
-  /// Bytes of one file: 16 MiB, far above a cluster's whole `kubectl get pods -o yaml`.
+  /// The maximum file size: 16 MiB, far above a whole cluster's `kubectl get pods -o yaml`.
   public static let fileBytes = 16 << 20
-  /// Collections inside each other, aliases followed. Walkers may recurse this deep.
+  /// The maximum nesting depth, following aliases. Tree traversals may safely recurse this deep.
   public static let depth = 128
-  /// Nodes of all documents of one file, aliases not expanded.
+  /// The maximum number of nodes in a file, without expanding aliases.
   public static let nodes = 2_000_000
-  /// Documents of one file, empty ones included.
+  /// The maximum number of documents in a file, including empty ones.
   public static let documents = 10_000
-  /// Nodes that aliases may add to one document, so that a small file cannot be a large tree.
+  /// The maximum number of nodes that aliases may add to a document, so a small file cannot expand
+  /// into a huge tree.
   public static let aliasedNodes = 200_000
-  /// Problems reported for one file; the rest would repeat them.
+  /// The maximum number of problems reported for a file.
   public static let problems = 200
-  /// Merge keys (`<<`) followed within each other by one lookup.
+  /// The maximum depth of nested merge keys (`<<`) that one lookup follows.
   public static let mergeDepth = 16
-  /// Merge sources that one lookup may look into.
+  /// The maximum number of merge sources that one lookup searches.
   public static let mergeSources = 1_000
 }

@@ -1,20 +1,20 @@
-/// Finds the marks of template languages in a text that should be rendered already.
+/// Finds unrendered template syntax in a file.
 public enum TemplateScan {
-  /// Endings of the files that Jinja, Go, Terraform, ERB, Mustache, autoconf and envsubst fill in.
+  /// The template extensions of Jinja, Go, Terraform, ERB, Mustache, autoconf and envsubst.
   private static let endings: Set<String> = [
     "j2", "jinja", "jinja2", "tpl", "tmpl", "tftpl", "gotmpl", "gotpl", "template", "erb", "epp",
     "mustache", "hbs", "ejs", "mako", "in", "envsubst",
   ]
-  /// How what is filled in begins.
+  /// The opening delimiters of template expressions.
   private static let marks: [StaticString] = ["{{", "{%", "<%", "${", "%{"]
 
-  /// Whether a file is a template by its name, as `haproxy.cfg.j2` and `hosts.tpl` are.
+  /// Returns whether a file name has a template extension, as `haproxy.cfg.j2` and `hosts.tpl` do.
   public static func isName(_ name: String) -> Bool {
     guard let dot = name.lastIndex(of: "."), dot > name.startIndex else { return false }
     return endings.contains(name[name.index(after: dot)...].lowercased())
   }
 
-  /// The line of a place, where something is to be filled in on it.
+  /// Returns the line that contains a span, if that line has a template expression.
   public static func line(of place: Span, in file: SourceFile) -> Span? {
     let start = min(place.range.lowerBound, file.bytes.count)
     let first = file.bytes[..<start].lastIndex(of: 0x0A).map { $0 + 1 } ?? 0
@@ -26,8 +26,8 @@ public enum TemplateScan {
     return isMarked ? Span(file.id, first, last) : nil
   }
 
-  /// The first piece of control flow: Jinja's `{% … %}`, Go's `{{ range … }}` and the like,
-  /// Terraform's `%{ for … }`. Such a text says nothing before it is rendered.
+  /// Returns the first control-flow directive, such as Jinja's `{% … %}`, Go's `{{ range … }}` or
+  /// Terraform's `%{ for … }`. Such a file cannot be interpreted until it is rendered.
   public static func firstControlFlow(in file: SourceFile) -> Span? {
     file.bytes.withUnsafeBufferPointer { bytes in
       var position = 0
@@ -45,8 +45,9 @@ public enum TemplateScan {
     }
   }
 
-  /// The first line that is nothing but one placeholder, `${NAME}`, `$(…)`, `__NAME__` or `{{ … }}`: where the syntax
-  /// broke, it stands for the list or mapping that is missing. So does `$name` or `THE_NAME` there or right above.
+  /// Returns the first line that is only a placeholder (`${NAME}`, `$(…)`, `__NAME__` or
+  /// `{{ … }}`). After a syntax error, such a line presumably expands to the missing list or
+  /// mapping. `$name` and `THE_NAME` also count on the line of `above` or the one before it.
   public static func firstPlaceholderLine(in file: SourceFile, above: Span? = nil) -> Span? {
     let place = min(above?.range.lowerBound ?? 0, file.bytes.count)
     let end = file.bytes[..<place].lastIndex(of: 0x0A).map { $0 + 1 } ?? 0
@@ -56,7 +57,8 @@ public enum TemplateScan {
     }.first { _ in true }
   }
 
-  /// The last `{{ … }}` on a line before a place: where the syntax broke there, it was unquoted.
+  /// Returns the last `{{ … }}` before a span on its line. Leaving one unquoted causes a syntax
+  /// error.
   public static func expression(in file: SourceFile, before place: Span) -> Span? {
     let bytes = file.bytes
     let end = min(place.range.lowerBound, bytes.count)
@@ -77,7 +79,7 @@ public enum TemplateScan {
 
   private static let yttWords = ["for", "if", "end", "def", "data"]
 
-  /// ytt's `#@ for`, in the comments of YAML.
+  /// Returns the offset of the first ytt directive, such as `#@ for`, in a YAML comment.
   private static func firstOfYtt(_ bytes: UnsafeBufferPointer<UInt8>) -> Int? {
     guard ByteSearch.contains("#@ ", in: bytes) else { return nil }
     return bytes.indices.dropLast(2).first { place in
@@ -101,7 +103,7 @@ public enum TemplateScan {
     }
   }
 
-  /// Whether one of the words comes next, behind blanks and a trim mark.
+  /// Returns whether one of the words comes next, after any whitespace and trim marker.
   private static func hasWord(
     _ words: [String], _ bytes: UnsafeBufferPointer<UInt8>, _ start: Int
   ) -> Bool {
@@ -111,7 +113,7 @@ public enum TemplateScan {
     return words.contains { $0.utf8.elementsEqual(word) }
   }
 
-  /// The end of a closing mark on the same line, or of the line.
+  /// Returns the end of the closing delimiter, or of the line if it has none.
   private static func end(
     _ mark: String, _ bytes: UnsafeBufferPointer<UInt8>, _ start: Int
   ) -> Int {

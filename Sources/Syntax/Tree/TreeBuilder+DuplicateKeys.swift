@@ -1,9 +1,9 @@
 extension TreeBuilder {
-  /// Up to here every pair of keys is compared; above, keys are found by hash.
+  /// The largest mapping whose keys are compared pairwise instead of hashed.
   private static var fewKeys: Int { 12 }
 
-  /// Reports each key that an earlier one of the same mapping equals. Loaders refuse such a
-  /// mapping or let the last one win; readers here see the last. Merge keys may repeat.
+  /// Reports each duplicate key in a mapping, except merge keys. Loaders either reject duplicates
+  /// or use the last value, as haplan does.
   mutating func reportDuplicateKeys(of mapping: Int) {
     let end = Int(records[mapping].subtreeEnd)
     let count = Int(records[mapping].count)

@@ -1,11 +1,11 @@
-/// Builds the trees of one file from a parser's events. Every limit that keeps a hostile file
-/// from costing more than a friendly one is here.
+/// Builds a file's trees from parser events, and enforces the limits that bound the cost of hostile
+/// input.
 struct TreeBuilder {
   /// A collection that is not closed yet.
   struct Frame {
     let index: Int
     var count = 0
-    /// Depth of the deepest node inside, from the root, aliases followed.
+    /// The depth of the deepest descendant, measured from the root and following aliases.
     var deepest: Int
     let expandedBefore: Int
     let anchor: String?
@@ -13,7 +13,7 @@ struct TreeBuilder {
 
   struct Anchor {
     let index: Int
-    /// Nodes and further levels inside, aliases followed; `nil` while the node is open.
+    /// The number of nodes in the subtree, following aliases, or `nil` until the node is closed.
     let size: Int?
     let height: Int
   }
@@ -23,18 +23,18 @@ struct TreeBuilder {
   let bytes: UnsafeBufferPointer<UInt8>
   private(set) var documents: [DataTree] = []
   private(set) var problems: [InputProblem] = []
-  /// Does not report what ends the reading, where a text is cut on purpose.
+  /// Whether the input was deliberately truncated, so that the resulting error is not reported.
   var isCut = false
   /// Set by a limit or a syntax error; the parser must then stop.
   private(set) var stoppedAt: Int?
   var records: [NodeRecord] = []
   var pool: [UInt8] = []
   private(set) var frames: [Frame] = []
-  /// Where the node that was closed last ends.
+  /// The end offset of the most recently closed node.
   private var lastEnd: UInt32 = 0
   private var anchors: [String: Anchor] = [:]
   private var expanded = 0
-  /// Whether it was said that aliases repeat too much: once is enough.
+  /// Whether the alias expansion limit has been reported, which happens only once.
   private var hasToldOfAliases = false
   private var aliased = 0
   private var documentCount = 0
@@ -52,7 +52,7 @@ struct TreeBuilder {
     problems[problems.count - 1].misread = problem.misread ?? problem.span
   }
 
-  /// Reports what ends the reading; nothing is reported after it.
+  /// Reports a fatal error. Nothing is reported after it.
   mutating func stop(_ message: String, _ start: Int, _ end: Int, related: [InputProblem.Note] = [])
   {
     guard stoppedAt == nil else { return }
@@ -62,7 +62,7 @@ struct TreeBuilder {
     problems.append(InputProblem(message, place, related: related, misread: place))
   }
 
-  /// Ends a cut text with the reason for the cut.
+  /// Stops parsing truncated input and reports the reason for the truncation.
   mutating func stopCut(_ message: String, _ start: Int, _ end: Int) {
     isCut = false
     stoppedAt = nil
@@ -77,7 +77,7 @@ struct TreeBuilder {
     documentCount += 1
   }
 
-  /// Ends the document; an empty one leaves nothing.
+  /// Ends the document, discarding it if it is empty.
   mutating func endDocument(isComplete: Bool = true) {
     defer { reset() }
     guard let root = records.first else { return }
@@ -89,7 +89,7 @@ struct TreeBuilder {
         file: file, notation: notation, records: records.exactCopy, pool: pool.exactCopy))
   }
 
-  /// Closes what an error left open, and keeps the document if it is a mapping.
+  /// Closes the collections that an error left open, and keeps the document if it is a mapping.
   mutating func abandonDocument() {
     while let frame = frames.last {
       if records[frame.index].kind == .mapping, frame.count % 2 == 1 {
@@ -146,7 +146,7 @@ struct TreeBuilder {
     records.append(record)
   }
 
-  /// Takes back what a plain value has from an offset on, where the text breaks.
+  /// Truncates the last plain scalar at the offset of a syntax error.
   mutating func cutLastValue(at end: Int) {
     guard let last = records.indices.last, records[last].kind == .scalar,
       records[last].style == .plain, !records[last].flags.contains(.alias),
@@ -202,7 +202,7 @@ struct TreeBuilder {
     if isMapping, frame.count > 2 { reportDuplicateKeys(of: frame.index) }
   }
 
-  /// An alias of a node that stands before it and is closed; any other reads as null.
+  /// Adds an alias. It is null unless its anchor is on an earlier, closed node.
   mutating func addAlias(_ name: String, start: Int, end: Int) {
     guard admit(at: start) else { return }
     var record = NodeRecord(
@@ -216,7 +216,7 @@ struct TreeBuilder {
     records.append(record)
   }
 
-  /// The anchored node, if following the alias keeps the document within its limits.
+  /// Returns the anchored node if following the alias keeps the document within its limits.
   private mutating func resolve(_ name: String, _ span: Span) -> Int? {
     guard let anchor = anchors[name] else {
       report(
@@ -255,7 +255,7 @@ struct TreeBuilder {
     return Span(file.id, Int(record.start), Int(max(record.end, record.start)))
   }
 
-  /// Counts a node into its parent; false once the file has too many.
+  /// Counts a new node in its parent, or returns `false` if the file has too many nodes.
   private mutating func admit(at offset: Int) -> Bool {
     guard stoppedAt == nil else { return false }
     guard nodeCount + records.count < SyntaxLimits.nodes else {

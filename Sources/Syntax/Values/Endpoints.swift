@@ -1,16 +1,16 @@
-/// The ports that programs have where nothing else is said.
+/// The default ports of control-plane components.
 public enum StandardPort {
   /// `--secure-port`, kubeadm's `bindPort`.
   public static let apiServer = 6443
-  /// Where etcd serves clients.
+  /// The etcd client port.
   public static let etcd = 2379
-  /// Where its members speak with each other.
+  /// The etcd peer port.
   public static let etcdPeer = 2380
 }
 
-/// `host`, `host:port`, `[address]:port`, or a bare version 6 address.
+/// A `host`, `host:port`, `[address]:port` or bare IPv6 address.
 public struct HostPort: Hashable, Sendable {
-  /// Without brackets, as written.
+  /// The host as written, without brackets.
   public let host: String
   public let port: Int?
 
@@ -19,18 +19,18 @@ public struct HostPort: Hashable, Sendable {
     self.port = port
   }
 
-  /// Whether a port has the digits of another one in another order.
+  /// Returns whether `port` is a likely typo of `other`: the same digits in a different order.
   public static func isSlip(_ port: Int, of other: Int) -> Bool {
     port != other && String(port).sorted() == String(other).sorted()
   }
 
-  /// As it is written: a version 6 address stands in brackets.
+  /// The `host:port` form, with an IPv6 address in brackets.
   public var text: String {
     let host = host.contains(":") ? "[\(host)]" : host
     return port.map { "\(host):\($0)" } ?? host
   }
 
-  /// `nil` where the host is empty or the port is no number from 1 to 65535.
+  /// Parses `text`, or returns `nil` if the host is empty or the port is not in 1...65535.
   public static func parse(_ text: String) -> HostPort? {
     var text = text
     return text.withUTF8 { parse($0[...]) }
@@ -66,21 +66,21 @@ public struct HostPort: Hashable, Sendable {
 
 /// A URL of an etcd endpoint, such as `https://10.240.0.10:2379`.
 public struct EndpointURL: Hashable, Sendable {
-  /// `http`, `https`, `unix` …, in lower case; `nil` where the text has none.
+  /// The lowercased scheme, such as `https` or `unix`, if there is one.
   public let scheme: String?
-  /// Without brackets, in lower case.
+  /// The lowercased host, without brackets.
   public let host: String
-  /// As written, else the scheme's (80, 443), else etcd's 2379.
+  /// The explicit port, or else the scheme's default (80 or 443), or else etcd's 2379.
   public let port: Int
 
-  /// Whether it reaches nothing but the machine that asks.
+  /// Whether the host is `localhost` or a loopback address.
   public var isLoopback: Bool { host == "localhost" || IPAddress.isLoopback(host) }
 
-  /// Whether a name stands for the host, which may lead anywhere.
+  /// Whether the host is a DNS name, which could resolve to any address.
   public var isNamed: Bool { host != "localhost" && IPAddress.parse(host) == nil }
 
-  /// A text without a scheme is taken as host and port: some lists leave it out after the first.
-  /// `nil` where no host can be read.
+  /// Parses a URL, or returns `nil` if it has no valid host. The scheme is optional, because some
+  /// lists give it only for the first endpoint.
   public static func parse(_ text: String) -> EndpointURL? {
     var text = text
     return text.withUTF8 { parse($0) }
@@ -109,7 +109,7 @@ public struct EndpointURL: Hashable, Sendable {
       scheme: scheme, host: lowercased(door.host, bytes[start..<end]), port: door.port ?? standard)
   }
 
-  /// The text in lower case; `bytes` hold it.
+  /// Lowercases `text`, skipping the work if its source `bytes` are already lowercase ASCII.
   private static func lowercased(
     _ text: String, _ bytes: Slice<UnsafeBufferPointer<UInt8>>
   ) -> String {

@@ -1,11 +1,12 @@
-/// Durations as Go's `time.ParseDuration` reads them and `Duration.String` writes them.
+/// Parses durations as Go's `time.ParseDuration` does, and formats them in Go's syntax.
 public enum GoDuration {
-  /// Why a text is no duration.
+  /// The reason that a string is not a valid duration.
   public struct Failure: Error, Hashable, Sendable {
     public let message: String
   }
 
-  /// Nanoseconds of `15s`, `1h2m`, `1.5h`, `-3s`, `0`, `100ms`, `10µs`; exact, as Go computes it.
+  /// Returns the nanoseconds in a duration such as `15s`, `1h2m`, `1.5h`, `-3s` or `10µs`, exactly
+  /// as Go computes them.
   public static func parse(_ text: String) -> Result<Int64, Failure> {
     var text = text
     return text.withUTF8 { parse($0) }
@@ -32,7 +33,7 @@ public enum GoDuration {
 
   private static let tooLong = Failure(message: "longer than 292 years")
 
-  /// One number with its unit, in nanoseconds.
+  /// Parses one number and its unit into nanoseconds.
   private static func segment(
     _ bytes: UnsafeBufferPointer<UInt8>, _ place: inout Int
   ) -> Result<UInt64, Failure> {
@@ -91,7 +92,7 @@ public enum GoDuration {
     return start..<place
   }
 
-  /// Nanoseconds of a unit; the micro sign and the Greek letter are both Go's.
+  /// Returns the nanoseconds in a unit. Go accepts both the micro sign and the Greek letter mu.
   private static func scale(of unit: UnsafeBufferPointer<UInt8>) -> UInt64? {
     guard let last = unit.last, let first = unit.first else { return nil }
     switch (unit.count, first, last) {
@@ -107,7 +108,7 @@ public enum GoDuration {
     }
   }
 
-  /// The shortest form that people write: `15s`, `400ms`, `1m30s`, `2h`, `1.5s`.
+  /// Formats a duration in its shortest usual form, such as `400ms`, `1m30s`, `2h` or `1.5s`.
   public static func format(_ nanoseconds: Int64) -> String {
     guard nanoseconds != 0 else { return "0s" }
     return (nanoseconds < 0 ? "-" : "") + format(magnitude: nanoseconds.magnitude)

@@ -1,6 +1,6 @@
-/// Booleans as Go's `strconv.ParseBool` reads them.
+/// Parses Booleans as Go's `strconv.ParseBool` does.
 public enum GoBool {
-  /// `nil` for every word that Go refuses.
+  /// Returns the value, or `nil` if Go rejects the string.
   public static func parse(_ text: String) -> Bool? {
     switch text {
     case "1", "t", "T", "true", "TRUE", "True": true
@@ -10,9 +10,10 @@ public enum GoBool {
   }
 }
 
-/// Whole numbers as Go's flags read them: `strconv.ParseInt` with base 0.
+/// Parses integers as Go flags do, using `strconv.ParseInt` with base 0.
 public enum GoInt {
-  /// Decimal, `0x`, `0o` or `0`, `0b`, with a sign; `_` after a base prefix or between digits.
+  /// Parses a signed integer with an optional `0x`, `0o`, `0` or `0b` prefix. `_` is allowed after
+  /// the prefix and between digits.
   public static func parse(_ text: String) -> Int? {
     var digits = text[...]
     var sign = ""

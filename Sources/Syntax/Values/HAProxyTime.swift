@@ -1,12 +1,12 @@
-/// Times as haproxy reads them (configuration manual 2.5, `parse_time_err` in src/tools.c).
+/// Parses durations as HAProxy does (configuration manual 2.5, `parse_time_err` in src/tools.c).
 public enum HAProxyTime {
   private static let units: [(name: String, microseconds: Int64)] = [
     ("us", 1), ("ms", 1000), ("s", 1_000_000), ("m", 60_000_000), ("h", 3_600_000_000),
     ("d", 86_400_000_000),
   ]
 
-  /// Milliseconds of `2s`, `500ms`, `1m`, `2000` (a bare number is milliseconds); `nil` for all else
-  /// and for what haproxy takes as too long.
+  /// Returns the milliseconds in a duration such as `2s`, `500ms` or `1m`, or `nil` if it is
+  /// invalid or too long for HAProxy. A bare number means milliseconds.
   public static func milliseconds(_ text: String) -> Int64? {
     let digits = text.utf8.prefix(while: \.isDigit)
     guard let number = digits.number(digits: 12) else { return nil }
@@ -19,7 +19,7 @@ public enum HAProxyTime {
     return milliseconds <= Int64(Int32.max) ? milliseconds : nil
   }
 
-  /// The shortest way to write milliseconds: `2s`, `500ms`.
+  /// Formats milliseconds in the shortest form, such as `2s` or `500ms`.
   public static func format(_ milliseconds: Int64) -> String {
     milliseconds % 1000 == 0 ? "\(milliseconds / 1000)s" : "\(milliseconds)ms"
   }

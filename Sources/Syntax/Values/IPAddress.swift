@@ -1,16 +1,16 @@
-/// An IP address, comparable whatever its spelling; parsed as Go's `netip.ParseAddr` does: no leading
-/// zeros in the parts of a version 4 address.
+/// A normalized IP address. As in Go's `netip.ParseAddr`, IPv4 octets cannot have leading zeros.
 public struct IPAddress: Hashable, Sendable, CustomStringConvertible {
-  /// 4 or 16 bytes; a version 4 address mapped into version 6 is the version 4 one.
+  /// The 4 or 16 address bytes. An IPv4-mapped IPv6 address is stored as IPv4.
   public let bytes: [UInt8]
 
-  /// `nil` for anything but an address; a zone (`%eth0`) is dropped.
+  /// Parses an address and drops any zone (`%eth0`), or returns `nil` if it is invalid.
   public static func parse(_ text: String) -> IPAddress? {
     if text.utf8.contains(UInt8(ascii: ":")) { return parseVersion6(text) }
     return version4(text).map(IPAddress.init(bytes:))
   }
 
-  /// How many bits tell the hosts of a network apart: 20 for `10.96.0.0/12`; `nil` for anything else.
+  /// Returns the number of host bits in a CIDR, such as 20 for `10.96.0.0/12`, or `nil` if it is
+  /// invalid.
   public static func hostBits(ofNetwork text: String) -> Int? {
     let halves = text.fields(at: "/", keepsEmpty: true)
     guard halves.count == 2, let address = parse(String(halves[0])), let length = Int(halves[1]),
@@ -19,7 +19,7 @@ public struct IPAddress: Hashable, Sendable, CustomStringConvertible {
     return 8 * address.bytes.count - length
   }
 
-  /// Four numbers up to 255 without leading zeros; one pass without any copy.
+  /// Parses four octets without leading zeros, in one pass.
   private static func version4(_ text: some StringProtocol) -> [UInt8]? {
     var address: UInt32 = 0
     var (count, value, digits) = (0, UInt32(0), 0)
@@ -80,12 +80,13 @@ public struct IPAddress: Hashable, Sendable, CustomStringConvertible {
     return groups
   }
 
-  /// An address of `127.0.0.0/8`, or `::1`.
+  /// Whether the address is in `127.0.0.0/8` or is `::1`.
   public var isLoopback: Bool {
     bytes.count == 4 ? bytes[0] == 127 : bytes.dropLast().allSatisfy { $0 == 0 } && bytes[15] == 1
   }
 
-  /// Whether a text is an address of the machine itself; most texts are not, and cost nothing.
+  /// Returns whether a string is a loopback address. Most other strings are rejected without
+  /// parsing.
   public static func isLoopback(_ text: String) -> Bool {
     let mayBe = text.utf8.withContiguousStorageIfAvailable { bytes in
       bytes.starts(with: "127.".utf8) || bytes.contains(UInt8(ascii: ":"))
@@ -93,17 +94,17 @@ public struct IPAddress: Hashable, Sendable, CustomStringConvertible {
     return mayBe != false && parse(text)?.isLoopback == true
   }
 
-  /// `0.0.0.0` or `::`.
+  /// Whether the address is `0.0.0.0` or `::`.
   public var isUnspecified: Bool { bytes.allSatisfy { $0 == 0 } }
 
-  /// Of the nets kept for documentation: 192.0.2.0/24, 198.51.100.0/24, 203.0.113.0/24 (RFC 5737),
-  /// 2001:db8::/32 (RFC 3849).
+  /// Whether the address is reserved for documentation: 192.0.2.0/24, 198.51.100.0/24,
+  /// 203.0.113.0/24 (RFC 5737) or 2001:db8::/32 (RFC 3849).
   public var isDocumentation: Bool {
     if bytes.count == 16 { return bytes.starts(with: [0x20, 0x01, 0x0D, 0xB8]) }
     return [[192, 0, 2], [198, 51, 100], [203, 0, 113]].contains { bytes.starts(with: $0) }
   }
 
-  /// Dotted, or in the form of RFC 5952: one text for each address.
+  /// The canonical form: dotted decimal for IPv4, and RFC 5952 for IPv6.
   public var description: String {
     if bytes.count == 4 { return bytes.map { String($0) }.joined(separator: ".") }
     let groups = stride(from: 0, to: 16, by: 2).map {
@@ -115,7 +116,7 @@ public struct IPAddress: Hashable, Sendable, CustomStringConvertible {
       + texts[gap.upperBound...].joined(separator: ":")
   }
 
-  /// The first of the longest runs of two zero groups or more.
+  /// Returns the first longest run of two or more zero groups.
   private static func longestGap(_ groups: [UInt16]) -> Range<Int>? {
     var best: Range<Int>?
     var start = 0

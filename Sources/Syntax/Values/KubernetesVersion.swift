@@ -1,8 +1,8 @@
-/// A version of Kubernetes.
+/// A Kubernetes version.
 public struct KubernetesVersion: Hashable, Comparable, Sendable {
   public let major: Int
   public let minor: Int
-  /// `nil` where only major and minor are given.
+  /// The patch version, if one is given.
   public let patch: Int?
 
   public init(major: Int, minor: Int, patch: Int?) {
@@ -11,8 +11,8 @@ public struct KubernetesVersion: Hashable, Comparable, Sendable {
     self.patch = patch
   }
 
-  /// `v1.33.2`, `1.33`, `stable-1.33`, `v1.33.2-rc.1+build`; `nil` for `stable`, `latest` and
-  /// anything else that names no minor version.
+  /// Parses a version such as `v1.33.2`, `1.33`, `stable-1.33` or `v1.33.2-rc.1+build`. Returns
+  /// `nil` if there is no minor version, as in `stable` or `latest`.
   public static func parse(_ text: String) -> KubernetesVersion? {
     var text = text
     return text.withUTF8 { parse($0) }

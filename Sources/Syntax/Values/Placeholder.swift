@@ -1,9 +1,9 @@
-/// Values that somebody still has to fill in: `$(X)`, `${X}`, `<x>`, `{{ x }}`, bare upper-case marks,
-/// documentation addresses.
+/// A value that has not been filled in, such as `$(X)`, `${X}`, `<x>`, `{{ x }}`, a bare uppercase
+/// marker or a documentation address.
 public struct Placeholder: Hashable, Sendable {
-  /// How it is marked.
+  /// The syntax of a placeholder.
   public enum Kind: Hashable, Sendable {
-    /// `$(X)`, `${X}`, `$${X}`, `$X`, `%{X}`, `#{X}`: filled in by a shell, a template, or nobody.
+    /// A shell or template variable: `$(X)`, `${X}`, `$${X}`, `$X`, `%{X}` or `#{X}`.
     case variable
     /// `{{ x }}`, `{% x %}`, `<%= x %>`, `[[ x ]]`, `{x}`.
     case template
@@ -11,10 +11,10 @@ public struct Placeholder: Hashable, Sendable {
     case angle
     /// `MASTER_IP`, `##NODE_IP##`, `@host@`, `%API%`, `__ip__`, `your-ip`, `10.0.0.x`.
     case bareWord
-    /// An address of the nets kept for documentation.
+    /// An address in a range reserved for documentation.
     case documentationAddress
 
-    /// Whether the value is unknown; a documentation address is a value, though nobody's.
+    /// Whether the value is unknown. A documentation address is still a usable value.
     public var hidesValue: Bool { self != .documentationAddress }
   }
 
@@ -22,21 +22,21 @@ public struct Placeholder: Hashable, Sendable {
   /// Byte offsets in the text that was searched.
   public let range: Range<Int>
 
-  /// Bytes of a placeholder; a longer one is none, so that no input costs quadratic time.
+  /// The maximum length of a placeholder in bytes, which keeps the search linear.
   private static let longest = 256
 
-  /// Whether a value is not known because of what stands in it.
+  /// Returns whether a placeholder makes the value unknown.
   public static func isUnknown(_ text: String) -> Bool {
     find(in: text).contains { $0.kind.hidesValue }
   }
 
-  /// Every placeholder of one value, in order; places are byte offsets of the text.
+  /// Returns the placeholders in a value in order, with ranges as byte offsets.
   public static func find(in text: String) -> [Placeholder] {
     let mayHold = text.utf8.withContiguousStorageIfAvailable(mayHoldAny) ?? true
     return mayHold ? find(in: Array(text.utf8)[...]) : []
   }
 
-  /// Every placeholder of one value, in order; places are indices of the slice.
+  /// Returns the placeholders in a value in order, with ranges as indices into the slice.
   public static func find(in value: ArraySlice<UInt8>) -> [Placeholder] {
     guard value.withUnsafeBufferPointer(mayHoldAny) else { return [] }
     var found: [Placeholder] = []
@@ -53,8 +53,8 @@ public struct Placeholder: Hashable, Sendable {
     return found
   }
 
-  /// A quick look that nearly every value fails: a mark's first byte, upper case with `_`, `your`, an
-  /// address with an `x`, or the beginning of a documentation net.
+  /// A fast prefilter that rejects nearly every value. It looks for an opening delimiter, uppercase
+  /// letters, `your`, an address with an `x`, or a documentation prefix.
   private static func mayHoldAny(_ value: UnsafeBufferPointer<UInt8>) -> Bool {
     var upper = 0
     var digits = 0
@@ -83,7 +83,7 @@ public struct Placeholder: Hashable, Sendable {
       || digits >= 4 && value.indices.contains { beginsNet(value, at: $0) }
   }
 
-  /// Whether a net that is kept for documentation may begin at a place.
+  /// Returns whether a documentation address may start at the offset.
   private static func beginsNet(_ value: UnsafeBufferPointer<UInt8>, at place: Int) -> Bool {
     func begins(_ text: StaticString) -> Bool {
       ByteSearch.starts(with: text, at: place, in: value, limit: value.count)
@@ -113,7 +113,7 @@ public struct Placeholder: Hashable, Sendable {
     case UInt8(ascii: "#"): return through("#{", "}#", .variable) ?? through("#{", "}", .variable)
     case UInt8(ascii: "<"): return through("<%", "%>", .template) ?? angle(rest, index)
     case UInt8(ascii: "["): return through("[[", "]]", .template)
-    // Encrypted by sops
+    // A value encrypted by SOPS.
     case UInt8(ascii: "E"): return through("ENC[", "]", .template)
     default: return nil
     }
@@ -121,14 +121,14 @@ public struct Placeholder: Hashable, Sendable {
 
   private static func bareVariable(_ rest: ArraySlice<UInt8>, _ index: Int) -> Placeholder? {
     let name = rest.dropFirst().prefix(while: \.isNamePart)
-    // `$2` is what a script was started with; `$2a$10$…` and `$6$…` are hashes.
+    // `$2` is a script argument, but `$2a$10$…` and `$6$…` are password hashes.
     guard let first = name.first,
       !first.isDigit || name.count == 1 && rest.dropFirst(2).first != UInt8(ascii: "$")
     else { return nil }
     return Placeholder(kind: .variable, range: index..<name.endIndex)
   }
 
-  /// `{ip}`, as Python fills it in.
+  /// Matches a Python format field such as `{ip}`.
   private static func braced(_ rest: ArraySlice<UInt8>, _ index: Int) -> Placeholder? {
     let name = rest.dropFirst().prefix(while: \.isNamePart)
     guard let first = name.first, first.isLetter, name.endIndex < rest.endIndex,
@@ -137,7 +137,8 @@ public struct Placeholder: Hashable, Sendable {
     return Placeholder(kind: .template, range: index..<(name.endIndex + 1))
   }
 
-  /// `<node-ip>`, `<vip/lb>`: letters, digits, `-`, `_`, `.`, `/` and blanks, beginning with a letter.
+  /// Matches `<node-ip>` or `<vip/lb>`: a letter, then letters, digits, spaces, `-`, `_`, `.` or
+  /// `/`.
   private static func angle(_ rest: ArraySlice<UInt8>, _ index: Int) -> Placeholder? {
     let name = rest.dropFirst().prefix { $0.isNamePart || [0x20, 0x2D, 0x2E, 0x2F].contains($0) }
     guard let first = name.first, first.isLetter, name.endIndex < rest.endIndex,
@@ -146,7 +147,7 @@ public struct Placeholder: Hashable, Sendable {
     return Placeholder(kind: .angle, range: index..<(name.endIndex + 1))
   }
 
-  /// Hosts and whole values that are marks or documentation addresses.
+  /// Finds hosts and whole values that are markers or documentation addresses.
   private static func words(in value: ArraySlice<UInt8>) -> [Placeholder] {
     var found: [Placeholder] = []
     for piece in value.split(whereSeparator: { [0x2C, 0x2F, 0x3D, 0x20, 0x5B, 0x5D].contains($0) })
@@ -169,7 +170,7 @@ public struct Placeholder: Hashable, Sendable {
     return found
   }
 
-  /// `10.0.0.x`, `x.x.x.x`, `192.168.1.XX`.
+  /// Matches `10.0.0.x`, `x.x.x.x` and `192.168.1.XX`.
   private static func isOpenAddress(_ text: ArraySlice<UInt8>) -> Bool {
     let parts = text.split(separator: UInt8(ascii: "."), omittingEmptySubsequences: false)
     let open = parts.count { part in !part.isEmpty && part.allSatisfy { $0 | 0x20 == 0x78 } }
@@ -177,14 +178,15 @@ public struct Placeholder: Hashable, Sendable {
       && parts.count { !$0.isEmpty && $0.allSatisfy(\.isDigit) } == 4 - open
   }
 
-  /// `your-ip`, `YOUR-IP`, `your_vip`, `MASTER-IP`; not `your-shop.example`.
+  /// Matches `your-ip`, `YOUR-IP`, `your_vip` and `MASTER-IP`, but not `your-shop.example`.
   private static func isYours(_ text: ArraySlice<UInt8>) -> Bool {
     !text.contains(UInt8(ascii: "."))
       && (["your-", "your_", "YOUR-"].contains { text.starts(with: $0.utf8) }
         || text.suffix(3).elementsEqual("-IP".utf8))
   }
 
-  /// `##NODE_IP##`, `@host@`, `%API%`, `__ip__`, `_Version_`: a word between marks that no value has at both ends.
+  /// Matches a word between identical delimiters, such as `##NODE_IP##`, `@host@`, `%API%`,
+  /// `__ip__` or `_Version_`.
   private static func isBetweenMarks(_ text: ArraySlice<UInt8>) -> Bool {
     guard let mark = text.first, mark == text.last, "#@%_".utf8.contains(mark),
       mark != UInt8(ascii: "_") || text.count > 4
@@ -202,8 +204,8 @@ public struct Placeholder: Hashable, Sendable {
     "STATE", "PRIORITY", "INTERFACE", "IFACE", "PASSWORD", "VERSION", "CIDR", "SUBNET",
   ]
 
-  /// `INTERNAL_IP`, `MASTER1IP`, `K8SHA_IP1`, `CHANGE_ME`, `XXXX`: upper case, with a part that names what is missing;
-  /// a cipher suite or an authorisation mode is none.
+  /// Matches an uppercase word that names a missing value, such as `INTERNAL_IP`, `MASTER1IP`,
+  /// `K8SHA_IP1`, `CHANGE_ME` or `XXXX`, but not a cipher suite or authorization mode.
   private static func isMark(_ text: String) -> Bool {
     guard text.utf8.contains(UInt8(ascii: "_")) else {
       return markWords.contains(text) || text.utf8.count > 2 && text.hasSuffix("IP")

@@ -1,4 +1,4 @@
-/// Times as Kubernetes writes them: `2026-12-18T02:53:19.666705Z`.
+/// Parses Kubernetes timestamps such as `2026-12-18T02:53:19.666705Z`.
 public enum Timestamp {
   /// Returns the whole seconds since 1970; `nil` for any other text.
   public static func seconds(_ text: String) -> Int? {

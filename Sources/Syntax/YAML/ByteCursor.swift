@@ -1,5 +1,5 @@
-/// Turns libyaml's positions, which count Unicode scalars, into byte offsets. They come nearly in
-/// order, so that one walk over the text serves them all; an ASCII text needs none.
+/// Converts libyaml's Unicode scalar indices to byte offsets. Positions arrive nearly in order, so
+/// one pass over the text serves them all. ASCII text needs no conversion.
 struct ByteCursor {
   private let bytes: UnsafeBufferPointer<UInt8>
   private let isIdentity: Bool
@@ -7,14 +7,14 @@ struct ByteCursor {
   private var scalar = 0
   private var offset = 0
 
-  /// `bytes` are the parsed ones; offsets are given from `base`.
+  /// Creates a cursor over the parsed `bytes`. `base` is added to every offset.
   init(_ bytes: UnsafeBufferPointer<UInt8>, base: Int) {
     self.bytes = bytes
     self.base = base
     isIdentity = ByteSearch.isASCII(bytes)
   }
 
-  /// The byte offset of a scalar's number; the end of the text if it lies beyond.
+  /// Returns the byte offset of a scalar index, clamped to the end of the text.
   @inline(__always)
   mutating func offset(of index: Int) -> Int {
     if isIdentity { return base + min(index, bytes.count) }

@@ -1,6 +1,6 @@
-/// libyaml's messages in the words of somebody who edits a file.
+/// Translates libyaml's errors into user-facing messages.
 enum YAMLMessages {
-  /// A fault of the bytes themselves.
+  /// Returns the message for an encoding error.
   static func reader(_ problem: String, byte: UInt8) -> String {
     let digits = String(byte, radix: 16, uppercase: true)
     let hex = "0x" + (digits.count < 2 ? "0" : "") + digits
@@ -9,8 +9,8 @@ enum YAMLMessages {
       : "the byte \(hex) is not valid UTF-8"
   }
 
-  /// A fault of the syntax, and what stands where the broken construct began; `byte` is the one at its
-  /// place, `nil` at the end of the text.
+  /// Returns the message for a syntax error, and a note for the start of the enclosing construct.
+  /// `byte` is the byte at the error, or `nil` at the end of the text.
   static func syntax(
     problem: String, context: String, byte: UInt8?
   ) -> (text: String, note: String?) {

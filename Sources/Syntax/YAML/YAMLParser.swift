@@ -1,12 +1,12 @@
-/// Reads YAML 1.1 through the system's libyaml into trees whose places are byte offsets.
+/// Parses YAML 1.1 with the system's libyaml into trees whose spans are byte offsets.
 public enum YAMLParser {
-  /// All documents of a file. A byte order mark is skipped.
+  /// Parses every document in a file, skipping a byte order mark.
   public static func parse(_ file: SourceFile) -> ParsedDocuments {
     parse(file, range: file.byteOrderMarkLength..<file.bytes.count)
   }
 
-  /// The documents of a YAML text inside a file, as a heredoc or a fenced block; places are those
-  /// of the whole file. A range beyond the file is cut.
+  /// Parses a range of a file, such as a heredoc or fenced block. The range is clamped to the file,
+  /// and spans refer to the whole file.
   public static func parse(_ file: SourceFile, range: Range<Int>) -> ParsedDocuments {
     let range = range.clamped(to: file.byteOrderMarkLength..<file.bytes.count)
     return file.bytes.withUnsafeBufferPointer { bytes in
@@ -14,8 +14,8 @@ public enum YAMLParser {
       if let message = unreadable(UnsafeBufferPointer(rebasing: bytes[range])) {
         builder.stop(message, range.lowerBound, range.lowerBound)
       } else if let fault = read(range, into: &builder) {
-        // libyaml decodes far ahead, so that one bad byte hides what stands before it: read again
-        // up to the line of that byte.
+        // libyaml decodes far ahead, so one invalid byte hides the content before it. Parse again
+        // up to that byte's line.
         builder = TreeBuilder(file: file, notation: .yaml, bytes: bytes)
         let lineStart = bytes[range.lowerBound..<fault.offset]
           .lastIndex(of: UInt8(ascii: "\n")).map { $0 + 1 }
@@ -29,7 +29,7 @@ public enum YAMLParser {
     }
   }
 
-  /// Reads a range; gives the fault that keeps libyaml from decoding the text at all.
+  /// Parses a range, and returns the encoding error if libyaml cannot decode it.
   private static func read(
     _ range: Range<Int>, into builder: inout TreeBuilder
   ) -> YAMLReader.Fault? {
@@ -40,7 +40,7 @@ public enum YAMLParser {
     return reader.read(into: &builder)
   }
 
-  /// Why the text cannot be YAML that tools read, if it cannot.
+  /// Returns the reason that the text cannot be parsed at all, if there is one.
   private static func unreadable(_ bytes: UnsafeBufferPointer<UInt8>) -> String? {
     if bytes.count > SyntaxLimits.fileBytes {
       return "the file is larger than \(SyntaxLimits.fileBytes >> 20) MiB"

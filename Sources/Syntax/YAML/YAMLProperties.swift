@@ -1,9 +1,9 @@
-/// Anchors and tags in front of a node.
+/// Scans the anchor and tag that precede a node.
 enum YAMLProperties {
   private static let stringTag = Array("tag:yaml.org,2002:str".utf8)
 
-  /// Where the node begins whose properties begin at `start`: behind at most an anchor and a tag
-  /// and the blanks, line breaks and comments after them.
+  /// Returns the offset of a node's content, after its anchor, its tag and any whitespace and
+  /// comments.
   static func skip(from start: Int, _ bytes: UnsafeBufferPointer<UInt8>, limit: Int) -> Int {
     var position = start
     for _ in 0..<2 {
@@ -16,7 +16,7 @@ enum YAMLProperties {
     return position
   }
 
-  /// Behind blanks, line breaks and comments.
+  /// Returns the offset after any whitespace and comments.
   static func skipGap(from start: Int, _ bytes: UnsafeBufferPointer<UInt8>, limit: Int) -> Int {
     var position = start
     while position < limit {

@@ -1,8 +1,9 @@
 import CLibYAML
 
-/// One pass of libyaml's events over a text. A class, as libyaml keeps the parser's address.
+/// Makes one pass over libyaml's events. This is a class because libyaml keeps the parser's
+/// address.
 final class YAMLReader {
-  /// Bytes that are no text.
+  /// An encoding error.
   struct Fault {
     let message: String
     let offset: Int
@@ -21,7 +22,7 @@ final class YAMLReader {
     self.range = range
     cursor = ByteCursor(UnsafeBufferPointer(rebasing: bytes[range]), base: range.lowerBound)
     guard yaml_parser_initialize(parser) != 0 else { return nil }
-    // Told the encoding, libyaml looks for no byte order mark; ours is cut off already.
+    // With an explicit encoding, libyaml skips BOM detection. The BOM is already removed.
     yaml_parser_set_encoding(parser, YAML_UTF8_ENCODING)
     yaml_parser_set_input_string(
       parser, bytes.baseAddress.map { $0 + range.lowerBound }, range.count)
@@ -33,7 +34,7 @@ final class YAMLReader {
     event.deallocate()
   }
 
-  /// Feeds the builder until the text ends, breaks or exceeds a limit.
+  /// Feeds the builder until the input ends, is invalid or exceeds a limit.
   func read(into builder: inout TreeBuilder) -> Fault? {
     while builder.stoppedAt == nil {
       guard yaml_parser_parse(parser, event) != 0 else {
@@ -63,7 +64,7 @@ final class YAMLReader {
       let isFlow = data.style == YAML_FLOW_SEQUENCE_STYLE
       open(.sequence, isFlow, data.anchor, hasTag: data.tag != nil, &builder)
     case YAML_MAPPING_END_EVENT, YAML_SEQUENCE_END_EVENT:
-      // Only a bracket has a width; the end of a block stands wherever the next token is.
+      // Only a closing bracket has a width. libyaml puts the end of a block at the next token.
       let start = event.pointee.start_mark.index
       let end = event.pointee.end_mark.index
       builder.close(end: end > start ? cursor.offset(of: end) : nil)
@@ -129,7 +130,8 @@ final class YAMLReader {
     }
   }
 
-  /// libyaml ends a block scalar at the next token; people see its end at its last line of text.
+  /// Returns the end of a block scalar's last line of text. libyaml ends it at the next token
+  /// instead.
   private func trimmedEnd(_ start: Int, _ end: Int) -> Int {
     let last = bytes[start..<end].lastIndex { !$0.isWhitespace }
     return bytes[(last ?? start)..<end].firstIndex(where: \.isLineBreak) ?? end
@@ -139,7 +141,7 @@ final class YAMLReader {
     var offset = min(range.lowerBound + Int(parser.pointee.problem_offset), range.upperBound)
     let problem = parser.pointee.problem.map { String(cString: $0) } ?? ""
     if problem.contains("trailing") {
-      // The place is the byte that does not continue the sequence; its first byte is at fault.
+      // libyaml points at the invalid continuation byte, so back up to the start of the sequence.
       while offset > range.lowerBound, bytes[offset - 1] & 0xC0 == 0x80 { offset -= 1 }
       if offset > range.lowerBound, bytes[offset - 1] >= 0xC0 { offset -= 1 }
     }
@@ -170,8 +172,8 @@ final class YAMLReader {
     builder.stop(message.text, start, wordEnd(start), related: related)
   }
 
-  /// The word of a line that was meant to have a key: without its colon, or the blank behind
-  /// that, it is taken for a value, and the next line's colon for the mistake.
+  /// Returns a key that lacks its colon or the space after it. libyaml reads such a key as a value
+  /// and blames the colon on the next line.
   private func wordWithoutColon(
     before place: Int, _ context: Int, _ problem: String?
   ) -> Range<Int>? {
@@ -185,7 +187,7 @@ final class YAMLReader {
     return text.startIndex..<wordEnd(text.startIndex)
   }
 
-  /// Whether a colon ends a key there.
+  /// Returns whether the line has a colon followed by whitespace.
   private func hasKey(_ line: Slice<UnsafeBufferPointer<UInt8>>) -> Bool {
     zip(line, line.dropFirst()).contains { $0 == UInt8(ascii: ":") && $1.isWhitespace }
   }
@@ -195,7 +197,7 @@ final class YAMLReader {
       ?? range.lowerBound
   }
 
-  /// The end of the word at an offset, so that a place can be seen.
+  /// Returns the end of the word at an offset, to give a diagnostic a visible span.
   private func wordEnd(_ start: Int) -> Int {
     var end = start
     while end < range.upperBound, bytes[end] > UInt8(ascii: " ") { end += 1 }

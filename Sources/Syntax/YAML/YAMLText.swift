@@ -1,12 +1,12 @@
-/// Texts as scalars of the YAML that haplan writes: what every reader takes for the same text.
+/// Formats strings as YAML scalars that every parser reads back unchanged.
 public enum YAMLText {
-  /// Words that YAML readers take for something else than text.
+  /// The words that YAML parsers resolve to a type other than string.
   public static let words: Set<String> = [
     "true", "false", "yes", "no", "on", "off", "y", "n", "null", "nan", "inf",
   ]
 
-  /// Bare where that is certain, else in double quotes. `inFlow`: between braces or brackets, where a
-  /// comma ends it.
+  /// Returns a plain scalar if that is safe, or else a double-quoted one. `inFlow` means that the
+  /// scalar is inside braces or brackets, where a comma would end it.
   public static func scalar(_ text: String, inFlow: Bool = true) -> String {
     let isPlain = text.unicodeScalars.allSatisfy { scalar in
       scalar.isASCII && scalar.properties.isAlphabetic
@@ -15,12 +15,12 @@ public enum YAMLText {
     guard let first = text.unicodeScalars.first, isPlain, !text.hasSuffix(":"),
       !words.contains(text.lowercased())
     else { return quoted(text) }
-    // Of what begins with a digit, only an address is surely no number, date or duration.
+    // If the text starts with a digit, only an IPv4 address cannot be a number, date or duration.
     let isAddress = text.split(separator: ".").count == 4 && first.properties.numericType != nil
     return first.properties.isAlphabetic || first == "/" || isAddress ? text : quoted(text)
   }
 
-  /// In double quotes, as JSON takes it too.
+  /// Returns a double-quoted scalar that is also valid JSON.
   public static func quoted(_ text: String) -> String {
     var result = "\""
     for scalar in text.unicodeScalars {
@@ -41,13 +41,13 @@ public enum YAMLText {
     return result + "\""
   }
 
-  /// In single quotes, where these can hold it.
+  /// Returns a single-quoted scalar, or a double-quoted one if the text needs escapes.
   public static func singleQuoted(_ text: String) -> String {
     text.unicodeScalars.contains(where: isHidden)
       ? quoted(text) : "'\(text.replacing("'", with: "''"))'"
   }
 
-  /// Controls, line ends, and marks that turn the direction of what follows.
+  /// Returns whether a scalar is a control character, line separator or bidirectional mark.
   private static func isHidden(_ scalar: Unicode.Scalar) -> Bool {
     switch scalar.value {
     case 0..<0x20, 0x7F...0xA0, 0x200E...0x200F, 0x2028...0x202E, 0x2066...0x2069, 0xFEFF: true
