@@ -2,7 +2,7 @@ internal import Reporting
 internal import Rules
 internal import Syntax
 
-/// The catalogue of rules, as documents.
+/// Renders the rule catalog as text, JSON and Markdown.
 package enum Catalogue {
   private static var byCategory: [(category: Category, rules: [RuleAbout])] {
     Category.allCases.compactMap { category in
@@ -25,7 +25,7 @@ package enum Catalogue {
     return Array((lines.joined(separator: "\n") + "\n").utf8)
   }
 
-  /// Every rule with all there is to know of it, without its examples.
+  /// The metadata of every rule, without its examples.
   package static var json: [UInt8] {
     let rules = Catalog.rules.map { value(of: $0.about) }
     return JSONValue.object([("formatVersion", "1"), ("rules", .list(rules))]).render()
@@ -47,7 +47,7 @@ package enum Catalogue {
     ]
   }
 
-  /// A table of the rules of each category: `docs/rules.md`.
+  /// The contents of `docs/rules.md`: one table of rules per category.
   package static var markdown: [UInt8] {
     var lines = [
       "# Rules", "",

@@ -2,9 +2,9 @@ internal import ClusterFormats
 internal import Rules
 internal import Syntax
 
-/// What `explain` says.
+/// The pages that `explain` prints.
 package enum Explanation {
-  /// Every rule and topic.
+  /// The names of all rules, topics, manual pages and spec sections.
   package static var names: [String] {
     Catalog.rules.map { $0.about.name } + Topics.all.map(\.name) + Manual.names
       + specKeys.sections.map { Reference.dotted($0.path) }.filter { !$0.isEmpty }.uniqued
@@ -12,7 +12,7 @@ package enum Explanation {
 
   private static var specKeys: Reference { Reference(ClusterSchema.document, repeatsShared: true) }
 
-  /// The page of a rule or a topic, as text; `nil` where there is none.
+  /// Returns the page with this name as text, or `nil` if there is none.
   package static func text(of name: String) -> String? {
     if let topic = Topics.all.first(where: { $0.name == name || $0.name == name + "s" }) {
       return "\(topic.name): \(topic.title)\n\n\(topic.text)\n"
@@ -53,7 +53,7 @@ package enum Explanation {
     return indent(wrap(levels.joined(separator: ", ") + when, width: 76))
   }
 
-  /// An example without the marks of what is found.
+  /// Returns an example without the markers around its findings.
   static func plain(_ text: String) -> String {
     var text = text
     text.removeAll { $0 == "⟦" || $0 == "⟧" }
@@ -67,7 +67,7 @@ package enum Explanation {
     }.joined(separator: "\n")
   }
 
-  /// Words filled into lines.
+  /// Wraps text at word boundaries.
   static func wrap(_ text: String, width: Int = 78) -> String {
     var lines: [String] = []
     var line = ""

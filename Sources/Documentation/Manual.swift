@@ -1,12 +1,12 @@
 internal import Rules
 internal import Syntax
 
-/// The pages of the manual that are made from the program, as Markdown.
+/// The generated pages of the manual, as Markdown.
 package enum Manual {
-  /// The pages that are no rule's, by their names.
+  /// The names of the pages other than the rule pages.
   package static let names = ["cluster-spec", "plan-request", "configuration", "output", "topics"]
 
-  /// A page, or that of a rule; `nil` where there is none.
+  /// Returns the page or rule page with this name, or `nil` if there is none.
   package static func markdown(of name: String) -> String? {
     let lines: [String]
     switch name {
@@ -34,7 +34,7 @@ package enum Manual {
 
   private static func wrapped(_ text: String) -> String { Explanation.wrap(text, width: 100) }
 
-  // MARK: What people write
+  // MARK: Input documents
 
   private static var clusterSpec: [String] {
     let forms = SpecForms.all.flatMap { form in
@@ -147,7 +147,7 @@ package enum Manual {
       ]
   }
 
-  // MARK: What the program writes
+  // MARK: Output
 
   private static var output: [String] {
     let reports = [

@@ -1,12 +1,12 @@
 internal import ClusterFormats
 internal import Syntax
 
-/// The keys of a document, a section for each mapping in it, from the shape by which it is checked or
-/// written.
+/// The reference documentation for a document's keys, generated from its shape. Each mapping gets a
+/// section.
 struct Reference {
   /// The keys of one mapping.
   struct Section {
-    /// The keys that lead to it: `spec.etcd.members[]`; empty for the document.
+    /// The key path, such as `spec.etcd.members[]`. It is empty for the top level.
     let path: String
     let about: String
     let entries: [Entry]
@@ -25,7 +25,7 @@ struct Reference {
   /// The sections in document order.
   private(set) var sections: [Section] = []
   private var told: Set<String> = []
-  /// Whether the program writes it: then every key is there.
+  /// Whether the document is haplan's output, in which every key is always present.
   private let isReport: Bool
   /// Whether a mapping that several keys share gets a section for each key, instead of only one.
   private let repeatsShared: Bool
@@ -62,7 +62,7 @@ struct Reference {
     for key in object.keys { add(key.shape, at: path.isEmpty ? key.name : "\(path).\(key.name)") }
   }
 
-  /// What a mapping says of itself.
+  /// Returns the description of the mapping that a shape is or contains.
   private static func about(_ shape: Shape) -> String {
     switch shape {
     case .object(let object): object.about
@@ -73,7 +73,7 @@ struct Reference {
 
   // MARK: Printing
 
-  /// The sections as Markdown, headings below a page's own.
+  /// The sections as lines of Markdown, with level 3 headings.
   var markdown: [String] {
     let columns = ["key", "type", "description"] + (isReport ? [] : ["example"])
     return sections.flatMap { section -> [String] in

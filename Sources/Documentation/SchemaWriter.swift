@@ -3,7 +3,7 @@ internal import Syntax
 
 /// Writes a shape as JSON Schema, draft 2020-12.
 struct SchemaWriter {
-  /// Whether unknown keys are allowed: reports grow, inputs are checked.
+  /// Whether unknown keys are allowed. Reports may gain keys, whereas inputs are checked strictly.
   let isOpen: Bool
 
   func schema(of shape: Shape) -> JSONValue {
@@ -56,7 +56,7 @@ struct SchemaWriter {
     ]
   }
 
-  /// Whether the shape itself writes a description.
+  /// Returns whether the schema of a shape already includes a description.
   private func hasDescription(_ shape: Shape) -> Bool {
     switch shape {
     case .object, .map: true

@@ -6,7 +6,7 @@ internal import Reporting
 internal import Settings
 internal import Syntax
 
-/// The JSON Schemas that haplan publishes, generated from the shapes that it reads and writes by.
+/// The JSON Schemas that haplan publishes, generated from the shapes that it reads and writes.
 package enum Schemas {
   private static let shapes: [(name: String, shape: Shape, isOpen: Bool)] = [
     ("cluster", ClusterSchema.document, false),
@@ -26,13 +26,13 @@ package enum Schemas {
     ("baseline", Baseline.shape, false),
   ]
 
-  /// The names that `schema` knows.
+  /// The names that `haplan schema` accepts.
   package static var names: [String] { shapes.map(\.name) }
 
-  /// The shape that a schema is made from; `nil` where there is none.
+  /// Returns the shape of a schema, or `nil` for an unknown name.
   static func shape(of name: String) -> Shape? { shapes.first { $0.name == name }?.shape }
 
-  /// The schema of this name; `nil` where there is none.
+  /// Returns a schema as JSON, or `nil` for an unknown name.
   package static func bytes(of name: String) -> [UInt8]? {
     guard let (_, shape, isOpen) = shapes.first(where: { $0.name == name }) else { return nil }
     let head: JSONValue = [

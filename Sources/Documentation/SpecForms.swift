@@ -1,12 +1,12 @@
-/// The ways in which a cluster spec says things, each as a whole spec that can be checked.
+/// The example specs in the manual. Each one is complete, so that it can be checked.
 enum SpecForms {
   struct Form {
     let title: String
     let text: String
-    /// What stands below `spec`.
+    /// The lines under `spec`.
     let lines: [String]
 
-    /// The document.
+    /// The complete spec.
     var document: String {
       (["apiVersion: haplan.dev/v1alpha1", "kind: Cluster", "metadata: {name: prod}", "spec:"]
         + lines.map { "  " + $0 }).joined(separator: "\n") + "\n"
@@ -83,7 +83,7 @@ enum SpecForms {
       ]),
   ]
 
-  /// A spec that names real files, which cannot be checked without them.
+  /// An example with `sources`, which cannot be checked without the files that it lists.
   static let sources = """
     spec:
       controlPlane: {nodes: [m1, m2, m3]}

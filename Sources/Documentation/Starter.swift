@@ -3,12 +3,12 @@ internal import FaultTolerance
 internal import HaplanKit
 internal import Syntax
 
-/// Files that a repository starts with.
+/// The files that `init` generates: a CI job or hook for each case, and a starter spec.
 package enum Starter: String, CaseIterable, Sendable {
   case github, gitlab
   case preCommit = "pre-commit"
 
-  /// Where the file goes, from the top of a repository.
+  /// The path of the file, relative to the repository root.
   package var path: String {
     switch self {
     case .github: ".github/workflows/haplan.yml"
@@ -54,13 +54,13 @@ package enum Starter: String, CaseIterable, Sendable {
     """
   }
 
-  /// The name of the spec that `init` writes, and of its schema beside it.
+  /// The path of the spec that `init` writes.
   package static let specPath = "cluster.yaml"
-  /// For editors that check YAML by a schema.
+  /// The path of the spec's JSON Schema, for editors that validate YAML.
   package static let schemaPath = "cluster.schema.json"
 
-  /// A spec to fill in: it is valid as it stands. Where the folder describes one cluster, its files become
-  /// the spec's sources; `nil` where it describes several, which need none.
+  /// Returns a valid starter spec. If the directory contains one cluster, its files become the
+  /// spec's `sources`. Returns `nil` if it contains several, which need no spec.
   package static func spec(in folder: String) -> String? {
     var options = Options()
     options.paths = [folder]
@@ -69,7 +69,7 @@ package enum Starter: String, CaseIterable, Sendable {
     guard let cluster = reading.clusters.first,
       !cluster.formats.contains(.haplan)
     else { return blank }
-    // What a unit reads beside it is read with the unit.
+    // A file that a unit includes, such as an environment file, needs no entry of its own.
     let companions = Set(PartIndex(reading).readers.keys)
     let files = Set(cluster.files).subtracting(companions).sorted()
     let assessment = Assessment(cluster)
@@ -89,7 +89,7 @@ package enum Starter: String, CaseIterable, Sendable {
       + promises(held.map { "1 \($0.name)" })
   }
 
-  /// A spec to fill in that takes nothing from anywhere.
+  /// A starter spec without `sources`.
   package static var blank: String { head("prod") + form + promises(["1 node", "1 zone"]) }
 
   private static func commented(_ line: Substring) -> String {

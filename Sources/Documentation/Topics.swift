@@ -1,12 +1,12 @@
 internal import ClusterModel
 
-/// Pages about what haplan computes, beside those of its rules.
+/// The `explain` pages about concepts, as opposed to rules.
 package struct Topics: Sendable {
   package let name: String
   package let title: String
   package let text: String
 
-  /// Every topic.
+  /// All topics.
   package static let all = [quorum, classes, domains, timings, profiles, survive]
 
   private static let quorum = Topics(
@@ -28,7 +28,7 @@ package struct Topics: Sendable {
       at least one voting member in its own --etcd-servers list is up.
       """)
 
-  /// The table of 1 to 9 voters, computed.
+  /// The computed rows of the quorum table, for 1 to 9 voting members.
   private static var quorumRows: String {
     (1...9).map { voters in
       let quorum = EtcdCluster.quorum(of: voters)

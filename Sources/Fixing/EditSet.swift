@@ -1,19 +1,18 @@
 internal import ClusterFormats
 internal import Syntax
 
-/// Edits of several files, by path; none overlaps another. Turns places before them into places
-/// after.
+/// A set of non-overlapping edits to several files. It also maps ranges to their edited positions.
 struct EditSet {
-  /// Sorted by place.
+  /// The edits of each file, sorted by location.
   private(set) var byPath: [String: [TextEdit]] = [:]
 
-  /// Takes the edits of a fix in where they touch none that is there: neither overlap nor the same
-  /// place of insertion. All or none; false where it is none.
+  /// Adds all edits of a fix, unless one of them overlaps an existing edit or starts at the same
+  /// offset. Returns whether they were added.
   mutating func add(_ edits: [TextEdit], path: (FileID) -> String) -> Bool {
     let isFree = edits.allSatisfy { edit in
       let others = byPath[path(edit.span.file)] ?? []
       let index = others.place(of: edit)
-      // Those further away lie behind these two.
+      // The edits are sorted and disjoint, so only the two neighbors can overlap.
       return others[max(0, index - 1)..<min(others.count, index + 1)].allSatisfy {
         !$0.span.overlaps(edit.span) && $0.span.start != edit.span.start
       }
@@ -27,7 +26,7 @@ struct EditSet {
     return true
   }
 
-  /// The bytes of a file after its edits.
+  /// Returns the contents of a file with its edits applied.
   func apply(to bytes: [UInt8], path: String) -> [UInt8] {
     guard let edits = byPath[path] else { return bytes }
     var result: [UInt8] = []
@@ -41,7 +40,8 @@ struct EditSet {
     return result + bytes[offset...]
   }
 
-  /// Where a range of a file stands after its edits; what was put in at its ends belongs to it.
+  /// Returns the position of a range after the edits. Text inserted at either end becomes part of
+  /// it.
   func moved(_ range: Range<Int>, path: String) -> Range<Int> {
     var shift = 0
     var growth = 0
@@ -62,7 +62,7 @@ struct EditSet {
 }
 
 extension [TextEdit] {
-  /// Where an edit belongs among these, which are sorted: behind its equals.
+  /// Returns the insertion index for an edit in this sorted array, after any equal edits.
   fileprivate func place(of edit: TextEdit) -> Int {
     var (low, high) = (0, count)
     while low < high {

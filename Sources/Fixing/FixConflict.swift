@@ -4,8 +4,7 @@ internal import Reporting
 internal import Rules
 internal import Syntax
 
-/// Which files belong together: those of one cluster, and of clusters that share a file. A fix of
-/// one can do harm to another only inside its group.
+/// Groups the files of clusters that share a file. A fix can affect only the files in its group.
 struct FileGroups {
   private var parents: [String: String] = [:]
 
@@ -19,7 +18,7 @@ struct FileGroups {
     }
   }
 
-  /// The name of a file's group; a file of no cluster is its own.
+  /// Returns the path that represents a file's group. A file in no cluster is its own group.
   func group(of path: String) -> String {
     var top = path
     while let parent = parents[top] { top = parent }
@@ -27,19 +26,20 @@ struct FileGroups {
   }
 }
 
-/// Why fixes cannot stay: what they did besides, seen by comparing the reports before and after.
+/// A harmful or useless effect of a batch of fixes, found by comparing the reports before and after
+/// it.
 struct FixConflict {
-  /// Where it shows.
+  /// The file in which the effect appears.
   let path: String
   let reason: String
 
-  /// A finding, by what survives an edit.
+  /// The message and byte range by which a finding is recognized after an edit.
   private struct Place {
     let message: String
     let range: Range<Int>
 
-    /// Whether a later finding of the same rule and file is this one again, now that this one's
-    /// place has moved.
+    /// Returns whether `other`, a later finding of the same rule and file, is this finding. `range`
+    /// is this finding's range after the edits.
     func isAgain(_ other: Place, movedTo range: Range<Int>) -> Bool {
       range.lowerBound < other.range.upperBound && other.range.lowerBound < range.upperBound
         || message == other.message && range.lowerBound <= other.range.upperBound
@@ -48,13 +48,14 @@ struct FixConflict {
   }
 
   private struct Key: Hashable {
-    /// A rule's name, or nothing for a problem.
+    /// The rule name, or an empty string for an input problem.
     var rule = ""
     let path: String
     var message = ""
   }
 
-  /// Compares: `fixed` are the findings, of the report before, whose fixes are among `edits`.
+  /// Returns the conflicts that `edits` cause. `fixed` lists the findings in `before` that the
+  /// edits are meant to resolve.
   static func all(
     before: CheckReport, after: CheckReport, edits: EditSet, fixed: [Finding]
   ) -> [FixConflict] {

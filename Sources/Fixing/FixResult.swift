@@ -2,25 +2,25 @@ package import HaplanKit
 package import Reporting
 package import Rules
 
-/// What became of the fixes of a run.
+/// The outcome of the fixes in one run.
 package struct FixResult {
   /// One fix, applied or not.
   package struct Entry: Hashable, Sendable {
-    /// `path:line:column`, as the file stood when the fix came up.
+    /// The location as `path:line:column`, before the round that considered the fix.
     package let place: String
     package let path: String
     package let rule: String
     package let title: String
     package let safety: Fix.Safety
-    /// Why it was not applied; `nil` where it was.
+    /// The reason why the fix was skipped, or `nil` if it was applied.
     package internal(set) var reason: String?
-    /// Whether its file may not be written.
+    /// Whether the fix was skipped because its file cannot be written.
     package var isRefused = false
-    /// The files that it changes.
+    /// The paths of the files that the fix changes.
     package var changed: Set<String> = []
   }
 
-  /// A file that fixes change.
+  /// The contents of a file before and after the fixes.
   package struct Change: Hashable, Sendable {
     package let path: String
     package let before: [UInt8]
@@ -29,16 +29,16 @@ package struct FixResult {
 
   /// The fixes that were applied, in order.
   package internal(set) var applied: [Entry] = []
-  /// The fixes that were left out, in the order of the files.
+  /// The fixes that were skipped, in file order.
   package internal(set) var skipped: [Entry] = []
-  /// The files that differ, in the order of their paths.
+  /// The changed files, sorted by path.
   package internal(set) var changes: [Change] = []
-  /// What was read after the fixes.
+  /// The inputs as read after the fixes.
   package internal(set) var reading: Reading
-  /// What is left to say after the fixes.
+  /// The findings that remain after the fixes.
   package internal(set) var report: CheckReport
 
-  /// The same, where files could not be written: what would have changed them was left out.
+  /// Returns the result after some files could not be written. Their fixes count as skipped.
   package func withoutFiles(_ failures: [(path: String, reason: String)]) -> FixResult {
     var result = self
     let reasons = Dictionary(failures.map { ($0.path, $0.reason) }) { first, _ in first }

@@ -3,13 +3,13 @@ package import HaplanKit
 internal import Syntax
 internal import SystemCalls
 
-/// Writes fixed files, and says which may not be written.
+/// Writes fixed files, and decides which files must not be written.
 package enum FixedFiles {
-  /// Folders that a kubelet watches: it starts whatever it finds there, in whatever state.
+  /// The static pod directories. The kubelet immediately runs whatever it finds there.
   private static let liveFolder = "/etc/kubernetes/manifests/"
   private static let liveFolderName = "pod-manifests"
 
-  /// Why a file may not be changed; `nil` where it may.
+  /// Returns the reason why a file must not be changed, or `nil` if it may be.
   package static func refusal(of path: String) -> String? {
     if PathName.liveContext(of: path) != nil {
       return "haplan never modifies a running cluster; edit the cluster's source files"
@@ -22,14 +22,15 @@ package enum FixedFiles {
     return System.reasonNotToWrite(real).map { "the file \($0)" }
   }
 
-  /// Whether a kubelet watches the folder of an absolute path without links.
+  /// Returns whether a file is in a static pod directory. The path must be absolute, with symlinks
+  /// resolved.
   package static func isLive(_ path: String) -> Bool {
     path.hasPrefix(liveFolder)
       || path.split(separator: "/").dropLast().contains { $0 == liveFolderName }
   }
 
-  /// Writes the changes of `result`, but for `except`, and takes away what killed runs left beside
-  /// the inputs. Gives the files that could not be written, with the reason.
+  /// Writes the changed files other than standard input, and removes leftover temporary files next
+  /// to the inputs. Returns the files that could not be written, with the reason.
   package static func write(
     _ result: FixResult, of list: InputList, except standardInputName: String?
   ) -> [(path: String, reason: String)] {
@@ -47,7 +48,7 @@ package enum FixedFiles {
     return failures
   }
 
-  /// What is left of `list` where these files kept what they hold on disk.
+  /// Reads the inputs as they are after writing. The files in `failures` are read from disk again.
   package static func reading(
     _ list: InputList, options: Options, after result: FixResult,
     failures: [(path: String, reason: String)]

@@ -4,41 +4,41 @@ internal import Reporting
 internal import Rules
 internal import Syntax
 
-/// Applies fixes until nothing is left to apply: each round takes those that do not touch one
-/// another, reads and checks again, and takes back what did harm. Nothing is written.
+/// Applies fixes in memory until none is left. Each round applies fixes that do not overlap, checks
+/// the result again, and drops the fixes that did harm.
 package struct Fixer {
-  /// What is done about a finding.
+  /// The action to take for each finding.
   package enum Way: Sendable {
-    /// Its first safe fix is applied; where `unsafe` says so, also one that is not.
+    /// Applies its first safe fix, or its first safe or unsafe fix if `unsafe` is set.
     case fix(unsafe: Bool)
-    /// A comment above its line accepts it.
+    /// Adds a suppression comment above its line.
     case accept(reason: String)
   }
 
-  /// One change of the inputs, and the findings that it is for.
+  /// A candidate fix, and the findings that it resolves.
   struct Proposal {
     let findings: [Finding]
     let fix: Finding.FixEdits
   }
 
-  /// Rounds after which what is left is reported, not applied.
+  /// The maximum number of rounds. Any remaining fixes are reported instead of applied.
   package static let mostRounds = 10
-  /// How often a round tries proposals one by one, where together they do harm.
+  /// The maximum number of fixes to try one by one after a batch did harm.
   static let mostTrials = 64
 
   private let list: InputList
   private let options: Options
   private let way: Way
-  /// Why a file may not be changed; `nil` where it may.
+  /// Returns the reason why a file must not be changed, or `nil` if it may be.
   private let refusal: (String) -> String?
 
-  /// Texts that differ from those on disk, by path.
+  /// The edited contents, by path.
   private var texts: [String: [UInt8]] = [:]
   private var originals: [String: [UInt8]] = [:]
   private var result: FixResult
   private var rejected: [Identity: String] = [:]
 
-  /// A fix as long as it is the same: places move.
+  /// Identifies a fix across rounds. It has no location, because edits move locations.
   private struct Identity: Hashable {
     let rule: String
     let path: String
@@ -46,7 +46,7 @@ package struct Fixer {
     let title: String
   }
 
-  /// Fixes what `list` names, in memory.
+  /// Fixes the inputs in memory, without writing any file.
   package static func fix(
     _ list: InputList, options: Options, way: Way, refusal: @escaping (String) -> String?
   ) -> FixResult {
@@ -78,7 +78,7 @@ package struct Fixer {
     }
   }
 
-  /// One round; false where there was nothing to apply.
+  /// Runs one round. Returns `false` if there was nothing to apply.
   private mutating func round() -> Bool {
     let batch = choose()
     guard !batch.isEmpty else { return false }
@@ -97,7 +97,7 @@ package struct Fixer {
       proposal in
       proposal.findings.map { entry($0, proposal.fix, reason: nil) }
     }
-    // What could not stand beside these may stand after them.
+    // A fix that conflicted with this batch may succeed on the changed file.
     let changed = Set(kept.map(path))
     rejected = rejected.filter { !changed.contains($0.key.path) }
     texts.merge(trial.texts) { $1 }
@@ -108,8 +108,8 @@ package struct Fixer {
 
   // MARK: Choosing
 
-  /// What may be applied together, none touching another. The louder findings' go first, the safe
-  /// ones of equals: where two touch or do harm together, the first stays.
+  /// Returns a batch of fixes that do not overlap. It is sorted by severity and then by safety,
+  /// because the earlier fix wins an overlap or a conflict.
   private func choose() -> [Proposal] {
     let possible = proposals().filter {
       rejected[identity($0)] == nil && reasonToRefuse($0.fix) == nil
@@ -132,7 +132,7 @@ package struct Fixer {
     }
   }
 
-  /// The first fix that may be applied.
+  /// Returns the first fix of a finding that may be applied.
   private func fix(of finding: Finding) -> Finding.FixEdits? {
     guard case .fix(let unsafe) = way else { return nil }
     return finding.fixes.first {
@@ -164,8 +164,8 @@ package struct Fixer {
     result.reading.file(id)?.sourceMap == nil ? nil : "the file is too large to edit"
   }
 
-  /// What the API server told of its pods changes nothing when it is edited: only there a pod of the
-  /// control plane has the name of its node.
+  /// Returns the reason not to edit a cluster dump, where an edit would have no effect. Only in a
+  /// dump does a kube-system pod have a `nodeName`.
   private func reasonToKeep(_ id: FileID) -> String? {
     if let reason = reasonOfSize(id) { return reason }
     guard let bytes = result.reading.file(id)?.bytes,
@@ -182,7 +182,7 @@ package struct Fixer {
 
   // MARK: Trying
 
-  /// What a set of proposals makes of the round's texts.
+  /// Applies a batch to the current contents, and checks the result.
   private func attempt(_ batch: [Proposal]) -> (
     texts: [String: [UInt8]], reading: Reading, report: CheckReport, conflicts: [FixConflict]
   ) {
@@ -200,8 +200,8 @@ package struct Fixer {
     return (changed, reading, report, conflicts)
   }
 
-  /// The proposals that may stay: those of file groups that show no harm, and of the others those
-  /// that do none when they are tried one after another, one of each group at a time.
+  /// Returns the harmless proposals of a batch that did harm. Proposals for unaffected file groups
+  /// are kept. The others are tried one at a time, with all groups advancing together.
   private mutating func separate(
     _ batch: [Proposal], _ conflicts: [FixConflict]
   ) -> [Proposal] {
@@ -238,7 +238,7 @@ package struct Fixer {
     return kept
   }
 
-  // MARK: Telling
+  // MARK: Reporting
 
   private func entry(
     _ finding: Finding, _ fix: Finding.FixEdits, reason: String?, isRefused: Bool = false
@@ -249,7 +249,7 @@ package struct Fixer {
       isRefused: isRefused, changed: Set(fix.edits.map { path($0.span.file) }))
   }
 
-  /// What is said of a finding that is left; `nil` where nothing could have been done about it.
+  /// Returns the entry for a finding that remains, or `nil` if it has no fix.
   private func skipped(_ finding: Finding) -> FixResult.Entry? {
     if case .accept = way {
       guard finding.category != .suppression else { return nil }

@@ -2,11 +2,11 @@ internal import Reporting
 internal import Rules
 internal import Syntax
 
-/// Comments that accept findings where they stand.
+/// Builds the `# haplan: ignore[…]` comments that suppress findings.
 enum IgnoreComments {
-  /// One for each line that findings begin in, at the line's own indentation; above a command that
-  /// goes on over several lines, where it begins. What is said of suppressions is never accepted by
-  /// one, and JSON has no comments.
+  /// Returns one comment for each line on which a finding starts, indented like that line. For a
+  /// command with continuation lines, the comment goes above its first line. Findings about
+  /// suppressions are skipped, and so are JSON files, which cannot have comments.
   static func proposals(for report: CheckReport, reason: String) -> [Fixer.Proposal] {
     let findings = report.findings.filter { $0.category != .suppression }
     let byPlace = Dictionary(grouping: findings) { finding -> Span? in

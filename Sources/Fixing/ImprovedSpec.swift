@@ -6,7 +6,7 @@ package import HaplanKit
 package import Reporting
 internal import Syntax
 
-/// The descriptions of clusters as they should be.
+/// Applies the changes that `improve` recommends to specs and inventories.
 package struct ImprovedSpec {
   private let list: InputList
   private let options: Options
@@ -21,12 +21,13 @@ package struct ImprovedSpec {
     self.options = options
   }
 
-  /// One haplan document for each cluster, changed or not.
+  /// A spec for each cluster, whether or not it changes.
   package var yaml: [UInt8] {
     Converting.yaml(of: report.clusters.map(\.improved), in: reading.files)
   }
 
-  /// The user's own specs with the changes in their text, and why others are left as they are.
+  /// The user's own files with the changes applied, and the reasons why other clusters cannot be
+  /// edited.
   package var edited: (files: [FixResult.Change], refusals: [String]) {
     var edits = EditSet()
     var refusals: [String] = []
@@ -62,7 +63,7 @@ package struct ImprovedSpec {
 
   private func path(_ id: FileID) -> String { reading.file(id)?.path ?? "" }
 
-  /// Whether the changed text says what was meant.
+  /// Returns whether the edited files meet the goals and have no new problems.
   private func keeps(_ improvement: Improvement, _ edits: EditSet, _ name: String) -> Bool {
     var texts: [String: [UInt8]] = [:]
     for path in edits.byPath.keys {
@@ -118,7 +119,7 @@ package struct ImprovedSpec {
     return (edits + backends(cluster, option, file)).withoutOverlap
   }
 
-  /// Machines that come and go, in an inventory.
+  /// Returns the edits that add, remove or move machines in an Ansible inventory.
   private func inventoryEdits(_ cluster: Cluster, _ option: Improvement.Option) -> [TextEdit]? {
     guard let file = reading.file(cluster.anchor.file), let text = InventoryEditing(file) else {
       return nil
@@ -136,7 +137,7 @@ package struct ImprovedSpec {
         guard let own = text.remove(machine.name) else { return nil }
         edits += own
       case .move(let machine, let from, let to):
-        // Where it says the zone, the zone is what changes.
+        // A move can be applied only if the machine's location in the file holds its zone.
         guard let place = machine.span, place.file == file.id, file.text(place) == from else {
           return nil
         }
@@ -151,7 +152,7 @@ package struct ImprovedSpec {
     return edits.withoutOverlap
   }
 
-  /// The names of the machines of a kind that there are.
+  /// Returns the names of the existing machines of one kind.
   private func machines(of kind: TopologyChange.Kind, _ cluster: Cluster) -> [String] {
     switch kind {
     case .master: cluster.controlPlaneNodes.map(\.name)
@@ -170,7 +171,7 @@ package struct ImprovedSpec {
     }
   }
 
-  /// The name of a member on a control-plane node.
+  /// Returns the name of the etcd member on a control-plane node.
   private func member(on machine: TopologyChange.Machine, _ cluster: Cluster) -> String? {
     guard machine.kind == .master else { return nil }
     return cluster.etcd.members.first { member in
@@ -178,7 +179,7 @@ package struct ImprovedSpec {
     }?.name
   }
 
-  /// Balancers that list backends list the API servers that come.
+  /// Returns the edits that add new and missing API servers to explicit backend lists.
   private func backends(
     _ cluster: Cluster, _ option: Improvement.Option, _ file: SourceFile
   ) -> [TextEdit] {
@@ -203,7 +204,7 @@ package struct ImprovedSpec {
 }
 
 extension ImproveReport.Entry {
-  /// The cluster after the changes.
+  /// The cluster with the best changes applied.
   fileprivate var improved: Cluster {
     if case .change(_, let best, _) = answer { best.cluster } else { assessment.cluster }
   }

@@ -1,6 +1,6 @@
-/// `file:` URIs and paths (RFC 8089).
+/// Converts `file:` URIs (RFC 8089) to paths.
 enum FileURI {
-  /// The path of a URI; `nil` for what is no file of this machine.
+  /// Returns the path of a URI, or `nil` if it does not refer to a local file.
   static func path(of uri: String) -> String? {
     guard uri.hasPrefix("file://") else { return nil }
     let rest = uri.dropFirst(7)

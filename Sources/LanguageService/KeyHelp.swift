@@ -4,10 +4,10 @@ internal import Planning
 internal import Settings
 internal import Syntax
 
-/// What may stand at a place of a document that haplan reads by a shape of its own: a cluster spec, a plan
-/// request, a configuration. Texts are half written while somebody types, so lines tell it, not a parser.
+/// Provides hover text and completions for a spec, a plan request or a `.haplan.yaml`. It works
+/// line by line instead of parsing, because the text is incomplete while the user types.
 struct KeyHelp {
-  /// One word that may stand there.
+  /// A completion candidate.
   struct Word {
     let text: String
     let about: String
@@ -17,7 +17,7 @@ struct KeyHelp {
   private let shape: Shape
   private let lines: [String]
 
-  /// `nil` where the text is of another kind.
+  /// Returns `nil` for any other kind of document.
   init?(path: String, bytes: [UInt8]) {
     let text = String(decoding: bytes, as: UTF8.self)
     if ConfigurationFinder.isName(PathName.base(path)) {
@@ -31,7 +31,7 @@ struct KeyHelp {
     lines = text.split(separator: "\n", omittingEmptySubsequences: false).map(String.init)
   }
 
-  /// What is known of the key or value at a place; characters are UTF-16 units.
+  /// Returns the documentation of the key at a position. `character` counts UTF-16 code units.
   func text(line: Int, character: Int) -> String? {
     guard lines.indices.contains(line) else { return nil }
     let units = lines[line].utf16
@@ -44,7 +44,7 @@ struct KeyHelp {
     return "**\(key)**: \(found.about)\n\nType: \(found.shape.typeName)"
   }
 
-  /// What may be typed at a place.
+  /// Returns the completions at a position.
   func words(line: Int, character: Int) -> [Word] {
     guard lines.indices.contains(line) else { return [] }
     let place = place(line, String(decoding: lines[line].utf16.prefix(character), as: UTF16.self))
@@ -59,9 +59,10 @@ struct KeyHelp {
       + objects.flatMap(\.keys).map { Word(text: $0.name, about: $0.about, isKey: true) }
   }
 
-  // MARK: Places
+  // MARK: Positions
 
-  /// The keys that lead to a place; the key whose value stands there, or what is typed of a key.
+  /// The context of the cursor: the enclosing keys, the key whose value it is in, and the word
+  /// typed so far.
   private typealias Place = (path: [String], key: String?, typed: String)
 
   private func place(_ line: Int, _ before: String) -> Place {
@@ -90,7 +91,7 @@ struct KeyHelp {
     return (path, key, word)
   }
 
-  /// How far a line's first key is indented, behind the dashes of lists, and what stands from there.
+  /// Returns the indentation of a line, including any list dashes, and the text after it.
   private static func content(of line: String) -> (indent: Int, text: Substring) {
     var rest = line[...]
     var indent = 0
@@ -108,7 +109,7 @@ struct KeyHelp {
       guard own < indent, !text.isEmpty, !text.hasPrefix("#"), let colon = text.firstIndex(of: ":")
       else { continue }
       path.insert(String(text[..<colon]), at: 0)
-      // The key of a list's item stands behind its dash.
+      // A key of a list item is indented past the item's dash.
       indent = min(own, above.prefix { $0 == " " }.count)
     }
     return path
@@ -126,7 +127,7 @@ struct KeyHelp {
     }
   }
 
-  /// The mappings that a shape may be, or hold.
+  /// Returns the mappings that a shape can be or contain.
   private static func objects(in shape: Shape) -> [ObjectShape] {
     switch shape {
     case .object(let object): [object]
@@ -136,7 +137,7 @@ struct KeyHelp {
     }
   }
 
-  /// Of a list of names: `ignore: [`.
+  /// Returns the values for the items of a list, as in `ignore: [`.
   private func values(at path: [String]) -> [String] {
     guard let key = path.last else { return [] }
     return objects(at: path.dropLast()).compactMap { $0.key(key)?.shape }.flatMap(values(of:))

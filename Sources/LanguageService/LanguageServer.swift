@@ -2,8 +2,8 @@ internal import HaplanKit
 internal import Reporting
 internal import Syntax
 
-/// A server of the Language Server Protocol 3.17 over two streams: diagnostics, hover, code actions
-/// and code lenses for the documents that an editor has open.
+/// A Language Server Protocol 3.17 server that provides diagnostics, hover, completion, code
+/// actions and code lenses.
 package struct LanguageServer {
   private enum Failure: Int {
     case parse = -32700
@@ -14,16 +14,16 @@ package struct LanguageServer {
 
   private let write: ([UInt8]) -> Void
   private var documents: [String: OpenDocument] = [:]
-  /// `nil` where the editor has no folder open.
+  /// `nil` if the editor has no directory open.
   private var workspace: Workspace?
-  /// Files that are not open and of which something was said.
+  /// The paths of other files for which diagnostics were published, and may need to be cleared.
   private var told: Set<String> = []
   private var isInitialized = false
   private var isShutDown = false
   private var isOver = false
 
-  /// Serves until the client ends it, or its stream ends. `read` gives what has arrived, nothing at
-  /// the end. Gives the status of the protocol: 0 where the client asked for the end first.
+  /// Serves requests until the client sends `exit` or `read` returns no bytes. Returns the exit
+  /// status that the protocol specifies: 0 if the client sent `shutdown` first, otherwise 1.
   package static func serve(
     read: () -> [UInt8], write: @escaping ([UInt8]) -> Void
   ) -> Int32 {
@@ -104,7 +104,7 @@ package struct LanguageServer {
     case "textDocument/didOpen":
       open(uri, document["version"]?.int(), document["text"]?.text)
     case "textDocument/didChange":
-      // The whole text, as the capabilities ask for; the last change is what stands.
+      // The server requests full text sync, so the last change holds the whole document.
       let changes = parameters?["contentChanges"].map { Array($0.items) } ?? []
       open(uri, document["version"]?.int(), changes.last?["text"]?.text)
     case "textDocument/didClose":
@@ -130,8 +130,7 @@ package struct LanguageServer {
     tellOfOthers(document)
   }
 
-  /// What a document changes in the files that belong with it, open ones first of all, and what there is to
-  /// say of those that are not open.
+  /// Publishes the diagnostics of the other inputs, which a change to one document can affect.
   private mutating func tellOfOthers(_ document: OpenDocument) {
     let open = Dictionary(documents.values.map { ($0.path, $0) }) { first, _ in first }
     for path in document.paths where path != document.path {
@@ -144,7 +143,7 @@ package struct LanguageServer {
     }
   }
 
-  /// Of a folder everything is told that there is to say, before any of its files is open.
+  /// Publishes the diagnostics of the whole workspace, before any document is open.
   private mutating func tellOfAll() {
     guard let first = workspace?.first else { return }
     let document = OpenDocument(
@@ -192,7 +191,7 @@ package struct LanguageServer {
     ])
   }
 
-  /// An id is a number or a text, and comes back as it was.
+  /// Returns a request ID, which is an integer or a string, for use in the response.
   private static func value(of id: DataNode) -> JSONValue {
     id.int().map(JSONValue.integer) ?? .text(id.text)
   }

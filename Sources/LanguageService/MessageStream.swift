@@ -1,14 +1,14 @@
-/// The messages of a language client: a header with `Content-Length`, an empty line, the bytes.
+/// Splits the bytes from a language client into messages: a header with `Content-Length`, an empty
+/// line, and a body.
 struct MessageStream {
-  /// A larger message ends the stream.
+  /// The maximum size of a body. A larger one ends the session.
   static let mostBytes = 64 << 20
-  /// A header longer than this is none.
+  /// The maximum size of a header.
   static let mostHeaderBytes = 4096
 
   private var buffer: [UInt8] = []
   private var start = 0
 
-  /// Takes in what has arrived.
   mutating func append(_ bytes: [UInt8]) {
     if start > 0 {
       buffer.removeFirst(start)
@@ -17,11 +17,11 @@ struct MessageStream {
     buffer += bytes
   }
 
-  /// What is known of the next message.
+  /// The result of looking for the next message.
   enum Next: Equatable {
     case message([UInt8])
     case incomplete
-    /// The client does not speak the protocol.
+    /// The client violated the protocol.
     case broken
   }
 

@@ -9,13 +9,13 @@ internal import Settings
 internal import Syntax
 internal import SystemCalls
 
-/// One document of the editor: its text, and what there is to say of it.
+/// A document that is open in the editor, and the result of checking it.
 struct OpenDocument {
   let uri: String
   let path: String
   let version: Int?
   let bytes: [UInt8]
-  /// Its number among the files that were read with it.
+  /// The document's ID among the inputs.
   private let id: FileID
   private let reading: Reading
   private let report: CheckReport
@@ -23,8 +23,8 @@ struct OpenDocument {
   private let options: Options
   private var redactor = Redactor()
 
-  /// Checks a text in place of the file at its path, with the others of the workspace. A file that is not
-  /// haplan's is nobody's.
+  /// Checks the document together with the rest of the workspace, using `texts` instead of the
+  /// contents on disk. A file in an unsupported format gets no diagnostics.
   init(
     uri: String, path: String, version: Int?, bytes: [UInt8], texts: [String: [UInt8]],
     workspace: Workspace?
@@ -42,14 +42,14 @@ struct OpenDocument {
     redactor.learn(reading)
   }
 
-  // MARK: Places
+  // MARK: Positions
 
   private var file: SourceFile { SourceFile(id: id, path: path, bytes: bytes) }
 
   /// The findings that begin in this document.
   private var findings: [Finding] { report.findings.filter { $0.span.file == id } }
 
-  /// A place as the protocol counts: lines and UTF-16 units from 0.
+  /// Returns an LSP `Range`, whose lines and UTF-16 offsets start at 0.
   private func value(of range: Range<Int>, in file: SourceFile) -> JSONValue {
     // An open config is not an input, so its number may be unused or belong to another file.
     let isInput = reading.file(file.id)?.bytes == file.bytes
@@ -63,12 +63,12 @@ struct OpenDocument {
     return ["start": place(range.lowerBound), "end": place(range.upperBound)]
   }
 
-  /// The line and the UTF-16 unit of a place of the protocol.
+  /// Returns the line and UTF-16 offset of an LSP `Position`.
   private static func place(_ node: DataNode?) -> (line: Int, character: Int) {
     (node?["line"]?.int() ?? 0, node?["character"]?.int() ?? 0)
   }
 
-  /// The byte offset of a place of the protocol; beyond a line's end it is that end.
+  /// Returns the byte offset of an LSP `Position`, clamped to the end of its line.
   private func offset(of node: DataNode?) -> Int {
     let place = Self.place(node)
     let range = LineMap(bytes).range(ofLine: place.line + 1)
@@ -82,21 +82,22 @@ struct OpenDocument {
     return offset
   }
 
-  // MARK: Answers
+  // MARK: Responses
 
   /// The parameters of `textDocument/publishDiagnostics`.
   var diagnostics: JSONValue { diagnostics(uri, version, file, configurationProblems) }
 
-  /// The paths of all files that were read with it, its own too.
+  /// The paths of all inputs, including this document.
   var paths: [String] { list.inputs.map(\.file.path) }
 
-  /// The same of another of these files; `open`: as the editor names it.
+  /// Returns the diagnostics of another input. If it is `open`, the editor's URI and version are
+  /// used.
   func diagnostics(of path: String, open: OpenDocument?) -> JSONValue {
     guard let file = list.inputs.first(where: { $0.file.path == path })?.file else { return [:] }
     return diagnostics(open?.uri ?? Self.uri(of: path), open?.version, file, [])
   }
 
-  /// Whether there is anything to say of one of them.
+  /// Returns whether an input has any finding or problem.
   func speaks(of path: String) -> Bool {
     guard let file = list.inputs.first(where: { $0.file.path == path })?.file else { return false }
     return report.findings.contains { $0.span.file == file.id }
@@ -141,13 +142,14 @@ struct OpenDocument {
       "severity": .integer(finding.severity.protocolNumber), "code": .text(finding.rule),
       "source": "haplan",
       "message": .text(finding.message + (finding.help.map { "\n\($0)" } ?? "")),
-      // Shown as text that is not needed.
+      // 1 is `DiagnosticTag.Unnecessary`, which editors show faded.
       "tags": finding.category == .suppression ? [1] : nil,
       "relatedInformation": related.isEmpty ? nil : .list(related),
     ]
   }
 
-  /// Fixes whose findings touch a range, then all safe ones at once.
+  /// Returns the fixes for the findings in a range, followed by an action that applies all safe
+  /// fixes.
   func codeActions(_ parameters: DataNode) -> [JSONValue] {
     let asked = parameters["range"]
     let start = offset(of: asked?["start"])
@@ -203,7 +205,7 @@ struct OpenDocument {
     ]
   }
 
-  /// What each cluster survives, above where it begins.
+  /// The verdict of each cluster, shown above its first line.
   var codeLenses: [JSONValue] {
     reading.clusters.filter { $0.anchor.file == id }.map { cluster in
       let start = Int(cluster.anchor.start)
@@ -214,8 +216,8 @@ struct OpenDocument {
     }
   }
 
-  /// The rule of the finding that stands there, else what the clusters of the document survive; `nil`
-  /// where there is nothing to say.
+  /// Returns the help for the key and the findings at a position, followed by the fault tolerance
+  /// of the document's clusters. Returns `nil` if there is none of these.
   func hover(_ parameters: DataNode) -> JSONValue? {
     let (line, character) = Self.place(parameters["position"])
     let offset = offset(of: parameters["position"])
@@ -235,14 +237,14 @@ struct OpenDocument {
     ]
   }
 
-  /// The keys and values that may be typed at a place.
+  /// Returns the keys and values that are valid at a position.
   func completions(_ parameters: DataNode) -> [JSONValue] {
     let (line, character) = Self.place(parameters["position"])
     let words = KeyHelp(path: path, bytes: bytes)?.words(line: line, character: character) ?? []
     return words.map { word in
       [
         "label": .text(word.text),
-        // `Property` and `Value` of the protocol.
+        // These are `CompletionItemKind.Property` and `.Value`.
         "kind": word.isKey ? 10 : 12,
         "insertText": .text(word.isKey ? "\(word.text): " : word.text),
         "documentation": word.about.isEmpty ? nil : .text(word.about),
@@ -276,7 +278,7 @@ struct OpenDocument {
 }
 
 extension Severity {
-  /// `DiagnosticSeverity` of the protocol.
+  /// The LSP `DiagnosticSeverity`.
   fileprivate var protocolNumber: Int {
     switch self {
     case .error: 1

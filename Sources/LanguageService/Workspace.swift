@@ -3,8 +3,8 @@ internal import HaplanKit
 internal import Settings
 internal import Syntax
 
-/// The files of the editor's folder that haplan knows, so that a document is judged with all that it belongs
-/// with, as `check` does in that folder.
+/// The supported files in the editor's root directory. A document is checked together with them, as
+/// `check` would do in that directory.
 struct Workspace {
   private let root: String
   private var list = InputList()
@@ -14,10 +14,10 @@ struct Workspace {
     refresh()
   }
 
-  /// The first file; `nil` where there is none.
+  /// The first file, or `nil` if there is none.
   var first: SourceFile? { list.inputs.first?.file }
 
-  /// Looks at the disk again.
+  /// Scans the directory again.
   mutating func refresh() {
     var options = Options()
     options.paths = [root]
@@ -27,13 +27,13 @@ struct Workspace {
     list.inputs = gathered.inputs.filter { known.contains($0.file.path) }
   }
 
-  /// The inputs of a run with these texts in place of what is on disk, and the number that a document has
-  /// among them; without a folder, the document alone.
+  /// Returns the inputs, with `texts` replacing the contents on disk, and the ID of `document`
+  /// among them. Without a workspace, the document is the only input.
   static func inputs(
     _ workspace: Workspace?, with document: String, texts: [String: [UInt8]]
   ) -> (list: InputList, id: FileID) {
     var inputs = workspace?.list.inputs ?? []
-    // A configuration is no input.
+    // A `.haplan.yaml` is not an input.
     if !ConfigurationFinder.isName(PathName.base(document)),
       !inputs.contains(where: { $0.file.path == document })
     {
@@ -57,6 +57,6 @@ struct Workspace {
     return (list, FileID(UInt32(index)))
   }
 
-  /// The workspace's folder where a document lies in it.
+  /// Returns the root directory if it contains the path.
   private func root(above path: String) -> String? { path.hasPrefix("\(root)/") ? root : nil }
 }

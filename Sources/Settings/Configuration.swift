@@ -1,27 +1,27 @@
 package import Rules
 internal import Syntax
 
-/// What a `.haplan.yaml` says, for the inputs below its folder.
+/// The settings in a `.haplan.yaml`. They apply to the inputs in and below its directory.
 package struct Configuration: Sendable {
-  /// Rules or categories that are not judged for some files.
+  /// An entry of `per-file-ignores`.
   package struct FileIgnores: Sendable {
-    /// As it is written, a pattern of .gitignore.
+    /// The .gitignore pattern, as written.
     package let pattern: String
     let patterns: IgnorePatterns
     package let names: Set<String>
   }
 
-  /// As messages name it.
+  /// The path of the file, as shown in messages.
   package let path: String
-  /// What its patterns are below: absolute, without a `/` at the end.
+  /// The absolute directory that patterns are relative to, without a trailing slash.
   package let folder: String
-  /// Rules or categories; empty means all.
+  /// The rules or categories to run; empty means all.
   package var selected: Set<String> = []
   package var ignored: Set<String> = []
-  /// By rule or category.
+  /// The severity overrides, by rule or category.
   package var severities: [String: Severity] = [:]
   package var fileIgnores: [FileIgnores] = []
-  /// Patterns of what a walk leaves out, as they are written.
+  /// The `exclude` patterns, as written.
   package var excluded: [String] = [] {
     didSet { exclusions = IgnorePatterns(text: Array(excluded.joined(separator: "\n").utf8)) }
   }
@@ -32,9 +32,9 @@ package struct Configuration: Sendable {
   package var clusters: [ClusterEntry] = []
   /// The text of the file, which the locations of requirements refer to.
   package let bytes: [UInt8]
-  /// From which severity on findings fail a run: a name of one, or `never`.
+  /// The lowest severity that fails a run, or `never`.
   package var failOn: String?
-  /// The file of accepted findings, by a path that the current folder knows.
+  /// The path of the baseline file, as reached from the current directory.
   package var baseline: String?
 
   init(_ file: SourceFile, folder: String) {
@@ -55,24 +55,24 @@ package struct Configuration: Sendable {
     return [policy] + overrides.filter { paths.contains(where: $0.matches) }.map(\.policy)
   }
 
-  /// Whether a walk leaves out a file or a folder, by its absolute path.
+  /// Returns whether `exclude` matches an absolute path.
   package func excludes(_ path: String, isFolder: Bool) -> Bool {
     guard !excluded.isEmpty, let below = below(path) else { return false }
     return exclusions.verdict(path: below, isFolder: isFolder) ?? false
   }
 
-  /// Whether a folder, by its absolute path, or one that it is in, is left out of walks.
+  /// Returns whether `exclude` matches an absolute directory path or any of its parents.
   package func excludes(allOf folder: String) -> Bool {
     guard !excluded.isEmpty, let below = below(folder) else { return false }
     return exclusions.verdict(path: below, isFolder: true) == true
       || Self.matches(exclusions, below)
   }
 
-  /// Rules and categories that are not judged for a file, by its absolute path.
+  /// Returns the rules and categories that are ignored for a file, given its absolute path.
   package func ignored(for path: String) -> Set<String> {
     guard !fileIgnores.isEmpty, let below = below(path) else { return ignored }
     return fileIgnores.reduce(ignored) { names, entry in
-      // A pattern that names a folder holds for all that is in it.
+      // A pattern that matches a directory applies to all of its contents.
       Self.matches(entry.patterns, below) ? names.union(entry.names) : names
     }
   }

@@ -1,8 +1,8 @@
-/// Where a run's configuration comes from.
+/// The source of a run's settings.
 package enum ConfigurationChoice: Hashable, Sendable {
-  /// For each input the nearest `.haplan.yaml` at or above its folder.
+  /// Each input uses the nearest `.haplan.yaml` in or above its directory.
   case nearest
-  /// This file, for all inputs; its patterns are below the current folder.
+  /// All inputs use this file. Its patterns are relative to the current directory.
   case file(String)
   case none
 }

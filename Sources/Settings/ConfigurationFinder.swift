@@ -2,9 +2,9 @@ internal import Reporting
 package import Syntax
 internal import SystemCalls
 
-/// Finds the configuration of each input; each file is read once.
+/// Finds the `.haplan.yaml` for each input, and reads each such file only once.
 package struct ConfigurationFinder {
-  /// A configuration that cannot be read, or says what it must not.
+  /// A config file that is unreadable or invalid.
   package struct Fault: Sendable {
     package let file: SourceFile
     package let problems: [InputProblem]
@@ -15,16 +15,15 @@ package struct ConfigurationFinder {
     }
   }
 
-  /// The names of a configuration, the first before the second.
+  /// The accepted file names, in order of precedence.
   package static let fileNames = [".haplan.yaml", ".haplan.yml"]
 
-  /// Whether a file of this name is a configuration.
+  /// Returns whether a file name is one of `fileNames`.
   package static func isName(_ name: String) -> Bool { fileNames.contains(name) }
-  /// More bytes are no configuration.
+  /// The maximum size of a config file.
   package static let mostBytes = 1 << 20
 
   private let choice: ConfigurationChoice
-  /// The current folder, asked for once.
   private lazy var current = System.currentFolder
   private var byFolder: [String: Configuration?] = [:]
   private var chosen: Configuration??
@@ -46,7 +45,7 @@ package struct ConfigurationFinder {
     revision = files
   }
 
-  /// The configuration for the inputs of a folder as paths name it; `nil` where there is none.
+  /// Returns the config that applies to the inputs in a directory, or `nil` if there is none.
   package mutating func configuration(inFolder folder: String) -> Configuration? {
     switch choice {
     case .none: return nil
@@ -63,7 +62,7 @@ package struct ConfigurationFinder {
     }
   }
 
-  /// An input's path, absolute and without `.` and `..`.
+  /// Returns an absolute path without `.` and `..` segments.
   package mutating func absolute(_ path: String) -> String {
     let slash = UInt8(ascii: "/")
     var bytes: [UInt8] = []
@@ -80,8 +79,8 @@ package struct ConfigurationFinder {
     return bytes.isEmpty ? "/" : String(decoding: bytes, as: UTF8.self)
   }
 
-  /// Up to the top of the repository. Above the input's own folder those are passed over that
-  /// everybody may write to: what stands in /tmp is nobody's configuration.
+  /// Searches upward as far as the repository root. World-writable parents are skipped, because any
+  /// user could have put a config in /tmp.
   private mutating func search(from start: String) -> Configuration? {
     var folder = start
     var passed: [String] = []

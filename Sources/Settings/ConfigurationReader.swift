@@ -2,13 +2,13 @@ internal import ClusterFormats
 internal import Rules
 package import Syntax
 
-/// Reads a `.haplan.yaml`; what is wrong with it is located.
+/// Parses a `.haplan.yaml`, and reports its problems with their locations.
 package struct ConfigurationReader {
   private let file: SourceFile
   private let folder: String
   private(set) var problems: [InputProblem] = []
 
-  /// The configuration, or what is wrong with it. `folder` is what its patterns are below.
+  /// Returns the config, or its problems. Its patterns are relative to `folder`.
   package static func read(
     _ file: SourceFile, folder: String
   ) -> (configuration: Configuration?, problems: [InputProblem]) {
@@ -59,7 +59,7 @@ package struct ConfigurationReader {
     return configuration
   }
 
-  /// A path that is said in a file, from where the file itself is named from.
+  /// Resolves a path that is written in `file` against that file's directory.
   private func besides(_ file: String, _ path: String) -> String {
     guard !path.hasPrefix("/"), let folder = PathName.folder(of: file) else { return path }
     return "\(folder == "/" ? "" : folder)/\(path)"
@@ -79,7 +79,7 @@ package struct ConfigurationReader {
 }
 
 extension DataNode {
-  /// The entries of the mapping under a key; none where there is no such key.
+  /// Returns the entries of the mapping under a key, or none if the key is missing.
   fileprivate func children(_ key: String) -> [(key: DataNode, value: DataNode)] {
     self[key].map { node in node.entries.map { ($0.key, $0.value) } } ?? []
   }

@@ -1,7 +1,7 @@
 internal import Rules
 package import Syntax
 
-/// What a `.haplan.yaml` may say.
+/// The schema of `.haplan.yaml`.
 package enum ConfigurationShape {
   private static let names = Shape.list(of: .text(example: "etcd-two-members"))
 

@@ -3,9 +3,9 @@ internal import Rules
 internal import Syntax
 internal import SystemCalls
 
-/// A configuration for people, as a `.haplan.yaml` that would say the same.
+/// Renders the effective settings as a `.haplan.yaml`, for `haplan config`.
 package enum ConfigurationText {
-  /// What holds for an input, or what is wrong with it.
+  /// Returns the settings that apply to a path, or the faults of its config file.
   package static func text(
     for path: String, _ choice: ConfigurationChoice
   ) -> (text: String, faults: [ConfigurationFinder.Fault]) {

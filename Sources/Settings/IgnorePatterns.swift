@@ -1,9 +1,9 @@
-/// The patterns of .gitignore files, as git reads them (gitignore(5)): those of deeper folders
-/// count before those of higher ones, later lines before earlier.
+/// The patterns of one .gitignore file, as specified in gitignore(5). Later lines take precedence.
 package struct IgnorePatterns: Sendable {
   private struct Pattern: Sendable {
     let segments: [[UInt8]]
-    /// Whether it names a path from its folder on; else a name at any depth, its one segment.
+    /// Whether the pattern matches a path relative to its directory, instead of a name at any
+    /// depth.
     let isAnchored: Bool
     let isNegated: Bool
     let isForFolders: Bool
@@ -11,17 +11,18 @@ package struct IgnorePatterns: Sendable {
 
   private var patterns: [Pattern] = []
 
-  /// The patterns of one file's text.
+  /// Parses the contents of a .gitignore file.
   package init(text: [UInt8]) {
     for line in text.split(separator: UInt8(ascii: "\n")) {
       if let pattern = Self.parse(line) { patterns.append(pattern) }
     }
   }
 
+  /// Whether there are no patterns.
   package var isEmpty: Bool { patterns.isEmpty }
 
-  /// Whether a path, relative to the folder of the patterns and with `/`, is ignored (true), taken
-  /// back (false), or not spoken of.
+  /// Returns `true` if a path is ignored, `false` if a negated pattern includes it again, or `nil`
+  /// if no pattern matches. The path is relative to the directory of the patterns.
   package func verdict(path: String, isFolder: Bool) -> Bool? {
     let path = Array(path.utf8)
     let slash = UInt8(ascii: "/")
@@ -66,7 +67,8 @@ package struct IgnorePatterns: Sendable {
     return matches(pattern.dropFirst(), parts.dropFirst())
   }
 
-  /// `*`, `?`, `[a-z]` and `\x` within one segment; linear in practice, by remembering one star.
+  /// Matches `*`, `?`, `[a-z]` and `\x` within one path segment. Backtracking only to the last star
+  /// keeps this linear in practice.
   private static func matchesGlob(_ glob: ArraySlice<UInt8>, _ text: ArraySlice<UInt8>) -> Bool {
     var pattern = glob.startIndex
     var index = text.startIndex
@@ -89,7 +91,7 @@ package struct IgnorePatterns: Sendable {
     return glob[pattern...].allSatisfy { $0 == UInt8(ascii: "*") }
   }
 
-  /// The index after the pattern's element at `index` where it matches `byte`.
+  /// Returns the index after the glob element at `index`, or `nil` if it does not match `byte`.
   private static func matchOne(_ glob: ArraySlice<UInt8>, _ index: Int, _ byte: UInt8) -> Int? {
     guard index < glob.endIndex else { return nil }
     switch glob[index] {

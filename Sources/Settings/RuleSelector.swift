@@ -3,12 +3,12 @@ internal import Syntax
 
 /// The rule and category names that `select`, `ignore` and `severity` accept.
 package enum RuleSelector {
-  /// Every rule and category by name.
+  /// The names of all rules and categories.
   package static var names: Set<String> {
     Set(Catalog.rules.map { $0.about.name }).union(Category.allCases.map(\.rawValue))
   }
 
-  /// What is wrong with a name that is no rule's or category's; `nil` for one that is.
+  /// Returns an error message for an unknown name, or `nil` if the name is valid.
   package static func objection(to name: String) -> String? {
     let names = names
     if names.contains(name) { return nil }

@@ -10,12 +10,12 @@ internal import Syntax
 #endif
 
 extension System {
-  /// Writes a file whole or not at all: beside it under a passing name, then renamed over it. A link
-  /// stays one: what it points to is written. Where `old` is given, the file must still hold it.
+  /// Writes a file atomically, by renaming a temporary file over it. A symlink is followed, not
+  /// replaced. If `old` is given, the file must still have those contents.
   ///
-  /// What is no file (a terminal, `/dev/null`, a pipe) is written itself, and so is a file that
-  /// cannot be replaced: mounted alone, with several names, or in a folder or of an owner that this
-  /// user has no say over.
+  /// Terminals, `/dev/null` and pipes are written in place. So is a file that cannot be replaced: a
+  /// bind mount, a file with several hard links, or one whose directory or owner the user may not
+  /// change.
   package static func writeFile(
     _ path: String, _ bytes: [UInt8], from old: [UInt8]? = nil
   ) throws(Failure) {
@@ -33,9 +33,9 @@ extension System {
     }
   }
 
-  /// Puts other bytes in a file's place, whole or not at all, with all that it had besides them:
-  /// owner, mode, access list, attributes. Fails, and leaves the file alone, where it does not hold
-  /// `old` any more, may not be written, or would lose some of that.
+  /// Replaces the contents of a file atomically, and preserves its owner, mode, ACL and extended
+  /// attributes. Throws without changing the file if it no longer contains `old`, is not writable,
+  /// or would lose any of that metadata.
   package static func rewriteFile(
     _ path: String, from old: [UInt8], to new: [UInt8]
   ) throws(Failure) {
@@ -48,12 +48,12 @@ extension System {
     try replace(target, new, from: old, like: status)
   }
 
-  /// Why a file may not be rewritten; `nil` where it may.
+  /// Returns the reason why a file must not be rewritten, or `nil` if there is none.
   package static func reasonNotToWrite(_ path: String) -> String? {
     var status = stat()
     guard stat(path, &status) == 0 else { return "cannot be found" }
     guard status.st_mode & S_IFMT == S_IFREG else { return "is not a regular file" }
-    // The superuser may write what nobody may; a file without any write bit says no to everybody.
+    // access(2) always succeeds for root, so the write bits are checked as well.
     guard status.st_mode & 0o222 != 0, access(path, W_OK) == 0 else { return "is read-only" }
     guard access(folder(of: path), W_OK) == 0 else { return "is in a read-only directory" }
     guard status.st_nlink == 1 else {
@@ -62,20 +62,20 @@ extension System {
     return nil
   }
 
-  /// The absolute path without links; `nil` where nothing is there.
+  /// Returns the absolute path with symlinks resolved, or `nil` if it does not exist.
   package static func realPath(_ path: String) -> String? {
     guard let real = realpath(path, nil) else { return nil }
     defer { free(real) }
     return String(cString: real)
   }
 
-  /// Whether a file has these bytes now.
+  /// Returns whether a file currently contains exactly these bytes.
   private static func holds(_ path: String, _ bytes: [UInt8]) -> Bool {
     (try? read(path, limit: bytes.count)) == bytes
   }
 
-  /// Writes into a file itself. What it grows by comes first: a full disk shows while the old text
-  /// still stands.
+  /// Writes a file in place. Bytes past the old end are written first, so that a full disk is
+  /// detected while the old contents are still intact.
   private static func overwrite(_ path: String, _ bytes: [UInt8]) throws(Failure) {
     let descriptor = open(path, O_WRONLY | O_CLOEXEC)
     guard descriptor >= 0 else { throw .ofWriting }
@@ -98,7 +98,7 @@ extension System {
     else { throw .ofWriting }
   }
 
-  /// Makes a new file with these bytes, and puts it in a path's place.
+  /// Writes the bytes to a temporary file and renames it to `path`.
   private static func replace(
     _ path: String, _ bytes: [UInt8], from old: [UInt8]?, like status: stat?
   ) throws(Failure) {
@@ -123,18 +123,18 @@ extension System {
     }
   }
 
-  /// Puts a new file in the place of one that must still hold `old`. What others write there until
-  /// the very moment comes out under the new one's name, and is put back.
+  /// Swaps a new file with one that must still contain `old`. A concurrent edit ends up under the
+  /// temporary name, where it is detected and swapped back.
   private static func exchange(
     _ new: String, _ path: String, expecting old: [UInt8]
   ) throws(Failure) {
-    // Locked, so that another run does not take it for a leftover when it has the new one's name.
+    // The lock keeps another run from deleting the old file while it has the temporary name.
     let descriptor = open(path, O_RDONLY | O_CLOEXEC)
     defer { close(descriptor) }
     flock(descriptor, LOCK_SH | LOCK_NB)
     guard holds(path, old) else { throw .changed }
     guard trade(new, path) else {
-      // Not every file system can do that.
+      // Not every file system supports an atomic swap.
       guard errno != ENOENT, renameEntry(new, path) == 0 else { throw .ofWriting }
       return
     }
@@ -146,10 +146,10 @@ extension System {
     unlink(new)
   }
 
-  /// How long somebody is waited for who has a file open for writing: a save takes less.
+  /// The time to wait for a process that has the file open for writing. A save takes less.
   private static let writingMilliseconds = 20
 
-  /// Whether somebody may be writing to a file: its lease is refused then.
+  /// Returns whether a file is open for writing, in which case Linux denies a read lease.
   private static func isOpenForWriting(_ descriptor: Int32) -> Bool {
     #if canImport(Darwin)
       return false
@@ -159,7 +159,7 @@ extension System {
     #endif
   }
 
-  /// Lets what two paths name change places at once; false where the file system cannot.
+  /// Swaps two paths atomically. Returns `false` if that fails or is not supported.
   private static func trade(_ one: String, _ two: String) -> Bool {
     #if canImport(Darwin)
       renamex_np(one, two, UInt32(RENAME_SWAP)) == 0
@@ -168,7 +168,7 @@ extension System {
     #endif
   }
 
-  /// Runs without signals: only SIGKILL can leave a temporary file behind.
+  /// Runs `body` with signals blocked, so that only SIGKILL can leave a temporary file behind.
   static func uninterrupted(_ body: () throws(Failure) -> Void) throws(Failure) {
     var all = sigset_t()
     var before = sigset_t()
@@ -185,10 +185,10 @@ extension System {
     close(descriptor)
   }
 
-  /// The folder that a path is in; of a name alone the current one.
+  /// Returns the directory of a path, which is `.` for a bare name.
   static func folder(of path: String) -> String { PathName.folder(of: path) ?? "." }
 
-  /// Gives a new file all that the one it replaces has.
+  /// Copies the owner, mode and extended attributes of a file to its replacement.
   static func give(
     _ path: String, _ status: stat, to new: Temporary
   ) throws(Failure) {
@@ -220,8 +220,8 @@ extension System {
   }
 
   #if !canImport(Darwin)
-    /// The names of a file's extended attributes, access lists among them. Sums of its bytes are the
-    /// kernel's to make.
+    /// Returns the names of a file's extended attributes, including its ACLs. The IMA and EVM
+    /// hashes are omitted, because the kernel computes them.
     private static func attributes(of path: String) -> [String] {
       let count = listxattr(path, nil, 0)
       guard count > 0 else { return [] }
@@ -243,7 +243,7 @@ extension System {
 }
 
 extension System.Failure {
-  /// What the system says of a file that could not be written.
+  /// A write error for the current value of `errno`.
   static var ofWriting: Self {
     let code = errno
     let reason =

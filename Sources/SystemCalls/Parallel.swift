@@ -6,18 +6,19 @@
   internal import Darwin
 #endif
 
-/// Work shared among threads of the operating system. Swift's own tasks would start their pool in
-/// every run; these start nothing before there is enough to do.
+/// Runs work on POSIX threads. Swift concurrency would start its thread pool in every run, whereas
+/// these threads start only if there is enough work.
 package enum Parallel {
-  /// Items for each thread, at least: with fewer, a thread takes longer to start than it saves.
+  /// The minimum number of items per thread. With fewer, starting a thread costs more than it
+  /// saves.
   package static let fewestForThread = 64
-  /// Items that a thread takes at a time.
+  /// The number of items that a thread takes from the queue at once.
   private static let share = 16
-  /// Bytes of a thread's stack: as much as the first thread has, for what recurses.
+  /// The stack size of a thread. It matches the main thread's, because some work recurses deeply.
   private static let stackBytes = 8 << 20
 
-  /// The items that `transform` makes of the numbers from 0 on, in their order, whatever the number
-  /// of threads. `jobs` is how many threads may run; `nil`: as many as there are processors.
+  /// Returns the results of `transform` for `0..<count`, in order. `jobs` limits the number of
+  /// threads (default: the number of processors).
   package static func map<Item: Sendable>(
     count: Int, jobs: Int?, _ transform: @escaping @Sendable (Int) -> Item
   ) -> [Item] {
@@ -45,8 +46,8 @@ package enum Parallel {
 
   private static var processorCount: Int { max(1, Int(sysconf(Int32(_SC_NPROCESSORS_ONLN)))) }
 
-  /// A thread that works at the queue until it is empty; `nil` where none can be had: then the others
-  /// do its work.
+  /// Starts a thread that works until the queue is empty. Returns `nil` if it cannot be created, in
+  /// which case the other threads do its work.
   private static func start(_ queue: Queue) -> pthread_t? {
     let attributes = UnsafeMutablePointer<pthread_attr_t>.allocate(capacity: 1)
     pthread_attr_init(attributes)
@@ -80,7 +81,7 @@ package enum Parallel {
     return thread
   }
 
-  /// Numbers that threads take from, each once.
+  /// A queue that hands out each index to exactly one thread.
   private final class Queue: @unchecked Sendable {
     private let count: Int
     private let perform: @Sendable (Int) -> Void
@@ -98,7 +99,7 @@ package enum Parallel {
       lock.deallocate()
     }
 
-    /// Performs numbers until none is left.
+    /// Processes indices until none is left.
     func work() {
       while true {
         pthread_mutex_lock(lock)

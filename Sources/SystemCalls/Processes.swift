@@ -7,27 +7,28 @@
 #endif
 
 extension System {
-  /// What another program gave.
+  /// The exit status and output of a subprocess.
   package struct ProcessResult {
-    /// 0 to 255; 128 and more after a signal, as a shell has it.
+    /// The exit status as a shell reports it: 128 plus the signal number if a signal ended it.
     package let status: Int32
     package let output: [UInt8]
     package let errors: [UInt8]
   }
 
-  /// A program that runs, and the files without a name that its streams are, so that none can fill up.
+  /// A running subprocess. Its output goes to unnamed temporary files, because pipes can fill up
+  /// and block it.
   struct RunningProcess {
     let id: pid_t
     let output: UnsafeMutablePointer<FILE>
     let errors: UnsafeMutablePointer<FILE>
 
-    /// As a shell has it; `nil` while it runs.
+    /// The exit status, or `nil` while the process is running.
     var statusIfEnded: Int32? {
       var code: Int32 = 0
       return waitpid(id, &code, WNOHANG) == id ? Self.status(code) : nil
     }
 
-    /// Waits for its end.
+    /// Waits for the process to exit, and returns its status.
     func wait() throws(Failure) -> Int32 {
       var code: Int32 = 0
       while waitpid(id, &code, 0) < 0 {
@@ -38,14 +39,14 @@ extension System {
       return Self.status(code)
     }
 
-    /// What it gave; nothing more can be asked of it.
+    /// Returns the output and closes the streams. The value must not be used afterwards.
     func result(_ status: Int32) -> ProcessResult {
       defer { close() }
       return ProcessResult(
         status: status, output: contents(of: fileno(output)), errors: contents(of: fileno(errors)))
     }
 
-    /// Ends it at once.
+    /// Kills the process and closes its streams.
     func end() {
       kill(id, SIGKILL)
       var code: Int32 = 0
@@ -64,13 +65,13 @@ extension System {
     }
   }
 
-  /// Runs a program found on PATH with these words and this standard input, and waits for it.
+  /// Runs a program from the PATH and waits for it. `words` is its command line.
   package static func run(_ words: [String], input: [UInt8] = []) throws(Failure) -> ProcessResult {
     let process = try start(words, input: input)
     return process.result(try process.wait())
   }
 
-  /// Starts a program found on PATH with these words and this standard input.
+  /// Starts a program from the PATH. `words` is its command line.
   static func start(_ words: [String], input: [UInt8] = []) throws(Failure) -> RunningProcess {
     guard let first = words.first, let standardInput = tmpfile(), let output = tmpfile(),
       let errors = tmpfile()
@@ -115,16 +116,16 @@ extension System {
     return (try? read(descriptor: descriptor, limit: .max - 1)) ?? []
   }
 
-  /// What became of a program that was given so much time.
+  /// The outcome of a subprocess that has a timeout.
   package enum TimedResult {
     case ended(ProcessResult)
-    /// It was ended, since it had not answered.
+    /// The process was killed when the timeout expired.
     case tooLate
     case failed(Failure)
   }
 
-  /// Runs programs found on PATH at the same time, without standard input, and ends those that have not
-  /// answered in time. In the order of `commands`.
+  /// Runs programs from the PATH concurrently with empty standard input, and kills those that
+  /// exceed the timeout. The results are in the order of `commands`.
   package static func run(sideBySide commands: [[String]], seconds: Int) -> [TimedResult] {
     var running: [Int: RunningProcess] = [:]
     var results = [TimedResult?](repeating: nil, count: commands.count)

@@ -8,13 +8,13 @@ internal import Syntax
   internal import Darwin
 #endif
 
-/// Everything haplan asks of the operating system. Plain system calls: the static program starts
-/// faster and stays smaller without a larger library.
+/// The operating system services that haplan uses. They are plain system calls, because the static
+/// binary is smaller and starts faster without Foundation.
 package enum System {
-  /// Why something could not be read, in words for the user.
+  /// An error from a system call. The message is written to follow a path: "cannot be opened: …".
   package struct Failure: Error, Hashable, Sendable {
     package let message: String
-    /// The system's number for it; 0 where it has none.
+    /// The `errno` value, or 0 if there is none.
     let code: Int32
 
     package init(message: String, code: Int32 = 0) {
@@ -23,12 +23,12 @@ package enum System {
     }
   }
 
-  /// What an entry of the file system is.
+  /// The type of a file system entry.
   package enum EntryKind: Sendable {
     case file, folder, link, other
   }
 
-  /// What stands at a path; `nil` where nothing can be seen.
+  /// Returns the type of the entry at a path, or `nil` if it is missing or inaccessible.
   package static func kind(of path: String, followingLinks: Bool = true) -> EntryKind? {
     var status = stat()
     let result = followingLinks ? stat(path, &status) : lstat(path, &status)
@@ -41,15 +41,15 @@ package enum System {
     }
   }
 
-  /// Whether two paths lead to one file.
+  /// Returns whether two paths refer to the same file.
   package static func isSame(_ path: String, _ other: String) -> Bool {
     var (one, two) = (stat(), stat())
     return stat(path, &one) == 0 && stat(other, &two) == 0 && one.st_dev == two.st_dev
       && one.st_ino == two.st_ino
   }
 
-  /// The bytes of a file, at most `limit`; more is a failure, as is anything that cannot be opened.
-  /// Named pipes are read like files; folders and other devices are not.
+  /// Reads a file or a named pipe. Throws if it cannot be opened, is a directory, or has more than
+  /// `limit` bytes.
   package static func read(_ path: String, limit: Int) throws(Failure) -> [UInt8] {
     let descriptor = open(path, O_RDONLY | O_CLOEXEC)
     guard descriptor >= 0 else { throw Failure(message: "cannot be opened: \(errorText())") }
@@ -63,8 +63,8 @@ package enum System {
     return try read(descriptor: descriptor, expected: expected, limit: limit)
   }
 
-  /// What has arrived at an open descriptor, waiting where that is nothing yet; empty at the end, `nil`
-  /// where it cannot be read.
+  /// Blocks until a descriptor has data, and returns that data. The result is empty at the end of
+  /// the input, and `nil` on an error.
   package static func readSome(_ descriptor: Int32, atMost capacity: Int = 1 << 16) -> [UInt8]? {
     while true {
       var count = 0
@@ -77,12 +77,12 @@ package enum System {
     }
   }
 
-  /// Everything that an open descriptor gives; `expected` bytes where that is known.
+  /// Reads a descriptor to its end. `expected` is the size of the file, or 0 if it is unknown.
   static func read(
     descriptor: Int32, expected: Int = 0, limit: Int
   ) throws(Failure) -> [UInt8] {
     var bytes: [UInt8] = []
-    // No more than the file needs: its bytes are kept as they are read.
+    // The first buffer becomes the result, so it should be no larger than the file.
     var chunk = min(expected > 0 ? expected + 1 : 4096, limit + 1)
     while true {
       guard let part = readSome(descriptor, atMost: chunk) else {
@@ -93,26 +93,25 @@ package enum System {
       guard bytes.count <= limit else {
         throw Failure(message: "is larger than \(limit >> 20) MiB")
       }
-      // A regular file of the size that it said it has: there is no more.
+      // A regular file that has reached its reported size needs no further read.
       if expected > 0, bytes.count == expected { return bytes }
       chunk = expected > 0 ? 4096 : 65_536
     }
   }
 
-  /// One name in a folder, and what stands there, where the folder itself tells.
+  /// A directory entry. `kind` is `nil` if the file system does not report it.
   package struct Entry: Sendable {
     package let name: String
     package let kind: EntryKind?
   }
 
-  /// What is in a folder, sorted by Unicode scalars, which is the order of UTF-8. Temporary files of
-  /// ours are nobody's input.
+  /// Returns the entries of a directory in UTF-8 order, without haplan's own temporary files.
   package static func list(_ path: String) throws(Failure) -> [Entry] {
     try entries(path).filter { !Temporary.isName($0.name) }
       .sorted { ByteSearch.isOrdered($0.name, $1.name) }
   }
 
-  /// All that is in a folder, without `.` and `..`.
+  /// Returns the entries of a directory, without `.` and `..`.
   static func entries(_ path: String) throws(Failure) -> [Entry] {
     guard let folder = opendir(path) else {
       throw Failure(message: "cannot be opened: \(errorText())")
@@ -129,7 +128,7 @@ package enum System {
     return entries
   }
 
-  /// `d_type` of readdir(3); `nil` where the file system does not say.
+  /// Converts a `d_type` from readdir(3). Returns `nil` if the file system does not report types.
   private static func kind(ofType type: Int) -> EntryKind? {
     switch type {
     case Int(DT_REG): .file
@@ -140,21 +139,22 @@ package enum System {
     }
   }
 
-  /// The value of an environment variable; `nil` where it is not set.
+  /// Returns the value of an environment variable, or `nil` if it is not set.
   package static func environment(_ name: String) -> String? {
     getenv(name).map { String(cString: $0) }
   }
 
-  /// Whether a descriptor is a terminal.
+  /// Returns whether a descriptor is a terminal.
   package static func isTerminal(_ descriptor: Int32) -> Bool { isatty(descriptor) == 1 }
 
-  /// Whether another program writes into it.
+  /// Returns whether a descriptor is a pipe.
   package static func isPipe(_ descriptor: Int32) -> Bool {
     var status = stat()
     return fstat(descriptor, &status) == 0 && status.st_mode & S_IFMT == S_IFIFO
   }
 
-  /// Writes all bytes to a descriptor; false where its reader has gone or the disk is full.
+  /// Writes all bytes to a descriptor. Returns `false` on an error, such as a closed pipe or a full
+  /// disk.
   package static func write(_ bytes: [UInt8], to descriptor: Int32) -> Bool {
     var offset = 0
     while offset < bytes.count {
@@ -168,7 +168,7 @@ package enum System {
     return true
   }
 
-  /// Writes all bytes to a descriptor; that its reader has gone is no failure.
+  /// Writes all bytes to a descriptor. A closed pipe is not an error.
   package static func writeForReader(
     _ bytes: [UInt8], to descriptor: Int32
   ) throws(Failure) {
@@ -178,58 +178,59 @@ package enum System {
     throw Failure(message: "cannot be written: \(String(cString: strerror(code)))")
   }
 
-  /// A reader that goes away (`haplan … | head`) ends the writing, not the program by a signal.
+  /// Ignores SIGPIPE, so that a closed pipe (`haplan … | head`) fails the write instead of killing
+  /// the process.
   package static func ignoreBrokenPipes() { signal(SIGPIPE, SIG_IGN) }
 
   private static func errorText() -> String { String(cString: strerror(errno)) }
 
-  /// The last component of the current folder's path.
+  /// The name of the current directory, or `cluster` if it has none.
   package static var currentFolderName: String {
     let name = PathName.base(currentFolder)
     return name.isEmpty ? "cluster" : name
   }
 
-  /// The absolute path of the current folder; `/` where it has gone.
+  /// The absolute path of the current directory, or `/` if it was deleted.
   package static var currentFolder: String {
     guard let path = getcwd(nil, 0) else { return "/" }
     defer { free(path) }
     return String(cString: path)
   }
 
-  /// Whether everybody may write to a folder, as to `/tmp`.
+  /// Returns whether a directory is world-writable, like `/tmp`.
   package static func isOpenToAll(_ folder: String) -> Bool {
     var status = stat()
     return stat(folder, &status) == 0 && status.st_mode & S_IWOTH != 0
   }
 
-  /// Milliseconds of a clock that only goes forward.
+  /// The time of the monotonic clock, in milliseconds.
   package static var milliseconds: Int {
     var now = timespec()
     clock_gettime(CLOCK_MONOTONIC, &now)
     return Int(now.tv_sec) * 1000 + Int(now.tv_nsec) / 1_000_000
   }
 
-  /// Seconds since 1 January 1970, in UTC.
+  /// The number of seconds since the Unix epoch.
   package static var secondsSince1970: Int { Int(time(nil)) }
 
-  /// Whole days since 1 January 1970, in UTC.
+  /// The number of whole days since the Unix epoch.
   package static var daysSince1970: Int { Int(time(nil)) / 86_400 }
 
-  /// The width of a terminal; `nil` where it does not tell.
+  /// Returns the width of a terminal, or `nil` if it is unknown.
   package static func columns(of descriptor: Int32) -> Int? {
     var size = winsize()
     guard ioctl(descriptor, UInt(TIOCGWINSZ), &size) == 0, size.ws_col > 0 else { return nil }
     return Int(size.ws_col)
   }
 
-  /// Whether the locale shows more than ASCII; taken to be so where none is named.
+  /// Whether the locale uses UTF-8. This is assumed if no locale is set.
   package static var isLocaleUTF8: Bool {
     let names = ["LC_ALL", "LC_CTYPE", "LANG"].compactMap { environment($0) }
     guard let name = names.first(where: { !$0.isEmpty })?.lowercased() else { return true }
     return name.hasSuffix("utf-8") || name.hasSuffix("utf8") || name.contains("utf-8@")
   }
 
-  /// Makes a folder and those above it, where they are not there.
+  /// Creates a directory and any missing parents, like `mkdir -p`.
   package static func makeFolder(_ path: String) throws(Failure) {
     guard kind(of: path) != .folder else { return }
     if let above = PathName.folder(of: path), above != path { try makeFolder(above) }
@@ -238,8 +239,8 @@ package enum System {
     }
   }
 
-  /// Makes a folder with all that is in it, or nothing: `fill` gets the path that it has until then.
-  /// An empty folder of its name gives way.
+  /// Creates a directory and its contents atomically. `fill` populates a temporary directory, which
+  /// is then renamed to `path` and may replace an empty directory.
   package static func makeFolder(
     _ path: String, fill: (String) throws(Failure) -> Void
   ) throws(Failure) {
@@ -259,7 +260,7 @@ package enum System {
     }
   }
 
-  /// Takes a file away, or a folder with all that is in it, as far as that can be.
+  /// Removes a file or a directory tree, and ignores errors.
   static func remove(_ path: String) {
     guard kind(of: path, followingLinks: false) == .folder else {
       unlink(path)
@@ -269,14 +270,14 @@ package enum System {
     rmdir(path)
   }
 
-  /// Waits.
+  /// Suspends the calling thread.
   package static func sleep(milliseconds: Int) { usleep(UInt32(clamping: milliseconds * 1000)) }
 
-  /// Ends the program.
+  /// Exits the process.
   package static func exit(_ status: Int32) -> Never { exitProcess(status) }
 }
 
-/// `read` and `write` of the C library, under names that the enum's own do not hide.
+/// These wrappers reach the C functions that the members of `System` shadow.
 private func readBytes(_ descriptor: Int32, _ buffer: UnsafeMutableRawPointer?, _ count: Int) -> Int
 {
   read(descriptor, buffer, count)
@@ -286,7 +287,7 @@ private func writeBytes(_ descriptor: Int32, _ buffer: UnsafeRawPointer?, _ coun
   write(descriptor, buffer, count)
 }
 
-/// `rename` of the C library, under a name that the enum's own does not hide.
+/// Calls rename(2).
 func renameEntry(_ old: String, _ new: String) -> Int32 { rename(old, new) }
 
 private func exitProcess(_ code: Int32) -> Never { exit(code) }

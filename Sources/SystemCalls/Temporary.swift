@@ -7,17 +7,17 @@
 #endif
 
 extension System {
-  /// A file or a folder that is to take its place under another name. It is locked as long as its
-  /// run lives: what is not locked was left by a run that was killed.
+  /// A temporary file or directory that will be renamed into place. It is locked while its process
+  /// runs, so an unlocked one was left behind by a killed run.
   package struct Temporary {
-    /// What such names have behind the dot that they begin with, and before digits alone. Earlier
-    /// versions had the name of the file before it.
+    /// The part of a temporary name that precedes its digits. Earlier versions put a dot and the
+    /// target's name before it.
     private static let mark = ".haplan-"
 
     let path: String
     let descriptor: Int32
 
-    /// Makes one beside a path: a file of this mode, or without one a folder.
+    /// Creates a file with this mode next to `path`, or a directory if `mode` is `nil`.
     init(beside path: String, mode: mode_t?) throws(Failure) {
       while true {
         let name = System.folder(of: path) + "/\(Self.mark)\(UInt64.random(in: 0 ... .max))"
@@ -29,7 +29,7 @@ extension System {
         }
         guard descriptor >= 0 else { throw Failure.ofWriting }
         var status = stat()
-        // Another run may have taken it for a leftover before it was locked.
+        // Another run may have deleted it as a leftover before it was locked.
         let isLocked = flock(descriptor, LOCK_EX | LOCK_NB) == 0 || errno != EWOULDBLOCK
         if isLocked, fstat(descriptor, &status) == 0, status.st_nlink > 0 {
           (self.path, self.descriptor) = (name, descriptor)
@@ -39,7 +39,7 @@ extension System {
       }
     }
 
-    /// Whether a name in a folder is one of these.
+    /// Returns whether a file name is that of a haplan temporary file.
     package static func isName(_ name: String) -> Bool {
       guard name.hasPrefix(".") else { return false }
       var rest = name[...]
@@ -47,7 +47,7 @@ extension System {
       return rest.endIndex < name.endIndex && rest.hasSuffix(mark)
     }
 
-    /// Takes away what killed runs left in a folder.
+    /// Removes the temporary files that killed runs left in a directory.
     package static func removeLeftOvers(in folder: String) {
       for entry in (try? System.entries(folder)) ?? [] where isName(entry.name) {
         let path = folder == "/" ? "/\(entry.name)" : "\(folder)/\(entry.name)"

@@ -1,7 +1,7 @@
 internal import Syntax
 
-/// Files that describe a control plane by their names, whose text cannot be read: nobody shall take the rest
-/// for all.
+/// Detects files that are named like control-plane config but cannot be read. They are reported, so
+/// that the user does not mistake the remaining files for the whole cluster.
 package enum Description {
   private static let endings: Set<String> = [
     "yaml", "yml", "json", "cfg", "conf", "service", "ini", "env",
@@ -11,7 +11,7 @@ package enum Description {
     "hosts",
   ]
 
-  /// Whether a file describes a control plane by its name.
+  /// Returns whether a file name suggests control-plane config.
   package static func isName(_ name: String) -> Bool {
     let steps = name.lowercased().split(separator: ".").map(String.init)
     guard steps.count > 1, let last = steps.last else { return false }
@@ -19,14 +19,15 @@ package enum Description {
       && !["kubeconfig", "clusterissuer", "clusterrole"].contains(where: steps[0].hasPrefix)
   }
 
-  /// Why such a file cannot be read; `nil` where it can, or is none. Variables are often kept secret.
+  /// Returns the reason why a file with such a name cannot be read, or `nil` if there is nothing to
+  /// report. Encrypted Ansible variables are common, and are not reported.
   static func reason(_ path: String, _ bytes: [UInt8], isBinary: Bool) -> String? {
     let name = PathName.base(path)
     if isBinary, let packed = Compression.packed(name) {
       return isName(packed) ? "is compressed and must be decompressed first" : nil
     }
     if isName(name) {
-      // The installer of k3s leaves such a file of variables.
+      // The k3s installer leaves an empty environment file.
       if bytes.isEmpty, !name.hasSuffix(".env") { return "is empty" }
       if let mark = marks.first(where: { bytes.starts(with: $0.mark.utf8) }) { return mark.reason }
     }
@@ -37,7 +38,7 @@ package enum Description {
     return isLocked ? "is encrypted and must be decrypted first" : "is a binary file"
   }
 
-  /// What other things begin with that were saved under such a name.
+  /// The prefixes of other content that is often saved under a config file's name by mistake.
   private static let marks: [(mark: String, reason: String)] = [
     ("<!DOCTYPE", "is an HTML page"), ("<!doctype", "is an HTML page"),
     ("<html", "is an HTML page"),
@@ -45,7 +46,7 @@ package enum Description {
     ("<?xml", "is XML"), ("version https://git-lfs", "is a Git LFS pointer (run `git lfs pull`)"),
   ]
 
-  /// What files begin with that ansible-vault, git-crypt and age have locked.
+  /// The prefixes of files that are encrypted with ansible-vault, git-crypt or age.
   private static let locks = [
     "$ANSIBLE_VAULT;", "\0GITCRYPT\0", "-----BEGIN AGE ENCRYPTED FILE-----", "age-encryption.org/",
   ]

@@ -4,13 +4,13 @@ package import Settings
 internal import Syntax
 internal import SystemCalls
 
-/// Finds and reads the files that the paths of a command line mean.
+/// Finds and reads the files that the paths on the command line refer to.
 package struct InputGatherer {
-  /// The name of standard input where no other is given.
+  /// The default name of standard input.
   package static let standardInputName = "stdin"
-  /// Folders deeper than this are not entered.
+  /// The maximum depth of a scan.
   static let deepestFolder = 64
-  /// Folders whose contents never describe a cluster.
+  /// The directories that never contain cluster config.
   private static let skippedFolders: Set<String> = [
     ".git", ".build", "node_modules", ".history", ".terraform", ".terragrunt-cache", ".venv",
     ".tox",
@@ -21,7 +21,7 @@ package struct InputGatherer {
   private var seen: Set<String> = []
   private var finder: ConfigurationFinder
   private let live: LiveOptions
-  /// Whether the folder given is itself one that walks leave out: it is read all the same.
+  /// Whether `exclude` covers the directory that the user passed. If so, `exclude` is not applied.
   private var isWanted = false
 
   private struct Found {
@@ -40,8 +40,8 @@ package struct InputGatherer {
     self.live = live
   }
 
-  /// Reads `paths`: files, folders (walked), or `-`. Sorted by path, each once, so that the order
-  /// of the arguments changes nothing.
+  /// Reads `paths`, which may be files, directories, `live:` contexts or `-`. The result is
+  /// deduplicated and sorted by path, so the order of the arguments does not matter.
   package static func gather(
     _ paths: [String], standardInputName: String? = nil,
     configuration: ConfigurationChoice = .nearest, live: LiveOptions = LiveOptions()
@@ -131,9 +131,12 @@ package struct InputGatherer {
         sourceMap: text.sourceMap, copy: copy, isLink: isLink))
   }
 
-  /// Keeps the backup marker only on files whose original exists. keepalived calls the
-  /// machine that stands in for another BACKUP, and so do people its files: what has a priority of its own is
-  /// no copy.
+  /// Marks symlinks to other inputs as copies, and removes backup markers that turn out to be
+  /// wrong.
+  ///
+  /// A file in an archive directory is a backup only if its original exists. keepalived calls its
+  /// standby BACKUP, and users name files after it, so a file with a priority of its own is not a
+  /// backup.
   private mutating func settleCopies() {
     for index in found.indices where found[index].isLink && found[index].copy == nil {
       let link = found[index]
@@ -164,7 +167,7 @@ package struct InputGatherer {
     }
   }
 
-  /// The first priority that a configuration of keepalived states.
+  /// Returns the first `priority` in a keepalived config.
   private static func priority(_ bytes: [UInt8]) -> String? {
     guard ByteSearch.contains("vrrp_instance", in: bytes) else { return nil }
     let words = String(decoding: bytes, as: UTF8.self).split(whereSeparator: \.isWhitespace)
@@ -186,7 +189,7 @@ package struct InputGatherer {
     return list
   }
 
-  /// A folder as the paths in it name it.
+  /// Returns a directory path without a leading `./` or a trailing `/`.
   package static func trimmed(_ path: String) -> String {
     var path = Substring(path)
     while path.count > 1, path.hasSuffix("/") { path = path.dropLast() }
@@ -194,14 +197,14 @@ package struct InputGatherer {
     return String(path)
   }
 
-  // MARK: Folders
+  // MARK: Scanning directories
 
   private struct Ignores {
     let folder: String
     let patterns: IgnorePatterns
   }
 
-  /// `copy`: why what stands in it is no more in use.
+  /// Scans a directory recursively. `copy` is set if the whole directory is a backup.
   private mutating func walk(
     _ folder: String, root: String, depth: Int, ignores: [Ignores], copy: Copy? = nil
   ) {
@@ -220,7 +223,7 @@ package struct InputGatherer {
       let text = try? System.read("\(folder)/.git", limit: 4096),
       ByteSearch.contains("/worktrees/", in: text)
     {
-      // Another branch of the same repository
+      // A linked git worktree holds another branch of the same repository.
       return
     }
     var ignores = ignores
@@ -236,7 +239,7 @@ package struct InputGatherer {
     }
     let folders = Set(zip(entries, kinds).lazy.filter { $0.1 == .folder }.map(\.0.name))
     let files = Set(entries.lazy.map(\.name)).subtracting(folders)
-    // Of what was saved again and again the last counts.
+    // Only the newest of a series of dated copies is in use.
     let dates = entries.map { PathClassifier.dated($0.name) }
     let last = Dictionary(
       dates.compactMap(\.self).map { ($0.series, $0.date) }, uniquingKeysWith: max)
@@ -264,7 +267,7 @@ package struct InputGatherer {
             ? Copy(path: path, isOff: isOff, isCertain: isCertain && isCopy) : nil)
       switch kind {
       case .folder:
-        // Go keeps the sources of Kubernetes in the one, and Vagrant its disks in the other.
+        // These hold Kubernetes' vendored Go sources and Vagrant's disks.
         let isForeign = ["vendor/k8s.io", ".vagrant/machines"].contains {
           $0 == "\(PathName.base(folder))/\(name)"
         }
@@ -272,7 +275,7 @@ package struct InputGatherer {
           !PathClassifier.isKubeadmBackup(name),
           !isLeftOut(path, isFolder: true, ignores)
         else { continue }
-        // Nobody's machines: they are only named.
+        // Test data describes no real machines, so it is reported but not read.
         if PathClassifier.isTestData(name, in: folder) {
           if copy == nil, describes(path) { list.testData.append(path) }
           continue
@@ -320,8 +323,8 @@ package struct InputGatherer {
     }
   }
 
-  /// Whether .gitignore names it. People keep the inventory of their own machines out of repositories: that
-  /// it was not read is said.
+  /// Returns whether .gitignore excludes a path. Users often keep their real inventory out of git,
+  /// so skipping one adds a notice.
   private mutating func isLeftOut(_ path: String, isFolder: Bool, _ ignores: [Ignores]) -> Bool {
     guard isIgnored(path, isFolder, ignores) else { return false }
     let steps = path.split(separator: "/").suffix(2)
@@ -333,7 +336,7 @@ package struct InputGatherer {
     return true
   }
 
-  /// Whether a file is a description, or a folder has one in it, as a look at the bytes tells.
+  /// Returns whether a file, or any file in a directory, is clearly control-plane config.
   private func describes(_ path: String, depth: Int = 0) -> Bool {
     if let entries = try? System.list(path) {
       return depth < 8
@@ -354,7 +357,7 @@ package struct InputGatherer {
     return patterns.isEmpty ? nil : Ignores(folder: folder, patterns: patterns)
   }
 
-  /// .gitignore files of the folders above, up to the repository's top, where the path is relative.
+  /// Returns the .gitignore files of a relative path's parents, up to the current directory.
   private func ignoresAbove(_ folder: String) -> [Ignores] {
     guard !folder.hasPrefix("/"), folder != ".", !folder.hasPrefix("..") else { return [] }
     return PathName.foldersUp(from: folder).dropFirst().reversed().compactMap(readIgnores)

@@ -2,26 +2,26 @@ package import Folding
 package import Settings
 package import Syntax
 
-/// The files of one run, in the order of their paths.
+/// The input files of one run, sorted by path.
 package struct InputList: Sendable {
-  /// How a file came to be an input.
+  /// The way in which a file became an input.
   package enum Origin: Hashable, Sendable {
-    /// Given by name, or standard input.
+    /// The user passed the file by name or on standard input.
     case named
-    /// Found in this folder given by name.
+    /// The file was found by scanning this directory.
     case walked(folder: String)
 
-    /// The folder that was walked; `nil` for a file given by name.
+    /// The scanned directory, or `nil` for a file that was passed by name.
     package var root: String? { if case .walked(let folder) = self { folder } else { nil } }
   }
 
-  /// A file that could be read, and how it came to be an input.
+  /// A file that was read successfully.
   package struct Input: Sendable {
     package let file: SourceFile
     package let origin: Origin
-    /// `nil` where nothing in its path says that it is one.
+    /// Set if the file's path marks it as a backup or a copy.
     package var copy: BackupMarker?
-    /// The nearest configuration; `nil` where there is none.
+    /// The `.haplan.yaml` that applies to the file, if any.
     package var configuration: Configuration?
 
     package init(
@@ -36,23 +36,23 @@ package struct InputList: Sendable {
   }
 
   package var inputs: [Input] = []
-  /// Inputs that could not be read, with the reason.
+  /// The inputs that could not be read, with the reason.
   package var unreadable: [(path: String, message: String)] = []
 
   /// The files, in the order of the inputs.
   package var files: [SourceFile] { inputs.map(\.file) }
 
-  /// What a walk met and could not read, with the reason: anybody's, so a problem only where the
-  /// user wants to know of everything.
+  /// The files that a scan found but could not read, with the reason. They may be unrelated, so
+  /// they are problems only with `--strict`.
   package var leftOut: [(path: String, message: String)] = []
 
-  /// Folders of tests that have descriptions in them, which nobody's machines have.
+  /// The test data directories that contain control-plane config and were not read.
   package var testData: [String] = []
 
-  /// What a running cluster did not tell.
+  /// The notices about skipped paths and failed requests to a running cluster.
   package var remarks: [String] = []
 
-  /// Configurations that say what they must not.
+  /// The `.haplan.yaml` files that are invalid.
   package var faults: [ConfigurationFinder.Fault] = []
 
   /// The scanned directories, as absolute paths, whose config declares clusters.
@@ -60,7 +60,7 @@ package struct InputList: Sendable {
 
   package init() {}
 
-  /// The same inputs with other texts, by path.
+  /// Returns the list with the contents of some files replaced. `texts` is keyed by path.
   package func with(_ texts: [String: [UInt8]]) -> InputList {
     var list = self
     for (index, input) in inputs.enumerated() {

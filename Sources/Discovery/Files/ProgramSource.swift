@@ -1,9 +1,9 @@
 internal import Syntax
 
-/// Tells programs, and what belongs to them, from descriptions: a walk leaves them alone, whatever
-/// their strings hold. Shell scripts are none: they install control planes.
+/// Detects source code and related files. A scan skips them, even if their string literals contain
+/// config. Shell scripts are not skipped, because they install control planes.
 package enum ProgramSource {
-  /// Endings of programs, of the data that tools make for them, and of what is no text.
+  /// The file extensions of source code, build artifacts and binary data.
   private static let endings = Set(
     """
     go swift py pyi pyx rb rs c h cc cpp cxx hpp hh m mm java kt kts scala groovy gradle cs fs vb js \
@@ -17,7 +17,7 @@ package enum ProgramSource {
     pyc exe dll dylib db sqlite pem crt cer key csr pub sig asc
     """.fields(at: " "))
 
-  /// Names without an ending of their own.
+  /// File names that identify a file without an extension.
   private static let names: Set<Substring> = [
     "Makefile", "GNUmakefile", "makefile", "Dockerfile", "Containerfile", "Jenkinsfile",
     "Vagrantfile",
@@ -25,7 +25,7 @@ package enum ProgramSource {
     "LICENSE", "NOTICE", "CODEOWNERS", "CMakeLists",
   ]
 
-  /// Whether a file is one by its name.
+  /// Returns whether a file name identifies source code or a related file.
   package static func isName(_ name: String) -> Bool {
     let parts = name.fields(at: ".", keepsEmpty: true)
     return names.contains(parts[0])
@@ -33,19 +33,19 @@ package enum ProgramSource {
       || parts.count > 1 && endings.contains(Substring(parts[parts.count - 1].lowercased()))
   }
 
-  /// Endings of descriptions, pages and the shell's programs.
+  /// The file extensions of config, documentation and shell scripts.
   private static let texts: Set<String> = [
     "yaml", "yml", "json", "cfg", "conf", "ini", "env", "service", "tf", "sh", "bash", "txt",
     "text",
     "org", "log", "md", "markdown", "mdx", "rst", "adoc", "asciidoc", "wiki", "textile",
   ]
-  /// How a program begins a string of several lines.
+  /// The openings of multiline string literals.
   private static let strings: [StaticString] = [
     "= '''\n", "(\"\"\"\n", "= \"\"\"\n", "= `\n", "(`\n",
   ]
 
-  /// Whether a text is a program: it names one that runs it and is no shell, or it has strings as no
-  /// description has them.
+  /// Returns whether a file is source code: it has the shebang of an interpreter other than a
+  /// shell, a code generator's notice, or a multiline string literal.
   package static func isProgram(_ name: String, _ bytes: [UInt8]) -> Bool {
     if bytes.starts(with: "#!".utf8) { return isScript(bytes) }
     let ending = name.fields(at: ".").dropFirst().last?.lowercased()

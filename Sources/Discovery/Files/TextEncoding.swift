@@ -1,9 +1,9 @@
 internal import Syntax
 
-/// Texts that Windows and PowerShell's `>` write in UTF-16, or others in UTF-32; and those whose lines end
-/// with a carriage return alone, or that a crash left zeros behind.
+/// Normalizes text that is UTF-16 (as from PowerShell's `>`) or UTF-32, has bare CR line endings,
+/// or ends in NUL bytes after a crash.
 package enum TextEncoding {
-  /// The text in UTF-8 with line feeds; `nil` where it is so already, or broken.
+  /// Returns the text converted to UTF-8, or `nil` if it needs no conversion or is invalid.
   package static func utf8(_ bytes: [UInt8]) -> [UInt8]? {
     if ByteSearch.firstIndex(of: 0x0A, in: bytes) == nil,
       ByteSearch.firstIndex(of: 0x0D, in: bytes) != nil,
@@ -32,13 +32,13 @@ package enum TextEncoding {
     return text.map { Array($0.utf8) }
   }
 
-  /// Whether a text says that it is UTF-16 or UTF-32.
+  /// Returns whether the bytes start with a UTF-16 or UTF-32 byte order mark.
   package static func isMarked(_ bytes: [UInt8]) -> Bool {
     [[0xFF, 0xFE], [0xFE, 0xFF], [0, 0, 0xFE, 0xFF]].contains { bytes.starts(with: $0) }
   }
 
-  /// Bytes of a unit, whether the greatest comes first, and where the text begins: by the mark, else
-  /// by the zeros of its first letters (YAML 1.2, 5.2).
+  /// Returns the code unit size, the byte order and the start of the text. Without a byte order
+  /// mark, they are inferred from the zeros in the first characters (YAML 1.2, section 5.2).
   private static func form(of bytes: [UInt8]) -> (width: Int, isBig: Bool, start: Int)? {
     guard bytes.count >= 4 else { return nil }
     return switch (bytes[0], bytes[1], bytes[2], bytes[3]) {

@@ -42,7 +42,7 @@ struct Acceptance {
     switch fact.name {
     case "tolerance", "domains":
       let failureClass = fact.failureClass ?? .machine
-      // Findings about failure domains say nothing of a smaller, but still redundant, cluster.
+      // A finding about failure domains does not explain a smaller but still redundant cluster.
       let isRedundant = fact.after != "0" && !fact.after.hasSuffix(" 0") && fact.name != "domains"
       return isRedundant
         ? finding.rule == "requirement-unmet" || OutageCause.canExplain(finding.rule, lossOf: .node)

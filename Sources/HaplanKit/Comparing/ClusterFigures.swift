@@ -3,9 +3,9 @@ internal import FaultTolerance
 internal import Reporting
 internal import Syntax
 
-/// The figures of one cluster that a comparison looks at, in the order of reports.
+/// The figures of one cluster that `diff` compares, in report order.
 struct ClusterFigures {
-  /// One figure: how it is named and shown, and what less or more of it means.
+  /// One figure, with its labels and the direction that counts as better.
   struct Figure {
     enum Meaning { case moreIsBetter, lessIsBetter, neither }
 
@@ -14,7 +14,7 @@ struct ClusterFigures {
     var service: Service?
     var failureClass: FailureClass?
     let text: String
-    /// `nil` where it is not known.
+    /// The value, or `nil` if it is unknown.
     let value: Double?
     let meaning: Meaning
   }
@@ -24,8 +24,8 @@ struct ClusterFigures {
   /// The summary of the assumed topology, if the input leaves the real one unknown.
   private let assumedSummary: Summary?
 
-  /// `other`: the other side. Where nothing tells of etcd, figures are those with a member on each control plane,
-  /// as the verdict says, unless the other side has it elsewhere.
+  /// `other` is the cluster on the other side. If the etcd topology is unknown, the figures assume
+  /// stacked etcd as the verdict does, unless `other` has external etcd.
   init(_ cluster: Cluster, besides other: Cluster?) {
     var assessment = Assessment(cluster)
     summary = assessment.summary
@@ -104,7 +104,7 @@ struct ClusterFigures {
         value: rank, meaning: .moreIsBetter)
     ]
     figures += assessment.tolerance(of: service).map { row in
-      // Where nothing of the class can stop the service, more of the class is no better.
+      // If no failures of this type can take the service down, more of the type are no improvement.
       let isAny = row.figures.map { $0.weakestCut == nil } ?? false
       let number = row.figures.map { isAny ? "any" : String($0.guaranteed) }
       return Figure(
@@ -150,7 +150,7 @@ struct ClusterFigures {
     }
   }
 
-  /// At most two digits after the point, and none that are zero.
+  /// Formats a number with at most two decimal places and no trailing zeros.
   static func short(_ number: Double) -> String {
     let hundredths = (number * 100).rounded() / 100
     return hundredths == hundredths.rounded() && hundredths.magnitude < 1e15

@@ -1,22 +1,22 @@
 internal import ClusterModel
 internal import Syntax
 
-/// Finds the cluster of one side that is the other's: by its own name and its place below what was
-/// given, then by its name alone. A name that several clusters of a run share carries a path in that
-/// run, which is no part of it.
+/// Matches the clusters of two sides, first by name and relative path, then by name alone. The path
+/// that a run appends to an ambiguous name is not part of the name.
 struct ClusterPairs {
-  /// A cluster as both sides can name it.
+  /// A cluster with the keys by which it is matched.
   private struct Entry {
     let cluster: Cluster
-    /// As the run calls it, without what of its path is this side's alone.
+    /// The name to show, without the path prefix of its side.
     let shown: String
-    /// As its documents call it.
+    /// The name in the cluster's own files.
     let own: String
-    /// Of its first file, below what was given; empty where that is the file itself.
+    /// The path of its first file, relative to the side's root. It is empty if the root is that
+    /// file.
     let path: String
   }
 
-  /// Two that are one cluster, or one that the other side has not, under the name to show.
+  /// The matched clusters. `before` or `after` is `nil` if only one side has the cluster.
   private(set) var pairs: [(name: String, before: Cluster?, after: Cluster?)] = []
 
   init(_ base: Comparison.Side, _ head: Comparison.Side) {
@@ -29,13 +29,13 @@ struct ClusterPairs {
       let former = entry.cluster.stated.formerName?.prefix { $0 != " " }
       return "\(entry.path)\0\(former.map(String.init) ?? entry.own)"
     }
-    // One beside one is what the user means to compare, whatever they are called.
+    // If each side has a single cluster, the user means to compare them whatever their names.
     if pairs.isEmpty, old.count == 1, new.count == 1 { match(&old, &new) { _ in "" } }
     pairs += new.map { ($0.shown, nil, $0.cluster) }
     pairs += old.map { ($0.shown, $0.cluster, nil) }
   }
 
-  /// Pairs those with the same key, in their order, and takes them out.
+  /// Pairs the entries that have equal keys, in order, and removes them.
   private mutating func match(
     _ old: inout [Entry], _ new: inout [Entry], by key: (Entry) -> String
   ) {
@@ -62,8 +62,8 @@ struct ClusterPairs {
     }
   }
 
-  /// A name and what a run adds to it: ` (path)`, of one of the cluster's files or of a folder that
-  /// holds one, and ` #2` where even those are the same.
+  /// Splits a name from the suffix that makes it unique: ` (path)` for one of the cluster's files
+  /// or directories, and ` #2` if even the paths are equal.
   private static func split(
     _ name: String, _ paths: [String]
   ) -> (own: String, mark: (path: String, number: String)?) {
@@ -87,7 +87,7 @@ struct ClusterPairs {
     return rest.hasSuffix(" (.)") ? (String(rest.dropLast(4)), (".", number)) : (name, nil)
   }
 
-  /// A path below what was given.
+  /// Returns a path relative to `root`.
   private static func below(_ root: String, _ path: String) -> String {
     if path == root { return "" }
     let folder = root == "/" ? root : root + "/"

@@ -5,13 +5,13 @@ package import Reporting
 internal import Rules
 internal import Syntax
 
-/// Compares two descriptions, cluster by cluster.
+/// Compares two sets of inputs, cluster by cluster.
 package struct Comparison {
-  /// One side of it.
+  /// The base or the head of a comparison.
   package struct Side {
     package let reading: Reading
     package let report: CheckReport
-    /// What the names of its paths begin with, and the other side's do not.
+    /// The path prefix that distinguishes this side's files from the other's.
     let root: String
     let settings: RuleSettings
 
@@ -26,7 +26,7 @@ package struct Comparison {
   private let base: Side
   private let head: Side
 
-  /// What changed from `base` to `head`.
+  /// Returns the changes from `base` to `head`.
   package static func report(from base: Side, to head: Side) -> DiffReport {
     Comparison(base: base, head: head).report()
   }
@@ -129,8 +129,8 @@ package struct Comparison {
 
   // MARK: Findings
 
-  /// Findings of one side without their like on the other. A finding of the same rule that says
-  /// something else now is neither new nor gone, unless it is more severe.
+  /// Returns the findings that only one side has. A finding of the same rule with another message
+  /// is neither new nor resolved, unless it is more severe.
   private func findings(
     _ before: String?, _ after: String?
   ) -> (fresh: [DiffReport.Remark], gone: [DiffReport.Remark]) {

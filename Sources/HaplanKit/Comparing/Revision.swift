@@ -4,10 +4,10 @@ package import Settings
 internal import Syntax
 internal import SystemCalls
 
-/// Reads the files of a git revision, through git; the work tree is left alone.
+/// Reads the files of a git revision by running git, without touching the work tree.
 package enum Revision {
-  /// The two ends of `A..B`, of `A...B` (from where they parted), or of `A` and the work tree
-  /// (`nil`).
+  /// Resolves `A..B`, `A...B` (whose base is the merge base) or `A` to commits. For `A` alone,
+  /// `head` is `nil`, which means the work tree.
   package static func ends(of range: String) throws(Refusal) -> (base: String, head: String?) {
     guard let dots = range.firstRange(of: "..") else {
       return (try commit(range), nil)
@@ -22,10 +22,10 @@ package enum Revision {
     return (String(decoding: parted.prefix { $0 > 0x20 }, as: UTF8.self), head)
   }
 
-  /// git's name for a tree with nothing in it.
+  /// The hash of git's empty tree.
   private static let emptyTree = "4b825dc642cb6eb9a060e54bf8d69288fbee4904"
 
-  /// A repository without a commit has nothing at HEAD.
+  /// Resolves a revision to a hash. In a repository without commits, HEAD is the empty tree.
   private static func commit(_ name: String) throws(Refusal) -> String {
     if name == "HEAD", (try? git(["rev-parse", "--verify", "--quiet", "HEAD"])) == nil,
       (try? git(["symbolic-ref", "--quiet", "HEAD"])) != nil
@@ -38,8 +38,8 @@ package enum Revision {
     return String(decoding: hash.prefix { $0 > 0x20 }, as: UTF8.self)
   }
 
-  /// The files below these paths (all below the current folder where there is none), as inputs of a
-  /// walk, and their texts. Each input has the `.haplan.yaml` of the same revision.
+  /// Returns the files under these paths (default: the current directory) as scanned inputs, and
+  /// their contents. Each input uses the `.haplan.yaml` of the same revision.
   package static func inputs(
     of commit: String, below paths: [String], configuration choice: ConfigurationChoice
   ) throws(Refusal) -> (list: InputList, texts: [String: [UInt8]]) {
@@ -49,7 +49,7 @@ package enum Revision {
     var list = InputList()
     for line in tree.split(separator: 0) {
       guard let tab = line.firstIndex(of: UInt8(ascii: "\t")) else { continue }
-      // mode, kind, hash, size: links and modules are left out.
+      // The fields are mode, type, hash and size. Symlinks and submodules are skipped.
       let fields = line[..<tab].split(separator: UInt8(ascii: " "))
       guard fields.count == 4, fields[0].starts(with: "100".utf8),
         let size = Int(String(decoding: fields[3], as: UTF8.self))
@@ -96,7 +96,7 @@ package enum Revision {
         || configuration.excludes(allOf: PathName.folder(of: file) ?? "/"))
   }
 
-  /// Returns the places in the repository where a config for these paths could be.
+  /// Returns the paths in the repository at which a config for these paths could be.
   private static func configurationPaths(above paths: [String]) throws(Refusal) -> [String] {
     let up = try git(["rev-parse", "--show-cdup"]).prefix { $0 > 0x20 }
     var finder = ConfigurationFinder(.none)
@@ -108,7 +108,7 @@ package enum Revision {
     }
   }
 
-  /// The bytes of objects, in one call.
+  /// Returns the contents of git objects, using a single git call.
   private static func contents(
     of hashes: [ArraySlice<UInt8>]
   ) throws(Refusal) -> [[UInt8]] {
@@ -118,7 +118,7 @@ package enum Revision {
     var blobs: [[UInt8]] = []
     var offset = 0
     while offset < answer.count {
-      // `<hash> blob <size>`, the bytes, a line break.
+      // Each object is a line `<hash> blob <size>`, the contents, and a line break.
       guard let end = answer[offset...].firstIndex(of: UInt8(ascii: "\n")),
         let word = answer[offset..<end].split(separator: UInt8(ascii: " ")).last,
         let size = Int(String(decoding: word, as: UTF8.self)), end + 1 + size <= answer.count
@@ -132,7 +132,7 @@ package enum Revision {
     return blobs
   }
 
-  /// What git prints; `silence`: what it means that git fails without a word.
+  /// Runs git and returns its output. `silence` is the error message if git fails without one.
   private static func git(
     _ words: [String], input: [UInt8] = [], silence: String? = nil
   ) throws(Refusal) -> [UInt8] {

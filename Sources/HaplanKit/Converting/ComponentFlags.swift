@@ -2,10 +2,10 @@ internal import ClusterModel
 internal import Reporting
 internal import Syntax
 
-/// The flags of components as a spec has them: those that all machines share, and each machine's own
-/// over them. What is not known still has to be filled in where the table depends on it.
+/// The component flags for a spec, split into those that all machines share and per-machine
+/// overrides. An unknown flag gets a placeholder if fault tolerance depends on it.
 struct ComponentFlags {
-  /// What a spec writes for a value that is not known.
+  /// The placeholder for an unknown value.
   static let unknown = "<unknown>"
 
   private var shared: [Component: [(key: String, value: String)]] = [:]
@@ -29,10 +29,10 @@ struct ComponentFlags {
     }
   }
 
-  /// The flags of every machine; `nil` for none.
+  /// Returns the flags that all machines share, or `nil` if there are none.
   func common(_ component: Component) -> JSONValue? { Self.map(shared[component] ?? []) }
 
-  /// The flags of one machine that others do not have; `nil` for none.
+  /// Returns the flags that are specific to one machine, or `nil` if there are none.
   func own(_ component: Component, on machine: String) -> JSONValue? {
     Self.map(own[component]?[machine] ?? [])
   }
@@ -70,7 +70,7 @@ struct ComponentFlags {
     return flags
   }
 
-  /// The flags on which figures of the table depend.
+  /// Returns the flags that affect the results of `table`.
   private static func tabled(_ component: Component) -> [String] {
     switch component {
     case .apiServer: ["etcd-servers"]
@@ -83,7 +83,7 @@ struct ComponentFlags {
     }
   }
 
-  /// What tells one member from another stands with the members.
+  /// Returns whether a flag identifies an etcd member, and so belongs under `members`.
   private static func isOfOneMachine(_ name: String, _ component: Component) -> Bool {
     component == .etcd
       && (name == "name" || name.hasSuffix("-urls") || name.hasPrefix("initial-"))

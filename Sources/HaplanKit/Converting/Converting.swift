@@ -2,9 +2,9 @@ package import ClusterModel
 internal import Reporting
 package import Syntax
 
-/// Writes what was read as haplan's own documents.
+/// Converts the clusters that were read to haplan specs.
 package enum Converting {
-  /// One YAML document for each cluster.
+  /// Returns one YAML document for each cluster.
   package static func yaml(_ reading: Reading) -> [UInt8] {
     yaml(of: reading.clusters, in: reading.files)
   }
@@ -16,7 +16,7 @@ package enum Converting {
     return Array(documents.joined(separator: "---\n").utf8)
   }
 
-  /// The one cluster as JSON; `nil` where there are several, for which JSON has no documents.
+  /// Returns the only cluster as JSON, or `nil` if there are several, which JSON cannot hold.
   package static func json(_ reading: Reading) -> [UInt8]? {
     guard reading.clusters.count <= 1 else { return nil }
     guard let cluster = reading.clusters.first else { return [] }

@@ -3,7 +3,7 @@ internal import Reporting
 internal import Syntax
 
 extension SpecBuilder {
-  /// The main etcd, and what stands beside it; `nil` where nothing is said of it.
+  /// The value of `etcd`, including its overrides, or `nil` if nothing is known about etcd.
   var etcd: JSONValue? {
     let etcd = cluster.etcd
     let flags = flags.common(.etcd)
@@ -26,7 +26,7 @@ extension SpecBuilder {
     return map.value
   }
 
-  /// As stated, else as the members stand.
+  /// Returns the stated topology, or else infers it from where the members run.
   private func topology(of etcd: EtcdCluster) -> String {
     if let stated = etcd.topology?.value { return stated.rawValue }
     let nodes = etcd.members.map { $0.node.map { cluster.nodes[$0].isControlPlane } }
@@ -45,7 +45,7 @@ extension SpecBuilder {
     map.add("name", member.name)
     var urls = (member.clientURLs + member.listenURLs).map(\.value).uniqued
     let node = member.node.map { cluster.nodes[$0] }
-    // An etcd machine's own address is known by its members alone.
+    // A spec can give the address of a dedicated etcd host only through its member.
     if urls.isEmpty, member.peerURLs.isEmpty, let node, !node.isControlPlane,
       let address = node.address
     {

@@ -3,12 +3,12 @@ internal import ClusterModel
 internal import Reporting
 internal import Syntax
 
-/// Writes a cluster as a haplan `Cluster` document that gives the same table.
+/// Builds a `Cluster` spec that has the same fault tolerance as a cluster.
 struct SpecBuilder {
   let cluster: Cluster
   private let sources: SpecSources
   let flags: ComponentFlags
-  /// What each API server lists, in their order.
+  /// The etcd endpoint policy of each API server.
   private let policies: [EndpointPolicy?]
 
   init(_ cluster: Cluster, _ sources: SpecSources) {
@@ -20,7 +20,6 @@ struct SpecBuilder {
     }
   }
 
-  /// The document.
   var document: JSONValue {
     var root = SpecMap()
     root.add("apiVersion", ClusterSchema.apiVersion)
@@ -61,7 +60,7 @@ struct SpecBuilder {
     return spec.value
   }
 
-  /// What is listed, and not known to be all that there is.
+  /// The value of `partial`: the lists that may be incomplete.
   private var partial: [String] {
     var partial: [String] = []
     let isNodesSilent =
@@ -73,7 +72,7 @@ struct SpecBuilder {
     {
       partial.append("members")
     }
-    // Where none of those that are known lets anybody through, nobody counts on others.
+    // If no known load balancer reaches an API server, no other load balancers are assumed.
     let isShut =
       !cluster.balancers.isEmpty
       && cluster.balancers.allSatisfy { backends(of: $0)?.isEmpty == true }
@@ -85,7 +84,7 @@ struct SpecBuilder {
     return partial
   }
 
-  /// What is listed as it was seen, and taken for all.
+  /// The value of `seen`: the lists that were observed and are assumed to be complete.
   private var seen: [String] {
     (cluster.controlPlaneBasis == .seen ? ["nodes"] : [])
       + (cluster.etcd.basis == .seen ? ["members"] : [])
@@ -145,7 +144,8 @@ struct SpecBuilder {
     return map.value
   }
 
-  /// The components that run on a node. A member beside it is told by its own `node`.
+  /// Returns the components that run on a node. etcd is always included, because a member's `node`
+  /// decides where it runs.
   private func runs(_ node: Node) -> [Component] {
     let names: [Component: [String]] = [
       .apiServer: cluster.apiServers.map(\.name),
@@ -162,7 +162,8 @@ struct SpecBuilder {
       })
   }
 
-  /// The kubelets' own way, as a balancer on each machine, where it is not that of all clients.
+  /// The kubelets' path to the API as a node-local load balancer, if it differs from that of other
+  /// clients.
   private var kubeletPath: [JSONValue] {
     guard let path = cluster.stated.kubeletPath?.value,
       cluster.endpointNode != nil || !cluster.balancers.isEmpty,
@@ -190,10 +191,10 @@ struct SpecBuilder {
     return map.value
   }
 
-  /// Those to which clients get: a spec has no words for what keeps them from the others. `nil`: all
-  /// API servers.
+  /// Returns the backends that clients can reach, or `nil` for all API servers. The others are
+  /// omitted, because a spec cannot express why they are unreachable.
   private func backends(of balancer: LoadBalancer) -> [Backend]? {
-    // A program that does not start leads nowhere.
+    // A load balancer that fails to start routes to no backend.
     if balancer.kubeVIP?.isRefused == true || balancer.mismatch != nil { return [] }
     let reached = cluster.apiServers(behind: balancer)
     guard case .stated(let backends, _) = balancer.backends else {
@@ -202,7 +203,8 @@ struct SpecBuilder {
     return backends.filter { $0.apiServer.map(reached.contains) ?? !$0.fact.isDisabled }
   }
 
-  /// A backend by its address; by its node's name where the balancer knows it only by a label.
+  /// Returns a backend's address, or its node's name if the load balancer refers to it only by a
+  /// label.
   private func backend(_ backend: Backend) -> String {
     let text = backend.text.value
     let parsed = HostPort.parse(text)
@@ -215,7 +217,7 @@ struct SpecBuilder {
     return parsed?.port.map { "\(node.name):\($0)" } ?? node.name
   }
 
-  // MARK: What only a spec says
+  // MARK: Values copied from a spec
 
   private static func copy(_ node: DataNode) -> JSONValue {
     switch node.kind {
@@ -234,6 +236,6 @@ struct SpecBuilder {
 }
 
 extension SpecMap {
-  /// A key whose value is an empty list, which says that there are none.
+  /// Adds a key with an empty list, which states that there are no items.
   mutating func addEmptyList(_ key: String) { entries.append((key, .list([]))) }
 }

@@ -2,8 +2,8 @@ internal import ClusterFormats
 internal import ClusterModel
 internal import Syntax
 
-/// The specs of haplan's own documents, from which is copied what nothing else says. Each file is
-/// parsed once, however many clusters stand in it.
+/// The specs among the inputs, for copying the values that the model does not keep as written. Each
+/// file is parsed once, however many clusters it holds.
 final class SpecSources {
   private let files: [SourceFile]
   private var specs: [FileID: [DataNode]] = [:]
@@ -11,7 +11,8 @@ final class SpecSources {
 
   init(_ files: [SourceFile]) { self.files = files }
 
-  /// What the cluster's own spec has under a key; where several are one cluster, the first that has it.
+  /// Returns the value of a key in the cluster's spec. If several specs were merged, the first that
+  /// has the key wins.
   func value(_ key: String, of cluster: Cluster) -> DataNode? {
     let all = cluster.files.map(specs(in:))
     return places[cluster.anchor]?[key] ?? all.lazy.joined().compactMap { $0[key] }.first

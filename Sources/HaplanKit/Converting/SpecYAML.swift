@@ -1,13 +1,13 @@
 internal import Reporting
 internal import Syntax
 
-/// A mapping that takes only what there is.
+/// An ordered mapping that omits missing and empty values.
 struct SpecMap {
   var entries: [(key: String, value: JSONValue)] = []
 
   init() {}
 
-  /// Adds a key; nothing for `nil` and for empty collections.
+  /// Adds a key, unless its value is `nil` or an empty collection.
   mutating func add(_ key: String, _ value: JSONValue?) {
     if let value, !value.isEmpty { entries.append((key, value)) }
   }
@@ -17,18 +17,18 @@ struct SpecMap {
   var value: JSONValue { .object(entries) }
 }
 
-/// Writes values as block YAML that reads back as the same.
+/// Writes values as block YAML that parses back to the same values.
 struct SpecYAML {
   private(set) var text = ""
 
-  /// A document whose root is a mapping.
+  /// Writes a document whose root is a mapping.
   init(_ root: JSONValue) {
     if case .object(let entries) = root { write(entries, indent: 0) }
   }
 
   private mutating func write(_ entries: [(key: String, value: JSONValue)], indent: Int) {
     for (index, entry) in entries.enumerated() {
-      // The first key of an item stands behind its dash.
+      // The first key of a list item follows its dash on the same line.
       if index > 0 || !text.hasSuffix("- ") { text += String(repeating: " ", count: indent) }
       text += "\(YAMLText.scalar(entry.key, inFlow: false)):"
       writeBehindKey(entry.value, indent: indent)

@@ -3,10 +3,11 @@ internal import FaultTolerance
 package import Reporting
 internal import Syntax
 
-/// Finds the fewest changes for every cluster that was read.
+/// Finds the fewest changes that make each cluster survive the requested failures.
 package enum Improving {
-  /// `asked` is what to survive; where it is empty, what each cluster promises, else any one machine
-  /// and any one domain. Throws where a class of failures is none of any cluster.
+  /// Returns the report for `improve`. If `asked` is empty, the goals are each cluster's
+  /// requirements, or else any one machine and any one failure domain. Throws if `asked` names a
+  /// failure-domain type that no cluster has.
   package static func report(
     of reading: Reading, surviving asked: [Requirements.Survive]
   ) throws(Refusal) -> ImproveReport {
@@ -24,7 +25,7 @@ package enum Improving {
       clusters: reading.clusters.map { entry(Assessment($0), asked) }, files: reading.files)
   }
 
-  /// The answer for one cluster.
+  /// Returns the recommendation for one cluster.
   package static func answer(
     for cluster: Cluster, surviving asked: [Requirements.Survive]
   ) -> ImproveReport.Answer {
@@ -34,7 +35,7 @@ package enum Improving {
   private static func entry(
     _ described: Assessment, _ asked: [Requirements.Survive]
   ) -> ImproveReport.Entry {
-    // What programs refuse is mended by another command.
+    // Startup failures are for `check --fix` to resolve, so they are assumed to be fixed.
     let supposed = described.cluster.isControlPlaneComplete ? described.withSupposition : nil
     let assessment = described.mended ?? supposed?.assessment ?? described
     func spoken(_ goals: [Requirements.Survive]) -> [String] {
@@ -92,7 +93,7 @@ package enum Improving {
     return entry(.change(improvement, best, next: improvement.next), goals)
   }
 
-  /// What etcd needs, where it is all that is known.
+  /// Returns advice for an input that describes only an etcd cluster that tolerates no failure.
   private static func furtherVoters(_ cluster: Cluster) -> String {
     let etcd = cluster.etcd
     let isAlone = cluster.controlPlaneNodes.isEmpty && cluster.invocations(of: .apiServer).isEmpty
@@ -100,7 +101,8 @@ package enum Improving {
       ? " With 3 voting members, etcd would survive the loss of any 1." : ""
   }
 
-  /// What it takes to survive any one domain, where nobody says whether it is.
+  /// Returns the changes needed to survive any one failure domain, if it is unknown whether the
+  /// cluster does.
   private static func openQuestion(_ assessment: Assessment) -> Improvement? {
     guard assessment.standing == .open else { return nil }
     let level = assessment.cluster.mainLevel ?? "zone"
@@ -110,7 +112,7 @@ package enum Improving {
     return assessment.goals(asking: [one]).map { Improvement(assessment.cluster, $0) }
   }
 
-  /// The first goal of which it is not known whether it is met.
+  /// Returns an `unknown` answer for the first goal that cannot be evaluated.
   private static func unknown(
     _ goals: [Requirements.Survive], _ assessment: Assessment
   ) -> ImproveReport.Answer? {

@@ -5,9 +5,9 @@ internal import Folding
 package import Reporting
 internal import Syntax
 
-/// Says what was read, as what, and what is missing.
+/// Reports which files were read, their formats, and which facts are missing.
 package enum Accounting {
-  /// The report of `inputs`.
+  /// Returns the report for `inputs`.
   package static func report(of reading: Reading) -> InputsReport {
     let index = PartIndex(reading)
     let ours = reading.inputs.filter { $0.isRecognised || index.readers[$0.file.id] != nil }
@@ -136,7 +136,7 @@ package enum Accounting {
     return .init(about: "file", fact: "value", message: what, hint: nil, span: mark.span)
   }
 
-  /// Flags whose values are not known, and sets that are cut short.
+  /// Returns the flags whose values are unknown, and an entry if the flag set may be incomplete.
   private static func unknownFlags(_ set: FlagSet) -> [InputsReport.Gap] {
     var gaps = set.flags.compactMap { flag -> InputsReport.Gap? in
       guard case .unknown(let reason) = flag.value, set.style != .derived else { return nil }
@@ -154,9 +154,9 @@ package enum Accounting {
     return gaps
   }
 
-  // MARK: Why
+  // MARK: Detection reasons
 
-  /// `Cluster of kops.k8s.io/v1alpha2`, each once, at most four.
+  /// Returns up to four distinct object kinds, such as `Cluster in kops.k8s.io/v1alpha2`.
   private static func kinds(of file: SourceFile) -> [String] {
     let documents = FormatInput(file).outline.documents.filter { !$0.kind.isEmpty }
     let kinds = documents.map { document in

@@ -2,13 +2,13 @@ internal import ClusterModel
 internal import Reporting
 internal import Syntax
 
-/// Every fact of a part, in a form for people: what, the value, and where it stands.
+/// The facts of a fragment in readable form, each with a name, a value and a location.
 struct PartFactList {
   private(set) var facts: [InputsReport.Fact] = []
 
   private let machine: String?
 
-  /// `machine` is what the part's machine is called, where it has one.
+  /// `machine` is the name of the fragment's machine, if it has one.
   init(_ part: ClusterPart, machine: String?) {
     self.machine = machine
     add("name", part.name)

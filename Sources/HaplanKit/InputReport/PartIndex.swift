@@ -1,12 +1,12 @@
 internal import ClusterModel
 package import Syntax
 
-/// What was read, by file.
+/// The fragments and clusters of a run, indexed by file.
 package struct PartIndex {
   private(set) var parts: [FileID: [ClusterPart]] = [:]
-  /// The files with which a file was read, as a unit with its environment file.
+  /// The files that include each file, such as the unit that includes an environment file.
   package private(set) var readers: [FileID: [FileID]] = [:]
-  /// The names of the clusters that a file says something of.
+  /// The names of the clusters that each file belongs to.
   private(set) var clusters: [FileID: [String]] = [:]
 
   package init(_ reading: Reading) {

@@ -8,9 +8,9 @@ internal import Settings
 internal import Syntax
 internal import SystemCalls
 
-/// Judges what was read.
+/// Runs the rules on the clusters that were read.
 package enum Checking {
-  /// The report of `check`.
+  /// Returns the report for `check`.
   package static func report(of reading: Reading, options: Options) -> CheckReport {
     let settings = RuleSettings(options, reading)
     let rules =
@@ -48,8 +48,8 @@ package enum Checking {
     return report
   }
 
-  /// Nothing is said of places that are read otherwise than they are meant. No edit of their file is sure,
-  /// nor one elsewhere that follows from it, or that is somebody's choice.
+  /// Removes the findings in spans that parse differently than intended. Of the remaining fixes,
+  /// only safe ones that involve no such file are kept.
   private static func sure(_ findings: [Finding], _ misread: [Span]) -> [Finding] {
     let files = Set(misread.map(\.file))
     if files.isEmpty { return findings }
@@ -65,7 +65,8 @@ package enum Checking {
     }
   }
 
-  /// Takes out what the inputs accept, and adds what they accept in vain.
+  /// Removes the findings that comments suppress, and adds findings for faulty or unused
+  /// suppressions.
   private static func accept(
     _ findings: inout [Finding], _ reading: Reading, _ settings: RuleSettings,
     _ profiles: [FileID: Profile]
@@ -91,7 +92,7 @@ package enum Checking {
     return review.accepted.map { ($0.finding, isInSource: true, $0.reason) }
   }
 
-  /// What there is to say of one cluster.
+  /// Returns the findings and the summary of one cluster.
   private static func judge(
     _ cluster: Cluster, _ rules: [any Rule.Type], of reading: Reading, _ settings: RuleSettings,
     illustrative: Set<FileID>
@@ -118,13 +119,14 @@ package enum Checking {
     )
   }
 
-  /// The problems of the inputs, as reports show them.
+  /// Returns the problems with the inputs, for use in a report.
   package static func problems(of reading: Reading) -> ProblemReport {
     ProblemReport(problems: reading.problems, files: reading.files)
   }
 
-  /// Findings on a file are said once, though several clusters stand in it, and none of a line
-  /// that its program refuses: that is the mistake. Of a file of long lines it says nothing.
+  /// Deduplicates file-level findings, which repeat if a file holds several clusters. Also drops
+  /// findings on a line that has an input problem, which is the real mistake, unless the two are
+  /// far apart on a long line.
   private static func withoutRepeats(_ findings: [Finding], _ reading: Reading) -> [Finding] {
     var seen: [String: Set<Span>] = [:]
     let refused = reading.problems.compactMap(\.problem.span)
@@ -140,8 +142,8 @@ package enum Checking {
     }
   }
 
-  /// The rules that warn, under the strictest profile, of files that are not written yet and will
-  /// stand in a folder of their own: by path.
+  /// Checks generated files with the strictest profile before they are written to a directory of
+  /// their own. Returns the rules that report a warning or an error, by path.
   package static func warnings(
     inDrafts drafts: [(path: String, text: String)]
   ) -> [String: Set<String>] {

@@ -3,8 +3,9 @@ internal import Syntax
 internal import SystemCalls
 
 extension Configuration {
-  /// The configuration of the first input, which decides what holds for a whole run; `nil` where there
-  /// is none, or where it cannot be read: reading the input says so.
+  /// Returns the config of the first input, which supplies run-wide settings such as `fail-on`.
+  /// Returns `nil` if there is none or if it is invalid, which is reported when the inputs are
+  /// read.
   package static func ofRun(_ options: Options) -> Configuration? {
     let first = options.paths.first { $0 != "-" && !$0.hasPrefix("live:") } ?? "."
     var finder = ConfigurationFinder(options.configuration)

@@ -3,13 +3,13 @@ internal import ClusterModel
 internal import Rules
 internal import Syntax
 
-/// Turns a rule's changes into the exact edits of the format that stated the fact.
+/// Converts a rule's abstract changes into text edits in the format of the affected file.
 struct EditBuilder {
   let cluster: Cluster
   let files: [SourceFile]
   private let configs = BalancerConfigs()
 
-  /// The edits of a fix, in order; empty where the format cannot carry one of its changes.
+  /// Returns the edits for a fix in order, or none if the format cannot express one of its changes.
   func edits(of fix: Fix) -> [TextEdit] {
     var edits: [TextEdit] = []
     var removals: [Int: Set<String>] = [:]
@@ -51,8 +51,8 @@ struct EditBuilder {
     }
   }
 
-  /// A command line may have words from environment files; they go from there. Other sets that
-  /// stand in several files are left alone.
+  /// Returns the edits that remove flags. A command line's flags may be in environment files, and
+  /// are removed there. Returns `nil` for any other flag set that spans several files.
   private func removal(of names: Set<String>, from set: FlagSet) -> [TextEdit]? {
     let homes = Set(set.flags.filter { names.contains($0.name) }.map(\.nameSpan.file)).sorted()
     guard
@@ -69,8 +69,8 @@ struct EditBuilder {
     return edits
   }
 
-  /// Where a further flag goes: a unit's own text, though some of its flags stand in environment
-  /// files; fields stand beside their like.
+  /// Returns the location for a new flag: next to similar fields, or else at the flag set's anchor.
+  /// For a unit, that is the unit file, even if other flags come from environment files.
   private func placeOfNew(in set: FlagSet) -> Span {
     guard case .namedFields = set.style else { return set.anchor }
     return set.flags.last { $0.nameSpan != $0.valueSpan }?.valueSpan ?? set.anchor

@@ -11,22 +11,24 @@ internal import SystemCalls
   internal import Darwin
 #endif
 
-/// The inputs of a run, and the files beside them that formats ask for: each is read once and keeps
-/// its number. Inputs may be read by several threads; a file that is none of them gets its number only
-/// when all inputs before the one that asks are read, so that numbers do not depend on the threads.
+/// The inputs of a run, and the companion files that formats request. Each file is read once and
+/// keeps its ID.
+///
+/// Inputs are read on several threads. To keep IDs deterministic, a companion gets its ID only
+/// after all inputs before the requesting one have been read.
 final class FileCache: @unchecked Sendable {
   private let lock = UnsafeMutablePointer<pthread_mutex_t>.allocate(capacity: 1)
   private let hasTurn = UnsafeMutablePointer<pthread_cond_t>.allocate(capacity: 1)
   private(set) var files: [SourceFile]
-  /// Made when somebody first asks.
+  /// The index of each file by path, or `nil` for a file that could not be read.
   private lazy var byPath: [String: Int?] = Dictionary(
     files.indices.map { (files[$0].path, $0) }, uniquingKeysWith: { _, last in last })
-  /// By input: whether it is read to its end.
+  /// Whether each input has been read completely.
   private var isRead: [Bool]
   private var firstUnread = 0
-  /// Texts in place of what stands on disk.
+  /// The contents that replace those on disk, by path.
   private let texts: [String: [UInt8]]
-  /// Whether `texts` is all that there is.
+  /// Whether `texts` holds all files, so that the disk is never read.
   private let isClosed: Bool
   /// The Terraform modules of the inputs. They span files, so they are read first and only once.
   fileprivate private(set) var terraform: TerraformWorkspace?
@@ -49,7 +51,8 @@ final class FileCache: @unchecked Sendable {
     lock.deallocate()
   }
 
-  /// Gives `read` the files beside one input; `nil`: beside a file that is read after all inputs.
+  /// Calls `read` with access to the companions of an input. `input` is `nil` for a file that is
+  /// read after all inputs.
   func withCompanions<Result>(of input: Int?, _ read: (any Companions) -> Result) -> Result {
     let result = read(CompanionFiles(cache: self, input: input ?? isRead.count))
     guard let input else { return result }
@@ -61,7 +64,7 @@ final class FileCache: @unchecked Sendable {
     return result
   }
 
-  /// The file of a path, for the input that asks.
+  /// Returns the file at a path, on behalf of the input with this index.
   fileprivate func file(_ path: String, for input: Int) -> SourceFile? {
     pthread_mutex_lock(lock)
     defer { pthread_mutex_unlock(lock) }
@@ -76,17 +79,17 @@ final class FileCache: @unchecked Sendable {
     return add(path, bytes)
   }
 
-  /// The bytes that stand for a path.
+  /// Returns the contents of a path, from `texts` or from disk.
   func bytes(of path: String) throws(System.Failure) -> [UInt8] {
     if let text = texts[path] { return text }
     if isClosed { throw System.Failure(message: "is not one of the files being compared") }
-    // Nobody may ever write to a named pipe, and a device may never end.
+    // Reading a named pipe can block forever, and a device may never end.
     if System.kind(of: path) == .other { throw System.Failure(message: "is not a regular file") }
     let bytes = try System.read(path, limit: SyntaxLimits.fileBytes)
     return TextEncoding.utf8(bytes) ?? bytes
   }
 
-  /// Takes a file in under the next number; no input may be read meanwhile.
+  /// Adds a file with the next ID. No input may be read concurrently.
   func add(_ path: String, _ bytes: [UInt8]) -> SourceFile {
     let file = SourceFile(id: FileID(UInt32(files.count)), path: path, bytes: bytes)
     byPath[path] = files.count
@@ -119,7 +122,7 @@ final class FileCache: @unchecked Sendable {
   }
 }
 
-/// What one input gets to see of the cache.
+/// One input's view of the cache.
 private final class CompanionFiles: Companions {
   private let cache: FileCache
   private let input: Int

@@ -6,34 +6,34 @@ internal import Settings
 internal import Syntax
 internal import SystemCalls
 
-/// What became of one input.
+/// The result of reading one input file.
 struct FileReading: Sendable {
   let file: SourceFile
   let origin: InputList.Origin
   var documents: [Document] = []
-  /// What a template says before it is rendered: it counts only where nothing else says anything.
+  /// The documents of an unrendered template. They are used only if no other file has facts.
   var unrendered: [Document] = []
   var problems: [InputProblem] = []
-  /// What was left out, and why.
+  /// The notes about content that was skipped.
   var notes: [String] = []
-  /// Why the file was left out of a walk; `nil` where it was not.
+  /// The reason why a scanned file was skipped, or `nil` if it was not.
   var skipReason: String?
-  /// Whether no format knows the file, though the user named it.
+  /// Whether the user named the file, but it has no supported format.
   var isForeign = false
-  /// Whether such a file has nothing wrong but that.
+  /// Whether an unsupported file is otherwise well formed.
   var isSound = false
   /// The limit that the file's path and content put on the authority of its facts.
   var limit = Authority.observed
   var backup: BackupMarker?
-  /// The files beside it that it was read with.
+  /// The companion files that were read with this one.
   var readWith: Set<FileID> = []
-  /// Whether it is one of haplan's files at all: read, broken or skipped.
+  /// Whether the file counts as an input, because it was read, had problems, or was skipped.
   var isRecognised = false
   /// The webhooks and related objects in the file. They count only once they are placed in a cluster.
   var objects = ClusterObjects()
   var objectProblems: [InputProblem] = []
 
-  /// Reads the inputs, several at a time.
+  /// Reads the inputs in parallel.
   static func read(
     _ inputs: [InputList.Input], uses: [FileID: Declarations.Use] = [:], options: Options,
     cache: FileCache
@@ -48,7 +48,7 @@ struct FileReading: Sendable {
     return readings
   }
 
-  /// Reads the files that specs name as their sources and that are no inputs.
+  /// Reads the files that specs list under `sources`, unless they are already inputs.
   static func readSources(_ readings: inout [FileReading], cache: FileCache) {
     var known = Set(readings.map(\.file.path))
     for index in readings.indices {
@@ -68,8 +68,8 @@ struct FileReading: Sendable {
     }
   }
 
-  /// Reads what the first page of a repository shows as somebody has it read who names it: where no file says
-  /// anything, its machines are those that the repository is about.
+  /// Reads the top-level README as if it had been passed by name, if no config file has any facts.
+  /// Its machines are then presumably the ones that the repository is about.
   private static func readFrontPage(_ readings: inout [FileReading], cache: FileCache) {
     if readings.contains(where: { $0.limit != .documentation && !$0.documents.isEmpty }) { return }
     let index = readings.firstIndex { reading in
@@ -107,7 +107,7 @@ struct FileReading: Sendable {
     return merged ?? reading(nil)
   }
 
-  /// Reads one input; what is a problem depends on whether the user named the file.
+  /// Reads one input. Which issues count as problems depends on whether the user named the file.
   private static func read(
     _ input: InputList.Input, isStrict: Bool, isFront: Bool = false, use: Declarations.Use? = nil,
     groups: DeclaredGroups? = nil, companions: any Companions
@@ -115,7 +115,7 @@ struct FileReading: Sendable {
     var reading = FileReading(file: input.file, origin: input.origin, backup: input.copy)
     let isNamed = input.origin == .named || isStrict
     if let problem = unreadable(input.file) {
-      // A few bytes of another encoding leave a document of ours what it is meant to be.
+      // A few invalid bytes must not hide a file that is clearly config.
       if isNamed || Formats.isCertain(FormatInput(input.file)) {
         reading.problems = [problem]
         reading.isRecognised = true
@@ -134,7 +134,7 @@ struct FileReading: Sendable {
       let isRecognised = result.isRecognised
       result = Formats.readPage(formatInput, result)
       if isFront {
-        // Commands alone show how it is done, and what was down then may be up.
+        // Commands alone are only a how-to, and an outage shown in a README may be long over.
         result.parts.removeAll { part in
           !isRecognised && !part.isLive && !part.isWhole
             || part.nodes.contains { Placeholder.isUnknown($0.name) }
@@ -142,7 +142,7 @@ struct FileReading: Sendable {
         for index in result.parts.indices { result.parts[index].stated.outages = nil }
       }
     }
-    // What reads objects refuses the whole file, what reads lines takes such a byte in a comment.
+    // YAML and JSON parsers reject invalid UTF-8, but line-based programs accept it in comments.
     if result.isRecognised || !result.problems.isEmpty, let wrong = wrongByte(in: input.file),
       !result.problems.isEmpty || formatInput.outline.hasObjects && Formats.isCertain(formatInput)
     {
@@ -180,7 +180,7 @@ struct FileReading: Sendable {
     if let template = result.template {
       reading.isRecognised = true
       if isNamed {
-        // What else looks wrong may be right once it is rendered.
+        // Any other problem may disappear once the template is rendered.
         reading.problems = [template]
       } else {
         reading.skipReason = encrypted == nil ? "templated" : "encrypted"
@@ -213,7 +213,7 @@ struct FileReading: Sendable {
     if problems.count < count { notes.append("this example has placeholders to fill in") }
   }
 
-  /// Whether a file is saved output of `haplan check`, whose excerpts are not config.
+  /// Returns whether a file is saved output of `haplan check`, whose excerpts are not config.
   private static func isSavedReport(_ file: SourceFile) -> Bool {
     ["error[", "warning[", "note["].contains { file.bytes.starts(with: $0.utf8) }
       && ByteSearch.contains(" --> ", in: file.bytes)
@@ -244,7 +244,7 @@ struct FileReading: Sendable {
       ? .sample : .observed
   }
 
-  /// Whether somebody noted what to type among other things, in a text without an ending of its own.
+  /// Returns whether a file without an extension or a shebang holds notes with shell commands.
   private static func hasCommands(_ file: SourceFile) -> Bool {
     !file.name.contains(".") && !file.bytes.starts(with: "#!".utf8)
       && file.lines.contains { line in
@@ -254,7 +254,7 @@ struct FileReading: Sendable {
 
   private static let commands = ["systemctl ", "sudo ", "yum ", "dnf ", "apt ", "apt-get ", "vi "]
 
-  /// Whether jobs stand in a file: what their scripts write and start is there for a test.
+  /// Returns whether a file defines CI or batch jobs, whose scripts only set up test clusters.
   private static func isOfJob(_ input: FormatInput) -> Bool {
     let kinds = ["Job", "CronJob", "Workflow", "Task", "Pipeline"]
     return PathClassifier.isPipeline(input.file.path)
@@ -263,7 +263,7 @@ struct FileReading: Sendable {
           || kinds.contains { input.outline.has(kind: $0) })
   }
 
-  /// Whether sops has encrypted what stands on the line of a place.
+  /// Returns whether the line at a location has a value that sops encrypted.
   private static func isEncrypted(_ place: Span, in file: SourceFile) -> Bool {
     let start = min(Int(place.start), file.bytes.count)
     let first = file.bytes[..<start].lastIndex(of: 0x0A).map { $0 + 1 } ?? 0
@@ -271,8 +271,8 @@ struct FileReading: Sendable {
     return ByteSearch.contains("ENC[AES256_GCM", in: line)
   }
 
-  /// Why a file of a walk is a template: by its name, or because it is broken where something is to be
-  /// filled in.
+  /// Returns a problem if a scanned file is a template, based on its path or on a syntax error at a
+  /// template expression.
   private static func template(_ input: FormatInput, _ result: ReadResult) -> InputProblem? {
     let isInTemplates = PathClassifier.isInTemplateDirectory(input.file.path)
     let place =
@@ -285,7 +285,8 @@ struct FileReading: Sendable {
     return place.map { InputProblem("this file is a template; render it first", $0) }
   }
 
-  /// Whether it lies in the `templates` of a Helm chart, all of which Helm fills in.
+  /// Returns whether a file is in the `templates` directory of a Helm chart, where every file is a
+  /// template.
   private static func isOfChart(_ path: String) -> Bool {
     let folders = PathName.foldersUp(from: PathName.folder(of: path) ?? ".")
     guard let folder = folders.first(where: { PathName.base($0) == "templates" }) else {
@@ -294,7 +295,7 @@ struct FileReading: Sendable {
     return System.kind(of: "\(PathName.folder(of: folder) ?? ".")/Chart.yaml") == .file
   }
 
-  /// Why bytes are no text at all.
+  /// Returns a problem if a file is empty, binary, or haplan's own config.
   private static func unreadable(_ file: SourceFile) -> InputProblem? {
     if ConfigurationFinder.isName(file.name) {
       return InputProblem("this is haplan's own config file, not a cluster config", nil)
@@ -312,8 +313,7 @@ struct FileReading: Sendable {
     return InputProblem("the file \(what)", Span(file.id, offset, offset + 1))
   }
 
-  /// The first byte that is not UTF-8. Programs that read line by line take such in comments; YAML
-  /// and JSON are refused.
+  /// Returns a problem for the first byte that is not valid UTF-8.
   private static func wrongByte(in file: SourceFile) -> InputProblem? {
     guard let offset = firstInvalidUTF8(file.bytes) else { return nil }
     let byte = String(file.bytes[offset], radix: 16, uppercase: true)
@@ -322,7 +322,7 @@ struct FileReading: Sendable {
   }
 
   private static func firstInvalidUTF8(_ bytes: [UInt8]) -> Int? {
-    // One pass that is nearly free for ASCII; the slow one runs only where it fails.
+    // Validation is nearly free for ASCII. The slow search runs only if it fails.
     if ByteSearch.isASCII(bytes) || String(validating: bytes, as: UTF8.self) != nil {
       return nil
     }
@@ -338,8 +338,8 @@ struct FileReading: Sendable {
     }
   }
 
-  /// What is wrong with a named file that no format knows: broken text, or a template; `nil` where it
-  /// is something else.
+  /// Returns the problem with a named file in no supported format, such as a syntax error or
+  /// template syntax. Returns `nil` if the file is simply unrelated.
   private static func foreign(_ input: FormatInput) -> InputProblem? {
     if let problem = wrongByte(in: input.file) { return problem }
     if let place = TemplateScan.firstControlFlow(in: input.file) {
@@ -358,7 +358,7 @@ struct FileReading: Sendable {
     } ?? problem
   }
 
-  /// Where a spec of ours begins that does not say so.
+  /// Returns the location of `kind` in a spec or plan request that has no `apiVersion`.
   private static func unversioned(_ input: FormatInput) -> Span? {
     guard input.contains("kind"), let root = input.documents.documents.first?.root,
       root.kind == .mapping, root["apiVersion"] == nil, let kind = root["kind"],
@@ -367,7 +367,8 @@ struct FileReading: Sendable {
     return kind.span
   }
 
-  /// Whether the file is meant to be YAML or JSON, by its name or by what Kubernetes objects have.
+  /// Returns whether a file is probably meant to be YAML or JSON, based on its name or an
+  /// `apiVersion` key.
   private static func looksLikeDocument(_ input: FormatInput) -> Bool {
     let name = input.file.name.lowercased()
     if ProgramSource.isName(input.file.name) { return false }
@@ -377,6 +378,6 @@ struct FileReading: Sendable {
 }
 
 extension Span {
-  /// The place where it begins.
+  /// The empty span at the start of this one.
   fileprivate var head: Span { Span(file, Int(start), Int(start)) }
 }

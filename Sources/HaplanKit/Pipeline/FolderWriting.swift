@@ -2,28 +2,27 @@ package import Reporting
 internal import Syntax
 internal import SystemCalls
 
-/// Writes files into a folder: a new one whole or not at all, each file of one that is there
-/// whole or not at all.
+/// Writes files into a directory. A new directory is created atomically. In an existing one, each
+/// file is written atomically.
 package struct FolderWriting {
   package let path: String
   private let files: [(path: String, text: String)]
-  /// Files that stay beside those written, and that a reading of the folder sees too.
+  /// The other files in the directory, which a later scan will also read.
   package private(set) var others: [String] = []
 
-  /// How many names a message has.
+  /// The maximum number of names in a message.
   private static let mostNamed = 5
 
-  /// `files` by their paths below the folder.
+  /// The paths in `files` are relative to the directory.
   package init(_ path: String, _ files: [(path: String, text: String)]) {
     self.path = path
     self.files = files
   }
 
-  /// Every path that `write` makes.
+  /// The paths that `write` creates.
   package var paths: [String] { files.map { "\(path)/\($0.path)" } }
 
-  /// Writes. What is there and says something else stays, and is a refusal, unless it may be
-  /// overwritten.
+  /// Writes the files. Unless `overwriting` is set, throws if one exists with different contents.
   package mutating func write(overwriting: Bool) throws(Refusal) {
     do throws(System.Failure) {
       guard let kind = System.kind(of: path) else { return try makeNew() }
@@ -43,13 +42,13 @@ package struct FolderWriting {
     }
   }
 
-  /// `a, b, c and 2 more`.
+  /// Returns a shortened list of names, such as `a, b, c and 2 more`.
   package static func named(_ names: [String]) -> String {
     let first = names.prefix(mostNamed).joined(separator: ", ")
     return names.count > mostNamed ? "\(first) and \(names.count - mostNamed) more" : first
   }
 
-  /// Files of ours in whose place something else is.
+  /// Returns the files that already exist with different contents.
   private func changed() -> [String] {
     files.filter { file in
       let place = "\(path)/\(file.path)"

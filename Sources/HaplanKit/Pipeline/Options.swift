@@ -3,39 +3,39 @@ package import Discovery
 package import Rules
 package import Settings
 
-/// What a run is asked for, whatever the command.
+/// The options that all commands share.
 package struct Options: Sendable {
-  /// Files, folders, or `-`; none means the current folder.
+  /// The files, directories or `-` to read; empty means the current directory.
   package var paths: [String] = []
   package var standardInputName: String?
-  /// `nil`: as the documents say, else chosen by whether high availability is claimed.
+  /// The profile for all clusters. If `nil`, it comes from the spec or the config, or is chosen
+  /// automatically.
   package var profile: Profile?
   /// Failures that every cluster must survive, in addition to its other requirements.
   package var survive: [Requirements.Survive] = []
-  /// Templated and foreign files met in a folder are problems too.
+  /// Whether templates and unsupported files that a scan finds are problems too.
   package var isStrict = false
   package var allowsEmpty = false
-  /// Everything given is one cluster.
+  /// Whether all inputs belong to one cluster.
   package var merges = false
-  /// Clusters are taken to be of this version of Kubernetes, whatever documents say.
+  /// The Kubernetes version to assume, which overrides any version in the inputs.
   package var kubernetesVersion: String?
-  /// The control-plane machines of clusters of which no document says how many there are.
+  /// The control-plane nodes to assume if no input gives their number.
   package var controlPlanes: AssumedMachines?
-  /// How running clusters are asked.
+  /// The options for querying running clusters.
   package var live = LiveOptions()
   /// The time at which certificates are checked, in seconds since 1970; `nil` means now.
   package var asOf: Int?
-  /// How many threads read and judge; `nil`: as many as there are processors. What is said does not
-  /// depend on it.
+  /// The number of threads (default: the number of processors). It does not affect the output.
   package var jobs: Int?
-  /// Rules or categories to run, by name; empty means all.
+  /// The rules or categories to run; empty means all.
   package var selected: Set<String> = []
   package var ignored: Set<String> = []
-  /// Severities asked for by name; they replace all grades of a rule.
+  /// The severity overrides, by rule or category. They apply to every case of a rule.
   package var severities: [String: Severity] = [:]
 
   package var configuration = ConfigurationChoice.nearest
-  /// Findings that are accepted for now.
+  /// The known findings that do not fail a check.
   package var baseline: Baseline?
 
   package init() {}

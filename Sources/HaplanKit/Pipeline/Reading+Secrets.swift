@@ -3,7 +3,7 @@ package import Reporting
 internal import Syntax
 
 extension Redactor {
-  /// Remembers the secrets of the files that the output of a run can quote.
+  /// Collects the secrets in the files that the output of a run can quote.
   package mutating func learn(_ reading: Reading) {
     var ids = Set(reading.inputs.lazy.filter(\.isRecognised).map(\.file.id))
     for cluster in reading.clusters { ids.formUnion(cluster.files) }

@@ -9,9 +9,9 @@ package import Settings
 package import Syntax
 internal import SystemCalls
 
-/// All that was read in a run: the clusters, and what could not be understood.
+/// The result of reading all inputs of a run: the clusters, and the problems with the inputs.
 package struct Reading: Sendable {
-  /// By file number.
+  /// The files, indexed by `FileID`.
   package var files: [SourceFile] = []
   package var namedFiles: Set<FileID> = []
   /// The clusters that get a verdict.
@@ -22,11 +22,11 @@ package struct Reading: Sendable {
   var calmClusters: Set<Int> = []
   package var problems: [ProblemReport.Problem] = []
   package var skipped: [CheckReport.Skipped] = []
-  /// How many files are haplan's: read, broken or skipped.
+  /// The number of inputs that were read, had problems, or were skipped.
   package var fileCount = 0
-  /// What standard error should say.
+  /// The notices to print on standard error.
   package var remarks: [String] = []
-  /// What became of each file; kept for `inputs`.
+  /// The result for each file, which `haplan inputs` reports.
   var inputs: [FileReading] = []
   /// The outcome for each file that has facts.
   var dispositions: [FileID: Disposition] = [:]
@@ -34,11 +34,11 @@ package struct Reading: Sendable {
   var exclusions: [Exclusion] = []
   /// The directories of test data that contain control-plane config and were not read.
   var testData: [String] = []
-  /// By file: the machines whose parts it has.
+  /// The names of the machines that each file describes.
   package var machines: [FileID: [String]] = [:]
-  /// Of the files that have one.
+  /// The `.haplan.yaml` that applies to each file, if any.
   var configurations: [FileID: Configuration] = [:]
-  /// Configurations that say what they must not; nothing else of the run counts then.
+  /// The invalid config files. If there are any, the rest of the result must not be used.
   package var faults: [ConfigurationFinder.Fault] = []
 
   /// The clusters, followed by the fragments.
@@ -47,39 +47,40 @@ package struct Reading: Sendable {
   /// The clusters for commands that need one. Fragments are used if there is nothing else.
   package var clusters: [Cluster] { describedClusters.isEmpty ? fragments : describedClusters }
 
-  /// What each document says, also where another's cluster took it.
+  /// The fragments of all documents, before they were merged into clusters.
   package var parts: [ClusterPart] { inputs.flatMap(\.documents).map(\.part) }
 
   /// The paths of the files that have a supported format.
   package var recognizedPaths: Set<String> { Set(inputs.filter(\.isRecognised).map(\.file.path)) }
 
-  /// The file of this number; `nil` where there is none.
+  /// Returns the file with this ID, or `nil` if there is none.
   package func file(_ id: FileID) -> SourceFile? { files[id] }
 
-  /// Whether all that was read is still to be rendered: no program reads it as it stands.
+  /// Whether every input was skipped as a template or an encrypted file, which no component reads
+  /// as it is.
   var isUnrendered: Bool { fileCount > 0 && skipped.count == fileCount }
 
-  /// Whether all that was named is sound, and something else than a description of a control plane.
+  /// Whether every input is a well-formed file that is not control-plane config.
   package var isForeign: Bool {
     !inputs.isEmpty && inputs.allSatisfy { $0.isForeign && $0.isSound }
   }
 }
 
 extension Reading {
-  /// Reads what the options name and folds it into clusters.
+  /// Reads the paths in the options, and assembles them into clusters.
   package static func read(_ options: Options) -> Reading {
     read(gather(options), options: options)
   }
 
-  /// The inputs that the options name.
+  /// Finds and loads the inputs that the options refer to.
   package static func gather(_ options: Options) -> InputList {
     InputGatherer.gather(
       options.paths, standardInputName: options.standardInputName,
       configuration: options.configuration, live: options.live)
   }
 
-  /// Reads these inputs and folds them into clusters. `texts` stand, by path, for the files that
-  /// inputs refer to, in place of what is on disk; `isClosed`: nothing is read from there.
+  /// Reads the inputs and assembles them into clusters. `texts` replaces the contents of referenced
+  /// files, by path. With `isClosed`, nothing is read from disk.
   package static func read(
     _ list: InputList, options: Options, texts: [String: [UInt8]] = [:], isClosed: Bool = false
   ) -> Reading {
@@ -111,7 +112,7 @@ extension Reading {
     reading.files = cache.files
     reading.placeObjects(&readings, declared: declared.clusters, options: options)
     reading.leaveNeighbours(&readings, isStrict: options.isStrict)
-    // What is read with another input need not be one of its own.
+    // A companion of another input need not have a supported format itself.
     var companions: Set<FileID> = []
     for reading in readings where !reading.isForeign { companions.formUnion(reading.readWith) }
     readings.removeAll { $0.isForeign && companions.contains($0.file.id) }
@@ -130,8 +131,8 @@ extension Reading {
     return reading
   }
 
-  /// A shell's `*` and `git ls-files` name files of other things too: beside, above or below one that was
-  /// read they are no fault, but where their name says that they describe a control plane.
+  /// Ignores the unrelated files that a shell glob or `git ls-files` passes along with real config.
+  /// An unsupported file that is named like control-plane config usually remains a problem.
   private mutating func leaveNeighbours(_ readings: inout [FileReading], isStrict: Bool) {
     func folder(_ reading: FileReading) -> String { PathName.folder(of: reading.file.path) ?? "" }
     func isAbove(_ one: String, _ other: String) -> Bool {
@@ -144,13 +145,13 @@ extension Reading {
     let others = readings.filter { reading in
       guard reading.documents.isEmpty, reading.origin == .named else { return false }
       let name = reading.file.name
-      // Pictures, programs, `.gitkeep`
+      // These are images, source code, and files like `.gitkeep`.
       if ProgramSource.isName(name) || reading.file.bytes.isEmpty && name.hasPrefix(".") {
         return true
       }
       guard reading.isForeign else { return false }
       let own = folder(reading)
-      // A Kubernetes object says plainly what else it is.
+      // A Kubernetes object of another kind is clearly unrelated.
       if reading.isSound, folders.contains(own) || FormatInput(reading.file).outline.hasObjects {
         return true
       }
@@ -166,10 +167,11 @@ extension Reading {
     readings.removeAll { left.contains($0.file.id) }
   }
 
-  /// More files are named by a program than by hand.
+  /// A longer list of paths is assumed to come from a script instead of being typed.
   private static let longestTyped = 8
 
-  /// Files that join a server of k3s or RKE2 and say no more may be servers' too.
+  /// Adds a notice for k3s and RKE2 configs that only join a server, because they may belong to
+  /// servers too.
   private mutating func noteAgents(_ readings: [FileReading]) {
     let agents = readings.filter { $0.notes.contains(K3sFormat.agentNote) }
     guard let first = agents.first, !clusters.isEmpty else { return }
@@ -183,7 +185,7 @@ extension Reading {
     fileCount = problems.count
     for reading in readings where reading.isRecognised {
       fileCount += 1
-      // Where the text is read otherwise than it is meant, what does not fit there comes of that.
+      // Other problems inside a span that parses differently than intended are only its symptoms.
       let misread = reading.problems.compactMap(\.misread)
       let causes = reading.problems.filter { problem in
         guard problem.misread == nil, let place = problem.span else { return true }
@@ -192,7 +194,7 @@ extension Reading {
         }
       }
       problems += causes.map { problem in
-        // A file beside the input may be what is broken.
+        // The problem may be in a companion file.
         let file = problem.span.flatMap { self.file($0.file) } ?? reading.file
         return ProblemReport.Problem(path: file.path, problem: problem)
       }
@@ -211,7 +213,7 @@ extension Reading {
     }
   }
 
-  /// What was read, as what: a line for each cluster and file, for `--verbose`.
+  /// A line for each cluster and each skipped file, for `--verbose`.
   package var account: [String] {
     models.map { cluster in
       let formats = cluster.formats.map(\.rawValue).joined(separator: ", ")
@@ -220,7 +222,8 @@ extension Reading {
     } + skipped.map { "\($0.path): skipped (\($0.reason))" }
   }
 
-  /// Tells each cluster which of its programs end at start-up, so that all answers know it.
+  /// Records in each cluster which components fail to start, so that every command accounts for
+  /// them.
   private mutating func noteRefusals(_ options: Options) {
     if isUnrendered { return }
     let settings = RuleSettings(options, self)
@@ -256,12 +259,12 @@ extension Reading {
     }
   }
 
-  /// The bytes of the input of a path; `nil` where it could not be read.
+  /// Returns the contents of the input at a path, or `nil` if it was not read.
   package func text(ofInput path: String) -> [UInt8]? {
     files.first { $0.path == path }?.bytes
   }
 
-  /// All that was read, configurations too, by path: what a change of is seen by.
+  /// The contents of all inputs and config files by path, for detecting changes.
   package var textsByPath: [String: [UInt8]] {
     var texts: [String: [UInt8]] = [:]
     for file in files { texts[file.path] = file.bytes }

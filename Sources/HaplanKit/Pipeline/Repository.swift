@@ -2,15 +2,15 @@ package import Reporting
 internal import Syntax
 internal import SystemCalls
 
-/// The repository that a folder is in.
+/// Locates the git repository that contains the current directory.
 package enum Repository {
-  /// Where the tools that show findings start from.
+  /// The root that code review tools resolve the paths of findings against.
   package static var root: SourceRoot {
     let folder = System.currentFolder
     return SourceRoot(top: top(of: folder) ?? folder, folder: folder)
   }
 
-  /// The nearest folder at or above an absolute one that has `.git` in it.
+  /// Returns the nearest directory at or above an absolute path that contains `.git`.
   private static func top(of folder: String) -> String? {
     PathName.foldersUp(from: folder).first {
       System.kind(of: $0 == "/" ? "/.git" : "\($0)/.git") != nil

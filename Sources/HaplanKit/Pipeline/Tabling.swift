@@ -4,10 +4,10 @@ package import Reporting
 internal import Syntax
 internal import SystemCalls
 
-/// Assesses what was read.
+/// Assesses the fault tolerance of the clusters that were read.
 package enum Tabling {
-  /// The report of `table`. Of many clusters, what tables ask is answered by up to `jobs` threads;
-  /// `nil`: as many as there are processors. `advises`: what would help is asked too.
+  /// Returns the report for `table`. For many clusters, the results are precomputed on up to `jobs`
+  /// threads, including the recommended changes if `advises` is set.
   package static func report(
     of reading: Reading, jobs: Int? = nil, advises: Bool = true
   ) -> TableReport {
@@ -23,7 +23,7 @@ package enum Tabling {
       clusters: answered.map(\.assessment), files: reading.files, version: HaplanVersion.text)
   }
 
-  /// An assessment on its way from the thread that answers its questions to the one that prints.
+  /// A box that passes an assessment from its worker thread to the main thread.
   private struct Answered: @unchecked Sendable {
     let assessment: Assessment
   }

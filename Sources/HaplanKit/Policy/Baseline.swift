@@ -5,10 +5,9 @@ package import Settings
 package import Syntax
 internal import SystemCalls
 
-/// Findings that a team has accepted for now, in a file of their own: who answers for each, and
-/// until when.
+/// A file of known findings that do not fail a check, each with an optional owner and expiry date.
 package struct Baseline: Sendable {
-  /// One accepted finding.
+  /// One baselined finding.
   struct Entry: Sendable, Hashable {
     let rule: String
     let path: String
@@ -19,7 +18,7 @@ package struct Baseline: Sendable {
     var reason: String?
   }
 
-  /// More are not read, and so not written.
+  /// The maximum size of a baseline file, for both reading and writing.
   package static let mostBytes = SyntaxLimits.fileBytes
 
   /// The shape of a baseline file.
@@ -43,14 +42,14 @@ package struct Baseline: Sendable {
     ])
 
   private(set) var entries: [Entry] = []
-  /// The file that it was read from; `nil` for a new one.
+  /// The contents of the file that the baseline was read from, or `nil` for a new baseline.
   package private(set) var text: [UInt8]?
 
   package init() {}
 
   // MARK: Reading
 
-  /// The baseline of a file, or what is wrong with it.
+  /// Reads a baseline file, and returns either the baseline or its problems.
   package static func read(
     _ path: String
   ) -> (baseline: Baseline?, fault: ConfigurationFinder.Fault?) {
@@ -100,7 +99,7 @@ package struct Baseline: Sendable {
 
   // MARK: Applying
 
-  /// Takes the accepted findings out of a report, and says what standard error should say.
+  /// Moves the baselined findings of a report to `suppressed`, and returns the notices to print.
   func apply(to report: inout CheckReport) -> [String] {
     let today = CalendarDay(daysSince1970: System.daysSince1970)
     let matches = matches(report)
@@ -132,8 +131,8 @@ package struct Baseline: Sendable {
     return remarks
   }
 
-  /// For each finding of a report its name, and what is accepted of it: under that name, or under one that an
-  /// earlier release gave it.
+  /// Returns the fingerprint and the baseline entry of each finding. An entry may also match by a
+  /// fingerprint from an earlier release.
   private func matches(_ report: CheckReport) -> [(print: String, entry: Entry?)] {
     let root = Repository.root
     var prints = Fingerprints(report.files, root: root)
@@ -165,7 +164,8 @@ package struct Baseline: Sendable {
 
   // MARK: Writing
 
-  /// The findings of a report as a baseline, with what `self` says of those that it knows.
+  /// Returns a baseline of a report's findings. Existing entries keep their owner, expiry and
+  /// reason.
   package func updated(with report: CheckReport) -> Baseline {
     let root = Repository.root
     var baseline = Baseline()
@@ -179,7 +179,7 @@ package struct Baseline: Sendable {
     return baseline
   }
 
-  /// As JSON, for a file that people read and complete.
+  /// Returns the baseline as JSON, with null fields for the user to fill in.
   package func write() -> [UInt8] {
     func text(_ text: String?) -> JSONValue { text.map(JSONValue.text) ?? .null }
     let accepted = entries.map { entry -> JSONValue in

@@ -3,11 +3,12 @@ internal import Rules
 internal import Settings
 internal import Syntax
 
-/// What is judged how, for each file: the command line first, then the file's configuration.
+/// Decides which rules run on each file, and at which severity. Flags take precedence over the
+/// file's `.haplan.yaml`.
 struct RuleSettings: Sendable {
   private let options: Options
   private let configurations: [FileID: Configuration]
-  /// Absolute paths of the files that have a configuration.
+  /// The absolute paths of the files that have a config.
   private let paths: [FileID: String]
 
   init(_ options: Options, _ reading: Reading) {
@@ -21,13 +22,13 @@ struct RuleSettings: Sendable {
     self.paths = paths
   }
 
-  /// Whether every file is judged alike.
+  /// Whether the same settings apply to every file.
   var isUniform: Bool { configurations.isEmpty }
 
-  /// Whether every rule is judged for every file.
+  /// Whether every rule runs on every file.
   var wantsAll: Bool { isUniform && options.selected.isEmpty && options.ignored.isEmpty }
 
-  /// Whether a rule is judged for a file; without one: where no configuration speaks.
+  /// Returns whether a rule runs on a file. Without a file, only the flags are considered.
   func isWanted(_ about: RuleAbout, in file: FileID? = nil) -> Bool {
     let configured = file.flatMap { configurations[$0]?.selected } ?? []
     let selected = options.selected.isEmpty ? configured : options.selected
@@ -35,14 +36,15 @@ struct RuleSettings: Sendable {
       && (selected.isEmpty || !selected.isDisjoint(with: [about.name, about.category.rawValue]))
   }
 
-  /// Whether somebody wants to hear nothing of a rule in a file.
+  /// Returns whether `--ignore` or the config ignores a rule for a file.
   func isIgnored(_ about: RuleAbout, in file: FileID?) -> Bool {
     let names: Set<String> = [about.name, about.category.rawValue]
     let ignored = file.flatMap { configurations[$0]?.ignored(for: paths[$0] ?? "") } ?? []
     return !options.ignored.isDisjoint(with: names) || !ignored.isDisjoint(with: names)
   }
 
-  /// How loud a rule is in a file: as somebody asks for, else as it is graded; `nil`: silent.
+  /// Returns a rule's severity in a file: an override if there is one, or else `graded`. Returns
+  /// `nil` if the rule is off.
   func severity(of about: RuleAbout, in file: FileID, graded: Severity?) -> Severity? {
     guard isWanted(about, in: file) else { return nil }
     let asked = options.severities
@@ -51,7 +53,8 @@ struct RuleSettings: Sendable {
     return configured[about.name] ?? configured[about.category.rawValue] ?? graded
   }
 
-  /// The profile of a cluster: the command line's, its own, the configuration's, the automatic one.
+  /// Returns a cluster's profile from `--profile`, its spec, the config or automatic detection, in
+  /// that order.
   func profile(of cluster: Cluster) -> Profile {
     chosenProfile(of: cluster) ?? ProfileChoice.profile(of: cluster)
   }

@@ -3,15 +3,15 @@ internal import FaultTolerance
 internal import Reporting
 internal import Syntax
 
-/// The things that can fail in the clusters of a run, to which the names of a question refer.
+/// Resolves the names on the command line to the elements that can fail in the clusters of a run.
 struct ElementNames {
-  /// Names that a message lists.
+  /// The maximum number of names in a message.
   private static let mostShown = 12
 
   let assessments: [Assessment]
 
-  /// What `--fail`'s words mean: `class=name` or `class:name`, comma-separated; a name alone is of the
-  /// class before it, or of the one that is wanted, else whatever has that name.
+  /// Parses comma-separated `class=name` or `class:name` arguments. A bare name has the class
+  /// before it, or else `wanted`, or else is looked up in all classes.
   func elements(
     _ words: [String], flag: String, of wanted: FailureClass? = nil
   ) throws(Refusal) -> [Element] {
@@ -106,7 +106,7 @@ struct ElementNames {
     return element
   }
 
-  /// A member by its number, `etcd-2`, where its files give it no name and it has that of its machine.
+  /// Resolves `etcd-2` to the second etcd member, for members that are named after their machines.
   private func memberName(_ text: String, _ known: [String]) -> String? {
     guard !known.contains(text), text.hasPrefix("etcd-"), let number = Int(text.dropFirst(5)) else {
       return nil
@@ -116,7 +116,7 @@ struct ElementNames {
     }?[number - 1].name
   }
 
-  /// The machine of an address, or the member of etcd that alone is known of it.
+  /// Returns the node at an address, or its etcd member if only the member is known.
   private func machine(at address: String) -> Element? {
     assessments.lazy.compactMap { assessment in
       assessment.cluster.machine(at: address).flatMap { name in
@@ -125,7 +125,8 @@ struct ElementNames {
     }.first
   }
 
-  /// Whether a cluster has it: a worker too, whose failure stops nothing of the control plane.
+  /// Returns whether a cluster has an element. Workers count, although they do not affect the
+  /// control plane.
   static func has(_ assessment: Assessment, _ element: Element) -> Bool {
     assessment.has(element)
       || [.node, .machine].contains(element.failureClass)
@@ -142,7 +143,7 @@ struct ElementNames {
     Spelling.nearest(to: word, among: known).map { "; did you mean `\($0)`?" } ?? ""
   }
 
-  /// A class and a name.
+  /// Splits `class=name` or `class:name`.
   private static func split(_ text: String) -> (className: String?, name: String)? {
     text.firstIndex { $0 == "=" || $0 == ":" }.map {
       (String(text[..<$0]), String(text[text.index(after: $0)...]))
@@ -151,7 +152,7 @@ struct ElementNames {
 }
 
 extension Substring {
-  /// Without spaces and tabs at either end.
+  /// The text without leading or trailing spaces and tabs.
   package var trimmingBlanks: String {
     var text = self
     while let first = text.first, first == " " || first == "\t" { text.removeFirst() }

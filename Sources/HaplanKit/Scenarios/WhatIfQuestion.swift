@@ -4,27 +4,27 @@ package import Reporting
 internal import Syntax
 internal import SystemCalls
 
-/// What `what-if` is asked: what fails, and how it is looked at.
+/// The scenario that `what-if` evaluates.
 package struct WhatIfQuestion: Sendable {
-  /// Sets of further failures to try one after the other.
+  /// The combinations of additional failures to try in turn.
   package enum Sweep: Sendable {
     case singles, pairs
   }
 
-  /// `class=name`, as `--fail` has them.
+  /// The `--fail` arguments, as `class=name`.
   package var failures: [String] = []
-  /// `node=name` or a node's name.
+  /// The `--maintain` arguments, as `node=name` or a node name.
   package var maintained: [String] = []
-  /// Sides between `|`, names between commas.
+  /// The `--partition` argument. `|` separates the sides, and commas separate the names.
   package var partition: String?
   package var sweep: Sweep?
 
   package init() {}
 
-  /// Scenarios of one cluster beyond which a sweep is refused; pairs of 200 things are fewer.
+  /// The maximum number of scenarios per cluster, which is enough for all pairs of 200 elements.
   package static let mostScenarios = 20_000
 
-  /// All that `--fail` may name of the inputs in a command line, for completions.
+  /// Returns the shell completions for `--fail`, from the inputs on a partial command line.
   package static func failures(in words: [String]) -> [String] {
     var options = Options()
     options.paths = words.dropFirst(2).filter { !$0.hasPrefix("-") && System.kind(of: $0) != nil }
@@ -33,7 +33,7 @@ package struct WhatIfQuestion: Sendable {
       .map { "\($0.failureClass.name)=\($0.name)" }.uniqued
   }
 
-  /// The answer for every cluster that was read.
+  /// Returns the result of the scenario for each cluster.
   package func report(of reading: Reading) throws(Refusal) -> WhatIfReport {
     let described = reading.clusters.map { Assessment($0) }
     let supposed = described.map(\.withSupposition)
@@ -57,7 +57,8 @@ package struct WhatIfQuestion: Sendable {
       let asked = (maintained + failed.filter { !maintained.contains($0) }).filter {
         ElementNames.has(assessment, $0)
       }
-      // What is down already has failed too; one by one nothing can stop what is down.
+      // Elements that are already down count as failed. A sweep ignores them if the cluster is
+      // down, because no additional failure could then make a difference.
       let isDown = if case .down? = assessment.now?.margin { true } else { false }
       let present = sweep == nil || !isDown ? assessment.now : nil
       let gone = (present?.gone ?? []).subtracting(asked)
@@ -75,7 +76,8 @@ package struct WhatIfQuestion: Sendable {
     return WhatIfReport(clusters: entries)
   }
 
-  /// Why it is not known whether the control plane works, and what would help; `nil` where it is known.
+  /// Returns the reason why the control plane's status is unknown, with a hint, or `nil` if it is
+  /// known.
   private static func gap(of assessment: Assessment) -> String? {
     guard let reason = assessment.status(of: .controlPlane).reason ?? assessment.machineGap else {
       return nil
@@ -102,7 +104,7 @@ package struct WhatIfQuestion: Sendable {
       left: Self.left(assessment, failed))
   }
 
-  /// What may still fail, of the classes that a team thinks in.
+  /// Returns how many more nodes, load balancers and failure domains can be lost.
   private static func left(_ assessment: Assessment, _ failed: [Element]) -> [WhatIfReport.Left] {
     let levels = assessment.cluster.levels.map(FailureClass.domain)
     return ([.node, .loadBalancer] + levels).compactMap { failureClass in
