@@ -77,7 +77,7 @@ extension Cluster {
       settle: command, step: "to confirm, add \(command)")
   }
 
-  /// The step that confirms or corrects a guessed count; `nil` if the count is no guess.
+  /// The step that confirms or corrects a guessed count; `nil` if it was not guessed.
   var confirmationStep: String? {
     stated.countSource.map { source in
       let isGroup = source.subject?.hasPrefix("group ") == true

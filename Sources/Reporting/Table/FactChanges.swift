@@ -93,7 +93,7 @@ struct FactChanges {
   /// called unknown contradicts nothing, unless it turns out to be an outage.
   private static func isWrong(_ key: Key, _ old: String?, _ new: String?) -> Bool {
     guard old != new, !key.subject.hasPrefix(missing) else { return false }
-    // A service omits the components that cannot stop it, and the list of requirements is complete.
+    // Omission is a claim: a service lists all it depends on, and all requirements are listed.
     guard let old else {
       return key.service != nil || key.subject.hasPrefix(TableFacts.requirement)
     }

@@ -18,7 +18,7 @@ package struct FleetSummary {
     }
 
     /// The sort key: failing, then unknown, then healthy clusters. Within each group, stricter profiles
-    /// come first and single-node clusters last, since nobody expects those to survive a failure.
+    /// come first and single-node clusters last, since those are not meant to survive a failure.
     var rank: [Int] {
       let cluster = assessment.cluster
       let isFailing = summary.standing == .fatal || count(.notMet) > 0
