@@ -7,7 +7,12 @@ extension Assessment {
   package var presentSentence: String? {
     guard cluster.stated.outages?.isEmpty == false else { return nil }
     if let refusal = cluster.refusal { return refusal }
-    let told = cluster.spoken(cluster.primaryOutages) + cluster.nonVoters.map(\.clause)
+    // A member that cannot vote has a clause of its own, which already explains its silence.
+    let explained = Set(cluster.nonVoters.map(\.member.name))
+    let outages = cluster.primaryOutages.filter {
+      $0.failureClass != .etcdMember || !explained.contains($0.name)
+    }
+    let told = cluster.spoken(outages) + cluster.nonVoters.map(\.clause)
     return
       "\(Wording.listed(told)): \(confirmedMargin.spoken(cluster.nonVoters.isEmpty ? told.count : nil))"
   }

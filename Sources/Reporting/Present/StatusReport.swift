@@ -108,6 +108,7 @@ extension Assessment {
     let clauses = [troubleSentence].compactMap(\.self) + cluster.upkeepClauses
     let trouble = clauses.isEmpty ? nil : clauses.joined(separator: "; ")
     let headline = isAtRisk && design.onceFixed == nil ? trouble : nil
+    let isSurvivable = design.standing != .fatal && cluster.supposed == nil
     let calm =
       now == nil
       ? "the input does not show what is running"
@@ -117,7 +118,7 @@ extension Assessment {
     return Summary(
       standing: standing, headline: headline ?? design.headline, source: design.source,
       now: headline == nil ? trouble ?? calm : nil,
-      onceFixed: headline != nil && design.standing != .fatal ? design.headline : design.onceFixed,
+      onceFixed: headline != nil && isSurvivable ? design.headline : design.onceFixed,
       hypothetical: design.hypothetical,
       assumed: design.assumed + [cluster.dumpNote].compactMap(\.self),
       unknown: doubts.map(\.sentence) + failures.map(\.reason) + design.unknown,

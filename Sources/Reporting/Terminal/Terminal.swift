@@ -27,7 +27,8 @@ package struct Terminal: Sendable {
 
   /// ASCII replacements for the symbols that haplan prints.
   private static let plain: [Unicode.Scalar: String] = [
-    "¹": "(1)", "²": "(2)", "³": "(3)", "⁴": "(4)", "–": "-", "≤": "at most", "→": "->", "…": "...",
+    "¹": "(1)", "²": "(2)", "³": "(3)", "⁴": "(4)", "⁵": "(5)", "⁶": "(6)", "⁷": "(7)",
+    "⁸": "(8)", "⁹": "(9)", "–": "-", "≤": "at most", "→": "->", "…": "...",
   ]
 
   /// Wraps text at spaces. The first line is prefixed with `first` and the others with `rest`. The
