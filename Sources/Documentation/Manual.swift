@@ -111,16 +111,21 @@ package enum Manual {
           - paths: [prod/]
             profile: prod
             requirements: {survive: [1 zone]}
-        """) + ["", "## Reference"] + schema("config") + [
-        "", "## Suppressing a finding", "",
-        wrapped(
-          """
-          Add a comment on the finding's line or the line above, in any format that supports \
-          comments. `until=` sets an optional expiry date. A comment that no longer suppresses \
-          anything is itself reported. `haplan check --add-ignore --reason 'lab'` adds a comment for \
-          every current finding.
-          """), "",
-      ]
+        """) + ["", "## Reference"] + schema("config") + suppressionsAndEnvironment
+  }
+
+  /// The sections of the configuration page that follow the reference.
+  private static var suppressionsAndEnvironment: [String] {
+    [
+      "", "## Suppressing a finding", "",
+      wrapped(
+        """
+        Add a comment on the finding's line or the line above, in any format that supports \
+        comments. `until=` sets an optional expiry date. A comment that no longer suppresses \
+        anything is itself reported. `haplan check --add-ignore --reason 'lab'` adds a comment for \
+        every current finding.
+        """), "",
+    ]
       + code(
         "yaml",
         """

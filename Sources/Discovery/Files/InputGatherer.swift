@@ -219,13 +219,7 @@ package struct InputGatherer {
       list.unreadable.append((folder, error.message))
       return
     }
-    if depth > 0, entries.contains(where: { $0.name == ".git" && $0.kind == .file }),
-      let text = try? System.read("\(folder)/.git", limit: 4096),
-      ByteSearch.contains("/worktrees/", in: text)
-    {
-      // A linked git worktree holds another branch of the same repository.
-      return
-    }
+    if depth > 0, Self.isLinkedWorktree(folder, entries) { return }
     var ignores = ignores
     if entries.contains(where: { $0.name == ".gitignore" }),
       let own = readIgnores(in: folder)
@@ -237,13 +231,8 @@ package struct InputGatherer {
     let kinds = entries.map { entry in
       entry.kind ?? System.kind(of: prefix + entry.name, followingLinks: false)
     }
-    let folders = Set(zip(entries, kinds).lazy.filter { $0.1 == .folder }.map(\.0.name))
-    let files = Set(entries.lazy.map(\.name)).subtracting(folders)
-    // Only the newest of a series of dated copies is in use.
-    let dates = entries.map { PathClassifier.dated($0.name) }
-    let last = Dictionary(
-      dates.compactMap(\.self).map { ($0.series, $0.date) }, uniquingKeysWith: max)
-    for ((entry, kind), date) in zip(zip(entries, kinds), dates) {
+    let backups = BackupDetector(folder: folder, names: entries.map(\.name), kinds: kinds)
+    for (entry, kind) in zip(entries, kinds) {
       let name = entry.name
       if kind == .file, ProgramSource.isName(name) { continue }
       let path = prefix + name
@@ -252,29 +241,12 @@ package struct InputGatherer {
       {
         continue
       }
-      let isCopy =
-        kind == .folder
-        ? PathClassifier.original(of: name).map(folders.contains) ?? false
-        : PathClassifier.isBackup(name, among: files)
-      let isCertain = kind != .folder && PathClassifier.isCertainBackup(name)
-      let isOff = PathClassifier.isDisabled(name, in: folder, isFolder: kind == .folder)
-      let isOld = date.map { $0.date < last[$0.series] ?? "" } ?? false
-      let copy =
-        isOld
-        ? Copy(path: path, isEarlier: true)
-        : copy
-          ?? (isOff || isCopy
-            ? Copy(path: path, isOff: isOff, isCertain: isCertain && isCopy) : nil)
+      let copy = backups.marker(for: name, at: path, isFolder: kind == .folder, inherited: copy)
       switch kind {
       case .folder:
-        // These hold Kubernetes' vendored Go sources and Vagrant's disks.
-        let isForeign = ["vendor/k8s.io", ".vagrant/machines"].contains {
-          $0 == "\(PathName.base(folder))/\(name)"
+        if Self.isAlwaysSkipped(name, in: folder) || isLeftOut(path, isFolder: true, ignores) {
+          continue
         }
-        guard !isForeign, !Self.skippedFolders.contains(name),
-          !PathClassifier.isKubeadmBackup(name),
-          !isLeftOut(path, isFolder: true, ignores)
-        else { continue }
         // Test data describes no real machines, so it is reported but not read.
         if PathClassifier.isTestData(name, in: folder) {
           if copy == nil, describes(path) { list.testData.append(path) }
@@ -292,6 +264,22 @@ package struct InputGatherer {
       default: continue
       }
     }
+  }
+
+  /// Returns whether a directory is a linked git worktree, which holds another branch of the same
+  /// repository.
+  private static func isLinkedWorktree(_ folder: String, _ entries: [System.Entry]) -> Bool {
+    guard entries.contains(where: { $0.name == ".git" && $0.kind == .file }),
+      let text = try? System.read("\(folder)/.git", limit: 4096)
+    else { return false }
+    return ByteSearch.contains("/worktrees/", in: text)
+  }
+
+  /// Returns whether a subdirectory is skipped without a notice.
+  private static func isAlwaysSkipped(_ name: String, in folder: String) -> Bool {
+    // These hold Kubernetes' vendored Go sources and Vagrant's disks.
+    ["vendor/k8s.io", ".vagrant/machines"].contains("\(PathName.base(folder))/\(name)")
+      || skippedFolders.contains(name) || PathClassifier.isKubeadmBackup(name)
   }
 
   private mutating func visit(

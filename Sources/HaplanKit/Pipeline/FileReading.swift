@@ -131,16 +131,7 @@ struct FileReading: Sendable {
       groups.map { AnsibleInventoryFormat.read(formatInput, groups: $0) }
       ?? Formats.read(formatInput)
     if formatInput.isPage, isFront || root == nil {
-      let isRecognised = result.isRecognised
-      result = Formats.readPage(formatInput, result)
-      if isFront {
-        // Commands alone are only a how-to, and an outage shown in a README may be long over.
-        result.parts.removeAll { part in
-          !isRecognised && !part.isLive && !part.isWhole
-            || part.nodes.contains { Placeholder.isUnknown($0.name) }
-        }
-        for index in result.parts.indices { result.parts[index].stated.outages = nil }
-      }
+      result = readPage(formatInput, result, isFront: isFront)
     }
     // YAML and JSON parsers reject invalid UTF-8, but line-based programs accept it in comments.
     if result.isRecognised || !result.problems.isEmpty, let wrong = wrongByte(in: input.file),
@@ -148,13 +139,7 @@ struct FileReading: Sendable {
     {
       result.problems = [wrong]
     }
-    let isLocked = result.isRecognised && formatInput.contains("ENC[AES256_GCM")
-    let encrypted =
-      !isLocked
-      ? nil
-      : result.parts.isEmpty
-        ? input.file.span.head
-        : result.problems.lazy.compactMap(\.span).first { Self.isEncrypted($0, in: input.file) }
+    let encrypted = encryptedLocation(formatInput, result)
     if let encrypted {
       result.template = InputProblem("this file is encrypted; decrypt it first", encrypted)
     }
@@ -172,33 +157,63 @@ struct FileReading: Sendable {
     reading.readWith = formatInput.readWith
     let found = ObjectReader(formatInput)
     (reading.objects, reading.objectProblems) = (found.objects, found.problems)
-    if result.isRecognised || isNamed {
-      reading.problems = result.problems
-      reading.isRecognised = result.isRecognised
+    reading.recordProblems(result, of: formatInput, isNamed: isNamed, isEncrypted: encrypted != nil)
+    return reading
+  }
+
+  /// Adds the facts of a documentation page to `result`. `isFront` marks the top-level README.
+  private static func readPage(_ input: FormatInput, _ result: ReadResult, isFront: Bool)
+    -> ReadResult
+  {
+    var page = Formats.readPage(input, result)
+    guard isFront else { return page }
+    // Commands alone are only a how-to, and an outage shown in a README may be long over.
+    page.parts.removeAll { part in
+      let isHowTo = !result.isRecognised && !part.isLive && !part.isWhole
+      return isHowTo || part.nodes.contains { Placeholder.isUnknown($0.name) }
     }
-    if reading.limit == .sample, !isNamed { reading.demotePlaceholderProblems() }
+    for index in page.parts.indices { page.parts[index].stated.outages = nil }
+    return page
+  }
+
+  /// Returns the location at which sops encryption kept a file from being read, if any.
+  private static func encryptedLocation(_ input: FormatInput, _ result: ReadResult) -> Span? {
+    guard result.isRecognised, input.contains("ENC[AES256_GCM") else { return nil }
+    if result.parts.isEmpty { return input.file.span.head }
+    return result.problems.lazy.compactMap(\.span).first { isEncrypted($0, in: input.file) }
+  }
+
+  /// Records the problems of a result. A template or an unsupported file is a problem only if the
+  /// user named it.
+  private mutating func recordProblems(
+    _ result: ReadResult, of input: FormatInput, isNamed: Bool, isEncrypted: Bool
+  ) {
+    if result.isRecognised || isNamed {
+      problems = result.problems
+      isRecognised = result.isRecognised
+    }
+    if limit == .sample, !isNamed { demotePlaceholderProblems() }
     if let template = result.template {
-      reading.isRecognised = true
+      isRecognised = true
       if isNamed {
         // Any other problem may disappear once the template is rendered.
-        reading.problems = [template]
+        problems = [template]
       } else {
-        reading.skipReason = encrypted == nil ? "templated" : "encrypted"
-        if encrypted != nil { reading.notes = [] } else { reading.unrendered = reading.documents }
-        reading.documents = []
-        reading.problems = []
+        skipReason = isEncrypted ? "encrypted" : "templated"
+        if isEncrypted { notes = [] } else { unrendered = documents }
+        documents = []
+        problems = []
       }
     } else if !result.isRecognised, isNamed {
-      reading.isRecognised = true
-      reading.isForeign = true
-      let problem = foreign(formatInput)
-      reading.isSound = problem == nil
-      reading.problems.append(
+      isRecognised = true
+      isForeign = true
+      let problem = Self.foreign(input)
+      isSound = problem == nil
+      problems.append(
         problem
           ?? InputProblem(
-            "not a supported control-plane config format", input.file.span.head))
+            "not a supported control-plane config format", file.span.head))
     }
-    return reading
   }
 
   /// An example is meant to be filled in, so a syntax error on a line with a placeholder is a note.
@@ -293,87 +308,6 @@ struct FileReading: Sendable {
       return false
     }
     return System.kind(of: "\(PathName.folder(of: folder) ?? ".")/Chart.yaml") == .file
-  }
-
-  /// Returns a problem if a file is empty, binary, or haplan's own config.
-  private static func unreadable(_ file: SourceFile) -> InputProblem? {
-    if ConfigurationFinder.isName(file.name) {
-      return InputProblem("this is haplan's own config file, not a cluster config", nil)
-    }
-    if file.bytes.isEmpty || file.bytes.allSatisfy({ $0 == 0x20 || (0x09...0x0D).contains($0) }) {
-      return InputProblem("the file is empty", nil)
-    }
-    guard let offset = ByteSearch.firstIndex(of: 0, in: file.bytes), offset < 1 << 16 else {
-      return nil
-    }
-    let what =
-      Compression.isCompressed(file.bytes)
-      ? "is compressed: decompress it first"
-      : TextEncoding.isMarked(file.bytes) ? "is not valid UTF-16: save it as UTF-8" : "is binary"
-    return InputProblem("the file \(what)", Span(file.id, offset, offset + 1))
-  }
-
-  /// Returns a problem for the first byte that is not valid UTF-8.
-  private static func wrongByte(in file: SourceFile) -> InputProblem? {
-    guard let offset = firstInvalidUTF8(file.bytes) else { return nil }
-    let byte = String(file.bytes[offset], radix: 16, uppercase: true)
-    return InputProblem(
-      "the file is not UTF-8: invalid byte 0x\(byte)", Span(file.id, offset, offset + 1))
-  }
-
-  private static func firstInvalidUTF8(_ bytes: [UInt8]) -> Int? {
-    // Validation is nearly free for ASCII. The slow search runs only if it fails.
-    if ByteSearch.isASCII(bytes) || String(validating: bytes, as: UTF8.self) != nil {
-      return nil
-    }
-    var decoder = UTF8()
-    var iterator = bytes.makeIterator()
-    var offset = 0
-    while true {
-      switch decoder.decode(&iterator) {
-      case .scalarValue(let scalar): offset += UTF8.width(scalar)
-      case .emptyInput: return nil
-      case .error: return min(offset, bytes.count - 1)
-      }
-    }
-  }
-
-  /// Returns the problem with a named file in no supported format, such as a syntax error or
-  /// template syntax. Returns `nil` if the file is simply unrelated.
-  private static func foreign(_ input: FormatInput) -> InputProblem? {
-    if let problem = wrongByte(in: input.file) { return problem }
-    if let place = TemplateScan.firstControlFlow(in: input.file) {
-      return InputProblem("this file is a template; render it first", place)
-    }
-    if let place = unversioned(input) {
-      return InputProblem(
-        "apiVersion is missing: a spec must start with `apiVersion: \(ClusterSchema.apiVersion)`",
-        place
-      )
-    }
-    guard !input.isPage, looksLikeDocument(input), let problem = input.documents.problems.first
-    else { return nil }
-    return problem.span.flatMap { TemplateScan.expression(in: input.file, before: $0) }.map {
-      InputProblem("this file is a template; render it first", $0)
-    } ?? problem
-  }
-
-  /// Returns the location of `kind` in a spec or plan request that has no `apiVersion`.
-  private static func unversioned(_ input: FormatInput) -> Span? {
-    guard input.contains("kind"), let root = input.documents.documents.first?.root,
-      root.kind == .mapping, root["apiVersion"] == nil, let kind = root["kind"],
-      [ClusterSchema.kind, "PlanRequest"].contains(kind.text), root["spec"] != nil
-    else { return nil }
-    return kind.span
-  }
-
-  /// Returns whether a file is probably meant to be YAML or JSON, based on its name or an
-  /// `apiVersion` key.
-  private static func looksLikeDocument(_ input: FormatInput) -> Bool {
-    let name = input.file.name.lowercased()
-    if ProgramSource.isName(input.file.name) { return false }
-    return [".yaml", ".yml", ".json"].contains { name.hasSuffix($0) }
-      || input.contains("apiVersion") || !name.contains(".")
   }
 }
 
