@@ -1,3 +1,4 @@
+import Foundation
 import Testing
 
 /// What the sources promise about themselves.
@@ -70,6 +71,31 @@ import Testing
       left[free.key] = nil
     }
     #expect(left.isEmpty)
+  }
+
+  @Test func `the diagram in the docs shows the same arrows`() throws {
+    let page = try String(
+      contentsOf: Haplan.root.appending(path: "docs/architecture.md"), encoding: .utf8)
+    var drawn: [String: Set<String>] = [:]
+    for match in page.matches(of: /(\w+) --> (.+)/) {
+      drawn[String(match.1), default: []].formUnion(match.2.components(separatedBy: " & "))
+    }
+    for module in Set(drawn.keys).union(Self.arrows.keys) {
+      // The diagram omits external libraries, and arrows that follow from other arrows.
+      let direct = Self.arrows[module, default: []].intersection(Self.arrows.keys)
+      let expected = direct.subtracting(Self.reachable(from: direct))
+      #expect(drawn[module, default: []] == expected, "\(module)")
+    }
+  }
+
+  /// Returns the modules that any of `modules` may import, directly or indirectly.
+  private static func reachable(from modules: Set<String>) -> Set<String> {
+    var reached: Set<String> = []
+    var pending = Array(modules)
+    while let module = pending.popLast() {
+      pending += arrows[module, default: []].filter { reached.insert($0).inserted }
+    }
+    return reached
   }
 
   @Test func `no file is longer than 400 lines`() {
