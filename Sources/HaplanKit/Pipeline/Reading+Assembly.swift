@@ -68,6 +68,7 @@ extension Reading {
     fragments = assembly.fragments.filter { !MachineLimit.isExceeded(by: $0) }
     machines = assembly.machines
     record(assembly, readings)
+    noteFilesWithoutFacts(readings)
     readings.removeAll { reading in
       let disposition = dispositions[reading.file.id]
       return disposition?.rule == .unrelatedEtcd || disposition?.rule == .unrelatedVIP
@@ -99,6 +100,20 @@ extension Reading {
       return (reading.file.path, found.rule)
     }
     if let line = Notices.line(forFragments: fragments) { remarks.append(line) }
+  }
+
+  /// If a scan found no cluster, names the recognized files that contain no facts. Without this
+  /// notice, the run would pass with no verdict and no explanation.
+  private mutating func noteFilesWithoutFacts(_ readings: [FileReading]) {
+    let recognized = readings.filter(\.isRecognised)
+    let areEmpty = recognized.allSatisfy { reading in
+      reading.origin.root != nil && reading.documents.isEmpty && reading.notes.isEmpty
+        && reading.problems.isEmpty && reading.skipReason == nil
+    }
+    guard models.isEmpty, !recognized.isEmpty, areEmpty else { return }
+    remarks.append(
+      "found no cluster in \(Notices.list(recognized.map(\.file.path))), so fault tolerance was "
+        + "not checked; declare the cluster under `clusters` in .haplan.yaml")
   }
 
   /// If no cluster was found, names the Ansible inventories that have no known control-plane group.
