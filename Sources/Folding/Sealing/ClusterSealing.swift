@@ -329,9 +329,15 @@ struct ClusterSealer {
   /// is only a fallback.
   mutating func settleEndpoint() -> Located<String>? {
     let isStated = documents.contains { $0.part.isWhole && $0.part.endpoint != nil }
+    func withDefaultPort(_ text: String) -> String {
+      HostPort.parse(text).map {
+        HostPort(host: $0.host, port: $0.port ?? StandardPort.apiServer).text
+      } ?? text
+    }
     return settle(
       "controlPlaneEndpoint",
-      { isStated && !$0.part.isWhole && $0.part.format == .kubeadm ? nil : $0.part.endpoint }
+      { isStated && !$0.part.isWhole && $0.part.format == .kubeadm ? nil : $0.part.endpoint },
+      areOne: { withDefaultPort($0) == withDefaultPort($1) }
     ) { $0 }
   }
 
