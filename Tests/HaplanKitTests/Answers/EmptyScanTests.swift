@@ -8,10 +8,9 @@ import Testing
     version: 1.4.0
     systemd:
       units:
-        - name: install-k3s.service
-          contents: |
-            [Service]
-            ExecStart=/bin/sh -c "curl -sfL https://get.k3s.io | %{ if on }${args}%{ endif } sh -"
+        %{ for unit in units }
+        - name: k3s-${unit}.service
+        %{ endfor }
 
     """
 
