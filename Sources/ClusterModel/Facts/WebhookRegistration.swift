@@ -91,7 +91,7 @@ public struct WebhookRegistration: Sendable {
   /// Returns whether the webhook intercepts a group of requests, given the labels of the known namespaces.
   public func intercepts(_ block: Webhook.Block, labels: [String: [String: String]]) -> Bool? {
     let answers = requests(for: block).map { matches($0, labels) }
-    // Blocking one kind of resource is the purpose of most webhooks, and is no outage of API writes.
+    // Most webhooks exist to block one kind of resource, which is not an outage of API writes.
     let decisive = block != .writes
     return answers.contains(decisive) ? decisive : answers.contains(nil) ? nil : !decisive
   }

@@ -21,7 +21,7 @@ public struct ClusterPart: Sendable {
   /// Whether the document is output from a running cluster, whose membership takes precedence over
   /// the files that the members were started with.
   public var isLive = false
-  /// Where the facts came from. A reader that guesses lowers their authority here.
+  /// The origin of the facts. A reader that guesses lowers their authority here.
   public var provenance = Provenance()
   /// Whether the document only patches an object in another file, as in kustomize.
   public var isPatch = false

@@ -20,7 +20,7 @@ public enum Authority: Int, Comparable, Sendable {
   }
 }
 
-/// Where the facts of a `ClusterPart` came from.
+/// The origin of the facts in a `ClusterPart`.
 ///
 /// A part's format gives it an authority. A format reader that guesses calls `lower(to:)`, and so
 /// does the directory scan when the path marks the file as an example or as documentation.

@@ -34,7 +34,7 @@ extension Assessment {
     return confirmed
   }
 
-  /// Whether a service is down, or something is missing and no further failure is tolerated.
+  /// Whether a service is down, or something is missing and one more failure would cause an outage.
   package var isEndangered: Bool {
     if case .down = margin { return true }
     guard let now else { return false }

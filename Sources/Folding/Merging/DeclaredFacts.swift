@@ -63,7 +63,7 @@ extension ClusterPart {
 extension Document {
   /// The origin of the document's node count; `nil` if it has none or is a declarative format.
   var countSource: CountSource? {
-    // A haplan spec is written for haplan, so it is no guess even among examples.
+    // A haplan spec is written for haplan, so it is not a guess even among examples.
     guard let span = part.nodesStatedAt, part.format != .haplan else { return nil }
     let doubt: String? =
       switch part.provenance.limit {
