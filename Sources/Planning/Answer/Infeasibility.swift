@@ -1,7 +1,7 @@
 internal import ClusterModel
 
-/// Why no placement keeps a request: the requirement without which there is one, and the least change
-/// after which there is one with it.
+/// Explains why no placement satisfies a request: the binding requirement, and the smallest change
+/// that would make the request feasible.
 struct Infeasibility {
   let request: PlanRequest
   let isProven: Bool
@@ -26,7 +26,7 @@ struct Infeasibility {
         ? ", and no small change would help" : "; the search for a fix stopped at its limit")
   }
 
-  /// The least change that helps.
+  /// A description of the smallest change that makes the request feasible.
   private var cure: String? {
     for changes in [balancerChanges, zoneChanges, limitChanges, roomChanges, furtherZones] {
       if let found = changes().first(where: { best($0.request) != nil }) { return found.text }
@@ -38,11 +38,11 @@ struct Infeasibility {
     PlacementSearch(request, budget: budget.part(of: steps / Self.searches)).best
   }
 
-  /// A question takes this share of the limit at most, and all of them a twentieth: an answer that
-  /// says no shall not take longer than one that says yes.
+  /// Each search gets at most 1/`searches` of the step limit, and all of them together 1/20, so
+  /// that an infeasible request takes little longer than a feasible one.
   private static let searches = 400
 
-  // MARK: What binds
+  // MARK: Binding requirement
 
   private var binding: String {
     for index in request.survive.indices {
@@ -76,7 +76,8 @@ struct Infeasibility {
     return "no placement within the limits meets the requirement \"\(what)\""
   }
 
-  /// The least unavailability that the limits allow, by halving it until nothing is left.
+  /// Returns the lowest unavailability within the limits, by tightening the target until no
+  /// placement meets it.
   private func leastUnavailable(_ relaxed: PlanRequest) -> Double? {
     var request = relaxed
     guard var least = best(request)?.unavailability else { return nil }
@@ -88,7 +89,7 @@ struct Infeasibility {
   }
 
   private func percentage(_ unavailability: Double) -> String {
-    // Two significant digits of what is missing.
+    // Keep two significant digits of the unavailability.
     var digits = 2
     var scale = unavailability * 100
     while scale > 0, scale < 1, digits < 14 {
@@ -100,7 +101,7 @@ struct Infeasibility {
     return "\(text)%"
   }
 
-  // MARK: What would help
+  // MARK: Relaxations
 
   private typealias Change = (text: String, request: PlanRequest)
 
@@ -140,7 +141,7 @@ struct Infeasibility {
     ]
   }
 
-  /// Members up to what anybody runs, and a few machines more.
+  /// Returns changes that raise the limits on etcd members and machines by up to eight.
   private func limitChanges() -> [Change] {
     let members = (request.mostMembers + 1...request.mostMembers + 8).filter { $0 % 2 == 1 }
     let machines = request.mostNodes + 1...request.mostNodes + Self.furtherMachines
@@ -175,7 +176,7 @@ struct Infeasibility {
     return changes
   }
 
-  /// Whoever loses so many zones needs twice as many and one.
+  /// Returns changes that add several zones. Surviving the loss of n zones takes 2n + 1.
   private func furtherZones() -> [Change] {
     let lost = request.survive.map { entry in
       entry.failures.filter { $0.className == request.level }.reduce(0) { $0 + $1.count }
@@ -208,7 +209,7 @@ struct Infeasibility {
 }
 
 extension Double {
-  /// Rounded to so many decimals.
+  /// Returns the value rounded to the given number of decimal places.
   fileprivate func rounded(digits: Int) -> Double {
     let scale = (0..<digits).reduce(1.0) { scale, _ in scale * 10 }
     return (self * scale).rounded() / scale

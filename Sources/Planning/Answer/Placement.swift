@@ -1,27 +1,27 @@
 package import ClusterModel
 
-/// What stands in each zone of a request, in its order.
+/// The machines in each zone, in the order of the request's zones.
 @dynamicMemberLookup
 package struct Placement: Sendable, Hashable {
   package var zones: [ZoneLoad]
 
-  /// What stands in all zones together: `members`, `nodes` and whatever else a zone counts.
+  /// Returns the total across all zones of a `ZoneLoad` count, such as `members` or `nodes`.
   package subscript(dynamicMember count: KeyPath<ZoneLoad, Int>) -> Int {
     zones.reduce(0) { $0 + $1[keyPath: count] }
   }
 
-  /// Where its members stand: on control-plane nodes, on machines of their own, or some of both.
+  /// The name of the etcd topology: stacked, external or mixed.
   var layout: String { self.alone == 0 ? "stacked" : self.stacked == 0 ? "external" : "mixed" }
 
-  /// Whether each control-plane node has a member, and no member stands elsewhere.
+  /// Whether every control-plane node runs an etcd member, and no member runs elsewhere.
   package var isWhollyStacked: Bool { self.alone == 0 && self.bare == 0 }
 
-  /// What API servers with a member list; those without list all.
+  /// Returns the etcd endpoint policy. Without stacked members, API servers list all members.
   package func endpoints(in request: PlanRequest) -> EndpointPolicy {
     self.stacked > 0 ? request.endpoints : .all
   }
 
-  /// What it costs under a request.
+  /// Returns the total cost at the request's prices.
   package func cost(in request: PlanRequest) -> PlanCost {
     zip(zones, request.zones).reduce(.zero) { sum, pair in
       let (load, zone) = pair
@@ -30,8 +30,8 @@ package struct Placement: Sendable, Hashable {
     }
   }
 
-  /// How unevenly members, then control-plane nodes and balancers stand in the zones; less is better, as are
-  /// more control-plane nodes among as many machines.
+  /// A lexicographic sort key in which lower is better. It prefers evenly spread etcd members, then
+  /// more control-plane nodes, then evenly spread control-plane nodes and load balancers.
   var crowding: [Int] {
     func squares(_ count: KeyPath<ZoneLoad, Int>) -> Int {
       zones.reduce(0) { $0 + $1[keyPath: count] * $1[keyPath: count] }
@@ -41,7 +41,8 @@ package struct Placement: Sendable, Hashable {
     ]
   }
 
-  /// Whether it puts more control-plane nodes, then members, then balancers into earlier zones.
+  /// Returns whether this placement puts more control-plane nodes, then etcd members, then load
+  /// balancers in earlier zones.
   package func precedes(_ other: Placement) -> Bool {
     for count in [\ZoneLoad.controlPlane, \.members, \.balancers] {
       for (mine, theirs) in zip(zones, other.zones)

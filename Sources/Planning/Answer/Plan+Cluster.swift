@@ -4,7 +4,7 @@ internal import Folding
 internal import Syntax
 
 extension Plan {
-  /// The planned cluster, as it will be judged; `nil` where there is none.
+  /// The planned cluster in the form that `check` evaluates, or `nil` if there is no placement.
   package var cluster: Cluster? {
     best.map { Cluster(sealing: [part($0.placement)], name: request.name) { _ in nil } }
   }
@@ -20,9 +20,9 @@ extension Plan {
     }
   }
 
-  /// What a description of the cluster would say.
+  /// Returns the fragment that a spec for this placement would produce.
   private func part(_ placement: Placement) -> ClusterPart {
-    // No file says any of it.
+    // A planned cluster has no source file.
     let nowhere = Span(FileID(0), 0, 0)
     func said<Value>(_ value: Value) -> Located<Value> { Located(value, nowhere) }
     func places(_ zone: String) -> [DomainPlace] {

@@ -1,25 +1,25 @@
-/// The best topology for a request, or why there is none.
+/// The best topology for a request, or the reason that there is none.
 package struct Plan: Sendable {
   package let request: PlanRequest
-  /// `nil`: no placement keeps the request, or none was found.
+  /// The best placement, or `nil` if none exists or none was found.
   package let best: Candidate?
-  /// Whether the answer is proven: the search went to its end.
+  /// Whether the search finished, which proves the result.
   package let isProven: Bool
-  /// How many whole placements were judged.
+  /// The number of complete placements evaluated.
   package let considered: Int
-  /// Where there is none: the requirement that binds and the least change that would help.
+  /// If there is no placement, the binding requirement and the smallest change that would help.
   package let reason: String?
-  /// How much the search was allowed to do.
+  /// The step limit of the search.
   package let steps: Int
-  /// What every placement that keeps the request costs at least; told where the best is not proven.
+  /// A lower bound on the cost of any feasible placement, set only if `best` is not proven optimal.
   package let leastCost: PlanCost?
 
-  /// What takes some ten seconds at most. Steps are placements, and parts of them, that are looked at;
-  /// an unavailability counts by the numbers multiplied for it. They are no time, so that the same
-  /// request has the same answer everywhere.
+  /// The default step limit, which takes up to about ten seconds. A step is one partial or complete
+  /// placement, or a fixed amount of availability arithmetic. Limiting steps instead of time makes
+  /// the result the same on every machine.
   package static let standardSteps = 20_000_000
 
-  /// Searches until the answer is proven or so many steps are made.
+  /// Searches until the result is proven or the step limit is reached.
   package init(
     _ request: PlanRequest, steps: Int = standardSteps,
     progress: ((PlanProgress) -> Void)? = nil
@@ -36,10 +36,10 @@ package struct Plan: Sendable {
     leastCost = search.isComplete || search.best == nil ? nil : CostBound.least(request, steps)
   }
 
-  /// Whether a placement keeps the request.
+  /// Whether a placement satisfies the request.
   package var isFeasible: Bool { best != nil }
 
-  /// Whether an availability is asked for of things that nobody said to fail.
+  /// Whether an availability is required but no failure rates were given.
   package var isAvailabilityOpen: Bool {
     request.unavailability != nil && request.assumptions == nil
   }

@@ -1,21 +1,22 @@
 internal import ClusterModel
 internal import Reporting
 
-/// What else there was: the best placements of other sizes, topologies and numbers of balancers, and
-/// what each requirement costs. Every line is a search of its own; all share one limit.
+/// The best placements of other sizes, topologies and load balancer counts, and the cost of each
+/// requirement. Each entry is a separate search, and all share one step budget.
 struct PlanComparison {
-  /// The best placement of a kind, `3 members, stacked`; where none keeps the request, why.
+  /// The best placement of a kind such as `3 etcd members (stacked)`, or the reason there is none.
   typealias Alternative = (kind: String, candidate: Candidate?, shortfall: String)
   /// One requirement, and the cheapest placement without it.
   typealias Price = (requirement: String, without: Candidate)
 
-  /// Better ones first, then those that keep too little; without the best itself.
+  /// The alternatives to the best placement: feasible ones from best to worst, then infeasible
+  /// ones.
   private(set) var alternatives: [Alternative] = []
   private(set) var prices: [Price] = []
 
-  /// Sizes up to this are compared: seven is what etcd's pages call enough.
+  /// The largest size compared. The etcd documentation recommends at most seven members.
   private static let mostMembers = 7
-  /// A line takes this share of the limit at most, so that one cannot starve the others.
+  /// Each search gets at most 1/`searches` of the budget, so that it cannot starve the others.
   private static let searches = 10
   private static let unsettled = "undecided when the search reached its limit"
 
@@ -46,7 +47,8 @@ struct PlanComparison {
     return kept + found.filter { $0.candidate == nil }
   }
 
-  /// The request narrowed to a number of members and a topology, or to a number of balancers.
+  /// Returns variants of the request that fix the member count and topology, or the load balancer
+  /// count.
   private static func kinds(
     besides best: Candidate, _ request: PlanRequest
   ) -> [(kind: String, request: PlanRequest)] {
@@ -73,7 +75,7 @@ struct PlanComparison {
       }
   }
 
-  /// The first requirement that nothing of the kind keeps, asked for alone.
+  /// Describes the first requirement that cannot be met even on its own.
   private func shortfall(_ request: PlanRequest) -> String {
     var bare = request
     bare.survive = []

@@ -1,18 +1,18 @@
-/// A placement with names: machines, members and balancers, in the order of the zones. Names and
-/// addresses are those of the request, as far as it settles them.
+/// A placement with named machines, in zone order. Names and addresses come from the request where
+/// it provides them.
 package struct PlannedCluster: Sendable {
-  /// A control-plane node; or a machine of a member or a balancer alone.
+  /// A control-plane node, or a dedicated etcd or load balancer machine.
   package struct Machine: Sendable, Hashable {
     package let name: String
     package let zone: String
-    /// `nil` where the request does not settle it.
+    /// The address, if the request provides one.
     package let address: String?
-    /// The member on a control-plane node, where there is one.
+    /// The name of the etcd member on this control-plane node, if any.
     package var member: String?
   }
 
   package private(set) var nodes: [Machine] = []
-  /// Members without a control-plane node.
+  /// The etcd members on dedicated machines.
   package private(set) var members: [Machine] = []
   package private(set) var balancers: [Machine] = []
 
@@ -33,7 +33,7 @@ package struct PlannedCluster: Sendable {
     }
   }
 
-  /// Names in order: settled ones of the zone, then made ones that nothing else has.
+  /// Assigns the names that the request lists for a zone, then generates unused ones.
   private struct Names {
     private let settled: Set<String>
     private var taken: [String: Int] = [:]

@@ -1,14 +1,14 @@
-/// A file that a plan becomes.
+/// A file generated from a plan.
 package struct Artifact: Sendable, Hashable {
-  /// Below the folder, with `/`.
+  /// The `/`-separated path, relative to the output directory.
   package let path: String
   package let text: String
-  /// The machine that it is for; `nil`: the cluster as a whole.
+  /// The machine that the file belongs on, or `nil` for a cluster-wide file.
   package let machine: String?
 }
 
 extension Artifact {
-  /// Lines for one machine, in a folder of its own, or for the cluster as a whole.
+  /// Creates a file in a machine's directory, or at the top level if `machine` is `nil`.
   init(on machine: EmittedCluster.Machine?, _ path: String, _ lines: [String]) {
     self.init(
       path: machine.map { "\($0.name)/\(path)" } ?? path,

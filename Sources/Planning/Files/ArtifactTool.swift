@@ -1,8 +1,8 @@
-/// The programs and tools that a plan can be written for.
+/// The tools that a plan can generate configuration for.
 package enum ArtifactTool: String, Sendable, CaseIterable {
   case kubeadm, systemd, haproxy, nginx, keepalived, kubespray
 
-  /// What a cluster has one of: two tools of one kind would both run it.
+  /// The part of the cluster that a tool manages. Two tools of the same kind would conflict.
   enum Kind: String {
     case controlPlane = "the control plane"
     case proxy = "the load balancer port"

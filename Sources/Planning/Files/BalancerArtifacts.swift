@@ -1,6 +1,6 @@
 internal import Syntax
 
-/// Configurations of the balancers' machines.
+/// Generates the load balancer configurations.
 extension EmittedCluster {
   private func artifact(_ balancer: Machine, _ path: String, _ lines: [String]) -> Artifact {
     Artifact(on: balancer, path, ["# \(balancer.name), \(place(of: balancer))"] + lines)
@@ -8,7 +8,8 @@ extension EmittedCluster {
 
   // MARK: haproxy
 
-  /// `/readyz` over TLS: what fails when an API server has lost etcd or shuts down.
+  /// The HAProxy configs. They probe `/readyz` over TLS, which fails when an API server loses etcd
+  /// or is shutting down.
   var haproxy: [Artifact] {
     let api = StandardPort.apiServer
     let servers = masters.map { master in
@@ -38,7 +39,7 @@ extension EmittedCluster {
 
   // MARK: nginx
 
-  /// nginx checks nothing by itself: it counts the connections that fail.
+  /// The nginx configs. nginx has no active health checks, so it counts failed connections.
   var nginx: [Artifact] {
     let api = StandardPort.apiServer
     let servers = masters.map { master in
@@ -69,8 +70,8 @@ extension EmittedCluster {
     "# VIP through your provider's API or announce it with BGP.",
   ]
 
-  /// One address that the first healthy balancer holds. It is given up at once when what the machine
-  /// forwards to stops answering.
+  /// The keepalived configs. The first healthy load balancer holds the VIP, and releases it as soon
+  /// as requests through its proxy fail.
   var keepalived: [Artifact] {
     guard let shared = sharedAddress else { return [] }
     return balancers.enumerated().map { index, balancer in

@@ -1,45 +1,45 @@
 internal import Syntax
 
-/// An address of a machine, as a file says it; where nobody settled it, one of the nets kept for
-/// documentation, with a note for a comment.
+/// An address in a generated file. If the request gives none, it is a documentation address with a
+/// note that tells the user to replace it.
 struct EmittedAddress: Hashable {
   let text: String
-  /// `address of master-1`; `nil` where the address is settled.
+  /// What a placeholder represents, such as `address of master-1`, or `nil` for a real address.
   let open: String?
 
-  /// In a URL or before a port: a version 6 address stands in brackets.
+  /// The form to use in a URL or before a port, with an IPv6 address in brackets.
   var host: String { text.contains(":") ? "[\(text)]" : text }
 
-  /// Where clients of a member at this address reach it.
+  /// Returns the client URL of an etcd member at the address.
   static func clientURL(_ address: String) -> String {
     "https://\(EmittedAddress(text: address, open: nil).host):\(StandardPort.etcd)"
   }
 
-  /// `  # replace: address of master-1`, or nothing.
+  /// Returns a comment such as `  # replace: address of master-1`, or an empty string.
   static func mark(_ addresses: EmittedAddress?...) -> String { mark(addresses) }
 
-  /// One comment for all that stand in a line.
+  /// Returns one trailing comment for all the placeholders on a line.
   static func mark(_ addresses: [EmittedAddress?]) -> String {
     note(addresses).map { "  # \($0)" } ?? ""
   }
 
-  /// The text of such a comment; `nil` where nothing is open.
+  /// Returns the text of that comment, or `nil` if there are no placeholders.
   static func note(_ addresses: [EmittedAddress?]) -> String? {
     let open = addresses.compactMap { $0?.open }.uniqued
     return open.isEmpty ? nil : "replace: " + open.joined(separator: ", ")
   }
 }
 
-/// Gives out documentation addresses: each net to one role, each machine the next, so that a machine
-/// keeps its own when another role grows.
+/// Allocates documentation addresses. Each role has its own network, so adding machines to one role
+/// does not renumber another.
 struct DocumentationNet {
   /// RFC 5737.
   static let controlPlane = DocumentationNet("192.0.2.")
   static let members = DocumentationNet("198.51.100.")
   static let balancers = DocumentationNet("203.0.113.")
-  /// The last host of the balancers' net, which no balancer gets.
+  /// The placeholder VIP: the last host in the load balancer network, which is never allocated.
   static let shared = "203.0.113.254"
-  /// Hosts of a net that machines get.
+  /// The number of addresses available per network.
   static let most = 253
 
   private let prefix: String
@@ -47,7 +47,7 @@ struct DocumentationNet {
 
   init(_ prefix: String) { self.prefix = prefix }
 
-  /// The next; `nil` when the net is exhausted.
+  /// Returns the next address, or `nil` if the network is exhausted.
   mutating func next() -> String? {
     guard given < Self.most else { return nil }
     given += 1

@@ -2,8 +2,8 @@ internal import ClusterModel
 internal import Reporting
 internal import Syntax
 
-/// A plan with everything that files need to say: an address for each machine, a common endpoint, who
-/// lists whom.
+/// A plan with the details that generated files need: each machine's address, the control-plane
+/// endpoint and each API server's etcd endpoints.
 struct EmittedCluster {
   struct Machine: Hashable {
     let name: String
@@ -11,7 +11,7 @@ struct EmittedCluster {
     let address: EmittedAddress
   }
 
-  /// A member of etcd, on a control-plane node or on a machine of its own.
+  /// An etcd member on a control-plane node or a dedicated machine.
   struct Member: Hashable {
     let name: String
     let machine: Machine
@@ -101,16 +101,16 @@ struct EmittedCluster {
       && text.split(separator: ".").last?.allSatisfy(\.isNumber) == false
   }
 
-  /// A name that is a folder, a host, and a word in every format.
+  /// Returns whether a name is safe as a directory name, a hostname and a word in every format.
   private static func isHostName(_ name: String) -> Bool {
     guard let first = name.utf8.first, name.utf8.count <= 253 else { return false }
     return (first.isLetter || first.isDigit)
       && name.utf8.allSatisfy { $0.isLetter || $0.isDigit || "-.".utf8.contains($0) }
   }
 
-  // MARK: Front door
+  // MARK: Control-plane endpoint
 
-  /// The address that balancers share; `nil` where there is one balancer, or none.
+  /// The VIP, or `nil` if there is no load balancer, or only one without keepalived.
   var sharedAddress: EmittedAddress? {
     guard balancers.count > 1 || !balancers.isEmpty && tools.contains(.keepalived) else {
       return nil
@@ -138,27 +138,27 @@ struct EmittedCluster {
     )
   }
 
-  /// The settled endpoint's host, where it is a name.
+  /// The host of the requested endpoint, if it is a DNS name.
   var endpointName: String? { endpointHost.flatMap { IPAddress.parse($0) == nil ? $0 : nil } }
 
   var endpointPort: Int {
     request.endpoint.flatMap { HostPort.parse($0)?.port } ?? StandardPort.apiServer
   }
 
-  /// Of the domain that is kept for documentation (RFC 2606).
+  /// The placeholder endpoint, in a domain reserved for documentation (RFC 2606).
   private static let openName = "kubernetes.example.com"
 
   // MARK: etcd
 
-  /// Whether members stand on machines of their own, or no API server may take the one beside it.
+  /// Whether every control-plane node runs an etcd member, and no member runs elsewhere.
   var isStacked: Bool { members.allSatisfy { !$0.isAlone } && members.count == masters.count }
 
-  /// What API servers list: their own member, or all.
+  /// Whether API servers list only their local etcd member or all members.
   var policy: EndpointPolicy { placement.endpoints(in: request) }
 
   func member(on machine: Machine) -> Member? { members.first { $0.machine == machine } }
 
-  /// `--etcd-servers` of a control-plane node, and the addresses in it.
+  /// Returns a control-plane node's `--etcd-servers` URLs and the addresses in them.
   func etcdServers(of master: Machine) -> (urls: [String], addresses: [EmittedAddress]) {
     if policy == .local, member(on: master) != nil { return (["https://127.0.0.1:2379"], []) }
     return (members.map(\.clientURL), members.map(\.machine.address))
@@ -166,10 +166,10 @@ struct EmittedCluster {
 
   // MARK: Kubernetes
 
-  /// The version asked for, with its `v`; else the one that these files were written for.
+  /// The requested version with a `v` prefix, or else the version that these generators target.
   var version: String { statedVersion ?? "v1.36.5" }
 
-  /// The version asked for. Tools want a patch release: every minor one begins with 0.
+  /// The requested version. Tools require a patch version, so a minor version gets `.0`.
   var statedVersion: String? {
     request.kubernetesVersion.map { text in
       let version = text.hasPrefix("v") ? text : "v\(text)"
@@ -178,7 +178,7 @@ struct EmittedCluster {
     }
   }
 
-  /// `zone a`, for the comment that begins a machine's files: on one line.
+  /// Returns a single-line location such as `zone a`, for the header comment of a machine's files.
   func place(of machine: Machine) -> String {
     let text = "\(request.level) \(machine.zone)"
     return String(String.UnicodeScalarView(text.unicodeScalars.filter { $0.value >= 0x20 }))

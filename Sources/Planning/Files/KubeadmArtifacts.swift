@@ -2,15 +2,16 @@ internal import ClusterModel
 internal import Reporting
 internal import Syntax
 
-/// kubeadm's documents: one file for each control-plane node, the first of which begins the cluster.
-/// kubeadm runs one member beside each API server and counts no others: where any stands alone, all
-/// are run by systemd, and are external to kubeadm.
+/// Generates a kubeadm config for each control-plane node; the first one initializes the cluster.
+/// kubeadm manages only fully stacked etcd, so in any other topology all members run under systemd
+/// and are external to kubeadm.
 struct KubeadmArtifacts {
   let cluster: EmittedCluster
   private let version: String
   private let listsArguments: Bool
 
-  /// v1beta4 from 1.31 on, v1beta3 from 1.22 on (cmd/kubeadm/app/apis/kubeadm).
+  /// Selects v1beta4 for 1.31 and later, or v1beta3 for 1.22 and later
+  /// (cmd/kubeadm/app/apis/kubeadm).
   init(_ cluster: EmittedCluster) throws(Refusal) {
     self.cluster = cluster
     guard let version = KubernetesVersion.parse(cluster.version) else {
@@ -80,7 +81,7 @@ struct KubeadmArtifacts {
         ], indent: "    ")
   }
 
-  /// kubeadm lists the member beside an API server by itself; all of them it must be told.
+  /// By default kubeadm lists only the local etcd member, so listing all of them takes an argument.
   private var serverArguments: [String] {
     guard cluster.isStacked, cluster.policy == .all, let first = cluster.masters.first else {
       return []
@@ -103,7 +104,7 @@ struct KubeadmArtifacts {
     ]
   }
 
-  /// A list of names and values from v1beta4 on, a mapping before.
+  /// Returns `extraArgs`, which is a list in v1beta4 and a mapping in earlier versions.
   private func arguments(
     _ list: [(String, String)], _ addresses: [EmittedAddress] = [], indent: String
   ) -> [String] {
@@ -116,7 +117,7 @@ struct KubeadmArtifacts {
       }
   }
 
-  // MARK: Further nodes
+  // MARK: Joining nodes
 
   private func joining(_ master: EmittedCluster.Machine) -> Artifact {
     let endpoint = cluster.endpoint

@@ -1,7 +1,7 @@
 internal import ClusterModel
 internal import Syntax
 
-/// An inventory for kubespray, and the variables beside it.
+/// Generates a kubespray inventory and its group variables.
 extension EmittedCluster {
   var kubespray: [Artifact] {
     [
@@ -75,8 +75,8 @@ extension EmittedCluster {
     return lines
   }
 
-  /// kubespray's own etcd lists every member for every API server; one that takes its own alone is
-  /// kubeadm's where all are stacked, else it is said to.
+  /// The etcd variables. kubespray's `host` deployment lists every member on every API server. To
+  /// list only the local member, a stacked cluster uses `kubeadm`, and others override the flag.
   private var etcd: [String] {
     let isKubeadm = isStacked && policy == .local
     var lines = ["etcd_deployment_type: \(isKubeadm ? "kubeadm" : "host")"]

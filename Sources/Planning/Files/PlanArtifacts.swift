@@ -1,8 +1,8 @@
 package import Reporting
 
-/// The files that a plan becomes for some tools: one folder that haplan reads back as one cluster.
+/// Generates a plan's config files as one directory that haplan reads back as a single cluster.
 package enum PlanArtifacts {
-  /// In the order of writing; none where the plan found nothing.
+  /// Returns the files in the order to write them, or none if the plan has no placement.
   package static func files(
     _ plan: Plan, for tools: [ArtifactTool]
   ) throws(Refusal) -> [Artifact] {
@@ -35,7 +35,7 @@ package enum PlanArtifacts {
     }
   }
 
-  /// Two tools of one kind would both run the same thing.
+  /// Rejects two tools that would manage the same part of the cluster.
   private static func checkChoice(_ tools: [ArtifactTool]) throws(Refusal) {
     var chosen: [ArtifactTool.Kind: ArtifactTool] = [:]
     for tool in tools {

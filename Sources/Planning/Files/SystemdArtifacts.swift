@@ -1,6 +1,6 @@
 internal import Syntax
 
-/// Units for every machine: etcd, and the three programs of a control-plane node.
+/// Generates systemd units for etcd and the three control-plane components.
 extension EmittedCluster {
   var systemd: [Artifact] {
     masters.flatMap { master in
@@ -9,7 +9,7 @@ extension EmittedCluster {
     } + members.filter(\.isAlone).map(etcd)
   }
 
-  /// The units of members alone: beside tools that leave etcd to others.
+  /// Only the etcd units, for tools that do not manage etcd.
   var memberUnits: [Artifact] { members.map(etcd) }
 
   private typealias Flag = (name: String, value: String, addresses: [EmittedAddress])
@@ -81,7 +81,7 @@ extension EmittedCluster {
     ("service-account-key-file", "\(pki)/sa.pub"),
     ("service-account-signing-key-file", "\(pki)/sa.key"),
     ("service-cluster-ip-range", "10.96.0.0/12"), ("authorization-mode", "Node,RBAC"),
-    // kube-proxy and most network plugins are privileged; names of nodes need not resolve.
+    // kube-proxy and most network plugins are privileged. Node names may not resolve.
     ("allow-privileged", "true"),
     ("kubelet-preferred-address-types", "InternalIP,ExternalIP,Hostname"),
     ("enable-admission-plugins", "NodeRestriction"), ("enable-bootstrap-token-auth", "true"),
@@ -94,7 +94,7 @@ extension EmittedCluster {
     ("proxy-client-key-file", "\(pki)/front-proxy-client.key"),
   ]
 
-  /// Of the programs that elect a leader.
+  /// Returns the flags shared by the leader-elected components.
   private static func leaderFlags(_ file: String) -> [(String, String)] {
     [
       ("kubeconfig", file), ("authentication-kubeconfig", file), ("authorization-kubeconfig", file),
@@ -131,7 +131,8 @@ extension EmittedCluster {
 
   // MARK: Units
 
-  /// A comment between the lines of a command does not end it (systemd.syntax(7)).
+  /// Returns a unit file. A comment between continuation lines does not end the command
+  /// (systemd.syntax(7)).
   private func unit(
     _ program: String, on machine: Machine, _ flags: [Flag], about: String,
     notes: [String] = [], order: [String] = [], service: [String] = []

@@ -2,14 +2,13 @@ internal import ClusterModel
 internal import FaultTolerance
 internal import Rules
 
-/// Lets the files of a plan accept, in so many words, the weaknesses that follow from its request: a
-/// cluster of one zone is one because that was asked for. What follows from how the files are written
-/// is not accepted.
+/// Writes suppression comments for findings that follow from the request, such as a single zone
+/// when only one was offered. Findings about the generated configuration are not suppressed.
 package enum PlanAcceptance {
   private static let one = "as planned: no requirement calls for a second instance"
   private static let domain = "as planned: no requirement covers the loss of a failure domain"
 
-  /// By rule, the reason.
+  /// The suppression reason for each rule.
   private static let reasons = [
     "lb-single-instance": one, "etcd-single-member": one, "apiserver-single": one,
     "two-zone-control-plane": domain, "etcd-domain-loses-quorum": domain,
@@ -17,7 +16,7 @@ package enum PlanAcceptance {
     "etcd-too-many-members": "as planned: the requirements call for this many members",
   ]
 
-  /// The rules that warn of the planned cluster itself.
+  /// Returns the rules that report a warning or error for the planned cluster.
   static func weaknesses(_ assessment: Assessment) -> Set<String> {
     let view = ClusterView(
       cluster: assessment.cluster, assessment: assessment, profile: .prod, files: [],
@@ -26,7 +25,7 @@ package enum PlanAcceptance {
       Judge.findings(in: view) { _ in [] }.filter { $0.severity >= .warning }.map(\.rule))
   }
 
-  /// Lines for the head of a file in which these rules warn.
+  /// Returns the file-level suppression comments for the given rules.
   package static func comments(on rules: Set<String>) -> String {
     rules.sorted().compactMap { rule in
       reasons[rule].map { "# haplan: ignore-file[\(rule)] \($0)\n" }

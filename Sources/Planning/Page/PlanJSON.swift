@@ -1,10 +1,10 @@
 package import Reporting
 internal import Syntax
 
-/// A plan as JSON.
+/// Renders a plan as JSON.
 package enum PlanJSON {
-  /// What the report says, in the shape of `schema plan-report`, with the way there from a cluster,
-  /// where one was given.
+  /// Returns the `schema plan-report` form, including the migration if an existing cluster was
+  /// given.
   package static func form<Way>(
     _ way: JSONForm<Way>
   ) -> JSONForm<(plan: Plan, way: Way?)> {
@@ -46,7 +46,7 @@ package enum PlanJSON {
     }
   }
 
-  /// Whole costs without a point.
+  /// A cost, written without a decimal point if it is an integer.
   private static var cost: JSONForm<PlanCost> {
     JSONForm(shape: .number) { .number($0.description) }
   }

@@ -2,9 +2,10 @@ internal import ClusterModel
 internal import FaultTolerance
 package import Reporting
 
-/// A plan explained for a terminal, whose width it fits: where things stand, what it keeps and costs, and why not otherwise.
+/// Renders a plan for the terminal: the placement, its fault tolerance and cost, and the
+/// alternatives.
 package enum PlanText {
-  /// The whole report; the alternatives are searched for here.
+  /// Returns the full report. This also runs the searches for alternatives.
   package static func render(
     _ plan: Plan, on terminal: Terminal, progress: ((PlanProgress) -> Void)? = nil
   ) -> [UInt8] {
@@ -13,7 +14,7 @@ package enum PlanText {
     guard let best = plan.best else { return text(lines) }
     lines += [""] + picture(best, plan.request, terminal)
     lines += [""] + keeps(plan, best)
-    // Others are compared by what they cost, which was not what was asked for.
+    // Alternatives are compared by cost, which is not the objective of these requests.
     guard !plan.request.keepsPresent, plan.request.assumed.isEmpty else { return text(lines) }
     let comparison = PlanComparison(plan, progress: progress)
     let prices = comparison.prices.map { line($0, best) }
@@ -23,7 +24,7 @@ package enum PlanText {
     return text(lines + ["", "Not searched:"] + omissions(plan.request))
   }
 
-  /// Lines that are too long go on below, a step further in.
+  /// Wraps long lines to the terminal width, with a hanging indent for list items.
   private static func text(_ lines: [String], _ terminal: Terminal) -> [UInt8] {
     let broken = lines.flatMap { line -> [String] in
       guard DisplayWidth.of(terminal.shown(line)) > terminal.width else {
@@ -35,7 +36,7 @@ package enum PlanText {
     return Array((broken.joined(separator: "\n") + "\n").utf8)
   }
 
-  /// What no search goes through, and why.
+  /// Returns the kinds of placement that were not searched, with the reasons.
   private static func omissions(_ request: PlanRequest) -> [String] {
     var lines = [
       "  even numbers of etcd members, which tolerate no more failures than one member fewer"
@@ -63,13 +64,13 @@ package enum PlanText {
     ]
   }
 
-  /// What a cost is counted in.
+  /// Returns the unit of cost.
   private static func unit(of request: PlanRequest) -> String {
     request.costs.isEmpty && request.zones.allSatisfy { $0.costs.isEmpty }
       ? "1 per machine" : "in your cost units"
   }
 
-  /// Whether the best is proven, and how far it may be from that.
+  /// Describes whether the placement is proven optimal, or how far from optimal it may be.
   package static func proof(_ plan: Plan, _ best: Candidate) -> String {
     guard !plan.isProven else {
       guard plan.request.keepsPresent else { return "optimal within the search limits" }
@@ -96,9 +97,9 @@ package enum PlanText {
     return "\(nodes), \(members) (\(placement.layout))\(balancers)"
   }
 
-  // MARK: Picture
+  // MARK: Diagram
 
-  /// A column for each zone, a line for each machine; as many zones side by side as fit.
+  /// Returns a column per zone and a line per machine, with as many zones side by side as fit.
   private static func picture(
     _ best: Candidate, _ request: PlanRequest, _ terminal: Terminal
   ) -> [String] {
@@ -136,7 +137,7 @@ package enum PlanText {
     return lines.map { "  \($0.trimmedEnd)" }
   }
 
-  // MARK: What it keeps
+  // MARK: Guarantees
 
   private static func keeps(_ plan: Plan, _ best: Candidate) -> [String] {
     var lines: [String] = []
@@ -182,12 +183,12 @@ package enum PlanText {
       "Assumed that the cluster must survive \(loss)\(size). Pass --survive to set other goals."
   }
 
-  /// An availability of things that never fail is no promise.
+  /// The notice for an availability requirement that has no failure rates to check against.
   package static let unassumed =
     "The required availability was not checked because no failure rates were given. "
     + "Add one, such as --assume node=0.004."
 
-  // MARK: Why
+  // MARK: Alternatives
 
   private static func line(_ price: PlanComparison.Price, _ best: Candidate) -> String {
     let without = price.without
@@ -217,7 +218,7 @@ package enum PlanText {
     return "equally good, but puts fewer machines in the zones listed first"
   }
 
-  /// `, down 1.8 minutes a year instead of 54`.
+  /// Returns a clause such as `, down 1.8 minutes per year instead of 54`.
   private static func downtime(_ other: Candidate, _ best: Candidate) -> String {
     guard other.unavailability > 0 || best.unavailability > 0 else { return "" }
     func minutes(_ candidate: Candidate) -> String {

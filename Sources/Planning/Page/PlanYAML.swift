@@ -2,9 +2,9 @@ internal import ClusterModel
 internal import FaultTolerance
 internal import Syntax
 
-/// A planned cluster as a haplan `Cluster` spec: what `check` and `table` read.
+/// Renders a plan as a haplan `Cluster` spec that `check` and `table` can read.
 package struct PlanYAML {
-  /// The cluster with an address for each machine, the files that are written beside the spec, and for what.
+  /// The cluster with its addresses, and the files generated alongside the spec.
   typealias Emitted = (cluster: EmittedCluster, files: [Artifact])
 
   private let request: PlanRequest
@@ -12,13 +12,14 @@ package struct PlanYAML {
   private let cluster: PlannedCluster
   private let emitted: Emitted?
 
-  /// Empty where there is no placement. What follows from the request is accepted in so many words.
+  /// Returns the spec with suppressions for findings that follow from the request, or nothing if
+  /// there is no placement.
   package static func render(_ plan: Plan) -> [UInt8] {
     let accepted = plan.cluster.map { PlanAcceptance.weaknesses(Assessment($0)) } ?? []
     return Array((PlanAcceptance.comments(on: accepted) + text(plan)).utf8)
   }
 
-  /// With what the files emitted beside it do not say, where there are some.
+  /// Returns the spec. With `emitted`, it also lists the generated files and uses their addresses.
   static func text(_ plan: Plan, _ emitted: Emitted? = nil) -> String {
     guard let placement = plan.best?.placement else { return "" }
     let spec = PlanYAML(
@@ -51,12 +52,12 @@ package struct PlanYAML {
     return "{\(keys)domains: {\(YAMLText.scalar(request.level)): \(YAMLText.scalar(zone))}}"
   }
 
-  /// `address: 10.0.0.10, `, or nothing.
+  /// Returns a key such as `address: 10.0.0.10, `, or an empty string.
   private func text(_ address: EmittedAddress?) -> String {
     address.map { "address: \(YAMLText.scalar($0.text)), " } ?? ""
   }
 
-  /// Of a machine: as the files beside the spec have it, else as it is settled.
+  /// Returns a machine's address from the generated files, or else from the request.
   private func address(of machine: PlannedCluster.Machine) -> EmittedAddress? {
     let machines = emitted.map { files in
       files.cluster.masters + files.cluster.members.map(\.machine) + files.cluster.balancers
@@ -128,7 +129,7 @@ package struct PlanYAML {
     return "    - {\(entries.joined(separator: ", "))}"
   }
 
-  /// The files that machines' programs read; kubespray's variables are read with its inventory.
+  /// The `sources` section. It omits kubespray's variables, which are read with the inventory.
   private var sources: [String] {
     let files = (emitted?.files ?? []).filter { !$0.path.hasPrefix("group_vars/") }
     guard !files.isEmpty else { return [] }

@@ -92,7 +92,7 @@ package enum ClusterPlanRequest {
     request.balancerKind = own.kind
   }
 
-  /// By zone, what stands there.
+  /// Returns the existing machine counts, keyed by zone.
   private static func present(in cluster: Cluster, _ request: PlanRequest) -> [String: ZoneLoad] {
     var present: [String: ZoneLoad] = [:]
     let members = Set(cluster.etcd.members.compactMap(\.node).map { cluster.nodes[$0].name })
@@ -110,7 +110,7 @@ package enum ClusterPlanRequest {
     return present
   }
 
-  /// What is there keeps its name and its address.
+  /// Copies the existing names and addresses into the request.
   private static func settleNames(of request: inout PlanRequest, _ cluster: Cluster) {
     request.kubernetesVersion = cluster.kubernetesVersion?.value
     request.endpoint = cluster.endpoint?.value
@@ -144,7 +144,7 @@ package enum ClusterPlanRequest {
     }
   }
 
-  /// In the order of writing; one that stands for all where the cluster names none.
+  /// Returns the cluster's zones in source order, or one placeholder zone if it has none.
   private static func zones(of cluster: Cluster, _ level: String) -> [String] {
     let places =
       cluster.nodes.flatMap(\.domains) + cluster.etcd.members.flatMap(\.domains)

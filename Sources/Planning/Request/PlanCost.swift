@@ -1,22 +1,22 @@
 internal import ClusterModel
 internal import Syntax
 
-/// A cost in whatever unit the user counts in, exact to six decimals so that equal costs are equal.
+/// A cost in the user's own unit, stored with six fixed decimal places so that comparison is exact.
 package struct PlanCost: Sendable, Hashable, Comparable {
   /// Millionths of the unit.
   package let millionths: Int64
 
   package init(millionths: Int64) { self.millionths = millionths }
 
-  /// Of what nothing is said.
+  /// The default cost of a machine.
   package static let one = PlanCost(millionths: 1_000_000)
-  /// Nothing.
+  /// No cost.
   package static let zero = PlanCost(millionths: 0)
-  /// The greatest cost of one thing, in units.
+  /// The maximum cost of one machine, in units.
   package static let mostUnits: Int64 = 1_000_000_000
 
-  /// Decimals without an exponent, `12` or `0.25`, up to `mostUnits`; `nil` where the text is not
-  /// that.
+  /// Parses a plain decimal such as `12` or `0.25`. Returns `nil` if it is invalid or above
+  /// `mostUnits`.
   package init?(_ text: String) {
     let pieces = text.split(separator: ".", omittingEmptySubsequences: false)
     guard (1...2).contains(pieces.count), let whole = pieces.first, (1...10).contains(whole.count),
@@ -31,20 +31,19 @@ package struct PlanCost: Sendable, Hashable, Comparable {
     millionths = units * 1_000_000 + rest
   }
 
-  /// The shortest decimals: `36`, `0.25`.
+  /// The shortest decimal form, such as `36` or `0.25`.
   package var description: String { millionths.decimals(per: 1_000_000) }
 
-  /// By amount.
   package static func < (left: PlanCost, right: PlanCost) -> Bool {
     left.millionths < right.millionths
   }
 
-  /// The sum; the greatest cost where it does not fit.
+  /// Returns the sum, saturating on overflow.
   package static func + (left: PlanCost, right: PlanCost) -> PlanCost {
     PlanCost(millionths: left.millionths.saturatingAdd(right.millionths))
   }
 
-  /// So many of them.
+  /// Returns the cost of `count` items, saturating on overflow.
   package static func * (cost: PlanCost, count: Int) -> PlanCost {
     PlanCost(millionths: cost.millionths.saturatingMultiply(Int64(count)))
   }

@@ -3,9 +3,9 @@ package import ClusterModel
 internal import Reporting
 internal import Syntax
 
-/// Values of the flags of `plan`, as people write them.
+/// Parses the option values of `plan`.
 package enum PlanFlag {
-  /// `1 zone + 1 node`, or `zone=1,node=1`: all at once.
+  /// Parses simultaneous failures such as `1 zone + 1 node` or `zone=1,node=1`.
   package static func survive(_ text: String) throws -> Requirements.Survive {
     let spoken = text.split(separator: ",").map { term in
       pair(String(term)).map { "\($0.value) \($0.name)" } ?? String(term)
@@ -16,7 +16,7 @@ package enum PlanFlag {
     return .init(failures: failures, service: .controlPlane, span: Span(FileID(0), 0, 0))
   }
 
-  /// `99.95%`, as the greatest unavailability.
+  /// Parses a percentage such as `99.95%` into the maximum unavailability.
   package static func availability(_ text: String) throws -> Double {
     guard let unavailability = PromiseReader.unavailability(ofPercentage: text) else {
       throw Refusal("expected a percentage, such as 99.95%")
@@ -24,7 +24,7 @@ package enum PlanFlag {
     return unavailability
   }
 
-  /// `2`, or `1..3`.
+  /// Parses a count such as `2` or a range such as `1..3`.
   package static func range(_ text: String) throws -> ClosedRange<Int> {
     let ends = text.split(separator: "..", omittingEmptySubsequences: false).map { Int($0) }
     guard ends.count <= 2, let first = ends.first ?? nil, let last = ends.last ?? nil,
@@ -33,7 +33,7 @@ package enum PlanFlag {
     return first...last
   }
 
-  /// `node=10`.
+  /// Parses a cost such as `node=10`.
   package static func cost(_ text: String) throws -> (name: String, cost: PlanCost) {
     guard let (name, value) = pair(text), let cost = PlanCost(value),
       name == FailureClass.node.name || name == FailureClass.loadBalancer.name
@@ -44,7 +44,7 @@ package enum PlanFlag {
     return (name, cost)
   }
 
-  /// `node=0.004`: the fraction of time that one is down.
+  /// Parses an assumption such as `node=0.004`, the fraction of time that one instance is down.
   package static func failing(
     _ text: String
   ) throws -> (name: String, failing: Assumptions.Failing) {

@@ -1,30 +1,30 @@
 package import ClusterModel
 internal import Syntax
 
-/// What a topology has to keep, and what it may be made of: what `plan` searches for.
+/// The input to `plan`: the requirements for a topology, and the resources available to build it.
 package struct PlanRequest: Sendable {
-  /// Where members may stand.
+  /// The allowed etcd topologies.
   package enum EtcdLayout: String, Sendable, CaseIterable {
-    /// On the control-plane nodes; in a witness zone alone.
+    /// Members run on control-plane nodes, except in a witness zone.
     case stacked
-    /// On machines of their own.
+    /// Members run on dedicated machines.
     case external
-    /// Either, or some on control-plane nodes and some alone.
+    /// Stacked, external or a mix of both.
     case any
   }
 
-  /// A machine that is there already, or whose name and address are settled.
+  /// An existing machine, or the name and address for a new one.
   package struct Machine: Sendable, Hashable {
-    /// What runs on it.
+    /// The purpose of a machine.
     package enum Role: String, Sendable, CaseIterable {
       case controlPlane = "control-plane"
-      /// A member and no control plane.
+      /// A dedicated etcd machine.
       case etcd
       case loadBalancer = "load-balancer"
     }
 
     package var name: String
-    /// An address or a host name; `nil`: not settled.
+    /// The IP address or hostname, if specified.
     package var address: String?
     package var role: Role
   }
@@ -32,54 +32,55 @@ package struct PlanRequest: Sendable {
   /// A zone to build in.
   package struct Zone: Sendable, Hashable {
     package var name: String
-    /// The most machines, balancers apart; `nil`: no limit.
+    /// The maximum number of machines, excluding load balancers, or `nil` for no limit.
     package var capacity: Int?
-    /// What one of a class costs here, in place of the request's costs.
+    /// Unit costs by component type, which override the request's costs in this zone.
     package var costs: [String: PlanCost] = [:]
-    /// Holds voters only: no API server, no balancer.
+    /// Whether the zone runs only etcd members, without API servers or load balancers.
     package var isWitness = false
-    /// Names and addresses, which the machines planned here take in this order, each role its own.
+    /// The names and addresses to assign to planned machines, in order within each role.
     package var machines: [Machine] = []
 
     package init(name: String) { self.name = name }
   }
 
-  /// How many balancers there may be.
+  /// The allowed number of load balancers.
   package struct Balancers: Sendable, Hashable {
     package var atLeast = 0
     package var atMost = 3
-    /// The most in one zone; `nil`: spread as evenly as their number allows.
+    /// The maximum per zone, or `nil` to spread them as evenly as possible.
     package var perZone: Int?
   }
 
   package var name: String
   package var kubernetesVersion: String?
-  /// `host:port` where clients connect; `nil`: not settled.
+  /// The `host:port` that clients connect to, if specified.
   package var endpoint: String?
-  /// The address that the balancers share; `nil`: not settled.
+  /// The VIP that the load balancers share, if specified.
   package var virtualAddress: String?
-  /// What the zones are called as failure domains: `zone`, or another level of a cluster's.
+  /// The failure-domain type of `zones`, such as `zone` or `rack`.
   package var level = "zone"
   package var zones: [Zone] = []
   package var layout = EtcdLayout.any
-  /// What API servers with a member of their own list; those without list all members.
+  /// The etcd endpoints of API servers that have a local member. The others list all members.
   package var endpoints = EndpointPolicy.local
   package var balancers = Balancers()
-  /// The fewest voters.
+  /// The minimum number of etcd members.
   package var fewestMembers = 1
-  /// The most voters: seven is what etcd's own pages call enough, nine the most that anybody runs.
+  /// The maximum number of etcd members. etcd recommends at most seven, and nine is the most in
+  /// practice.
   package var mostMembers = 9
-  /// The most machines, balancers apart.
+  /// The maximum number of machines, excluding load balancers.
   package var mostNodes = 30
-  /// By zone, what stands there now.
+  /// The existing machine counts, keyed by zone.
   package var present: [String: ZoneLoad] = [:]
-  /// Whether the fewest changes of that count before the lowest cost.
+  /// Whether minimizing changes to `present` takes precedence over minimizing cost.
   package private(set) var keepsPresent = false
-  /// Each entry at the same time; of its service.
+  /// The failures to survive. Those within one entry happen simultaneously.
   package var survive: [Requirements.Survive] = []
-  /// The greatest unavailability of `api-write`, a fraction of time from 0 to 1.
+  /// The maximum unavailability of `api-write`, as a fraction of time from 0 to 1.
   package var unavailability: Double?
-  /// By class: `node` and `load-balancer`.
+  /// Unit costs, keyed by `node` or `load-balancer`.
   package var costs: [String: PlanCost] = [:]
   package var assumptions: Assumptions?
   /// The cluster that the request was derived from.
@@ -105,12 +106,12 @@ package struct PlanRequest: Sendable {
   /// The entries of `survive` that the user stated.
   var required: [Requirements.Survive] { survive.filter { !assumed.contains($0) } }
 
-  /// The most zones: what the search is built for.
+  /// The maximum number of zones that the search supports.
   package static let mostZones = 16
 
   package init(name: String) { self.name = name }
 
-  /// Asks for the fewest changes of what is there, and leaves room for all of it.
+  /// Makes the search minimize changes, and raises the limits to fit the existing machines.
   package mutating func keepPresent() {
     keepsPresent = true
     let whole = Placement(zones: Array(present.values))
@@ -159,13 +160,13 @@ package struct PlanRequest: Sendable {
     level = other
   }
 
-  /// How many of so many balancers a zone may have.
+  /// Returns how many of `count` load balancers one zone may have.
   package func inZone(ofBalancers count: Int) -> ClosedRange<Int> {
     let zones = max(1, zones.count { !$0.isWitness })
     return balancers.perZone.map { 0...$0 } ?? count / zones...(count + zones - 1) / zones
   }
 
-  /// Why a plan cannot count failures of a class or level; `nil` where it can.
+  /// Returns an error message if a plan cannot model failures of the given type, or else `nil`.
   package func objection(to className: String) -> String? {
     let classes = FailureClass.names
     guard className != level, !classes.contains(className) else { return nil }
@@ -173,7 +174,7 @@ package struct PlanRequest: Sendable {
       + classes.joined(separator: ", ")
   }
 
-  /// What one of a class costs in a zone; one where nothing is said.
+  /// Returns the unit cost of a component type in a zone, which defaults to 1.
   package func cost(of failureClass: FailureClass, in zone: Zone) -> PlanCost {
     zone.costs[failureClass.name] ?? costs[failureClass.name] ?? .one
   }

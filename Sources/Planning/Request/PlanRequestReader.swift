@@ -6,11 +6,11 @@ package import Syntax
 package struct PlanRequestReader {
   private var request: PlanRequest
   private var promises = PromiseReader()
-  /// The names of machines, with their places.
+  /// The location of each machine name, for reporting duplicates.
   private var machines: [String: Span] = [:]
   private var problems: [InputProblem]
 
-  /// The request of a file, with its problems; `nil` where the file has none.
+  /// Returns the file's request and its problems, or `nil` if the file contains no request.
   package static func read(
     _ file: SourceFile, named name: String
   ) -> (request: PlanRequest, problems: [InputProblem])? {
@@ -122,7 +122,7 @@ package struct PlanRequestReader {
     }
   }
 
-  /// What a plan can count: its zones, and the classes of things.
+  /// Reads `survive`, which may only name the request's failure-domain type and component types.
   private mutating func readSurvive(_ node: DataNode) {
     request.survive = promises.survive(node)
     for entry in request.survive {

@@ -7,7 +7,7 @@ package enum PlanRequestSchema {
   /// The `kind` of a plan request's document.
   package static let kind = HaplanFormat.planRequest
 
-  /// The whole document, from which the schema is generated and by which a document is checked.
+  /// The shape of the whole document, used for validation and for the JSON Schema.
   package static let document = Shape.object(
     "The requirements for a control plane, and the resources available to build it.",
     [

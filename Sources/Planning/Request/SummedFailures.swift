@@ -1,7 +1,7 @@
 package import ClusterModel
 
 extension [Requirements.Failures] {
-  /// The same with each class once: `1 node + 1 node` are two nodes.
+  /// The failures with equal types combined, so that `1 node + 1 node` becomes 2 nodes.
   package var summed: [Requirements.Failures] {
     var sums: [Requirements.Failures] = []
     for failure in self {

@@ -1,17 +1,18 @@
-/// A placement that keeps a request, and what it is judged by.
+/// A placement that satisfies a request, with the values that rank it.
 package struct Candidate: Sendable, Hashable {
   package let placement: Placement
   package let cost: PlanCost
-  /// Of `api-write`, a fraction of time; 0 where nothing is assumed.
+  /// The unavailability of `api-write` as a fraction of time, or 0 without assumptions.
   package let unavailability: Double
-  /// Machines moved, added or removed, where the fewest are asked for.
+  /// The number of machines moved, added or removed, if the request minimizes changes.
   package var changes = 0
 
-  /// Unavailabilities closer than this, relatively, are equal: they are summed in another order.
+  /// The relative tolerance for comparing unavailabilities, which may be summed in different
+  /// orders.
   private static let sameUnavailability = 1e-12
 
-  /// Whether it is the better one: by changes, cost, machines, unavailability, then the more even one, since
-  /// that costs nothing, then by the place of things.
+  /// Returns whether this candidate ranks higher, comparing changes, cost, machine count,
+  /// unavailability, evenness and finally zone order.
   func isBetter(than other: Candidate) -> Bool {
     if changes != other.changes { return changes < other.changes }
     if cost != other.cost { return cost < other.cost }

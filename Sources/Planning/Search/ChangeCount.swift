@@ -1,11 +1,11 @@
-/// How many machines have to be moved, added or removed for a placement, from what stands there now.
+/// Counts the machines to move, add or remove to get from the existing cluster to a placement.
 struct ChangeCount {
-  /// In the order of the request's zones.
+  /// The existing machines, in the order of the request's zones.
   private let present: [ZoneLoad]
-  /// What stands in zones that the request does not have.
+  /// The existing machines in zones that the request does not list.
   private let outside: ZoneLoad
 
-  /// `nil` where a request does not ask for the fewest.
+  /// Returns `nil` if the request does not minimize changes.
   init?(_ request: PlanRequest) {
     guard request.keepsPresent else { return nil }
     present = request.zones.map { request.present[$0.name] ?? ZoneLoad() }
@@ -15,18 +15,18 @@ struct ChangeCount {
     }
   }
 
-  /// In the order in which the search settles them.
+  /// The machine kinds, in the order in which the search places them.
   private static let kinds = [\ZoneLoad.stacked, \.alone, \.bare, \.balancers]
 
-  /// Of a whole placement.
+  /// Returns the number of changes for a complete placement.
   func callAsFunction(_ loads: [ZoneLoad]) -> Int {
     Self.kinds.reduce(0) { $0 + changes(of: $1, loads, zones: loads.count) }
   }
 
-  /// The least that a placement comes to of which a kind is settled in the first zones only, and kinds
-  /// after it nowhere.
+  /// Returns a lower bound for a partial placement in which `kind` is placed in only the first
+  /// `zones` zones, and later kinds are not placed yet.
   func least(_ loads: [ZoneLoad], settling kind: KeyPath<ZoneLoad, Int>, zones: Int) -> Int {
-    // Members of both kinds are settled together.
+    // Stacked and external members are placed together.
     let partial = kind == \.stacked ? 2 : (Self.kinds.firstIndex { $0 == kind } ?? 0) + 1
     return Self.kinds[..<partial].enumerated().reduce(0) { sum, entry in
       let isOpen = kind == \.stacked || entry.offset == partial - 1
@@ -34,7 +34,7 @@ struct ChangeCount {
     }
   }
 
-  /// What goes from one zone and what comes in another are one machine that moves.
+  /// Counts the changes of one kind. A removal in one zone plus an addition in another is one move.
   private func changes(of kind: KeyPath<ZoneLoad, Int>, _ loads: [ZoneLoad], zones: Int) -> Int {
     var (come, go) = (0, zones == loads.count ? outside[keyPath: kind] : 0)
     for zone in 0..<zones {

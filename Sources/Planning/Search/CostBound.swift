@@ -1,9 +1,9 @@
 internal import ClusterModel
 
-/// What every placement that keeps a request costs at least, where the best could not be proven.
+/// A lower bound on the cost of a feasible placement, for a search that did not finish.
 enum CostBound {
-  /// The best without the availability, which is the requirement that makes searches long; where that
-  /// takes too long as well, the fewest members and balancers at the lowest price.
+  /// Returns the optimal cost without the availability requirement, which is the slow part of a
+  /// search. If that search does not finish either, falls back to `simple`.
   static func least(_ request: PlanRequest, _ steps: Int) -> PlanCost {
     var relaxed = request
     relaxed.unavailability = nil
@@ -15,8 +15,8 @@ enum CostBound {
     return simple(request)
   }
 
-  /// Members alone, in one zone of their own each: what survives so many failures needs twice as many
-  /// members and one.
+  /// Returns the cost of the fewest etcd members and load balancers at the lowest prices. Surviving
+  /// n failures takes 2n + 1 members.
   private static func simple(_ request: PlanRequest) -> PlanCost {
     func cheapest(_ failureClass: FailureClass) -> PlanCost {
       request.zones.map { request.cost(of: failureClass, in: $0) }.min() ?? .zero

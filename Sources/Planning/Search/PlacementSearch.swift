@@ -1,11 +1,11 @@
 internal import ClusterModel
 
-/// The exact search for the best placement: members first, then bare control-plane nodes, then
-/// balancers, each level over one placement of every set that only swaps alike zones. Costs only grow
-/// from level to level, so what costs more than the best found is left out; nothing else is, and the
-/// best is proven when the search ends.
+/// An exact branch-and-bound search for the best placement. It places etcd members, then
+/// control-plane nodes without a member, then load balancers, and skips placements that only swap
+/// interchangeable zones. Cost never falls from one stage to the next, so pruning by cost is safe
+/// and a finished search proves its result optimal.
 struct PlacementSearch {
-  /// Multiplications that take as long as a step does.
+  /// The number of multiplications that count as one step.
   private static let multiplicationsPerStep = 256
 
   let request: PlanRequest
@@ -13,14 +13,14 @@ struct PlacementSearch {
   private let test: SurvivalTest
   private var table: UnavailabilityTable
   private let changes: ChangeCount?
-  /// Placements of more changes are left out.
+  /// Placements with more changes than this are pruned.
   private var mostChanges = Int.max
-  /// How many balancers a zone may have, of the number that is being placed.
+  /// The allowed number of load balancers per zone, for the total being placed.
   private var balancersInZone = 0...0
   private(set) var best: Candidate?
-  /// Whole placements that were judged.
+  /// The number of complete placements evaluated.
   private(set) var considered = 0
-  /// Whether the search went to its end, so that its answer is proven.
+  /// Whether the search finished within its budget, which proves the result.
   private(set) var isComplete = true
   private let budget: SearchBudget
 
@@ -34,12 +34,13 @@ struct PlacementSearch {
     run()
   }
 
-  /// The fewest changes are looked for one by one, so that whole lots of placements are left out.
+  /// Runs the search. To minimize changes, it deepens `mostChanges` iteratively, which prunes most
+  /// placements.
   private mutating func run() {
     guard changes != nil else { return search() }
     let first = PlacementSearch(request, budget: budget, counting: false)
     (considered, isComplete) = (first.considered, first.isComplete)
-    // Where nothing keeps the request, nothing near does.
+    // An infeasible request stays infeasible under a limit on changes.
     guard let known = first.best else { return }
     let enough = changes.map { $0(known.placement.zones) } ?? 0
     for most in 0...enough where best == nil && isComplete {
@@ -89,7 +90,7 @@ struct PlacementSearch {
     if let limit = request.unavailability, table.lostQuorum(loads) > limit { return }
     let stacked = loads.reduce(0) { $0 + $1.stacked }
     let members = loads.reduce(0) { $0 + $1.members }
-    // Beside stacked ones they would need all members' endpoints.
+    // Mixing them with stacked nodes requires API servers to list all etcd members.
     let isAllowed = stacked == 0 || (request.layout == .any && request.endpoints == .all)
     let most = isAllowed ? request.mostNodes - members : 0
     guard most >= (stacked == 0 ? 1 : 0), mayReachLimit(loads, most) else { return }
@@ -99,8 +100,8 @@ struct PlacementSearch {
     }
   }
 
-  /// Whether some number of API servers and balancers could keep the availability: no more of them
-  /// than all that are allowed, in every zone, and balancers that never fail.
+  /// Returns whether the availability is reachable in the best case: `most` additional API servers
+  /// in every zone, and load balancers that never fail.
   private mutating func mayReachLimit(_ loads: [ZoneLoad], _ most: Int) -> Bool {
     guard let limit = request.unavailability else { return true }
     var loads = loads
@@ -130,7 +131,7 @@ struct PlacementSearch {
     }
   }
 
-  /// Every way to put so many of one thing into the zones that are no witnesses.
+  /// Enumerates every distribution of `left` machines of one kind over the non-witness zones.
   private mutating func place(
     _ left: Int, zone: Int, _ loads: [ZoneLoad], at kind: WritableKeyPath<ZoneLoad, Int>,
     then next: (inout PlacementSearch, [ZoneLoad]) -> Void
@@ -171,7 +172,7 @@ struct PlacementSearch {
     if best.map(candidate.isBetter) ?? true { best = candidate }
   }
 
-  /// Counts a step; false when the search is to end.
+  /// Counts a step, and returns `false` if the budget is exhausted.
   private mutating func step() -> Bool {
     guard isComplete else { return false }
     let work = 1 + table.takeWork() / Self.multiplicationsPerStep
@@ -185,7 +186,7 @@ struct PlacementSearch {
     request.survive.allSatisfy { test.survives($0, loads, needs: needs) }
   }
 
-  /// Whether it costs more than the best, or as much with more machines.
+  /// Returns whether a placement costs more than the best so far, or the same with more machines.
   private func isTooDear(
     _ loads: [ZoneLoad], further: PlanCost = .zero, nodes: Int = 0
   ) -> Bool {
@@ -196,15 +197,15 @@ struct PlacementSearch {
       || (cost == best.cost && placement.nodes + nodes > best.placement.nodes)
   }
 
-  /// Whether what is settled so far, a kind in the first zones only, needs too many changes already.
+  /// Returns whether a partial placement already needs too many changes.
   private func isTooFar(
     _ loads: [ZoneLoad], _ kind: KeyPath<ZoneLoad, Int>, _ zones: Int
   ) -> Bool {
     changes.map { $0.least(loads, settling: kind, zones: zones) > mostChanges } ?? false
   }
 
-  /// Whether a zone holds no more than the one before of its group, which is enough: the others are
-  /// the same with zones swapped.
+  /// Returns whether a zone holds no more than the previous zone in its group. Any other order is
+  /// the same placement with zones swapped.
   private func isInOrder(_ loads: [ZoneLoad], _ zone: Int, by kinds: [KeyPath<ZoneLoad, Int>])
     -> Bool
   {
@@ -215,7 +216,7 @@ struct PlacementSearch {
     return true
   }
 
-  /// The same placement with more in earlier zones, among those that are alike.
+  /// Returns the equivalent placement in which the earlier zones of each group are the fullest.
   private func sorted(_ loads: [ZoneLoad]) -> [ZoneLoad] {
     var result = loads
     for group in Set(groups) {

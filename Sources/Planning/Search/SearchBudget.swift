@@ -1,13 +1,13 @@
-/// Steps that several searches share.
+/// A step limit that several searches can share.
 final class SearchBudget {
   private(set) var left: Int
   let all: Int
-  /// Whose steps these are.
+  /// The parent budget, which is also charged for each step.
   private let whole: SearchBudget?
   private let progress: ((PlanProgress) -> Void)?
   private var untilReport = reportEvery
 
-  /// A progress is told each time that so many steps were made: many times a second.
+  /// The number of steps between progress reports, which come many times per second.
   private static let reportEvery = 1 << 14
 
   init(_ steps: Int, of whole: SearchBudget? = nil, progress: ((PlanProgress) -> Void)? = nil) {
@@ -17,10 +17,10 @@ final class SearchBudget {
     self.progress = progress
   }
 
-  /// At most so many of what is left, and one at least: what it takes is taken here too.
+  /// Returns a child budget of up to `steps` remaining steps, and at least one.
   func part(of steps: Int) -> SearchBudget { SearchBudget(max(1, min(steps, left)), of: self) }
 
-  /// Takes steps; false where there are none left.
+  /// Consumes steps, and returns `false` if none remain.
   func take(_ steps: Int, considered: Int, best: Candidate?) -> Bool {
     left -= steps
     _ = whole?.take(steps, considered: considered, best: best)

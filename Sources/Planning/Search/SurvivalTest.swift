@@ -1,15 +1,15 @@
 internal import ClusterModel
 
-/// Whether a placement survives failures, by counting. Every failure takes one voter, one API
-/// server or one balancer at most, domains apart; so the worst is to take the fullest zones and then
-/// one kind of thing, and counting is exact.
+/// Decides by counting whether a placement survives failures. Apart from zones, each failure
+/// removes at most one etcd member, API server or load balancer. The worst case therefore loses the
+/// fullest zones and then one kind of component, so counting is exact.
 struct SurvivalTest {
-  /// What API servers with a member list.
+  /// The etcd endpoints of API servers that have a local member.
   let endpoints: EndpointPolicy
   /// The load balancers that the placement does not include.
   let kept: KeptBalancers
 
-  /// Failures of one entry, by class.
+  /// The failure counts of one requirement, by component type.
   private struct Failures {
     var zones = 0
     var nodes = 0
@@ -18,14 +18,14 @@ struct SurvivalTest {
     var schedulers = 0
     var managers = 0
     var balancers = 0
-    /// Nodes, or balancers' machines.
+    /// Failures of any machine, including load balancer hosts.
     var machines = 0
   }
 
-  /// What stops when it is lost.
+  /// A dependency whose loss takes a service down.
   enum Need: CaseIterable { case quorum, servers, balancers, schedulers, managers }
 
-  /// What a service needs.
+  /// Returns the dependencies of a service.
   static func needs(of service: Service) -> Set<Need> {
     switch service {
     case .etcdQuorum: [.quorum]
@@ -36,8 +36,8 @@ struct SurvivalTest {
     }
   }
 
-  /// Whether a service goes on through every combination of the entry's failures, as far as these
-  /// needs are concerned.
+  /// Returns whether the service's dependencies in `needs` survive every combination of the entry's
+  /// failures.
   func survives(
     _ entry: Requirements.Survive, _ zones: [ZoneLoad], needs: Set<Need> = Set(Need.allCases)
   ) -> Bool {
@@ -77,7 +77,7 @@ struct SurvivalTest {
         return remaining(zones.map(\.controlPlane), failures.zones) > failures.balancers + machines
       }
       let total = zones.reduce(0) { $0 + $1.balancers }
-      // Without any, clients find the API servers by themselves.
+      // Without load balancers, clients connect to the API servers directly.
       guard total > 0 else { return failures.balancers == 0 }
       let left = remaining(zones.map(\.balancers), failures.zones)
       return left > failures.balancers + failures.machines
@@ -89,13 +89,13 @@ struct SurvivalTest {
     }
   }
 
-  /// What is left when the fullest zones have fallen.
+  /// Returns the total that remains after losing the fullest zones.
   private func remaining(_ counts: [Int], _ fallen: Int) -> Int {
     counts.sorted().dropLast(min(fallen, counts.count)).reduce(0, +)
   }
 
-  /// The fewest API servers left when zones have fallen and members have failed: one that lists its
-  /// own member alone falls with it.
+  /// Returns the worst-case number of working API servers after zone and etcd member failures. An
+  /// API server that lists only its local member fails with it.
   private func paths(_ failures: Failures, _ zones: [ZoneLoad]) -> Int {
     let members = endpoints == .local ? failures.members : 0
     guard members > 0 else { return remaining(zones.map(\.controlPlane), failures.zones) }

@@ -1,17 +1,16 @@
 internal import ClusterModel
 
-/// How much of the time writes through the API fail, for placements of one request: zones fail
-/// independently, so each zone is a small table over voters up, an API server up, a balancer up, and
-/// the whole is their convolution. Only the failing outcomes are added up, so that a tiny
-/// unavailability keeps all its digits.
+/// Computes the unavailability of API writes for a request's placements. Zones fail independently,
+/// so the cluster's distribution is the convolution of each zone's `Outcomes`. Only failing
+/// outcomes are summed, which preserves the precision of a tiny unavailability.
 struct UnavailabilityTable {
   private struct Key: Hashable {
     let group: Int
     let load: ZoneLoad
   }
 
-  /// Of one zone: the probability of each number of voters up (by index), with and without an API
-  /// server that serves, with and without a balancer.
+  /// The joint distribution of the number of etcd members up, whether any API server is up and
+  /// whether any load balancer is up.
   struct Outcomes {
     let voters: Int
     /// `[voters × 4 + (server ? 2 : 0) + (balancer ? 1 : 0)]`.
@@ -25,16 +24,16 @@ struct UnavailabilityTable {
   private let server: Double
   private let balancer: Double
   private let balancerMachine: Double
-  /// By zone.
+  /// The unavailability of each zone.
   private let zone: [Double]
   private let groups: [Int]
   private let isLocal: Bool
   private var known: [Key: Outcomes] = [:]
-  /// Numbers in `known`.
+  /// The number of values cached in `known`.
   private var knownCount = 0
-  /// So many are remembered, 32 MB; then it begins anew.
+  /// The cache limit (32 MB), beyond which the cache is cleared.
   private static let mostKnown = 1 << 22
-  /// Multiplications since somebody asked.
+  /// The number of multiplications since the last `takeWork()`.
   private var work = 0
 
   init(_ request: PlanRequest, groups: [Int]) {
@@ -53,13 +52,14 @@ struct UnavailabilityTable {
     self.groups = groups
   }
 
-  /// The multiplications since the last call.
+  /// Returns and resets the number of multiplications performed.
   mutating func takeWork() -> Int {
     defer { work = 0 }
     return work
   }
 
-  /// The probability that writes fail. Without balancers clients reach every API server.
+  /// Returns the probability that writes fail. Without load balancers, clients reach every API
+  /// server.
   mutating func unavailability(_ zones: [ZoneLoad]) -> Double {
     var whole = Outcomes.nothing
     for index in zones.indices where zones[index].nodes + zones[index].balancers > 0 {
@@ -77,7 +77,8 @@ struct UnavailabilityTable {
     return down
   }
 
-  /// The probability that quorum is lost: no further API server or balancer goes below it.
+  /// Returns the probability of losing quorum, a lower bound that no additional API server or load
+  /// balancer can improve.
   mutating func lostQuorum(_ zones: [ZoneLoad]) -> Double {
     var whole = Outcomes.nothing
     for index in zones.indices { whole = convolve(whole, outcomes(index, zones[index])) }
@@ -144,7 +145,7 @@ struct UnavailabilityTable {
     var values = [Double](repeating: 0, count: (voters + 1) * 4)
     for one in left.values.indices where left.values[one] != 0 {
       for two in right.values.indices where right.values[two] != 0 {
-        // Voters add up; what one zone has, the whole has.
+        // Add the member counts, and combine the two flags with "or".
         let place = (one >> 2 + two >> 2) << 2 | (one | two) & 3
         values[place] += left.values[one] * right.values[two]
       }

@@ -1,7 +1,6 @@
 internal import ClusterModel
 
-/// Which zones are alike: placements that only swap alike zones are the same, and one of them is
-/// enough.
+/// Groups interchangeable zones, so that the search can skip placements that only swap them.
 enum ZoneGroups {
   private struct Likeness: Hashable {
     let capacity: Int?
@@ -11,7 +10,7 @@ enum ZoneGroups {
     let present: ZoneLoad?
   }
 
-  /// The number of each zone's group.
+  /// Returns each zone's group index.
   static func groups(of request: PlanRequest) -> [Int] {
     var numbers: [Likeness: Int] = [:]
     return request.zones.map { zone in

@@ -1,18 +1,18 @@
-/// What stands in one zone.
+/// The number of machines of each kind in one zone.
 package struct ZoneLoad: Sendable, Hashable {
-  /// Control-plane nodes with a member on them.
+  /// The number of control-plane nodes with an etcd member.
   package var stacked = 0
-  /// Control-plane nodes without one.
+  /// The number of control-plane nodes without an etcd member.
   package var bare = 0
-  /// Members on machines of their own.
+  /// The number of dedicated etcd machines.
   package var alone = 0
-  /// Each on a machine of its own.
+  /// The number of dedicated load balancer machines.
   package var balancers = 0
 
-  /// Control-plane nodes: each runs an API server, a controller manager and a scheduler.
+  /// The number of control-plane nodes, each with an API server, controller manager and scheduler.
   package var controlPlane: Int { stacked + bare }
-  /// Members of either kind.
+  /// The number of etcd members, stacked or dedicated.
   package var members: Int { stacked + alone }
-  /// Machines without balancers'.
+  /// The number of machines, excluding load balancers.
   package var nodes: Int { stacked + bare + alone }
 }
