@@ -2,8 +2,8 @@ package import ClusterModel
 package import FaultTolerance
 
 extension Assessment {
-  /// What is not there at the moment, and what may still fail until it is back; `nil` where all is there,
-  /// or nothing is said of the present.
+  /// A sentence on the current outages and the remaining fault tolerance, or `nil` if no outage is
+  /// known.
   package var presentSentence: String? {
     guard cluster.stated.outages?.isEmpty == false else { return nil }
     if let refusal = cluster.refusal { return refusal }
@@ -19,14 +19,14 @@ extension Assessment {
 }
 
 extension Cluster {
-  /// Why etcd takes no write though its members run.
+  /// The reason why etcd rejects writes although its members are running.
   var refusal: String? {
     (stated.outages ?? []).lazy.compactMap { outage in
       if case .refusing(let words) = outage.cause { words } else { nil }
     }.first
   }
 
-  /// What is missing, in the fewest words: a machine where nothing answers is one thing.
+  /// Returns a phrase for each outage, merging those of a machine on which nothing responds.
   package func spoken(_ outages: [Outage]) -> [String] {
     let byMachine = Dictionary(grouping: outages, by: machine)
     var told: Set<String> = []
@@ -38,7 +38,7 @@ extension Cluster {
     }
   }
 
-  /// The machine that it is about; the member's name where that is not known.
+  /// Returns the machine that an outage affects, or the member's name if that is unknown.
   func machine(of outage: Outage) -> String {
     outage.failureClass == .etcdMember ? machine(ofMember: outage.name) : outage.name
   }
@@ -49,10 +49,10 @@ extension Cluster {
 }
 
 extension Outage {
-  /// `node:m1`, as reports name it.
+  /// The ID used in reports, such as `node:m1`.
   var identifier: String { "\(failureClass.name):\(name)" }
 
-  /// `m3 is down`, `etcd member e3 does not answer`.
+  /// The outage as a clause, such as `m3 is down`.
   var spoken: String {
     switch (failureClass, cause) {
     case (.node, .cordoned): "\(name) is cordoned"
@@ -68,7 +68,7 @@ extension Outage {
     }
   }
 
-  /// As reports give the reason.
+  /// The cause as reports show it.
   var reason: String {
     switch cause {
     case .notReady(let since): "NotReady" + (since.map { " since \($0)" } ?? "")
