@@ -1,10 +1,10 @@
 internal import Reporting
 
-/// A command on several lines, which a shell takes as one: broken at blanks outside quotes, where a
-/// command ends if one does, with a backslash at the end of each line but the last.
+/// Wraps a shell command across lines with trailing backslashes. It breaks only at unquoted spaces,
+/// and prefers the boundaries between commands.
 enum FoldedCommand {
-  /// The command as it is where it is short, or cannot be broken for sure. A comment behind it comes
-  /// before it then.
+  /// Returns the wrapped lines, with any trailing comment moved above them. A command that is short
+  /// or cannot be wrapped safely is unchanged.
   static func lines(_ command: String, width: Int) -> [String] {
     guard command.count > width else { return [command] }
     if command.hasPrefix("# ") { return comment(command.dropFirst(2), width) }
@@ -18,7 +18,7 @@ enum FoldedCommand {
     var lines: [String] = []
     var line: [String] = []
     for word in words {
-      // Room for the blank before the word, and for ` \\` behind it.
+      // Leave room for the space before the word and the continuation after it.
       if !line.isEmpty, length(line) + 1 + word.count + 2 > width {
         let end = end(of: line, before: word, width)
         lines.append(line[..<end].joined(separator: " ") + " \\")
@@ -33,7 +33,8 @@ enum FoldedCommand {
     words.reduce(-1) { $0 + 1 + $1.count }
   }
 
-  /// How many words stay on a line: up to the last that ends a command, unless little is left then.
+  /// Returns how many words to keep on a line. It breaks at the last command boundary unless that
+  /// leaves the line too short.
   private static func end(of line: [String], before next: String, _ width: Int) -> Int {
     let words = line + [next]
     let ends = words.indices.dropFirst().filter { index in
@@ -47,8 +48,8 @@ enum FoldedCommand {
     Terminal.wrapped(String(text), width - 2).map { "# \($0)" }
   }
 
-  /// What stands between blanks, quotes whole; `nil` where quotes are open, or where a comment, a
-  /// here-document or several blanks would not survive it.
+  /// Splits a command at unquoted spaces. Returns `nil` for an unclosed quote, a comment, a heredoc
+  /// or consecutive spaces, which wrapping would corrupt.
   private static func words(_ command: String) -> [String]? {
     guard !command.contains("<<"), !command.contains("\n") else { return nil }
     var words: [String] = []

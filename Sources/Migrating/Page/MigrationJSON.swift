@@ -1,8 +1,8 @@
 package import Reporting
 
-/// The page of `migrate` as JSON.
+/// Renders a migration runbook as JSON.
 package enum MigrationJSON {
-  /// What the report says, in the shape of `schema migration-report`.
+  /// The JSON form that `schema migration-report` describes.
   package static var form: JSONForm<MigrationReport> {
     .report("The output of haplan migrate -o json.") {
       $0.key("feasible", .boolean, "Whether there is a safe order of steps.") { $0.isFeasible }

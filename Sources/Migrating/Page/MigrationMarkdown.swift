@@ -1,8 +1,8 @@
 internal import Reporting
 
-/// The page of `migrate` as a checklist for an issue or a runbook.
+/// Renders a migration runbook as a Markdown checklist.
 package enum MigrationMarkdown {
-  /// The report as UTF-8.
+  /// Returns the runbook as UTF-8.
   package static func render(_ report: MigrationReport) -> [UInt8] {
     let blocks = report.blocks.map { text(of: $0, report) }
     return Array((blocks.joined(separator: "\n\n") + "\n").utf8)
@@ -58,7 +58,7 @@ package enum MigrationMarkdown {
     return "\(span(run)): \(escaped(check.expect))"
   }
 
-  /// A code span that no backtick in it can end.
+  /// Returns a code span, with double backticks if the code contains a backtick.
   private static func span(_ code: String) -> String {
     let text = Visible.text(code)
     let ticks = text.contains("`") ? "``" : "`"
@@ -76,8 +76,7 @@ package enum MigrationMarkdown {
       .joined(separator: "**")
   }
 
-  /// Text that nothing in it turns into markup, but for code between backticks, where these are
-  /// paired.
+  /// Escapes Markdown syntax, except for code between paired backticks.
   private static func escaped(_ text: String) -> String {
     let pieces = Visible.text(text).split(separator: "`", omittingEmptySubsequences: false)
     guard pieces.count % 2 == 1 else { return pieces.map { plain($0) }.joined(separator: "\\`") }

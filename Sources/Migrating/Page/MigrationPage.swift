@@ -1,27 +1,27 @@
 extension MigrationReport {
-  /// A part of the page; how each looks is the format's own.
+  /// An element of the runbook, which each output format renders in its own style.
   enum Block {
     case title(String)
-    /// Whole sentences; what stands between `**` is loud in the verdict, all of a warning.
+    /// Complete sentences. A verdict emphasizes the text between `**`, and a warning all of it.
     case verdict(String), text(String), warning(String)
-    /// What is said before commands.
+    /// The introduction to a block of commands.
     case intro(String)
-    /// The step to go on with, and why.
+    /// The number of the step to resume at, and the reason.
     case resume(Int, String)
     case section(String)
-    /// What a step does, by number, and what happens meanwhile.
+    /// A step's number and title, and its effect while it runs.
     case step(Int, String, note: String)
-    /// Of a step: without a capital and a full stop.
+    /// Phrases within a step, without an initial capital or final period.
     case note(String), alarm(String), label(String)
     case checks([Check])
-    /// `isOpen`: to be ticked off.
+    /// A list, which is a checklist if the Boolean is true.
     case items([String], isOpen: Bool)
     case table
-    /// Lines for a shell.
+    /// Shell commands.
     case code([String])
   }
 
-  /// The page in the order of reading.
+  /// The runbook's blocks in reading order.
   var blocks: [Block] {
     var blocks: [Block] = [.title("\(name): from \(from) to \(to)"), .verdict(verdict)]
     if let leastChange { blocks.append(.text("To proceed: \(leastChange).")) }

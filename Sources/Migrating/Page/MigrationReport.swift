@@ -1,27 +1,27 @@
-/// What `migrate` found: a page to work by, or why there is none.
+/// The result of `migrate`: a runbook, or the reason that no safe order exists.
 package struct MigrationReport: Sendable {
-  /// How etcd and the API servers stand at one moment.
+  /// The state of etcd and the API servers at one point in the migration.
   package struct Figures: Sendable, Hashable {
     package let voters: Int
     package let learners: Int
     package let quorum: Int
-    /// How many more voters may fail; below zero: there is no quorum.
+    /// The number of additional voting members that can fail. Negative if there is no quorum.
     package let tolerates: Int
-    /// Levels of failure domains, with how many domains may fail without stopping etcd.
+    /// For each failure-domain type, the number of domains that etcd can lose.
     package let survives: [Survived]
-    /// API servers that list a voter that answers; `nil` where none is described.
+    /// The number of API servers that list a live voting member, or `nil` if none are described.
     package let apiServers: Int?
   }
 
-  /// So many domains of a level may fail.
+  /// The number of failure domains of one type that etcd can lose.
   package struct Survived: Sendable, Hashable {
     package let level: String
     package let count: Int
   }
 
-  /// A command, and what it should say.
+  /// A command and its expected result.
   package struct Check: Sendable, Hashable {
-    /// `nil` where no command answers it.
+    /// The command, or `nil` for a manual check.
     package let run: String?
     package let expect: String
 
@@ -31,7 +31,7 @@ package struct MigrationReport: Sendable {
     }
   }
 
-  /// What a step does; the names are those of the JSON.
+  /// The type of a step. The raw values appear in the JSON output.
   package enum Action: String, Sendable, CaseIterable {
     case snapshot, freeze
     case addLearner = "add-learner"
@@ -56,7 +56,7 @@ package struct MigrationReport: Sendable {
     case changeConfig = "change-config"
   }
 
-  /// One line of the list, with all that belongs to it.
+  /// A runbook step with its commands, checks and recovery instructions.
   package struct Step: Sendable {
     package let action: Action
     package let target: String
@@ -64,26 +64,26 @@ package struct MigrationReport: Sendable {
     package let after: Figures
     /// The failure domains of the target, as in `rack r2`, if the step depends on them.
     package var place: String?
-    /// What the one command of a tool does by itself beside `action`.
+    /// The other actions that the step's command performs besides `action`.
     package var includes: [Action] = []
-    /// How many voters may fail at the worst moment in between.
+    /// The number of voting members that can fail at the worst moment of the step.
     package var duringTolerates = 0
     package var duringNote = ""
     package var precheck: [Check] = []
-    /// Lines for a shell, in order.
+    /// The shell commands, in order.
     package var run: [String] = []
     package var waitUntil = ""
-    /// As `10m`.
+    /// The maximum wait, such as `10m`.
     package var timeout = ""
     package var verify: [Check] = []
     package var ifItFails = ""
     package var undo: [String] = []
     package var isPointOfNoReturn = false
-    /// As `1 to 10 min`; how long the state of `after` lasts where it is a weak one.
+    /// The typical duration, such as `1 to 10 min`, which shows how long a risky state lasts.
     package var typically = ""
-    /// States that one command of a tool passes through by itself.
+    /// The intermediate states that the step's command passes through.
     package var passes: [Figures] = []
-    /// Whether the state that it leaves, or passes through, is one of the weakest on the way.
+    /// Whether the step ends in or passes through one of the migration's riskiest states.
     package var isWeakest = false
 
     package init(_ action: Action, _ target: String, before: Figures, after: Figures) {
@@ -96,32 +96,32 @@ package struct MigrationReport: Sendable {
   }
 
   package var name = ""
-  /// As `1 voter (stacked)`.
+  /// A summary of the current topology, such as `1 voting member (stacked)`.
   package var from = ""
   package var to = ""
-  /// What it comes to, machine by machine: `etcd-3 moves from zone a to zone c`.
+  /// The change to each machine, such as `move etcd-3 from zone a to zone c`.
   package var changes: [String] = []
-  /// Who runs the cluster: `kubeadm`; `nil` for nobody.
+  /// The tool that manages the cluster, such as `kubeadm`, or `nil` if it is managed manually.
   package var tool: String?
-  /// Lines that the shell needs before the commands.
+  /// The shell commands to run once before the first step.
   package var environment: [String] = []
   package var goNoGo: [Check] = []
   package var freeze: [String] = []
   package var steps: [Step] = []
   package var stopRule = ""
   package var afterwards: [String] = []
-  /// What the reader must know of how this was understood.
+  /// Notes on how the inputs were interpreted.
   package var remarks: [String] = []
   package var unknowns: [String] = []
-  /// Why there is no safe order; `nil` where there is one.
+  /// The reason that there is no safe order, or `nil` if there is one.
   package var reason: String?
-  /// The least change that would help, where one would.
+  /// The smallest change that would make the migration possible, if any.
   package var leastChange: String?
-  /// Whether every order was looked at.
+  /// Whether every order was evaluated.
   package var isProven = true
-  /// The step to go on with, by number; `nil` where nothing live was given.
+  /// The number of the step to resume at, or `nil` if no live state was given.
   package var resumeAt: Int?
-  /// What the live state was found to be, in a sentence.
+  /// A sentence that describes the live state.
   package var liveRemark: String?
 
   /// Whether there is a safe order.

@@ -1,6 +1,6 @@
 internal import Reporting
 
-/// What the pages of a migration say, whatever they are written in.
+/// The runbook text that all output formats share.
 extension MigrationReport {
   /// The first line under the title.
   var verdict: String {
@@ -22,7 +22,7 @@ extension MigrationReport {
     return "\(counted). \(margin)."
   }
 
-  /// Whose commands they are.
+  /// A sentence that names the tool whose commands the steps use.
   var runner: String {
     tool.map { "These steps use \($0), which manages this cluster." }
       ?? "These steps assume a manually managed etcd. If kubeadm, kubespray, kOps or Cluster API "
@@ -35,7 +35,7 @@ extension MigrationReport {
       : "The search stopped at its limit, so another order may spend less time at high risk."
   }
 
-  /// The states that hold the least, and how long they last.
+  /// A warning that identifies the riskiest steps.
   var weakest: String? {
     guard let first = steps.firstIndex(where: \.isWeakest) else { return weakStart }
     let step = steps[first]
@@ -51,7 +51,7 @@ extension MigrationReport {
       + "starting step \(first + 1)."
   }
 
-  /// Where it is as weak as it gets before the first step.
+  /// The warning for a cluster that is already at its weakest before the first step.
   private var weakStart: String? {
     guard let start = steps.first?.before,
       let end = steps.firstIndex(where: { $0.after.tolerates > start.tolerates })
@@ -62,7 +62,7 @@ extension MigrationReport {
     return "Already at risk: etcd \(loss) until step \(end + 1) is done."
   }
 
-  /// Numbers of the step that leads into a weak state, and of the one that leads out.
+  /// For each riskiest period, the numbers of the steps that enter and leave it.
   private var weakRanges: [(first: Int, last: Int)] {
     var ranges: [(first: Int, last: Int)] = []
     for index in steps.indices where steps[index].isWeakest {
@@ -73,7 +73,7 @@ extension MigrationReport {
     return ranges
   }
 
-  /// Whether a step is done already, as the running etcd shows.
+  /// Returns whether the live etcd state shows that a step is already done.
   func isDone(_ index: Int) -> Bool { resumeAt.map { index + 1 < $0 } ?? false }
 
   /// Returns the failures tolerated, for a table cell: `1 member, 1 zone`.
@@ -85,7 +85,7 @@ extension MigrationReport {
 }
 
 extension MigrationReport.Figures {
-  /// `3 voters + 1 learner`.
+  /// The membership, such as `3 voters + 1 learner`.
   var members: String {
     Wording.counted(voters, "voter")
       + (learners > 0 ? " + \(Wording.counted(learners, "learner"))" : "")
@@ -93,7 +93,7 @@ extension MigrationReport.Figures {
 }
 
 extension MigrationReport.Step {
-  /// `add-learner etcd-4`; what the command of a tool does to members besides is named.
+  /// A title such as `add-learner etcd-4`. It also mentions etcd members that change implicitly.
   var headline: String {
     let touchesMembers = includes.contains { [.startMember, .removeMember].contains($0) }
     let isServer = [.addAPIServer, .removeAPIServer].contains(action)
@@ -102,14 +102,14 @@ extension MigrationReport.Step {
         ? target.contains(", ") ? " with their etcd members" : " with its etcd member" : "")
   }
 
-  /// For the list: who is there then, the quorum, and what may fail; empty where nothing changes.
+  /// The table cells for the state after the step, which are empty if nothing changes.
   var cells: (members: String, quorum: String, margin: String) {
     guard before != after else { return ("", "", "") }
     let margin = MigrationReport.margin(after.tolerates, after.survives)
     return (after.members, String(after.quorum), margin)
   }
 
-  /// How it stands before, meanwhile and after, where something changes.
+  /// A description of the states before, during and after the step, or `nil` if nothing changes.
   var course: String? {
     guard before != after else { return nil }
     func may(_ tolerates: Int, _ survives: [MigrationReport.Survived]) -> String {

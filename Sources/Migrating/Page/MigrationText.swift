@@ -1,12 +1,12 @@
 package import Reporting
 
-/// The page of `migrate` for a terminal: it fits its width, and commands stay whole for a shell.
+/// Renders a migration runbook to fit the terminal width, keeping commands safe to paste.
 package enum MigrationText {
-  /// The report as UTF-8.
+  /// Returns the runbook as UTF-8.
   package static func render(_ report: MigrationReport, on terminal: Terminal) -> [UInt8] {
     let theme = terminal.theme
     var lines: [String] = []
-    // Below a step everything stands further in.
+    // Content within a step is indented further.
     var isInStep = false
     func prose(_ text: String, _ indent: Int, first: String? = nil, _ role: Theme.Role? = nil) {
       let rest = String(repeating: " ", count: indent)
@@ -55,7 +55,7 @@ package enum MigrationText {
     return Array((lines.joined(separator: "\n") + "\n").utf8)
   }
 
-  // MARK: The list
+  // MARK: Step table
 
   private static func table(_ report: MigrationReport, _ terminal: Terminal) -> [String] {
     var grid = TextGrid(on: terminal)
@@ -83,7 +83,8 @@ package enum MigrationText {
     return marks.joined(separator: ", ")
   }
 
-  /// Lines of a command; what stands between quotes or in a here-document keeps its own beginning.
+  /// Returns a command's lines. Only the first line of a multiline command is indented, so that
+  /// quoted text and heredocs are unchanged.
   private static func code(_ text: String, _ indent: Int, _ terminal: Terminal) -> [String] {
     let lead = String(repeating: " ", count: indent)
     let lines = text.split(separator: "\n", omittingEmptySubsequences: false).map {

@@ -3,10 +3,10 @@ internal import ClusterModel
 /// How many failure domains etcd can lose in one state of a migration.
 struct DomainSurvival {
   private let members: [MigrationProblem.Member]
-  /// In name order.
+  /// The failure-domain types, sorted by name.
   let levels: [String]
 
-  /// Domains of a level beyond which sets of them are not looked through.
+  /// The maximum number of domains for which all subsets are enumerated.
   private static let mostDomains = 16
 
   init(_ problem: MigrationProblem) {
@@ -14,9 +14,9 @@ struct DomainSurvival {
     levels = Set(problem.members.flatMap(\.places.keys)).sorted()
   }
 
-  /// The greatest number of domains of a level of which any may fail; `nil` where a voter has no
-  /// place at that level, or where that is beyond the budget. All that are there may be too few to
-  /// stop etcd only where it has no voters.
+  /// Returns the largest n such that etcd survives the loss of any n domains of a type. Returns
+  /// `nil` if there are no voting members, one has no such domain, or there are too many domains to
+  /// search.
   func survived(_ level: String, voters: UInt32, live: UInt32) -> Int? {
     let groups = voters.bits.map { members[$0].places[level] ?? [] }
     guard !groups.isEmpty, groups.allSatisfy({ !$0.isEmpty }) else { return nil }

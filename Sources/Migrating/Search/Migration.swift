@@ -1,9 +1,9 @@
 internal import ClusterModel
 
-/// The best safe order of a migration, or why there is none: the greatest lowest margin, then the
-/// fewest steps, then the least time in weak states.
+/// The best safe order for a migration, or the reason that there is none. Orders are ranked by the
+/// highest minimum margin, then the fewest steps, then the least time in risky states.
 package struct Migration: Sendable {
-  /// One move, and who is there before and after it.
+  /// A move with the states before and after it.
   package struct Step: Sendable {
     package let move: MigrationMove
     package let before: MigrationState
@@ -11,16 +11,16 @@ package struct Migration: Sendable {
   }
 
   package let problem: MigrationProblem
-  /// Empty where nothing has to be done, or nothing can be.
+  /// The steps in order, which are empty if none are needed or none are possible.
   package let steps: [Step]
-  /// Why no order is safe, and the least change that would help; `nil` where one is.
+  /// The reason that no order is safe, or `nil` if one is.
   package let obstacle: MigrationObstacle?
-  /// Whether every order was looked at.
+  /// Whether every order was evaluated.
   package let isProven: Bool
   private let terms: MigrationTerms
   private let domains: DomainSurvival
 
-  /// Searches; `problem` has at most `MigrationProblem.mostElements` members and API servers.
+  /// Runs the search. `problem` must not exceed `MigrationProblem.mostElements`.
   package init(_ problem: MigrationProblem) {
     self.problem = problem
     terms = MigrationTerms(problem)
@@ -32,14 +32,14 @@ package struct Migration: Sendable {
     steps = found ?? []
   }
 
-  /// Who is there before the first step.
+  /// The state before the first step.
   package var start: MigrationState { terms.start }
 
-  /// How many more voters may fail; below zero: there is no quorum.
+  /// Returns how many more voting members can fail, or a negative number if there is no quorum.
   package func tolerates(_ state: MigrationState) -> Int { terms.margin(state) }
 
-  /// Levels of failure domains, by name, with the number of domains of which any may fail without
-  /// stopping etcd; levels at which a voter has no place are left out.
+  /// Returns how many domains of each type etcd can lose, sorted by type. A type is omitted if any
+  /// voting member's domain is unknown.
   package func survives(_ state: MigrationState) -> [MigrationReport.Survived] {
     domains.levels.compactMap { level in
       domains.survived(level, voters: state.voters, live: terms.liveVoters(state))
@@ -47,7 +47,7 @@ package struct Migration: Sendable {
     }
   }
 
-  /// How etcd and the API servers stand.
+  /// Returns the summary of a state for the runbook.
   package func figures(_ state: MigrationState) -> MigrationReport.Figures {
     .init(
       voters: state.voterCount, learners: state.learnerCount,
@@ -55,9 +55,9 @@ package struct Migration: Sendable {
       survives: survives(state), apiServers: problem.servers.isEmpty ? nil : serving(state).count)
   }
 
-  /// API servers that list a voter that answers, by index.
+  /// Returns the indices of the API servers that list a live voting member.
   package func serving(_ state: MigrationState) -> [Int] { terms.serving(state).bits }
 
-  /// Voters that answer, by index.
+  /// Returns the indices of the live voting members.
   package func liveVoters(_ state: MigrationState) -> [Int] { terms.liveVoters(state).bits }
 }

@@ -1,20 +1,21 @@
-/// What is bad about the states of a migration, beside its lowest margin and its number of steps;
-/// the first counts most, and each is a sum over the states.
+/// The risk of a migration order, which breaks ties between orders with the same minimum margin and
+/// length. Each field is a sum over the states, and earlier fields take precedence.
 struct MigrationCost: Comparable {
-  /// API servers' entries that reach no live voter.
+  /// The number of `--etcd-servers` entries that are not live voting members.
   var dangling = 0
-  /// States of each margin, the lowest first.
+  /// The weighted count of states by etcd margin. A lower margin weighs more.
   var margins = 0
-  /// The same for API servers.
+  /// The weighted count of states by API server margin.
   var servers = 0
-  /// The same for failure domains.
+  /// The weighted count of states by failure-domain margin.
   var domains = 0
-  /// States with a learner that is to be promoted.
+  /// The number of learners awaiting promotion.
   var learners = 0
 
-  /// More states than a migration has; a state of one margin outweighs all of those above.
+  /// The ratio between the weights of adjacent margins. It exceeds the number of states in a
+  /// migration, so one state outweighs any number with a higher margin.
   private static let weight = 128
-  /// Margins from here on are as good as none.
+  /// The margin from which all states weigh the same.
   private static let enough = 4
 
   static func < (left: MigrationCost, right: MigrationCost) -> Bool {
@@ -29,7 +30,7 @@ struct MigrationCost: Comparable {
       learners: left.learners + right.learners)
   }
 
-  /// What a state of this margin weighs.
+  /// Returns the weight of a state with the given margin.
   static func weight(of margin: Int) -> Int {
     (0..<(enough - min(enough, max(0, margin)))).reduce(1) { product, _ in product * weight }
   }

@@ -1,13 +1,14 @@
-/// One change of members or API servers; targets by index. etcd changes one member at a time.
+/// A single change to the etcd members or API servers, which are identified by index. etcd allows
+/// only one membership change at a time.
 package enum MigrationMove: Sendable, Hashable {
   case addLearner(Int)
   case promote(Int)
   case removeMember(Int)
-  /// The API server lists from now on what it lists after the migration; it restarts.
+  /// Restarts an API server with its final `--etcd-servers`.
   case setServers(Int)
   case addServer(Int)
   case removeServer(Int)
-  /// A machine's API server and member together, by the tool that runs the cluster.
+  /// Adds a machine's API server and etcd member together, using the cluster's management tool.
   case joinMachine(Int)
   case leaveMachine(Int)
 }

@@ -1,14 +1,14 @@
 /// Why no safe order exists.
 package enum MigrationObstacle: Sendable, Hashable {
-  /// etcd has no quorum: so many of its voters answer.
+  /// Too few voting members are up for quorum.
   case noQuorum(alive: Int, voters: Int)
-  /// Afterwards there would be no voter.
+  /// The target has no voting member.
   case noVoters
-  /// etcd makes no learner of a voter.
+  /// A voting member would have to become a learner, which etcd does not support.
   case demotion(member: Int)
-  /// After the migration an API server lists no member that votes.
+  /// An API server in the target lists no voting member.
   case listsNone(server: Int)
-  /// What an API server lists before and what it lists after never work at the same time.
+  /// An API server's old and new etcd endpoints are never usable at the same time.
   case stranded(server: Int)
   /// None of the above.
   case other

@@ -1,6 +1,6 @@
-/// From which members and API servers to which: what a migration has to bring about.
+/// The etcd members and API servers before and after a migration.
 package struct MigrationProblem: Sendable {
-  /// What a member is to its cluster.
+  /// The role of an etcd member.
   package enum Role: Sendable, Hashable {
     case voter, learner
   }
@@ -8,30 +8,31 @@ package struct MigrationProblem: Sendable {
   /// A member before or after the migration, or both.
   package struct Member: Sendable {
     package let name: String
-    /// `nil`: it is none before.
+    /// The role before the migration, or `nil` for a new member.
     package let before: Role?
-    /// `nil`: it is none after.
+    /// The role after the migration, or `nil` for a removed member.
     package let after: Role?
-    /// Whether it answers now; one that does not is removed first, and added anew where it is wanted.
+    /// Whether the member is up. A dead member is removed first, and added again if it should stay.
     package var isAlive = true
-    /// By level: groups of redundant domains. It falls when all domains of any group have fallen.
+    /// Groups of redundant domains, keyed by failure-domain type. The member fails if every domain
+    /// in any one group fails.
     package var places: [String: [[String]]] = [:]
   }
 
   /// An API server before or after the migration, or both.
   package struct Server: Sendable {
     package let name: String
-    /// The members that it lists, by index, before; `nil`: there is none then.
+    /// The indices of the members that it lists before the migration, or `nil` for a new server.
     package let before: Set<Int>?
-    /// The same after.
+    /// The indices of the members that it lists afterward, or `nil` for a removed server.
     package let after: Set<Int>?
-    /// The member that the tool which runs the cluster adds and removes together with it.
+    /// The etcd member that the management tool adds and removes together with this server.
     package var companion: Int?
   }
 
   package let members: [Member]
   package let servers: [Server]
 
-  /// The most members, and API servers, of both sides together: what a state has room for.
+  /// The maximum number of members, and of API servers, across both sides: the width of a bit set.
   package static let mostElements = 32
 }

@@ -1,10 +1,10 @@
-/// Looks through all safe orders. Each move brings the migration forward by one, so that states stand
-/// in layers, and every way to the goal has as many steps as the shortest.
+/// Searches all safe orders. Every move makes one unit of progress, so the states form layers and
+/// all paths to the goal have the same length.
 struct MigrationSearch {
-  /// How a state was reached.
+  /// A state and the best known path to it.
   private struct Entry {
     let state: MigrationState
-    /// What the state itself adds; all that lead to it add the same.
+    /// The cost of this state alone, which is the same on every path.
     let own: MigrationCost
     var cost: MigrationCost
     var parent: Int
@@ -13,13 +13,13 @@ struct MigrationSearch {
   private let terms: MigrationTerms
   private let symmetry: MigrationSymmetry
   private let domains: DomainSurvival
-  /// Whether every order was looked at.
+  /// Whether every order was evaluated.
   private(set) var isProven = true
 
-  /// States of one layer that are kept, which is enough for seven members that are replaced by seven
-  /// over three zones.
+  /// The largest layer that is searched exhaustively. It is enough to replace seven members across
+  /// three zones.
   static let mostStates = 3_000
-  /// How many of a layer that is larger go on: the best by cost.
+  /// The number of lowest-cost states kept from a larger layer.
   static let fewStates = 300
 
   init(_ terms: MigrationTerms) {
@@ -28,7 +28,7 @@ struct MigrationSearch {
     domains = DomainSurvival(terms.problem)
   }
 
-  /// The best order; `nil` where no order is safe.
+  /// Returns the best order, or `nil` if no order is safe.
   mutating func run() -> [Migration.Step]? {
     let first = terms.margin(terms.start)
     guard first >= 0 else { return nil }
@@ -99,8 +99,8 @@ struct MigrationSearch {
     return cost
   }
 
-  /// The steps along the best way: each move that leads on to a state like the next, the first of
-  /// them by kind and name.
+  /// Reconstructs the best path. At each state, it takes the first move that leads to a state
+  /// equivalent to the next one.
   private func steps(through layers: [[Entry]], to end: Int) -> [Migration.Step]? {
     var path: [MigrationState] = []
     var index = end

@@ -1,25 +1,25 @@
-/// Who is there at one moment of a migration; bits by index.
+/// The etcd members and API servers at one point in a migration, as bit sets of indices.
 package struct MigrationState: Sendable, Hashable {
   package var voters: UInt32 = 0
   package var learners: UInt32 = 0
-  /// Members that were removed since the beginning; one of them that is there again is alive.
+  /// The members removed so far. One that has been added again is alive.
   package var removed: UInt32 = 0
   package var servers: UInt32 = 0
-  /// API servers that list what they list after the migration.
+  /// The API servers that already use their final `--etcd-servers`.
   package var switched: UInt32 = 0
 
-  /// How many voters there are, the dead too.
+  /// The number of voting members, including dead ones.
   package var voterCount: Int { voters.nonzeroBitCount }
 
-  /// How many learners there are.
+  /// The number of learners.
   package var learnerCount: Int { learners.nonzeroBitCount }
 }
 
 extension UInt32 {
-  /// The number with one bit set.
+  /// Returns the bit set that contains only `index`.
   static func bit(_ index: Int) -> UInt32 { 1 << UInt32(index) }
 
-  /// The number with these bits set.
+  /// Returns the bit set that contains the given indices.
   static func mask(_ indices: some Sequence<Int>) -> UInt32 { indices.reduce(0) { $0 | .bit($1) } }
 
   /// Whether a bit is set.

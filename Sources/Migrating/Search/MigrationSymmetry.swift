@@ -1,7 +1,7 @@
-/// Members and API servers that can be exchanged without changing the problem: of states that differ
-/// by such an exchange alone, one stands for all.
+/// Finds interchangeable etcd members and API servers, so that the search visits only one of the
+/// states that differ by swapping them.
 struct MigrationSymmetry {
-  /// A member, an API server, or both, that are exchanged together.
+  /// A member, an API server or a pair of them that is swapped as a unit.
   private struct Bundle {
     let member: Int?
     let server: Int?
@@ -36,7 +36,8 @@ struct MigrationSymmetry {
     }
   }
 
-  /// The API servers that have to be exchanged with the members, if any; `nil` where it does not go.
+  /// Returns the API servers, if any, that must be swapped along with two members, or `nil` if the
+  /// members are not interchangeable.
   private func exchange(
     _ first: Int, _ other: Int, _ servers: Set<Int>, _ bundles: [Bundle]
   ) -> (own: Int?, others: Int?)? {
@@ -78,7 +79,7 @@ struct MigrationSymmetry {
     return true
   }
 
-  /// The state that stands for this one and its like.
+  /// Returns the representative of a state's equivalence class.
   func canonical(_ state: MigrationState) -> MigrationState {
     var state = state
     for bundles in classes {

@@ -1,18 +1,18 @@
 internal import ClusterModel
 
-/// A migration's problem as bits: what each state means, and which moves may follow it.
+/// A migration problem as a state machine over bit sets, with its goal and allowed moves.
 struct MigrationTerms {
   let problem: MigrationProblem
   let start: MigrationState
   private let goalVoters: UInt32
   private let goalLearners: UInt32
   private let goalServers: UInt32
-  /// Members that are gone after the migration, or dead: they have to be removed.
+  /// The members that must be removed because they are dead or not in the target.
   private let mustGo: UInt32
   private let alive: UInt32
   private let listsBefore: [UInt32]
   private let listsAfter: [UInt32]
-  /// API servers that stay, and list other members afterwards.
+  /// The API servers that stay but need a different `--etcd-servers`.
   private let mustSwitch: UInt32
   /// Members that a tool adds and removes together with an API server.
   private let companions: UInt32
@@ -39,44 +39,43 @@ struct MigrationTerms {
       servers: servers { $0.before != nil })
   }
 
-  // MARK: What a state means
+  // MARK: State queries
 
   func isGoal(_ state: MigrationState) -> Bool {
     state.voters == goalVoters && state.learners == goalLearners && state.servers == goalServers
       && mustSwitch & ~state.switched == 0 && liveMembers(state) == state.voters | state.learners
   }
 
-  /// Members that are there and answer.
+  /// Returns the members that are present and up.
   func liveMembers(_ state: MigrationState) -> UInt32 {
     (state.voters | state.learners) & (alive | state.removed)
   }
 
   func liveVoters(_ state: MigrationState) -> UInt32 { state.voters & liveMembers(state) }
 
-  /// How many more voters may fail; below zero: there is no quorum.
+  /// Returns how many more voting members can fail, or a negative number if there is no quorum.
   func margin(_ state: MigrationState) -> Int {
     liveVoters(state).nonzeroBitCount - EtcdCluster.quorum(of: state.voterCount)
   }
 
-  /// What an API server lists.
+  /// Returns the members that an API server lists in a state.
   func list(of server: Int, _ state: MigrationState) -> UInt32 {
     let isNew = problem.servers[server].before == nil || state.switched.has(server)
     return isNew ? listsAfter[server] : listsBefore[server]
   }
 
-  /// API servers that are there and list a voter that answers.
+  /// Returns the present API servers that list a live voting member.
   func serving(_ state: MigrationState) -> UInt32 {
     let live = liveVoters(state)
     return .mask(state.servers.bits.filter { list(of: $0, state) & live != 0 })
   }
 
-  /// Learners that are to vote.
+  /// Returns the learners that still need to be promoted.
   func promotable(_ state: MigrationState) -> UInt32 { state.learners & goalVoters }
 
   // MARK: Moves
 
-  /// The moves that may follow, each with the state that it leads to: those alone that bring the
-  /// migration forward, lose no quorum and take no voter from an API server that has one.
+  /// Returns the safe moves that make progress, each with its resulting state.
   func moves(from state: MigrationState) -> [(move: MigrationMove, state: MigrationState)] {
     var found: [(move: MigrationMove, state: MigrationState)] = []
     let dead = (state.voters | state.learners) & ~liveMembers(state)
@@ -90,13 +89,13 @@ struct MigrationTerms {
   private func candidates(_ state: MigrationState, dead: UInt32) -> [MigrationMove] {
     let present = state.voters | state.learners
     let leaving = present & mustGo & ~state.removed
-    // etcd up to 3.6 adds nothing while a member does not answer: those go first.
+    // etcd up to 3.6 rejects additions while a member is unreachable, so remove dead members first.
     if dead != 0 { return (leaving & dead).bits.map { leave($0, state) } }
     var moves: [MigrationMove] = []
     let wanted = (goalVoters | goalLearners) & ~present & ~leaving
     for index in problem.servers.indices { moves += serverMoves(index, state, wanted) }
     if state.learners & ~goalLearners == 0 {
-      // One learner is all that etcd takes unless it is told otherwise.
+      // By default, etcd allows only one learner.
       if state.learners == 0 || goalLearners.nonzeroBitCount > 1 {
         moves += (wanted & ~companions).bits.map { .addLearner($0) }
       }
@@ -157,8 +156,8 @@ struct MigrationTerms {
     return next
   }
 
-  /// Quorum holds, no API server that is there loses its last live voter, and one serves where one
-  /// did.
+  /// Returns whether a transition keeps quorum, leaves every new or previously serving API server
+  /// with a live voting member, and does not take the API down.
   func isSafe(_ next: MigrationState, after state: MigrationState) -> Bool {
     guard margin(next) >= 0 else { return false }
     let before = serving(state)

@@ -1,11 +1,11 @@
 internal import Reporting
 internal import Syntax
 
-/// The steps of members that nobody else manages, by etcdctl and systemd.
+/// Steps for manually managed etcd members, using etcdctl and systemd.
 extension MigrationContext {
   // MARK: Adding
 
-  /// Certificates of a member that is to come: before anything counts on it.
+  /// Returns the step that prepares a new member's certificates, before the cluster depends on it.
   func certificates(_ index: Int, _ state: MigrationState) -> Step {
     let member = member(index)
     var step = step(.issueCertificates, member.name, state, state)
@@ -36,7 +36,8 @@ extension MigrationContext {
     return step
   }
 
-  /// Whether a member was there before, and comes anew in the same place: its old data is in the way.
+  /// Returns whether a member is re-created on the same machine, whose old data must be moved
+  /// aside.
   private func isReplaced(_ index: Int) -> Bool { sides.problem.members[index].before != nil }
 
   private static let moveData = "sudo mv /var/lib/etcd /var/lib/etcd.removed"
@@ -102,7 +103,7 @@ extension MigrationContext {
     return step
   }
 
-  /// etcd's environment on the new machine, printed literally.
+  /// Returns the literal lines of the new member's environment file.
   private func settings(_ index: Int, _ state: MigrationState) -> [String] {
     let member = member(index)
     let cluster = present(state).map { other in
@@ -129,7 +130,7 @@ extension MigrationContext {
     return lines
   }
 
-  /// etcd listens on addresses alone: on every one where a URL has a name.
+  /// Returns the listen URL. etcd binds only to IP addresses, so a DNS name becomes `0.0.0.0`.
   private static func listening(_ url: String) -> String {
     guard let parsed = EndpointURL.parse(url), IPAddress.parse(parsed.host) == nil else {
       return url

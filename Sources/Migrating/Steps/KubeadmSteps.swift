@@ -2,14 +2,14 @@ internal import ClusterModel
 internal import Reporting
 internal import Syntax
 
-/// The steps of machines that kubeadm makes control-plane nodes of, member and API server together.
+/// Steps for kubeadm control-plane nodes, whose etcd member and API server change together.
 extension MigrationContext {
-  /// The commands that join a machine. `upload-certs` prints the key in its last line; it holds for
-  /// two hours.
+  /// Returns the commands that join a node. `upload-certs` prints the certificate key on its last
+  /// line, and the key is valid for two hours.
   func joinCommands(_ server: MigrationElement) -> [String] {
     let host = lastingHost(besides: server)
     let upload = "sudo kubeadm init phase upload-certs --upload-certs"
-    // With external etcd it has to be told so, else it looks for a local one's CA.
+    // With external etcd, `upload-certs` needs the cluster config or it looks for a local etcd CA.
     let isExternal = !sides.members.contains(where: \.isStacked)
     let told =
       "'sudo kubectl --kubeconfig /etc/kubernetes/admin.conf -n kube-system get configmap "
@@ -24,7 +24,7 @@ extension MigrationContext {
     ]
   }
 
-  /// The commands that take a machine out; the machine answers.
+  /// Returns the commands that remove a reachable node.
   func leaveCommands(_ server: MigrationElement) -> [String] {
     let name = ShellWord.quoted(server.name)
     return [
@@ -34,7 +34,7 @@ extension MigrationContext {
     ]
   }
 
-  /// A control-plane machine that is there before and after.
+  /// Returns a serving control-plane host, preferring one that remains after the migration.
   private func lastingHost(besides server: MigrationElement) -> String {
     let problem = sides.problem
     let serving = migration.serving(migration.start)
@@ -76,7 +76,7 @@ extension MigrationContext {
           on(server.host, "'sudo ls -A /var/lib/etcd /etc/kubernetes/manifests 2>/dev/null'"),
           expect: "only the directory names"))
     } else {
-      // What the dead machine left is in the way.
+      // Clear the state left from before the machine failed.
       step.run = [on(server.host, "sudo kubeadm reset -f")]
     }
     step.run += joinCommands(server)
@@ -139,7 +139,8 @@ extension MigrationContext {
     return step
   }
 
-  /// etcd asks its leader to hand over; it is asked where it stands.
+  /// Returns the command that transfers leadership. It must go to the leader, so it runs in that
+  /// member's pod.
   private func moveLeader(_ member: Int, to successor: Int) -> String {
     let node = self.member(member).node ?? self.member(member).name
     return "if [ \"$(leads \(key(member)))\" = yes ]; then kubectl -n kube-system exec "

@@ -1,13 +1,13 @@
 internal import ClusterModel
 internal import Syntax
 
-/// Where in a migration a running etcd stands.
+/// Determines how far a running etcd has progressed through a migration.
 struct LiveComparison {
-  /// What follows from it.
+  /// The result of the comparison.
   enum Answer {
-    /// The step to go on with, by number from 1, and what was seen.
+    /// The 1-based step to resume at, and a description of the live state.
     case resume(Int, String)
-    /// It stands nowhere on the way: why, and what to do.
+    /// The live state is not part of the migration. Holds the reason and the remedy.
     case refuse(String, String)
   }
 
@@ -51,7 +51,7 @@ struct LiveComparison {
           isReplaced(member).map { $0 == state.removed.has(member.index) } ?? true
         }
     }
-    // Where several numbers of moves fit, the fewest are done.
+    // If several states match, assume the earliest.
     guard let done = moments.first else {
       return .refuse(
         "the running etcd has \(MigrationWords.members(voters: voters.nonzeroBitCount, learners: learners.nonzeroBitCount)) (\(names(found.map(\.index)))), "
@@ -74,20 +74,21 @@ struct LiveComparison {
 
   private typealias Found = (entry: LiveMembers.Entry, index: Int)
 
-  /// Whether it is the very member that the plan takes to be dead.
+  /// Returns whether this is the original member that the plan assumes is dead.
   private func isOldAndDead(_ found: Found) -> Bool {
     !context.isAlive(found.index) && context.member(found.index).id != nil
       && isReplaced(found) == false
   }
 
-  /// Whether another member stands where one was before the migration; `nil` where nothing tells.
+  /// Returns whether a member has been replaced since the migration began, or `nil` if that is
+  /// unknown.
   private func isReplaced(_ found: Found) -> Bool? {
     guard let before = context.sides.problem.members[found.index].before else { return nil }
     let fact = found.entry.fact
     if let old = context.member(found.index).id, let id = fact.id { return old != id }
-    // No voter becomes a learner, and none that ran has never started.
+    // A voting member never becomes a learner, and a started member never becomes unstarted.
     if before == .voter && fact.isLearner || !fact.isStarted { return true }
-    // Of one that was dead and answers, nothing is left to remove.
+    // A dead member that now responds no longer needs to be removed.
     return context.isAlive(found.index) ? nil : found.entry.answers
   }
 
@@ -118,9 +119,9 @@ struct LiveComparison {
     indices.map { context.member($0).name }.joined(separator: ", ")
   }
 
-  // MARK: The step
+  // MARK: Resuming
 
-  /// The first step of the page behind that state.
+  /// Returns the first runbook step after `done` moves.
   private func resumption(_ done: Int, _ found: [Found]) -> Answer {
     let state = done == 0 ? context.migration.start : context.migration.steps[done - 1].after
     let counted = MigrationWords.members(
@@ -147,7 +148,7 @@ struct LiveComparison {
         + "balancers, so check those yourself.")
   }
 
-  /// Whether the step is the move that led there.
+  /// Returns whether a step has the same target as the last completed move.
   private func isTarget(_ step: MigrationReport.Step, _ done: Int) -> Bool {
     let target: Int? =
       switch context.migration.steps[done - 1].move {

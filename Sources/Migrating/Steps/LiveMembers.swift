@@ -1,25 +1,25 @@
 internal import ClusterModel
 internal import Syntax
 
-/// Members of a running etcd, as `etcdctl member list` and `endpoint status` told of them.
+/// The members of a running etcd, from `etcdctl member list` and `etcdctl endpoint status`.
 struct LiveMembers {
-  /// One of them.
+  /// One member and its health.
   struct Entry {
     let fact: MemberFact
-    /// Whether it answered; `nil` where nobody was asked.
+    /// Whether the member responded, or `nil` if there is no endpoint status.
     let answers: Bool?
 
-    /// `e3`, else where it is.
+    /// The member's name, or else its URL or ID.
     var title: String {
       fact.name?.value ?? fact.peerURLs.first?.value ?? fact.clientURLs.first?.value ?? fact.id
         ?? "a member"
     }
   }
 
-  /// Those of the member list.
+  /// The members in the member list.
   private(set) var entries: [Entry] = []
 
-  /// What the dumps among the inputs of a run say; empty where there is no member list.
+  /// Reads the command output among the inputs. The result is empty if there is no member list.
   init(_ source: MigrationSource) {
     let live = source.parts.filter { $0.isLive && !$0.members.isEmpty }
     let statuses = live.filter { $0.memberList.statedAt == nil }.flatMap(\.members)
@@ -35,10 +35,10 @@ struct LiveMembers {
     }
   }
 
-  /// Names of the members that answered.
+  /// The names of the members that responded.
   var answering: [String] { entries.filter { $0.answers == true }.map(\.title) }
 
-  /// Names of the started members that did not answer while others did.
+  /// The names of the started members that did not respond although others did.
   var silent: [String] {
     entries.filter { $0.answers == false && $0.fact.isStarted }.map(\.title)
   }

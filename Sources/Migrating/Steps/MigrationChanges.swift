@@ -1,12 +1,12 @@
 internal import ClusterModel
 
-/// What a migration comes to, machine by machine: a machine that leaves one place and comes in another
-/// moves, though each of its parts is added and removed by itself.
+/// Summarizes a migration per machine. A machine that is removed from one failure domain and added
+/// in another is reported as a move.
 extension MigrationMatching {
-  /// A machine, or a member where the machine stays; `zone a`, or `nil` where nobody says.
+  /// A machine, or an etcd member on a machine that stays, with its failure domain if known.
   private typealias Part = (name: String, place: String?)
 
-  /// Sentences without a full stop.
+  /// The changes as imperatives without a final period.
   var changes: [String] {
     let (old, new) = parts
     let moved = old.filter { part in new.contains { $0.name == part.name } }.map(\.name)
@@ -23,7 +23,7 @@ extension MigrationMatching {
       }
   }
 
-  /// What one side has and the other has not.
+  /// The machines and members that exist on only one side.
   private var parts: (old: [Part], new: [Part]) {
     let (nodes, members) = (nodes(), members())
     let balancers = BalancerChanges(from: from, to: to)
@@ -35,7 +35,7 @@ extension MigrationMatching {
     )
   }
 
-  /// Machines, and members that do not come or go with one of these.
+  /// Returns a side's unmatched machines, and the unmatched members that do not run on them.
   private func parts(
     of cluster: Cluster, besides nodes: Set<Int>, _ members: Set<Int>
   ) -> [Part] {

@@ -5,7 +5,7 @@ internal import Syntax
 typealias Step = MigrationReport.Step
 typealias Check = MigrationReport.Check
 
-/// What the commands of every step draw on.
+/// The shared inputs for generating runbook steps.
 struct MigrationContext {
   let migration: Migration
   let sides: MigrationSides
@@ -15,7 +15,7 @@ struct MigrationContext {
   /// Changes to settings that no other step makes, as imperatives.
   let configChanges: [String]
 
-  /// The cluster's version, where one side states it.
+  /// The Kubernetes version, if either side specifies it.
   var version: KubernetesVersion? {
     (from.kubernetesVersion ?? to.kubernetesVersion).flatMap { KubernetesVersion.parse($0.value) }
   }
@@ -24,7 +24,7 @@ struct MigrationContext {
 
   func server(_ index: Int) -> MigrationElement { sides.servers[index] }
 
-  /// A step between two states.
+  /// Creates a step between two states.
   func step(
     _ action: MigrationReport.Action, _ target: String, _ before: MigrationState,
     _ after: MigrationState
@@ -32,30 +32,31 @@ struct MigrationContext {
     Step(action, target, before: migration.figures(before), after: migration.figures(after))
   }
 
-  /// Whether a member answers now.
+  /// Returns whether a member is up before the migration.
   func isAlive(_ index: Int) -> Bool { sides.problem.members[index].isAlive }
 
-  /// Members that are there in a state, in the order of the sides.
+  /// Returns the indices of the members that exist in a state.
   func present(_ state: MigrationState) -> [Int] { (state.voters | state.learners).bits }
 
-  // MARK: Words of the shell
+  // MARK: Shell snippets
 
-  /// A command on a machine.
+  /// Returns an ssh command that runs `command` on a host.
   func on(_ host: String, _ command: String) -> String {
-    // Nobody's name may be an option.
+    // Keep ssh from parsing a hostname as an option.
     host.hasPrefix("-")
       ? "ssh -- \(ShellWord.quoted(host)) \(command)"
       : "ssh \(ShellWord.quoted(host)) -- \(command)"
   }
 
-  /// The member's number, looked up when the line runs.
+  /// Returns a shell expression that looks up a member's ID at run time.
   func id(_ index: Int) -> String { "\"$(member_id \(key(index)))\"" }
 
-  /// The number of a member that is there before the migration: where it is known it is written out, so
-  /// that the command can never meet the member that takes its place.
+  /// Returns the ID of an existing member. A known ID is written literally, so that the command
+  /// cannot affect the member's replacement.
   func oldID(_ index: Int) -> String { member(index).id ?? id(index) }
 
-  /// What the member's number is looked up by: its peer URL, or its name where that is surer.
+  /// Returns the key for looking up a member's ID: its peer URL, or its name if that is more
+  /// reliable.
   func key(_ index: Int) -> String {
     let member = member(index)
     if isStackedByKubeadm(index), let node = member.node { return ShellWord.quoted(node) }
@@ -68,7 +69,7 @@ struct MigrationContext {
     (tool == .kubeadm || tool == .clusterAPI) && member(index).isStacked
   }
 
-  /// `etcdctl endpoint health`; a learner answers it with an error, and so only voters are asked
+  /// Returns the etcd health check. A learner fails `endpoint health`, so `endpoint status` is used
   /// while there is one.
   func health(_ state: MigrationState) -> Check {
     if state.learnerCount > 0 {
@@ -88,7 +89,7 @@ struct MigrationContext {
         : "every member except \(left.joined(separator: ", ")) is healthy")
   }
 
-  /// What `etcdctl member list` should show.
+  /// Returns the check of `etcdctl member list`.
   func memberList(_ state: MigrationState) -> Check {
     let voters = Wording.counted(state.voterCount, "voting member")
     let learners =
@@ -96,7 +97,7 @@ struct MigrationContext {
     return Check("etcdctl member list -w table", expect: "\(voters), \(learners), all started")
   }
 
-  /// Members that vote before and after, and answer: whom commands can ask throughout.
+  /// The live members that vote both before and after the migration.
   var lasting: [Int] {
     sides.members.indices.filter { index in
       let member = sides.problem.members[index]
@@ -104,6 +105,7 @@ struct MigrationContext {
     }
   }
 
-  /// Whom commands ask: these, or where there are none those that answer at the beginning.
+  /// The members that etcdctl connects to: those that stay, or else the initial live voting
+  /// members.
   var asked: [Int] { lasting.isEmpty ? migration.liveVoters(migration.start) : lasting }
 }

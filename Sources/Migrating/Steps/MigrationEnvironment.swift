@@ -3,7 +3,7 @@ internal import Reporting
 internal import Syntax
 
 extension MigrationContext {
-  /// Where the certificates of etcd stand, and whether a document says so.
+  /// The paths of etcd's certificates, and whether the input specifies them.
   struct CertificateFiles {
     var ca: String
     var client: String
@@ -13,7 +13,7 @@ extension MigrationContext {
     var isStated: Bool
   }
 
-  /// From the flags of etcd, else of the API server; else where many put them.
+  /// The paths from etcd's flags or the API server's, falling back to conventional locations.
   var certificateFiles: CertificateFiles {
     func value(_ component: Component, _ name: String) -> String? {
       from.invocations(of: component).lazy.compactMap { $0.flag(name)?.flag.text }.first
@@ -33,7 +33,7 @@ extension MigrationContext {
       isStated: ca != nil && client != nil && clientKey != nil && server != nil)
   }
 
-  /// Lines that the shell needs before the commands of the steps.
+  /// The shell commands to run once before the first step.
   var environment: [String] {
     if case .described = etcdAccess { return caller }
     return caller + Self.functions
@@ -63,7 +63,7 @@ extension MigrationContext {
       ] + Self.podFunctions("kubectl", pod) + [snapshot] + (addsByHand ? newMachine : [])
     case .ssh(let host, let name):
       let files = "/etc/ssl/etcd/ssl"
-      // Words of the other side's shell: quoted for it, and then for this one.
+      // Quote twice: once for the remote shell and once for the local one.
       return [
         "# run from the kubespray directory; you need ssh and sudo on the machines",
         "INVENTORY=inventory/mycluster/hosts.yaml  # replace: your inventory",
@@ -85,7 +85,7 @@ extension MigrationContext {
     "etcdctl --endpoints=https://127.0.0.1:2379 --cacert=/etc/kubernetes/pki/etcd/ca.crt "
     + "--cert=/etc/kubernetes/pki/etcd/server.crt --key=/etc/kubernetes/pki/etcd/server.key"
 
-  /// It, and etcdutl in the same place, which etcd has from 3.5 on.
+  /// Returns shell functions that run etcdctl and etcdutl (etcd 3.5 and later) in a pod.
   private static func podFunctions(_ kubectl: String, _ pod: String) -> [String] {
     let inside = "\(kubectl) -n kube-system exec \(pod) --"
     return [
@@ -105,7 +105,7 @@ extension MigrationContext {
     migration.steps.contains { if case .addLearner = $0.move { true } else { false } }
   }
 
-  /// Where the files of a member stand on a new machine.
+  /// The shell variables for etcd's file paths on a new machine.
   private var newMachine: [String] {
     let files = certificateFiles
     return [
@@ -135,10 +135,11 @@ extension MigrationContext {
     return lines + ["SNAPSHOT=\"$PWD/before-migration.db\""]
   }
 
-  /// Numbers of members, looked up by name or peer URL, who leads, and patience: the list of the member
-  /// that is asked may lag a moment; etcd refuses a change within five seconds of the last
-  /// (server/etcdserver, HealthInterval), and the vote of a learner that lags. The simple form is the
-  /// same in all versions but for columns before `IS LEADER`, the first that is true or false.
+  /// Shell functions that look up a member's ID by name or peer URL, and find the leader. They
+  /// retry because a member list can lag, and because etcd rejects a change within five seconds of
+  /// the last one (server/etcdserver, HealthInterval) and the promotion of a lagging learner. The
+  /// columns before `IS LEADER` vary by version, so it is found as the first that is `true` or
+  /// `false`.
   private static let functions = [
     "again() { for try in $(seq 60); do \"$@\" && return; sleep 2; done; return 1; }",
     "member_id() { for try in 1 2 3 4 5; do id=$(etcdctl member list -w simple | awk -F', ' "
@@ -159,14 +160,14 @@ extension MigrationContext {
     case direct
     /// Inside a static pod of this name.
     case pod(String)
-    /// Inside a static pod of a cluster that a management cluster runs.
+    /// Inside a static pod of a Cluster API workload cluster.
     case managed
-    /// Not at all: the tool looks after it.
+    /// No direct access, because kOps manages etcd.
     case described
     case ssh(host: String, name: String)
   }
 
-  /// By where etcd stands when the migration begins.
+  /// The access method for etcd as it runs at the start of the migration.
   var etcdAccess: EtcdAccess {
     let stacked = asked.first { member($0).isStacked }
     switch tool {

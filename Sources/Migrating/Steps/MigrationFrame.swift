@@ -1,7 +1,7 @@
 internal import Reporting
 internal import Syntax
 
-/// What stands around the moves: before the first, and after the last.
+/// The checks and steps that precede and follow the membership changes.
 extension MigrationContext {
   // MARK: Before
 
@@ -39,7 +39,7 @@ extension MigrationContext {
     ]
   }
 
-  /// Whatever restarts machines, or sets back what the steps change.
+  /// The automation to disable because it could restart machines or revert the changes.
   var frozen: [String] {
     var list = [
       "automatic restarts: unattended-upgrades, kured, cloud maintenance windows",
@@ -59,7 +59,8 @@ extension MigrationContext {
     step.timeout = "10m"
     step.ifItFails = "stop; you cannot recover without a snapshot"
     step.typically = "seconds to minutes, depending on database size"
-    // Without etcdutl, etcdctl up to 3.5 knows; later ones print their help, and call that a success.
+    // Fall back to etcdctl, which has `snapshot status` up to 3.5. Later versions print their help
+    // and exit successfully, hence the grep.
     let status = ["etcdutl", "etcdctl"].map {
       "\($0) snapshot status \"$SNAPSHOT\" -w json | grep totalKey"
     }.joined(separator: " || ")
@@ -110,7 +111,7 @@ extension MigrationContext {
       func each(_ verb: String) -> String {
         "for host in \(hosts); do ssh -n -- \"$host\" sudo systemctl \(verb) \(units); done"
       }
-      // A machine without these units says so, and the loop goes on.
+      // A machine without these units prints an error, and the loop continues.
       step.run = [each("stop")]
       step.undo = [each("start")]
     }
@@ -122,7 +123,7 @@ extension MigrationContext {
     return step
   }
 
-  /// Every machine of the control plane and etcd that answers.
+  /// The reachable control-plane and etcd hosts.
   private var answeringHosts: [String] {
     let (members, servers) = (sides.members, sides.servers.map(\.host))
     let silent = members.indices.filter { !isAlive($0) }.map { members[$0].host }
@@ -191,7 +192,7 @@ extension MigrationContext {
     ]
   }
 
-  /// When to stop, whatever step it is.
+  /// The conditions for stopping at any step.
   var stopRule: String {
     "Stop if a voting member becomes unhealthy unexpectedly. If two are unhealthy, do not add or "
       + "remove any member until one is back, because quorum counts every listed voting member. "

@@ -1,17 +1,17 @@
 internal import ClusterModel
 internal import Syntax
 
-/// Which member, and which node, of the one side is which of the other. A machine does not move, and
-/// keeps its address; names that only a count made up say little.
+/// Pairs the nodes and etcd members of FROM with those of TO. A machine never changes its failure
+/// domain or address, and generated names are weak evidence.
 struct MigrationMatching {
   let from: Cluster
   let to: Cluster
-  /// Whether nobody wrote the names of the second side: a planner made them up.
+  /// Whether the planner generated the names in TO.
   var isPlanned = false
-  /// Whether nobody wrote the name of a node of the second side: a number of nodes made it up.
+  /// Returns whether a node's name in TO was generated from a node count.
   let isMadeUp: (Node) -> Bool
 
-  /// By index of the second side: the index of the first, both in `controlPlaneNodes`.
+  /// Returns the matches as a map from TO to FROM indices into `controlPlaneNodes`.
   func nodes() -> [Int: Int] {
     let (old, new) = (from.controlPlaneNodes, to.controlPlaneNodes)
     return matched(old.count, new.count) { first, second, pass in
@@ -26,7 +26,7 @@ struct MigrationMatching {
     }
   }
 
-  /// By index of the second side: the index of the first.
+  /// Returns the matches as a map from TO to FROM member indices.
   func members() -> [Int: Int] {
     let (oldNodes, newNodes) = (from.controlPlaneNodes, to.controlPlaneNodes)
     let hosts = Dictionary(
@@ -37,7 +37,7 @@ struct MigrationMatching {
       guard !isMoved(from.places(of: one), to.places(of: two)) else { return false }
       let (oneHosts, twoHosts) = (endpoints(one), endpoints(two))
       if !oneHosts.isDisjoint(with: twoHosts) { return pass == 0 }
-      // Both say where they are, and it is not the same place.
+      // Both members have URLs, and they differ.
       if !oneHosts.isEmpty, !twoHosts.isEmpty { return false }
       let stacked = (host(of: one, from), host(of: two, to))
       if let first = stacked.0, let second = stacked.1 {
@@ -58,7 +58,7 @@ struct MigrationMatching {
     }
   }
 
-  /// The name of the control-plane node that a member stands on; `nil` for none.
+  /// Returns the name of the control-plane node that a member runs on, if any.
   private func host(of member: Member, _ cluster: Cluster) -> String? {
     member.node.map { cluster.nodes[$0] }.flatMap { $0.isControlPlane ? $0.name : nil }
   }
@@ -95,16 +95,16 @@ struct MigrationMatching {
     Dictionary(node.domains.map { ($0.level, [$0.names.sorted()]) }, uniquingKeysWith: +)
   }
 
-  /// Whether both have a place at a level, and not the same.
+  /// Returns whether the two sides have different domains of the same type.
   private func isMoved(_ old: [String: [[String]]], _ new: [String: [[String]]]) -> Bool {
     old.contains { level, places in new[level].map { Set($0) != Set(places) } ?? false }
   }
 
-  /// Where a member answers its peers and clients, loopback apart.
+  /// Returns a member's peer and client endpoints, using loopback ones only if it has no others.
   private func endpoints(_ member: Member) -> Set<String> {
     let urls = (member.peerURLs + member.clientURLs).compactMap { EndpointURL.parse($0.value) }
     let own = urls.filter { !$0.isLoopback }
-    // On one machine, members are told apart by their ports.
+    // Ports distinguish members on the same machine.
     return Set((own.isEmpty ? urls : own).map { "\($0.host):\($0.port)" })
   }
 }

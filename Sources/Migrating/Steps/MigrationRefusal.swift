@@ -1,9 +1,9 @@
 internal import ClusterModel
 internal import Reporting
 
-/// Why a migration is not possible, and the least change that would make it so.
+/// Explains why a migration is impossible, and the smallest change that would allow it.
 extension MigrationContext {
-  /// `nil` where there is a safe order that the tool can go.
+  /// The reason and remedy, or `nil` if there is a safe order that the tool supports.
   var refusal: (reason: String, change: String?)? { migration.obstacle.map(words) ?? ofTool }
 
   private func words(of obstacle: MigrationObstacle) -> (reason: String, change: String?) {
@@ -45,7 +45,7 @@ extension MigrationContext {
     }
   }
 
-  /// What the tool that runs the cluster does not do.
+  /// The reason and remedy if the cluster's management tool cannot perform the moves.
   private var ofTool: (reason: String, change: String?)? {
     let moves = migration.steps.map(\.move)
     switch tool {
@@ -92,7 +92,7 @@ extension MigrationContext {
     }
   }
 
-  /// A machine on which a member comes or goes beside an API server that stays.
+  /// Returns a node that gains or loses an etcd member while its API server stays.
   private func apart(_ moves: [MigrationMove]) -> String? {
     for move in moves {
       let member: MigrationElement
@@ -110,7 +110,7 @@ extension MigrationContext {
     return nil
   }
 
-  /// A step by which the tool itself loses quorum for a moment; `nil` where none does.
+  /// Returns the reason and remedy if the tool would briefly lose quorum in one of the steps.
   func outage(_ steps: [MigrationReport.Step]) -> (reason: String, change: String?)? {
     guard let step = steps.first(where: { $0.duringTolerates < 0 }) else { return nil }
     return (

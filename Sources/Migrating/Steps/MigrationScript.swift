@@ -1,7 +1,7 @@
 internal import Reporting
 internal import Syntax
 
-/// The moves of a migration as the steps of a page.
+/// Converts a migration's moves into runbook steps.
 extension MigrationContext {
   var steps: [Step] {
     let end = migration.steps.last?.after ?? migration.start
@@ -14,7 +14,7 @@ extension MigrationContext {
     let start = migration.start
     var steps = [snapshot(start), freeze(start)]
     guard tool == .none || tool == .kubeadm else { return steps }
-    // Every new machine is ready before the first one counts.
+    // Prepare every new machine before the first membership change.
     for step in migration.steps {
       if case .addLearner(let index) = step.move { steps.append(certificates(index, start)) }
     }
@@ -46,7 +46,7 @@ extension MigrationContext {
     return steps
   }
 
-  /// Where every old member goes, commands ask the new ones once they vote.
+  /// If no old member stays, returns the commands that point etcdctl at the new voting members.
   private func newEndpoints(_ state: MigrationState) -> [String] {
     guard lasting.isEmpty else { return [] }
     let urls = migration.liveVoters(state).filter {
@@ -64,10 +64,11 @@ extension MigrationContext {
     ]
   }
 
-  // MARK: Tools that work from a description
+  // MARK: Declarative tools
 
-  /// Moves that one command makes: of Cluster API and kOps all of a kind in a row, of kubespray one
-  /// machine at a time, and what API servers list when the last has joined.
+  /// The moves grouped into one step per command. Cluster API and kOps make consecutive moves of
+  /// one kind together. kubespray changes one machine at a time, and updates `--etcd-servers` after
+  /// the last join.
   private var operatorMoves: [Step] {
     var found: [Step] = []
     var rest = migration.steps[...]
@@ -81,13 +82,14 @@ extension MigrationContext {
       switch kind {
       case .join:
         found.append(join(names, states))
-        // Before any machine goes, the API servers know the new members and the workers the new masters.
+        // Before any removal, point the API servers at the new members, and the workers at the new
+        // control-plane nodes.
         let isLast = rest.first.map { Self.kind(of: $0.move) != .join } ?? true
         if tool == .kubespray, isLast, let last = run.last { found.append(listMembers(last.after)) }
       case .leave:
         let isAlive = migration.liveVoters(first.before).count == first.before.voterCount
         found.append(leave(names, states, isAlive: isAlive))
-      // Only members of other machines than the tool's: it has no command for that.
+      // This arises only for members outside the tool's machines, and it has no command for them.
       case .set: break
       }
     }
@@ -104,7 +106,7 @@ extension MigrationContext {
     }
   }
 
-  /// Adding a learner and promoting it are one move of kubespray's.
+  /// Returns how many moves one kubespray run makes: two if it adds and promotes a learner.
   private static func length(of steps: ArraySlice<Migration.Step>) -> Int {
     guard let first = steps.first, let second = steps.dropFirst().first,
       case .addLearner(let added) = first.move, case .promote(let promoted) = second.move
@@ -122,9 +124,9 @@ extension MigrationContext {
     }
   }
 
-  // MARK: Weak states
+  // MARK: Riskiest states
 
-  /// The states in which the fewest may fail, of those the ones with most that must live.
+  /// Marks the steps whose states tolerate the fewest failures, preferring those with more voters.
   private func markWeakest(_ steps: inout [Step]) {
     func weakness(_ figures: MigrationReport.Figures) -> (Int, Int) {
       (figures.tolerates, -figures.voters)
@@ -132,7 +134,7 @@ extension MigrationContext {
     func weakness(_ step: Step) -> (Int, Int) {
       (step.passes + [step.after]).map(weakness).min(by: <) ?? weakness(step.after)
     }
-    // Where it is never weaker than at the beginning and at the end, nothing stands out.
+    // Mark nothing unless some state is riskier than both the start and the end.
     let ends = [migration.start, migration.steps.last?.after ?? migration.start]
     guard let worst = steps.map(weakness).min(by: <),
       ends.allSatisfy({ worst < weakness(migration.figures($0)) })

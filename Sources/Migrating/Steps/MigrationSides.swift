@@ -1,7 +1,8 @@
 internal import ClusterModel
 internal import Reporting
 
-/// Two descriptions of a cluster as one problem, with what the commands call its elements.
+/// Combines FROM and TO into one `MigrationProblem`, with the names and addresses that commands
+/// use.
 struct MigrationSides {
   private(set) var members: [MigrationElement] = []
   private(set) var servers: [MigrationElement] = []
@@ -19,8 +20,9 @@ struct MigrationSides {
     MigrationProblem(members: problemMembers, servers: problemServers)
   }
 
-  /// `dead` are names of members of `from` that do not answer. A tool adds and removes a machine's API
-  /// server and member together; kubespray also writes what API servers list at each of its runs.
+  /// Combines the matched clusters. `dead` names the unreachable members of FROM. A management tool
+  /// adds and removes a machine's API server and member together, and kubespray also rewrites
+  /// `--etcd-servers` on every run.
   init(
     _ matching: MigrationMatching, dead: Set<String>, tool: MigrationTool
   ) throws(Refusal) {
@@ -88,7 +90,7 @@ struct MigrationSides {
     member.isLearner ? .learner : .voter
   }
 
-  /// What the running side says counts; the other fills in.
+  /// Merges two descriptions of a member. FROM takes precedence, and TO supplies a missing address.
   private func merged(_ old: MigrationElement, _ new: MigrationElement) -> MigrationElement {
     guard !old.isPlaced, new.isPlaced else { return old }
     var element = new
@@ -98,7 +100,7 @@ struct MigrationSides {
     return element
   }
 
-  /// The name, or where it is taken the next free one: two machines at a time cannot share one.
+  /// Returns `name`, or the next free numbered name if it is taken, since both exist for a while.
   private mutating func freeName(
     _ name: String, besides taken: [String], isMember: Bool
   ) -> String {
@@ -152,7 +154,7 @@ struct MigrationSides {
     }
   }
 
-  /// Members on a renamed node are reached by its new name.
+  /// Updates the new members on a renamed node to use its new name.
   private mutating func rename(_ node: Node, to name: String) {
     guard node.name != name else { return }
     for (index, member) in to.etcd.members.enumerated() {
@@ -174,7 +176,7 @@ struct MigrationSides {
     var companion: Int?
     if runsMachines {
       companion = members.indices.first { index in
-        // They come and go together.
+        // The member and the API server must be added or removed together.
         members[index].isStacked && members[index].node == element.name
           && (problemMembers[index].before == nil) == (before == nil)
           && (problemMembers[index].after == nil) == (after == nil)
@@ -185,8 +187,8 @@ struct MigrationSides {
       .init(name: element.name, before: before, after: after, companion: companion))
   }
 
-  /// The members that an API server lists, by index of the problem. Where that is not known: its own
-  /// where there is one, else all.
+  /// Returns the problem indices of the members that an API server lists. If they are unknown,
+  /// assumes its local member, or all members if it has none.
   private func list(
     of server: APIServer, in cluster: Cluster, _ indices: [Int: Int]
   ) -> Set<Int> {
@@ -231,7 +233,7 @@ struct MigrationSides {
 }
 
 extension EtcdServers {
-  /// Whether nobody says what is listed.
+  /// Whether the input does not specify the list.
   fileprivate var isGuessed: Bool {
     switch source {
     case .assumed, .missing, .unknown: true

@@ -1,14 +1,14 @@
 internal import ClusterModel
 internal import Syntax
 
-/// Who runs the cluster, and so whose commands change it.
+/// The tool that manages a cluster, which determines the runbook's commands.
 package enum MigrationTool: String, CaseIterable, Sendable {
   case kubeadm, kubespray, kops
   case clusterAPI = "cluster-api"
-  /// Nobody: etcd is changed by etcdctl.
+  /// No tool: etcd is managed manually with etcdctl.
   case none
 
-  /// As people write it.
+  /// The display name.
   var title: String {
     switch self {
     case .kubeadm: "kubeadm"
@@ -19,7 +19,7 @@ package enum MigrationTool: String, CaseIterable, Sendable {
     }
   }
 
-  /// The tool whose documents describe one of the sides; `nil` where none does.
+  /// Returns the tool whose config files describe one of the clusters, if any.
   static func detected(in clusters: [Cluster]) -> MigrationTool? {
     if distribution(in: clusters) != nil { return nil }
     let formats = clusters.flatMap(\.formats)
@@ -32,8 +32,8 @@ package enum MigrationTool: String, CaseIterable, Sendable {
     return nil
   }
 
-  /// Whether its static pods have etcd's certificates where kubeadm puts them
-  /// (cmd/kubeadm/app/constants, EtcdCACertName below pki).
+  /// Returns whether the static pods use kubeadm's path for the etcd CA (EtcdCACertName in
+  /// cmd/kubeadm/app/constants).
   private static func hasManifestsOfKubeadm(_ cluster: Cluster) -> Bool {
     cluster.formats.contains(.staticPod)
       && [(Component.etcd, "trusted-ca-file"), (.apiServer, "etcd-cafile")].contains {
@@ -44,8 +44,7 @@ package enum MigrationTool: String, CaseIterable, Sendable {
       }
   }
 
-  /// A tool that runs the members itself, and of whose commands haplan knows none; `nil` for none
-  /// such.
+  /// Returns the name of an unsupported tool that manages etcd itself, if one is detected.
   static func foreign(in clusters: [Cluster]) -> String? {
     let names: Set<FormatName> = [
       .k3s, .talos, .openShift, .k0sctl, .rke, .kubekey, .kubeone, .sealos, .machinePools,
@@ -55,7 +54,7 @@ package enum MigrationTool: String, CaseIterable, Sendable {
       ?? clusters.flatMap(\.formats).first(where: names.contains)?.rawValue
   }
 
-  /// A distribution with etcd inside, as its builds, its inventory or its paths tell it.
+  /// Returns the distribution with embedded etcd that the inventory, version or paths indicate.
   private static func distribution(in clusters: [Cluster]) -> String? {
     let told = clusters.lazy.compactMap { $0.stated.shutBy?.value }.first
     let files = clusters.flatMap { $0.invocations(of: .apiServer) }
@@ -66,8 +65,9 @@ package enum MigrationTool: String, CaseIterable, Sendable {
     return told ?? built ?? (files.contains { $0.hasPrefix("/system/secrets/") } ? "Talos" : nil)
   }
 
-  /// Whether a new member is a learner first. kubeadm does so by default from 1.29 on (feature gate
-  /// EtcdLearnerMode); kubespray's `join_etcd_member.yml` and kOps's etcd-manager add voters.
+  /// Returns whether the tool adds a member as a learner first. kubeadm does by default since 1.29
+  /// (feature gate EtcdLearnerMode). kubespray's `join_etcd_member.yml` and kOps's etcd-manager add
+  /// voting members.
   func addsLearners(version: KubernetesVersion?) -> Bool {
     switch self {
     case .kubeadm, .clusterAPI: version.map { ($0.major, $0.minor) >= (1, 29) } ?? true

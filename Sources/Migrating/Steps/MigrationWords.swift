@@ -1,8 +1,8 @@
 internal import Reporting
 
-/// Sentences that several steps say.
+/// Phrases that several steps share.
 enum MigrationWords {
-  /// How many must be up from now on.
+  /// Describes how many voting members must stay up after a step.
   static func vote(_ figures: MigrationReport.Figures) -> String {
     switch figures.voters {
     case 1: "afterward, the only voting member must stay up"
@@ -12,7 +12,7 @@ enum MigrationWords {
     }
   }
 
-  /// `3 voting members and 1 learner`.
+  /// Returns a phrase such as `3 voting members and 1 learner`.
   static func members(voters: Int, learners: Int) -> String {
     Wording.counted(voters, "voting member")
       + (learners == 0 ? "" : " and \(Wording.counted(learners, "learner"))")

@@ -1,21 +1,20 @@
 package import ClusterModel
 package import Reporting
 
-/// What was read of one side of a migration, or of the running etcd; and what each document says by
-/// itself.
+/// The clusters and per-file fragments read from FROM, TO or the live etcd output.
 package typealias MigrationSource = (clusters: [Cluster], parts: [ClusterPart])
 
-/// Plans a migration from one description of a cluster to another.
+/// Plans a migration from one cluster configuration to another.
 package struct Migrator {
-  /// Names of members of FROM that do not answer.
+  /// The names of the unreachable members of FROM.
   package var dead: [String] = []
-  /// `nil`: the tool whose documents describe a side.
+  /// The management tool, or `nil` to detect it from the inputs.
   package var tool: MigrationTool?
-  /// Whether steps may do that leave etcd without quorum for a moment, since the tool knows no better.
+  /// Whether to allow steps in which the tool unavoidably loses quorum for a moment.
   package var acceptsOutage = false
-  /// What was read of the running etcd, for going on where somebody stopped.
+  /// The live etcd state, for resuming an interrupted migration.
   package var live: MigrationSource?
-  /// Whether a planner made up the names of TO.
+  /// Whether the planner generated the names in TO.
   package var isPlanned = false
 
   /// Changes to settings that the runbook must include, as imperatives.
@@ -29,7 +28,7 @@ package struct Migrator {
       ? MigrationTool.foreign(in: clusters) : nil
   }
 
-  /// The page. Each side has one cluster.
+  /// Returns the runbook. Each side must contain exactly one cluster.
   package func report(from: MigrationSource, to: MigrationSource) throws(Refusal) -> MigrationReport
   {
     let (old, new) = (try Self.cluster(of: from, "FROM"), try Self.cluster(of: to, "TO"))
@@ -126,7 +125,7 @@ package struct Migrator {
     }
   }
 
-  /// `3 voters (stacked), 3 API servers`.
+  /// Returns a summary such as `3 voting members (stacked) and 3 API servers`.
   private static func summary(_ cluster: Cluster) -> String {
     let etcd = cluster.etcd
     let voters = etcd.voters.count
@@ -144,7 +143,8 @@ package struct Migrator {
 }
 
 extension Cluster {
-  /// The members of etcd that do not answer now. A machine that is down may come back with its own.
+  /// The etcd members reported as down. Machine outages are excluded, because the member may return
+  /// with its machine.
   fileprivate var membersDown: [String] {
     let silent = (stated.outages ?? []).filter { $0.failureClass == .etcdMember }.map(\.name)
     return etcd.members.map(\.name).filter(silent.contains)

@@ -1,10 +1,9 @@
 internal import ClusterModel
 internal import Reporting
 
-/// The steps of clusters that kubespray, kOps or Cluster API change by their own descriptions.
+/// Steps for clusters that kubespray, kOps or Cluster API manages declaratively.
 extension MigrationContext {
-  /// Several moves that one command makes, from the first's state to the last's. `names` are those of
-  /// the machines.
+  /// Returns one step that adds the named machines, passing through `states`.
   func join(_ names: [String], _ states: [MigrationState]) -> Step {
     var step = step(.startMember, withServers: .addAPIServer, names, states)
     step.includes = [.issueCertificates, .startMember]
@@ -52,7 +51,7 @@ extension MigrationContext {
     let isJoin = (states.last?.voterCount ?? 0) > (states.first?.voterCount ?? 0)
     let settled = states.map(migration.tolerates).min() ?? 0
     guard isJoin, !tool.addsLearners(version: version) else { return settled }
-    // A voter that has not started counts, and is not there.
+    // An unstarted voting member counts toward quorum but cannot vote.
     let joining = states.dropLast().map { state in
       migration.liveVoters(state).count - EtcdCluster.quorum(of: state.voterCount + 1)
     }
@@ -61,7 +60,7 @@ extension MigrationContext {
 
   // MARK: kubespray
 
-  /// docs/operations/nodes.md of kubespray; its role etcd adds members one at a time, as voters.
+  /// Follows kubespray's docs/operations/nodes.md. Its etcd role adds voting members one at a time.
   private func kubespray(_ step: inout Step, joining names: [String]) {
     let listed = names.joined(separator: ", ")
     step.duringNote =
@@ -116,13 +115,14 @@ extension MigrationContext {
       + names.map(ShellWord.quoted).joined(separator: ",") + offline
   }
 
-  /// Every worker asks the masters through an nginx of its own, whose list is written only on the hosts
-  /// of a run, and read when it starts (docs/operations/nodes.md).
+  /// Restarts the nginx proxy through which each worker reaches the API servers. Its backend list
+  /// is written only on the hosts in a run, and read only at startup (docs/operations/nodes.md).
   private static let restartProxies =
     "ansible -i \"$INVENTORY\" k8s_cluster -b -m shell -a "
     + "'PATH=$PATH:/usr/local/bin; crictl ps --name nginx-proxy -q | xargs -r crictl stop'"
 
-  /// All API servers at once: kubespray writes their flags anew. The workers learn of new masters.
+  /// Returns the step in which kubespray rewrites `--etcd-servers` on all API servers and adds the
+  /// new control-plane nodes to the workers' proxies.
   func listMembers(_ state: MigrationState) -> Step {
     let names = migration.serving(state).map { server($0).name }
     var step = step(.setEtcdServers, names.joined(separator: ", "), state, state)
@@ -163,8 +163,8 @@ extension MigrationContext {
 
   // MARK: kOps
 
-  /// docs/single-to-multi-master.md of kOps: members and instance groups are described, etcd-manager
-  /// brings them together.
+  /// Follows kOps's docs/single-to-multi-master.md: the spec declares members and instance groups,
+  /// and etcd-manager reconciles them.
   private func kops(_ step: inout Step, joining names: [String]) {
     step.duringNote =
       "etcd-manager adds each voting member and then starts it; the API may be down for a few seconds"
@@ -210,14 +210,14 @@ extension MigrationContext {
 
   // MARK: Cluster API
 
-  /// KubeadmControlPlane adds and removes one machine after the other, and refuses even numbers where
-  /// etcd is stacked (webhooks/admission/kubeadmcontrolplane.go).
+  /// Scales the KubeadmControlPlane. It changes one machine at a time, and rejects an even replica
+  /// count with stacked etcd (webhooks/admission/kubeadmcontrolplane.go).
   private func scale(_ step: inout Step, _ states: [MigrationState]) {
     let replicas = states.last?.servers.nonzeroBitCount ?? step.after.voters
     let passed = states.map { String($0.voterCount) }.joined(separator: ", ")
     step.duringNote =
       "Cluster API adds or removes one machine at a time with kubeadm; the number of voting members goes through \(passed)"
-    // The columns of the table differ by version, the fields do not.
+    // kubectl's table columns vary by version, but the fields do not.
     func ready(_ count: Int) -> Check {
       Check(
         "kubectl get kubeadmcontrolplane \"$KCP\" "

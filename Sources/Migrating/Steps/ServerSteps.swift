@@ -2,11 +2,11 @@ internal import ClusterModel
 internal import Reporting
 internal import Syntax
 
-/// The steps of API servers that are changed by hand, and of the balancers before them.
+/// Steps for manually managed API servers and their load balancers.
 extension MigrationContext {
   private var isStaticPod: Bool { tool == .kubeadm }
 
-  // MARK: What it lists
+  // MARK: etcd endpoints
 
   func setServers(_ index: Int, _ before: MigrationState, _ after: MigrationState) -> [Step] {
     let server = server(index)
@@ -30,13 +30,13 @@ extension MigrationContext {
     step.ifItFails = "run the undo command; the members in the old list are still running"
     step.undo = [edit(server, self.urls(of: sides.problem.servers[index].before))]
     step.typically = "1 min"
-    // Out of the balancers meanwhile, where there are others.
+    // Drain the API server during the restart if others can serve.
     return left == 0
       ? [step]
       : backend(.drainBackend, index, before) + [step] + backend(.addBackend, index, after)
   }
 
-  /// Client URLs of what an API server lists.
+  /// Returns the members' client URLs as an `--etcd-servers` value.
   private func urls(of list: Set<Int>?) -> String {
     (list ?? []).sorted().map { member($0).clientURL }.joined(separator: ",")
   }
@@ -117,7 +117,8 @@ extension MigrationContext {
 
   // MARK: Balancers
 
-  /// One step for all balancers that a person has to tell; none where they find out themselves.
+  /// Returns one step for all load balancers that need manual updates, or none if all of them
+  /// discover their backends.
   func backend(
     _ action: MigrationReport.Action, _ index: Int, _ state: MigrationState
   ) -> [Step] {
