@@ -1,7 +1,7 @@
 import Foundation
 import Testing
 
-/// Balancers' configurations among the other files of a cluster.
+/// Load balancer configs in a directory with the other files of a cluster.
 @Suite struct BalancerFolderTests {
   private static let haproxy = """
     listen kube-apiserver
@@ -69,7 +69,7 @@ import Testing
     ((place as? [String: Any])?["location"] as? [String: Any])?["path"] as? String
   }
 
-  /// nginx's includes name folders that a flat copy of a machine's files has not.
+  /// nginx includes refer to directories that a flat copy of a machine's files lacks.
   @Test func `what nginx includes is not another program's file beside it`() throws {
     let folder = try Folder()
     for include in ["modules-enabled", "conf.d"] {
@@ -125,7 +125,7 @@ import Testing
     #expect(try balancers(folder) == 2)
   }
 
-  /// haproxy reads the main file first: its defaults count for the pieces.
+  /// HAProxy reads the main file first, so its defaults apply to the fragments.
   @Test func `a piece of a configuration has the defaults of the file beside its folder`() throws {
     let folder = try Folder()
     let head = "global\n  maxconn 2000\ndefaults\n  mode tcp\n"
@@ -158,12 +158,12 @@ import Testing
     #expect(try total(folder, of: "machine") == 5)
   }
 
-  /// How many balancers there are.
+  /// Returns the number of load balancers.
   private func balancers(_ folder: Folder) throws -> Int? {
     try total(folder, of: "load-balancer")
   }
 
-  /// How many elements a class has.
+  /// Returns the number of elements in the failure class `name`.
   private func total(_ folder: Folder, of name: String) throws -> Int? {
     let table = try Haplan.run(["table", "-o", "json"], cwd: folder.url).json()
     let cluster = (table["clusters"] as? [[String: Any]])?.first
@@ -214,7 +214,8 @@ import Testing
     #expect(messages == ["haproxy-east", "haproxy-west"])
   }
 
-  /// Large and twisted files: within the limits of every run, and with a word on what is not read.
+  /// Large and pathological files. Each must stay within the resource limits of a run, and any
+  /// skipped content must be reported.
   static let hostile: [(name: String, text: String)] = [
     (
       "haproxy.cfg",

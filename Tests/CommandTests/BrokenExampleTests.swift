@@ -1,10 +1,10 @@
 import Foundation
 import Testing
 
-/// The files of every example, of every format, made templates and cut off.
+/// The input files of every example, turned into templates or truncated.
 @Suite struct BrokenExampleTests {
-  /// Example and path of each input, haplan's own configuration apart; Terraform's language has
-  /// templates of its own.
+  /// The example and path of each input. `.haplan.yaml` is excluded, and so is Terraform, which has
+  /// its own template syntax.
   static let files: [(example: Example, path: String)] = Example.all.flatMap { example in
     ((try? example.inputs()) ?? []).map { (example, $0) }
   }.filter { !$0.path.hasSuffix(".tf") && !$0.path.hasSuffix(".haplan.yaml") }

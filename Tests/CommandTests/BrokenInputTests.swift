@@ -1,16 +1,16 @@
 import Foundation
 import Testing
 
-/// Inputs that are broken, hostile or not ours: status 2, a message with its place, in bounded time
-/// and memory (`Haplan.run` sets the limits), and the inputs beside them are judged all the same.
+/// Malformed, hostile and unrelated inputs. They exit 2 with a located message, within the time and
+/// memory limits of `Haplan.run`, and the other inputs are still checked.
 @Suite struct BrokenInputTests {
   struct Case: CustomStringConvertible, Sendable {
     let name: String
     let bytes: Data
-    /// A part of the message.
+    /// A substring of the expected message.
     let message: String
     var isForeign: Bool { message.hasPrefix("not a supported") }
-    /// Line and column, `nil` where the file has no place to show.
+    /// The expected line and column, or `nil` if the error has no location.
     let place: String?
 
     var description: String { name }
@@ -118,7 +118,7 @@ import Testing
       says: "template; render it first", at: "5:5"),
   ]
 
-  /// Nine aliases of nine aliases of nine …
+  /// Returns a "billion laughs" document, with nine aliases at each level.
   static func laughs(depth: Int) -> String {
     var text = "  x-0: &a0 [z,z,z,z,z,z,z,z,z]\n"
     for level in 1...depth {
@@ -128,7 +128,8 @@ import Testing
     return text
   }
 
-  /// A file of something else is no fault beside one that was read: a shell's `*.yaml` names both.
+  /// An unrelated file next to a recognized one is not an error, because `*.yaml` in a shell
+  /// matches both.
   @Test(arguments: hostile.filter(\.isForeign))
   func `a file of something else beside a sound one`(_ foreign: Case) throws {
     let folder = try Folder()
@@ -172,7 +173,7 @@ import Testing
     #expect(result.status == 0, "\(result.stdout)\(result.stderr)")
   }
 
-  /// As many as are read, and one more.
+  /// The cases are at the limit, just over it and far over it.
   @Test(arguments: [(1000, false), (1001, true), (20_000, true)])
   func `a flag lists no more than a cluster may have`(_ count: Int, _ isTooMany: Bool) throws {
     let folder = try Folder()
@@ -206,7 +207,7 @@ import Testing
   @Test func `an inventory holds no more hosts than are read`() throws {
     let folder = try Folder()
     let head = "[kube_control_plane]\nm-1\n[etcd]\nm-1\n[others]\n"
-    // Two mentions above, and one too many here.
+    // With the two entries above, this exceeds the limit by one.
     let others = (1...99_999).map { "n\($0)\n" }.joined()
     try folder.write("hosts.ini", head + others)
     let result = try Haplan.run(["check", "-o", "concise", "hosts.ini"], cwd: folder.url)

@@ -1,10 +1,10 @@
 import Foundation
 import Testing
 
-/// The pages of all examples in a real browser, at the widths of a phone, a picture and a screen, light
-/// and dark: nothing is cut, nothing lies on anything else, and all can be read.
+/// Renders the pages of all examples in a real browser, at three widths and in light and dark mode.
+/// Nothing may be clipped, overlap or be illegible.
 @Suite struct BrowserTests {
-  /// What the browser saw.
+  /// The browser's observations.
   struct Seen: Decodable {
     let views: Int
     let faults: [String]
@@ -45,7 +45,7 @@ import Testing
     #expect(seen.faults.isEmpty, "\(seen.faults.joined(separator: "\n"))")
   }
 
-  /// Shows the pages in frames, which may be narrower than a window.
+  /// Renders the pages in frames, because a frame can be narrower than a window.
   private func look(at pages: [Page], isDark: Bool) throws -> Seen {
     let folder = try Folder()
     let script = try String(

@@ -1,9 +1,9 @@
 import Foundation
 import Testing
 
-/// What several files state differently, through the binary.
+/// Facts on which several files disagree.
 @Suite struct ConflictTests {
-  /// `path:line: message | path:line of the other place` of each conflicting-facts, with severity.
+  /// Returns each conflicting-facts finding as `severity: path:line: message | other path:line`.
   private func conflicts(_ folder: Folder, _ words: [String] = ["."]) throws -> [String] {
     let report = try Haplan.run(
       ["check", "-o", "json", "--select", "conflicting-facts"] + words, cwd: folder.url)

@@ -1,10 +1,10 @@
 import Foundation
 import Testing
 
-/// Any input as one spec that gives the same table.
+/// `convert` turns any input into one spec that produces the same table.
 @Suite struct ConvertTests {
-  /// The table without places, without the words on what is not known, since a spec states what other
-  /// files only let guess, and without what is out of order today.
+  /// Returns the table without the parts that a conversion may change: source locations, current
+  /// outages, and notes on unknowns (a spec states facts that were guesses before).
   private func table(_ words: [String], text: String = "", cwd: URL = Haplan.root) throws -> String
   {
     let result = try Haplan.run(["table", "-o", "json"] + words, text: text, cwd: cwd)
@@ -32,7 +32,7 @@ import Testing
     #expect(again.status == 0)
   }
 
-  /// A spec has no words for weights and for who ends TLS: it leaves out whom clients do not reach.
+  /// A spec cannot express weights or TLS termination, so it omits unreachable backends.
   @Test(arguments: ["weight 0", "check", "ssl verify none"])
   func `whom a balancer leaves out`(_ setting: String) throws {
     let folder = try Folder()
@@ -48,7 +48,7 @@ import Testing
     #expect(try table(["."], cwd: folder.url) == table(["-"], text: converted), "\(converted)")
   }
 
-  /// Within the time that a run has.
+  /// The conversion must finish within the CPU limit of a run.
   @Test func `a thousand nodes`() throws {
     let spec = Specs.spec(named: "big", "controlPlane: {count: 1000}", "etcd: stacked")
     let converted = try Haplan.run(["convert", "-"], text: spec)
@@ -137,7 +137,7 @@ import Testing
     #expect(metadata["name"] as? String == "a")
   }
 
-  /// Each of many clusters in one file keeps its own promises, and gets nobody else's.
+  /// Each cluster in a multi-document file keeps its own requirements and inherits none.
   @Test func `promises stay with their cluster`() throws {
     let own = Specs.spec(
       named: "c", "controlPlane: {count: 3}", "etcd: stacked", "requirements: {survive: [1 node]}")

@@ -1,7 +1,7 @@
 import Foundation
 import Testing
 
-/// State that is not kept in etcd: what keeps it is taken to answer, and named.
+/// Clusters with a datastore other than etcd. The datastore is named and assumed to be up.
 @Suite struct DatastoreTests {
   private static let spec = Specs.spec(
     named: "shop", "controlPlane: {count: 2}", "datastore: postgres")
@@ -27,7 +27,7 @@ import Testing
     #expect(both.stdout.contains("no API server is serving"), "\(both.stdout)")
   }
 
-  /// k3s-ansible starts its only server without a cluster of etcd.
+  /// k3s-ansible starts a single server without embedded etcd.
   @Test func `one server of k3s with SQLite`() throws {
     let inventory = """
       k3s_cluster:

@@ -1,6 +1,6 @@
 import Testing
 
-/// The same inputs give the same bytes, in whatever order they are named.
+/// The same inputs produce byte-identical output, in any order.
 @Suite struct DeterminismTests {
   @Test(arguments: [
     ["check"], ["check", "-o", "json"], ["check", "-o", "concise"], ["table", "-o", "json"],
@@ -25,8 +25,8 @@ import Testing
     #expect(again.stdout == first.stdout)
   }
 
-  /// Enough files for several threads: sound ones, broken ones, and units that ask for the files
-  /// beside them, which are numbered as they are asked for.
+  /// Uses enough files for several threads: valid ones, broken ones, and units that reference other
+  /// files, which are numbered in the order in which they are loaded.
   @Test func `nor does the number of jobs where there is work for several`() throws {
     let folder = try Folder()
     for index in 0..<200 {
@@ -55,7 +55,7 @@ import Testing
     }
   }
 
-  /// `check PATH…` has a way of its own past the argument parser: both must say the same.
+  /// `check PATH…` has a fast path that bypasses the argument parser.
   @Test(arguments: Example.all)
   func `nor does the way a call is parsed`(_ example: Example) throws {
     let plain = try Haplan.run(["check", "-o", "json", example.path])

@@ -1,9 +1,9 @@
 import Foundation
 import Testing
 
-/// Pictures: what they show, and that those who draw them can read them.
+/// The content of diagrams, and their validity for Mermaid, Graphviz and SVG renderers.
 @Suite struct DiagramTests {
-  /// Something of everything.
+  /// A cluster that uses every kind of diagram element.
   static let mixed = """
     apiVersion: haplan.dev/v1alpha1
     kind: Cluster
@@ -56,7 +56,7 @@ import Testing
     #expect(arrows == (1...4).map { "balancer5 --> domain\($0)" })
   }
 
-  /// What one loss stops is told by a word and a colour.
+  /// A single point of failure is marked by text as well as by color.
   @Test func `the fatal domain`() throws {
     let spec = Specs.spec(named: "c", "controlPlane: {zones: {a: 2, b: 1}}", "etcd: stacked")
     let text = try diagram("mermaid", of: spec)
@@ -68,7 +68,7 @@ import Testing
     #expect(try diagram("dot", of: spec).contains("<TABLE COLOR=\"#b92d12\""))
   }
 
-  /// Only what GitHub has long drawn, with every label in quotes.
+  /// Only syntax that GitHub has long supported is allowed, with every label quoted.
   @Test(arguments: Example.all)
   func `Mermaid keeps to a small part of the language`(_ example: Example) throws {
     let text = try Haplan.run(["diagram", example.path]).stdout
@@ -149,8 +149,7 @@ import Testing
     }
   }
 
-  /// Cards and domains never lie on one another, and the picture is as wide as a page, whatever the
-  /// size.
+  /// At any cluster size, cards and domains do not overlap and the diagram has page width.
   @Test(arguments: [(1, 1), (3, 1), (5, 3), (12, 2)], [false, true])
   func `nothing overlaps`(_ size: (zones: Int, each: Int), _ isNarrow: Bool) throws {
     let list = (0..<size.zones).map { "z\($0): \(size.each)" }.joined(separator: ", ")
@@ -174,7 +173,7 @@ import Testing
         }
       }
     }
-    // Masters, two balancers, and the address.
+    // One card per control-plane node, plus two load balancers and the VIP.
     #expect(areas.count { $0.kind == "card" || $0.kind == "dead" } == size.zones * size.each + 3)
     #expect(areas.count { ["band", "fatal"].contains($0.kind) } == size.zones)
   }

@@ -1,7 +1,7 @@
 import Foundation
 import Testing
 
-/// What the program says about itself.
+/// The built-in documentation: help, `explain`, completions and generated files.
 @Suite struct DocumentTests {
   static let commands = [
     "check", "table", "what-if", "diagram", "report", "explain", "rules", "schema", "completions",

@@ -1,7 +1,7 @@
 import Foundation
 import Testing
 
-/// Drop-ins beside a configuration of RKE2 or k3s are read as their programs read them.
+/// RKE2 and k3s config drop-ins are merged as those distributions merge them.
 @Suite struct DropInTests {
   private func folder(_ dropIns: [(String, String)]) throws -> Folder {
     let folder = try Folder()

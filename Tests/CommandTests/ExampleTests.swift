@@ -1,15 +1,15 @@
 import Foundation
 import Testing
 
-/// Every example says what it said when somebody last read it.
+/// The output of every example matches its recorded, reviewed copy.
 @Suite struct ExampleTests {
-  /// The commands whose output is kept; their paths are relative to the repository.
+  /// The commands whose output is recorded. Their paths are relative to the repository.
   static let kept: [(file: String, words: [String])] = [
     ("check.txt", ["check"]), ("check.json", ["check", "-o", "json"]),
     ("table.md", ["table", "-o", "markdown"]),
   ]
 
-  /// What is kept of examples that show more.
+  /// The additional commands that some examples record.
   static let shown: [(file: String, words: [String])] = [
     ("diagram.mmd", ["diagram"]), ("diagram.svg", ["diagram", "-o", "svg"]),
     ("diagram-narrow.svg", ["diagram", "-o", "svg", "--narrow"]),
@@ -20,7 +20,7 @@ import Testing
     "good/three-zones", "good/external-5", "good/five-zones", "bad/two-zones", "bad/balancer",
   ]
 
-  /// How many notes each stock folder may give at most; others two.
+  /// The maximum number of notes for each stock example. The default is two.
   static let mostNotes = [
     "cluster-api": 1, "clusterctl-template": 1, "k3s": 1, "kind": 1, "kind-config": 1,
     "kind-config-ha": 1, "kind-ha": 1, "kops": 1, "kubeadm-ha": 1, "kubeadm-manifests": 1,
@@ -28,13 +28,13 @@ import Testing
     "eks-nodes": 0, "gke-nodes": 0,
   ]
 
-  /// What is kept of examples that go from one description to another.
+  /// The source and target of each example that records a migration.
   static let migrated: [String: (from: String, to: String)] = [
     "good/one-to-three": ("from.yaml", "to.yaml"),
     "good/replace-dead-member": ("live", "wanted"),
   ]
 
-  /// The files that are kept of an example, with the words that print them.
+  /// Returns the recorded files of an example, each with the arguments that produce it.
   private static func commands(for example: Example) -> [(file: String, words: [String])] {
     let name = "\(example.kind.rawValue)/\(example.name)"
     let sides = migrated[name].map { sides in
@@ -82,7 +82,7 @@ import Testing
 
   @Test(arguments: Example.all)
   func `ends with the status of its kind`(_ example: Example) throws {
-    // What is bad deserves a warning at least.
+    // A bad example must produce at least a warning.
     let level = example.kind == .bad ? ["--fail-on", "warning"] : []
     for words in [["check"], ["check", "-o", "json"], ["check", "-o", "concise"]] {
       let result = try Haplan.run(words + level + [example.path])
@@ -96,7 +96,7 @@ import Testing
   func `what is expected is no input`(_ example: Example) throws {
     let result = try Haplan.run(["check", "-o", "json", example.path])
     let summary = try #require(try result.json()["summary"] as? [String: Any])
-    // Files that are read with another one are no inputs of their own.
+    // Files that another file references do not count as separate inputs.
     let files = try #require(summary["files"] as? Int)
     #expect((1...(try example.inputs().count)).contains(files))
     #expect(!result.stdout.contains("\(example.path)/expected"))

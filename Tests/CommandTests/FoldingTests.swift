@@ -1,11 +1,11 @@
 import Foundation
 import Testing
 
-/// Which files make one cluster, through the binary.
+/// How input files are grouped into clusters.
 @Suite struct FoldingTests {
   static let three = "https://10.0.0.1:2379,https://10.0.0.2:2379,https://10.0.0.3:2379"
 
-  /// Each cluster as `name: sources: nodes`; nodes are the names behind `node:` in the table's cuts.
+  /// Returns each cluster as `name: sources: nodes`, taking node names from the table's cut sets.
   private func clusters(_ words: [String], in folder: Folder) throws -> [String] {
     let report = try Haplan.run(["check", "-o", "json"] + words, cwd: folder.url).json()
     let clusters = try #require(report["clusters"] as? [[String: Any]])
@@ -156,7 +156,7 @@ import Testing
             + "m2 is the etcd leader, so expect a leader election\n"))
       #expect(result.stderr.isEmpty)
     }
-    // The members of another cluster stay its own.
+    // The members of another cluster are not merged.
     try folder.write("etcd.txt", folder.read("etcd.txt").replacing("10.0.0.", with: "10.7.0."))
     #expect(try clusters(["nodes.txt", "etcd.txt"], in: folder).count == 2)
   }

@@ -1,14 +1,14 @@
 import Foundation
 import Testing
 
-/// What was read as what, and what is missing.
+/// `inputs` reports each file's detected format, its facts, and missing files.
 @Suite struct InputsTests {
   private func input(_ path: String, _ report: [String: Any]) throws -> [String: Any] {
     let inputs = try #require(report["inputs"] as? [[String: Any]])
     return try #require(inputs.first { $0["path"] as? String == path })
   }
 
-  /// `fact=value@line:column` of every fact.
+  /// Returns every fact as `fact=value@line:column`.
   private func facts(_ input: [String: Any]) throws -> [String] {
     let facts = try #require(input["facts"] as? [[String: Any]])
     return try facts.map { fact in

@@ -1,9 +1,10 @@
 import Foundation
 import Testing
 
-/// Keys that all masters have to share, from the files that their flags name.
+/// Service account keys, which all control-plane nodes must share, read from the files that their
+/// flags name.
 @Suite struct KeyTests {
-  /// One key as `openssl` writes it: its public half twice, and a private one.
+  /// One key in three `openssl` encodings: two of the public key and one of the private key.
   private static let first = [
     """
     -----BEGIN PUBLIC KEY-----
@@ -30,7 +31,7 @@ import Testing
     -----END PRIVATE KEY-----
     """,
   ]
-  /// Another key, an elliptic one.
+  /// A different, elliptic-curve key.
   private static let second = [
     """
     -----BEGIN PUBLIC KEY-----
@@ -47,7 +48,7 @@ import Testing
     """,
   ]
 
-  /// Two masters, each with its files of keys.
+  /// Checks control-plane nodes with the given key files, and returns the output.
   private func check(_ masters: [(known: String, own: String)]) throws -> String {
     let folder = try Folder()
     for (index, keys) in masters.enumerated() {
@@ -86,7 +87,7 @@ import Testing
     let text = try check([(Self.first[0], Self.first[2]), (Self.second[0], Self.second[1])])
     #expect(text.contains("error[service-account-keys-differ]"), "\(text)")
     #expect(!text.contains("MIG") && !text.contains("MII"), "\(text)")
-    // A new key that all know already, and one of them signs with.
+    // During a rotation, every node trusts the new key and one already signs with it.
     let both = Self.first[0] + "\n" + Self.second[0]
     let rotated = try check([(both, Self.first[2]), (both, Self.second[1])])
     #expect(!rotated.contains("service-account-keys-differ"), "\(rotated)")

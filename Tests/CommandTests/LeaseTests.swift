@@ -1,8 +1,8 @@
 import Foundation
 import Testing
 
-/// client-go decides whether three durations start an elector; a table of its answers is in
-/// `Fixtures/leases.txt`.
+/// Compares leader election timing errors with client-go's validation, whose results are recorded
+/// in `Fixtures/leases.txt`.
 @Suite struct LeaseTests {
   struct Row {
     let lease: Substring

@@ -1,8 +1,8 @@
 import Foundation
 import Testing
 
-/// README and the pages of docs: every command that they show with its output is run, in order, in a folder
-/// that has the examples. HAPLANTEST_RECORD=1 writes what it printed.
+/// Runs every command that the README and docs show with output, in order, in a directory with the
+/// examples. Set HAPLANTEST_RECORD=1 to update the output in the pages.
 @Suite struct ManualTests {
   static let pages =
     ["README.md"]
@@ -12,7 +12,7 @@ import Testing
 
   private static let isRecording = ProcessInfo.processInfo.environment["HAPLANTEST_RECORD"] == "1"
 
-  /// A folder with the examples, `haplan`, and a running cluster of which one machine is down.
+  /// Sets up the examples, `haplan`, and a fake running cluster with one machine down.
   private func place() throws -> (folder: Folder, environment: [String: String]) {
     let folder = try Folder()
     try FileManager.default.copyItem(
@@ -68,7 +68,7 @@ import Testing
     }
   }
 
-  /// `haplan …` in blocks for a shell: the command line is understood.
+  /// Covers the `haplan …` lines in shell code blocks.
   @Test func `every command is one`() throws {
     let (folder, environment) = try place()
     try FileManager.default.copyItem(

@@ -1,6 +1,6 @@
 import Testing
 
-/// One to nine members, by the rule of majorities: the figures are etcd's own table.
+/// Quorum for one to nine members. The expected figures come from etcd's documentation.
 @Suite struct MemberCountTests {
   static let quorums = [1, 2, 2, 3, 3, 4, 4, 5, 5]
   static let tolerances = [0, 0, 1, 1, 2, 2, 3, 3, 4]
@@ -37,7 +37,7 @@ import Testing
       text.contains("  \(voters), \(topology), quorum \(quorum), may lose \(tolerance)\n"))
   }
 
-  /// The ways of taking `k` out of `n`.
+  /// Returns the binomial coefficient `n` choose `k`.
   private static func choose(_ n: Int, _ k: Int) -> Int {
     (0..<k).reduce(1) { $0 * (n - $1) / ($1 + 1) }
   }

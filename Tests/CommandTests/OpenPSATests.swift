@@ -1,10 +1,10 @@
 import Foundation
 import Testing
 
-/// Exported models, judged by SCRAM: another program finds the same probability and as many minimal
-/// cut sets of each size.
+/// Cross-checks exported models with SCRAM, which must find the same probability and the same
+/// number of minimal cut sets of each size.
 @Suite struct OpenPSATests {
-  /// All of them where HAPLAN_LONG_TESTS is set, else a tenth.
+  /// The rounds to run: all if HAPLAN_LONG_TESTS is set, otherwise a tenth.
   static let rounds =
     ProcessInfo.processInfo.environment["HAPLAN_LONG_TESTS"] == nil ? 24 : 240
 
@@ -48,7 +48,7 @@ import Testing
     #expect(bySize == cuts["byOrder"] as? [String: Int], "\(place)")
   }
 
-  /// The same clusters on every run.
+  /// Returns the spec for a round, which is the same on every run.
   static func spec(_ round: Int) -> String {
     var state = UInt64(round) &* 0x9E37_79B9_7F4A_7C15 &+ 0x1234_5678_9ABC_DEF1
     func number(_ range: ClosedRange<Int>) -> Int {

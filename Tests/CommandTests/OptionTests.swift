@@ -1,9 +1,9 @@
 import Foundation
 import Testing
 
-/// What the flags promise.
+/// The behavior of command-line options.
 @Suite struct OptionTests {
-  /// Only a warning: two zones.
+  /// A spec in two zones, which produces only a warning.
   static let warned = Specs.spec(
     named: "warned", "controlPlane: {zones: {a: 2, b: 1}}", "etcd: stacked")
 
@@ -38,7 +38,8 @@ import Testing
     }
     #expect(try rules().isEmpty)
     #expect(try rules("--kubernetes-version", "1.33").count == 1)
-    // A worker's kubelet may be three minor releases older, and masters' are upgraded along.
+    // A worker's kubelet may be three minor releases older. Control-plane kubelets are upgraded
+    // with the control plane.
     let nodes = """
       NAME  STATUS  ROLES          AGE  VERSION
       m1    Ready   control-plane  9d   v1.33.4

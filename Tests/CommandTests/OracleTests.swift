@@ -1,14 +1,15 @@
 import Foundation
 import Testing
 
-/// Control planes of which exact figures are known, through the binary and the cluster spec.
+/// Compares availability results with independently computed exact figures.
 @Suite struct OracleTests {
-  /// What Fixtures/oracles.txt says of one model.
+  /// The figures for one model in Fixtures/oracles.txt.
   struct Known: CustomTestStringConvertible {
     var name: String
     var unavailability: Double
     var cuts: [String: Int] = [:]
-    /// By event: Birnbaum, critical and diagnostic importance, risk achievement and reduction.
+    /// For each event: Birnbaum, critical and diagnostic importance, and risk achievement and
+    /// reduction worth.
     var importance: [String: [Double]] = [:]
 
     var testDescription: String { name }
@@ -56,8 +57,8 @@ import Testing
     "fleet9-nodes": fleet,
   ]
 
-  /// Members and masters 2-2-2-2-1 over five zones of three racks. Racks 1 and 2 have both feeds of
-  /// their zone, rack 3 the first alone.
+  /// etcd members and control-plane nodes spread 2-2-2-2-1 over five zones of three racks. Racks 1
+  /// and 2 have both power feeds of their zone, and rack 3 has only the first.
   static let fleet: [String] = {
     var (masters, members): ([String], [String]) = ([], [])
     func domains(_ zone: String, _ rack: Int) -> String {
@@ -124,7 +125,8 @@ import Testing
     #expect(critical == critical.sorted(by: >))
   }
 
-  /// The same in rationals: with repair after 4, 8, 0.1, 0.1 and 1 hours.
+  /// The expected values were computed in rational arithmetic, with repair times of 4, 8, 0.1, 0.1
+  /// and 1 hours.
   @Test func `frequency and times from repair`() throws {
     var spec = Self.spec("s3z3-halb")
     for (value, hours) in [

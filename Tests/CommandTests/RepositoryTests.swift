@@ -1,9 +1,9 @@
 import Foundation
 import Testing
 
-/// A whole repository is the input: what in it is a description, and what is not.
+/// Scanning a whole repository: which files describe a cluster, and which do not.
 @Suite struct RepositoryTests {
-  /// An inventory whose two masters would be an error.
+  /// An inventory whose two control-plane nodes would be an error.
   static let inventory = """
     [kube_control_plane]
     m1 ansible_host=10.0.0.1
@@ -14,7 +14,7 @@ import Testing
 
     """
 
-  /// What `check .` says of a sound cluster with another file beside it.
+  /// Runs `check .` on a valid cluster plus one other file, which `--fix` must not change.
   private func check(beside name: String, _ data: Data) throws -> Haplan.Result {
     let folder = try Folder()
     try folder.write("cluster.yaml", Specs.sound)
@@ -129,7 +129,7 @@ import Testing
     #expect(try Haplan.run(["check", "README.md"], cwd: folder.url).status == 1)
   }
 
-  // MARK: As people save and paste
+  // MARK: Saved and pasted text
 
   static let wide = Data(Specs.twoMembers.utf16.flatMap { [UInt8($0 & 0xFF), UInt8($0 >> 8)] })
 
@@ -191,7 +191,7 @@ import Testing
     #expect(result.stdout.contains("haproxy routes to only 2 of 3 API servers"))
   }
 
-  /// As `haplan check manifests/*.yaml` gives them.
+  /// The files are passed as by `haplan check manifests/*.yaml`.
   @Test func `neighbours of what is judged are no fault`() throws {
     let folder = try Folder()
     try folder.write("c.yaml", Specs.sound)
@@ -216,7 +216,7 @@ import Testing
     }
   }
 
-  /// The unit of a member of etcd, shown in a page.
+  /// Returns a documentation page that shows the unit of an etcd member.
   private static func guide(_ net: String, _ name: String = "e", first: Int = 1) -> String {
     let members = (first..<first + 3).map { "\(name)\($0)=https://\(net).\($0):2380" }
     return """
@@ -233,7 +233,7 @@ import Testing
       """
   }
 
-  /// The names of the clusters that are found in these files.
+  /// Returns the names of the clusters that are detected in these files.
   private func clusters(_ files: [String: String]) throws -> [String] {
     let folder = try Folder()
     for (path, text) in files { try folder.write(path, text) }

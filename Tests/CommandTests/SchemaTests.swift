@@ -1,8 +1,8 @@
 import Foundation
 import Testing
 
-/// The schemas accept what haplan reads and prints, by the judgement of a validator that is not
-/// ours, and refuse what haplan refuses.
+/// An independent validator confirms that the schemas accept haplan's inputs and outputs, and
+/// reject the inputs that haplan rejects.
 @Suite struct SchemaTests {
   @Test func `specs of the examples`() throws {
     let specs = try Example.all.map { $0.url.appendingPathComponent("cluster.yaml").path }
@@ -109,7 +109,7 @@ import Testing
     try expect("migration-report", accepts: false, [place.path])
   }
 
-  /// Asks Python's jsonschema; says so where it is not installed.
+  /// Validates `files` with Python's jsonschema, and reports it if the module is not installed.
   private func expect(_ schema: String, accepts: Bool, _ files: [String]) throws {
     let folder = try Folder()
     let place = try folder.write("schema.json", try Haplan.run(["schema", schema]).stdout)

@@ -1,7 +1,7 @@
 import Foundation
 import Testing
 
-/// `table` in its formats, and the comparison with what was written earlier.
+/// The output formats of `table`, and the staleness check for saved tables.
 @Suite struct TableTests {
   static let prod = Specs.spec(
     named: "prod", "controlPlane: {zones: {a: 1, b: 1, c: 1}, etcdEndpoints: local}",
@@ -44,7 +44,7 @@ import Testing
     #expect(try status("<!-- haplan facts v1", "<!-- nothing") == 1)
   }
 
-  /// As version 0.1.0 wrote it, before the tables had groups.
+  /// The fixture is from version 0.1.0, before tables had groups.
   @Test func `tables that stand in documents hold, and say what changed`() throws {
     let document = "Tests/CommandTests/Fixtures/table-v1.md"
     let fresh = try Haplan.run(["table", "--check", document, "examples/bad/two-zones"])
@@ -71,7 +71,7 @@ import Testing
       try Haplan.run(["table", "--check", "d.md", "two-zones.yaml"], cwd: folder.url).status == 0)
   }
 
-  /// An earlier version did not know how long a new scheduler takes, nor what its numbers rest on.
+  /// Earlier releases recorded neither the scheduler failover time nor the basis of their figures.
   @Test func `what is only known now makes no table stale`() throws {
     let folder = try Folder()
     let text = try table("-o", "markdown").stdout
@@ -84,7 +84,7 @@ import Testing
     try folder.write("ha.json", report.replacing("\(key)\n", with: ""))
     #expect(try table("--check", folder.file("ha.json").path).status == 0)
     #expect(try table("--check", folder.file("ha.json").path, of: Self.other).status == 1)
-    // What was unknown may hold, and may not.
+    // A figure that was unknown may or may not still be valid.
     let open = text.replacing("zone 1 of 3", with: "zone unknown")
     #expect(open != text)
     try folder.write("ha.md", open)
@@ -107,7 +107,7 @@ import Testing
     #expect(stale.stderr.contains("cluster prod: zone: 1 of 3 → 0 of 2\n"), "\(stale.stderr)")
   }
 
-  /// With COLUMNS unset, as in a pipe.
+  /// COLUMNS is unset, as in a pipe.
   @Test(arguments: Example.all)
   func `the table of every example fits 80 columns`(_ example: Example) throws {
     let text = try Haplan.run(["table", "-o", "text", example.path]).stdout

@@ -1,6 +1,6 @@
 import Testing
 
-/// What etcd is called: as its members stand, never more than is known.
+/// The reported etcd topology follows from the known placement of its members.
 @Suite struct TopologyTests {
   private func topology(_ folder: Folder) throws -> String? {
     let report = try Haplan.run(["check", "-o", "json", "."], cwd: folder.url).json()

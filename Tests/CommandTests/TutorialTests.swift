@@ -1,6 +1,6 @@
 import Testing
 
-/// Units as tutorials print them, in a file and in a page.
+/// Units as tutorials print them, in a file and in a documentation page.
 @Suite struct TutorialTests {
   @Test func `the unit of the examples, named`() throws {
     let path = "examples/bad/apiserver-unit/kube-apiserver.service"

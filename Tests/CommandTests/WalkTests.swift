@@ -1,9 +1,9 @@
 import Foundation
 import Testing
 
-/// What a folder gives, and how its files are named.
+/// Which files a directory scan reads, and how their paths are printed.
 @Suite struct WalkTests {
-  /// The paths with a finding, in order of output.
+  /// Returns the paths that have a finding, in output order.
   private func found(_ words: [String], in folder: Folder) throws -> [String] {
     let report = try Haplan.run(["check", "-o", "json"] + words, cwd: folder.url)
     return try report.findings().compactMap {
@@ -44,7 +44,7 @@ import Testing
     for name in ["out/x.yaml", "x.tmp.yaml", "kept.tmp.yaml", "y.yaml"] {
       try folder.write(name, Specs.twoMembers)
     }
-    // haplan's configuration, which is never an input.
+    // haplan's own config is never an input.
     try folder.write(".haplan.yaml", "profile: standard\n")
     #expect(try found(["."], in: folder) == ["kept.tmp.yaml", "y.yaml"])
     #expect(try found(["out/x.yaml"], in: folder) == ["out/x.yaml"])
@@ -130,7 +130,7 @@ import Testing
     for output in [table.stdout, table.stderr] { #expect(!output.contains("\u{1B}")) }
   }
 
-  /// What a page or a script shows is no document of its own that could be broken.
+  /// A snippet in a page or a script is not a standalone document, so it cannot be malformed.
   @Test func `pages and scripts with other tools' documents break no walk`() throws {
     let folder = try Folder()
     try folder.write("cluster.yaml", Specs.sound)

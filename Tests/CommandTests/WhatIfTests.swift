@@ -1,7 +1,7 @@
 import Foundation
 import Testing
 
-/// `what-if` through the binary.
+/// End-to-end tests of `what-if`.
 @Suite struct WhatIfTests {
   static let prod = Specs.spec(
     named: "prod", "controlPlane: {zones: {a: 1, b: 1, c: 1}, etcdEndpoints: local}",
@@ -39,7 +39,7 @@ import Testing
     #expect(cluster["leftToLose"] as? [String: Int] == ["node": 0, "load-balancer": 0, "zone": 0])
   }
 
-  /// m3 may stand in either zone: what is said of it is no certainty.
+  /// m3 could be in either zone, so its state is uncertain.
   @Test func `what may have failed with it`() throws {
     let spec = Specs.spec(
       named: "n",
@@ -94,14 +94,14 @@ import Testing
   @Test func `every single failure and every pair`() throws {
     let singles = try clusters(ask("--all-single", "-o", "json"))
     let list = try #require(singles[0]["scenarios"] as? [[String: Any]])
-    // 3 nodes with 4 processes each, 2 balancers on 2 machines, 3 zones.
+    // 3 nodes with 4 processes each, 2 load balancers on 2 machines, and 3 zones.
     #expect(list.count == 22)
     #expect(list.allSatisfy { ($0["stopped"] as? [String]) == [] })
     let pairs = try clusters(ask("--all-pairs", "-o", "json"))
     let both = try #require(pairs[0]["scenarios"] as? [[String: Any]])
     #expect(both.count == 22 * 21 / 2)
     let worst = both.filter { ($0["stopped"] as? [String])?.contains("etcd-quorum") == true }
-    // Two of the three places, each by its zone, its node or its member.
+    // Any two of the three locations, each lost through its zone, its node or its etcd member.
     #expect(worst.count == 3 * 9)
     #expect(try ask("--all-pairs").stdout.contains(" of 231 pairs cause an outage"))
   }

@@ -1,7 +1,7 @@
 import Foundation
 import Testing
 
-/// What a repository needs to take haplan up.
+/// Repository setup: `init`, CI jobs, pre-commit hooks, completions and watch mode.
 @Suite struct AdoptionTests {
   @Test func `init writes a spec that is in order, and nothing over another`() throws {
     let folder = try Folder()
@@ -39,7 +39,7 @@ import Testing
   @Test func `every line of the spec that is commented out can be taken in`() throws {
     let folder = try Folder()
     let spec = try Haplan.run(["init", "--print"]).stdout
-    // Commented keys begin with a small letter or a dash; sentences do not.
+    // Commented-out keys begin with a lowercase letter or a dash, unlike sentences.
     let lines = spec.split(separator: "\n").map { (line: Substring) -> String in
       guard let hash = line.firstIndex(of: "#") else { return String(line) }
       let rest = line[line.index(after: hash)...].dropFirst()
@@ -65,11 +65,11 @@ import Testing
     let printed = try Haplan.run(["init", "--ci", name, "--print"]).stdout
     #expect(try folder.read(path) == printed)
     #expect(printed.contains("haplan check") && printed.contains("haplan diff"))
-    // Its commands are understood.
+    // A second run must not overwrite the job.
     #expect(try Haplan.run(["init", "--ci", name], cwd: folder.url).status == 2)
   }
 
-  /// pre-commit itself, where it is installed.
+  /// Runs the real pre-commit, if it is installed.
   @Test(.enabled(if: CompletionTests.has("pre-commit"), "pre-commit is not installed"))
   func `pre-commit blocks a commit that lowers tolerance`() throws {
     let folder = try Folder()
@@ -94,7 +94,7 @@ import Testing
     #expect(try Haplan.shell(commit, [], cwd: folder.url).status == 0)
   }
 
-  /// Runs the hooks of `.pre-commit-config.yaml` as pre-commit does: with what is staged in place.
+  /// Runs the hooks of `.pre-commit-config.yaml` as pre-commit does, on the staged content.
   @Test func `the hooks block a commit that lowers tolerance`() throws {
     let folder = try Folder()
     try FileManager.default.createSymbolicLink(
@@ -119,7 +119,7 @@ import Testing
     try folder.write("c.yaml", DiffTests.after)
     let worse = try Haplan.shell(commit, [], cwd: folder.url)
     #expect(worse.status == 1)
-    // git sends what a hook prints to standard error.
+    // git forwards a hook's output to standard error.
     let words = worse.stderr.split(whereSeparator: \.isWhitespace).joined(separator: " ")
     #expect(words.contains("zones that may fail"), "\(worse.stderr)")
     try folder.write("c.yaml", "# words\n" + DiffTests.before)
@@ -159,7 +159,8 @@ import Testing
     #expect(lines.count > 5)
     for line in lines {
       let range = NSRange(line.startIndex..., in: line)
-      // Each line is taken by one: a runner knows error and warning by those names, notes by none.
+      // Each line matches exactly one pattern. A runner recognizes the severities error and warning
+      // by name, but not note.
       let takers = expressions.filter { $0.firstMatch(in: line, range: range)?.range == range }
       #expect(takers.count == 1, "\(line)")
     }

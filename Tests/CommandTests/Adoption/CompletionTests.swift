@@ -1,7 +1,7 @@
 import Foundation
 import Testing
 
-/// The completions, asked of the shells that they are for.
+/// Completion scripts, tested in the real shells.
 @Suite struct CompletionTests {
   static func has(_ shell: String) -> Bool {
     ["/bin", "/usr/bin", "/usr/local/bin"].contains {
@@ -9,7 +9,7 @@ import Testing
     }
   }
 
-  /// What is typed, and what has to be among the answers.
+  /// Partial command lines, each with the completions that it must offer.
   static let asked = [
     ("haplan ch", "check"), ("haplan check --fa", "--fail-on"), ("haplan check -o s", "sarif"),
     ("haplan explain etcd-two", "etcd-two-members"), ("haplan schema c", "cluster"),
@@ -71,7 +71,7 @@ import Testing
         """))
   }
 
-  /// zsh completes at a terminal alone; that it takes the functions can be asked without one.
+  /// zsh completes only in a terminal, so this checks only that the functions load.
   @Test(.enabled(if: has("zsh"), "zsh is not installed")) func zsh() throws {
     let folder = try Folder()
     try folder.write("f/_haplan", Haplan.run(["completions", "zsh"]).stdout)

@@ -1,7 +1,7 @@
 import Foundation
 import Testing
 
-/// What `bin/release` packs, and the manual pages in it.
+/// The artifacts that `bin/release` builds, including the man pages.
 @Suite struct ReleaseTests {
   @Test func `pages are clean to groff, and name every command`() throws {
     let folder = try Folder()
@@ -14,7 +14,7 @@ import Testing
     }
     #expect(try folder.read("m/man5/haplan.yaml.5").contains("per\\-file\\-ignores"))
     #expect(try Haplan.run(["man", "nothing"]).status == 2)
-    // Where groff is not installed, what it says cannot be asked.
+    // The groff check is skipped if groff is not installed.
     let script = """
       command -v groff >/dev/null || exit 0
       for page in m/*/*; do groff -man -ww -z -T utf8 "$page" || exit 1; done
@@ -51,7 +51,7 @@ import Testing
     #expect(package.status == 0, "\(package.stderr)")
   }
 
-  /// What krew's validation asks of a manifest (krew internal/index/validation).
+  /// Mirrors krew's manifest validation (krew internal/index/validation).
   @Test func `the plugin's manifest is one that krew takes`() throws {
     let folder = try Folder()
     let script = """
@@ -79,7 +79,8 @@ import Testing
     #expect(result.stdout == "taken\n", "\(result.stderr)")
   }
 
-  /// lintian itself, where it is installed: but for what a script in the program's place brings.
+  /// Runs the real lintian, if it is installed. Warnings that arise because a script replaces the
+  /// binary are ignored.
   @Test(.enabled(if: CompletionTests.has("lintian"), "lintian is not installed"))
   func `lintian has nothing to say`() throws {
     let folder = try Folder()

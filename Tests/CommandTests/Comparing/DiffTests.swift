@@ -59,7 +59,7 @@ import Testing
     let fewer = try Haplan.run(["diff", "-o", "json", "old.txt", "new.txt"], cwd: folder.url)
     #expect(fewer.status == 1)
     #expect(try facts(fewer)["tolerance/api-write/machine"] == ["1", "0", "worse"])
-    // With etcd elsewhere the same is not known.
+    // With external etcd, the same conclusion does not follow.
     try folder.write(
       "old.txt",
       Specs.spec(named: "elk", "controlPlane: {count: 3}", "etcd: {topology: external, count: 3}"))
@@ -169,12 +169,12 @@ import Testing
     let more = try changes("new", "old")
     #expect(more.0 == 0)
     #expect(more.1 == ["prod (c.yaml) changed", "prod (z.yaml) added"])
-    // Moved: the name is what is left to tell it by.
+    // After a move, only the name identifies the cluster.
     try folder.write("moved/sub/m.yaml", Self.after)
     let moved = try changes("old", "moved")
     #expect(moved.0 == 1)
     #expect(moved.1 == ["prod changed", "prod (z.yaml) removed"])
-    // Two in one file, in their order.
+    // Two clusters in one file are matched by position.
     try folder.write("both/c.yaml", Self.before + "---\n" + Self.before)
     try folder.write("less/c.yaml", Self.before + "---\n" + Self.after)
     let both = try changes("both", "less")

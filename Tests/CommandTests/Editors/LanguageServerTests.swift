@@ -1,7 +1,7 @@
 import Foundation
 import Testing
 
-/// `haplan lsp`, driven by a client of its own that speaks the protocol over pipes.
+/// `haplan lsp`, driven over pipes by a small LSP client.
 @Suite struct LanguageServerTests {
   @Test func `an editor's session`() throws {
     let folder = try Folder()

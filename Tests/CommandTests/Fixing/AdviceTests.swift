@@ -1,6 +1,6 @@
 import Testing
 
-/// What stands several times in one place is mended at once, and advice is one that can be followed.
+/// A fix covers every occurrence in a list, and the help text is actionable.
 @Suite struct AdviceTests {
   private static func kubeadm(_ lines: String) -> String {
     "apiVersion: kubeadm.k8s.io/v1beta4\nkind: ClusterConfiguration\n" + lines + "\n"

@@ -1,8 +1,8 @@
 import Foundation
 import Testing
 
-/// Fixes of balancers that would break what works are not offered: haproxy marks every server down
-/// for the first kind, and warns or ends for the others.
+/// Load balancer fixes that would break a working config are not offered. After such a fix, HAProxy
+/// would mark every server down, warn, or exit.
 @Suite struct BalancerFixTests {
   static let head = """
     defaults
@@ -58,7 +58,8 @@ import Testing
     #expect(try folder.read("haproxy.cfg") == text)
   }
 
-  /// Sections that inherit nothing of the line, or whose servers are nobody's, do not hold it.
+  /// Sections that do not use the inherited line, or that have no known servers, do not block the
+  /// fix.
   @Test func `a line that only the API's section has is rewritten in the defaults`() throws {
     let folder = try Folder()
     let stats = "listen stats\n  mode http\n  bind :9000\n  stats enable\n"

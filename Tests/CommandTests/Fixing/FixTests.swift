@@ -1,9 +1,9 @@
 import Foundation
 import Testing
 
-/// `check --fix` and `--diff` as a user runs them.
+/// End-to-end tests of `check --fix` and `--diff`.
 @Suite struct FixTests {
-  /// An equal lease and renew deadline, among things that must not change.
+  /// A spec whose lease duration equals its renew deadline, amid text that must not change.
   static let faulty = Specs.spec(
     named: "prod", "controlPlane:", "  count: 3", "  controllerManager:",
     "    flags: {leader-elect-lease-duration: '10s', leader-elect-renew-deadline: 10s} # keep",
@@ -37,7 +37,7 @@ import Testing
     #expect(try result.findings().map { $0["rule"] as? String } == ["etcd-two-members"])
   }
 
-  /// The unchecked server would get a check in plain HTTP if both fixes went in at once.
+  /// Applying both fixes at once would give the unchecked server a plain HTTP health check.
   @Test func `the error's fix goes first, and the note's follows it in one run`() throws {
     let folder = try Folder()
     func text(_ lines: String) -> String {
@@ -125,7 +125,7 @@ import Testing
 
   @Test func `a fix that brings an error is taken back, the others stay`() throws {
     let folder = try Folder()
-    // Read as 10 seconds the lease is refused; as it stands the value is.
+    // '10' is not a valid duration, but fixing it to 10s would make the lease too short.
     let text = Specs.spec(
       named: "prod", "controlPlane:", "  count: 3", "  controllerManager:",
       "    flags: {leader-elect-lease-duration: '10', leader-elect-renew-deadline: 10s}",
@@ -189,7 +189,7 @@ import Testing
   private func names(in folder: Folder) throws -> [String] {
     try FileManager.default.contentsOfDirectory(atPath: folder.url.path).sorted()
   }
-  /// Its text is no file that anything starts from.
+  /// No component starts from a dump, so editing it would fix nothing.
   @Test func `what a running cluster printed is left as it is`() throws {
     let folder = try Folder()
     let text = """

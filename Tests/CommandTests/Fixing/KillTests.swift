@@ -1,7 +1,7 @@
 import Foundation
 import Testing
 
-/// Whoever ends the program in the middle of `--fix` finds each file old or new, whole.
+/// Killing haplan during `--fix` leaves each file either unchanged or completely fixed.
 @Suite struct KillTests {
   static let files = 40
   static let rounds = ProcessInfo.processInfo.environment["HAPLAN_LONG_TESTS"] == "1" ? 100 : 8
@@ -11,7 +11,7 @@ import Testing
     var outcomes: Set<Int> = []
     for round in 0..<Self.rounds {
       for number in 0..<Self.files { try folder.write("c\(number).yaml", FixTests.faulty) }
-      // The delay grows from nothing to about what a whole run takes.
+      // The delay grows from zero to about the duration of a full run.
       let delay = Double(round) / Double(Self.rounds) * 0.8
       let script = "\"$0\" check -q --fix . >out 2>&1 & sleep \(delay); kill -9 $! ; wait"
       _ = try Haplan.shell(script, [Haplan.binary.path], cwd: folder.url)
@@ -23,7 +23,7 @@ import Testing
       }
       outcomes.insert(mended)
     }
-    // The last run is left alone, and clears away what the killed ones left.
+    // The last run completes, and removes the temporary files of the killed runs.
     #expect(try Haplan.run(["check", "-q", "--fix", "."], cwd: folder.url).status == 0)
     let names = try FileManager.default.contentsOfDirectory(atPath: folder.url.path)
     #expect(names.filter { $0.hasPrefix(".") } == [])

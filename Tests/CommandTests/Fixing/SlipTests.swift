@@ -1,6 +1,6 @@
 import Testing
 
-/// Where two settings cannot both be meant, the one that is out of the ordinary is mended.
+/// When two settings contradict each other, the fix changes the outlier.
 @Suite struct SlipTests {
   private static func kubeadm(_ program: String, _ flags: KeyValuePairs<String, String>) -> String {
     let indent = program == "etcd" ? "    " : "  "
@@ -28,7 +28,7 @@ import Testing
     #expect(try Haplan.run(["check", "--fix", "-"], text: text).stdout == mended)
   }
 
-  /// A balancer for each of these addresses of the third master.
+  /// Returns a directory with one load balancer for each address of the third control-plane node.
   private func folder(_ addresses: [String]) throws -> Folder {
     let folder = try Folder()
     for (index, address) in addresses.enumerated() {
@@ -118,7 +118,7 @@ import Testing
     #expect(try folder.read("lb1/haproxy.cfg") == well)
   }
 
-  /// Servers of k0s answer nobody who asks for /readyz without a name.
+  /// k0s API servers reject anonymous requests for /readyz.
   @Test(arguments: ["kind: Cluster\n", "  hosts:\n", "    config:\n", ""])
   func `a description that cannot be read changes no balancer`(_ lost: String) throws {
     let folder = try folder(["10.0.0.13"])

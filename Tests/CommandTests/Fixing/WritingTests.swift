@@ -1,9 +1,10 @@
 import Foundation
 import Testing
 
-/// What becomes of files that are written: nothing is lost, and nothing is left beside them.
+/// Writing a file loses no data and leaves no temporary files.
 @Suite struct WritingTests {
-  /// Earlier versions had the file's name and the process in it; process 1 always lives.
+  /// Temporary files of killed runs. Earlier releases put the file name and PID in the name, and
+  /// PID 1 is always running.
   static let leftOvers = [
     ".c.yaml.haplan-1", ".haplan-18446744073709551615", ".prod.haplan-99/x.yaml",
   ]
@@ -33,7 +34,7 @@ import Testing
     #expect(try folder.read("c.yaml") == FixTests.faulty)
   }
 
-  /// A baseline with two names is written in place; no file may grow here.
+  /// A baseline with two hard links is written in place. The test prevents files from growing.
   @Test func `where there is no room the old baseline stays`() throws {
     let folder = try Folder()
     try folder.write("c.yaml", Specs.twoMembers)

@@ -1,4 +1,4 @@
-"""Says how Ansible itself reads inventories: a line of JSON for each path, or the word "refused"."""
+"""Parses inventories with Ansible, and prints one line per path: JSON, or "refused"."""
 import json
 import os
 import sys
@@ -38,7 +38,7 @@ output = []
 for path in sys.argv[2:]:
     try:
         output.append(json.dumps(read(path)))
-    except Exception as error:  # Whatever it is, Ansible would not go on.
+    except Exception as error:  # Any exception would stop Ansible.
         output.append(json.dumps("refused: %s" % str(error).replace("\n", " ")[:200]))
 with open(sys.argv[1], "w") as file:
     file.write("\n".join(output) + "\n")

@@ -1,4 +1,4 @@
-"""A small client of the Language Server Protocol that drives `haplan lsp` and says what is wrong.
+"""A small LSP client that drives `haplan lsp` and checks its responses.
 
 usage: lsp_client.py HAPLAN FOLDER
 """
@@ -58,7 +58,7 @@ class Client:
 
 
 def position(text, offset):
-    """Line and UTF-16 units of an index into a text."""
+    """Returns the line and UTF-16 column of an offset in `text`."""
     line = text.count("\n", 0, offset)
     start = text.rfind("\n", 0, offset) + 1
     return {"line": line, "character": len(text[start:offset].encode("utf-16-le")) // 2}
@@ -100,7 +100,7 @@ assert capabilities["hoverProvider"] and capabilities["codeActionProvider"]
 assert hello["result"]["serverInfo"]["name"] == "haplan"
 client.notify("initialized", {})
 
-# Diagnostics, with places in UTF-16; the message comes in pieces.
+# Diagnostics, with UTF-16 positions. The message arrives in chunks.
 client.notify("textDocument/didOpen", {"textDocument": {
     "uri": uri, "languageId": "yaml", "version": 1, "text": text}}, pieces=7)
 told = client.diagnostics(uri)
@@ -129,7 +129,7 @@ only = client.request("textDocument/codeAction", {
     "textDocument": document, "range": top, "context": {"diagnostics": [], "only": ["quickfix"]}})
 assert only["result"] == [], only
 
-# Lens and hover say what the cluster survives.
+# Code lens and hover show the fault tolerance.
 lenses = client.request("textDocument/codeLens", {"textDocument": document})["result"]
 assert len(lenses) == 1, lenses
 assert "down: kube-controller-manager will not start" in lenses[0]["command"]["title"], lenses
@@ -139,13 +139,13 @@ assert hover["kind"] == "markdown"
 assert "leader-elect-lease-not-greater-than-renew" in hover["value"]
 assert "| nodes | 3 | 1 |" in hover["value"], hover
 
-# The text changes; the finding goes.
+# Fixing the text clears the finding.
 client.notify("textDocument/didChange", {
     "textDocument": {"uri": uri, "version": 2}, "contentChanges": [{"text": mended}]})
 told = client.diagnostics(uri)
 assert told == {"uri": uri, "version": 2, "diagnostics": []}, told
 
-# A broken text is a problem; a foreign file is nobody's.
+# Malformed text is a problem, and an unrelated file is ignored.
 client.notify("textDocument/didChange", {
     "textDocument": {"uri": uri, "version": 3},
     "contentChanges": [{"text": text.replace("spec:", "spec: [")}]})
@@ -166,7 +166,7 @@ client.notify("textDocument/didOpen", {"textDocument": {
 wrong = client.diagnostics(config)["diagnostics"]
 assert len(wrong) == 1 and wrong[0]["range"]["start"] == {"line": 0, "character": 9}, wrong
 
-# Closing, what is unknown, and the end.
+# Closing a document, unknown methods, and shutdown.
 client.notify("textDocument/didClose", {"textDocument": document})
 assert client.diagnostics(uri)["diagnostics"] == []
 client.notify("$/setTrace", {"value": "off"})
@@ -176,7 +176,7 @@ assert client.request("shutdown", None)["result"] is None
 client.notify("exit", None)
 assert client.process.wait(10) == 0
 
-# With a folder, all of it is judged together, whether it is open or not.
+# All files of a workspace folder are checked together, including unopened ones.
 place = folder / "all"
 (place / "lb").mkdir(parents=True)
 spec = """apiVersion: haplan.dev/v1alpha1
@@ -222,7 +222,7 @@ hover = client.request("textDocument/hover", {
 assert hover["contents"]["value"].startswith("**count**: "), hover
 client.process.kill()
 
-# Without a shutdown the end is an error, and so is what is no message.
+# Exiting without a shutdown is an error, and so is a malformed message.
 client = Client()
 client.request("initialize", {"capabilities": {}})
 client.notify("exit", None)

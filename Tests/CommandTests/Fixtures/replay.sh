@@ -1,10 +1,10 @@
-# Replays a migration on real etcd: sourced functions stand for ssh and systemctl, everything else is
-# run as haplan prints it. Usage: replay.sh FOLDER (with start.sh, steps.sh); ends 0 where all is well.
+# Replays a migration on real etcd: shell functions stub ssh and systemctl, and everything else is
+# run as haplan prints it. Usage: replay.sh FOLDER (with start.sh, steps.sh); exits 0 on success.
 set -u
 cd "$1"
 lab=$PWD
 
-# Starts the member whose settings the file has, as systemd would.
+# Starts the member that the file configures, as systemd would.
 launch() {
   (
     set -a
@@ -15,7 +15,7 @@ launch() {
   echo $! >"$lab/$(sed -n 's/^ETCD_NAME=//p' "$1").pid"
 }
 
-# Ends a member by its number.
+# Stops a member by PID.
 halt() {
   kill "-$1" "$(cat "$lab/$2.pid")" 2>/dev/null
   wait "$(cat "$lab/$2.pid")" 2>/dev/null
@@ -55,7 +55,7 @@ serves() {
   fail "no member serves at $1"
 }
 
-# expect VOTERS LEARNERS: a member's list may lag a moment.
+# expect VOTERS LEARNERS: retries, because the member list can lag.
 expect() {
   for try in 1 2 3 4 5 6 7 8 9 10; do
     list=$(etcdctl member list) || fail "no list"
@@ -66,8 +66,8 @@ expect() {
   fail "$counts voters and learners, not $1 $2"
 }
 
-# Writes until it is told to stop; a write that takes eight seconds, also on a busy machine, has seen
-# no quorum. Members that go are no quorum lost: the next one is asked.
+# Writes until stopped. Even on a busy machine, a write that takes eight seconds means that quorum was
+# lost. A removed member is not a quorum loss, so the next member is tried.
 write() {
   number=0
   while [ ! -e "$lab/stop" ]; do

@@ -1,4 +1,4 @@
-"""Reads the reports of one run, each with a parser that is not haplan's, and says where they differ.
+"""Parses the reports of one run with independent parsers, and prints any differences.
 
 usage: reports.py FOLDER   with check.json, .sarif, .junit, .gitlab, .checkstyle, .github, .concise
 """
@@ -143,7 +143,7 @@ for _, properties, message in annotations:
         found = (properties["title"], properties["file"], int(properties["line"]), message.split("\n")[0])
         expect(found in known, f"github: {found}")
 
-# Concise, one line a finding.
+# Concise, one line per finding.
 lines = [l for l in text("concise").split("\n") if l]
 expect(len(lines) == len(findings) + len(problems), "concise: lines")
 

@@ -1,6 +1,6 @@
 """Validates documents with a JSON Schema: validate.py SCHEMA FILE...
 
-Ends with 0 when all are valid, 1 when one is not, 77 when a module is missing.
+Exits 0 if all are valid, 1 if one is not, and 77 if a module is missing.
 """
 
 import json

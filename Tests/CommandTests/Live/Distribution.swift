@@ -1,10 +1,10 @@
-/// The installers whose running clusters show their control planes in different ways.
+/// Distributions that expose their control-plane state in different ways.
 enum Distribution: CaseIterable {
   case kubeadm, k3s, talos, kops, openshift, k0s
 }
 
 extension RecordedCluster {
-  /// Returns the cluster with the objects by which the distribution shows the state of its machines.
+  /// Returns the cluster with the objects that `distribution` uses to expose machine state.
   func installed(by distribution: Distribution) -> RecordedCluster {
     var cluster = self
     cluster.hasPods = distribution == .kubeadm

@@ -1,6 +1,6 @@
 import Testing
 
-/// Running clusters that tell of their control planes in ways of their own.
+/// Running clusters of distributions that expose control-plane state in their own ways.
 @Suite struct DistributionTests {
   @Test(arguments: Distribution.allCases) func `one of three may go, and no second one`(
     _ distribution: Distribution
@@ -46,7 +46,7 @@ import Testing
     #expect(listed.status == 0)
   }
 
-  /// What a program that tidies objects up has taken away is not missing in the cluster.
+  /// A tool that cleans up objects may strip the status of a healthy pod.
   @Test func `pods without a status are not down`() throws {
     let folder = try Folder()
     let text = (1...3).map { number in
@@ -76,7 +76,7 @@ import Testing
     }
   }
 
-  /// The node says Ready for up to a minute longer.
+  /// The node keeps reporting Ready for up to a minute.
   @Test func `a machine whose API server falls silent is gone, unless its kubelet says more`()
     throws
   {

@@ -1,7 +1,7 @@
 import Foundation
 import Testing
 
-/// The ready-made gates of docs/running-cluster.md, run as they stand there.
+/// Runs the drain gates in docs/running-cluster.md verbatim.
 @Suite struct GateTests {
   private func blocks(_ language: String) throws -> [String] {
     let page = try String(
@@ -10,7 +10,7 @@ import Testing
     return parts.map { $0.components(separatedBy: "```")[0] }
   }
 
-  /// A cluster whose machines are drained and rebooted by stand-ins, which note what is asked.
+  /// Sets up a cluster with stub drain and reboot commands that log their calls.
   private func place(_ cluster: RecordedCluster) throws -> (Folder, [String: String]) {
     let folder = try Folder()
     let environment = try cluster.install(in: folder)

@@ -1,7 +1,7 @@
 import Foundation
 
-/// A running cluster as a stand-in for kubectl serves it: objects by name and label, some refused, some
-/// never answered. No test asks a real one.
+/// A fake running cluster, served by a kubectl stub. Requests can be forbidden or can hang. No test
+/// contacts a real cluster.
 struct RecordedCluster {
   /// One control-plane machine.
   struct Machine {
@@ -9,9 +9,9 @@ struct RecordedCluster {
     var zone: String?
     var isReady = true
     var isCordoned = false
-    /// k3s and RKE2 tell whether the node's member votes.
+    /// Whether the node's etcd member votes, as k3s and RKE2 report it.
     var votes: String?
-    /// Programs whose pods are not ready.
+    /// The components whose pods are not ready.
     var stopped: Set<String> = []
     /// Seconds since its API server last renewed its lease; `nil` if it keeps renewing.
     var silence: Int?
@@ -22,19 +22,19 @@ struct RecordedCluster {
 
   var machines: [Machine]
   var workers = ["w1"]
-  /// What the kubelets are.
+  /// The kubelet version.
   var version = "v1.33.1"
-  /// kubeadm's pods; k3s has none, and tells of etcd by the node.
+  /// Whether there are static pods, as with kubeadm. k3s has none and reports etcd on the Node.
   var hasPods = true
   /// Whether API servers list every etcd member instead of the local one.
   var listsAllMembers = false
   /// Whether the EndpointSlice of the `kubernetes` Service lists the API servers.
   var hasEndpoints = true
-  /// Kinds that the account may not read.
+  /// The resource kinds that RBAC forbids reading.
   var refused: Set<String> = []
-  /// What a shell does instead of answering, by the kind that is asked for.
+  /// Shell commands that replace the response, by resource kind.
   var broken: [String: String] = [:]
-  /// What a distribution answers to requests that others have no objects for, by words of the request.
+  /// Distribution-specific responses, matched by words in the request.
   var further: [(words: String, objects: [[String: Any]])] = []
 
   /// The time of the newest lease. It is in the future, so that a slow test never sees old leases.
@@ -44,7 +44,7 @@ struct RecordedCluster {
     machines = (1...count).map { Machine(name: "m\($0)", zone: "z\($0)") }
   }
 
-  /// Writes the objects and the stand-in into a folder; gives what a run needs to find it.
+  /// Writes the objects and the kubectl stub to `folder`, and returns the environment for a run.
   func install(in folder: Folder) throws -> [String: String] {
     let nodes = machines.enumerated().map { node($1, number: $0 + 1) }
     try folder.write("objects/nodes", list(nodes))
@@ -121,7 +121,8 @@ struct RecordedCluster {
     let labels = [
       "apiserver.kubernetes.io/identity": "kube-apiserver", "kubernetes.io/hostname": machine.name,
     ]
-    // The stand-in fills in the fraction on each request, which is all that a renewal has to change.
+    // The stub fills in the fractional seconds on each request, which is enough to simulate a
+    // renewal.
     let age = TimeInterval((machine.silence ?? 0) + machine.skew)
     let second = ISO8601DateFormatter().string(from: start - age).dropLast()
     let time = "\(second).\(machine.silence == nil ? "NANOSECONDS" : "000000")Z"
@@ -155,7 +156,7 @@ struct RecordedCluster {
     ]
   }
 
-  /// kubeadm's: the list of members stops at those that had joined.
+  /// Returns a kubeadm static pod. Its member list has only the members that had joined by then.
   private func pod(_ component: String, _ index: Int) -> [String: Any] {
     let name = machines[index].name
     let members = machines.prefix(index + 1).enumerated().map { number, machine in

@@ -1,7 +1,7 @@
 import Foundation
 import Testing
 
-/// `live:`, `status` and `can-drain`, asked of a stand-in for kubectl.
+/// `live:`, `status` and `can-drain`, tested against a kubectl stub.
 @Suite struct RunningClusterTests {
   private func run(_ words: [String], _ cluster: RecordedCluster) throws -> Haplan.Result {
     let folder = try Folder()
@@ -48,7 +48,7 @@ import Testing
     #expect(other.status == 2)
   }
 
-  /// A description and what runs are compared like two descriptions.
+  /// A spec and a running cluster are compared like two specs.
   @Test func `what was designed against what runs`() throws {
     let folder = try Folder()
     try folder.write(
@@ -67,8 +67,8 @@ import Testing
     #expect(result.stdout.contains("etcd voting members: 5 → 3"), "\(result)")
   }
 
-  /// Every way in which up to two of three or five machines are missing, and every machine asked about:
-  /// the answer is the arithmetic of majorities.
+  /// Checks every node against quorum arithmetic, for every way in which up to two of three or five
+  /// machines can be down.
   @Test(arguments: [3, 5]) func `each machine may go as long as a majority stays`(_ count: Int)
     throws
   {
@@ -83,7 +83,7 @@ import Testing
         let environment = try cluster.install(in: folder)
         for (index, machine) in cluster.machines.enumerated() where index % 2 == 0 {
           let left = count - Set(missing + [index]).count
-          // What is down already stays down, whoever asks.
+          // A cluster that has already lost quorum stays down, whichever node is drained.
           let isUp = count - missing.count > count / 2
           let result = try Haplan.run(
             ["can-drain", machine.name, "--quick"], env: environment, cwd: folder.url)
@@ -161,7 +161,7 @@ import Testing
     #expect(result.status == 2, "\(result.stdout)")
   }
 
-  /// What is asked names the control plane: a cluster of thousands of workers costs no more.
+  /// Requests select the control plane, so thousands of workers add no cost.
   @Test func `only the control plane is asked for, and nothing but get`() throws {
     let folder = try Folder()
     let environment = try RecordedCluster(3).install(in: folder)

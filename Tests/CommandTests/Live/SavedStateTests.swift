@@ -1,6 +1,6 @@
 import Testing
 
-/// What `kubectl get nodes` printed at some time, asked about what is up.
+/// Questions about the current state, answered from saved command output.
 @Suite struct SavedStateTests {
   private static func table(_ states: String..., roles: String = "control-plane,etcd") -> String {
     let rows = states.enumerated().map { index, state in
@@ -13,7 +13,7 @@ import Testing
 
   private static let cordoned = "Ready,SchedulingDisabled"
 
-  /// What `etcdctl endpoint status --cluster -w table` prints of three members.
+  /// Returns the output of `etcdctl endpoint status --cluster -w table` for three members.
   private static func etcd(errors: String) -> String {
     (1...3).map { number in
       "| https://10.90.1.\(number):2379 | 8e9e05c52164690\(number) | 3.5.21 | 48 MB | false | false |"
@@ -21,7 +21,7 @@ import Testing
     }.joined()
   }
 
-  /// What script(1) records where bash tells its terminal what is pasted.
+  /// A script(1) recording that includes bash's bracketed-paste escape sequences.
   private static let recording = """
     Script started on 2026-12-23 22:56:10+00:00 [TERM="xterm-256color"]
     \u{1B}[?2004hbash-5.2# etcdctl member list\r
@@ -66,7 +66,7 @@ import Testing
     }.joined()
   }
 
-  /// Machines without addresses, and a member that is told by its own.
+  /// Returns output in which nodes have no addresses and an etcd member has only an address.
   private static func paste(_ states: String...) -> String {
     let rows = states.enumerated().map { index, state in
       "elk\(index + 1)  \(state)  control-plane,etcd  90d  v1.33.5+rke2r1"
@@ -80,7 +80,7 @@ import Testing
       .joined(separator: "\n")
   }
 
-  /// What `kubectl get pods -A -o wide` prints, with the state of etcd on each machine.
+  /// Returns the output of `kubectl get pods -A -o wide`, with each machine's etcd pod state.
   private static func pods(_ states: String...) -> String {
     let rows = states.enumerated().flatMap { index, state in
       [("etcd", state), ("kube-apiserver", "1/1  Running")].map { program, state in
@@ -93,7 +93,8 @@ import Testing
       ]).joined(separator: "\n")
   }
 
-  /// What `etcdctl endpoint status` prints of members of which these lead, and the last is at some index.
+  /// Returns the output of `etcdctl endpoint status`. `leads` marks the leaders, and `last` is the
+  /// Raft index of the last member.
   private static func status(leads: [Bool], last: Int) -> String {
     leads.enumerated().map { index, isLeader in
       "https://10.90.1.\(index + 1):2379, 8e9e05c5216469\(index), 3.5.21, 48 MB, \(isLeader), false, 7, "
@@ -101,7 +102,7 @@ import Testing
     }.joined()
   }
 
-  /// What a member logs of the others when it starts again, and of one that it no longer reaches.
+  /// The log of a restarted etcd member, which lists its peers and one that is unreachable.
   private static let log =
     (1...3).map { number in
       #"{"level":"info","msg":"added member","added-peer-id":"a\#(number)","#
@@ -110,7 +111,7 @@ import Testing
     + #"{"level":"warn","msg":"prober detected unhealthy status","remote-peer-id":"a2","#
     + #""error":"dial tcp 10.90.1.2:2380: connect: connection refused"}"# + "\n"
 
-  /// What `etcdctl member list` prints.
+  /// Returns the output of `etcdctl member list`.
   private static func members(_ names: String...) -> String {
     names.enumerated().map { index, name in
       let address = "https://10.90.1.\(index + 1)"
@@ -185,7 +186,7 @@ import Testing
       of: "NAME     ROLE    CLUSTER  STATUS\n"
         + ["running", "running", "exited"].enumerated()
         .map { "k3d-a-\($0)  server  a        \($1)\n" }.joined(), "no: without k3d-a-0", 1),
-    // Nothing tells of etcd: the design is judged with a member on each master, and so is the present.
+    // Without etcd data, both the design and the current state assume stacked etcd.
     Question(
       "status", "-", of: table("Ready", "NotReady", "Ready", roles: "control-plane"),
       "elk2 is down: until it is back, no other machine can fail", 1),
@@ -208,33 +209,33 @@ import Testing
       "what-if", "--all-single", "-",
       of: "apiVersion: kubeadm.k8s.io/v1beta4\nkind: ClusterConfiguration\n",
       "0 of 15 single failures cause an outage ? no file gives the number", 0),
-    // Where members are known by their addresses alone, no more than one can go with a machine.
+    // If members are known only by address, draining a machine removes at most one.
     Question(
       "can-drain", "elk1", "-",
       of: table("Ready", "Ready", "Ready", roles: "control-plane")
         .replacing("10.90.1.", with: "elk") + etcd(errors: ""), "yes: without elk1, 2 of 3", 0),
-    // One of them does not answer, and may be on any of the machines: so may one that is needed.
+    // One member is down, and any member could be on the drained machine.
     Question(
       "can-drain", "elk3", "-", of: nameless + list + health(without: 3), "cannot tell: infra-a", 2),
     Question(
       "can-drain", "elk3", "-", of: nameless + list + health(without: 1), "cannot tell: infra-b", 2),
-    // Two members are on two of the three machines.
+    // The two members could be on any two of the three machines.
     Question(
       "can-drain", "elk3", "-", of: nameless + health(without: nil, of: 2), "may be there too", 2
     ),
     Question(
       "what-if", "--maintain", "node=elk3", "-", of: nameless + list + health(without: 3),
       "etcd quorum unknown at best 2 of 3 etcd members up", 0),
-    // Members of etcd are machines too, and two bear the loss of none, whatever is up.
+    // etcd members count as machines, and two members tolerate no failure in any state.
     Question(
       "can-drain", "b", "-", of: members("a", "b"), "no: without b, 1 of 2 etcd members up", 1),
     Question(
       "can-drain", "b", "-", of: members("a", "b", "c"), "does not show what is running now", 2),
     Question("improve", "-", of: members("a", "b"), "With 3 voting members, etcd would survive", 2),
-    // Who has to come back is said whatever is asked.
+    // Every command reports the node that must be recovered.
     Question(
       "improve", "-", of: table("Ready", "NotReady", "Ready"), "Now elk2 is down: until it is", 0),
-    // The later table counts.
+    // The later table takes precedence.
     Question(
       "can-drain", "elk3", "-",
       of: table("Ready", "Ready", "Ready") + "\n" + table("Ready", "NotReady", "Ready"),
@@ -243,13 +244,13 @@ import Testing
       "status", "-",
       of: table("NotReady", "Ready", "Ready") + "10:05\n" + table("Ready", "Ready", "Ready"),
       "Now everything is up", 0),
-    // Every member runs, and none takes a write.
+    // Every member is running, but none accepts writes.
     Question(
       "status", "-", of: etcd(errors: "memberID:1 alarm:NOSPACE"), "its database is full", 1),
     Question("status", "-", of: etcd(errors: "etcdserver: no leader"), "it has no leader", 1),
     Question("status", "-", of: etcd(errors: ""), "Now everything is up", 0),
     Question("check", "-", of: recording, "survives the loss of any 1 of its 3 members", 0),
-    // Pods tell the addresses of their machines, and jobs are no members.
+    // Pods provide their machines' addresses, and Job pods are not etcd members.
     Question(
       "can-drain", "elk3", "-",
       of: pods("1/1  Running", "1/1  Running", "1/1  Running") + paste(), "no: without elk3", 1),
@@ -259,7 +260,7 @@ import Testing
     Question(
       "can-drain", "w1", "-", of: pods("1/1  Running", "1/1  Running", "1/1  Running"),
       "yes: w1 runs no control-plane", 0),
-    // Members that never joined, and one that no longer follows.
+    // Members that never joined, and one that has fallen behind.
     Question(
       "status", "-", of: status(leads: [true, true, true], last: 9_000_000),
       "etcd is split into 3 separate clusters", 1),
@@ -269,11 +270,11 @@ import Testing
       "status", "-", of: status(leads: [true, false, false], last: 9_000_090), "everything is up", 0
     ),
     Question("status", "-", of: log, "etcd member 10.90.1.2 is not responding: until it is", 1),
-    // A list that somebody keeps tells what is there, and not what is up, unless it has a column for that.
+    // A hand-maintained host list shows the current state only if it has a status column.
     Question("status", "-", of: "Host;Role\nm1;etcd, master\n", "does not show what is running", 0),
     Question(
       "status", "-", of: "Host;Role;State\nm1;etcd, master;NotReady\n", "m1 is down: ", 1),
-    // Endpoints as somebody named them, and a unit that systemd has given up.
+    // Endpoints without a scheme, and a failed systemd unit.
     Question(
       "status", "-",
       of: "10.90.1.1:2379 is healthy: committed\n10.90.1.2:2379 is unhealthy: deadline exceeded\n",
@@ -284,13 +285,13 @@ import Testing
         "× etcd.service\n  Active: failed (Result: exit-code)\n  Process: 8 ExecStart=/usr/bin/etcd "
         + "--name a --initial-cluster a=http://a:2380,b=http://b:2380,c=http://c:2380 (code=exited)\n",
       "etcd member a is not responding: until it is back", 1),
-    // A machine is known by its address, and by its member alone.
+    // A machine can be identified by its address or by its etcd member name.
     Question(
       "what-if", "--maintain", "b", "-", of: members("a", "b", "c"), "2 of 3 etcd members up", 0),
     Question(
       "what-if", "--fail", "node=10.90.1.1", "-", of: table("Ready", "Ready", "Ready"),
       "2 of 3 etcd members up", 0),
-    // What is down already has failed too; a worker stops nothing.
+    // Machines that are already down count as failed, and a worker causes no outage.
     Question(
       "what-if", "--fail", "node=elk1", "-", of: table("Ready", "NotReady", "Ready"),
       "1 of 3 etcd members up (elk3), quorum 2", 0),

@@ -1,16 +1,16 @@
 import Foundation
 import Testing
 
-/// The shell functions of the page, on what etcdctl prints from 3.4 to 3.7.
+/// The runbook's shell functions, tested on the output of etcdctl 3.4 to 3.7.
 @Suite struct EtcdctlFormTests {
-  /// The simple form of `endpoint status`; `%` is whether the member leads.
+  /// The simple output format of `endpoint status`. `%` is a placeholder for the leader column.
   static let forms = [
     "3.4": "https://10.7.0.N:2379, aN, 3.4.23, 20 kB, %, false, 2, 11, 11, ",
     "3.7": "https://10.7.0.N:2379, aN, 3.7.1, 3.6.0, 37 kB, 25 kB, 34%, 2.1 GB, %, false, 2, 11, "
       + "11, , , false",
   ]
 
-  /// What a script says whose etcdctl answers `endpoint status` with this.
+  /// Runs `script` with an etcdctl stub that prints `status` for `endpoint status`.
   private func play(_ status: String, _ script: String) throws -> Haplan.Result {
     let folder = try Folder()
     try folder.write("from.yaml", MigrationCase.members([1, 2, 3]))
@@ -52,7 +52,7 @@ import Testing
     #expect(result.stdout == "a2\nyes\nno\na3\n", "\(result.stderr)")
   }
 
-  /// A step that moves the leader away must not pass where nobody knows who leads.
+  /// A step that moves the leader must not pass if the leader is unknown.
   @Test(arguments: ["", "| HTTPS | ID |\n", forms["3.7"] ?? ""])
   func `no leader is no answer`(_ form: String) throws {
     let check = "[ \"$(leads https://10.7.0.3:2380)\" = no ] && echo moved"

@@ -1,7 +1,7 @@
 import Foundation
 import Testing
 
-/// `migrate` as a user runs it.
+/// End-to-end tests of `migrate`.
 @Suite struct MigrateTests {
   private func migrate(
     _ from: String, _ to: String, _ words: [String] = [], also files: [String: String] = [:]
@@ -42,7 +42,7 @@ import Testing
     #expect(try figures(6, "after") == [2, 0, 2, 0])
     #expect(try figures(9, "before") == [2, 1, 2, 0])
     #expect(try figures(9, "after") == [3, 0, 2, 1])
-    // While both must live it is weakest.
+    // The risk is highest while quorum requires both members.
     #expect(all.indices.filter { all[$0]["weakest"] as? Bool == true } == [6, 7, 8])
     #expect((all[6]["run"] as? [String])?.first?.contains("https://10.7.0.2:2380") == true)
     let start = try #require((all[8]["run"] as? [String])?.first)
@@ -162,7 +162,7 @@ import Testing
     #expect(result.stderr.contains(message), "\(result.stderr)")
   }
 
-  /// The step to go on with, from every state on the way.
+  /// Checks the next step from every intermediate state.
   @Test(arguments: [
     ("1", 1), ("1 ?2", 8), ("1 ~2", 9), ("1 2", 10), ("1 2 ?3", 11), ("1 2 ~3", 12), ("1 2 3", 13),
   ])
@@ -174,7 +174,7 @@ import Testing
     #expect(try result.json()["resumeAt"] as? Int == step)
   }
 
-  /// A member replaced in its place is told by its number alone.
+  /// A member that is replaced in place differs only in its member ID.
   @Test func `a replacement that is done is not begun again`() throws {
     let before = MigrationCase.list("1 2 3")
     let after = before.replacing("\"ID\":3001", with: "\"ID\":3999")
@@ -188,7 +188,7 @@ import Testing
     let next = try #require(try done.json()["resumeAt"] as? Int)
     #expect(steps[next - 1]["action"] as? String == "update-inventory")
     #expect(try resume(before, before).json()["resumeAt"] as? Int == 1)
-    // By its number it is removed, and no other can be.
+    // Removal by member ID cannot affect any other member.
     let removal = try #require(steps.first { $0["action"] as? String == "remove-member" })
     #expect((removal["run"] as? [String]) == ["again etcdctl member remove bb9"])
     let open = try resume(to, after)

@@ -1,6 +1,6 @@
-/// Descriptions that the tests of migrations go from and to.
+/// Specs and etcdctl output for the migration tests.
 enum MigrationCase {
-  /// External members `e1…`, with addresses and nothing else.
+  /// Returns a spec with external members `e1…` that have only addresses.
   static func members(_ numbers: [Int]) -> String {
     let list = numbers.map {
       "{name: e\($0), clientURL: \"https://10.7.0.\($0):2379\", "
@@ -10,7 +10,7 @@ enum MigrationCase {
       named: "lab", "etcd: {topology: external, members: [\(list.joined(separator: ", "))]}")
   }
 
-  /// Stacked nodes `m1…` in these zones.
+  /// Returns a spec with stacked nodes `m1…` in the given zones.
   static func stacked(_ zones: [(Int, String)], version: String = "v1.33.2") -> String {
     let list = zones.map { "{name: m\($0), address: 10.8.0.\($0), domains: {zone: \($1)}}" }
     return Specs.spec(
@@ -18,7 +18,7 @@ enum MigrationCase {
       "controlPlane: {nodes: [\(list.joined(separator: ", "))]}", "etcd: stacked")
   }
 
-  /// Control-plane nodes by number with external members by zone, and a balancer.
+  /// Returns a spec with a node count, external members by zone, and a load balancer.
   static func external(_ masters: Int, _ zones: String) -> String {
     Specs.spec(
       named: "prod", "controlPlane: {count: \(masters), etcdEndpoints: all}",
@@ -26,8 +26,8 @@ enum MigrationCase {
       "loadBalancers: [{name: lb-1, kind: haproxy, address: 10.9.0.1}]")
   }
 
-  /// What `etcdctl member list -w json` prints: `3` a voter, `~3` a learner, `?3` a learner that never
-  /// started.
+  /// Returns the output of `etcdctl member list -w json`. `3` is a voting member, `~3` a learner,
+  /// and `?3` a learner that never started.
   static func list(_ words: String) -> String {
     let members = words.split(separator: " ").map { word in
       let number = word.drop { $0 == "~" || $0 == "?" }
@@ -42,7 +42,7 @@ enum MigrationCase {
     return "{\"header\":{\"cluster_id\":1},\"members\":[\(members.joined(separator: ","))]}\n"
   }
 
-  /// What `etcdctl endpoint status --cluster -w json` prints of the members that answer.
+  /// Returns the output of `etcdctl endpoint status --cluster -w json` for the responding members.
   static func statuses(_ numbers: [Int]) -> String {
     let answers = numbers.map {
       "{\"Endpoint\":\"https://10.7.0.\($0):2379\",\"Status\":{\"header\":{\"member_id\":\($0)001},"

@@ -1,7 +1,7 @@
 import Foundation
 import Testing
 
-/// What a page says of the first and the last state is what the table says of the two descriptions.
+/// A runbook's figures for the first and last state match `table` for the two specs.
 @Suite struct MigrationFiguresTests {
   static let spreads = [
     "{a: 1}", "{a: 3}", "{a: 2, b: 1}", "{a: 1, b: 1, c: 1}", "{a: 2, b: 2, c: 1}",

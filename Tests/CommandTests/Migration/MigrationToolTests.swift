@@ -1,7 +1,7 @@
 import Foundation
 import Testing
 
-/// The commands are those of the tool that runs the cluster, and a shell reads them.
+/// Runbooks use the commands of the tool that manages the cluster, and are valid shell.
 @Suite struct MigrationToolTests {
   static let tools = ["kubeadm", "kubespray", "kops", "cluster-api", "none"]
 
@@ -53,7 +53,7 @@ import Testing
     try folder.write("all.sh", lines.joined(separator: "\n") + "\n")
     let shell = try Haplan.shell("bash -n all.sh", ["sh"], cwd: folder.url)
     #expect(shell.status == 0, "\(shell.stderr)")
-    // Nothing of a name runs, here or on the other side of ssh.
+    // No part of a name may be executed, either locally or through ssh.
     try folder.write("play.sh", Self.stage + "set +e\n. ./all.sh\n")
     let played = try Haplan.shell("exec timeout 20 bash play.sh", ["sh"], cwd: folder.url)
     #expect(played.status != 124)
@@ -61,7 +61,8 @@ import Testing
     try fence(words, folder)
   }
 
-  /// A shell without programs, in which ssh does what the other side's shell does with its words.
+  /// A shell with no real programs, in which an ssh stub evaluates its arguments as the remote
+  /// shell would.
   private static let stage = """
     PATH=/nowhere
     id() { : >obeyed; }
@@ -78,7 +79,7 @@ import Testing
 
     """
 
-  /// The fenced code of the checklist is the same to a shell.
+  /// Checks the code blocks of the Markdown checklist in a shell too.
   private func fence(_ words: [String], _ folder: Folder) throws {
     let page = try Haplan.run(words + ["-o", "markdown"], cwd: folder.url).stdout
     var isInside = false
@@ -118,7 +119,7 @@ import Testing
     #expect(!page.stdout.contains("member add"))
   }
 
-  /// kubespray and kOps add voters; kubeadm does before 1.29.
+  /// kubespray, kOps and kubeadm before 1.29 add voting members instead of learners.
   @Test(arguments: [
     ("kubespray", "v1.33.2"), ("kops", "v1.33.2"), ("kubeadm", "v1.28.4"),
   ])
@@ -168,13 +169,13 @@ import Testing
       steps.map { $0["target"] as? String ?? "" }.filter { $0.hasPrefix("n") } == [
         "n4", "n5", "n4", "n5", "n1, n2, n3, n4, n5",
       ])
-    // A voter that has not started: 3 of 4 must live, and the 3 do.
+    // With an unstarted voting member, quorum is 3 of 4 and the other 3 are up.
     let during = steps.compactMap { $0["during"] as? [String: Any] }
       .compactMap { $0["tolerates"] as? Int }
     #expect(during == [1, 1, 1, 1, 0, 1, 2, 2, 2])
   }
 
-  /// Static pods with their certificates where kubeadm puts them, in the dumps of a running cluster.
+  /// The dumps have static pods with kubeadm's certificate paths.
   @Test func `what kubeadm made is kubeadm's, also in dumps`() throws {
     let nodes = (1...5).map { "{name: cp-\($0), address: 10.30.\($0).10}" }.joined(separator: ", ")
     let folder = try Folder()
@@ -201,7 +202,7 @@ import Testing
     #expect(result.stderr.contains("which manages etcd itself"), "\(result.stderr)")
   }
 
-  /// remove-node.yml takes a machine away whole.
+  /// remove-node.yml always removes the whole machine.
   @Test func `kubespray takes no member from a machine that stays`() throws {
     let side = Self.sides[2]
     let result = try text(["--tool", "kubespray"], side.from, side.to)
@@ -209,7 +210,7 @@ import Testing
     #expect(result.stdout.contains("adds and removes an etcd member only"), "\(result.stdout)")
   }
 
-  /// Each worker reaches the masters by a list that is written when kubespray runs on it.
+  /// Each worker has its own list of API servers, which is updated only when kubespray runs on it.
   @Test func `kubespray's workers know new masters before the old go`() throws {
     let result = try text(
       ["--tool", "kubespray", "-o", "json"], Self.sides[2].from,

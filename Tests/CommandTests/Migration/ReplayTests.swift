@@ -1,10 +1,10 @@
 import Foundation
 import Testing
 
-/// The etcd part of migrations on real etcd: every command as it is printed, with a writer that runs
-/// throughout; ssh and systemctl alone are played by a script.
+/// Replays the etcd steps of runbooks verbatim on real etcd, while a client keeps writing. Only ssh
+/// and systemctl are stubbed.
 @Suite struct ReplayTests {
-  /// Members by number; those of `dead` are killed before the first step.
+  /// A migration between numbered members. The `dead` members are killed before the first step.
   struct Case: Sendable, CustomTestStringConvertible {
     let title: String
     let from: [Int]
@@ -54,7 +54,8 @@ import Testing
     #expect(!result.stdout.contains("writes: 0\n"))
   }
 
-  /// A voter that is added and not started takes the quorum of one: the writer notices.
+  /// Adding an unstarted voting member to a single member loses quorum, which the writer must
+  /// detect.
   @Test(.enabled(if: isPossible, "etcd or etcdctl is not on this machine"))
   func `a lost quorum is seen`() throws {
     let folder = try Folder()
@@ -72,7 +73,7 @@ import Testing
     #expect(result.stdout.contains("FAILED: a write saw no quorum"))
   }
 
-  /// The first of sixty ports of this process's own, below those that systems give to clients.
+  /// The first of 60 ports for this process, below the ephemeral port range.
   private static let ports = 12_000 + Int(ProcessInfo.processInfo.processIdentifier) % 330 * 60
 
   private static func client(_ number: Int, _ base: Int) -> String {
@@ -91,8 +92,8 @@ import Testing
       named: "lab", "etcd: {topology: external, members: [\(list.joined(separator: ", "))]}")
   }
 
-  /// Starts what is there before, waits until it serves and is called healthy, kills the dead, and
-  /// starts the writer.
+  /// Returns a script that starts the initial members, waits until they are healthy, kills the
+  /// `dead` ones, and starts the writer.
   private static func start(_ item: Case, _ base: Int) -> String {
     let cluster = item.from.map { "e\($0)=\(peer($0, base))" }.joined(separator: ",")
     var lines: [String] = []
@@ -117,7 +118,7 @@ import Testing
     return lines.joined(separator: "\n") + "\n"
   }
 
-  /// Every command of the page in its order; after each step what it says of members.
+  /// Returns a script that runs every runbook command and checks the member list after each step.
   private static func script(_ report: [String: Any]) throws -> String {
     var lines = try #require(report["environment"] as? [String])
     let steps = try #require(report["steps"] as? [[String: Any]])
@@ -129,7 +130,7 @@ import Testing
         lines += checking(check, isDegraded: isDegraded(check))
       }
       for run in try #require(step["run"] as? [String]) {
-        // A here-document ends on a line of its own.
+        // A here-document's terminator must be alone on its line.
         lines.append(run.contains("\n") ? run : "\(run) || fail 'run: \(target)'")
       }
       let after = try #require(step["after"] as? [String: Any])
@@ -142,12 +143,12 @@ import Testing
     return lines.joined(separator: "\n") + "\n"
   }
 
-  /// Whether the page expects a member not to answer.
+  /// Whether the runbook expects a member not to respond.
   private static func isDegraded(_ check: [String: Any]) -> Bool {
     (check["expect"] as? String)?.contains("every member except") ?? false
   }
 
-  /// What etcdctl checks must succeed, where no member is expected to be dead.
+  /// Returns the commands for a check. etcdctl must succeed unless a member is expected to be down.
   private static func checking(_ check: [String: Any], isDegraded: Bool) -> [String] {
     guard let run = check["run"] as? String, run.hasPrefix("etcd") || run.hasPrefix("["),
       !isDegraded

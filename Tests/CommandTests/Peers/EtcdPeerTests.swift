@@ -1,10 +1,10 @@
 import Foundation
 import Testing
 
-/// etcd itself as the judge: what it refuses at start-up is an error or a problem here, what it
-/// runs with is neither.
+/// Compares haplan with real etcd. A config is an error or a problem exactly if etcd rejects it at
+/// startup.
 @Suite struct EtcdPeerTests {
-  /// One member by its configuration file, and etcd's own answer, so that a changed etcd is seen.
+  /// One member's config file and etcd's expected response, which reveals changes in etcd itself.
   struct Case: Sendable, CustomTestStringConvertible {
     let title: String
     let lines: [String]
@@ -61,7 +61,7 @@ import Testing
     let folder = try Folder()
     let head = [
       "name: e1", "data-dir: \(folder.file("data").path)",
-      // Any free port: nobody asks this member anything.
+      // Any free port will do, because nothing connects to this member.
       "listen-client-urls: http://127.0.0.1:0", "listen-peer-urls: http://127.0.0.1:0",
       "advertise-client-urls: http://127.0.0.1:2379",
       "initial-advertise-peer-urls: http://127.0.0.1:2380",
@@ -77,7 +77,7 @@ import Testing
     #expect((check.status != 0) == item.isRefused, "\(check.stdout)")
   }
 
-  /// From 3.4 on also where both say the same.
+  /// Since 3.4, etcd rejects this even if both have the same value.
   @Test(.enabled(if: etcd != nil, "etcd is not on this machine"), arguments: [false, true])
   func `etcd refuses a flag beside its variable`(_ hasBoth: Bool) throws {
     let folder = try Folder()
@@ -103,8 +103,7 @@ import Testing
     #expect((check.status != 0) == hasBoth, "\(check.stdout)")
   }
 
-  /// Runs etcd until it serves its peers (3.4, later) or ends, within 20 seconds, and ends it by its
-  /// number.
+  /// Runs etcd for up to 20 seconds, until it serves peers or exits, and then kills it by PID.
   private static let script = """
     "$0" --config-file "$1" >"$2" 2>&1 &
     pid=$!

@@ -1,9 +1,9 @@
 import Foundation
 import Testing
 
-/// The programs that will read what `plan --emit` writes, asked whether they take it.
+/// Validates the output of `plan --emit` with the real programs that read it.
 @Suite struct EmitJudgeTests {
-  /// What a program says of a file, and whether it takes it.
+  /// A program's output for a file, and whether it accepts the file.
   struct Verdict {
     let accepts: Bool
     let output: String
@@ -11,7 +11,7 @@ import Testing
 
   static func has(_ path: String) -> Bool { FileManager.default.isExecutableFile(atPath: path) }
 
-  /// Every file of that name, of every plan.
+  /// Returns the files with this name from every plan.
   private static func files(_ name: String) throws -> [(title: String, text: String)] {
     try EmittedPlan.all.get().flatMap { plan in
       try plan.files.filter { $0.hasSuffix("/\(name)") }.map {
@@ -20,7 +20,7 @@ import Testing
     }
   }
 
-  /// All files are taken, and none of them any more once a word of it is wrong.
+  /// Expects the program to accept every file, and to reject each one after a word is corrupted.
   private func expectTaken(
     _ name: String, word: String, by judge: (String) throws -> Verdict
   ) throws {
@@ -70,7 +70,7 @@ import Testing
   }
 
   static let keepalived = "/usr/sbin/keepalived"
-  /// An interface that is no loop: keepalived wants one that exists.
+  /// A non-loopback interface, because keepalived requires one that exists.
   private static let interface =
     (try? FileManager.default.contentsOfDirectory(atPath: "/sys/class/net"))?.sorted().first {
       $0.hasPrefix("e")

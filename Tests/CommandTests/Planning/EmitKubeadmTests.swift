@@ -1,10 +1,10 @@
 import Foundation
 import Testing
 
-/// kubeadm's documents against the fields that kubeadm has.
+/// Emitted kubeadm configs use only fields that kubeadm defines.
 @Suite struct EmitKubeadmTests {
-  /// cmd/kubeadm/app/apis/kubeadm, types.go of v1beta3 and v1beta4, as far as plans need them: the
-  /// fields of both are the same, but that arguments are a mapping in the one and a list in the other.
+  /// The fields that plans need, from cmd/kubeadm/app/apis/kubeadm/{v1beta3,v1beta4}/types.go. The
+  /// versions differ only in that extra arguments are a map in v1beta3 and a list in v1beta4.
   static let fields: Set<String> = [
     "InitConfiguration.nodeRegistration.name",
     "InitConfiguration.localAPIEndpoint.advertiseAddress",
@@ -24,7 +24,8 @@ import Testing
     "JoinConfiguration.controlPlane.localAPIEndpoint.bindPort",
   ]
 
-  /// The leaves of block mappings, by indent; what stands below `extraArgs` is its own.
+  /// Returns the leaf paths of block mappings, based on indentation. Entries under `extraArgs` are
+  /// returned separately.
   private static func leaves(of text: String) -> (paths: Set<String>, arguments: [String]) {
     var kind = ""
     var stack: [(indent: Int, key: String)] = []

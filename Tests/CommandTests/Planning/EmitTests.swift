@@ -1,7 +1,7 @@
 import Foundation
 import Testing
 
-/// What `plan --emit` writes, as haplan reads it back.
+/// Reads the output of `plan --emit` back with haplan.
 @Suite struct EmitTests {
   @Test func `there are plans of every kind`() throws {
     let plans = try EmittedPlan.all.get()
@@ -13,7 +13,7 @@ import Testing
     let specs = plans.map(\.spec)
     #expect(specs.contains { $0.contains("etcd: stacked") })
     #expect(specs.contains { $0.contains("clientURL") || $0.contains("{name: etcd-1, domains") })
-    // Both kinds of members: a mixed cluster.
+    // A mixed topology has both stacked and external members.
     #expect(specs.contains { $0.contains("node: master-1}") && $0.contains("{name: etcd-3, dom") })
   }
 
@@ -25,7 +25,7 @@ import Testing
     }
   }
 
-  /// One cluster, and the same figures, as from the plan's own spec.
+  /// The files must form one cluster with the same figures as the plan's spec.
   @Test func `the folder reads back as the plan`() throws {
     for plan in try EmittedPlan.all.get() {
       let planned = try Haplan.run(["table", "-", "-o", "json"], text: plan.spec).clusters()
@@ -46,7 +46,7 @@ import Testing
       let others = loud.filter { $0["rule"] as? String != "placeholder-left" }
       #expect(others.isEmpty, "\(plan): \(others.map { $0["message"] ?? "" })")
       #expect(try check.problems().isEmpty, "\(plan)")
-      // Each file with an open address, as a search for them finds it.
+      // Exactly the files that contain a placeholder address are reported.
       let told = loud.compactMap { ($0["location"] as? [String: Any])?["path"] as? String }
       let open = try plan.files.filter { try Self.isOpen(plan.text($0)) }
       #expect(Set(told) == Set(open.map { plan.folder.path + "/" + $0 }), "\(plan)")
@@ -59,7 +59,7 @@ import Testing
     nets.contains { text.contains($0) }
   }
 
-  /// On its line, or on the line before where the format has no comments behind values.
+  /// The marker is on the same line, or on the previous one if the format has no trailing comments.
   @Test func `each open address is marked`() throws {
     var count = 0
     for plan in try EmittedPlan.all.get() {
@@ -103,7 +103,7 @@ import Testing
     let servers = "server cp-a 10.1.0.10:6443\n    server cp-b [2001:4860::b]:6443\n"
     #expect(try folder.read("out/lb-a/haproxy.cfg").hasSuffix(servers))
     #expect(try folder.read("out/tie/etcd.service").contains("etcd-2=https://[2001:4860::b]:2380"))
-    // Without it nodes do not become Ready: kube-proxy is privileged.
+    // kube-proxy is privileged, so nodes do not become Ready without this flag.
     #expect(
       try folder.read("out/cp-a/kube-apiserver.service").contains("--allow-privileged=true"))
     let check = try Haplan.run(["check", folder.file("out").path, "-o", "json"])
@@ -111,7 +111,7 @@ import Testing
     #expect(try check.findings().allSatisfy { $0["rule"] as? String != "placeholder-left" })
   }
 
-  // MARK: The folder
+  // MARK: Output directory
 
   private static let plan = ["plan", "--zones", "a,b,c", "--survive", "zone=1"]
 
@@ -119,7 +119,7 @@ import Testing
     let folder = try Folder()
     let words = Self.plan + ["--emit", "kubeadm", "--output-folder", folder.file("out").path]
     #expect(try Haplan.run(words).status == 0)
-    // The same again changes nothing, and is no matter.
+    // Repeating the same command changes nothing and succeeds.
     #expect(try Haplan.run(words).status == 0)
     try folder.write("out/master-2/kubeadm.yaml", "mine")
     try folder.write("out/notes.txt", "mine")
@@ -199,6 +199,6 @@ import Testing
 }
 
 extension Haplan.Result {
-  /// The clusters of a `table -o json`.
+  /// Returns the clusters in `table -o json` output.
   func clusters() throws -> [[String: Any]] { try json()["clusters"] as? [[String: Any]] ?? [] }
 }

@@ -1,7 +1,7 @@
 import Foundation
 import Testing
 
-/// The emitted examples are what the command in their README writes.
+/// Each emitted example matches the output of the command in its README.
 @Suite struct EmittedExampleTests {
   @Test(arguments: ["planned-kubeadm", "planned-tie-breaker", "planned-kubespray"])
   func `is what its command writes`(_ name: String) throws {

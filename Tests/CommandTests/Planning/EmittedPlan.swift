@@ -1,22 +1,22 @@
 import Foundation
 
-/// A plan written for some tools, by the built program, into a folder of its own.
+/// A plan that haplan has emitted for a set of tools into its own directory.
 final class EmittedPlan: Sendable, CustomStringConvertible {
   let title: String
   let tools: [String]
-  /// The folder that was written.
+  /// The output directory.
   let folder: URL
-  /// What the program said when it wrote.
+  /// The result of the `plan --emit` run.
   let result: Haplan.Result
   /// The plan's own spec.
   let spec: String
 
-  /// Where all of them are, until the tests end.
+  /// The parent directory of all plans, which exists until the tests end.
   private static let top = Result { try Folder() }
 
   var description: String { "\(title) for \(tools.joined(separator: ","))" }
 
-  /// Paths below the folder.
+  /// The emitted paths, relative to the output directory.
   var files: [String] {
     get throws {
       try FileManager.default.subpathsOfDirectory(atPath: folder.path).filter {
@@ -32,7 +32,7 @@ final class EmittedPlan: Sendable, CustomStringConvertible {
     try String(contentsOf: folder.appendingPathComponent(path), encoding: .utf8)
   }
 
-  /// `nil` where the request cannot be kept.
+  /// Emits a plan, or returns `nil` if the request is infeasible.
   init?(_ title: String, words: [String], text: String, tools: [String]) throws {
     self.title = title
     self.tools = tools
@@ -46,7 +46,7 @@ final class EmittedPlan: Sendable, CustomStringConvertible {
 }
 
 extension EmittedPlan {
-  /// Every choice of tools that may stand together.
+  /// Every valid combination of tools.
   static let choices: [[String]] = [
     ["systemd", "haproxy", "keepalived"], ["kubeadm", "nginx", "keepalived"],
     ["kubespray", "haproxy", "keepalived"], ["systemd", "nginx"], ["kubeadm", "haproxy"],
@@ -54,7 +54,7 @@ extension EmittedPlan {
     ["keepalived"],
   ]
 
-  /// Requests of every kind that people have.
+  /// Hand-written requests that cover the common cases.
   static let settled: [(title: String, words: [String])] = [
     ("one of all", ["--zones", "a", "--load-balancers", "1"]),
     ("three zones", ["--zones", "a,b,c", "--survive", "zone=1", "--load-balancers", "2"]),
@@ -109,7 +109,7 @@ extension EmittedPlan {
     ),
   ]
 
-  /// All plans that the tests look at: at least two of each settled request, the examples that have
+  /// All plans under test: at least two for each hand-written request, the examples that have
   /// requirements, and random ones.
   static let all: Result<[EmittedPlan], any Error> = Result {
     atexit {
@@ -149,7 +149,7 @@ extension EmittedPlan {
   }
 }
 
-/// Requests from a fixed seed: Steele, Lea and Flood 2014.
+/// Generates requests from a fixed seed with SplitMix64 (Steele, Lea and Flood, 2014).
 struct RandomRequests {
   var state: UInt64
 

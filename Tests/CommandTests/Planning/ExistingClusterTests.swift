@@ -1,7 +1,7 @@
 import Foundation
 import Testing
 
-/// Commands keep to the cluster as it was described, and to the names that it uses.
+/// Commands respect the topology and the names of an existing cluster.
 @Suite struct ExistingClusterTests {
   private static let stretched = Specs.spec(
     named: "stretch", "failureDomains: [site]",

@@ -1,7 +1,7 @@
 import Foundation
 import Testing
 
-/// `improve` as a user runs it.
+/// End-to-end tests of `improve`.
 @Suite struct ImproveTests {
   static let twoZones = Specs.spec(
     named: "shop", "controlPlane:", "  nodes:", "    - {name: m1, domains: {zone: a}}",
@@ -30,7 +30,7 @@ import Testing
     #expect(changes.map { $0["to"] as? String } == ["b", "c"])
   }
 
-  /// What is printed as YAML, and what the edited text says, survives what was asked for.
+  /// Both the printed YAML and the edited input must meet the requirement.
   @Test(arguments: [
     ("1 zone", Self.twoZones),
     ("1 zone", Specs.spec(named: "n", "controlPlane: {zones: {a: 3}}", "etcd: stacked")),
@@ -80,7 +80,7 @@ import Testing
     #expect(text.contains("move master-2 from zone a to new zone c"))
   }
 
-  /// No machine is added where flags keep the standbys from starting.
+  /// No machine is added if flags prevent the existing standbys from starting.
   @Test func `flags come before machines`() throws {
     let refused = "controllerManager: {flags: {leader-elect-lease-duration: 10s}}"
     let spec = Specs.spec(
@@ -129,7 +129,7 @@ import Testing
     #expect(kept.status == 0 && kept.stdout.contains("No changes needed"), "\(kept.stdout)")
   }
 
-  /// Whatever one loss stops has an answer, however it is described.
+  /// Every single point of failure gets advice, in any input format.
   @Test(arguments: Example.all.filter { $0.kind == .bad })
   func `every bad example has an answer`(_ example: Example) throws {
     let report = try Haplan.run(["improve", "-o", "json", example.path]).json()
@@ -138,7 +138,7 @@ import Testing
       guard verdict.contains("but not of") || verdict.contains("single point of failure") else {
         continue
       }
-      // One computer runs all of kind: the answer is that nothing helps.
+      // All kind nodes run on one host, so no change helps.
       let isHelpless = example.path.contains("kind-")
       let changes = cluster["changes"] as? [Any] ?? []
       #expect(changes.isEmpty == isHelpless, "\(verdict)")
@@ -146,7 +146,7 @@ import Testing
     }
   }
 
-  /// Flags that a release does not have would keep its programs from starting.
+  /// A flag that a release lacks would prevent its components from starting.
   @Test(arguments: ["1.20.0", "1.24.0", "1.29.0", "1.33.0", "1.37.0"])
   func `planned files have only flags of their release`(_ version: String) throws {
     let folder = try Folder()
@@ -166,7 +166,7 @@ import Testing
     }
   }
 
-  /// A further machine stands in every group in which all that are like it do, whatever else a line says.
+  /// A new machine joins every group that all of its peers are in, regardless of host variables.
   @Test(arguments: [
     (
       "hosts.ini",
@@ -209,7 +209,7 @@ import Testing
     for part in wanted { #expect(diff.stdout.contains(part), "\(diff.stdout)") }
     #expect(diff.stdout.split(separator: "\n").count { $0.hasPrefix("+") } == 1 + wanted.count)
   }
-  /// What is there, and is not used, comes before anything new.
+  /// Existing unused machines are preferred to new ones.
   @Test(arguments: [
     (
       ["etcd:", "  topology: stacked", "  members: [{name: e1, node: m1}, {name: e2, node: m2}]"],

@@ -1,9 +1,9 @@
 import Foundation
 import Testing
 
-/// Searches that are long, and answers that are explained.
+/// Long plan searches, and the explanations of their results.
 @Suite struct PlanSearchTests {
-  /// Zones of different prices, and an availability that takes many members.
+  /// A request with differently priced zones and an availability target that needs many members.
   static let long = """
     apiVersion: haplan.dev/v1alpha1
     kind: PlanRequest
@@ -22,7 +22,7 @@ import Testing
       assumptions: {node: {unavailability: 0.004}, zone: {unavailability: 0.00001}}
     """
 
-  /// The same with so much to try that no machine is through in a second.
+  /// A variant of `long` whose search takes over a second on any machine.
   static let longest = long.replacing("external", with: "any\n  etcdEndpoints: all").replacing(
     "99.99999%", with: "99.99999999%"
   ).replacing(
@@ -63,7 +63,7 @@ import Testing
     #expect(try Haplan.run(["plan", "--zones", "a", "--search-steps", "0"]).status == 2)
   }
 
-  /// A terminal as `script` makes one; where there is none nothing is told.
+  /// `script` provides the terminal. Without a terminal, no progress is shown.
   @Test(
     .enabled(
       if: FileManager.default.isExecutableFile(atPath: "/usr/bin/script"),
@@ -71,7 +71,7 @@ import Testing
   func `progress is for terminals`() throws {
     let folder = try Folder()
     let request = try folder.write("request.yaml", Self.longest).path
-    // An optimised build is through a million in a second.
+    // An optimized build searches a million placements per second.
     let isOptimised = ProcessInfo.processInfo.environment["HAPLAN"] != nil
     let words = "plan \(request) --search-steps \(isOptimised ? 5_000_000 : 1_000_000) -o json"
     let quiet = try Haplan.shell("\"$1\" \(words)", ["sh", Haplan.binary.path])
@@ -80,7 +80,7 @@ import Testing
       "script -qec \"$1 \(words) >/dev/null\" /dev/null </dev/null", ["sh", Haplan.binary.path])
     #expect(shown.stdout.contains("searching for "), "\(shown.stdout)")
     #expect(shown.stdout.contains("% of the search limit"))
-    // The line is gone at the end.
+    // The progress line is erased at the end.
     #expect(shown.stdout.hasSuffix("\r\u{1B}[K") || shown.stdout.contains("\r\u{1B}[Khaplan: "))
   }
 
@@ -125,7 +125,8 @@ import Testing
     #expect(
       result.stdout.contains("  1 etcd member (stacked): cannot meet the requirement \"1 zone\"\n"))
     #expect(result.stdout.contains("  1 load balancer: cannot meet the requirement \"1 zone\"\n"))
-    // A third balancer is what buys the most: 39 for 36, and 12.1 minutes for 53.8.
+    // A third load balancer gains the most: the cost rises from 36 to 39, and downtime falls from
+    // 53.8 to 12.1 minutes.
     let third =
       "3 control-plane nodes, 3 etcd members (stacked), 3 load balancers: costs 3 more, down "
     let words = result.stdout.split(whereSeparator: \.isWhitespace).joined(separator: " ")

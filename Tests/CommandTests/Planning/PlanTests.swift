@@ -1,7 +1,7 @@
 import Foundation
 import Testing
 
-/// `plan` as a user runs it.
+/// End-to-end tests of `plan`.
 @Suite struct PlanTests {
   static let request = """
     apiVersion: haplan.dev/v1alpha1
@@ -41,7 +41,7 @@ import Testing
     #expect(try result.json()["cost"] as? Int == 39)
   }
 
-  /// The spec that a plan writes is clean, and keeps what was asked for.
+  /// The spec that a plan writes has no findings and meets the requirements.
   @Test(arguments: [
     ["--zones", "a,b,c", "--survive", "zone=1", "--load-balancers", "2"],
     ["--zones", "a,b,c,d,e", "--survive", "1 zone + 1 node"],
@@ -91,7 +91,7 @@ import Testing
     #expect(result.stdout.hasPrefix("two: not possible\na cluster in 2 zones cannot survive"))
   }
 
-  /// Machines that are in the right zones stay, by their own names.
+  /// Machines that are already in the right zones stay and keep their names.
   @Test func `the way from a cluster to its plan`() throws {
     let folder = try Folder()
     let nodes = [("alpha", "a"), ("beta", "a"), ("gamma", "b")].map {
@@ -121,7 +121,7 @@ import Testing
     #expect(try Haplan.run(words, cwd: folder.url).stdout.hasPrefix("apiVersion: haplan.dev"))
   }
 
-  /// Five members over two zones and a half: one of them moves, and all others stay.
+  /// Of five unevenly spread members, only one moves.
   @Test func `the fewest changes of what is there`() throws {
     let folder = try Folder()
     let members = ["a", "a", "a", "b", "c"].enumerated().map {
@@ -142,7 +142,7 @@ import Testing
     #expect(try Haplan.run(["plan", "--zones", "a", "--fewest-changes"]).status == 2)
   }
 
-  /// A drained node is one more that is down: the spec that is written says so once.
+  /// A drained node counts as one more failure, which the planned spec states only once.
   @Test func `a promise during maintenance is planned for`() throws {
     let spec = """
       apiVersion: haplan.dev/v1alpha1
@@ -169,7 +169,7 @@ import Testing
     #expect(!kept.stdout.contains("No requirements were given"))
   }
 
-  /// Two balancers in one zone are what most people have.
+  /// Two load balancers in one zone are a common setup.
   @Test(arguments: [["2", "1 node"], ["1..2", "1 load-balancer"]])
   func `balancers share a zone where there is no other`(_ words: [String]) throws {
     let result = try Haplan.run([

@@ -1,13 +1,13 @@
 import Foundation
 import Testing
 
-/// The same findings in every format, read back by parsers that are not ours.
+/// Every output format has the same findings, as read by independent parsers.
 @Suite struct ReportFormatTests {
   static let formats = [
     "json", "sarif", "junit", "gitlab", "checkstyle", "github", "concise", "markdown", "html",
   ]
 
-  /// Writes all reports of one run, and gives what `reports.py` prints.
+  /// Writes all reports of one run, and returns the output of `reports.py`.
   private func reports(of paths: [String], in folder: Folder) throws -> String {
     let out = try Folder()
     let extra = Self.formats.flatMap {
@@ -15,7 +15,7 @@ import Testing
     }
     _ = try Haplan.run(["check", "--fail-on", "note"] + extra + paths, cwd: folder.url)
     let script = Haplan.root.appendingPathComponent("Tests/CommandTests/Fixtures/reports.py").path
-    // The published schema of SARIF, where somebody has it; ours covers what is emitted.
+    // Use the published SARIF schema if it is available. The bundled subset covers haplan's output.
     let schema = ProcessInfo.processInfo.environment["HAPLAN_SARIF_SCHEMA"] ?? ""
     let result = try Haplan.shell(
       "exec python3 \"$0\" \"$1\"", [script, out.url.path], env: ["HAPLAN_SARIF_SCHEMA": schema])

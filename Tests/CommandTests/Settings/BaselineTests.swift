@@ -1,7 +1,7 @@
 import Foundation
 import Testing
 
-/// Findings that are accepted for now.
+/// Baselines, which record existing findings so that only new ones are reported.
 @Suite struct BaselineTests {
   @Test func `what is accepted is silent, what is new is not`() throws {
     let folder = try Folder()
@@ -34,7 +34,7 @@ import Testing
     #expect(result.stdout.contains(", \(entries) suppressed"), "\(result.stderr)")
   }
 
-  /// As version 0.1.0 wrote it: the message has other words now.
+  /// The baseline is from version 0.1.0, and the message has been reworded since.
   @Test func `what was accepted under other words stays accepted`() throws {
     let folder = try Folder()
     let text = """
@@ -62,7 +62,7 @@ import Testing
     #expect(accepted.status == 0 && !accepted.stderr.contains("not there any more"))
     _ = try Haplan.run(check + ["--write-baseline", "b.json", "."], cwd: folder.url)
     #expect(try folder.read("b.json").contains("team-x"))
-    // Another line is another finding.
+    // A changed source line is a different finding.
     try folder.write("haproxy.cfg", text.replacing("inter 20s", with: "inter 25s"))
     #expect(try Haplan.run(check + ["--baseline", "b.json", "."], cwd: folder.url).status == 1)
   }

@@ -1,7 +1,7 @@
 import Foundation
 import Testing
 
-/// `.haplan.yaml`, found and obeyed.
+/// How `.haplan.yaml` is discovered and applied.
 @Suite struct ConfigurationTests {
   private func rules(
     _ words: [String], in folder: Folder, at place: String = ".", env: [String: String] = [:]
@@ -30,7 +30,7 @@ import Testing
     #expect(try rules(["../prod/c.yaml"], in: folder, at: "lab") == ["etcd-two-members warning"])
     #expect(
       try rules(["--isolated", "prod"], in: folder) == ["etcd-two-members error"])
-    // A repository inside is one of its own.
+    // A nested repository does not inherit the outer config.
     try folder.write("prod/.git/HEAD", "")
     #expect(try rules(["prod"], in: folder) == ["etcd-two-members error"])
   }
@@ -150,7 +150,7 @@ import Testing
     #expect(try Haplan.run(["check", "--fail-on", "error", "in"], cwd: folder.url).status == 1)
     let accept = ["check", "--write-baseline", "in/known.json", "in"]
     #expect(try Haplan.run(accept, cwd: folder.url).status == 0)
-    // The file is named from the configuration's folder.
+    // The path is relative to the config's directory.
     try folder.write("in/\(name)", "baseline: known.json\n")
     let result = try Haplan.run(["check", "in"], cwd: folder.url)
     #expect(result.status == 0)

@@ -1,7 +1,7 @@
 import Foundation
 import Testing
 
-/// Guesses are labelled, and `init` drafts the entries that confirm them.
+/// Guesses are labeled, and `init` drafts the entries that confirm them.
 @Suite struct GuessedCountTests {
   private static let masters = "[k8s_masters]\nm1\nm2\n[etcd]\nm1\nm2\n"
   private static let kubespray = "[kube_control_plane]\nm1\nm2\nm3\n[etcd]\nm1\nm2\nm3\n"

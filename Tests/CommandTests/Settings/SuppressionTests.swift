@@ -1,9 +1,9 @@
 import Foundation
 import Testing
 
-/// Findings that the inputs accept.
+/// Suppression comments and annotations.
 @Suite struct SuppressionTests {
-  /// Rules by severity and line, of one file.
+  /// Returns the rules that one file triggers, ordered by severity and line.
   private func rules(_ text: String, name: String = "c.yaml") throws -> [String] {
     let folder = try Folder()
     try folder.write(name, text)
@@ -24,7 +24,7 @@ import Testing
     #expect(try rules(text).contains("etcd-two-members") == isFound)
   }
 
-  /// Within the time that a run has: a run of comments, and a statement with many in it.
+  /// Both a long run of comments and a statement with many comments must stay within the CPU limit.
   @Test func `ten thousand comments`() throws {
     let comment = "# haplan: ignore[etcd-two-members]\n"
     let run = try rules(Specs.twoMembers + String(repeating: comment, count: 10_000))

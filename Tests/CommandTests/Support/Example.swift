@@ -1,6 +1,6 @@
 import Foundation
 
-/// A folder below `examples/`: a README, inputs, and what haplan says about them.
+/// A directory under `examples/` with a README, inputs, and the recorded output.
 struct Example: CustomStringConvertible {
   enum Kind: String, CaseIterable { case good, bad, stock }
 
@@ -18,7 +18,7 @@ struct Example: CustomStringConvertible {
     return names.filter { !$0.hasPrefix(".") }.sorted().map { Example(kind: kind, name: $0) }
   }
 
-  /// The paths of the input files below its folder, without the README and what is expected.
+  /// Returns the relative paths of the input files, excluding the README and recorded output.
   func inputs() throws -> [String] {
     try FileManager.default.subpathsOfDirectory(atPath: url.path).filter { path in
       var isFolder: ObjCBool = false

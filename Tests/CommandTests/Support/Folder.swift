@@ -1,6 +1,6 @@
 import Foundation
 
-/// A folder that is gone after the test.
+/// A temporary directory that is deleted after the test.
 final class Folder: Sendable {
   let url: URL
 
@@ -27,7 +27,7 @@ final class Folder: Sendable {
     return place
   }
 
-  /// The text of a file, which must be UTF-8.
+  /// Returns the contents of a file, which must be UTF-8.
   func read(_ name: String) throws -> String {
     try String(contentsOf: file(name), encoding: .utf8)
   }

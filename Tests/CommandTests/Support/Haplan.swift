@@ -2,21 +2,21 @@ import Foundation
 
 /// Runs the built binary, as a user would.
 enum Haplan {
-  /// What a run gave.
+  /// The output and exit status of a run.
   struct Result {
     let stdout: String
     let stderr: String
-    /// The exit status; 128 and more after a signal, as a shell has it.
+    /// The exit status. As in a shell, a signal gives 128 or more.
     let status: Int32
   }
 
-  /// The top of the repository.
+  /// The repository root.
   static let root = URL(fileURLWithPath: #filePath)
     .deletingLastPathComponent().deletingLastPathComponent()
     .deletingLastPathComponent().deletingLastPathComponent()
 
-  /// The binary that `HAPLAN` names, else the one that was built with these tests: beside their bundle,
-  /// else in the usual place.
+  /// The binary under test: `$HAPLAN` if set, otherwise the one next to the test bundle, otherwise
+  /// the one in the default build directory.
   static let binary: URL = {
     if let named = ProcessInfo.processInfo.environment["HAPLAN"] { return URL(filePath: named) }
     let beside = [Bundle.main.bundleURL, Bundle.main.bundleURL.deletingLastPathComponent()]
@@ -29,11 +29,11 @@ enum Haplan {
     return built ?? usual
   }()
 
-  /// Seconds of processor time that no run may exceed; a debug build takes many times as long.
+  /// The CPU time limit of a run, in seconds. A debug build needs several times as long.
   private static let longest = ProcessInfo.processInfo.environment["HAPLAN"] == nil ? 30 : 5
 
-  /// Runs `haplan` within limits that no input may make it exceed: processor time, and 2 GiB of address
-  /// space (the rest of the machine does not count).
+  /// Runs `haplan` with limits that no input may exceed: the CPU time limit and 2 GiB of address
+  /// space. Neither depends on the machine's load.
   static func run(
     _ arguments: [String], stdin: Data = Data(), env: [String: String] = [:], cwd: URL = root
   ) throws -> Result {
@@ -44,14 +44,15 @@ enum Haplan {
       stdin: stdin, env: wide.merging(env) { $1 }, cwd: cwd)
   }
 
-  /// As `run`, with text on standard input.
+  /// Runs `haplan` with `text` on standard input.
   static func run(
     _ arguments: [String], text: String, env: [String: String] = [:], cwd: URL = root
   ) throws -> Result {
     try run(arguments, stdin: Data(text.utf8), env: env, cwd: cwd)
   }
 
-  /// Runs `script` with `words` as `$0`, `$1`, …; files stand in for pipes, so none can fill up.
+  /// Runs `script` with `words` as `$0`, `$1` and so on. Output goes to files, because a full pipe
+  /// would block.
   static func shell(
     _ script: String, _ words: [String], stdin: Data = Data(), env: [String: String] = [:],
     cwd: URL = root
@@ -80,16 +81,16 @@ enum Haplan {
 }
 
 extension Haplan.Result {
-  /// Standard output as a JSON object.
+  /// Parses standard output as a JSON object.
   func json() throws -> [String: Any] {
     let value = try JSONSerialization.jsonObject(with: Data(stdout.utf8))
     guard let object = value as? [String: Any] else { throw CocoaError(.coderReadCorrupt) }
     return object
   }
 
-  /// The findings of a `check -o json`.
+  /// Returns the findings in `check -o json` output.
   func findings() throws -> [[String: Any]] { try json()["findings"] as? [[String: Any]] ?? [] }
 
-  /// The problems of a `check -o json`.
+  /// Returns the problems in `check -o json` output.
   func problems() throws -> [[String: Any]] { try json()["problems"] as? [[String: Any]] ?? [] }
 }

@@ -1,12 +1,12 @@
-/// Files of single machines, as small as they can be.
+/// Minimal systemd units for individual machines.
 enum MachineFiles {
-  /// A unit that runs kube-apiserver.
+  /// Returns a unit that runs kube-apiserver.
   static func apiServer(_ address: String? = nil, etcd: String) -> String {
     let own = address.map { "--advertise-address=\($0) " } ?? ""
     return unit("kube-apiserver", "\(own)--etcd-servers=\(etcd)")
   }
 
-  /// A unit that runs etcd.
+  /// Returns a unit that runs etcd.
   static func etcd(_ name: String, _ address: String, _ rest: String = "") -> String {
     unit(
       "etcd",
@@ -14,7 +14,7 @@ enum MachineFiles {
         + "--initial-advertise-peer-urls=https://\(address):2380 \(rest)")
   }
 
-  /// A unit that runs a program.
+  /// Returns a unit that runs `program`.
   static func unit(_ program: String, _ flags: String) -> String {
     """
     [Unit]

@@ -1,16 +1,16 @@
 import Foundation
 
-/// The program's own source files.
+/// haplan's own source files.
 enum Sources {
   struct File: Sendable {
-    /// Below `Sources`, with `/`.
+    /// The slash-separated path relative to `Sources`.
     let path: String
     let lines: [Substring]
 
-    /// The target: the first folder.
+    /// The target name, which is the first path component.
     var target: String { path.split(separator: "/").first.map(String.init) ?? "" }
 
-    /// The modules imported, whatever their access level and conditions.
+    /// The imported modules, regardless of access level and compilation conditions.
     var imports: [String] {
       lines.compactMap { line in
         guard line.contains("import ") else { return nil }

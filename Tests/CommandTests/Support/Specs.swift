@@ -1,12 +1,12 @@
 /// Small inputs that many tests share.
 enum Specs {
-  /// Three stacked masters: nothing to say about them.
+  /// Three stacked control-plane nodes, which produce no findings.
   static let sound = spec(named: "sound", "controlPlane: {count: 3}", "etcd: stacked")
 
-  /// Two stacked masters: the error `etcd-two-members`.
+  /// Two stacked control-plane nodes, which produce the error `etcd-two-members`.
   static let twoMembers = spec(named: "pair", "controlPlane: {count: 2}", "etcd: stacked")
 
-  /// A cluster spec with these lines below `spec`.
+  /// Returns a cluster spec with `lines` under `spec`.
   static func spec(named name: String, _ lines: String...) -> String {
     """
     apiVersion: haplan.dev/v1alpha1
