@@ -25,7 +25,7 @@ package struct ObjectReader {
   private static func mayHaveObjects(_ input: FormatInput) -> Bool {
     let kinds = ["List", "NamespaceList", "Namespace", "NodeList", "Node"]
     return kinds.contains { input.outline.has(kind: $0) }
-      || input.outline.has(anyGroup: ["admissionregistration.k8s.io/", "discovery.k8s.io/"])
+      || input.outline.has(anyGroup: ["admissionregistration.k8s.io", "discovery.k8s.io"])
       || input.outline.has(kind: "EncryptionConfiguration") && input.contains("kms")
       || ["Pod", "PodList", "DaemonSet", "DaemonSetList"].contains { input.outline.has(kind: $0) }
         && input.contains("hostPath")

@@ -39,9 +39,11 @@ extension ClusterSealer {
   }
 
   private static func needsKMS(_ balancer: LoadBalancer) -> Bool {
-    guard let check = balancer.check, !check.failsOpen, let path = check.path?.value else {
-      return false
+    let backends = balancer.listedBackends.filter { !$0.fact.isDisabled }
+    let checks = backends.isEmpty ? [balancer.check] : backends.map(balancer.check(of:))
+    return checks.allSatisfy { check in
+      guard let check, !check.failsOpen, let path = check.path?.value else { return false }
+      return path.prefix { $0 != "?" } == "/readyz" && !path.contains("exclude=kms")
     }
-    return path.prefix { $0 != "?" } == "/readyz" && !path.contains("exclude=kms")
   }
 }

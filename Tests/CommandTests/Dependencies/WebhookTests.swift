@@ -88,7 +88,7 @@ import Testing
   }
 
   @Test func `an unknown match is no finding, but is listed`() throws {
-    let objects = Self.configuration("matchConditions: [{name: a, expression: 'true'}]")
+    let objects = Self.configuration("policy", "matchConditions: [{name: a, expression: 'true'}]")
     #expect(try findings(objects).isEmpty)
     #expect(try run(objects, "check").stdout.contains("webhook policy may block leader lease"))
   }
@@ -123,7 +123,7 @@ import Testing
   }
 
   @Test func `an invalid policy is a located problem`() throws {
-    let result = try run(Self.configuration("failurePolicy: Closed"), "check")
+    let result = try run(Self.configuration("policy", "failurePolicy: Closed"), "check")
     let text = result.stdout + result.stderr
     #expect(
       text.contains("failurePolicy must be Fail or Ignore") && text.contains("policy.yaml:10"))

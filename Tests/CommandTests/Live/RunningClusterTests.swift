@@ -171,7 +171,9 @@ import Testing
     for line in asked {
       #expect(line.contains("--context=prod"), "\(line)")
       #expect(line.contains(" get "), "\(line)")
-      #expect(line.contains("--selector") || line.contains("kubeadm-config"), "\(line)")
+      #expect(
+        ["--selector", "kubeadm-config", "webhookconfigurations"].contains(where: line.contains),
+        "\(line)")
     }
   }
 
