@@ -89,7 +89,7 @@ import Testing
     let worse = try Haplan.shell(commit, [], cwd: folder.url)
     #expect(worse.status == 1)
     let words = worse.stderr.split(whereSeparator: \.isWhitespace).joined(separator: " ")
-    #expect(words.contains("zones that may fail"), "\(worse.stderr)")
+    #expect(words.contains("zones that can be lost"), "\(worse.stderr)")
     try folder.write("c.yaml", "# words\n" + DiffTests.before)
     #expect(try Haplan.shell(commit, [], cwd: folder.url).status == 0)
   }
@@ -121,7 +121,7 @@ import Testing
     #expect(worse.status == 1)
     // git forwards a hook's output to standard error.
     let words = worse.stderr.split(whereSeparator: \.isWhitespace).joined(separator: " ")
-    #expect(words.contains("zones that may fail"), "\(worse.stderr)")
+    #expect(words.contains("zones that can be lost"), "\(worse.stderr)")
     try folder.write("c.yaml", "# words\n" + DiffTests.before)
     #expect(try Haplan.shell(commit, [], cwd: folder.url).status == 0)
   }
