@@ -29,7 +29,7 @@ struct CertificateExpiring: Rule {
       containers:
         - name: kube-apiserver
           image: registry.k8s.io/kube-apiserver:v1.29.2
-          command: [kube-apiserver, "--etcd-servers=https://127.0.0.1:2379"]
+          command: [kube-apiserver, "--etcd-servers=http://127.0.0.1:2379"]
     status:
       conditions: [{type: Ready, status: "True", lastTransitionTime: "2025-02-20T10:00:00Z"}]
       containerStatuses:

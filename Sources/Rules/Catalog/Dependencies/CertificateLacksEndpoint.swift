@@ -22,8 +22,8 @@ struct CertificateLacksEndpoint: Rule {
     ])
 
   private static func unit(_ path: String) -> String {
-    "[Service]\nExecStart=/usr/bin/kube-apiserver --etcd-servers=https://127.0.0.1:2379 "
-      + "--tls-cert-file=\(path)\n"
+    "[Service]\nExecStart=/usr/bin/kube-apiserver --etcd-servers=http://127.0.0.1:2379 "
+      + "--tls-private-key-file=/etc/pki/api.key --tls-cert-file=\(path)\n"
   }
 
   private static func beside(_ host: String) -> [String: String] {
