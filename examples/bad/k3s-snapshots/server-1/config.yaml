@@ -1,0 +1,3 @@
+cluster-init: true
+tls-san: [k3s.example]
+etcd-snapshot-schedule-cron: "0 2 * * 1-5"
