@@ -5,10 +5,10 @@ struct CIJob {
   /// The default for `HAPLAN_RELEASE`; without it, the user must set that variable.
   let release: ReleaseAddress?
 
-  /// Where the variable is set on GitHub.
+  /// The name and location of the setting on GitHub.
   static let gitHubSetting =
     "the repository variable HAPLAN_RELEASE (Settings > Secrets and variables > Actions)"
-  /// Where the variable is set on GitLab.
+  /// The name and location of the setting on GitLab.
   static let gitLabSetting = "the CI/CD variable HAPLAN_RELEASE (Settings > CI/CD > Variables)"
   /// The value that the variable needs.
   static var value: String {

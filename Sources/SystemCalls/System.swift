@@ -93,7 +93,7 @@ package enum System {
       guard bytes.count <= limit else {
         throw Failure(message: "is larger than \(limit >> 20) MiB")
       }
-      // A regular file that has reached its reported size needs no further read.
+      // A regular file that has reached its reported size is complete.
       if expected > 0, bytes.count == expected { return bytes }
       chunk = expected > 0 ? 4096 : 65_536
     }

@@ -15,6 +15,7 @@ public struct Certificate: Sendable {
     /// The certificate that kube-apiserver creates in memory at startup.
     case loopback
 
+    /// Whether the certificate is a certificate authority.
     public var isAuthority: Bool { self == .ca || self == .etcdCA }
 
     /// The components on the same machine that fail once the certificate has expired.

@@ -104,7 +104,7 @@ struct ClusterFigures {
         value: rank, meaning: .moreIsBetter)
     ]
     figures += assessment.tolerance(of: service).map { row in
-      // If no failures of this type can take the service down, more of the type are no improvement.
+      // If failures of this type can never take the service down, their count does not matter.
       let isAny = row.figures.map { $0.weakestCut == nil } ?? false
       let number = row.figures.map { isAny ? "any" : String($0.guaranteed) }
       return Figure(
