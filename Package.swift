@@ -118,7 +118,8 @@ let package = Package(
     tests(
       of: "HaplanKit",
       [
-        "Discovery", "Planning", "Reporting", "Rules", "FaultTolerance", "Folding", "ClusterModel",
+        "Discovery", "Settings", "Planning", "Reporting", "Rules", "FaultTolerance", "Folding",
+        "ClusterModel",
         "Syntax",
       ], exclude: ["Answers/cases"]),
     tests(

@@ -2,6 +2,7 @@ import Discovery
 import Foundation
 import Reporting
 import Rules
+import Settings
 import Syntax
 import Testing
 

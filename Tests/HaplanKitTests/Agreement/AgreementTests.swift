@@ -4,6 +4,7 @@ import FaultTolerance
 import Foundation
 import Reporting
 import Rules
+import Settings
 import Syntax
 import Testing
 

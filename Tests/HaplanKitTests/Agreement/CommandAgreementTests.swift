@@ -4,6 +4,7 @@ import Foundation
 import Planning
 import Reporting
 import Rules
+import Settings
 import Testing
 
 @testable import HaplanKit

@@ -1,5 +1,6 @@
 import ClusterModel
 import Discovery
+import Settings
 import Syntax
 
 @testable import HaplanKit
