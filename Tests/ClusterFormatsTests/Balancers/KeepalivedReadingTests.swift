@@ -258,9 +258,14 @@ enum KeepalivedFixtures {
     let text = FlagEditingTests.apply(edits, to: read.file)
     #expect(text == KeepalivedFixtures.lvs.replacing(item.before, with: item.after))
     #expect(text != KeepalivedFixtures.lvs)
-    if Peer.keepalived.isHere {
-      let verdict = try Peer.keepalived.judge(text)
-      #expect(verdict.accepts, "\(verdict.output)")
-    }
+  }
+
+  @Test(
+    .enabled(if: Peer.keepalived.isHere, "keepalived is not installed"), arguments: edits.indices)
+  func `keepalived accepts the edited real servers`(_ index: Int) throws {
+    let item = Self.edits[index]
+    let text = KeepalivedFixtures.lvs.replacing(item.before, with: item.after)
+    let verdict = try Peer.keepalived.judge(text)
+    #expect(verdict.accepts, "\(verdict.output)")
   }
 }

@@ -150,7 +150,9 @@ import Testing
   }
 
   /// A letter is taken out of each word in turn: whatever is called unknown, the program does not know.
-  @Test(arguments: samples.filter(\.peer.isHere))
+  @Test(
+    .enabled(if: Peer.hasLoadBalancers, "haproxy, nginx or keepalived is not installed"),
+    arguments: samples)
   func `the program knows none of them`(_ sample: Sample) throws {
     #expect(try sample.peer.judge(sample.text).accepts)
     let lines = sample.text.split(separator: "\n", omittingEmptySubsequences: false)

@@ -85,8 +85,13 @@ import Testing
     try #require(mistake.text != mistake.sample.text)
     let problems = Rendering(mistake.text, path: mistake.sample.path).result.problems
     #expect(!problems.isEmpty)
+  }
+
+  @Test(
+    .enabled(if: Peer.hasLoadBalancers, "haproxy, nginx or keepalived is not installed"),
+    arguments: refused)
+  func `the real program rejects the same mistakes`(_ mistake: Mistake) throws {
     let peer = mistake.sample.peer
-    guard peer.isHere else { return }
     let answer = try peer.judge(mistake.text)
     // keepalived goes on without what it does not understand, and says so.
     #expect(!answer.accepts || peer.name == "keepalived" && !answer.output.isEmpty)
@@ -124,7 +129,12 @@ import Testing
   @Test(arguments: taken) func `what the program takes is no problem`(_ form: Mistake) throws {
     let result = Rendering(form.text, path: form.sample.path).result
     #expect(result.problems.isEmpty, "\(result.problems.map(\.message))")
-    guard form.sample.peer.isHere else { return }
+  }
+
+  @Test(
+    .enabled(if: Peer.hasLoadBalancers, "haproxy, nginx or keepalived is not installed"),
+    arguments: taken)
+  func `the real program accepts the same variations`(_ form: Mistake) throws {
     #expect(try form.sample.peer.judge(form.text).accepts)
   }
 }

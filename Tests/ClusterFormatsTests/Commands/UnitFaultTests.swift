@@ -39,14 +39,23 @@ import Testing
     let text = Self.unit.replacing(change[0], with: change[1], maxReplacements: 1)
     try #require(text != Self.unit)
     #expect(Self.isSaid(text))
-    guard Peer.systemd.isHere else { return }
+  }
+
+  @Test(
+    .enabled(if: Peer.systemd.isHere, "systemd-analyze is not installed"),
+    arguments: refused.map { [$0, $1] })
+  func `systemd reports the same mistakes`(_ change: [String]) throws {
+    let text = Self.unit.replacing(change[0], with: change[1], maxReplacements: 1)
     let answer = try Peer.systemd.judge(text)
     #expect(!answer.accepts, "\(answer.output)")
   }
 
   @Test func `a right unit has no problem`() throws {
     #expect(!Self.isSaid(Self.unit))
-    guard Peer.systemd.isHere else { return }
+  }
+
+  @Test(.enabled(if: Peer.systemd.isHere, "systemd-analyze is not installed"))
+  func `systemd accepts the valid unit`() throws {
     let answer = try Peer.systemd.judge(Self.unit)
     #expect(answer.accepts, "\(answer.output)")
   }

@@ -49,6 +49,9 @@ struct Peer: Sendable {
     (try? FileManager.default.contentsOfDirectory(
       atPath: "/sys/class/net"))?.sorted().first { $0.hasPrefix("e") }
 
+  /// Whether haproxy, nginx and keepalived are all installed.
+  static var hasLoadBalancers: Bool { [haproxy, nginx, keepalived].allSatisfy(\.isHere) }
+
   var isHere: Bool {
     FileManager.default.isExecutableFile(atPath: path)
       && needs.allSatisfy { FileManager.default.fileExists(atPath: $0) }

@@ -27,12 +27,6 @@ import Testing
     }
   }
 
-  @Test func `etcd and etcdctl are here`() {
-    if !Self.isPossible {
-      print("SKIPPED: migrations are not replayed: etcd or etcdctl is missing")
-    }
-  }
-
   @Test(.enabled(if: isPossible, "etcd or etcdctl is not on this machine"), arguments: cases)
   func `every step succeeds, and no write is lost`(_ item: Case) throws {
     let folder = try Folder()
