@@ -9,7 +9,7 @@ import Testing
     "awk -F', ' -v key=\"$1\" '{ if ($3 == key) print $1 }' members | grep -v \\# | sort -u",
   ]
 
-  /// A backslash before a line break is nothing to a shell.
+  /// A shell ignores a backslash followed by a line break.
   @Test(arguments: commands, [20, 40, 60, 79]) func `says the same`(_ command: String, _ width: Int)
   {
     let lines = FoldedCommand.lines(command, width: width)
@@ -35,7 +35,7 @@ import Testing
     #expect(FoldedCommand.lines("# one two three", width: 10) == ["# one two", "# three"])
   }
 
-  /// What a shell could read otherwise then.
+  /// Wrapping would change the meaning of these commands.
   @Test(arguments: [
     "cat <<END more words follow", "echo 'open words follow", "echo two  blanks here",
   ])

@@ -10,7 +10,7 @@ import Testing
 
 @Suite("Migrations agree with a search through every state")
 struct MigrationPropertyTests {
-  /// A tenth, unless all are asked for.
+  /// A tenth of the cases, unless the long tests are enabled.
   static let count = getenv("HAPLAN_LONG_TESTS") == nil ? 60 : 1500
 
   static let named: [(title: String, problem: MigrationProblem)] = [
@@ -42,7 +42,7 @@ struct MigrationPropertyTests {
       let problem = Self.problem(&generator)
       if agree(problem) { possible += 1 }
     }
-    // They are worth asking: some can be done, some cannot.
+    // The sample must include both possible and impossible migrations.
     #expect(possible > Self.count / 4 && possible < Self.count)
   }
 

@@ -1,9 +1,9 @@
 @testable import Migrating
 
-/// Migrations for tests, made in one line.
+/// Shorthand constructors for test migrations.
 enum MigrationSamples {
-  /// Members by name: `e1` stays, `-e1` goes, `+e1` comes, `!e1` is dead and goes, `*e1` is dead and
-  /// comes back anew; `e1@a` stands in zone a.
+  /// Members are written by name: `e1` stays, `-e1` is removed, `+e1` is added, `!e1` is dead and
+  /// removed, `*e1` is dead and re-created, and `e1@a` is in zone a.
   static func members(_ text: String) -> [MigrationProblem.Member] {
     text.split(separator: " ").map { word in
       let parts = word.split(separator: "@")
@@ -17,7 +17,7 @@ enum MigrationSamples {
     }
   }
 
-  /// An API server beside each of these members, which lists that one.
+  /// Gives each of these members an API server that lists only that member.
   static func local(
     _ members: [MigrationProblem.Member], _ indices: Range<Int>
   ) -> [MigrationProblem.Server] {
@@ -46,7 +46,7 @@ enum MigrationSamples {
         + (count > 0 ? all(members, count) : []))
   }
 
-  /// From members on three control-plane nodes to three of their own; the API servers stay.
+  /// A move from three stacked members to three external ones, with the API servers unchanged.
   static let stackedToExternal = MigrationProblem(
     members: members("-e1 -e2 -e3 +x1 +x2 +x3"),
     servers: (0..<3).map { .init(name: "m\($0 + 1)", before: [$0], after: [3, 4, 5]) })

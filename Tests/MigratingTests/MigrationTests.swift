@@ -2,7 +2,7 @@ import Testing
 
 @testable import Migrating
 
-/// The orders that operators know, counted by hand.
+/// Well-known migration orders, worked out by hand.
 @Suite struct MigrationTests {
   private func words(_ problem: MigrationProblem) -> String {
     MigrationSamples.words(Migration(problem)).joined(separator: " ")
@@ -16,7 +16,7 @@ import Testing
     #expect(migration.lowestMargin == 0)
   }
 
-  /// Nobody lists a member before it votes.
+  /// No API server lists a member before it votes.
   @Test func `API servers follow the members`() {
     #expect(
       words(MigrationSamples.problem("e1 e2 e3 +e4 +e5", listing: 2))
@@ -47,7 +47,7 @@ import Testing
     #expect(migration.lowestMargin == 1)
   }
 
-  /// The zone that has one member gets the next, so that any zone may fall throughout.
+  /// The zone with one member gets the next one, so that any zone can fail throughout.
   @Test func `five to seven over three zones keeps a zone to lose`() {
     let migration = Migration(
       MigrationSamples.problem("e1@a e2@a e3@b e4@b e5@c +e6@a +e7@c"))
@@ -108,7 +108,7 @@ import Testing
     #expect(Migration(MigrationSamples.problem("e1 e2 e3")).steps.isEmpty)
   }
 
-  /// What is as large as anybody has it is answered whole.
+  /// The largest realistic migration is searched exhaustively.
   @Test func `seven members replaced by seven over three zones`() {
     let zones = ["a", "b", "c"]
     let old = (1...7).map { "-e\($0)@\(zones[$0 % 3])" }
@@ -121,7 +121,7 @@ import Testing
     #expect(migration.steps.count == 7 * 3 + 5)
   }
 
-  /// Beyond the budget the answer is a safe order all the same, and says that it may not be the best.
+  /// Beyond the budget, the order is still safe but is not reported as optimal.
   @Test func `what is larger is answered within the budget`() {
     let old = (1...9).map { "-e\($0)@o\($0)" }
     let new = (10...18).map { "+e\($0)@n\($0)" }
@@ -134,6 +134,6 @@ import Testing
 }
 
 extension Migration {
-  /// The lowest margin of all states; below zero where etcd has no quorum to begin with.
+  /// The lowest margin of all states, which is negative if etcd starts without quorum.
   var lowestMargin: Int { ([start] + steps.map(\.after)).map(tolerates).min() ?? 0 }
 }

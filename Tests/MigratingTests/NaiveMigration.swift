@@ -1,16 +1,16 @@
 @testable import Migrating
 
-/// Another way to the same answer: breadth-first through every state that etcd allows, also through
-/// detours, for each lowest margin in turn.
+/// A reference implementation. For each minimum margin, it searches breadth-first through every
+/// state that etcd allows, including detours.
 struct NaiveMigration {
   let problem: MigrationProblem
 
-  /// A member is one of these; `fresh` ones were added on the way, and answer.
+  /// The state of a member. A `fresh` one was added during the migration and is up.
   enum Member: UInt8 {
     case absent, learner, voter, freshLearner, freshVoter
   }
 
-  /// An API server is not there, or lists what it did before, what it does after, or all of both.
+  /// The state of an API server: absent, or listing its old members, its new members or both.
   enum Server: UInt8 {
     case absent, before, after, both
   }
@@ -20,7 +20,8 @@ struct NaiveMigration {
     var servers: [Server]
   }
 
-  /// The greatest lowest margin, and the fewest steps with it; `nil` where it cannot be done.
+  /// Returns the highest minimum margin and the fewest steps that achieve it, or `nil` if there is
+  /// no order.
   func best() -> (margin: Int, steps: Int)? {
     let start = State(
       members: problem.members.map { member in
@@ -116,7 +117,7 @@ struct NaiveMigration {
       state.members[$0] == .voter || state.members[$0] == .freshVoter
     }
     guard !voters.isEmpty else { return -1 }
-    // More than half of the voters must be there.
+    // More than half of the voting members must be up.
     var failed = 0
     let there = voters.count { answers($0, state) }
     guard 2 * there > voters.count else { return -1 }

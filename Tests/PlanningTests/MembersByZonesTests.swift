@@ -4,11 +4,11 @@ import Testing
 
 @testable import Planning
 
-/// How much members spread over zones survive, by losing every set of zones and of members one by one,
-/// against the planner.
+/// Compares the planner with a brute-force enumeration of zone and member failures.
 @Suite("Members by zones, against losing every set of them")
 struct MembersByZonesTests {
-  /// Whether members that are so many in each zone keep a majority whatever zones and members fall.
+  /// Returns whether the given members per zone keep quorum after any such zone and member
+  /// failures.
   private static func survives(_ spread: [Int], zones: Int, members: Int) -> Bool {
     let total = spread.reduce(0, +)
     var owners: [Int] = []
@@ -28,7 +28,7 @@ struct MembersByZonesTests {
     return subsets(rest, size - 1).map { $0.union([first]) } + subsets(rest, size)
   }
 
-  /// Every spread over the zones, the fuller zones first.
+  /// Returns every distribution over the zones, with fuller zones first.
   private static func spreads(_ members: Int, _ zones: Int, most: Int = .max) -> [[Int]] {
     guard zones > 1 else { return members <= most ? [[members]] : [] }
     return (0...min(members, most)).reversed().flatMap { first in
@@ -85,8 +85,9 @@ struct MembersByZonesTests {
     }
   }
 
-  /// Rows of 1 to 9 members, columns of 1 to 5 zones: the zones that the best spread may lose, and
-  /// the further members after one zone (the published table; by hand for two zones and less).
+  /// Rows are 1 to 9 members and columns are 1 to 5 zones. Each cell has the zones that the best
+  /// spread can lose, and the additional members it can lose after one zone. The values are from
+  /// the published table, or computed by hand for up to two zones.
   static let tolerated: [[(zones: Int, further: Int)]] = [
     [(0, 0), (0, 0), (0, 0), (0, 0), (0, 0)], [(0, 0), (0, 0), (1, 0), (1, 0), (1, 0)],
     [(0, 0), (0, 0), (1, 0), (1, 0), (2, 1)], [(0, 0), (0, 0), (1, 0), (1, 1), (1, 1)],

@@ -6,8 +6,8 @@ import Syntax
 
 @testable import Planning
 
-/// The planner as simply as it can be said: every placement within the limits, no symmetry, every set
-/// of failures one by one, unavailability by the decision diagram of the cluster's spec.
+/// A brute-force reference planner. It tries every placement and every failure set, and computes
+/// unavailability from the decision diagram of the cluster's spec.
 struct NaivePlanner {
   let request: PlanRequest
 
@@ -43,7 +43,7 @@ struct NaivePlanner {
     return best
   }
 
-  /// The fewest machines moved, added or removed from what stands there; `nil` where nothing keeps it.
+  /// Returns the fewest machines to move, add or remove, or `nil` if the request is infeasible.
   func fewestChanges(from present: [ZoneLoad]) -> Int? {
     var fewest: Int?
     forEachPlacement { zones in
@@ -93,7 +93,7 @@ struct NaivePlanner {
       (request.balancers.atLeast...request.balancers.atMost).contains(whole.balancers)
     else { return false }
     if request.balancers.perZone == nil {
-      // As evenly as it goes: no zone has two more than another.
+      // Spread evenly: no zone has two more than another.
       let counts = zip(zones, request.zones).filter { !$1.isWitness }.map(\.0.balancers)
       if (counts.max() ?? 0) - (counts.min() ?? 0) > 1 { return false }
     }
@@ -161,7 +161,7 @@ struct NaivePlanner {
     return true
   }
 
-  /// Every set of so many, or of all where there are fewer.
+  /// Returns every subset of the given size, or the whole set if it is smaller.
   private func subsets(_ items: [Int], _ size: Int) -> [Set<Int>] {
     guard size > 0, let first = items.first else { return [[]] }
     if size >= items.count { return [Set(items)] }
@@ -171,7 +171,7 @@ struct NaivePlanner {
 
   // MARK: Unavailability
 
-  /// By a spec written here, and the engine that reads it.
+  /// Writes a spec for the placement and evaluates it with the fault-tolerance engine.
   private func unavailability(_ placement: Placement) -> Double {
     var nodes: [String] = []
     var members: [String] = []

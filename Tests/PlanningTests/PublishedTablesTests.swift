@@ -7,8 +7,8 @@ import Testing
 /// Figures that were computed elsewhere, by exhaustive search and by hand.
 @Suite("Plans meet the published tables")
 struct PublishedTablesTests {
-  /// The fewest members, by zones, that survive so many zones together with so many nodes; `nil`:
-  /// impossible.
+  /// For each number of zones, the fewest members that survive the given zone plus node failures,
+  /// or `nil` if that is impossible.
   static let fewest: [(zones: Int, fallen: Int, nodes: Int, members: Int?)] = [
     (1, 1, 0, nil), (2, 1, 0, nil), (2, 1, 1, nil), (2, 2, 0, nil),
     (3, 1, 0, 3), (3, 1, 1, 9), (3, 1, 2, 15), (3, 1, 3, 21), (3, 2, 0, nil), (3, 2, 1, nil),

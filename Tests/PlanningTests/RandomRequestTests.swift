@@ -12,7 +12,7 @@ import Testing
 
 @Suite("Plans agree with an exhaustive search")
 struct RandomRequestTests {
-  /// A tenth of the requests, unless all are asked for.
+  /// A tenth of the requests, unless the long tests are enabled.
   static let count = getenv("HAPLAN_LONG_TESTS") == nil ? 40 : 400
 
   @Test("in cost, machines and unavailability")
@@ -31,7 +31,7 @@ struct RandomRequestTests {
         feasible += 1
       }
     }
-    // The requests are worth asking: some can be kept, some cannot.
+    // The sample must include both feasible and infeasible requests.
     #expect(feasible > Self.count / 4 && feasible < Self.count)
   }
 

@@ -3,7 +3,7 @@ import Syntax
 
 @testable import Planning
 
-/// Requests for tests, made in one line.
+/// Shorthand constructors for test requests.
 enum Sample {
   static let place = Span(FileID(0), 0, 0)
 
@@ -22,7 +22,7 @@ enum Sample {
     return request
   }
 
-  /// What the published models of three zones assume: fractions of time.
+  /// The unavailabilities that the published three-zone models assume.
   static let assumptions = Assumptions(
     classes: [
       "node": .init(unavailability: 0.004, repairHours: nil),

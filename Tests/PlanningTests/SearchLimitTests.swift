@@ -28,8 +28,8 @@ struct SearchLimitTests {
     #expect(plan.best == wider.best && plan.considered == wider.considered)
   }
 
-  /// With every limit: nothing, or a placement that keeps the request, no cheaper than the best and no
-  /// cheaper than the bound; the more steps, the better.
+  /// At any step limit, a result satisfies the request and costs no less than the optimum or the
+  /// bound. More steps never make it worse.
   @Test("the best so far, and the most by which it may be too dear")
   func lowered() throws {
     let best = try #require(Plan(Self.request).best)
@@ -59,12 +59,12 @@ struct SearchLimitTests {
     #expect(unproven >= 3)
   }
 
-  /// Without a placement under a lower bound there is still the simple one.
+  /// If the relaxed search does not finish, the simple bound still applies.
   @Test("the bound holds where nothing but prices is known")
   func simpleBound() throws {
     let best = try #require(Plan(Self.request).best)
     let least = CostBound.least(Self.request, 1)
-    // Three members and one balancer at the lowest price.
+    // Three etcd members and one load balancer at the lowest price.
     #expect(least == PlanCost(millionths: 4_000_000))
     #expect(least <= best.cost)
   }

@@ -1,13 +1,12 @@
 import Reliability
 
-/// Every answer about one expression by trying all sets of its free events. A set is an integer
-/// with the bit of each of its events.
+/// Analyzes an expression by enumerating all sets of its free events, represented as bit sets.
 struct BruteForce {
-  /// The free events, in the order that the diagram gets.
+  /// The free events, in the diagram's order.
   let order: [Int]
-  /// All sets of free events that bring it down.
+  /// The sets of free events that cause an outage.
   let cuts: [Int]
-  /// All sets of free events that do not.
+  /// The sets of free events that do not cause an outage.
   let survived: [Int]
 
   init(_ expression: Expression, order: [Int], failed: Set<Int>) {
@@ -19,7 +18,7 @@ struct BruteForce {
     survived = sets.filter { !expression.holds($0 | fixed) }
   }
 
-  /// A coherent cut is minimal when no event can be taken out of it.
+  /// A cut of a coherent formula is minimal if no single event can be removed from it.
   var minimal: [Int] {
     let all = Set(cuts)
     return cuts.filter { cut in
@@ -33,7 +32,7 @@ struct BruteForce {
     }
   }
 
-  /// The probability of the sets of other events that bring it down with this event alone.
+  /// Returns the probability of the states in which this event decides the outcome.
   func birnbaum(of event: Int, _ p: [Double]) -> Double {
     let all = Set(cuts)
     return cuts.reduce(0) { sum, cut in
@@ -53,7 +52,7 @@ struct BruteForce {
     ranking.filter { mask >> $0 & 1 == 1 }
   }
 
-  /// By size, then event by event in the order of `ranking`.
+  /// Sorts by size, then lexicographically by `ranking`.
   static func sorted(_ masks: [Int], by ranking: [Int]) -> [[Int]] {
     let places = masks.map { mask in ranking.indices.filter { mask >> ranking[$0] & 1 == 1 } }
     let inOrder = places.sorted { left, right in

@@ -33,8 +33,8 @@ indirect enum Expression {
     parts.map { $0.formula(in: &model) }
   }
 
-  /// A random one over the events `0..<events`; now and then with constants, repeated parts and
-  /// thresholds out of range.
+  /// Returns a random formula over `0..<events`, sometimes with constants, repeated parts and
+  /// out-of-range thresholds.
   static func random(events: Int, depth: Int, using random: inout SeededGenerator) -> Expression {
     let kind = Int.random(in: 0..<20, using: &random)
     if depth == 0 || (depth == 1 && kind < 12) {

@@ -43,7 +43,8 @@ struct LimitTests {
     #expect(try cutSets.smallest(limit: 20).isEmpty)
   }
 
-  /// More events than one word has cases: each of 200 alone, or any 2 of 200, or all with one.
+  /// Uses more events than fit in one word: any 1 of 200, any 2 of 200, and gates that share an
+  /// event.
   @Test func singleCausesAmongMany() {
     var model = FailureModel()
     let events = (0..<200).map { model.event($0) }
@@ -51,7 +52,7 @@ struct LimitTests {
     #expect(model.singleCauses(of: any) == Set(0..<200))
     let two = model.atLeast(2, of: events)
     #expect(model.singleCauses(of: two).isEmpty)
-    // 130 takes four of the five parts along.
+    // Event 130 fails four of the five parts.
     let parts = (0..<5).map { model.any(of: $0 < 4 ? [events[$0], events[130]] : [events[$0]]) }
     let four = model.atLeast(4, of: parts)
     #expect(model.singleCauses(of: four) == [130])
@@ -85,7 +86,7 @@ struct LimitTests {
     #expect(diagram.firstSmallestCut(inOrder: [2]) == [2])
   }
 
-  /// 25 of 50 pairs: the pairs' halves lie far apart in this order, so that the diagram must
+  /// 25 of 50 pairs. The halves of each pair are far apart in the order, so the diagram must
   /// remember every first half.
   @Test func aDiagramThatOutgrowsItsBudgetSaysSo() {
     var model = FailureModel()

@@ -3,14 +3,14 @@ import Reliability
 import Testing
 
 struct MajorityTests {
-  /// Every size where HAPLAN_LONG_TESTS is set.
+  /// The sizes to test, which are all sizes if HAPLAN_LONG_TESTS is set.
   static let isLong = ProcessInfo.processInfo.environment["HAPLAN_LONG_TESTS"] != nil
 
-  /// Quorum lost among `voters` independent ones.
+  /// Models the loss of quorum among `voters` independent members.
   private func quorumLost(voters: Int) throws -> DecisionDiagram {
     var model = FailureModel()
     let events = (0..<voters).map { model.event($0) }
-    // Lost when not more than half are left.
+    // Quorum is lost if at most half remain.
     let root = model.atLeast(voters - voters / 2, of: events)
     return try DecisionDiagram(model, root: root, order: Array(0..<voters))
   }
@@ -42,8 +42,9 @@ struct MajorityTests {
     #expect(first[1] == Array(reversed.prefix(50)) + [49])
   }
 
-  /// Σ C(n, k) p^k (1 − p)^(n − k), with the term's ratio from one k to the next: positive terms
-  /// alone, each good to n roundings. The event matters when just enough of the others are down.
+  /// Computes Σ C(n, k) p^k (1 − p)^(n − k) from the ratio of consecutive terms. All terms are
+  /// positive and accurate to n roundings. An event is critical if just enough of the others are
+  /// down.
   @Test(arguments: Array(1...9) + Array(stride(from: 11, through: 201, by: 2)), [0.004, 0.2])
   func probabilityOfALostQuorumIsTheBinomialTail(voters: Int, p: Double) throws {
     let least = voters - voters / 2
@@ -60,7 +61,7 @@ struct MajorityTests {
     }
   }
 
-  /// By k, the probability that k of n have failed.
+  /// Returns the probability that k of n have failed, indexed by k.
   private static func binomial(_ n: Int, _ p: Double) -> [Double] {
     var term = 1.0
     for _ in 0..<n { term *= 1 - p }
@@ -70,7 +71,7 @@ struct MajorityTests {
     }
   }
 
-  /// In decimals, as rational arithmetic gives them.
+  /// The expected values come from exact rational arithmetic.
   @Test func largeQuorumsInRationals() throws {
     let tenth = try quorumLost(voters: 101).probability(of: Array(repeating: 0.1, count: 101))
     #expect(abs(tenth - 1.15229699436526478e-24) <= 1e-12 * tenth)

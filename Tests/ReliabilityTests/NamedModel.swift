@@ -1,7 +1,7 @@
 import Reliability
 
-/// A model whose events have names, in the order of their first mention, and probabilities by the
-/// kind of element that a name begins with.
+/// A model with named events, numbered in order of first use. A name's prefix selects its
+/// probability.
 struct NamedModel {
   private(set) var model = FailureModel()
   private(set) var names: [String] = []
@@ -30,7 +30,7 @@ struct NamedModel {
     try DecisionDiagram(model, root: root, order: Array(names.indices))
   }
 
-  /// Per event; what the reference figures were worked out with.
+  /// The probability of each event, as used for the reference values.
   var probabilities: [Double] {
     let byKind = [
       "zone": 0.0005, "node": 0.004, "enode": 0.004, "mnode": 0.004, "etcd": 0.001, "api": 0.002,

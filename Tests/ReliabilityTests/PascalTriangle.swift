@@ -1,4 +1,4 @@
-/// Binomial coefficients by addition alone, as decimal digits, the least one first.
+/// Binomial coefficients computed by addition, as decimal digits with the least significant first.
 struct PascalTriangle {
   private var row: [[Int]] = [[1]]
 

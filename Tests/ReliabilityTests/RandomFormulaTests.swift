@@ -1,10 +1,10 @@
 import Reliability
 import Testing
 
-/// Every function against trying all sets, over 2,400 random coherent formulas of at most ten
-/// events, of which some are fixed.
+/// Compares every query with brute force on 2,400 random coherent formulas of up to ten events,
+/// some of which are fixed.
 struct RandomFormulaTests {
-  /// One random formula, its diagram and the truth about it.
+  /// A random formula with its diagram and brute-force results.
   struct Case {
     let model: FailureModel
     let root: Formula
@@ -57,7 +57,7 @@ struct RandomFormulaTests {
     #expect(counts.count { $0 >= 8 } >= 400)
   }
 
-  /// The last minimal cut brings it down, and no part of it does.
+  /// Checks that the last minimal cut causes an outage and no proper subset does.
   private func checkEvaluation(_ it: Case, _ seed: Int) {
     guard let cut = it.truth.minimal.last else { return }
     let failed = it.failed.union(BruteForce.events(of: cut, by: it.ranking))

@@ -1,8 +1,8 @@
 import Reliability
 import Testing
 
-/// Figures that were worked out outside this project: rational arithmetic over all sets of
-/// failures, agreeing with SCRAM 0.16.2 to the six digits that it prints.
+/// Compares with values computed independently by rational arithmetic over all failure sets. They
+/// agree with SCRAM 0.16.2 to the six digits that it prints.
 struct ReferenceModelTests {
   struct Known: Sendable, CustomTestStringConvertible {
     let testDescription: String
@@ -70,8 +70,8 @@ struct ReferenceModelTests {
     #expect(lines.joined(separator: "|") == expected)
   }
 
-  /// Two balancers stand in zones a and c, so that one of these zones and the rack or the machine
-  /// of the other balancer are too many together, while any zone alone is survived.
+  /// The load balancers run in zones a and c. The cluster survives any one zone, but not one of
+  /// those zones plus the other load balancer's rack or machine.
   @Test func aZoneAndOneMoreElementAreTooMany() throws {
     let (model, isDown) = ReferenceModels.fleet()
     let diagram = try model.diagram(isDown)

@@ -1,11 +1,11 @@
 import Reliability
 
-/// Control planes for which exact figures are known. Each is down when the etcd quorum is lost,
-/// every API server is unusable, or every load balancer is down.
+/// Control planes with known exact results. Each is down if etcd loses quorum, every API server is
+/// unusable, or every load balancer is down.
 enum ReferenceModels {
   typealias System = (model: NamedModel, isDown: Formula)
 
-  /// Three machines with etcd and API server in these zones, nothing else can fail.
+  /// Three stacked machines in the given zones. Nothing else can fail.
   static func simple(zones: [String]) -> System {
     var model = NamedModel()
     let nodes = zones.indices.map { model.any("zone-\(zones[$0])", "node-\($0 + 1)") }
@@ -15,8 +15,8 @@ enum ReferenceModels {
     return (model, isDown)
   }
 
-  /// Three machines in three zones, each API server needs its own etcd; load balancers stand in
-  /// the given zones, or outside them all.
+  /// Three machines in three zones, where each API server needs its local etcd member. The load
+  /// balancers run in the given zones, or outside all zones.
   static func local(balancerZones: [String?]) -> System {
     var model = NamedModel()
     var members: [Formula] = []
@@ -53,9 +53,10 @@ enum ReferenceModels {
     return (model, isDown)
   }
 
-  /// Nine machines with etcd and nine with API servers, 2-2-2-2-1 over five zones of three racks:
-  /// racks 1 and 2 lose power with both feeds, rack 3 with the first. Load balancers stand in rack
-  /// 1 of zones a and c. Zone by zone, so that the diagram stays small.
+  /// Nine etcd machines and nine API server machines, spread 2-2-2-2-1 over five zones of three
+  /// racks. Racks 1 and 2 lose power if both feeds fail, and rack 3 if the first does. The load
+  /// balancers run in rack 1 of zones a and c. Events are ordered by zone to keep the diagram
+  /// small.
   static func fleet() -> System {
     var model = NamedModel()
     var members: [Formula] = []

@@ -7,7 +7,7 @@ import Testing
     return IndentedCode.find(MappedText(file), besides: besides).map(\.string)
   }
 
-  /// The examples of CommonMark 4.4, lists apart.
+  /// The examples from CommonMark 4.4, except for lists.
   @Test func blocksAsCommonMarkHasThem() {
     #expect(
       blocks("    a simple\n      indented code block\n") == [

@@ -2,7 +2,7 @@ import Testing
 
 @testable import Syntax
 
-/// Which words start a shell with a script, and what the script is.
+/// Tests the detection of `sh -c` commands and their scripts.
 @Suite struct LinesShellStartTests {
   private func words(_ text: String) -> [Word] {
     let file = SourceFile(id: FileID(0), path: "x.sh", text: text)

@@ -3,7 +3,7 @@ import Testing
 
 @testable import Syntax
 
-/// What bash makes of a script: its standard output.
+/// Runs a script with bash and returns its standard output.
 private func bash(_ script: String) throws -> [UInt8] {
   let process = Process()
   process.executableURL = URL(filePath: "/bin/bash")
@@ -48,10 +48,10 @@ struct LinesShellTests {
     let command = try #require(
       ShellScript(shellSource(script)).commands.last { $0.program == "args" })
     guard command.words.allSatisfy(\.isKnown) else {
-      // A command's output is not known: nothing to compare, but it must be said.
+      // Command output cannot be compared, but it must be marked as unknown.
       return #expect(text.contains("`"))
     }
-    // What a command prints under a redirection to a file is compared nowhere else.
+    // No other test compares output that is redirected to a file.
     guard !output.isEmpty else { return #expect(command.words.count == 1) }
     #expect(
       command.words.dropFirst().map(\.text.string)
@@ -177,7 +177,7 @@ struct LinesShellTests {
 }
 
 extension String {
-  /// Without line breaks at its end: bash adds none to a last line that has none.
+  /// The text without trailing line breaks, because bash adds none to an unterminated last line.
   fileprivate var trimmingSuffix: String {
     var text = self[...]
     while text.hasSuffix("\n") { text.removeLast() }

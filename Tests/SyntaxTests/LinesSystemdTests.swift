@@ -3,7 +3,7 @@ import Testing
 
 @testable import Syntax
 
-/// systemd itself as the judge: its checker prints how it reads a unit.
+/// Compares the unit parser with systemd, whose checker prints how it parsed a unit.
 private enum Systemd {
   static let analyze = "/usr/bin/systemd-analyze"
   static let environmentGenerator =
@@ -41,7 +41,7 @@ private enum Systemd {
     return try body(folder)
   }
 
-  /// What the checker says of a unit, with its dump of what it read.
+  /// Returns the checker's output for a unit, including its dump of the parsed settings.
   static func verify(_ text: String) throws -> Output {
     try withFolder { folder in
       let unit = folder.appending(path: "probe.service")
@@ -51,10 +51,10 @@ private enum Systemd {
     }
   }
 
-  /// Undoes the quoting of systemd's output, which is made for a shell.
+  /// Removes the shell quoting from systemd's output.
   static func unquote(_ line: String) throws -> [String] {
     try withFolder { folder in
-      // systemd leaves `#` bare, which begins a comment for bash.
+      // systemd does not quote `#`, which would start a comment in bash.
       let words = line.replacing("#", with: "\u{E000}")
       let output = try run(
         "/bin/bash", ["--norc", "-c", "printf '%s\\0' \(words)"], [:], in: folder)
@@ -91,7 +91,7 @@ struct LinesSystemdTests {
     #expect(dumped.count == Self.values.count)
     #expect(entries.count == Self.values.count)
     for (line, entry) in zip(dumped, entries) {
-      // The dump shows variables before they are put in: no value is given here either.
+      // The dump shows variables unexpanded, so pass no values here either.
       let words = ExecCommand.read(entry).commands.first?.words.map(\.text.string)
       let read = words?.map { $0.replacing("$x", with: "$$x") }
       #expect(try read == Systemd.unquote(line), "\(entry.value.string)")
@@ -175,7 +175,7 @@ struct LinesSystemdTests {
       let value = try Systemd.withFolder {
         try Systemd.run("/bin/bash", ["--norc", "-c", script], [:], in: $0).standard
       }
-      // The generator prints a line break in C's way, which bash leaves as it is.
+      // The generator prints a line break as a C escape, which bash does not decode.
       #expect(
         assignment.value.string == value.replacing("\\n", with: "\n"), "\(assignment.name)")
       names.append(assignment.name)

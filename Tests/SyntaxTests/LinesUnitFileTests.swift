@@ -2,7 +2,7 @@ import Testing
 
 @testable import Syntax
 
-/// The variables of an environment file; the last of one name counts.
+/// Returns the variables of an environment file. The last assignment to a name wins.
 func values(of file: MappedText) -> [String: MappedText] {
   Dictionary(
     EnvironmentAssignment.read(file: file).map { ($0.name, $0.value) }, uniquingKeysWith: { $1 })

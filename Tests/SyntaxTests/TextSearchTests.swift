@@ -4,7 +4,7 @@ import Testing
 
 @Suite("Looking for texts, and comparing them")
 struct TextSearchTests {
-  /// Every word of two letters up to a length.
+  /// Every string over a two-letter alphabet, up to a given length.
   private static func words(upTo length: Int) -> [String] {
     var (words, last) = ([""], [""])
     for _ in 0..<length {
@@ -37,7 +37,7 @@ struct TextSearchTests {
 
   @Test("counts the slips between two words")
   func distance() {
-    /// By trying everything.
+    /// Computes the edit distance by brute force.
     func slips(_ left: Substring, _ right: Substring) -> Int {
       guard let one = left.first, let other = right.first else { return left.count + right.count }
       let (rest, others) = (left.dropFirst(), right.dropFirst())

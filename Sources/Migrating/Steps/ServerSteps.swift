@@ -115,7 +115,7 @@ extension MigrationContext {
     return backend(.removeBackend, index, before) + [step]
   }
 
-  // MARK: Balancers
+  // MARK: Load balancers
 
   /// Returns one step for all load balancers that need manual updates, or none if all of them
   /// discover their backends.

@@ -4,7 +4,7 @@ internal import Syntax
 /// note that tells the user to replace it.
 struct EmittedAddress: Hashable {
   let text: String
-  /// What a placeholder represents, such as `address of master-1`, or `nil` for a real address.
+  /// A description of the placeholder, such as `address of master-1`, or `nil` for a real address.
   let open: String?
 
   /// The form to use in a URL or before a port, with an IPv6 address in brackets.

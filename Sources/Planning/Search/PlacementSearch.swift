@@ -114,7 +114,7 @@ struct PlacementSearch {
     return zones.map { request.cost(of: failureClass, in: $0) }.min() ?? .zero
   }
 
-  // MARK: Balancers
+  // MARK: Load balancers
 
   private mutating func placeBalancers(_ loads: [ZoneLoad]) {
     guard loads.reduce(0, { $0 + $1.nodes }) <= request.mostNodes,

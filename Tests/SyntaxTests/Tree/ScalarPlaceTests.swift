@@ -2,7 +2,7 @@ import Testing
 
 @testable import Syntax
 
-/// Where the bytes of a scalar's value are written.
+/// Tests the mapping from a scalar's decoded bytes to their source spans.
 @Suite struct ScalarPlaceTests {
   @Test(arguments: [
     "a: plain text\n", "a: 'it''s  one'\n", "a: \"b \\\"c\\\" \\t\\x41\\u00e9 d\"\n",

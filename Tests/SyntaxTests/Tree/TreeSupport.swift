@@ -8,7 +8,7 @@ func source(_ text: String) -> SourceFile {
   SourceFile(id: FileID(7), path: "dir/file.yaml", text: text)
 }
 
-/// A node as compact text, independent of the source's notation: what the tree says.
+/// Returns a compact description of a node that is the same for YAML and JSON.
 func dump(_ node: DataNode?, depth: Int = 0) -> String {
   guard let node, depth < 200 else { return "nil" }
   switch node.kind {
@@ -25,7 +25,7 @@ func dump(_ node: DataNode?, depth: Int = 0) -> String {
 }
 
 extension DataNode {
-  /// The source bytes of the node's place.
+  /// The source text of the node's span.
   var source: String { tree.file.text(span) }
 }
 

@@ -135,7 +135,7 @@ import Testing
 }
 
 extension String.UTF8View {
-  /// Bytes before the first occurrence of a text.
+  /// Returns the byte offset of the first occurrence of a string.
   fileprivate func count(upTo text: String) -> Int {
     let all = Array(self)
     let part = Array(text.utf8)
