@@ -3,11 +3,11 @@ import Folding
 import Syntax
 import Testing
 
-/// What kube-apiserver 1.36 answered to `curl -k` without a certificate, by request and by who may ask;
-/// and what of it a balancer takes.
+/// Compares the health check model with the responses of kube-apiserver 1.36 to `curl -k` without a
+/// client certificate, and with HAProxy's evaluation of those responses.
 @Suite struct CheckAnswerTests {
-  /// One request, and its answers: by default, with `--anonymous-auth=false`, and with an
-  /// AuthenticationConfiguration that opens the health paths alone.
+  /// A request and its responses: by default, with `--anonymous-auth=false`, and with an
+  /// AuthenticationConfiguration that allows only the health endpoints.
   struct Request: Sendable, CustomTestStringConvertible {
     let method: String
     let path: String
@@ -41,7 +41,7 @@ import Testing
     #expect(either.contains(request.configured))
   }
 
-  /// `flags` of the API servers, what a check asks, whether haproxy had the server UP.
+  /// The API server flags, the health check request, and whether HAProxy marked the server UP.
   struct Check: Sendable, CustomTestStringConvertible {
     let flags: [String: String]
     let kind: HealthCheck.Kind
@@ -78,7 +78,7 @@ import Testing
     Check("GET /readyz", false, flags: ["authorization-mode": "AlwaysAllow"]),
     Check("GET /readyz", true, flags: ["authorization-mode": "Node,RBAC"]),
     Check("GET /readyz", nil, flags: ["authorization-mode": "ABAC"]),
-    // k3s answers some paths itself, whoever asks.
+    // k3s serves some paths itself, without authentication.
     Check("GET /ping", nil, flags: closed),
     Check("GET /readyz", nil, flags: configured), Check("HEAD /readyz", false, flags: configured),
   ]

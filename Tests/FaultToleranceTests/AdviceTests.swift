@@ -3,7 +3,7 @@ import Testing
 
 @testable import FaultTolerance
 
-/// Figures of some machines only, and the least number of members.
+/// Tests fault tolerance over a subset of machines, and the minimum number of members.
 @Suite struct AdviceTests {
   @Test func figuresAmongSomeMachines() {
     var compared = 0
@@ -32,7 +32,7 @@ import Testing
     #expect(compared > 300)
   }
 
-  /// By trying all sets of the machines that are left.
+  /// Computes the expected result by trying every set of the remaining machines.
   private static func left(
     _ sketch: Sketch, _ names: [String], _ failing: [Element], _ service: Int
   ) -> Int? {
@@ -48,7 +48,7 @@ import Testing
     return least - 1
   }
 
-  /// Schedulers that were all led to one API server need an edit, not a further machine.
+  /// Schedulers that all connect to one API server need a config change, not another machine.
   @Test func schedulersThatAskOneServer() throws {
     let assessment = Assessment(
       cluster(

@@ -4,10 +4,10 @@ import Testing
 
 @testable import FaultTolerance
 
-/// Random clusters with random assumptions: everything that is said of availability, against all
-/// sets of what can fail.
+/// Compares every availability figure with an enumeration of all failure sets, for random clusters
+/// and failure probabilities.
 @Suite struct AvailabilityTests {
-  /// All of them where HAPLAN_LONG_TESTS is set, else a tenth.
+  /// The number of clusters to check: a tenth of the full set unless HAPLAN_LONG_TESTS is set.
   static let rounds =
     ProcessInfo.processInfo.environment["HAPLAN_LONG_TESTS"] == nil ? 220 : 2_200
 

@@ -1,4 +1,4 @@
-/// What every set of failures does, service by service, by trying them all.
+/// Computes the effect of every set of failures on each service by enumeration.
 struct BruteForce {
   struct Figures: Equatable, CustomStringConvertible {
     var guaranteed: Int
@@ -12,7 +12,7 @@ struct BruteForce {
   let simulator: Simulator
   let className: String
   let elements: [String]
-  /// By service, then by set of elements as bits: whether the service works.
+  /// Whether a service is up, indexed by service and then by the bit mask of failed elements.
   private let works: [[Bool?]]
 
   init(_ sketch: Sketch, className: String, elements: [String]) {
@@ -33,10 +33,10 @@ struct BruteForce {
     elements.indices.filter { set >> $0 & 1 == 1 }.map { elements[$0] }
   }
 
-  /// `true` works, `false` down, `nil` unknown, with nothing failed.
+  /// Returns whether the service is up when nothing has failed, or `nil` if that is unknown.
   func status(of service: Int) -> Bool? { works[service][0] }
 
-  /// `nil` where the service does not work with nothing failed.
+  /// Returns the service's fault tolerance, or `nil` unless it is up when nothing has failed.
   func figures(of service: Int) -> Figures? {
     guard works[service][0] == true else { return nil }
     let works = works[service].map { $0 == true }
@@ -59,7 +59,7 @@ struct BruteForce {
       cuts: minimal.count)
   }
 
-  /// The elements that stop the service alone.
+  /// Returns the service's single points of failure.
   func singlePoints(of service: Int) -> [String] {
     elements.indices.filter { works[service][1 << $0] == false }
       .map { "\(className):\(elements[$0])" }

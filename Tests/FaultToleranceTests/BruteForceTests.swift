@@ -4,9 +4,9 @@ import Testing
 
 @testable import FaultTolerance
 
-/// Random small clusters: every figure against trying every set of failures.
+/// Compares every fault tolerance figure with brute force, for small random clusters.
 @Suite struct BruteForceTests {
-  /// Ten times as many where HAPLAN_LONG_TESTS is set.
+  /// The number of clusters to check. HAPLAN_LONG_TESTS multiplies it by ten.
   static let rounds =
     ProcessInfo.processInfo.environment["HAPLAN_LONG_TESTS"] == nil ? 1_000 : 10_000
 
@@ -35,13 +35,14 @@ import Testing
     }
   }
 
-  /// Machines that were only seen, or that somebody says are all, have the figures of stated ones.
+  /// Machines that were only observed, or are assumed to be complete, give the same figures as
+  /// declared ones.
   @Test func `seen and assumed`() {
     var count = 0
     for round in 0..<(Self.rounds / 2) {
       var random = SeededRandom(seed: UInt64(round))
       let sketch = Sketch(from: &random)
-      // Addresses of machines that are not listed would be further ones.
+      // Addresses of unlisted machines would count as additional machines.
       let isClosed =
         sketch.balancers.allSatisfy { $0.backends?.allSatisfy { $0 >= 0 } ?? true }
         && sketch.lists.allSatisfy { !$0.isEmpty }
@@ -66,7 +67,7 @@ import Testing
     #expect(count > Self.rounds / 10)
   }
 
-  /// Failures of two classes at the same time, with one node drained or not.
+  /// Covers simultaneous failures of two types, with and without a drained node.
   @Test func joinedFailures() {
     for round in 0..<(Self.rounds / 3) {
       var random = SeededRandom(seed: UInt64(round))
@@ -92,7 +93,8 @@ import Testing
     }
   }
 
-  /// Unknown is right where names are missing; then nothing may be known to stop it.
+  /// An unknown result is valid if names are missing, provided that no known failure causes an
+  /// outage.
   private func check(
     _ answer: Assessment.Survival, _ simulator: Simulator, _ sets: [Simulator], service: Int,
     _ place: String

@@ -5,9 +5,9 @@ import Folding
 import Syntax
 import Testing
 
-/// What descriptions tell about members, and who hangs on whom.
+/// Tests the etcd members and dependencies that are derived from config files.
 @Suite struct DescribedTests {
-  /// What the documents of these texts are, folded into one cluster.
+  /// Merges the documents into one cluster and assesses it.
   private func assessment(_ texts: String...) -> Assessment {
     let files = texts.enumerated().map { number, text in
       SourceFile(id: FileID(UInt32(number)), path: "\(number).yaml", text: text)
@@ -24,7 +24,7 @@ import Testing
         + "status: {addresses: [{type: InternalIP, address: 10.0.0.\(number)}]}}\n"
     }.joined()
 
-  /// Not a command line: a flag that it does not name may still be given.
+  /// Unlike a command line, a spec is not exhaustive: a flag that it omits may still be set.
   @Test func `a spec that names one flag leaves the others open`() {
     let spec = """
       controlPlane: {count: 3, apiServer: {flags: {profiling: "false"}}}

@@ -2,7 +2,7 @@ public import ClusterModel
 
 @testable import FaultTolerance
 
-/// `zone` and `node:m1` in tests.
+/// Lets tests write elements as string literals, such as `zone` and `node:m1`.
 extension FailureClass: ExpressibleByStringLiteral {
   public init(stringLiteral name: String) { self.init(name) }
 }

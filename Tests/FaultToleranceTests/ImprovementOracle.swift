@@ -1,12 +1,12 @@
-/// A small cluster as numbers of machines by zone, and what it survives: failures are tried one by
-/// one, and changes one after the other. It shares nothing with the code under test.
+/// A small cluster, modeled as machine counts per zone, whose failures and changes are searched
+/// exhaustively. It shares no code with the implementation.
 struct ImprovementOracle: Hashable {
-  /// Zones, existing ones first; later ones are opened in their order.
+  /// The number of zones. Existing zones come first, and new ones are used in order.
   static let zones = ["a", "b", "c", "d", "e", "f", "g", "h"]
 
   enum Kind: Int, CaseIterable { case master, member, balancer }
 
-  /// So many of each class fail at the same time.
+  /// The number of simultaneous failures of each type.
   struct Failures {
     var zones = 0
     var nodes = 0
@@ -14,7 +14,7 @@ struct ImprovementOracle: Hashable {
     var balancers = 0
   }
 
-  /// By kind, then zone.
+  /// The machine counts, indexed by kind and then by zone.
   var counts: [[Int]]
   let isStacked: Bool
   let hasBalancers: Bool
@@ -73,14 +73,14 @@ struct ImprovementOracle: Hashable {
     return !hasBalancers || machines.contains { $0.kind == .balancer && $0.isUp }
   }
 
-  /// The greatest number of machines of which any may fail, up to two.
+  /// The number of arbitrary machine failures that the cluster survives, capped at two.
   var machinesToSpare: Int {
     survives(.init(machines: 2)) ? 2 : survives(.init(machines: 1)) ? 1 : 0
   }
 
   // MARK: Changes
 
-  /// Everything that one machine moved, added or removed makes of it.
+  /// Every cluster that results from moving, adding or removing one machine.
   var neighbours: Set<ImprovementOracle> {
     var found: Set<ImprovementOracle> = []
     let kinds = Kind.allCases.filter { kind in
@@ -107,7 +107,8 @@ struct ImprovementOracle: Hashable {
     return found
   }
 
-  /// The fewest changes after which `isKept` holds; `nil` where more than `most` would be needed.
+  /// Returns the fewest changes after which `isKept` holds, or `nil` if more than `most` are
+  /// needed.
   func fewestChanges(_ most: Int, until isKept: (ImprovementOracle) -> Bool) -> Int? {
     var seen: Set<ImprovementOracle> = [self]
     var layer = [self]

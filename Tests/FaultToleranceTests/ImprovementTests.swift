@@ -5,10 +5,11 @@ import Testing
 
 @testable import FaultTolerance
 
-/// The fewest changes are as few as an exhaustive search finds, and keep what is asked for.
+/// Checks that suggested changes meet the requirements and are as few as an exhaustive search
+/// finds.
 @Suite struct ImprovementTests {
   static let count = ProcessInfo.processInfo.environment["HAPLAN_LONG_TESTS"] == nil ? 100 : 1_000
-  /// Deeper the exhaustive search takes too long.
+  /// The depth limit. A deeper exhaustive search takes too long.
   static let mostChanges = 3
 
   private struct Goal {
@@ -62,7 +63,7 @@ import Testing
     #expect(changed > Self.count / 3 && compared > Self.count / 4, "\(changed), \(compared)")
   }
 
-  /// At most three machines of a kind in each of one to three zones.
+  /// Returns a cluster with one to three zones and at most three machines of each kind per zone.
   private static func sketch(_ random: inout SeededRandom) -> ImprovementOracle {
     let isStacked = random.chance(0.6)
     let hasBalancers = random.chance(0.5)
@@ -90,7 +91,7 @@ import Testing
       + "\(sketch.isStacked ? "local" : "all")}\netcd: \(etcd)\(balancers)"
   }
 
-  /// What the changes say, done to the numbers.
+  /// Applies the suggested changes to the machine counts.
   private static func applied(
     _ changes: [TopologyChange], to start: ImprovementOracle
   ) -> ImprovementOracle {
@@ -117,7 +118,7 @@ import Testing
     return result
   }
 
-  // MARK: In words
+  // MARK: Advice text
 
   private func advice(_ spec: String, surviving asked: [String: Int] = [:]) -> String? {
     let assessment = Assessment(cluster(spec))
@@ -188,7 +189,7 @@ import Testing
     #expect(self.advice(spec) == advice)
   }
 
-  /// Nobody names zones: what is said is over how many they have to stand.
+  /// If no zones are specified, the advice gives the number of zones to span.
   @Test func zonesThatNobodyNames() {
     #expect(
       advice(
@@ -215,7 +216,7 @@ import Testing
     #expect(next.count == 6 && !next.opensDomains && next.voters == [3, 3, 3])
   }
 
-  /// Two sites cannot do it; a member alone in a third place is enough.
+  /// Two sites are not enough, but a single etcd member in a third site is.
   @Test func aTieBreakerIsEnough() throws {
     let assessment = Assessment(
       cluster(
@@ -230,7 +231,7 @@ import Testing
         == "Two zones are not enough, however many etcd members they have.")
   }
 
-  /// An edited cluster is as one that was described so.
+  /// An edited cluster must be assessed like a spec that describes the same layout.
   @Test(arguments: [
     ("{a: 2, b: 1}", "{a: 1}", "zone", "{a: 1, b: 1, c: 1}", "{a: 1, b: 1}"),
     ("{a: 2, b: 1, c: 1}", "{a: 1, b: 1}", "zone", "{a: 1, b: 1, c: 1}", "{a: 1, b: 1}"),

@@ -3,7 +3,7 @@ import Testing
 
 @testable import FaultTolerance
 
-/// Rows that are upper bounds, against every way in which missing zone names could be filled in.
+/// Compares upper-bound rows with every possible assignment of the missing zones.
 @Suite struct MissingNamesTests {
   @Test func aRowIsAnUpperBoundWhereAPlacementLowersIt() {
     var (bounds, others) = (0, 0)
@@ -47,7 +47,7 @@ import Testing
 }
 
 extension Sketch {
-  /// A thing whose zone is not said.
+  /// An element that has no zone.
   enum Gap {
     case machine(Int)
     case member(Int)
@@ -67,7 +67,7 @@ extension Sketch {
     return machines + members.map(Gap.member) + balancers.map(Gap.balancer)
   }
 
-  /// Every way to put each of these into one of the zones.
+  /// Returns every assignment of these elements to the zones.
   func placing(_ gaps: [Gap], into zones: [String]) -> [Sketch] {
     guard let gap = gaps.first else { return [self] }
     return zones.flatMap { zone in

@@ -3,7 +3,7 @@ import Testing
 
 @testable import FaultTolerance
 
-/// Exact figures that were computed elsewhere, in rationals and by another program.
+/// Compares results with exact figures from another program that uses rational arithmetic.
 @Suite struct OracleTests {
   static let probabilities = """
     assumptions:
@@ -52,7 +52,7 @@ import Testing
     #expect(Assessment(cluster(Self.stacked)).unavailability(of: .apiWrite) == nil)
   }
 
-  /// C(201, 101) sets of 101 among 201 members.
+  /// There are C(201, 101) ways to lose 101 of 201 members.
   @Test func largeQuorumsStayExact() {
     let assessment = Assessment(
       cluster("controlPlane: {count: 201, etcdEndpoints: all}\netcd: stacked"))
@@ -61,7 +61,7 @@ import Testing
     #expect(figures?.cuts == Self.binomial(201, 101))
   }
 
-  /// In decimals, by Pascal's triangle on decimal digits.
+  /// Returns the binomial coefficient as a decimal string, computed with Pascal's triangle.
   private static func binomial(_ n: Int, _ k: Int) -> String {
     var row: [[Int]] = [[1]]
     for size in 1...n {

@@ -4,12 +4,12 @@ import Testing
 
 @testable import FaultTolerance
 
-/// What works after failures, and on the sides of partitions, against the simulator.
+/// Compares the outcomes of failures and network partitions with the simulator.
 @Suite struct OutcomeTests {
   static let rounds =
     ProcessInfo.processInfo.environment["HAPLAN_LONG_TESTS"] == nil ? 600 : 6_000
 
-  /// A cluster drawn at random, assessed and simulated.
+  /// A random cluster with its assessment and simulator.
   struct Case {
     let sketch: Sketch
     let assessment: Assessment
@@ -21,7 +21,7 @@ import Testing
       assessment = Assessment(cluster(sketch.spec))
     }
 
-    /// One to four things of any class.
+    /// Returns one to four random elements of any type.
     mutating func failures() -> [String: Set<String>] {
       let classes = Simulator(sketch: sketch).classes
       var failed: [String: Set<String>] = [:]
@@ -59,7 +59,7 @@ import Testing
     #expect(down > Self.rounds && down < 5 * Self.rounds)
   }
 
-  /// What a witness says is so.
+  /// Checks the outcome's explanations against the simulator.
   private func check(_ outcome: Outcome, _ after: Simulator, _ place: String) {
     guard outcome.status != .unknown(outcome.why) else { return }
     #expect(!outcome.why.isEmpty && !outcome.why.hasSuffix("."), "\(place)")
@@ -83,7 +83,7 @@ import Testing
     }
   }
 
-  /// Zones and nodes spread over two or three sides at random.
+  /// Assigns zones and nodes to two or three sides at random.
   @Test func onTheSidesOfPartitions() {
     var (split, shared) = (0, 0)
     for round in 0..<Self.rounds {

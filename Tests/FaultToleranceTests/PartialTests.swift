@@ -6,7 +6,8 @@ import Testing
 
 @testable import FaultTolerance
 
-/// Descriptions that leave things open: what is known is judged, the rest is unknown with a reason.
+/// Tests incomplete input: known facts are evaluated, and the rest is reported as unknown with a
+/// reason.
 @Suite struct PartialTests {
   private static func kubeadm(_ text: String) -> Cluster {
     let document = "apiVersion: kubeadm.k8s.io/v1beta4\nkind: ClusterConfiguration\n" + text
@@ -49,7 +50,7 @@ import Testing
     #expect(assessment.takeover(of: .controllerManager).meanSeconds == nil)
   }
 
-  /// Members that only a list of endpoints names may stand on any machines.
+  /// Members that appear only in an endpoint list could run on any machine.
   @Test func membersOnUnknownMachines() {
     let place = Span(FileID(0), 0, 0)
     let urls = (1...3).map { "https://10.0.0.\($0):2379" }.joined(separator: ",")
@@ -89,7 +90,8 @@ import Testing
         == ["load-balancer:lb-2", "machine:lb-2"])
   }
 
-  /// From 1.34 on, or where the version is unknown, API servers need the other etcd clusters too.
+  /// API servers also depend on the override etcd clusters from 1.34 on, or if the version is
+  /// unknown.
   @Test func whatIsSaidOfOverrides() {
     let spec = """
       controlPlane: {count: 3, etcdEndpoints: all}

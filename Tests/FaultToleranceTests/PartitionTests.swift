@@ -3,8 +3,8 @@ import Testing
 
 @testable import FaultTolerance
 
-/// All the ways to cut zones apart, against a table that was counted by hand elsewhere: of how many
-/// partitions (into two sides, into any number) one side keeps quorum.
+/// Compares all zone partitions with a hand-counted table of how many leave one side with quorum,
+/// for two sides and for any number of sides.
 @Suite struct PartitionTests {
   @Test(arguments: [
     ([1, 1, 1], 5, 4, 3, 3), ([2, 1], 2, 2, 1, 1), ([2, 2, 1], 5, 4, 3, 3),
@@ -32,7 +32,7 @@ import Testing
     #expect(found == (all, withQuorum, halves, good))
   }
 
-  /// Each set partition once: the first name, with every partition of the others around it.
+  /// Returns each set partition once, by inserting the first name into every partition of the rest.
   static func partitions(of names: [Element]) -> [[[Element]]] {
     guard let first = names.first else { return [[]] }
     return partitions(of: Array(names.dropFirst())).flatMap { rest in

@@ -1,4 +1,4 @@
-/// The same numbers on every run (SplitMix64).
+/// A SplitMix64 generator, which produces the same sequence for a seed on every platform.
 struct SeededRandom: RandomNumberGenerator {
   private var state: UInt64
 

@@ -1,15 +1,15 @@
-/// What works in a sketched cluster after some things have failed: the sentences of the contract,
-/// one by one, without any formula.
+/// Determines which services of a `Sketch` are up after failures. It applies the documented rules
+/// directly instead of building a formula.
 struct Simulator {
   let sketch: Sketch
-  /// What has failed, by class.
+  /// The names of the failed elements, by type.
   var failed: [String: Set<String>] = [:]
 
   func hasFailed(_ className: String, _ name: String) -> Bool {
     failed[className]?.contains(name) ?? false
   }
 
-  /// The classes and their elements' names, in name order.
+  /// The component types and the names of their elements, sorted by name.
   var classes: [(name: String, elements: [String])] {
     let masters = sketch.machines.prefix(sketch.masters).map(\.name)
     let balancers = sketch.balancers.filter(canFail)
@@ -28,7 +28,7 @@ struct Simulator {
     return classes.filter { !$0.1.isEmpty }.map { (name: $0.0, elements: $0.1.sorted()) }
   }
 
-  /// After each set of so many failures of one class.
+  /// Returns a simulator for each set of `count` failures of one type.
   func sets(of elements: (name: String, elements: [String]), _ count: Int) -> [Simulator] {
     let names = elements.elements
     let count = min(count, names.count)
@@ -37,7 +37,7 @@ struct Simulator {
     }
   }
 
-  /// After these failures too.
+  /// Returns a copy with additional failures.
   func failing(_ more: [String: Set<String>]) -> Simulator {
     Simulator(sketch: sketch, failed: failed.merging(more) { $0.union($1) })
   }
@@ -101,7 +101,7 @@ struct Simulator {
     return backends.contains { $0 >= 0 && serves($0) }
   }
 
-  /// `nil`: it is not known which balancer clients depend on.
+  /// Whether clients can reach the API, or `nil` if it is unknown which load balancer they use.
   var frontDoorOpen: Bool? {
     if case .machine(let index) = sketch.endpoint { return serves(index) }
     if sketch.balancers.isEmpty { return (0..<sketch.masters).contains(where: serves) }
@@ -123,7 +123,7 @@ struct Simulator {
     }
   }
 
-  /// What works, in the order of the services; `nil` where it cannot be said.
+  /// Whether each service is up, in service order; `nil` means unknown.
   var services: [Bool?] {
     let local = sketch.balancers.filter { $0.kind == "node-local" }
     let parts = [
@@ -136,7 +136,7 @@ struct Simulator {
     return parts + [parts.contains { $0 == nil } ? nil : true]
   }
 
-  /// Nothing works without quorum, whatever else is not known.
+  /// Without quorum every service is down, regardless of other unknowns.
   private func known(_ parts: [Bool?]) -> [Bool?] {
     parts[0] == false ? parts.map { $0 ?? false } : parts
   }

@@ -1,5 +1,5 @@
-/// A small cluster in plain terms, drawn at random: the simulator reads it, and so does the code
-/// under test, by way of a `Cluster`.
+/// A small random cluster. The simulator reads it directly, and the code under test reads it as a
+/// `Cluster`.
 struct Sketch {
   struct Place {
     var level: String
@@ -13,7 +13,7 @@ struct Sketch {
 
   struct Voter {
     var name: String
-    /// Index among all machines: control-plane nodes first, then those of external members.
+    /// An index into all machines: control-plane nodes first, then external etcd machines.
     var machine: Int
     var isLearner = false
     var places: [Place] = []
@@ -25,7 +25,8 @@ struct Sketch {
     var machine: Int?
     var vip: String?
     var places: [Place] = []
-    /// Indices of API servers, -1 for one that matches nothing; `nil`: all.
+    /// The indices of the backend API servers, or `nil` for all. -1 is a backend that matches no
+    /// server.
     var backends: [Int]?
   }
 
@@ -41,7 +42,7 @@ struct Sketch {
   var members: [Voter] = []
   var overrides: [[Voter]] = []
   var version: String?
-  /// What each API server lists: indices of members.
+  /// The indices of the etcd members that each API server lists.
   var lists: [[Int]] = []
   var balancers: [Balancer] = []
   var endpoint = Endpoint.none

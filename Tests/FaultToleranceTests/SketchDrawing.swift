@@ -1,5 +1,5 @@
 extension Sketch {
-  /// Draws a cluster of at most seven machines and three balancers.
+  /// Generates a random cluster with at most seven machines and three load balancers.
   init(from random: inout SeededRandom) {
     isStacked = random.chance(0.6)
     masters = random.number(1...(isStacked ? 4 : 3))

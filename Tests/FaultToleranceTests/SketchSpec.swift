@@ -1,5 +1,5 @@
 extension Sketch {
-  /// The same cluster as a spec: the lines below `spec:`.
+  /// The cluster as a spec, without the enclosing `spec:` key.
   var spec: String {
     var lines = ["failureDomains: [zone, rack]"]
     if let version { lines.append("kubernetesVersion: \(version)") }
@@ -36,7 +36,7 @@ extension Sketch {
     "https://\(address(members[member].machine)):2379"
   }
 
-  /// An address that no member has stands for a list without members.
+  /// An empty list is written as an address that belongs to no member.
   private func servers(_ list: [Int]) -> String {
     list.isEmpty ? "https://10.250.0.1:2379" : list.map(clientURL).joined(separator: ",")
   }

@@ -3,8 +3,8 @@ import ClusterModel
 import Folding
 import Syntax
 
-/// The cluster of a spec; the lines stand below `spec:`. `machines`: those of the control plane, where it
-/// does not say how many there are.
+/// Builds a cluster from the lines under `spec:`. `machines` supplies the control-plane nodes if
+/// the spec does not give their number.
 func cluster(_ spec: String, assuming machines: AssumedMachines? = nil) -> Cluster {
   let lines = spec.split(separator: "\n", omittingEmptySubsequences: false).map { "  " + $0 }
   let text =

@@ -39,7 +39,7 @@ import Testing
     #expect(three.afterFailing(["zone:a"])[.controlPlane] == .works)
   }
 
-  /// An elector that uses the front door still falls with its own node.
+  /// A leader-elected component that uses the load balancer still goes down with its own node.
   @Test func electorsFallWithTheirNodes() {
     let spec = "controlPlane: {count: 3, scheduler: {connectsTo: endpoint}}\netcd: stacked"
     let failed: [Element] = ["node:master-1", "scheduler:master-2", "scheduler:master-3"]

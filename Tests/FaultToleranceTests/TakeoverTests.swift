@@ -4,7 +4,7 @@ import Testing
 @testable import FaultTolerance
 
 @Suite struct TakeoverTests {
-  /// Means by simulation of the same election; bounds and margin by client-go's rules.
+  /// The means come from a simulation of the election; the bounds and margin follow client-go.
   @Test(arguments: [
     (2, "15s", "10s", "2s", 13.0, 17.35, 23.8, 3.0), (3, "15s", "10s", "2s", 13, 16.52, 23.8, 3),
     (5, "15s", "10s", "2s", 13, 15.87, 23.8, 3), (2, "60s", "40s", "5s", 55, 65.9, 82, 15),

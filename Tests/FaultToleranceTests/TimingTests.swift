@@ -3,11 +3,11 @@ import Testing
 
 @testable import FaultTolerance
 
-/// Times after failures, against figures worked out or measured elsewhere.
+/// Compares recovery times with independently calculated or measured figures.
 @Suite struct TimingTests {
   private func assessment(_ spec: String) -> Assessment { Assessment(cluster(spec)) }
 
-  /// Means of the event model, without round trips: 1.185, 1.053 and 0.998 s.
+  /// The event model gives means of 1.185, 1.053 and 0.998 s, excluding round trips.
   @Test(arguments: [(3, 1.185), (5, 1.053), (7, 0.998)])
   func anElection(voters: Int, mean: Double) throws {
     let found = assessment("controlPlane: {count: \(voters)}\netcd: stacked").timing(.etcdElection)
@@ -16,7 +16,7 @@ import Testing
     #expect(found.marginSeconds == nil)
   }
 
-  /// The least of m timeouts, by trying every draw.
+  /// Computes the minimum of m random timeouts by enumerating every combination.
   @Test(arguments: [(5, 2), (5, 3), (7, 4)])
   func theMeanIsThatOfAllDraws(ticks: Int, survivors: Int) throws {
     let timing = try #require(
@@ -31,7 +31,7 @@ import Testing
       }
       total += least
     }
-    // A tick is on average half an interval old, and so is the last heartbeat.
+    // On average, both the last tick and the last heartbeat are half an interval old.
     let mean = 0.1 * (Double(total) / Double(draws) - 1)
     #expect(abs(timing.meanSeconds(survivors: survivors) - mean) < 1e-12)
   }
@@ -43,7 +43,8 @@ import Testing
     #expect(slow.timing(.etcdElection).latestSeconds == 9.5)
   }
 
-  /// `G` = 40 s: 330 to 345 s; 50 s: 340 to 355 s; kubespray's documented profiles.
+  /// A grace period of 40 s gives 330 to 345 s, and 50 s gives 340 to 355 s. The other cases are
+  /// Kubespray's documented profiles.
   @Test(arguments: [
     ("v1.31.4", "", "", 330.0, 345.0), ("v1.32.0", "", "", 340, 355),
     (

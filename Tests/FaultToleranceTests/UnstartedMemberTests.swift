@@ -5,7 +5,7 @@ import Folding
 import Syntax
 import Testing
 
-/// A member that was added and never started counts, and is not there.
+/// A member that was added but never started counts toward quorum and is down.
 @Suite struct UnstartedMemberTests {
   private func assessment(_ lines: String) -> Assessment {
     let file = SourceFile(id: FileID(0), path: "members.txt", text: lines)
@@ -17,7 +17,7 @@ import Testing
     "69b38ac7138de88\($0), started, m\($0), http://10.2.0.\($0):2380, http://10.2.0.\($0):2379, false"
   }
 
-  /// Of three and one that is not there, three must be up: none may fail.
+  /// With three running members and one unstarted member, quorum is three, so none can fail.
   @Test func itTakesAwayWhatTheOthersMayLose() throws {
     let all = Self.started.joined(separator: "\n")
     let three = try #require(assessment(all).tolerance(of: .etcdQuorum, against: "etcd-member"))

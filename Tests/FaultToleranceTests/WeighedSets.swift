@@ -1,4 +1,4 @@
-/// How likely what fails: probabilities, and hours to repair, by label.
+/// Failure probabilities and repair times in hours, by label.
 struct Assumed {
   struct Failing {
     let label: String
@@ -8,12 +8,12 @@ struct Assumed {
     let hours: Int?
   }
 
-  /// Every event with a probability; at most 14.
+  /// The events that have a probability (at most 14).
   private(set) var events: [Failing] = []
-  /// The lines of a spec.
+  /// The assumptions as lines of a spec.
   let spec: String
 
-  /// Draws classes as long as there is room.
+  /// Adds random component types until the event limit is reached.
   init(of sketch: Sketch, _ random: inout SeededRandom) {
     let simulator = Simulator(sketch: sketch)
     let most = random.number(3...(random.chance(0.1) ? 14 : 11))
@@ -21,10 +21,11 @@ struct Assumed {
     var lines: [String] = []
     var chosen: Set<String> = []
     for (className, elements) in simulator.classes.shuffled(using: &random) {
-      // A node is a machine too: one assumption for both.
+      // A node is also a machine, so one assumption covers both.
       if className == "machine" && chosen.contains("node") { continue }
       if className == "node" && chosen.contains("machine") { continue }
-      // Given a probability, clouds become things that fail; the simulator has them as given.
+      // A probability would make cloud load balancers fallible, but the simulator treats them as
+      // always up.
       if className == "load-balancer", elements.count < sketch.balancers.count { continue }
       guard events.count + elements.count <= most else { continue }
       chosen.insert(className)
@@ -32,7 +33,7 @@ struct Assumed {
       let hours = repairs || random.chance(0.5) ? random.number(1...20) : nil
       var named: [String] = []
       for name in elements {
-        // Some elements differ from their class.
+        // Some elements override the probability of their type.
         let own = random.chance(0.2) ? Double(random.number(1...400)) / 1000 : share
         let isNode = className == "machine" && sketch.machines.contains { $0.name == name }
         let label = "\(isNode ? "node" : className):\(name)"
@@ -52,7 +53,7 @@ struct Assumed {
   }
 }
 
-/// All sets of events, each with its probability and what works after it.
+/// Every set of failure events, with its probability and the services that stay up.
 struct WeighedSets {
   struct Importance {
     let birnbaum: Double
@@ -61,14 +62,14 @@ struct WeighedSets {
 
   struct Figures {
     let unavailability: Double
-    /// By size, then name by name.
+    /// Sorted by size, then by name.
     let cuts: [[String]]
     let importance: [String: Importance]
     let frequency: Double?
   }
 
   private let events: [Assumed.Failing]
-  /// By service, then by set as bits.
+  /// Indexed by service, then by the bit mask of events.
   private let works: [[Bool?]]
 
   init(_ sketch: Sketch, _ assumed: Assumed) {
@@ -85,7 +86,7 @@ struct WeighedSets {
     self.works = works
   }
 
-  /// Whether it works, it can be said when it does, and there is an assumption.
+  /// Returns whether the service is up initially, is never unknown, and has a failure assumption.
   func isKnown(_ service: Int) -> Bool {
     !events.isEmpty && works[service][0] == true && works[service].allSatisfy { $0 != nil }
   }
@@ -130,8 +131,8 @@ struct WeighedSets {
     }
   }
 
-  /// Of the sets that are wanted; of those without one event where it is given, then leaving its
-  /// own probability out.
+  /// Returns the total probability of the sets that satisfy `isWanted`. If `left` is given, only
+  /// sets without that event count, and its own probability is omitted.
   private func probability(without left: Int? = nil, _ isWanted: (Int) -> Bool) -> Double {
     var total = 0.0
     for set in 0..<(1 << events.count) {

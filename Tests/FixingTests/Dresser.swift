@@ -1,4 +1,4 @@
-/// Puts comments, blank lines, other line breaks and a byte order mark around lines: the same
+/// Adds comments, blank lines, different line endings and a byte order mark to a file, identically
 /// before and after a fix.
 struct Dresser {
   private var random: SeededRandom
@@ -11,14 +11,14 @@ struct Dresser {
     self.takesByteOrderMark = takesByteOrderMark
   }
 
-  /// The quotes that a scalar stands in: none, single or double.
+  /// Returns a random quoting style for a scalar: none, single or double.
   mutating func quote() -> String { random.pick(["", "'", "\""]) }
 
   mutating func dress(_ pairs: [LinePair]) -> (before: String, after: String) {
     var before: [String] = []
     var after: [String] = []
     for pair in pairs {
-      // What a fix puts in stands directly behind the line before.
+      // A fix inserts its line directly after the previous line.
       if pair.takesAbove, let line = pair.before {
         if random.oneIn(4) {
           let comment = String(line.prefix { $0 == " " || $0 == "\t" }) + comment()
@@ -44,7 +44,7 @@ struct Dresser {
     let end = random.oneIn(4) ? "" : lineBreak
     let mark = random.oneIn(5) && takesByteOrderMark ? "\u{FEFF}" : ""
     func text(_ lines: [String]) -> String {
-      // Lines that belong together are one text.
+      // One entry can hold several lines.
       let all = lines.flatMap { $0.split(separator: "\n", omittingEmptySubsequences: false) }
       return mark + all.joined(separator: lineBreak) + end
     }

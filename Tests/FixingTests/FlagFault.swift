@@ -1,9 +1,9 @@
 import ClusterModel
 import Rules
 
-/// A fault in the flags of one component that a machine can mend.
+/// An automatically fixable fault in the flags of one component.
 struct FlagFault: Sendable {
-  /// A flag before and after the fix; `nil` where it is not there.
+  /// A flag's value before and after the fix; `nil` means that the flag is absent.
   struct Line: Sendable {
     let name: String
     let before: String?
@@ -25,12 +25,12 @@ struct FlagFault: Sendable {
     var isChanged: Bool { before != after }
   }
 
-  /// What the rule has to know besides the flags.
+  /// The context that the rule needs in addition to the flags.
   enum Needs: Sendable {
     case nothing
-    /// That there are three nodes.
+    /// Three control-plane nodes.
     case nodes
-    /// Three external members of etcd, 10.0.0.21 to 23.
+    /// Three external etcd members, 10.0.0.21 to 10.0.0.23.
     case members
     /// Two other machines without the fault.
     case machines

@@ -4,7 +4,7 @@ import Rules
 import Syntax
 import Testing
 
-/// Fixes leave alone what works.
+/// Checks that fixes do not change working configuration.
 struct HealthyPeerTests {
   private static func fixes(of rule: String, in files: [String: String]) throws -> [String] {
     let report = try Workshop().check(files)

@@ -1,14 +1,13 @@
-/// One line of a file before and after a fix, or several that belong together; `nil` where it is
-/// not there.
+/// A line, or a group of lines, before and after a fix; `nil` means that it is absent.
 struct LinePair {
   var before: String?
   var after: String?
 
-  /// Whether a comment or a blank line may stand above it.
+  /// Whether a comment or a blank line may precede the line.
   var takesAbove = true
-  /// Whether a comment may stand behind it.
+  /// Whether the line may have a trailing comment.
   var takesComment = true
-  /// Whether blanks may stand at its end.
+  /// Whether the line may have trailing whitespace.
   var takesBlanks = true
 
   /// A line that does not change.

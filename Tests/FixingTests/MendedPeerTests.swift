@@ -2,8 +2,7 @@ import ClusterModel
 import Foundation
 import Testing
 
-/// What the fixes make of files, which `MutatedFileTests` expects to the byte, is taken by the
-/// programs that read them.
+/// Checks that the real programs accept the fixed files that `MutatedFileTests` expects.
 struct MendedPeerTests {
   static func has(_ path: String) -> Bool { FileManager.default.isExecutableFile(atPath: path) }
 
@@ -43,7 +42,7 @@ struct MendedPeerTests {
       if: has("/usr/sbin/keepalived") && interface != nil,
       "keepalived is not installed, or has no interface"))
   func keepalived() throws {
-    // The killall of the fixtures need not be here; keepalived wants to know whose its scripts are.
+    // The fixtures' `killall` may not be installed, and keepalived requires a user for its scripts.
     let secure = "global_defs {\n  enable_script_security\n  script_user root\n}\n"
     let ask = "/usr/sbin/keepalived --config-test --use-file \"$0\""
     #expect(Self.mended("keepalived.conf").count == 6)
@@ -82,7 +81,7 @@ struct MendedPeerTests {
       try judge("[Service]\nExecStart=/bin/true \\\\\n  --x\n", ask).output.contains("judged"))
   }
 
-  /// Asks a shell command about a file, `$0`.
+  /// Runs a shell command with the file's path as `$0`.
   private func judge(
     _ text: String, _ command: String
   ) throws -> (isTaken: Bool, output: String) {

@@ -1,6 +1,6 @@
 import Rules
 
-/// A file with one fault and the same file without it, written by the generator, not by haplan.
+/// A file with one fault, and the same file without it. Both are generated independently of haplan.
 struct MutatedFile {
   let title: String
   let rule: String
@@ -10,8 +10,8 @@ struct MutatedFile {
   let before: String
   let after: String
 
-  /// Without comments, or dressed up as people dress up theirs; `nil` where the format cannot say
-  /// what the fault is about.
+  /// Generates the file, either plain or with random comments and whitespace. Returns `nil` if the
+  /// format cannot express the fault.
   init?(_ fault: FlagFault, _ shape: Shape, _ random: SeededRandom? = nil) {
     let quote: String
     var dresser: Dresser?
@@ -38,11 +38,11 @@ struct MutatedFile {
   init(_ fault: TextFault, _ random: SeededRandom? = nil) {
     let isUnit = fault.place.hasSuffix(".service")
     var pairs = fault.pairs
-    // A block is put in, or goes, with the comments in it.
+    // A block is added or removed together with its comments.
     let isCopied = fault.place.hasSuffix("keepalived.conf") && fault.rule.hasPrefix("lb-backend")
     for index in pairs.indices {
       let isInside = pairs[index].before?.hasPrefix(" ") == true
-      // What is put in above a line stands below the comments of that line.
+      // A line that is inserted above another goes below that line's comments.
       let isBelowNew = index > 0 && pairs[index - 1].before == nil
       pairs[index].takesAbove = !isBelowNew && !isCopied && (!isUnit || !isInside)
       pairs[index].takesComment = !isUnit && !isCopied

@@ -2,8 +2,7 @@ import Foundation
 import Rules
 import Testing
 
-/// Fixes change the bytes that they mean to change, and no others, in whatever format and however
-/// the file is written.
+/// Checks that fixes change only the intended bytes, in every format and formatting style.
 struct MutatedFileTests {
   static let isLong = ProcessInfo.processInfo.environment["HAPLAN_LONG_TESTS"] == "1"
   static let count: UInt64 = isLong ? 3000 : 300
@@ -32,13 +31,13 @@ struct MutatedFileTests {
     }
   }
 
-  /// Every rule that answers with changes has its fault here.
+  /// Every rule that offers a fix must have a fault here.
   @Test func `no rule is left out`() {
     let mended = Set(FlagFault.all.map(\.rule) + TextFault.all.map(\.rule))
     let fixing = Catalog.rules.map { $0.about }.filter { about in
       about.examples.contains { $0.fixed != nil }
     }
-    // They mend several places or other formats, as their own examples show.
+    // These rules fix several locations or other formats, and their own examples cover them.
     let elsewhere: Set<String> = [
       "apiserver-advertise-address-duplicate", "etcd-advertise-client-urls-missing",
       "etcd-initial-cluster-mismatch", "expired-suppression", "unit-setting-ignored",

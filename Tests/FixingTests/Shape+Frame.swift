@@ -1,12 +1,12 @@
 import ClusterModel
 
-/// What stands around the flags in a file.
+/// The text that surrounds the flags in a file.
 struct Frame {
-  /// The lines above.
+  /// The lines before the flags.
   let head: [String]
-  /// The blanks before each flag.
+  /// The indentation of each flag.
   let indent: Int
-  /// The lines below.
+  /// The lines after the flags.
   let foot: [String]
 
   init(_ head: [String], _ indent: Int, _ foot: [String] = []) {
@@ -17,7 +17,7 @@ struct Frame {
 }
 
 extension Shape {
-  /// `nil` where the format has no flags of that component.
+  /// Returns the surrounding text, or `nil` if the format has no flags for the component.
   func frame(_ component: Component, _ needs: FlagFault.Needs) -> Frame? {
     switch self {
     case .specMap, .specFlow, .specList, .specAnchor, .specFlowList: specFrame(component, needs)

@@ -1,19 +1,19 @@
 import ClusterModel
 
 extension Shape {
-  /// The file's lines before and after the fix, without comments; `nil` where the format cannot say
-  /// what the fault is about.
+  /// Returns the file's lines before and after the fix, without comments, or `nil` if the format
+  /// cannot express the fault.
   func pairs(for fault: FlagFault, quote: String) -> [LinePair]? {
     guard !isUnheard(fault) else { return nil }
     guard takes(fault.needs), let frame = frame(fault.component, fault.needs) else { return nil }
     let flags = fault.lines.filter { isKnown($0, fault.component) }
-    // What the rest of the lines is about must be there too.
+    // The format must also be able to express the other lines.
     guard flags.contains(where: \.isChanged), flags.count == fault.lines.count || isPartial else {
       return nil
     }
     func items(_ value: (FlagFault.Line) -> String?) -> [String?] {
       let texts = flags.map { line in
-        // A comma ends an item in brackets; quotes that are there stay.
+        // A comma would end an item in a flow collection. Existing quotes are kept.
         let commas = [line.before, value(line)].contains { $0?.contains(",") == true }
         let quote = quote.isEmpty && commas && isFlow ? "\"" : quote
         return value(line).map { text(line.name, $0, quote, fault.component) }
@@ -66,7 +66,7 @@ extension Shape {
     return frame.head.dropLast().map(framed) + [pair] + frame.foot.dropFirst().map(framed)
   }
 
-  /// Formats of fields leave out flags that they have no field for.
+  /// Formats with typed fields omit flags that have no field.
   private var isPartial: Bool {
     switch self {
     case .componentConfig, .kubesprayFields, .kubekey, .kops, .kubeadmExternal: true
@@ -85,7 +85,7 @@ extension Shape {
     case .kubekey: ShapeNames.kubekey[line.name] != nil
     case .kubeadmExternal: ShapeNames.external[line.name] != nil
     case .kops: component != .scheduler || ShapeNames.fields[line.name] != nil
-    // A list of pairs cannot tell a value from the next flag where it begins with a dash.
+    // In a list of pairs, a value that starts with a dash looks like the next flag.
     case .staticPodPairs:
       !(line.before ?? "").hasPrefix("-") && line.before != "false" && line.before != "true"
     default: true
@@ -96,7 +96,7 @@ extension Shape {
     _ name: String, _ value: String, _ quote: String, _ component: Component
   ) -> String {
     let quoted = "\(quote)\(value)\(quote)"
-    // What must be a text is quoted where it looks like a number or a truth.
+    // Quote strings that would otherwise parse as a number or a Boolean.
     let text = quote.isEmpty ? "\"\(value)\"" : quoted
     switch self {
     case .specMap, .specFlow, .specAnchor: return "\(name): \(quoted)"
@@ -141,7 +141,7 @@ extension Shape {
   }
 }
 
-/// What formats call flags.
+/// The names that each format uses for flags.
 enum ShapeNames {
   static let fields = [
     "leader-elect": "leaderElect", "leader-elect-lease-duration": "leaseDuration",

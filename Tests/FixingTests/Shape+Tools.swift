@@ -1,7 +1,7 @@
 import ClusterModel
 
 extension Shape {
-  /// Frames of documents of tools, which hand flags on.
+  /// Returns the surrounding text for installer configs that pass flags through.
   func toolFrame(_ component: Component) -> Frame? {
     switch self {
     case .k3s:

@@ -1,6 +1,6 @@
 import ClusterModel
 
-/// A way to write the flags of one component down.
+/// A file format and style in which the flags of one component can be written.
 enum Shape: String, CaseIterable {
   case specMap, specFlow, specList, specAnchor, specJSON, specFlowList
   case kubeadmMap, kubeadmFlow, kubeadmEntries, kubeadmBlocks, kubeadmJSON, masterConfiguration
@@ -11,7 +11,7 @@ enum Shape: String, CaseIterable {
   case k3s, k3sFlow, talos, rke, capiMap, capiEntries, capiRKE2, k0sctl, kind, kubeone
   case kops, kubesprayArguments, kubesprayFields, kubekey, kubeadmExternal
 
-  /// The path of the file, below a folder that is the input.
+  /// The file's path, relative to the input directory.
   var fileName: String {
     switch self {
     case .unit, .unitLine: "kube.service"
@@ -27,12 +27,12 @@ enum Shape: String, CaseIterable {
     }
   }
 
-  /// Where the file with a fault stands.
+  /// Returns the path of the file that contains the fault.
   func place(_ fault: FlagFault) -> String {
     fault.needs == .machines ? "m3/\(fileName)" : fileName
   }
 
-  /// Files that stand beside it.
+  /// Returns the other input files, keyed by path.
   func beside(_ fault: FlagFault) -> [String: String] {
     let files = companions(fault)
     guard fault.needs == .machines else { return files }
@@ -85,12 +85,12 @@ enum Shape: String, CaseIterable {
     return files
   }
 
-  /// Three members of etcd that are on no control-plane node.
+  /// Three external etcd members.
   static let externalMembers =
     ["  etcd:", "    topology: external", "    members:"]
     + (1...3).map { "    - {name: e\($0), clientURL: \"https://10.0.0.2\($0):2379\"}" }
 
-  /// Whether the format says by itself how many nodes there are.
+  /// Whether the format specifies the number of nodes.
   private var statesNodes: Bool {
     switch self {
     case .specMap, .specFlow, .specList, .specAnchor, .specJSON, .specFlowList, .rke, .capiMap,
@@ -101,7 +101,8 @@ enum Shape: String, CaseIterable {
     }
   }
 
-  /// Whether API servers are told of etcd's members by a flag; tools have their own fields.
+  /// Returns whether the format supports this context. Installers list etcd members in their own
+  /// fields instead of a flag.
   func takes(_ needs: FlagFault.Needs) -> Bool {
     switch needs {
     case .nothing, .nodes: return true
@@ -116,7 +117,7 @@ enum Shape: String, CaseIterable {
     }
   }
 
-  /// Whether the file is one of a machine's own.
+  /// Whether the file describes a single machine.
   private var isMachine: Bool {
     switch self {
     case .staticPod, .staticPodFlow, .staticPodPairs, .staticPodJSON, .unit, .unitLine,
@@ -127,7 +128,7 @@ enum Shape: String, CaseIterable {
     }
   }
 
-  /// What ends an item of the list that goes on, and the last item.
+  /// The text that follows each list item, and the text that follows the last one.
   var separators: (between: String, last: String) {
     switch self {
     case .specFlow, .specJSON, .specFlowList, .kubeadmFlow, .kubeadmJSON, .staticPodFlow,
@@ -141,7 +142,7 @@ enum Shape: String, CaseIterable {
     }
   }
 
-  /// Whether all flags stand in one line.
+  /// Whether all flags are on one line.
   var isOneLine: Bool {
     switch self {
     case .unitLine, .environmentLine, .scriptLine, .staticPodFlow, .k3sFlow, .specFlowList: true
@@ -151,7 +152,7 @@ enum Shape: String, CaseIterable {
 
   var isJSON: Bool { self == .specJSON || self == .kubeadmJSON || self == .staticPodJSON }
 
-  /// Inside a command that goes on a shell takes no comment and no blank; a unit takes a comment.
+  /// A shell allows no comment or blank line inside a continued command; a unit allows comments.
   var isCommand: Bool {
     switch self {
     case .unit, .unitLine, .unitEnvironment, .environmentLine, .script, .scriptLine, .heredoc,
@@ -170,10 +171,10 @@ enum Shape: String, CaseIterable {
 
   var takesByteOrderMark: Bool { !isCommand && self != .etcdEnvironment }
 
-  /// Whether lines of its frame may have comments behind them.
+  /// Whether the surrounding lines may have trailing comments.
   var takesComments: Bool { !isJSON && !isCommand && self != .etcdEnvironment }
 
-  /// Whether a comment may stand above a line.
+  /// Returns whether a comment may precede the line.
   func takesAbove(_ line: String) -> Bool {
     if isJSON { return false }
     if isCommand { return !line.hasPrefix(" ") && self != .page && self != .heredoc }

@@ -232,7 +232,7 @@ extension TextFault {
     """
   }
 
-  /// The other machine's, which is in order.
+  /// Returns the other machine's config, which has no fault.
   private static func peer(_ lines: String) -> [String: String] {
     let fault = TextFault("", .safe, in: "", instance(lines))
     return ["lb-1/keepalived.conf": fault.pairs.compactMap(\.after).joined(separator: "\n") + "\n"]

@@ -1,7 +1,7 @@
 import Rules
 
 extension TextFault {
-  /// Flags and gates that the release of their program does not know.
+  /// Flags and feature gates that the component's version does not support.
   static let versions = [
     TextFault(
       "flag-unknown", .safe, in: "kubeadm.yaml",

@@ -1,11 +1,11 @@
 import Rules
 
-/// A fault of a balancer's configuration or of a document of its own, written as a difference: a
-/// line that begins with `-` is there before the fix alone, one with `+` after it alone.
+/// A fault in a load balancer config or another document, written as a diff: `-` lines exist only
+/// before the fix, and `+` lines only after it.
 struct TextFault: Sendable {
   let rule: String
   let safety: Fix.Safety
-  /// Below the folder that is the input.
+  /// The file's path, relative to the input directory.
   let place: String
   let beside: [String: String]
   let lines: [String]
@@ -21,7 +21,7 @@ struct TextFault: Sendable {
     lines = text.split(separator: "\n", omittingEmptySubsequences: false).map(String.init)
   }
 
-  /// With tabs in place of the blanks before a line's text.
+  /// The same fault, indented with tabs.
   var withTabs: TextFault {
     let text = lines.map { line in
       let mark = line.prefix(1)
@@ -32,7 +32,7 @@ struct TextFault: Sendable {
     return TextFault(rule, safety, in: place, beside: beside, text.joined(separator: "\n"))
   }
 
-  /// A line that goes and the one that comes behind it are one line that changes.
+  /// A removed line followed by an added line is one changed line.
   var pairs: [LinePair] {
     var pairs: [LinePair] = []
     for line in lines {

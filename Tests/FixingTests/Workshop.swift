@@ -7,23 +7,23 @@ import Reporting
 import Rules
 import Syntax
 
-/// A folder in which one file is mended.
+/// A temporary directory in which one file is fixed.
 final class Workshop {
   private let folder = FileManager.default.temporaryDirectory
     .appendingPathComponent("haplan-mended-\(UUID().uuidString)")
 
   deinit { try? FileManager.default.removeItem(at: folder) }
 
-  /// What came of a file.
+  /// The result of fixing a file.
   struct Outcome {
-    /// Whether the rule found something before.
+    /// Whether the rule reported a finding before the fix.
     let isFound: Bool
-    /// `nil` where no fix was applied.
+    /// The fixed text, or `nil` if no fix was applied.
     let text: String?
-    /// What is left of the rule's findings, and whether a second run changes more.
+    /// The rule's remaining findings, and whether a second run changes anything.
     var isFoundAgain = false
     var isStable = true
-    /// Why fixes were left out.
+    /// The reasons why fixes were skipped.
     var reasons: [String] = []
   }
 
@@ -35,7 +35,7 @@ final class Workshop {
     return Checking.report(of: Reading.read(options), options: options)
   }
 
-  /// Mends with one rule's fixes; of a rule that only suggests, the suggestion is put in by hand.
+  /// Applies one rule's fixes. If the rule only makes a suggestion, applies its edits directly.
   func mend(_ file: MutatedFile) throws -> Outcome {
     for (path, text) in file.beside { try write(text, path) }
     try write(file.before, file.place)

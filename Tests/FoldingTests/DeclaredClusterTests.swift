@@ -3,7 +3,7 @@ import Folding
 import Syntax
 import Testing
 
-/// Declared paths form exactly one cluster, whatever the rules would have done.
+/// Declared paths form exactly one cluster, regardless of the link rules.
 @Suite struct DeclaredClusterTests {
   private static let lines = [
     ("a/hosts.ini", "ansible-inventory all nodes m1=10.0.0.1 m2=10.0.0.2 m3=10.0.0.3"),

@@ -2,12 +2,12 @@ import ClusterModel
 import Folding
 import Syntax
 
-/// What a cluster is, in a few lines that do not depend on the order of anything.
+/// An order-independent text summary of a merged cluster.
 struct FoldedCluster {
   let cluster: Cluster
   let lines: [String]
 
-  /// Folds these parts, in this order.
+  /// Merges the fragments in the given order.
   init(_ parts: [PartLine]) {
     let files = Dictionary(parts.map { ($0.file.id, $0.file) }, uniquingKeysWith: { $1 })
     let cluster = Cluster(sealing: parts.map(\.part), name: "test") { files[$0] }
@@ -18,7 +18,7 @@ struct FoldedCluster {
       + Self.servers(cluster) + Self.facts(cluster) + cluster.conflicts.map(Self.conflict).sorted()
   }
 
-  /// The lines, but for which two of several places a conflict names.
+  /// The summary without the locations of conflicts, which can depend on the order.
   var meaning: Set<String> { Set(lines.map { $0.replacing(#/ in part \d+/#, with: "") }) }
 
   private static func list(_ items: [String]) -> String {

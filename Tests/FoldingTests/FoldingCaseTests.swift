@@ -4,8 +4,8 @@ import Foundation
 import Syntax
 import Testing
 
-/// The cases of testdata: parts, one a line, `----`, and the cluster that they make; prose between
-/// them. HAPLANTEST_RECORD=1 writes the clusters anew.
+/// Runs the cases in `testdata`. Each has one fragment per line, then `----`, then the merged
+/// cluster; descriptions go between cases. Set HAPLANTEST_RECORD=1 to re-record the clusters.
 @Suite struct FoldingCaseTests {
   struct Case: CustomTestStringConvertible {
     let testDescription: String
@@ -20,7 +20,7 @@ import Testing
   private static let folder = URL(fileURLWithPath: #filePath).deletingLastPathComponent()
     .appendingPathComponent("testdata")
 
-  /// Blocks of lines that follow one another.
+  /// Splits the file into blocks of consecutive lines.
   private static func blocks(_ file: URL) throws -> [[String]] {
     try String(contentsOf: file, encoding: .utf8).components(separatedBy: "\n\n").map {
       $0.split(separator: "\n").map(String.init)
@@ -59,13 +59,12 @@ import Testing
     #expect(FoldedCluster(try example.lines).lines == example.cluster)
   }
 
-  // MARK: Laws
+  // MARK: Properties
 
   @Test(arguments: cases) func `the order of parts changes nothing`(_ example: Case) throws {
     try Self.checkOrder(example.lines)
   }
 
-  /// Machines apart, which have one of each component.
   @Test(arguments: cases) func `a part given twice changes nothing`(_ example: Case) throws {
     try Self.checkRepeats(example.lines)
   }
@@ -81,7 +80,8 @@ import Testing
     }
   }
 
-  /// Between equals that differ a fact is not known, and both places are named.
+  /// If two sources of equal precedence disagree, the fact is unknown and both locations are
+  /// reported.
   @Test(arguments: ["version", "endpoint", "datastore", "zone", "etcd"])
   func `two equals that differ leave a fact open`(_ fact: String) throws {
     func clause(_ value: String) -> String {
@@ -121,7 +121,7 @@ import Testing
     parts.map { $0.file.text($0.file.span) }.joined(separator: "\n")
   }
 
-  /// A description, or what the running cluster says.
+  /// Returns a random fragment from a config file or a live cluster.
   private static func part(_ random: inout Numbers) -> String {
     let zones = ["@a", "@b", ""]
     let nodes = (1...3).map { number in
@@ -133,7 +133,7 @@ import Testing
     return "\(format) all nodes \(nodes.joined(separator: " "))\(version)"
   }
 
-  /// SplitMix64: the same cases in every run.
+  /// A SplitMix64 generator, so that every run has the same cases.
   private struct Numbers: RandomNumberGenerator {
     var state: UInt64
 

@@ -4,9 +4,9 @@ import Testing
 
 @testable import Folding
 
-/// What the machines of command lines in one page are called.
+/// Tests how machines are named for the command lines on one documentation page.
 @Suite struct MachineNamesTests {
-  /// The names, in order, of parts with these roles each.
+  /// Returns the machine names assigned to fragments with these roles, in order.
   private static func names(_ roles: [Set<Component>]) -> [String?] {
     let documents = roles.map { components in
       var part = ClusterPart(

@@ -1,7 +1,8 @@
 import ClusterModel
 import Syntax
 
-/// A part in one line: `FORMAT[/MACHINE] CLAUSE; CLAUSE…`, which is also the text of its file.
+/// A one-line notation for a fragment, `FORMAT[/MACHINE] CLAUSE; CLAUSE…`. The line also serves as
+/// the text of the fragment's file.
 ///
 ///     nodes m1=10.0.0.1@a m2     members e1=10.0.0.1 e2     `all` before either: the list is complete
 ///     member on each node        etcd stacked               live
@@ -62,7 +63,7 @@ struct PartLine {
     }
   }
 
-  /// `m1=10.0.0.1@a`: the address and the zone may be missing.
+  /// Parses `m1=10.0.0.1@a`. The address and the zone are optional.
   private func node(_ word: Substring) -> NodeFact {
     let halves = word.split(separator: "@")
     let names = halves[0].split(separator: "=")

@@ -3,8 +3,8 @@ import Folding
 import Syntax
 import Testing
 
-/// Which documents of one tool are one cluster. A part is written `path whole|loose identities ->
-/// references`.
+/// Tests how references group the documents of one tool into clusters. A fragment is written as
+/// `path whole|loose identities -> references`.
 @Suite struct ReferencesTests {
   private static func documents(_ lines: [String]) -> [Document] {
     var files: [String: UInt32] = [:]

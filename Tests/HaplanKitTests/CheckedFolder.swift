@@ -2,7 +2,7 @@ import Foundation
 import HaplanKit
 import Reporting
 
-/// What haplan says of files that are written for it.
+/// Writes files to a temporary directory and checks them.
 enum CheckedFolder {
   static func check(
     _ files: [(path: String, text: String)]

@@ -8,8 +8,8 @@ import Testing
 
 @testable import HaplanKit
 
-/// The project's examples and the inputs of recorded answers, with numbers that no machine has, and longer than
-/// anybody writes them: every one is answered.
+/// Checks that the examples and recorded cases still produce a result when their numbers are
+/// extreme or their text is very long.
 @Suite struct ExtremeInputTests {
   private static let extremes = [
     "", "0", "-1", "2147483648", "9223372036854775807", "-9223372036854775808",
@@ -63,7 +63,7 @@ import Testing
     }
   }
 
-  /// Each number, or only one of them, in the order of the text.
+  /// Replaces every number in the text, or only the one at index `chosen`.
   private static func replaced(_ text: String, by extreme: String, only chosen: Int?) -> String {
     var result = ""
     var number = -1

@@ -2,7 +2,7 @@ import Testing
 
 @testable import SystemCalls
 
-/// Work shared among threads gives what one thread gives, in its order.
+/// Checks that parallel work returns the same results, in the same order, as serial work.
 struct ParallelTests {
   @Test(arguments: [0, 1, 63, 64, 127, 128, 129, 1000, 5003], [nil, 1, 2, 3, 64])
   func givesEachItemOnceInOrder(count: Int, jobs: Int?) {

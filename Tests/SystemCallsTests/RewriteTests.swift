@@ -3,7 +3,7 @@ import Foundation
 import SystemCalls
 import Testing
 
-/// A file is rewritten only where it still is what was read.
+/// Checks that a file is rewritten only if it has not changed since it was read.
 struct RewriteTests {
   private let file: URL
 
@@ -29,7 +29,7 @@ struct RewriteTests {
     #expect(try Data(contentsOf: file) == Data("new".utf8))
   }
 
-  /// Somebody appends a line at any moment of the writing.
+  /// Another writer appends a line at an arbitrary point during the rewrite.
   @Test func `what is saved meanwhile is never lost`() throws {
     defer { try? FileManager.default.removeItem(at: file) }
     for round in 0..<200 {
@@ -53,7 +53,7 @@ struct RewriteTests {
     @Test func `attributes stay`() throws {
       defer { try? FileManager.default.removeItem(at: file) }
       let value = Array("ours".utf8)
-      // Not every file system has them.
+      // Some file systems do not support extended attributes.
       guard setxattr(file.path, "user.note", value, numericCast(value.count), 0) == 0 else {
         return
       }

@@ -10,10 +10,10 @@ import Testing
 
 @testable import HaplanKit
 
-/// Random control planes with random faults of balancers, flags and members: verdict, table, what-if
-/// and findings agree with a simulator, and so with one another.
+/// Checks that the verdict, table, what-if and findings agree with a simulator, for random control
+/// planes with faulty load balancers, flags and etcd members.
 @Suite struct AgreementTests {
-  /// All of them where HAPLAN_LONG_TESTS is set.
+  /// The number of clusters to check. HAPLAN_LONG_TESTS selects the full set.
   static let rounds =
     ProcessInfo.processInfo.environment["HAPLAN_LONG_TESTS"] == nil ? 200 : 10_000
 
@@ -82,7 +82,7 @@ import Testing
     #expect(verdict.hasPrefix(expected), "\(place): \(verdict)")
   }
 
-  /// Up to three failures of any classes at the same time.
+  /// Compares the outcome of up to three simultaneous failures of any type.
   private func compareFailures(
     _ assessment: Assessment, _ simulator: PlantSimulator, _ random: inout SeededRandom,
     _ place: String

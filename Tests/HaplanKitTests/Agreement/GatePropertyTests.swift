@@ -49,7 +49,7 @@ import Testing
         """ + (balancers.isEmpty ? "" : front)
     }
 
-    /// Designs that survive nothing that this one does not: two zones merged, or a replica removed.
+    /// Designs that are no more tolerant than this one: two zones merged, or a replica removed.
     var worse: [Design] {
       var merged = self
       func merging(_ zones: [String]) -> [String] { zones.map { $0 == "b" ? "a" : $0 } }

@@ -1,5 +1,5 @@
 extension Plant {
-  /// The files that describe it, by path.
+  /// The cluster's config files, keyed by path.
   var files: [String: String] {
     var files = ["plant/cluster.yaml": spec]
     for balancer in balancers {
@@ -118,7 +118,7 @@ extension Plant {
       """
   }
 
-  /// What `etcdctl member list` prints.
+  /// The output of `etcdctl member list`.
   private var members: String {
     let known = voters.enumerated().map { index, voter in
       let address = host(of: voter).address

@@ -1,4 +1,5 @@
-/// A control plane with faults, in plain words: the simulator reads it, and so does haplan, as files.
+/// A control plane with random faults. The simulator reads it directly, and haplan reads it as
+/// config files.
 struct Plant {
   struct Machine {
     var name: String
@@ -8,16 +9,17 @@ struct Plant {
 
   struct Voter {
     var name: String
-    /// Index among the masters, else among the machines of etcd alone.
+    /// An index into the control-plane nodes if etcd is stacked, or else into the etcd-only
+    /// machines.
     var machine: Int
     var isLearner = false
   }
 
-  /// How a balancer asks API servers whether they are well.
+  /// The health check that a load balancer runs against the API servers.
   enum Check: CaseIterable {
     case connection, readyz, plainRequest, head, root
 
-    /// Whether a server that is well passes; `isOpen`: to those who do not say who they are.
+    /// Returns whether a healthy server passes. `isOpen` means that it allows anonymous requests.
     func passes(isOpen: Bool) -> Bool {
       switch self {
       case .connection: true
@@ -27,10 +29,11 @@ struct Plant {
     }
   }
 
-  /// What keepalived looks at beside the machine.
+  /// The condition that keepalived tracks in addition to the machine being up.
   enum Watch: Equatable {
     case nothing
-    /// The proxy; without it the priority falls by so much, with 0 the machine gives up.
+    /// Tracks the proxy. If the proxy is down, the priority drops by this weight; a weight of 0
+    /// releases the VIP.
     case proxy(cost: Int)
   }
 
@@ -42,31 +45,32 @@ struct Plant {
     var watch = Watch.nothing
   }
 
-  /// A flag, and whether its program takes it.
+  /// A flag, and whether its component accepts it.
   struct Setting {
     var program: String
     var flags: [(name: String, value: String)]
-    /// The rule that tells why the program ends at start-up; `nil`: it starts.
+    /// The rule that reports why the component fails to start, or `nil` if it starts.
     var fault: String?
-    /// The master that has it; `nil`: all, as etcd's always are.
+    /// The control-plane node that has the flag, or `nil` for all nodes. etcd flags always apply to
+    /// all.
     var master: Int?
   }
 
   var masters: [Machine] = []
-  /// Machines that run etcd alone; none where it runs beside the API servers.
+  /// The etcd-only machines; empty if etcd is stacked.
   var stores: [Machine] = []
   var voters: [Voter] = []
-  /// A member that etcd counts and that never started.
+  /// A member that counts toward quorum but never started.
   var hasGhost = false
-  /// By master, the voters that its API server lists.
+  /// The voting members that each node's API server lists.
   var lists: [[Int]] = []
   var balancers: [Balancer] = []
-  /// Whether the balancers are said to be all.
+  /// Whether the input declares the list of load balancers complete.
   var knowsBalancers = true
-  /// Whether keepalived's files are there.
+  /// Whether the input includes the keepalived configs.
   var knowsKeepalived = false
   var settings: [Setting] = []
-  /// The master whose own address everybody uses.
+  /// The control-plane node whose own address all clients use.
   var endpoint: Int?
 
   static let address = "10.0.0.100"
@@ -123,7 +127,7 @@ extension Plant {
     }
   }
 
-  /// What programs of Kubernetes 1.34 and etcd 3.6 make of flags.
+  /// Flags whose effect on Kubernetes 1.34 and etcd 3.6 is known.
   private static let catalogue: [Setting] = [
     Setting(program: "apiServer", flags: [("profiling", "false")]),
     Setting(program: "apiServer", flags: [("anonymous-auth", "false")]),

@@ -1,16 +1,16 @@
-/// What works in a plant after some things have failed, machine by machine and process by process:
-/// sentences on what each program does, and nothing of haplan's.
+/// Simulates each machine and process to determine which services are up after a set of failures.
+/// It shares no code with haplan.
 struct PlantSimulator {
   let plant: Plant
-  /// As `class:name`.
+  /// The failed elements, as `class:name`.
   var failed: Set<String> = []
 
-  /// What can fail, by class.
+  /// The elements that can fail, by type.
   var classes: [String: [String]] {
     let masters = plant.masters.map(\.name)
-    // What never started may well fail: it changes nothing.
+    // A member that never started can still fail, with no effect.
     let ghost = plant.hasGhost ? ["ghost"] : []
-    // A machine of etcd alone is called like its member.
+    // An etcd-only machine is named after its member.
     let stores = plant.stores.isEmpty ? [] : plant.voters.map(\.name) + ghost
     let balancers = plant.balancers.map(\.machine.name)
     let doors = plant.knowsBalancers ? plant.balancers.map(\.machine) : []
@@ -56,7 +56,7 @@ struct PlantSimulator {
 
   // MARK: API servers
 
-  /// Whether clients that reach it are served.
+  /// Returns whether the node's API server serves the clients that reach it.
   private func serves(_ master: Int) -> Bool {
     let machine = plant.masters[master]
     guard isUp(machine), starts("apiServer", on: master), !has("api-server", machine.name) else {
@@ -66,9 +66,9 @@ struct PlantSimulator {
       && plant.lists[master].contains { !plant.voters[$0].isLearner && isUp(plant.voters[$0]) }
   }
 
-  // MARK: Balancers
+  // MARK: Load balancers
 
-  /// Whether an API server answers those who do not say who they are.
+  /// Returns whether an API server allows anonymous requests.
   private func isOpen(_ master: Int) -> Bool {
     !plant.settings.contains { setting in
       setting.flags.contains { $0.name == "anonymous-auth" && $0.value == "false" }
@@ -80,7 +80,7 @@ struct PlantSimulator {
     isUp(balancer) && !has("load-balancer", balancer.machine.name)
   }
 
-  /// The files tell the zone of balancers that they name.
+  /// A load balancer's zone is known only if the files name that load balancer.
   private func isUp(_ balancer: Plant.Balancer) -> Bool {
     var machine = balancer.machine
     if !plant.knowsBalancers { machine.zone = nil }
@@ -92,7 +92,7 @@ struct PlantSimulator {
       && balancer.backends.contains { serves($0) && balancer.check.passes(isOpen: isOpen($0)) }
   }
 
-  /// keepalived's race: the highest priority of those that are there; the first of equals had it.
+  /// The VIP holder: the running instance with the highest priority. The first one wins a tie.
   private var holder: Plant.Balancer? {
     let racing = plant.balancers.compactMap { balancer -> (Plant.Balancer, Int)? in
       guard isUp(balancer) else { return nil }
@@ -122,8 +122,8 @@ struct PlantSimulator {
     return plant.balancers.contains(where: leads)
   }
 
-  /// Those that the balancers send to, where nobody says whether these are all balancers: others know the
-  /// same ones.
+  /// The API servers that the known load balancers route to. If the list of load balancers may be
+  /// incomplete, any others are assumed to have the same backends.
   private var knownServers: [Int] {
     let all = Array(plant.masters.indices)
     let known = plant.balancers.map { balancer in
@@ -133,8 +133,8 @@ struct PlantSimulator {
     return areAll || known.allSatisfy(\.isEmpty) ? all : Array(Set(known.joined()))
   }
 
-  /// Whether the balancers that are known have led to API servers, and all of them failed, where there
-  /// may be others: then nobody knows whether clients get through.
+  /// Returns whether every known working load balancer has failed while others may exist. In that
+  /// case it is unknown whether clients can reach the API.
   func isLastKnownDoorGone(since before: PlantSimulator) -> Bool {
     !plant.knowsBalancers && plant.endpoint == nil
       && plant.balancers.contains(where: before.leads) && !plant.balancers.contains(where: leads)
@@ -149,7 +149,8 @@ struct PlantSimulator {
     }
   }
 
-  /// In the order of reports: etcd, writes, nodes, scheduling, reconciliation, all of them.
+  /// The state of each service, in report order: etcd, writes, nodes, scheduling, reconciliation,
+  /// and the whole control plane.
   var services: [Bool] {
     let parts = [
       hasQuorum, isDoorOpen, isDoorOpen, works("scheduler", "scheduler"),
@@ -160,8 +161,8 @@ struct PlantSimulator {
 
   // MARK: Sets of failures
 
-  /// By service: how many failures of a class it survives whichever they are, and how many at best;
-  /// `nil` where it does not work.
+  /// Returns the guaranteed and best-case number of failures of one type that each service
+  /// survives, or `nil` for a service that is already down.
   func figures(of className: String, _ names: [String]) -> [(guaranteed: Int, bestCase: Int)?] {
     let now = services
     var least = [Int](repeating: names.count + 1, count: now.count)

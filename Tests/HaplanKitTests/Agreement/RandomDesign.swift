@@ -51,7 +51,8 @@ struct RandomDesign {
     return nodes.indices.map { "cp\($0)" } + dedicated + (witness == nil ? [] : ["witness"])
   }
 
-  /// Designs that fail whenever this one does: with two zones merged, or with one load balancer less.
+  /// Designs that fail whenever this one does: with two zones merged, or with one load balancer
+  /// fewer.
   var worse: [RandomDesign] {
     var designs: [RandomDesign] = []
     if let first = zones.first, let last = zones.last, first != last {

@@ -7,11 +7,12 @@ import Rules
 import Syntax
 import Testing
 
-/// What haplan answers to folders as people have them: recorded from it, and read by its makers against
-/// what the prose says. `cases/` has a file for each kind of input, whose cases stand two blank lines apart:
-/// prose, the input's files each behind `--- ` and its path, and behind `====` what is said of clusters and of
-/// their present, of what cannot be read, and as warning or error at which line. A case of several files
-/// also records the outcome for each file. HAPLANTEST_RECORD=1 writes the answers anew: read what changed.
+/// Snapshot tests of haplan's results for realistic directories. `cases/` has one file per kind of
+/// input, with two blank lines between cases. A case consists of a description, the input files
+/// (each after `--- PATH`), and the expected result after `====`: the verdicts, live status, read
+/// errors, and the lines of warnings and errors. A case with several files also records the outcome
+/// for each file. Set HAPLANTEST_RECORD=1 to re-record, then review the diff against the
+/// descriptions.
 @Suite struct AnswerTests {
   struct Case: Sendable, CustomTestStringConvertible {
     let title: String
