@@ -33,7 +33,7 @@ import Testing
   ]
 
   @Test(arguments: requests)
-  func `requests get what a real API server answered`(_ request: Request) {
+  func `responses match those of a real API server`(_ request: Request) {
     let (method, path) = (request.method, request.path)
     #expect(AnonymousAccess.open.statuses(method: method, path: path) == [request.open])
     #expect(AnonymousAccess.closed.statuses(method: method, path: path) == [request.closed])
@@ -84,7 +84,7 @@ import Testing
   ]
 
   @Test(arguments: checks)
-  func `a check passes as it did in haproxy`(_ item: Check) {
+  func `health check results match those of HAProxy`(_ item: Check) {
     let span = Span(FileID(0), 0, 0)
     var check = HealthCheck(
       kind: .stated(item.kind, span), interval: .defaulted(2000), fall: .defaulted(3),

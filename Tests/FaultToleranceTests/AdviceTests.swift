@@ -5,7 +5,7 @@ import Testing
 
 /// Tests fault tolerance over a subset of machines, and the minimum number of members.
 @Suite struct AdviceTests {
-  @Test func figuresAmongSomeMachines() {
+  @Test func `tolerance over a subset of machines matches brute force`() {
     var compared = 0
     for round in 0..<200 {
       var random = SeededRandom(seed: UInt64(round + 7_000))
@@ -49,7 +49,7 @@ import Testing
   }
 
   /// Schedulers that all connect to one API server need a config change, not another machine.
-  @Test func schedulersThatAskOneServer() throws {
+  @Test func `schedulers pinned to one API server need no extra machine`() throws {
     let assessment = Assessment(
       cluster(
         """

@@ -11,7 +11,9 @@ import Testing
   static let rounds =
     ProcessInfo.processInfo.environment["HAPLAN_LONG_TESTS"] == nil ? 220 : 2_200
 
-  @Test(arguments: 0..<4) func everyField(of quarter: Int) throws {
+  @Test(arguments: 0..<4) func `every availability figure matches brute force`(of quarter: Int)
+    throws
+  {
     var known = 0
     for round in stride(from: quarter, to: Self.rounds, by: 4) {
       var random = SeededRandom(seed: UInt64(round + 900_000))

@@ -10,7 +10,7 @@ import Testing
   static let rounds =
     ProcessInfo.processInfo.environment["HAPLAN_LONG_TESTS"] == nil ? 1_000 : 10_000
 
-  @Test(arguments: 0..<4) func everyFigure(of quarter: Int) {
+  @Test(arguments: 0..<4) func `every figure matches brute force`(of quarter: Int) {
     for round in stride(from: quarter, to: Self.rounds, by: 4) {
       var random = SeededRandom(seed: UInt64(round))
       let sketch = Sketch(from: &random)
@@ -37,7 +37,7 @@ import Testing
 
   /// Machines that were only observed, or are assumed to be complete, give the same figures as
   /// declared ones.
-  @Test func `seen and assumed`() {
+  @Test func `observed and assumed machines match declared ones`() {
     var count = 0
     for round in 0..<(Self.rounds / 2) {
       var random = SeededRandom(seed: UInt64(round))
@@ -68,7 +68,7 @@ import Testing
   }
 
   /// Covers simultaneous failures of two types, with and without a drained node.
-  @Test func joinedFailures() {
+  @Test func `combined failures match brute force`() {
     for round in 0..<(Self.rounds / 3) {
       var random = SeededRandom(seed: UInt64(round))
       let sketch = Sketch(from: &random)

@@ -25,7 +25,7 @@ import Testing
     }.joined()
 
   /// Unlike a command line, a spec is not exhaustive: a flag that it omits may still be set.
-  @Test func `a spec that names one flag leaves the others open`() {
+  @Test func `a spec that sets one flag leaves the others unknown`() {
     let spec = """
       controlPlane: {count: 3, apiServer: {flags: {profiling: "false"}}}
       etcd: stacked
@@ -34,7 +34,7 @@ import Testing
   }
 
   /// cmd/kubeadm/app/phases/controlplane/manifests.go, getAPIServerCommand.
-  @Test func `what kubeadm's etcd advertises is what every API server lists`() {
+  @Test func `every kubeadm API server lists the URLs that etcd advertises`() {
     func kubeadm(_ arguments: String) -> String {
       "apiVersion: kubeadm.k8s.io/v1beta3\nkind: ClusterConfiguration\n"
         + "etcd: {local: {extraArgs: {\(arguments)}}}\n"
@@ -45,7 +45,7 @@ import Testing
     #expect(one.singlePointsOfFailure(of: .apiWrite)?.isEmpty == false)
   }
 
-  @Test func `sealos lays kubeadm's etcd over its own`() throws {
+  @Test func `kubeadm's etcd settings override the sealos defaults`() throws {
     let sealos = """
       apiVersion: apps.sealos.io/v1beta1
       kind: Cluster
@@ -61,7 +61,7 @@ import Testing
     #expect(quorum?.figures?.guaranteed == 0)
   }
 
-  @Test func `a level is one in whatever letters`() {
+  @Test func `failure-domain types are case-insensitive`() {
     let spec = """
       controlPlane: {zones: {a: 1, b: 1, c: 1}}
       etcd: stacked

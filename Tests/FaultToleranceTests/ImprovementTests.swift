@@ -28,7 +28,7 @@ import Testing
     .init(failures: .init(balancers: 1), entry: [.init(className: "load-balancer", count: 1)]),
   ]
 
-  @Test func asFewAsAnExhaustiveSearchFinds() throws {
+  @Test func `the number of changes matches an exhaustive search`() throws {
     var random = SeededRandom(seed: 20)
     var (changed, compared) = (0, 0)
     for round in 0..<Self.count {
@@ -185,12 +185,12 @@ import Testing
       ("controlPlane: {zones: {a: 1, b: 1, c: 1}}\netcd: stacked", nil),
       ("controlPlane: {count: 3}\netcd: stacked", nil),
     ] as [(String, String?)])
-  func theSmallestChange(spec: String, advice: String?) {
+  func `the advice describes the smallest change`(spec: String, advice: String?) {
     #expect(self.advice(spec) == advice)
   }
 
   /// If no zones are specified, the advice gives the number of zones to span.
-  @Test func zonesThatNobodyNames() {
+  @Test func `advice without zone names gives a zone count`() {
     #expect(
       advice(
         "controlPlane: {count: 3}\netcd: stacked\nloadBalancers: {count: 2}", surviving: ["zone": 1]
@@ -203,7 +203,7 @@ import Testing
     )
   }
 
-  @Test func whatIsBesideTheBest() throws {
+  @Test func `an alternative without new zones is offered`() throws {
     let assessment = Assessment(cluster("controlPlane: {zones: {a: 1, b: 1, c: 1}}\netcd: stacked"))
     let asked = Requirements.Survive(
       failures: [.init(className: "zone", count: 1), .init(className: "node", count: 1)],
@@ -217,7 +217,7 @@ import Testing
   }
 
   /// Two sites are not enough, but a single etcd member in a third site is.
-  @Test func aTieBreakerIsEnough() throws {
+  @Test func `a tiebreaker member is enough`() throws {
     let assessment = Assessment(
       cluster(
         "controlPlane: {zones: {a: 2, b: 1}}\netcd: stacked\n"
@@ -237,7 +237,7 @@ import Testing
     ("{a: 2, b: 1, c: 1}", "{a: 1, b: 1}", "zone", "{a: 1, b: 1, c: 1}", "{a: 1, b: 1}"),
     ("{a: 1, b: 1}", "{a: 1, b: 1}", "node", "{a: 2, b: 1}", "{a: 1, b: 1}"),
   ])
-  func editsAreAsDescribed(
+  func `an edited cluster matches the equivalent spec`(
     zones: String, balancers: String, asked: String, then: String, balancersThen: String
   ) throws {
     for endpoints in ["local", "all"] {

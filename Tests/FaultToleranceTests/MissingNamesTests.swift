@@ -5,7 +5,7 @@ import Testing
 
 /// Compares upper-bound rows with every possible assignment of the missing zones.
 @Suite struct MissingNamesTests {
-  @Test func aRowIsAnUpperBoundWhereAPlacementLowersIt() {
+  @Test func `a row is an upper bound if some zone assignment lowers it`() {
     var (bounds, others) = (0, 0)
     for round in 0..<300 {
       var random = SeededRandom(seed: UInt64(round))

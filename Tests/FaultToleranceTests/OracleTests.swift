@@ -18,7 +18,7 @@ import Testing
     etcd: stacked
     """
 
-  @Test func oneBalancerOutsideTheZones() throws {
+  @Test func `one load balancer outside the zones`() throws {
     let assessment = Assessment(
       cluster(Self.stacked + "\nloadBalancers: [{name: lb-1}]\n" + Self.probabilities))
     let unavailability = try #require(assessment.unavailability(of: .apiWrite))
@@ -32,14 +32,14 @@ import Testing
       assessment.singlePointsOfFailure(of: .apiWrite) == ["load-balancer:lb-1", "machine:lb-1"])
   }
 
-  @Test func balancersInTwoZones() throws {
+  @Test func `load balancers in two zones`() throws {
     let balancers = "\nloadBalancers: {zones: {a: 1, b: 1}}\n"
     let assessment = Assessment(cluster(Self.stacked + balancers + Self.probabilities))
     let unavailability = try #require(assessment.unavailability(of: .apiWrite))
     #expect(isClose(unavailability, 0.000102234593080476120))
   }
 
-  @Test func aClassWithoutProbabilityNeverFails() throws {
+  @Test func `a component type without a probability never fails`() throws {
     let assumptions =
       "\nassumptions: {zone: {unavailability: 0.0005}, node: {unavailability: 0.004}}"
     let three = try #require(
@@ -53,7 +53,7 @@ import Testing
   }
 
   /// There are C(201, 101) ways to lose 101 of 201 members.
-  @Test func largeQuorumsStayExact() {
+  @Test func `counts for large quorums are exact`() {
     let assessment = Assessment(
       cluster("controlPlane: {count: 201, etcdEndpoints: all}\netcd: stacked"))
     let figures = assessment.tolerance(of: .etcdQuorum, against: "node")?.figures

@@ -16,7 +16,7 @@ import Testing
     return Cluster(sealing: result.parts, name: "test") { _ in file }
   }
 
-  @Test func noCountIsStated() {
+  @Test func `the node count is not specified`() {
     let assessment = Assessment(Self.kubeadm("controlPlaneEndpoint: k8s.example:6443\n"))
     for service in Service.allCases {
       #expect(assessment.status(of: service).name == "unknown")
@@ -29,7 +29,7 @@ import Testing
     #expect(messages.contains("the number of etcd members is unknown"))
   }
 
-  @Test func quorumIsKnownByItself() {
+  @Test func `quorum is evaluated on its own`() {
     let assessment = Assessment(
       Self.kubeadm(
         """
@@ -51,7 +51,7 @@ import Testing
   }
 
   /// Members that appear only in an endpoint list could run on any machine.
-  @Test func membersOnUnknownMachines() {
+  @Test func `etcd members on unknown machines`() {
     let place = Span(FileID(0), 0, 0)
     let urls = (1...3).map { "https://10.0.0.\($0):2379" }.joined(separator: ",")
     let flag = Flag(
@@ -75,7 +75,7 @@ import Testing
     #expect(assessment.isPartial)
   }
 
-  @Test func differentAddressesAndNoneNamed() {
+  @Test func `different addresses with no endpoint specified`() {
     let spec = """
       controlPlane: {count: 3, scheduler: {connectsTo: endpoint}}
       etcd: stacked
@@ -92,7 +92,7 @@ import Testing
 
   /// API servers also depend on the override etcd clusters from 1.34 on, or if the version is
   /// unknown.
-  @Test func whatIsSaidOfOverrides() {
+  @Test func `the effect of etcd overrides depends on the version`() {
     let spec = """
       controlPlane: {count: 3, etcdEndpoints: all}
       etcd:

@@ -10,7 +10,9 @@ import Testing
     ([1, 1, 1], 5, 4, 3, 3), ([2, 1], 2, 2, 1, 1), ([2, 2, 1], 5, 4, 3, 3),
     ([1, 1, 1, 1], 15, 5, 7, 4), ([2, 1, 1, 1], 15, 11, 7, 7), ([2, 2, 2, 1], 15, 11, 7, 7),
     ([1, 1, 1, 1, 1], 52, 26, 15, 15), ([3, 3, 3], 5, 4, 3, 3),
-  ]) func sidesWithQuorum(placement: [Int], all: Int, withQuorum: Int, halves: Int, good: Int) {
+  ]) func `the number of partitions with quorum matches the table`(
+    placement: [Int], all: Int, withQuorum: Int, halves: Int, good: Int
+  ) {
     let zones = ["a", "b", "c", "d", "e"].prefix(placement.count).map {
       Element(.domain("zone"), $0)
     }
@@ -45,7 +47,7 @@ import Testing
     }
   }
 
-  @Test func aMemberOnNoSideIsOnAll() {
+  @Test func `a member on no side is reachable from all sides`() {
     let assessment = Assessment(
       cluster("controlPlane: {zones: {a: 1, b: 1, c: 1}}\netcd: stacked"))
     let sides: [[Element]] = [["zone:a"], ["zone:b"]]

@@ -4,7 +4,7 @@ import Testing
 @testable import FaultTolerance
 
 @Suite struct SurvivalTests {
-  @Test func missingNamesBoundTheFigures() {
+  @Test func `missing names turn the figures into bounds`() {
     let spec = """
       controlPlane:
         nodes:
@@ -24,7 +24,7 @@ import Testing
     #expect(survival == .unknown("m2 has no zone"))
   }
 
-  @Test func requirementsAtTheSameTime() {
+  @Test func `requirements with simultaneous failures`() {
     let five = Assessment(
       cluster("controlPlane: {zones: {a: 1, b: 1, c: 1, d: 1, e: 1}}\netcd: stacked"))
     let zoneAndNode = [("zone", 1), ("node", 1)].map { name, count in
@@ -40,7 +40,7 @@ import Testing
   }
 
   /// A leader-elected component that uses the load balancer still goes down with its own node.
-  @Test func electorsFallWithTheirNodes() {
+  @Test func `leader-elected components go down with their nodes`() {
     let spec = "controlPlane: {count: 3, scheduler: {connectsTo: endpoint}}\netcd: stacked"
     let failed: [Element] = ["node:master-1", "scheduler:master-2", "scheduler:master-3"]
     let after = Assessment(cluster(spec)).afterFailing(failed)

@@ -10,7 +10,7 @@ import Testing
     (5, "15s", "10s", "2s", 13, 15.87, 23.8, 3), (2, "60s", "40s", "5s", 55, 65.9, 82, 15),
     (3, "1m0s", "40s", "5s", 55, 63.8, 82, 15), (5, "60s", "40s", "5s", 55, 62.1, 82, 15),
     (2, "15.9s", "10s", "2s", 13, 17.35, 23.8, 3),
-  ]) func afterACrash(
+  ]) func `takeover times after a crash`(
     replicas: Int, lease: String, renew: String, retry: String, earliest: Double, mean: Double,
     latest: Double, margin: Double
   ) throws {
@@ -31,7 +31,7 @@ import Testing
     "count: 1", "count: 3, scheduler: {flags: {leader-elect: false}}",
     "count: 3, scheduler: {flags: {leader-elect-lease-duration: 10s}}",
     "count: 3, scheduler: {flags: {leader-elect-lease-duration: $LEASE}}",
-  ]) func isNotKnown(controlPlane: String) {
+  ]) func `the takeover time is unknown if its settings are`(controlPlane: String) {
     let assessment = Assessment(cluster("controlPlane: {\(controlPlane)}\netcd: stacked"))
     #expect(assessment.takeover(of: .scheduler) == .unknown)
     #expect(assessment.takeover(of: .apiServer) == .unknown)

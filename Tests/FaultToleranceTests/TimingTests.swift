@@ -9,7 +9,7 @@ import Testing
 
   /// The event model gives means of 1.185, 1.053 and 0.998 s, excluding round trips.
   @Test(arguments: [(3, 1.185), (5, 1.053), (7, 0.998)])
-  func anElection(voters: Int, mean: Double) throws {
+  func `the mean etcd election time matches the event model`(voters: Int, mean: Double) throws {
     let found = assessment("controlPlane: {count: \(voters)}\netcd: stacked").timing(.etcdElection)
     #expect(found.earliestSeconds == 0.8 && found.latestSeconds == 1.9)
     #expect(abs(try #require(found.meanSeconds) - mean) < 0.0005)
@@ -18,7 +18,7 @@ import Testing
 
   /// Computes the minimum of m random timeouts by enumerating every combination.
   @Test(arguments: [(5, 2), (5, 3), (7, 4)])
-  func theMeanIsThatOfAllDraws(ticks: Int, survivors: Int) throws {
+  func `the mean election timeout matches an enumeration`(ticks: Int, survivors: Int) throws {
     let timing = try #require(
       ElectionTiming(heartbeatMilliseconds: 100, electionMilliseconds: Int64(ticks) * 100))
     var (total, draws) = (0, 1)
@@ -36,7 +36,7 @@ import Testing
     #expect(abs(timing.meanSeconds(survivors: survivors) - mean) < 1e-12)
   }
 
-  @Test func anElectionBySlowTimings() {
+  @Test func `an etcd election with slow timeouts`() {
     let flags = "flags: {heartbeat-interval: 500, election-timeout: 5000}"
     let slow = assessment("controlPlane: {count: 3}\netcd: {topology: stacked, \(flags)}")
     #expect(slow.timing(.etcdElection).earliestSeconds == 4)
@@ -52,7 +52,9 @@ import Testing
       "default-unreachable-toleration-seconds: 30", 40, 52
     ),
   ])
-  func aWorkersPods(version: String, manager: String, server: String, from: Double, to: Double) {
+  func `pod eviction times after a worker fails`(
+    version: String, manager: String, server: String, from: Double, to: Double
+  ) {
     let spec = """
       kubernetesVersion: \(version)
       controlPlane:
@@ -67,7 +69,7 @@ import Testing
     #expect(found.meanSeconds.map { from < $0 && $0 < to } == true)
   }
 
-  @Test func apiServersAndTheirEndpoints() {
+  @Test func `timings of API servers and their endpoints`() {
     let all = assessment("controlPlane: {count: 3, etcdEndpoints: all}\netcd: stacked")
     let removal = all.timing(.kubernetesEndpointRemoval)
     #expect(removal.earliestSeconds == 5 && removal.latestSeconds == 25)
@@ -81,7 +83,7 @@ import Testing
     "controlPlane: {count: 2, etcdEndpoints: local}\netcd: stacked",
     "controlPlane: {count: 3, etcdEndpoints: local}\n"
       + "etcd: {topology: stacked, flags: {election-timeout: 1s}}",
-  ]) func whatIsNotKnown(spec: String) {
+  ]) func `timings are unknown if their settings are`(spec: String) {
     let found = assessment(spec)
     #expect(found.timing(.etcdElection) == .unknown)
     #expect(found.timing(.balancerEjection) == .unknown)

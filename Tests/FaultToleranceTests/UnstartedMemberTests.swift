@@ -18,7 +18,7 @@ import Testing
   }
 
   /// With three running members and one unstarted member, quorum is three, so none can fail.
-  @Test func itTakesAwayWhatTheOthersMayLose() throws {
+  @Test func `an unstarted member removes the failure tolerance`() throws {
     let all = Self.started.joined(separator: "\n")
     let three = try #require(assessment(all).tolerance(of: .etcdQuorum, against: "etcd-member"))
     #expect(three.figures?.guaranteed == 1)
@@ -28,7 +28,7 @@ import Testing
     #expect(four.total == 4)
   }
 
-  @Test func oneOfTwoLeavesNoQuorum() {
+  @Test func `one unstarted member of two loses quorum`() {
     let two = Self.started[0] + "\n4ed6af12381808c4, unstarted, , http://10.2.0.4:2380, , false\n"
     #expect(assessment(two).status(of: .etcdQuorum) == .down)
   }

@@ -8,7 +8,7 @@ struct FixedFilesTests {
     ("/var/lib/rancher/rke2/agent/pod-manifests/etcd.yaml", true),
     ("/repo/pod-manifests", false), ("/repo/manifests/kube-apiserver.yaml", false),
   ])
-  func `folders that a kubelet watches are known`(path: String, isLive: Bool) {
+  func `directories that a kubelet watches are recognized`(path: String, isLive: Bool) {
     #expect(FixedFiles.isLive(path) == isLive)
   }
 }

@@ -22,7 +22,7 @@ struct HealthyPeerTests {
       """
   }
 
-  @Test func `three members that agree are not changed for a fourth`() throws {
+  @Test func `three consistent members are not changed to match a fourth`() throws {
     let fixes = try Self.fixes(
       of: "etcd-initial-cluster-mismatch",
       in: [
@@ -34,7 +34,7 @@ struct HealthyPeerTests {
     #expect(fixes.isEmpty)
   }
 
-  @Test func `a misspelt key is not renamed to one that stands beside it`() throws {
+  @Test func `a misspelled key is not renamed to a key that already exists`() throws {
     let fixes = try Self.fixes(
       of: "kubeadm-key-ignored",
       in: [

@@ -10,7 +10,8 @@ struct MendedPeerTests {
     TextFault.all.filter { $0.place.hasSuffix(name) }.map { MutatedFile($0).after }
   }
 
-  @Test(.enabled(if: has("/usr/sbin/haproxy"), "haproxy is not installed")) func haproxy() throws {
+  @Test(.enabled(if: has("/usr/sbin/haproxy"), "haproxy is not installed"))
+  func `HAProxy accepts the fixed files`() throws {
     #expect(Self.mended("haproxy.cfg").count >= 18)
     for text in Self.mended("haproxy.cfg") {
       let said = try judge(text, "/usr/sbin/haproxy -c -f \"$0\"")
@@ -26,7 +27,7 @@ struct MendedPeerTests {
     .enabled(
       if: has("/usr/sbin/nginx") && FileManager.default.fileExists(atPath: stream),
       "nginx is not installed with its stream module"))
-  func nginx() throws {
+  func `nginx accepts the fixed files`() throws {
     let ask = "cd \"${0%/*}\" && /usr/sbin/nginx -t -q -c \"$0\" -p . -e \"$PWD/errors\""
     let head = "load_module \(Self.stream); pid pid;\n"
     #expect(Self.mended("nginx.conf").count == 5)
@@ -41,7 +42,7 @@ struct MendedPeerTests {
     .enabled(
       if: has("/usr/sbin/keepalived") && interface != nil,
       "keepalived is not installed, or has no interface"))
-  func keepalived() throws {
+  func `keepalived accepts the fixed files`() throws {
     // The fixtures' `killall` may not be installed, and keepalived requires a user for its scripts.
     let secure = "global_defs {\n  enable_script_security\n  script_user root\n}\n"
     let ask = "/usr/sbin/keepalived --config-test --use-file \"$0\""
@@ -62,7 +63,7 @@ struct MendedPeerTests {
 
   @Test(
     .enabled(if: has("/usr/bin/systemd-analyze"), "systemd-analyze is not on this machine"))
-  func units() throws {
+  func `systemd accepts the fixed units`() throws {
     let ask = "/usr/bin/systemd-analyze verify \"$0\""
     var texts = Self.mended(".service")
     for fault in FlagFault.all {

@@ -8,17 +8,17 @@ struct MutatedFileTests {
   static let count: UInt64 = isLong ? 3000 : 300
 
   @Test(arguments: FlagFault.all.indices)
-  func `each fault of flags in each format`(number: Int) throws {
+  func `every flag fault is fixed in every format`(number: Int) throws {
     let files = Shape.allCases.compactMap { MutatedFile(FlagFault.all[number], $0) }
     #expect(!files.isEmpty)
     for file in files { try expectMended(file) }
   }
 
-  @Test func `each fault of balancers and documents`() throws {
+  @Test func `every load balancer and document fault is fixed`() throws {
     for fault in TextFault.all { try expectMended(MutatedFile(fault)) }
   }
 
-  @Test func `files as people write them`() throws {
+  @Test func `fixes preserve comments and formatting`() throws {
     for seed in 0..<Self.count {
       var random = SeededRandom(seed)
       guard !random.oneIn(4) else {
@@ -32,7 +32,7 @@ struct MutatedFileTests {
   }
 
   /// Every rule that offers a fix must have a fault here.
-  @Test func `no rule is left out`() {
+  @Test func `every fixable rule is covered`() {
     let mended = Set(FlagFault.all.map(\.rule) + TextFault.all.map(\.rule))
     let fixing = Catalog.rules.map { $0.about }.filter { about in
       about.examples.contains { $0.fixed != nil }

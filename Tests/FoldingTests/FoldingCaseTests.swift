@@ -42,7 +42,7 @@ import Testing
     ((try? blocks(file)) ?? []).compactMap { makeCase($0, file.lastPathComponent) }
   }
 
-  @Test func `there are cases`() throws {
+  @Test func `the recorded cases are found`() throws {
     #expect(Self.cases.count > 15)
     guard ProcessInfo.processInfo.environment["HAPLANTEST_RECORD"] == "1" else { return }
     for file in Self.files {
@@ -55,21 +55,21 @@ import Testing
     }
   }
 
-  @Test(arguments: cases) func `parts make the cluster`(_ example: Case) throws {
+  @Test(arguments: cases) func `fragments merge into the recorded cluster`(_ example: Case) throws {
     #expect(FoldedCluster(try example.lines).lines == example.cluster)
   }
 
   // MARK: Properties
 
-  @Test(arguments: cases) func `the order of parts changes nothing`(_ example: Case) throws {
+  @Test(arguments: cases) func `the order of fragments does not matter`(_ example: Case) throws {
     try Self.checkOrder(example.lines)
   }
 
-  @Test(arguments: cases) func `a part given twice changes nothing`(_ example: Case) throws {
+  @Test(arguments: cases) func `a duplicate fragment changes nothing`(_ example: Case) throws {
     try Self.checkRepeats(example.lines)
   }
 
-  @Test func `the laws hold for random parts`() throws {
+  @Test func `the properties hold for random fragments`() throws {
     var random = Numbers(state: 20_261_218)
     for _ in 0..<400 {
       let parts = try (0..<Int.random(in: 1...4, using: &random)).map {
@@ -83,7 +83,7 @@ import Testing
   /// If two sources of equal precedence disagree, the fact is unknown and both locations are
   /// reported.
   @Test(arguments: ["version", "endpoint", "datastore", "zone", "etcd"])
-  func `two equals that differ leave a fact open`(_ fact: String) throws {
+  func `conflicting sources of equal precedence leave a fact unknown`(_ fact: String) throws {
     func clause(_ value: String) -> String {
       switch fact {
       case "zone": "nodes m1@\(value)"

@@ -21,7 +21,7 @@ import Testing
     return MachineNames.assign(documents, fallback: "page").map(\.machine)
   }
 
-  @Test func `each takes the first name that none of its components has`() {
+  @Test func `each fragment gets the first name that its components do not use yet`() {
     #expect(Self.names([[.scheduler], [.controllerManager]]) == ["page", "page"])
     #expect(
       Self.names([[.scheduler], [.scheduler], [.scheduler]]) == ["page", "page-2", "page-3"])

@@ -24,18 +24,18 @@ import Testing
 
   private static func sets(_ lines: String...) -> [[Int]] { References(documents(lines)).sets }
 
-  @Test func aFileAnswersItself() {
+  @Test func `a reference resolves within its file`() {
     #expect(Self.sets("a.yaml whole C", "a.yaml loose IG -> C") == [[0, 1]])
     #expect(Self.sets("a.yaml whole C -> K", "a.yaml whole K", "a.yaml whole D") == [[0, 1], [2]])
   }
 
-  @Test func anotherFileOfTheFolderAnswers() {
+  @Test func `a reference resolves to another file in the directory`() {
     #expect(Self.sets("d/c.yaml whole C", "d/n.yaml loose IG -> C") == [[0, 1]])
     #expect(
       Self.sets("d/c.yaml whole C -> K", "d/k.yaml whole K", "d/n.yaml loose -> C") == [[0, 1, 2]])
   }
 
-  @Test func theNearestAnswers() {
+  @Test func `the nearest definition wins`() {
     let above = Self.sets("c.yaml whole C", "d/c.yaml whole C", "d/n/m.yaml loose IG -> C")
     #expect(above == [[0], [1, 2]])
     let beside = Self.sets("p/c/c.yaml whole C", "p/n/m.yaml loose -> C", "q/c.yaml whole C")
@@ -45,7 +45,7 @@ import Testing
     #expect(own == [[0, 1], [2, 3]])
   }
 
-  @Test func twoAsNearLeaveItOpen() {
+  @Test func `two equally near definitions leave a reference unresolved`() {
     let documents = Self.documents(["a.yaml whole C", "b.yaml whole C", "n.yaml loose IG -> C"])
     let references = References(documents)
     #expect(references.sets == [[0], [1], [2]])
@@ -55,7 +55,7 @@ import Testing
         + "or combine all files with --merge")
   }
 
-  @Test func copiesStayApart() {
+  @Test func `copies remain separate clusters`() {
     #expect(Self.sets("a.yaml whole C", "b.yaml whole C") == [[0], [1]])
     #expect(
       Self.sets(
@@ -63,22 +63,22 @@ import Testing
         == [[0, 1], [2, 3]])
   }
 
-  @Test func looseDocumentsShareAnIdentity() {
+  @Test func `partial documents with the same identity are joined`() {
     #expect(Self.sets("a.yaml loose C", "b.yaml loose C", "x/d.yaml loose D") == [[0, 1], [2]])
     #expect(Self.sets("a.yaml loose C", "b.yaml whole C", "c.yaml loose C") == [[0, 1, 2]])
   }
 
-  @Test func withoutItsClusterAFolderHoldsTogether() {
+  @Test func `documents that refer to a missing cluster are grouped by directory`() {
     #expect(
       Self.sets("p/a.yaml loose -> C", "p/b.yaml loose -> C", "q/a.yaml loose -> C")
         == [[0, 1], [2]])
   }
 
-  @Test func partsThatNothingTiesAreAlone() {
+  @Test func `unrelated fragments remain separate`() {
     #expect(Self.sets("a.yaml whole", "a.yaml loose", "b.yaml whole") == [[0], [1], [2]])
   }
 
-  @Test func tenThousandCopiesAreNoTrouble() {
+  @Test func `ten thousand copies are handled`() {
     var lines: [String] = []
     for index in 0..<5000 {
       lines += ["d\(index)/c.yaml whole C -> K", "d\(index)/c.yaml whole K -> C"]

@@ -27,7 +27,7 @@ import Testing
     return files.sorted { $0.path < $1.path }
   }()
 
-  @Test func `numbers that no machine has, in whatever people bring`() throws {
+  @Test func `extreme numbers in the recorded cases do not crash`() throws {
     for seed in 0..<400 {
       var random = SeededRandom(UInt64(seed))
       let file = random.pick(random.pick(AnswerTests.cases.filter { !$0.files.isEmpty }).files)
@@ -38,7 +38,7 @@ import Testing
     }
   }
 
-  @Test func `numbers that no machine has`() throws {
+  @Test func `extreme numbers in the examples do not crash`() throws {
     try #require(!Self.examples.isEmpty)
     for seed in 0..<60 {
       var random = SeededRandom(UInt64(seed))
@@ -52,7 +52,7 @@ import Testing
     }
   }
 
-  @Test func `longer than anybody writes them`() throws {
+  @Test func `very long input does not crash`() throws {
     for seed in 0..<12 {
       var random = SeededRandom(UInt64(seed))
       let file = random.pick(Self.examples)

@@ -13,7 +13,7 @@ struct RewriteTests {
     try Data("old".utf8).write(to: file)
   }
 
-  @Test func `a file that changed meanwhile is left alone`() throws {
+  @Test func `a file that changed since it was read is not rewritten`() throws {
     defer { try? FileManager.default.removeItem(at: file) }
     let failure = #expect(throws: System.Failure.self) {
       try System.rewriteFile(file.path, from: Array("older".utf8), to: Array("new".utf8))
@@ -22,7 +22,7 @@ struct RewriteTests {
     #expect(try Data(contentsOf: file) == Data("old".utf8))
   }
 
-  @Test func `what holds the new text already is done`() throws {
+  @Test func `a file that already has the new text counts as rewritten`() throws {
     defer { try? FileManager.default.removeItem(at: file) }
     try System.rewriteFile(file.path, from: Array("older".utf8), to: Array("old".utf8))
     try System.rewriteFile(file.path, from: Array("old".utf8), to: Array("new".utf8))
@@ -30,7 +30,7 @@ struct RewriteTests {
   }
 
   /// Another writer appends a line at an arbitrary point during the rewrite.
-  @Test func `what is saved meanwhile is never lost`() throws {
+  @Test func `a concurrent write is never lost`() throws {
     defer { try? FileManager.default.removeItem(at: file) }
     for round in 0..<200 {
       try Data("old\n".utf8).write(to: file)
@@ -50,7 +50,7 @@ struct RewriteTests {
   }
 
   #if os(Linux)
-    @Test func `attributes stay`() throws {
+    @Test func `file attributes are preserved`() throws {
       defer { try? FileManager.default.removeItem(at: file) }
       let value = Array("ours".utf8)
       // Some file systems do not support extended attributes.

@@ -17,7 +17,7 @@ import Testing
   static let rounds =
     ProcessInfo.processInfo.environment["HAPLAN_LONG_TESTS"] == nil ? 200 : 10_000
 
-  @Test(arguments: 0..<4) func everyAnswer(of quarter: Int) throws {
+  @Test(arguments: 0..<4) func `every result matches the simulator`(of quarter: Int) throws {
     for round in stride(from: quarter, to: Self.rounds, by: 4) {
       var random = SeededRandom(UInt64(round))
       let plant = Plant(from: &random)

@@ -46,9 +46,9 @@ import Testing
 
   static let cases = files.flatMap { blocks(of: $0).map(Case.init) }
 
-  @Test func `there are cases`() { #expect(Self.cases.count > 40) }
+  @Test func `the recorded cases are found`() { #expect(Self.cases.count > 40) }
 
-  @Test(arguments: cases) func answer(_ item: Case) throws {
+  @Test(arguments: cases) func `the result matches the recording`(_ item: Case) throws {
     #expect(try Self.answer(to: item) == item.answer)
   }
 
