@@ -1,9 +1,9 @@
 import Foundation
 import Testing
 
-/// What the sources promise about themselves.
+/// Structural rules that the source tree must follow.
 @Suite struct ArchitectureTests {
-  /// Which module may import which: the arrows of the architecture, which only point down.
+  /// The modules that each module may import. Dependencies point only to lower layers.
   static let arrows: [String: Set<String>] = [
     "Syntax": ["CLibYAML"],
     "SystemCalls": ["Syntax", "CSystem"],
@@ -45,17 +45,17 @@ import Testing
     ],
   ]
 
-  /// The C library, and who may call it.
+  /// The platform C libraries, which only some modules may import.
   static let platforms: Set<String> = ["Glibc", "Musl", "Darwin"]
   static let callers: Set<String> = ["Syntax", "SystemCalls", "Discovery", "HaplanKit"]
 
-  @Test func `every source is seen`() {
+  @Test func `every source file is found`() {
     #expect(Sources.all.count > 100)
     #expect(Set(Sources.all.map(\.target)) == Set(Self.arrows.keys))
     #expect(Sources.all.contains { $0.imports.contains("CLibYAML") })
   }
 
-  @Test func `imports follow the arrows`() {
+  @Test func `imports follow the allowed dependencies`() {
     for file in Sources.all {
       let platforms = Self.callers.contains(file.target) ? Self.platforms : []
       let allowed = (Self.arrows[file.target] ?? []).union(platforms)
@@ -65,7 +65,7 @@ import Testing
     }
   }
 
-  @Test func `the arrows have no circle`() {
+  @Test func `the dependencies have no cycle`() {
     var left = Self.arrows
     while let free = left.first(where: { $0.value.isDisjoint(with: left.keys) }) {
       left[free.key] = nil
@@ -73,7 +73,7 @@ import Testing
     #expect(left.isEmpty)
   }
 
-  @Test func `the diagram in the docs shows the same arrows`() throws {
+  @Test func `the diagram in the docs shows the same dependencies`() throws {
     let page = try String(
       contentsOf: Haplan.root.appending(path: "docs/architecture.md"), encoding: .utf8)
     var drawn: [String: Set<String>] = [:]
@@ -100,12 +100,12 @@ import Testing
 
   @Test func `no file is longer than 400 lines`() {
     for file in Sources.all {
-      // The last of the pieces is what follows the last line break: nothing.
+      // The last element is the empty string after the final newline.
       #expect(file.lines.count - 1 <= 400, "\(file.path)")
     }
   }
 
-  @Test func `no path that input can reach ends the program`() {
+  @Test func `no input can reach a trap`() {
     let traps = ["fatalError(", "preconditionFailure(", "try!", " as! ", "unsafeBitCast"]
     for file in Sources.all {
       for (index, line) in file.lines.enumerated() where !Self.isComment(line) {
@@ -116,10 +116,9 @@ import Testing
     }
   }
 
-  /// Exempt are initialisers, whose parameters are documented as properties; stored properties
-  /// without a default, which their type's comment introduces; and what a protocol asks for, which
-  /// is documented there.
-  @Test func `package declarations say what they promise`() {
+  /// Initializers, stored properties without a default, and protocol witnesses are exempt, because
+  /// their properties, type or protocol document them.
+  @Test func `package declarations have doc comments`() {
     for file in Sources.all {
       for (index, line) in file.lines.enumerated() where Self.needsComment(line) {
         var above = index - 1

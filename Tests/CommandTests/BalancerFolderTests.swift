@@ -70,7 +70,7 @@ import Testing
   }
 
   /// nginx includes refer to directories that a flat copy of a machine's files lacks.
-  @Test func `what nginx includes is not another program's file beside it`() throws {
+  @Test func `an nginx include does not match another program's config`() throws {
     let folder = try Folder()
     for include in ["modules-enabled", "conf.d"] {
       try folder.write(
@@ -93,7 +93,7 @@ import Testing
     }
   }
 
-  @Test func `a master that is seen and not behind the balancer is missing there`() throws {
+  @Test func `a known control-plane node that is not a backend is reported`() throws {
     let folder = try Folder()
     for number in 1...3 {
       try folder.write("m\(number)/kube-apiserver.yaml", Self.apiServer("10.0.0.\(number)"))
@@ -106,7 +106,7 @@ import Testing
     #expect(related?.compactMap { Self.path($0) } == ["m3/kube-apiserver.yaml"])
   }
 
-  @Test func `a description and a configuration of one balancer that differ are in conflict`()
+  @Test func `a spec and a config that disagree about a load balancer conflict`()
     throws
   {
     let folder = try Folder()
@@ -126,7 +126,7 @@ import Testing
   }
 
   /// HAProxy reads the main file first, so its defaults apply to the fragments.
-  @Test func `a piece of a configuration has the defaults of the file beside its folder`() throws {
+  @Test func `a config fragment inherits the defaults of the main file`() throws {
     let folder = try Folder()
     let head = "global\n  maxconn 2000\ndefaults\n  mode tcp\n"
     try folder.write(
@@ -141,7 +141,7 @@ import Testing
     #expect(try findings(folder, of: "lb-no-health-check").isEmpty)
   }
 
-  @Test func `sections of one file are one balancer on one machine`() throws {
+  @Test func `sections of one file are one load balancer on one machine`() throws {
     let folder = try Folder()
     try folder.write(
       "cluster.yaml",
@@ -172,7 +172,7 @@ import Testing
     return rows?.first { $0["class"] as? String == name }?["total"] as? Int
   }
 
-  @Test func `keepalived and haproxy on one machine are one balancer`() throws {
+  @Test func `keepalived and HAProxy on one machine are one load balancer`() throws {
     let folder = try Folder()
     try folder.write("cluster.yaml", Self.spec)
     for number in 1...2 {
@@ -185,7 +185,7 @@ import Testing
     #expect(try findings(folder, of: "lb-backend-missing").count == 2)
   }
 
-  @Test func `without the balancers that are known, nobody knows whether clients get through`()
+  @Test func `client access is unknown when all known load balancers fail`()
     throws
   {
     let folder = try Folder()
@@ -201,7 +201,7 @@ import Testing
   }
 
   @Test
-  func `configurations beside each other are machines of their own, called after their files`()
+  func `configs in one directory are separate machines, named after their files`()
     throws
   {
     let folder = try Folder()
@@ -241,7 +241,7 @@ import Testing
   ]
 
   @Test(arguments: hostile.indices)
-  func `large and twisted files end`(_ index: Int) throws {
+  func `large and pathological files do not hang`(_ index: Int) throws {
     let folder = try Folder()
     let (name, text) = Self.hostile[index]
     try folder.write(name, text)
@@ -249,7 +249,7 @@ import Testing
     #expect(result.status < 128, "\(result.stderr.prefix(500))")
   }
 
-  @Test func `a pool is read up to its thousandth server, and the next is named`() throws {
+  @Test func `a pool is read up to 1,000 servers and the next one is reported`() throws {
     let servers = (1...1001).map { " server s\($0) 10.0.\($0 / 250).\($0 % 250 + 1):6443 check\n" }
     let whole = try Haplan.run(
       ["check", "-o", "json", "-"], text: "backend api\n" + servers.dropLast().joined())

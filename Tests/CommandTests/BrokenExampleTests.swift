@@ -9,7 +9,7 @@ import Testing
     ((try? example.inputs()) ?? []).map { (example, $0) }
   }.filter { !$0.path.hasSuffix(".tf") && !$0.path.hasSuffix(".haplan.yaml") }
 
-  @Test func `a template is called one, at its first mark`() throws {
+  @Test func `a template is reported at its first delimiter`() throws {
     let folder = try Folder()
     #expect(Self.files.count > 100)
     for (example, path) in Self.files {
@@ -25,7 +25,7 @@ import Testing
     }
   }
 
-  @Test func `what is cut off is read, or told with its place`() throws {
+  @Test func `a truncated file is read or gets a located error`() throws {
     let folder = try Folder()
     for (example, path) in Self.files {
       let bytes = try Data(contentsOf: example.url.appendingPathComponent(path))

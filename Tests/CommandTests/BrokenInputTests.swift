@@ -131,7 +131,7 @@ import Testing
   /// An unrelated file next to a recognized one is not an error, because `*.yaml` in a shell
   /// matches both.
   @Test(arguments: hostile.filter(\.isForeign))
-  func `a file of something else beside a sound one`(_ foreign: Case) throws {
+  func `an unrelated file next to a valid one is not an error`(_ foreign: Case) throws {
     let folder = try Folder()
     try folder.write(foreign.name, foreign.bytes)
     try folder.write("pair.yaml", Specs.twoMembers)
@@ -141,7 +141,7 @@ import Testing
   }
 
   @Test(arguments: (bytes + schema + hostile + templates).filter { !$0.isForeign })
-  func `a broken file beside a sound one`(_ broken: Case) throws {
+  func `a broken file does not prevent checking a valid one`(_ broken: Case) throws {
     let folder = try Folder()
     try folder.write(broken.name, broken.bytes)
     try folder.write("pair.yaml", Specs.twoMembers)
@@ -163,7 +163,7 @@ import Testing
       }, "\(line.prefix(500))")
   }
 
-  @Test func `ten mebibytes of a sound spec are read`() throws {
+  @Test func `a valid spec of 10 MiB is read`() throws {
     let folder = try Folder()
     let line = "    - {name: a-name-of-some-length, value: \"0123456789012345678901234567890\"}\n"
     let text =
@@ -175,7 +175,9 @@ import Testing
 
   /// The cases are at the limit, just over it and far over it.
   @Test(arguments: [(1000, false), (1001, true), (20_000, true)])
-  func `a flag lists no more than a cluster may have`(_ count: Int, _ isTooMany: Bool) throws {
+  func `a flag cannot list more entries than the cluster size limit`(
+    _ count: Int, _ isTooMany: Bool
+  ) throws {
     let folder = try Folder()
     func list(_ item: (Int) -> String) -> String {
       (0..<count).map(item).joined(separator: ",")
@@ -204,7 +206,7 @@ import Testing
     }
   }
 
-  @Test func `an inventory holds no more hosts than are read`() throws {
+  @Test func `an inventory with too many hosts is rejected`() throws {
     let folder = try Folder()
     let head = "[kube_control_plane]\nm-1\n[etcd]\nm-1\n[others]\n"
     // With the two entries above, this exceeds the limit by one.
@@ -218,7 +220,7 @@ import Testing
       "\(result.stdout)")
   }
 
-  @Test func `a source is of a node that the spec names`() throws {
+  @Test func `a source must belong to a node in the spec`() throws {
     let folder = try Folder()
     try folder.write("own.sh", "kube-scheduler --leader-elect=true\n")
     for (node, problem) in [
@@ -240,7 +242,7 @@ import Testing
     }
   }
 
-  @Test func `a source that is no file is a problem`() throws {
+  @Test func `a source that is not a file is a problem`() throws {
     let folder = try Folder()
     #expect(try Haplan.shell("mkfifo pipe", [], cwd: folder.url).status == 0)
     try folder.write(
@@ -253,7 +255,7 @@ import Testing
         == ["source pipe is not a regular file"])
   }
 
-  @Test func `missing files and unreadable folders`() throws {
+  @Test func `missing files and unreadable directories are reported`() throws {
     let folder = try Folder()
     try folder.write("pair.yaml", Specs.twoMembers)
     let result = try Haplan.run(["check", "-o", "json", "gone.yaml", "pair.yaml"], cwd: folder.url)
@@ -264,7 +266,7 @@ import Testing
   }
 
   @Test(arguments: templates)
-  func `templates are skipped in a walk`(_ template: Case) throws {
+  func `a scan skips templates`(_ template: Case) throws {
     let folder = try Folder()
     try folder.write(template.name, template.bytes)
     try folder.write("sound.yaml", Specs.sound)
@@ -276,7 +278,7 @@ import Testing
     #expect(try Haplan.run(["check", "--strict", "."], cwd: folder.url).status == 2)
   }
 
-  @Test func `a folder of templates alone is not judged`() throws {
+  @Test func `a directory with only templates is not checked`() throws {
     let folder = try Folder()
     try folder.write(
       "hosts.ini.j2", "[kube_control_plane]\n{% for m in masters %}\n{{ m }}\n{% endfor %}\n")
@@ -286,7 +288,7 @@ import Testing
     #expect(result.stdout.hasSuffix("nothing checked: only templates were recognized\n"))
   }
 
-  @Test func `what a walk does with foreign, broken and no files`() throws {
+  @Test func `a scan handles unrelated files, broken files and empty directories`() throws {
     let folder = try Folder()
     #expect(try Haplan.run(["check"], cwd: folder.url).status == 2)
     #expect(try Haplan.run(["check", "--allow-empty"], cwd: folder.url).status == 0)

@@ -22,7 +22,7 @@ import Testing
     "requirements: {survive: [1 zone + 1 node, 2 zone]}", "profile: prod")
 
   @Test(arguments: [false, true])
-  func `fits, is readable, asks for nothing`(_ isDark: Bool) throws {
+  func `pages fit, are legible and load no external resources`(_ isDark: Bool) throws {
     guard try Haplan.shell("command -v chromium", ["sh"]).status == 0 else {
       return print("SKIPPED: pages are not looked at: chromium is not installed")
     }

@@ -41,7 +41,7 @@ import Testing
     "{name: e\($0), clientURL: \"https://10.0.0.\($0):2379\"}"
   }
 
-  @Test func `a version is the same without its v`() throws {
+  @Test func `versions match with or without the v prefix`() throws {
     let folder = try Folder()
     let kubeadm = "apiVersion: kubeadm.k8s.io/v1beta4\nkind: ClusterConfiguration\n"
     func spec(_ version: String) -> String {
@@ -56,7 +56,7 @@ import Testing
     #expect(try conflicts(folder).count == 1)
   }
 
-  @Test func `a spec's fourth member that no unit knows`() throws {
+  @Test func `a member that only the spec lists is a conflict`() throws {
     let folder = try Folder()
     for number in 1...3 {
       try folder.write("m\(number)/etcd.service", member(number, [1, 2, 3], state: "new"))
@@ -74,7 +74,7 @@ import Testing
     #expect(try etcd(folder)["members"] as? Int == 3)
   }
 
-  @Test func `equals that differ leave the number unknown`() throws {
+  @Test func `equally ranked sources that disagree leave the count unknown`() throws {
     let folder = try Folder()
     try folder.write("m1/etcd.service", member(1, [1, 2, 3], state: "new"))
     try folder.write("m2/etcd.service", member(2, [1, 2, 4], state: "new"))
@@ -89,7 +89,7 @@ import Testing
     #expect(found["atLeast"] as? Int == 3)
   }
 
-  @Test func `lists of machines that joined one after the other are taken for all`() throws {
+  @Test func `member lists from sequential joins are assumed to be complete`() throws {
     let folder = try Folder()
     for number in 1...3 {
       try folder.write(
@@ -101,7 +101,8 @@ import Testing
     #expect(found["basis"] as? String == "seen")
   }
 
-  @Test func `a later list that contains the first is no conflict, and taken for all`() throws {
+  @Test func `a later superset of the first list is not a conflict and is assumed complete`() throws
+  {
     let folder = try Folder()
     try folder.write("m1/etcd.service", member(1, [1, 2, 3], state: "new"))
     try folder.write("m4/etcd.service", member(4, [1, 2, 3, 4], state: "existing"))
@@ -111,7 +112,7 @@ import Testing
     #expect(found["basis"] as? String == "seen")
   }
 
-  @Test func `members are the same by their addresses, whatever they are called`() throws {
+  @Test func `members are matched by address regardless of name`() throws {
     let folder = try Folder()
     for number in 1...3 {
       try folder.write("m\(number)/etcd.service", member(number, [1, 2, 3], state: "new"))
@@ -126,7 +127,7 @@ import Testing
     #expect(try etcd(folder)["members"] as? Int == 3)
   }
 
-  @Test func `a master that the spec does not have`() throws {
+  @Test func `a control-plane node that is missing from the spec is a conflict`() throws {
     let folder = try Folder()
     for number in 1...3 {
       try folder.write(
@@ -145,7 +146,7 @@ import Testing
         + "3 (m1, m2, m3) elsewhere; m3 is only in the other list | m3/kube-apiserver.service:5")
   }
 
-  @Test func `a description gives way to the file that a program reads`() throws {
+  @Test func `a component's own config takes precedence over a spec`() throws {
     let folder = try Folder()
     try folder.write(
       "a.yaml", Specs.spec(named: "a", "kubernetesVersion: v1.32.0", "controlPlane: {count: 3}"))

@@ -34,7 +34,7 @@ import Testing
 
   /// A spec cannot express weights or TLS termination, so it omits unreachable backends.
   @Test(arguments: ["weight 0", "check", "ssl verify none"])
-  func `whom a balancer leaves out`(_ setting: String) throws {
+  func `backends that receive no traffic are omitted`(_ setting: String) throws {
     let folder = try Folder()
     try folder.write(
       "haproxy.cfg",
@@ -49,7 +49,7 @@ import Testing
   }
 
   /// The conversion must finish within the CPU limit of a run.
-  @Test func `a thousand nodes`() throws {
+  @Test func `1,000 nodes are converted`() throws {
     let spec = Specs.spec(named: "big", "controlPlane: {count: 1000}", "etcd: stacked")
     let converted = try Haplan.run(["convert", "-"], text: spec)
     #expect(converted.status == 0)
@@ -109,7 +109,7 @@ import Testing
         """)
   }
 
-  @Test func `names that YAML would take for something else are quoted`() throws {
+  @Test func `names that YAML would misread are quoted`() throws {
     let spec = Specs.spec(
       named: "\"yes\"",
       "controlPlane: {nodes: [\"1\", \"null\", \"a: b\", \"x #y\", \"\\u0085\", \"m\u{FC}\"]}",
@@ -120,7 +120,7 @@ import Testing
     #expect(try table(["-"], text: spec) == table(["-"], text: converted.stdout))
   }
 
-  @Test func `several clusters are several documents, and no JSON`() throws {
+  @Test func `several clusters become several YAML documents and cannot be JSON`() throws {
     let folder = try Folder()
     for name in ["a", "b"] {
       try folder.write("\(name).yaml", Specs.spec(named: name, "controlPlane: {count: 3}"))
@@ -138,7 +138,7 @@ import Testing
   }
 
   /// Each cluster in a multi-document file keeps its own requirements and inherits none.
-  @Test func `promises stay with their cluster`() throws {
+  @Test func `requirements stay with their cluster`() throws {
     let own = Specs.spec(
       named: "c", "controlPlane: {count: 3}", "etcd: stacked", "requirements: {survive: [1 node]}")
     let other = Specs.spec(
@@ -151,14 +151,14 @@ import Testing
     #expect(documents.last?.contains("2 node") == true)
   }
 
-  @Test func `more by zones than are read is said`() throws {
+  @Test func `zone counts above the size limit are rejected`() throws {
     let spec = Specs.spec(named: "c", "etcd: {topology: external, zones: {a: 500, b: 500, c: 500}}")
     let result = try Haplan.run(["check", "-"], text: spec)
     #expect(result.status == 2)
     #expect((result.stdout + result.stderr).contains("1500 by zones are too many"))
   }
 
-  @Test func `a list that is written several times becomes one`() throws {
+  @Test func `repeated list flags are merged`() throws {
     let text = Specs.spec(
       named: "c", "controlPlane:", "  count: 3", "  apiServer:",
       "    flags: [--etcd-servers=https://10.0.0.1:2379, --etcd-servers=https://10.0.0.2:2379]",
@@ -167,7 +167,7 @@ import Testing
     #expect(spec.contains("etcd-servers: https://10.0.0.1:2379,https://10.0.0.2:2379\n"))
   }
 
-  @Test func `a file is written whole`() throws {
+  @Test func `the output file is written in full`() throws {
     let folder = try Folder()
     try folder.write("in.yaml", Specs.sound)
     let words = ["convert", "in.yaml", "--output-file", "out/../spec.yaml"]

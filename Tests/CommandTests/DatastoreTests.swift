@@ -6,7 +6,7 @@ import Testing
   private static let spec = Specs.spec(
     named: "shop", "controlPlane: {count: 2}", "datastore: postgres")
 
-  @Test func `API servers are judged, and the database is named`() throws {
+  @Test func `API servers are evaluated and the database is named`() throws {
     let table = try Haplan.run(["table", "-o", "json", "-"], text: Self.spec).json()
     let cluster = try #require((table["clusters"] as? [[String: Any]])?.first)
     #expect(cluster["verdict"] as? String == "the API servers survive the loss of any 1 machine")
@@ -19,7 +19,7 @@ import Testing
     #expect(quorum["reason"] as? String == "the datastore is postgres, not etcd")
   }
 
-  @Test func `what is left after a failure`() throws {
+  @Test func `what-if reports the state after a failure`() throws {
     let one = try Haplan.run(["what-if", "-", "--fail", "node=master-1"], text: Self.spec)
     #expect(one.stdout.contains("API writes     up       postgres is assumed to be up; master-2"))
     let both = try Haplan.run(
@@ -28,7 +28,7 @@ import Testing
   }
 
   /// k3s-ansible starts a single server without embedded etcd.
-  @Test func `one server of k3s with SQLite`() throws {
+  @Test func `a single k3s server uses SQLite`() throws {
     let inventory = """
       k3s_cluster:
         children:

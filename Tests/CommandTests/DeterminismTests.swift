@@ -19,7 +19,7 @@ import Testing
   }
 
   @Test(arguments: ["1", "2", "7"])
-  func `nor does the number of jobs`(_ jobs: String) throws {
+  func `the number of jobs does not matter`(_ jobs: String) throws {
     let first = try Haplan.run(["check", "-o", "json", "examples"])
     let again = try Haplan.run(["check", "-o", "json", "-j", jobs, "examples"])
     #expect(again.stdout == first.stdout)
@@ -27,7 +27,7 @@ import Testing
 
   /// Uses enough files for several threads: valid ones, broken ones, and units that reference other
   /// files, which are numbered in the order in which they are loaded.
-  @Test func `nor does the number of jobs where there is work for several`() throws {
+  @Test func `the number of jobs does not matter with many files`() throws {
     let folder = try Folder()
     for index in 0..<200 {
       try folder.write("spec-\(index).yaml", index % 7 == 0 ? Specs.twoMembers : Specs.sound)
@@ -57,7 +57,7 @@ import Testing
 
   /// `check PATH…` has a fast path that bypasses the argument parser.
   @Test(arguments: Example.all)
-  func `nor does the way a call is parsed`(_ example: Example) throws {
+  func `the fast path and the argument parser give the same output`(_ example: Example) throws {
     let plain = try Haplan.run(["check", "-o", "json", example.path])
     let parsed = try Haplan.run(["check", "--color", "auto", "--output=json", example.path])
     #expect(plain.stdout == parsed.stdout)

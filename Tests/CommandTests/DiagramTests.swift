@@ -37,7 +37,7 @@ import Testing
     return result.stdout
   }
 
-  @Test func `boxes, machines and arrows`() throws {
+  @Test func `a diagram has domains, machines and arrows`() throws {
     let lines = try diagram("mermaid").split(separator: "\n").map {
       $0.trimmingCharacters(in: .whitespaces)
     }
@@ -57,7 +57,7 @@ import Testing
   }
 
   /// A single point of failure is marked by text as well as by color.
-  @Test func `the fatal domain`() throws {
+  @Test func `a domain that is a single point of failure is marked`() throws {
     let spec = Specs.spec(named: "c", "controlPlane: {zones: {a: 2, b: 1}}", "etcd: stacked")
     let text = try diagram("mermaid", of: spec)
     // Mermaid wraps the title of a box and draws over its second line.
@@ -70,7 +70,7 @@ import Testing
 
   /// Only syntax that GitHub has long supported is allowed, with every label quoted.
   @Test(arguments: Example.all)
-  func `Mermaid keeps to a small part of the language`(_ example: Example) throws {
+  func `Mermaid output uses a small subset of the language`(_ example: Example) throws {
     let text = try Haplan.run(["diagram", example.path]).stdout
     let label = #""([^"`<>\\]|<br>)*""#
     let patterns = [
@@ -88,7 +88,7 @@ import Testing
     #expect(opened - 1 == closed)
   }
 
-  @Test func `Graphviz draws it`() throws {
+  @Test func `Graphviz renders the DOT output`() throws {
     guard try Haplan.shell("command -v dot", ["sh"]).status == 0 else {
       return print("SKIPPED: DOT is not checked: graphviz is not installed")
     }
@@ -109,7 +109,7 @@ import Testing
     #expect(try Haplan.shell("exec dot -Tplain \"$1\"", ["sh", file]).status == 0)
   }
 
-  @Test func `the SVG is sound, stands alone, and says what is wrong in words`() throws {
+  @Test func `the SVG is valid, self-contained and describes faults in text`() throws {
     let folder = try Folder()
     for format in [["svg"], ["svg", "--narrow"]] {
       let text = try Haplan.run(["diagram", "-o"] + format + ["-"], text: Self.mixed).stdout

@@ -15,7 +15,7 @@ import Testing
   }
 
   @Test(arguments: [["--help"], ["-h"], ["help"]] + commands.map { [$0, "--help"] })
-  func `help has examples and is no error`(_ words: [String]) throws {
+  func `help has examples and exits 0`(_ words: [String]) throws {
     let result = try Haplan.run(words)
     #expect(result.status == 0)
     #expect(result.stderr.isEmpty)
@@ -28,7 +28,7 @@ import Testing
     #expect(help.contains("EXIT STATUS"))
   }
 
-  @Test func `the catalogue in three formats`() throws {
+  @Test func `the rule catalog is available in three formats`() throws {
     let json = try Haplan.run(["rules", "-o", "json"])
     let rules = try #require(try json.json()["rules"] as? [[String: Any]])
     #expect(rules.count >= 30)
@@ -81,7 +81,7 @@ import Testing
   }
 
   @Test(arguments: [("bash", "bash"), ("zsh", "zsh"), ("fish", "fish")])
-  func `completions are scripts that their shell can read`(_ name: String, _ shell: String) throws {
+  func `completion scripts are valid shell syntax`(_ name: String, _ shell: String) throws {
     let script = try Haplan.run(["completions", name])
     #expect(script.status == 0)
     for command in Self.commands { #expect(script.stdout.contains(command)) }
@@ -93,13 +93,13 @@ import Testing
   }
 
   @Test(arguments: [("docs/rules.md", ["rules", "-o", "markdown"])])
-  func `generated files are fresh`(_ path: String, _ words: [String]) throws {
+  func `generated files are up to date`(_ path: String, _ words: [String]) throws {
     let kept = try? String(
       contentsOf: Haplan.root.appendingPathComponent(path), encoding: .utf8)
     #expect(try Haplan.run(words).stdout == kept, "\(path) is stale: run bin/generate")
   }
 
-  @Test func `every generated file is held to be fresh`() throws {
+  @Test func `the staleness check covers every generated file`() throws {
     let folder = Haplan.root.appendingPathComponent("schemas").path
     let names = try FileManager.default.contentsOfDirectory(atPath: folder).sorted()
     let known = try Haplan.run(["schema"]).stdout.split(separator: "\n")

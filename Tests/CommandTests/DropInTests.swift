@@ -24,14 +24,14 @@ import Testing
       .compactMap { $0["rule"] as? String }
   }
 
-  @Test func `what a drop-in adds counts beside the rest`() throws {
+  @Test func `a drop-in adds to the main config`() throws {
     let folder = try folder([
       ("50-lease.yaml", "kube-scheduler-arg+:\n- leader-elect-lease-duration=12s\n")
     ])
     #expect(try errors(folder) == ["leader-elect-lease-not-greater-than-renew"])
   }
 
-  @Test func `a later drop-in replaces what stands before it`() throws {
+  @Test func `a later drop-in overrides earlier values`() throws {
     let folder = try folder([
       ("50-lease.yaml", "kube-scheduler-arg+:\n- leader-elect-lease-duration=12s\n"),
       ("60-other.yaml", "kube-scheduler-arg:\n- v=2\n"),
@@ -45,7 +45,7 @@ import Testing
     #expect(result.stdout.contains("of the control planes only"), "\(result.stdout)")
   }
 
-  @Test func `a fix is written where the value stands`() throws {
+  @Test func `a fix edits the file that sets the value`() throws {
     let folder = try folder([
       ("50-lease.yaml", "kube-scheduler-arg+:\n- leader-elect-lease-duration=12s\n")
     ])

@@ -81,7 +81,7 @@ import Testing
   }
 
   @Test(arguments: Example.all)
-  func `ends with the status of its kind`(_ example: Example) throws {
+  func `exits with the status for its kind`(_ example: Example) throws {
     // A bad example must produce at least a warning.
     let level = example.kind == .bad ? ["--fail-on", "warning"] : []
     for words in [["check"], ["check", "-o", "json"], ["check", "-o", "concise"]] {
@@ -93,7 +93,7 @@ import Testing
   }
 
   @Test(arguments: Example.all)
-  func `what is expected is no input`(_ example: Example) throws {
+  func `recorded output is not read as input`(_ example: Example) throws {
     let result = try Haplan.run(["check", "-o", "json", example.path])
     let summary = try #require(try result.json()["summary"] as? [String: Any])
     // Files that another file references do not count as separate inputs.
@@ -103,7 +103,7 @@ import Testing
   }
 
   @Test(arguments: Example.all.filter { $0.kind == .stock })
-  func `what a tool writes by default is quiet`(_ example: Example) throws {
+  func `a tool's default config produces few findings`(_ example: Example) throws {
     let standard = try summary(of: ["check", "-o", "json", example.path])
     #expect(standard["errors"] == 0)
     #expect(standard["warnings"] == 0)

@@ -30,7 +30,7 @@ import Testing
     }
   }
 
-  @Test func `machine folders belong to the folder above them`() throws {
+  @Test func `machine directories belong to their parent directory`() throws {
     let folder = try Folder()
     try machines(folder, below: "prod/")
     try folder.write(
@@ -49,7 +49,7 @@ import Testing
     #expect(found.last?.contains("the 3 control-plane nodes") == true)
   }
 
-  @Test func `a copy of a machine's own tree is its folder`() throws {
+  @Test func `a copy of a machine's file system is its machine directory`() throws {
     let folder = try Folder()
     try folder.write(
       "prod/m1/etc/systemd/system/kube-apiserver.service", MachineFiles.apiServer(etcd: Self.three))
@@ -64,7 +64,7 @@ import Testing
     #expect(found.first?.contains("the 2 control-plane nodes that were found") == true)
   }
 
-  @Test func `the one spec of the folder takes the machines in, by name`() throws {
+  @Test func `a directory's only spec is merged with its machines by name`() throws {
     let folder = try Folder()
     try machines(folder)
     let nodes = (1...3).map { "{name: m\($0), address: 10.0.0.\($0)}" }.joined(separator: ", ")
@@ -76,7 +76,7 @@ import Testing
     #expect(found.first?.contains("the loss of any 1 machine") == true)
   }
 
-  @Test func `machines take the places of nodes that are only counted`() throws {
+  @Test func `machines replace nodes that the spec only counts`() throws {
     let folder = try Folder()
     try machines(folder)
     try folder.write(
@@ -87,7 +87,7 @@ import Testing
     #expect(try clusters(["."], in: folder).first?.contains("the loss of any 1 machine") == true)
   }
 
-  @Test func `a spec takes the machines of its own folder too`() throws {
+  @Test func `a spec is also merged with machines in its own directory`() throws {
     let folder = try Folder()
     for name in ["a", "b"] {
       try folder.write(
@@ -103,7 +103,7 @@ import Testing
         ])
   }
 
-  @Test func `with several specs machines stay apart, and the way out is named`() throws {
+  @Test func `with several specs, machines stay separate and a hint is shown`() throws {
     let folder = try Folder()
     try machines(folder)
     try folder.write("a.yaml", Specs.spec(named: "a", "controlPlane: {count: 3}", "etcd: stacked"))
@@ -115,7 +115,7 @@ import Testing
         "contains 2 clusters: list these files under spec.sources of the one they belong to"))
   }
 
-  @Test func `files of machines given by name are judged one by one, and that is said`() throws {
+  @Test func `machine files passed by name are checked separately, with a notice`() throws {
     let folder = try Folder()
     try machines(folder)
     let words = ["m1/kube-apiserver.service", "m2/kube-apiserver.service"]
@@ -129,7 +129,7 @@ import Testing
     #expect(merged.first?.contains("the 2 control-plane nodes that were found") == true)
   }
 
-  @Test func `what a running cluster answered to several commands is one cluster`() throws {
+  @Test func `the outputs of several commands on one cluster are merged`() throws {
     let folder = try Folder()
     try folder.write(
       "nodes.txt",

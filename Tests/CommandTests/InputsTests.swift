@@ -19,7 +19,7 @@ import Testing
     }
   }
 
-  @Test func `a unit, what it runs, and the file that is missing`() throws {
+  @Test func `a unit is listed with its component and its missing file`() throws {
     let folder = try Folder()
     try folder.write(
       "m1/kube-apiserver.service",
@@ -57,7 +57,7 @@ import Testing
     #expect(text.contains("    provide an inventory"))
   }
 
-  @Test func `a spec's facts with their places`() throws {
+  @Test func `a spec's facts have locations`() throws {
     let spec = Specs.spec(
       named: "prod", "controlPlane: {nodes: [{name: m1, address: 10.0.0.1, domains: {zone: a}}]}",
       "etcd: stacked")
@@ -75,7 +75,7 @@ import Testing
     #expect(clusters.first?["name"] as? String == "prod")
   }
 
-  @Test func `what is broken, templated or somebody else's`() throws {
+  @Test func `broken, templated and unrelated files are listed`() throws {
     let folder = try Folder()
     try folder.write("broken.yaml", "apiVersion: haplan.dev/v1alpha1\nkind: Cluster\nspec: [")
     try folder.write(
@@ -95,7 +95,7 @@ import Testing
     #expect(named.stdout.contains("not a supported control-plane config format"))
   }
 
-  @Test func `files read with a unit say so`() throws {
+  @Test func `files that a unit references are marked as read with it`() throws {
     let folder = try Folder()
     try folder.write(
       "m1/etcd.service",
@@ -107,7 +107,7 @@ import Testing
   }
 
   @Test(arguments: Example.all)
-  func `every example is read whole, and every fact has its place`(_ example: Example) throws {
+  func `every example is fully read and every fact has a location`(_ example: Example) throws {
     let result = try Haplan.run(["inputs", "-o", "json", example.path])
     let inputs = try #require(try result.json()["inputs"] as? [[String: Any]])
     #expect(result.status == 0)

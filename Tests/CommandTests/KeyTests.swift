@@ -75,7 +75,7 @@ import Testing
     return try Haplan.run(["check", "."], cwd: folder.url).stdout
   }
 
-  @Test func `one key in other forms is the same`() throws {
+  @Test func `different encodings of one key match`() throws {
     let text = try check([
       (Self.first[0], Self.first[2]), (Self.first[1], Self.first[2]),
       (Self.first[2], Self.first[2]),
@@ -83,7 +83,7 @@ import Testing
     #expect(!text.contains("service-account-keys-differ"), "\(text)")
   }
 
-  @Test func `a key that another master lacks, and never its text`() throws {
+  @Test func `a key that another node lacks is reported but never printed`() throws {
     let text = try check([(Self.first[0], Self.first[2]), (Self.second[0], Self.second[1])])
     #expect(text.contains("error[service-account-keys-differ]"), "\(text)")
     #expect(!text.contains("MIG") && !text.contains("MII"), "\(text)")
@@ -93,7 +93,7 @@ import Testing
     #expect(!rotated.contains("service-account-keys-differ"), "\(rotated)")
   }
 
-  @Test func `a file that only nests is no key`() throws {
+  @Test func `deeply nested DER is not a key`() throws {
     var nested = Data()
     for _ in 0..<50_000 {
       let length = nested.count

@@ -20,7 +20,7 @@ import Testing
   }
 
   @Test(arguments: ["scheduler", "controllerManager"])
-  func `an error exactly where client-go refuses`(_ component: String) throws {
+  func `timings are an error exactly when client-go rejects them`(_ component: String) throws {
     let rows = try Self.rows()
     #expect(rows.count >= 100)
     let folder = try Folder()

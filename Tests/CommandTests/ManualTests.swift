@@ -59,7 +59,7 @@ import Testing
     #expect(Self.isRecording || lines.count == result.count)
   }
 
-  @Test(arguments: pages) func `links lead to files`(_ page: String) throws {
+  @Test(arguments: pages) func `links point to existing files`(_ page: String) throws {
     let text = try String(contentsOf: Haplan.root.appending(path: page), encoding: .utf8)
     let folder = Haplan.root.appending(path: page).deletingLastPathComponent()
     for link in text.matches(of: /\]\(([^)#:]+)\)/) {
@@ -69,7 +69,7 @@ import Testing
   }
 
   /// Covers the `haplan …` lines in shell code blocks.
-  @Test func `every command is one`() throws {
+  @Test func `every documented command line parses`() throws {
     let (folder, environment) = try place()
     try FileManager.default.copyItem(
       at: folder.file("examples/good/three-zones/cluster.yaml"), to: folder.file("cluster.yaml"))

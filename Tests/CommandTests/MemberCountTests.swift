@@ -6,7 +6,7 @@ import Testing
   static let tolerances = [0, 0, 1, 1, 2, 2, 3, 3, 4]
 
   @Test(arguments: 1...9, ["stacked", "external"])
-  func `quorum and tolerance`(_ count: Int, _ topology: String) throws {
+  func `quorum and tolerance match etcd's table`(_ count: Int, _ topology: String) throws {
     let masters = topology == "stacked" ? count : 3
     let spec = Specs.spec(
       named: "c", "controlPlane: {count: \(masters)}",

@@ -8,7 +8,7 @@ import Testing
   static let rounds =
     ProcessInfo.processInfo.environment["HAPLAN_LONG_TESTS"] == nil ? 24 : 240
 
-  @Test(arguments: 0..<4) func `as SCRAM finds it`(_ quarter: Int) throws {
+  @Test(arguments: 0..<4) func `results match SCRAM`(_ quarter: Int) throws {
     guard try Haplan.shell("command -v scram", ["sh"]).status == 0 else {
       return print("SKIPPED: exported models are not checked: scram is not installed")
     }

@@ -20,14 +20,14 @@ import Testing
   ]
 
   @Test(arguments: wrongCalls)
-  func `a wrong command line is status 2, with words on standard error`(_ words: [String]) throws {
+  func `a usage error exits 2 with a message on standard error`(_ words: [String]) throws {
     let result = try Haplan.run(words, text: Specs.sound)
     #expect(result.status == 2)
     #expect(result.stdout.isEmpty)
     #expect(!result.stderr.isEmpty)
   }
 
-  @Test func `an upgrade is judged before it happens`() throws {
+  @Test func `an upgrade can be checked in advance`() throws {
     let text = Specs.spec(
       named: "next", "kubernetesVersion: v1.32.1",
       "controlPlane: {count: 3, apiServer: {flags: {cloud-provider: aws}}}", "etcd: stacked")
@@ -54,7 +54,7 @@ import Testing
     }
   }
 
-  @Test func `unknown names are met with the nearest known one`() throws {
+  @Test func `an unknown name gets a suggestion`() throws {
     for words in [
       ["explain", "etcd-two-member"], ["check", "--select", "etcd-two-member", "-"],
       ["check", "--ignore", "etcd-two-member", "-"],
@@ -68,7 +68,9 @@ import Testing
   @Test(arguments: [
     ("error", 1, 0), ("warning", 1, 1), ("note", 1, 1), ("never", 0, 0),
   ])
-  func `fail-on`(_ level: String, _ error: Int32, _ warning: Int32) throws {
+  func `--fail-on sets the severity that fails a run`(
+    _ level: String, _ error: Int32, _ warning: Int32
+  ) throws {
     let words = ["check", "--fail-on", level, "-"]
     #expect(try Haplan.run(words, text: Specs.twoMembers).status == error)
     #expect(try Haplan.run(words, text: Self.warned).status == warning)
@@ -89,7 +91,7 @@ import Testing
     #expect(try status("--severity", "etcd-two-members=warning", "--fail-on", "warning") == 1)
   }
 
-  @Test func `quiet leaves out what does not fail`() throws {
+  @Test func `--quiet omits findings that do not fail the run`() throws {
     let loud = try Haplan.run(["check", "-"], text: Self.warned)
     #expect(loud.stdout.contains("two-zone-control-plane"))
     let quiet = try Haplan.run(["check", "-q", "-"], text: Self.warned)
@@ -103,7 +105,7 @@ import Testing
     #expect(silent.status == 0)
   }
 
-  @Test func `standard input and its name`() throws {
+  @Test func `standard input can be read and named`() throws {
     let plain = try Haplan.run(["check", "-o", "concise", "-"], text: Specs.twoMembers)
     #expect(plain.status == 1)
     #expect(plain.stdout.hasPrefix("<stdin>:5:") || plain.stdout.hasPrefix("stdin:5:"))
@@ -118,7 +120,7 @@ import Testing
     #expect(fenced.status == 1)
   }
 
-  @Test func `colour by flag, by environment, and never in a pipe by itself`() throws {
+  @Test func `color follows the flag and the environment, and is off in a pipe`() throws {
     func isColoured(_ words: [String], _ env: [String: String] = [:]) throws -> Bool {
       try Haplan.run(["check"] + words + ["-"], text: Specs.twoMembers, env: env)
         .stdout.contains("\u{1B}[")
@@ -132,7 +134,7 @@ import Testing
     #expect(try !isColoured(["-o", "json", "--color", "always"]))
   }
 
-  @Test func `output-file takes the results, and only them`() throws {
+  @Test func `--output-file receives only the results`() throws {
     let folder = try Folder()
     try folder.write("pair.yaml", Specs.twoMembers)
     let direct = try Haplan.run(["check", "pair.yaml"], cwd: folder.url)
@@ -149,7 +151,7 @@ import Testing
     #expect(nowhere.stderr.contains("no/such/folder"))
   }
 
-  @Test func `a reader that goes away is no error`() throws {
+  @Test func `a closed pipe is not an error`() throws {
     let script = "(\"$0\" check -o json examples/bad; echo status=$? >&2) | head -c 1"
     let result = try Haplan.shell(script, [Haplan.binary.path])
     #expect(result.stdout == "{")
@@ -160,7 +162,7 @@ import Testing
     "check -", "check -o json -", "table -o json -", "convert -", "inputs -", "rules",
     "schema cluster", "explain quorum", "man", "completions bash", "--help", "--version",
   ])
-  func `results that cannot be written are status 2, with words`(_ words: String) throws {
+  func `a write failure exits 2 with a message`(_ words: String) throws {
     for place in [">/dev/full", ">&-"] {
       let result = try Haplan.shell(
         "\"$0\" \(words) \(place)", [Haplan.binary.path], stdin: Data(Specs.sound.utf8))
@@ -170,7 +172,7 @@ import Testing
     }
   }
 
-  @Test func `a value may stand right behind its short option`() throws {
+  @Test func `a value can be attached to its short option`() throws {
     for words in [["-ojson"], ["-j4", "-ojson"], ["-q", "-ojson"]] {
       let result = try Haplan.run(["check"] + words + ["-"], text: Specs.sound)
       #expect(try result.json()["formatVersion"] as? String == "1", "\(words) \(result.stderr)")
@@ -179,7 +181,7 @@ import Testing
     #expect(try Haplan.run(["check", "-oxml", "-"], text: Specs.sound).status == 2)
   }
 
-  @Test func `the profile by flag and environment`() throws {
+  @Test func `the profile can be set by flag or environment`() throws {
     func profile(_ words: [String], _ env: [String: String] = [:]) throws -> String? {
       let report = try Haplan.run(
         ["check", "-o", "json"] + words + ["-"], text: Specs.sound, env: env)

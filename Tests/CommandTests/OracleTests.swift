@@ -104,7 +104,7 @@ import Testing
   }
 
   @Test(arguments: known)
-  func `exact to the last digits`(_ known: Known) throws {
+  func `figures match the exact values`(_ known: Known) throws {
     #expect(Self.known.count == 6)
     let found = try apiWrite(Self.spec(known.name))
     #expect(
@@ -127,7 +127,7 @@ import Testing
 
   /// The expected values were computed in rational arithmetic, with repair times of 4, 8, 0.1, 0.1
   /// and 1 hours.
-  @Test func `frequency and times from repair`() throws {
+  @Test func `outage frequency and duration follow from repair times`() throws {
     var spec = Self.spec("s3z3-halb")
     for (value, hours) in [
       ("0.0005", "4h"), ("0.004", "8h"), ("0.001", "6m"), ("0.002", "6m"), ("0.003", "1h"),

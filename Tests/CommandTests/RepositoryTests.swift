@@ -29,13 +29,12 @@ import Testing
     "sample.go", "test_it.py", "Sample.swift", "it.spec.ts", "Vagrantfile", "Makefile", "lib.RB",
     "page.html",
   ])
-  func `programs are no descriptions`(name: String) throws {
+  func `source code is not read as cluster config`(name: String) throws {
     let result = try check(beside: name, Data("text = \"\"\"\n\(Self.inventory)\"\"\"\n".utf8))
     #expect(result.status == 0 && result.stdout.hasSuffix("no findings in 1 file\n"))
   }
 
-  @Test func `what Terraform is told beside its defaults counts in the current folder, too`() throws
-  {
+  @Test func `tfvars override Terraform defaults in the current directory too`() throws {
     let folder = try Folder()
     try folder.write("variables.tf", "variable \"control_plane_count\" { default = 1 }\n")
     try folder.write("terraform.tfvars", "control_plane_count = 3\n")
@@ -45,7 +44,7 @@ import Testing
     )
   }
 
-  @Test func `a fault in what a role writes for several inventories is told once`() throws {
+  @Test func `a fault in a role shared by several inventories is reported once`() throws {
     let folder = try Folder()
     for (name, machines) in [("dev", 1), ("prod", 3)] {
       let masters = (1...machines).map { "\(name)\($0)" }.joined(separator: "\n")
@@ -67,7 +66,7 @@ import Testing
     #expect(result.stdout.contains("\nfailed: 1 error, "), "\(result.stdout)")
   }
 
-  @Test func `the program that a text names tells what it is`() throws {
+  @Test func `a file's format is detected from the program that it names`() throws {
     for (program, status) in [("/usr/bin/env python3", 0), ("/bin/bash", 1)] {
       let script = "#!\(program)\nkube-controller-manager --leader-elect-lease-duration=5s\n"
       let folder = try Folder()
@@ -80,7 +79,7 @@ import Testing
   @Test(arguments: [
     ("hosts.ini.tpl", inventory), ("hosts.j2", inventory),
   ])
-  func `templates are named`(name: String, text: String) throws {
+  func `templates are reported`(name: String, text: String) throws {
     let result = try check(beside: name, Data(text.utf8))
     #expect(result.status == 0)
     #expect(
@@ -94,7 +93,7 @@ import Testing
     "backup/cluster.yaml", "old/cluster.yaml.bak", "pkg/testdata/other.yaml",
     "tmp/kubeadm-backup-manifests-2025-01-31/x.yaml",
   ])
-  func `copies are not read beside their original`(name: String) throws {
+  func `a copy next to its original is skipped`(name: String) throws {
     let text = Specs.twoMembers.replacing("pair", with: "sound")
     #expect(try check(beside: name, Data(text.utf8)).status == 0)
   }
@@ -103,11 +102,12 @@ import Testing
     "backup/cluster.yaml", "legacy/cluster.yaml", "docs/cluster.yaml", "examples/pair.yaml",
     "cluster-old.yaml", "cluster-2025-01-31.yaml",
   ])
-  func `a cluster of another name is no copy, whatever its file is called`(name: String) throws {
+  func `a cluster with a different name is not a copy, whatever its file name`(name: String) throws
+  {
     #expect(try check(beside: name, Data(Specs.twoMembers.utf8)).status == 1)
   }
 
-  @Test func `what is left out by its name is named`() throws {
+  @Test func `files that are skipped by name are reported`() throws {
     let data = Data(Specs.twoMembers.utf8)
     #expect(
       try check(beside: "tests/pair.yaml", data).stderr.contains(
@@ -116,11 +116,11 @@ import Testing
   }
 
   @Test(arguments: ["cluster-2.yaml", "cluster-new.yaml", "other.yaml.bak", "backup/other.yaml"])
-  func `what has no original is no copy`(name: String) throws {
+  func `a file without an original is not a copy`(name: String) throws {
     #expect(try check(beside: name, Data(Specs.twoMembers.utf8)).status == 1)
   }
 
-  @Test func `a page counts only where no file says anything`() throws {
+  @Test func `a documentation page is used only if there is no config file`() throws {
     let folder = try Folder()
     try folder.write("README.md", "# It\n\n```yaml\n\(Specs.twoMembers)```\n")
     #expect(try Haplan.run(["check", "."], cwd: folder.url).status == 1)
@@ -141,7 +141,7 @@ import Testing
     Data("```yaml\n\(Specs.twoMembers)```\n".utf8),
     Data("The cluster of the east\n\nOutput:\n\(Specs.twoMembers)".utf8),
   ])
-  func `a text is read whatever stands around it`(data: Data) throws {
+  func `a config is read regardless of the surrounding text`(data: Data) throws {
     let folder = try Folder()
     try folder.write("c.yaml", data)
     let result = try Haplan.run(["check", "-o", "json", "c.yaml"], cwd: folder.url)
@@ -155,13 +155,15 @@ import Testing
       "non-breaking space"
     )
   ])
-  func `the cause is named as the user sees it`(name: String, text: String, cause: String) throws {
+  func `an error describes the cause in the user's terms`(name: String, text: String, cause: String)
+    throws
+  {
     let result = try check(beside: name, Data(text.utf8))
     #expect(result.status == 2)
     #expect(result.stdout.contains("\(cause)") && result.stdout.contains("replace it"))
   }
 
-  @Test func `a packed description is named`() throws {
+  @Test func `a compressed config is reported`() throws {
     let result = try check(beside: "kubeadm.yaml.gz", Data([0x1F, 0x8B, 8, 0, 0, 0]))
     #expect(result.status == 0)
     #expect(
@@ -179,20 +181,20 @@ import Testing
     ("group_vars/hosts.yml", "$ANSIBLE_VAULT;1.1;AES256\n6161\n", ""),
     ("hack/etcd.sh", "#!/bin/sh\nexec etcd --name dev --force-new-cluster\n", "ignored"),
   ])
-  func `what is left out is named`(name: String, text: String, reason: String) throws {
+  func `skipped files are reported`(name: String, text: String, reason: String) throws {
     let result = try check(beside: name, Data(text.utf8))
     #expect(result.status == 0)
     #expect(reason.isEmpty ? result.stderr.isEmpty : result.stderr.contains(reason))
   }
 
-  @Test func `a comment in Latin-1 hides no configuration`() throws {
+  @Test func `a Latin-1 comment does not hide a config`() throws {
     let text = "listen api\n  bind *:6443\n  server a 10.0.0.1:6443\n  server b 10.0.0.2:6443\n"
     let result = try check(beside: "haproxy.cfg", Data([0x23, 0xFC, 0x0A]) + Data(text.utf8))
     #expect(result.stdout.contains("haproxy routes to only 2 of 3 API servers"))
   }
 
   /// The files are passed as by `haplan check manifests/*.yaml`.
-  @Test func `neighbours of what is judged are no fault`() throws {
+  @Test func `unrelated files next to checked ones are not errors`() throws {
     let folder = try Folder()
     try folder.write("c.yaml", Specs.sound)
     try folder.write("d.yaml", "apiVersion: v1\nkind: Pod\nmetadata: {name: x}\n")
@@ -202,7 +204,7 @@ import Testing
     #expect(try Haplan.run(["check", "d.yaml"], cwd: folder.url).status == 2)
   }
 
-  @Test func `a unit finds its variables in another folder of its machine`() throws {
+  @Test func `a unit finds its environment file in another directory of its machine`() throws {
     for place in ["etc/kubernetes/cm", "env/cm"] {
       let folder = try Folder()
       let unit = MachineFiles.unit("kube-controller-manager", "$ARGS")
@@ -244,7 +246,7 @@ import Testing
     return (found ?? []).compactMap { $0["name"] as? String }
   }
 
-  @Test func `guides with nobody in common are clusters of their own`() throws {
+  @Test func `guides with no machine in common are separate clusters`() throws {
     let other = Self.guide("10.1.2")
     #expect(
       try clusters(["docs/a.md": Self.guide("10.1.1"), "docs/b.md": other]) == ["a", "b"])
@@ -252,7 +254,7 @@ import Testing
       try clusters(["a.md": Self.guide("10.1.1", "north"), "x/b.md": other]).count == 2)
   }
 
-  @Test func `guides that each show a whole control plane share only their example addresses`()
+  @Test func `complete guides are not merged because of shared example addresses`()
     throws
   {
     func page(_ hosts: ClosedRange<Int>) -> String {
@@ -296,7 +298,7 @@ import Testing
     }
   }
 
-  @Test func `units whose members have nobody in common are two clusters`() throws {
+  @Test func `units with no member in common are two clusters`() throws {
     func unit(_ net: String) -> String {
       Self.guide(net).split(separator: "\n").dropFirst(2).dropLast().joined(separator: "\n")
     }
@@ -305,7 +307,7 @@ import Testing
         == ["north", "south"])
   }
 
-  @Test func `a balancer joins the cluster whose machines it sends to`() throws {
+  @Test func `a load balancer joins the cluster that it routes to`() throws {
     let folder = try Folder()
     func inventory(_ net: String) -> String {
       let hosts = (1...3).map { "m\($0) ansible_host=\(net).\($0)" }.joined(separator: "\n")
@@ -328,24 +330,24 @@ import Testing
     ("cluster.yml", "nodes:\n  - address: 10.0.0.1\n\trole: [controlplane, etcd]\n"),
     ("hosts.yaml", "all:\n  children:\n\tkube_control_plane:\n      hosts: {m1: {}}\n"),
   ])
-  func `what is broken is named beside what is sound`(name: String, text: String) throws {
+  func `a broken file is reported alongside valid ones`(name: String, text: String) throws {
     let result = try check(beside: "other/\(name)", Data(text.utf8))
     #expect(result.status == 2 && result.stdout.contains("other/\(name)"))
   }
 
-  @Test func `lines may end as they did on old machines`() throws {
+  @Test func `legacy line endings are accepted`() throws {
     let text = Specs.twoMembers.replacing("\n", with: "\r")
     #expect(try check(beside: "other.yaml", Data(text.utf8)).status == 1)
   }
 
   @Test(arguments: ["CLUSTER", "Cluster."])
-  func `a kind that is nearly ours is named`(kind: String) throws {
+  func `a misspelled kind is reported`(kind: String) throws {
     let text = "apiVersion: kops.k8s.io/v1alpha2\nkind: \(kind)\nspec: {}\n"
     let result = try check(beside: "other.yaml", Data(text.utf8))
     #expect(result.status == 2 && result.stdout.contains("kind must be Cluster, not `\(kind)`"))
   }
 
-  @Test func `a folder that is named is read though walks leave it out`() throws {
+  @Test func `an explicit directory is read even if scans skip it`() throws {
     let folder = try Folder()
     try folder.write(".haplan.yaml", "exclude: [lab/]\n")
     try folder.write("cluster.yaml", Specs.sound)
@@ -355,7 +357,7 @@ import Testing
     }
   }
 
-  @Test func `a lab that a workflow makes is nobody's control plane`() throws {
+  @Test func `a test cluster that a CI workflow creates is ignored`() throws {
     let text = """
       on: push
       jobs:

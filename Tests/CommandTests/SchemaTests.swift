@@ -4,7 +4,7 @@ import Testing
 /// An independent validator confirms that the schemas accept haplan's inputs and outputs, and
 /// reject the inputs that haplan rejects.
 @Suite struct SchemaTests {
-  @Test func `specs of the examples`() throws {
+  @Test func `example specs are valid`() throws {
     let specs = try Example.all.map { $0.url.appendingPathComponent("cluster.yaml").path }
       .filter { FileManager.default.fileExists(atPath: $0) }
       .filter { try String(contentsOfFile: $0, encoding: .utf8).contains("haplan.dev/") }
@@ -12,7 +12,7 @@ import Testing
     try expect("cluster", accepts: true, specs)
   }
 
-  @Test func `reports of the examples`() throws {
+  @Test func `example reports are valid`() throws {
     let folder = try Folder()
     var files: [String: [String]] = [:]
     for (index, example) in Example.all.enumerated() {
@@ -28,7 +28,7 @@ import Testing
     try expect("improve-report", accepts: true, files["improve"] ?? [])
   }
 
-  @Test func `what convert writes`() throws {
+  @Test func `converted specs are valid`() throws {
     let folder = try Folder()
     var files: [String] = []
     for (index, example) in Example.all.enumerated() {
@@ -38,7 +38,7 @@ import Testing
     try expect("cluster", accepts: true, files)
   }
 
-  @Test func `reports with problems, requirements and availability`() throws {
+  @Test func `reports with problems, requirements and availability are valid`() throws {
     let folder = try Folder()
     try folder.write("full.yaml", Self.full)
     try folder.write("zero.yaml", Specs.spec(named: "zero", "controlPlane: {count: 0}"))
@@ -63,7 +63,7 @@ import Testing
     "controlPlane: null", "etcd: stackd", "etcd: {count: 1001}", "loadBalancers: [{kind: haprxy}]",
     "profile: strict", "controlPlane: {nodes: [{adress: 10.0.0.1}]}", "workers: {count: -1}",
   ])
-  func `what the program refuses, the schema refuses`(_ line: String) throws {
+  func `the schema rejects the specs that haplan rejects`(_ line: String) throws {
     let folder = try Folder()
     let spec = Specs.spec(named: "wrong", line)
     let place = try folder.write("wrong.yaml", spec)
@@ -71,7 +71,7 @@ import Testing
     try expect("cluster", accepts: false, [place.path])
   }
 
-  @Test func `answers to what-if`() throws {
+  @Test func `what-if reports are valid`() throws {
     let folder = try Folder()
     try folder.write("full.yaml", Self.full)
     let questions = [
@@ -84,7 +84,7 @@ import Testing
     try expect("what-if-report", accepts: true, files)
   }
 
-  @Test func `migrations, possible and not`() throws {
+  @Test func `possible and impossible migration reports are valid`() throws {
     let folder = try Folder()
     try folder.write("one.yaml", MigrationCase.stacked([(1, "a")]))
     try folder.write("three.yaml", MigrationCase.stacked([(1, "a"), (2, "b"), (3, "c")]))
@@ -100,7 +100,7 @@ import Testing
     try expect("migration-report", accepts: true, files)
   }
 
-  @Test func `wrong reports are refused`() throws {
+  @Test func `invalid reports are rejected`() throws {
     let folder = try Folder()
     let place = try folder.write("wrong.json", #"{"formatVersion": "1", "clusters": [{}]}"#)
     try expect("check-report", accepts: false, [place.path])

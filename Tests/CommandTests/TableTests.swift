@@ -14,7 +14,7 @@ import Testing
   }
 
   @Test(arguments: ["markdown", "html", "json"])
-  func `what was written holds until a fact changes`(_ format: String) throws {
+  func `a saved table stays valid until a fact changes`(_ format: String) throws {
     let folder = try Folder()
     let written = try table("-o", format).stdout
     let file = try folder.write("ha", "\n" + written).path
@@ -45,7 +45,7 @@ import Testing
   }
 
   /// The fixture is from version 0.1.0, before tables had groups.
-  @Test func `tables that stand in documents hold, and say what changed`() throws {
+  @Test func `embedded tables stay valid, and a stale one reports the change`() throws {
     let document = "Tests/CommandTests/Fixtures/table-v1.md"
     let fresh = try Haplan.run(["table", "--check", document, "examples/bad/two-zones"])
     #expect(fresh.status == 0 && fresh.stderr.isEmpty, "\(fresh.stderr)")
@@ -72,7 +72,7 @@ import Testing
   }
 
   /// Earlier releases recorded neither the scheduler failover time nor the basis of their figures.
-  @Test func `what is only known now makes no table stale`() throws {
+  @Test func `newly reported facts do not make a table stale`() throws {
     let folder = try Folder()
     let text = try table("-o", "markdown").stdout
     let line = try #require(text.split(separator: "\n").first { $0.hasPrefix("schedulerTakeover") })
@@ -92,7 +92,7 @@ import Testing
     #expect(try table("--check", folder.file("ha.md").path, of: Self.other).status == 1)
   }
 
-  @Test func `a document without a table is left alone`() throws {
+  @Test func `a document without a table is not modified`() throws {
     let folder = try Folder()
     let file = try folder.write("ha.md", "# Design\n").path
     let result = try table("--update", file)
@@ -100,7 +100,7 @@ import Testing
     #expect(try folder.read("ha.md") == "# Design\n")
   }
 
-  @Test func `a stale figure is said with both values`() throws {
+  @Test func `a stale figure is reported with both values`() throws {
     let folder = try Folder()
     let file = try folder.write("ha.md", try table("-o", "markdown").stdout).path
     let stale = try table("--check", file, of: Self.other)
@@ -114,7 +114,7 @@ import Testing
     for line in text.split(separator: "\n") { #expect(line.count <= 80, "\(line)") }
   }
 
-  @Test func `exact means bytes`() throws {
+  @Test func `exact mode compares bytes`() throws {
     let folder = try Folder()
     let text = try table("-o", "markdown").stdout
     let file = try folder.write("ha.md", "Above\n\n\(text)\nBelow\n").path
@@ -143,14 +143,14 @@ import Testing
     #expect(!one.stderr.contains("--update"))
   }
 
-  @Test func `the smallest change and what is not known`() throws {
+  @Test func `the table shows the smallest fix and the unknowns`() throws {
     let text = try table("-o", "text", of: Self.other).stdout
     #expect(text.firstMatch(of: /\n    Fix +move .*zone/) != nil)
     #expect(text.firstMatch(of: /your\s+assumptions/) != nil)
     #expect(text.contains("  - machines in the same zone may share a rack or hypervisor\n"))
   }
 
-  @Test func `a promise at a level that nobody names is not known to hold`() throws {
+  @Test func `a requirement on an undefined failure domain is not verified`() throws {
     let text = Specs.spec(
       named: "c", "controlPlane: {zones: {a: 1, b: 1, c: 1}, etcdEndpoints: local}",
       "etcd: stacked", "requirements: {survive: [1 zone, 2 racks]}")
@@ -183,7 +183,7 @@ import Testing
         "<define-fault-tree name=\"a_script_\">"))
   }
 
-  @Test func `a model for risk tools is of one cluster with assumptions`() throws {
+  @Test func `a risk model export needs one cluster with availability assumptions`() throws {
     #expect(try table("-o", "openpsa").status == 0)
     let none = try table("-o", "openpsa", of: Specs.sound)
     #expect(none.status == 2 && none.stderr.contains("no assumptions"))

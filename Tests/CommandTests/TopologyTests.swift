@@ -15,7 +15,7 @@ import Testing
       + "--advertise-client-urls=https://10.40.0.\(number):2379 --initial-cluster=\(cluster)\n"
   }
 
-  @Test func `machines of etcd alone may run a control plane that is not given`() throws {
+  @Test func `the topology is unknown if only etcd's files are given`() throws {
     let folder = try Folder()
     for number in 1...3 { try folder.write("m\(number)/etcd.service", Self.member(number)) }
     #expect(try topology(folder) == "unknown")

@@ -2,7 +2,7 @@ import Testing
 
 /// Units as tutorials print them, in a file and in a documentation page.
 @Suite struct TutorialTests {
-  @Test func `the unit of the examples, named`() throws {
+  @Test func `the example unit is read when named`() throws {
     let path = "examples/bad/apiserver-unit/kube-apiserver.service"
     let result = try Haplan.run(["check", "-o", "concise", path])
     #expect(result.status == 1)
@@ -16,7 +16,7 @@ import Testing
     for (line, start) in zip(lines, expected) { #expect(line.hasPrefix("\(path):\(start)")) }
   }
 
-  @Test func `a page with a unit and commands in fences`() throws {
+  @Test func `a unit and commands in code blocks are read`() throws {
     let path = "Tests/CommandTests/Fixtures/article.md"
     let result = try Haplan.run(["check", "-o", "concise", path])
     #expect(result.status == 1)

@@ -11,7 +11,7 @@ import Testing
     }
   }
 
-  @Test func `paths are as given, or below the folder given`() throws {
+  @Test func `paths are printed as given, or under the given directory`() throws {
     let folder = try Folder()
     try folder.write("a b/\u{FC}:1.yaml", Specs.twoMembers)
     try folder.write("c.yaml", Specs.twoMembers)
@@ -22,13 +22,13 @@ import Testing
     #expect(try found(["a b/../c.yaml"], in: folder) == ["a b/../c.yaml"])
   }
 
-  @Test func `files and their folder together count once`() throws {
+  @Test func `a file that is passed along with its directory counts once`() throws {
     let folder = try Folder()
     try folder.write("d/x.yaml", Specs.twoMembers)
     #expect(try found(["d", "d/x.yaml", "."], in: folder).count == 1)
   }
 
-  @Test func `links to folders are not followed, a walk ends`() throws {
+  @Test func `a scan does not follow symlinks to directories`() throws {
     let folder = try Folder()
     try folder.write("d/x.yaml", Specs.twoMembers)
     try FileManager.default.createSymbolicLink(
@@ -36,7 +36,7 @@ import Testing
     #expect(try found(["d"], in: folder) == ["d/x.yaml"])
   }
 
-  @Test func `what git ignores is skipped in a walk, and read when named`() throws {
+  @Test func `gitignored files are skipped in a scan but read when named`() throws {
     let folder = try Folder()
     try folder.write(".git/HEAD", "ref: refs/heads/main\n")
     try folder.write(".git/x.yaml", Specs.twoMembers)
@@ -50,7 +50,7 @@ import Testing
     #expect(try found(["out/x.yaml"], in: folder) == ["out/x.yaml"])
   }
 
-  @Test func `masters and workers are Kubernetes' for who asks about their inventory`() throws {
+  @Test func `generic group names count as Kubernetes only in a named inventory`() throws {
     let folder = try Folder()
     try folder.write("hosts", "[masters]\na\nb\n[workers]\nc\n")
     let named = try Haplan.run(["check", "hosts"], cwd: folder.url)
@@ -58,7 +58,7 @@ import Testing
     #expect(try Haplan.run(["check"], cwd: folder.url).status == 2)
   }
 
-  @Test func `an inventory that git ignores is named, and data is not`() throws {
+  @Test func `a gitignored inventory is reported, but a data file is not`() throws {
     let folder = try Folder()
     try folder.write(".gitignore", "inventory/*\nhosts.csv\n")
     try folder.write("inventory/own/hosts.ini", "[kube_control_plane]\na\n[etcd]\na\n")
@@ -70,7 +70,7 @@ import Testing
     #expect(!result.stderr.contains("hosts.csv"))
   }
 
-  @Test func `a spec with a byte of another encoding is a problem, a foreign file with one is not`()
+  @Test func `invalid UTF-8 is a problem in a spec but not in an unrelated file`()
     throws
   {
     let folder = try Folder()
@@ -84,7 +84,7 @@ import Testing
     #expect(report.stdout.contains("not UTF-8"))
   }
 
-  @Test func `what a walk leaves out is told, and a problem where it is strict`() throws {
+  @Test func `skipped files are reported, and are problems in strict mode`() throws {
     let folder = try Folder()
     try folder.write("c.yaml", Specs.sound)
     try folder.write("deep/" + String(repeating: "d/", count: 62) + "in.yaml", Specs.twoMembers)
@@ -116,7 +116,7 @@ import Testing
     #expect(clusters.first?["name"] as? String == "sound (c0.yaml)")
   }
 
-  @Test func `a name cannot colour the terminal or break a line`() throws {
+  @Test func `a name cannot inject terminal colors or line breaks`() throws {
     let folder = try Folder()
     try folder.write("a\n\u{1B}[31m.yaml", Specs.twoMembers)
     try folder.write("b\u{1B}.yaml", "apiVersion: haplan.dev/v1alpha1\nkind: \"\\e[0m\"\n")
@@ -131,7 +131,7 @@ import Testing
   }
 
   /// A snippet in a page or a script is not a standalone document, so it cannot be malformed.
-  @Test func `pages and scripts with other tools' documents break no walk`() throws {
+  @Test func `other tools' snippets in pages and scripts do not fail a scan`() throws {
     let folder = try Folder()
     try folder.write("cluster.yaml", Specs.sound)
     let kind = "kind: Cluster\napiVersion: kind.x-k8s.io/v1alpha4\nnodes:\n- role: control-plane\n"
@@ -143,7 +143,7 @@ import Testing
     #expect(named.stdout.contains("README.md:8:1: note[etcd-single-member]"), "\(named.stdout)")
   }
 
-  @Test func `what a page shows counts where it is named`() throws {
+  @Test func `a documentation page is read when named`() throws {
     let folder = try Folder()
     let table = "NAME STATUS ROLES AGE VERSION\nm1 Ready control-plane 4d v1.31.2\n"
     try folder.write("issue.md", "Is this HA?\n\n```\n$ kubectl get nodes\n\(table)```\n")

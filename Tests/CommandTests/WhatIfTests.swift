@@ -21,7 +21,7 @@ import Testing
       list.map { ($0["name"] ?? "", $0["status"] ?? "") }, uniquingKeysWith: { first, _ in first })
   }
 
-  @Test func `failures and their witness`() throws {
+  @Test func `a failure is reported with its cause`() throws {
     let result = try ask("--fail", "zone=c", "--fail", "load-balancer:lb-1", "-o", "json")
     #expect(result.status == 0)
     let cluster = try #require(clusters(result).first)
@@ -40,7 +40,7 @@ import Testing
   }
 
   /// m3 could be in either zone, so its state is uncertain.
-  @Test func `what may have failed with it`() throws {
+  @Test func `a node with an unknown zone may have failed too`() throws {
     let spec = Specs.spec(
       named: "n",
       "controlPlane: {nodes: [{name: m1, domains: {zone: a}}, {name: m2, domains: {zone: b}}, {name: m3}]}",
@@ -53,7 +53,7 @@ import Testing
     #expect(try clusters(sure)[0]["doubt"] == nil)
   }
 
-  @Test func `commas, colons and maintenance`() throws {
+  @Test func `failures accept commas, colons and maintenance`() throws {
     let commas = try ask("--fail", "zone=c,load-balancer=lb-1,lb-2", "-o", "json")
     #expect(
       try clusters(commas)[0]["failed"] as? [String] == [
@@ -75,7 +75,7 @@ import Testing
     )
   }
 
-  @Test func `partitions, by zones and by nodes, with the clients' side`() throws {
+  @Test func `partitions can be given by zone or node, with the clients' side`() throws {
     let zones = try ask("--partition", "a|b,c", "-o", "json")
     let sides = try #require(clusters(zones)[0]["sides"] as? [[String: Any]])
     #expect(sides.map { $0["names"] as? [String] } == [["a"], ["b", "c"]])
@@ -91,7 +91,7 @@ import Testing
       try ask("--partition", "a,b|c").stdout.contains("\nSide a, b: clients here can write\n"))
   }
 
-  @Test func `every single failure and every pair`() throws {
+  @Test func `every single failure and every pair is enumerated`() throws {
     let singles = try clusters(ask("--all-single", "-o", "json"))
     let list = try #require(singles[0]["scenarios"] as? [[String: Any]])
     // 3 nodes with 4 processes each, 2 load balancers on 2 machines, and 3 zones.
@@ -116,14 +116,14 @@ import Testing
     (["--all-single", "--all-pairs"], "cannot be used together"),
     (["-o", "csv", "--all-single"], "csv"),
   ])
-  func `a question that cannot be answered is status 2`(_ words: [String], _ hint: String) throws {
+  func `an unanswerable question exits 2`(_ words: [String], _ hint: String) throws {
     let result = try Haplan.run(["what-if", "-"] + words, text: Self.prod)
     #expect(result.status == 2)
     #expect(result.stdout.isEmpty)
     #expect(result.stderr.contains(hint), "\(result.stderr)")
   }
 
-  @Test func `several clusters each lose what they have`() throws {
+  @Test func `a failure applies to each cluster that has the element`() throws {
     let folder = try Folder()
     try folder.write("one.yaml", Self.prod)
     try folder.write("two.yaml", Specs.twoMembers)

@@ -3,7 +3,7 @@ import Testing
 
 /// Repository setup: `init`, CI jobs, pre-commit hooks, completions and watch mode.
 @Suite struct AdoptionTests {
-  @Test func `init writes a spec that is in order, and nothing over another`() throws {
+  @Test func `init writes a valid spec and never overwrites one`() throws {
     let folder = try Folder()
     let result = try Haplan.run(["init"], cwd: folder.url)
     #expect(result.status == 0)
@@ -17,7 +17,7 @@ import Testing
     #expect(try folder.read("cluster.yaml") == "mine")
   }
 
-  @Test func `what describes one cluster becomes the spec's sources`() throws {
+  @Test func `init lists the files of a single cluster as the spec's sources`() throws {
     let folder = try Folder()
     for number in 1...3 {
       try folder.write(
@@ -36,7 +36,7 @@ import Testing
     #expect(try verdict() == before && before != nil)
   }
 
-  @Test func `every line of the spec that is commented out can be taken in`() throws {
+  @Test func `every commented-out line of the spec can be enabled`() throws {
     let folder = try Folder()
     let spec = try Haplan.run(["init", "--print"]).stdout
     // Commented-out keys begin with a lowercase letter or a dash, unlike sentences.
@@ -59,7 +59,7 @@ import Testing
     ("github", ".github/workflows/haplan.yml"), ("gitlab", ".gitlab-ci.yml"),
     ("pre-commit", ".pre-commit-config.yaml"),
   ])
-  func `init writes what a CI needs`(name: String, path: String) throws {
+  func `init writes a CI job`(name: String, path: String) throws {
     let folder = try Folder()
     #expect(try Haplan.run(["init", "--ci", name], cwd: folder.url).status == 0)
     let printed = try Haplan.run(["init", "--ci", name, "--print"]).stdout
@@ -126,7 +126,7 @@ import Testing
     #expect(try Haplan.shell(commit, [], cwd: folder.url).status == 0)
   }
 
-  @Test func `the action fetches this version, and its commands are understood`() throws {
+  @Test func `the action downloads this version and runs valid commands`() throws {
     func read(_ path: String) throws -> String {
       try String(contentsOf: Haplan.root.appendingPathComponent(path), encoding: .utf8)
     }
@@ -146,7 +146,7 @@ import Testing
     }
   }
 
-  @Test func `the problem matcher reads concise lines`() throws {
+  @Test func `the problem matcher parses concise output`() throws {
     let url = Haplan.root.appendingPathComponent(".github/haplan-matcher.json")
     let object = try JSONSerialization.jsonObject(with: Data(contentsOf: url)) as? [String: Any]
     let matchers = try #require(object?["problemMatcher"] as? [[String: Any]])
@@ -166,7 +166,7 @@ import Testing
     }
   }
 
-  @Test func `completions know every command`() throws {
+  @Test func `completions cover every command`() throws {
     let help = try Haplan.run(["--help"]).stdout
     let commands = help.split(separator: "\n").drop { !$0.hasSuffix(" SUBCOMMANDS:") }.dropFirst()
       .filter { $0.dropFirst(2).first?.isLowercase == true }

@@ -32,12 +32,12 @@ import Testing
     "example.com/x", "https://", "https://user:secret@example.com", "https://example.com/$(id)",
     "https://example.com/'",
   ])
-  func `a release URL that cannot go into a job is rejected`(url: String) throws {
+  func `a release URL that is unsafe to embed in a job is rejected`(url: String) throws {
     let result = try Haplan.run(["init", "--ci", "github", "--print", "--from", url])
     #expect(result.status == 2 && result.stdout.isEmpty && !result.stderr.contains("secret"))
   }
 
-  @Test func `the release script builds its URL in, and restores the source`() throws {
+  @Test func `the release script embeds its URL and restores the source`() throws {
     let folder = try Folder()
     let address = "Sources/Documentation/ReleaseAddress.swift"
     let script = """
@@ -52,7 +52,9 @@ import Testing
   }
 
   @Test(arguments: ["jq", "conftest"].filter(has))
-  func `the house rule in the CI guide tells good from bad`(tool: String) throws {
+  func `the custom policy in the CI guide passes a good cluster and fails a bad one`(tool: String)
+    throws
+  {
     let guide = try String(contentsOf: Haplan.root.appending(path: "docs/ci.md"), encoding: .utf8)
     let blocks = guide.components(separatedBy: "```")
     let script = try #require(blocks.first { $0.hasPrefix("sh\n") && $0.contains("| \(tool) ") })
@@ -69,7 +71,7 @@ import Testing
     }
   }
 
-  @Test func `SARIF carries its help instead of a link`() throws {
+  @Test func `SARIF embeds the help text instead of a link`() throws {
     let sarif = try Haplan.run(["check", "-o", "sarif", "-"], text: Specs.twoMembers).stdout
     #expect(sarif.contains("How to fix") && !sarif.contains("https://haplan.dev"))
   }

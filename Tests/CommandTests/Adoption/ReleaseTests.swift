@@ -3,7 +3,7 @@ import Testing
 
 /// The artifacts that `bin/release` builds, including the man pages.
 @Suite struct ReleaseTests {
-  @Test func `pages are clean to groff, and name every command`() throws {
+  @Test func `man pages pass groff and cover every command`() throws {
     let folder = try Folder()
     #expect(try Haplan.run(["man", "--folder", "m"], cwd: folder.url).status == 0)
     let names = try FileManager.default.contentsOfDirectory(atPath: folder.file("m/man1").path)
@@ -24,7 +24,7 @@ import Testing
     #expect(groff.stderr.isEmpty, "\(groff.stderr)")
   }
 
-  @Test func `the tarball and the package hold what they say, twice the same`() throws {
+  @Test func `the tarball and the package are complete and reproducible`() throws {
     let folder = try Folder()
     let script = """
       set -e; export HAPLAN="$1/haplan"
@@ -52,7 +52,7 @@ import Testing
   }
 
   /// Mirrors krew's manifest validation (krew internal/index/validation).
-  @Test func `the plugin's manifest is one that krew takes`() throws {
+  @Test func `the plugin manifest passes krew's validation`() throws {
     let folder = try Folder()
     let script = """
       set -e; export HAPLAN="$1/haplan"; printf '#!/bin/sh\\nexec "%s" "$@"\\n' "$0" >"$HAPLAN"
@@ -82,7 +82,7 @@ import Testing
   /// Runs the real lintian, if it is installed. Warnings that arise because a script replaces the
   /// binary are ignored.
   @Test(.enabled(if: CompletionTests.has("lintian"), "lintian is not installed"))
-  func `lintian has nothing to say`() throws {
+  func `lintian reports nothing`() throws {
     let folder = try Folder()
     let script = """
       set -e; export HAPLAN="$1/haplan"; printf '#!/bin/sh\\nexec "%s" "$@"\\n' "$0" >"$HAPLAN"

@@ -24,7 +24,7 @@ import Testing
       }, uniquingKeysWith: { $1 })
   }
 
-  @Test func `a zone less is worse, a zone more is better`() throws {
+  @Test func `fewer zones are worse and more zones are better`() throws {
     let folder = try Folder()
     try folder.write("old.yaml", Self.before)
     try folder.write("new.yaml", Self.after)
@@ -48,7 +48,7 @@ import Testing
     #expect(same.stdout == "1 cluster unchanged\n")
   }
 
-  @Test func `where nothing tells of etcd, a master less is worse`() throws {
+  @Test func `removing a control-plane node is worse when etcd is not described`() throws {
     let folder = try Folder()
     func nodes(_ names: String...) -> String {
       "NAME  STATUS  ROLES  AGE  VERSION\n"
@@ -113,7 +113,7 @@ import Testing
       + "controlPlaneEndpoint: api.test:6443\n"
   }
 
-  @Test func `times and findings`() throws {
+  @Test func `changes in timings and findings are reported`() throws {
     let folder = try Folder()
     let zones = "a: 1, b: 1, c: 1"
     try folder.write("old.yaml", Self.spec(zones))
@@ -129,7 +129,7 @@ import Testing
     #expect(off.stdout.contains("new     error[leader-elect-disabled] new.yaml:"))
   }
 
-  @Test func `folders are compared cluster by cluster`() throws {
+  @Test func `directories are compared cluster by cluster`() throws {
     let folder = try Folder()
     for side in ["old", "new"] {
       try folder.write("\(side)/a.yaml", Specs.sound)
@@ -151,7 +151,7 @@ import Testing
         ])
   }
 
-  @Test func `clusters of one name are told apart by their place, whatever a run calls them`()
+  @Test func `clusters with the same name are matched by path`()
     throws
   {
     let folder = try Folder()
@@ -184,7 +184,7 @@ import Testing
     #expect(files.1 == ["prod same", "prod #2 changed"])
   }
 
-  @Test func `revisions are read through git, the work tree is left alone`() throws {
+  @Test func `revisions are read through git without changing the work tree`() throws {
     let folder = try Folder()
     let setUp = """
       set -e; git init -q -b main .; git config user.email a@b; git config user.name n
@@ -220,7 +220,7 @@ import Testing
     #expect(try Haplan.run(empty, cwd: folder.url).status == 0)
   }
 
-  @Test func `problems of either side are the status 2`() throws {
+  @Test func `a problem on either side exits 2`() throws {
     let folder = try Folder()
     try folder.write("old.yaml", Self.before)
     try folder.write("new.yaml", "apiVersion: haplan.dev/v1alpha1\nkind: Cluster\nspec: [\n")

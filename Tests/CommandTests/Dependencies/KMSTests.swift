@@ -24,7 +24,9 @@ import Testing
     ("{path: /var/run/kms}", "{path: /var/run}", nil),
     ("{path: /var/run/kms}", "{path: /var/run/kms-other}", nil),
   ])
-  func `the severity follows the circle`(old: String, new: String, severity: String?) throws {
+  func `the severity depends on whether the dependency is circular`(
+    old: String, new: String, severity: String?
+  ) throws {
     let findings = try run(["check", "-o", "json"], replacing: old, with: new).findings()
     let own = findings.filter { $0["rule"] as? String == "depends-on-itself" }
     #expect(own.map { $0["severity"] as? String } == (severity.map { [$0] } ?? []))

@@ -87,13 +87,13 @@ import Testing
     #expect(try run(objects, "check").stdout.contains("its outage blocks node heartbeats\n"))
   }
 
-  @Test func `an unknown match is no finding, but is listed`() throws {
+  @Test func `an unknown match is listed but is not a finding`() throws {
     let objects = Self.configuration("policy", "matchConditions: [{name: a, expression: 'true'}]")
     #expect(try findings(objects).isEmpty)
     #expect(try run(objects, "check").stdout.contains("webhook policy may block leader lease"))
   }
 
-  @Test func `the webhooks of common add-ons are quiet`() throws {
+  @Test func `the webhooks of common add-ons produce no findings`() throws {
     let gatekeeper = [
       "failurePolicy: Ignore", "timeoutSeconds: 3", "timeoutSeconds: 1",
       Self.exempting("gatekeeper"),
@@ -157,7 +157,7 @@ import Testing
     #expect(try cluster.run("can-drain", "m1").stdout.hasPrefix("yes:"))
   }
 
-  @Test func `a refused request changes no answer`() throws {
+  @Test func `a forbidden request does not change the answer`() throws {
     var cluster = RecordedCluster(3)
     let before = try cluster.run("status")
     cluster.refused = ["validatingwebhookconfigurations"]

@@ -3,7 +3,7 @@ import Testing
 
 /// `haplan lsp`, driven over pipes by a small LSP client.
 @Suite struct LanguageServerTests {
-  @Test func `an editor's session`() throws {
+  @Test func `the server handles a full editor session`() throws {
     let folder = try Folder()
     let client = Haplan.root
       .appendingPathComponent("Tests/CommandTests/Fixtures/lsp_client.py").path

@@ -30,11 +30,11 @@ import Testing
       scheduler("leader-elect-lease-duration", "90s")
     ),
   ])
-  func `all of a list is mended`(_ text: String, _ mended: String) throws {
+  func `every entry of a list is fixed`(_ text: String, _ mended: String) throws {
     #expect(try Haplan.run(["check", "--fix", "-"], text: text).stdout == mended)
   }
 
-  @Test func `a name that a worker has is not given to a new master`() throws {
+  @Test func `a new control-plane node does not reuse a worker's name`() throws {
     let table = """
       NAME    STATUS   ROLES                       AGE   VERSION
       node1   Ready    control-plane,etcd,master   90d   v1.33.5+rke2r1
@@ -51,7 +51,7 @@ import Testing
     #expect(migrated.stderr.contains("RKE2, which manages etcd itself"))
   }
 
-  @Test func `nor one that a list of hosts gives to a worker`() throws {
+  @Test func `a new control-plane node does not reuse a worker's name from a host list`() throws {
     let nodes = (1...4).map { number in
       "- {address: n\(number), role: [\(number < 3 ? "controlplane, etcd" : "worker")]}\n"
     }
@@ -59,7 +59,7 @@ import Testing
     #expect(improved.stdout.contains("add control-plane node n5"), "\(improved)")
   }
 
-  @Test func `what one machine refuses becomes what the others have`() throws {
+  @Test func `an invalid value on one machine is set to the value on the others`() throws {
     let folder = try Folder()
     for number in 1...3 {
       try folder.write(

@@ -48,7 +48,9 @@ import Testing
   ]
 
   @Test(arguments: kept)
-  func `what would break is told, and not rewritten`(_ rule: String, _ text: String) throws {
+  func `a finding whose fix would break the config is reported but not fixed`(
+    _ rule: String, _ text: String
+  ) throws {
     let folder = try Folder()
     try folder.write("haproxy.cfg", text)
     let report = try Haplan.run(
@@ -60,7 +62,7 @@ import Testing
 
   /// Sections that do not use the inherited line, or that have no known servers, do not block the
   /// fix.
-  @Test func `a line that only the API's section has is rewritten in the defaults`() throws {
+  @Test func `a line in defaults is fixed if only the API section uses it`() throws {
     let folder = try Folder()
     let stats = "listen stats\n  mode http\n  bind :9000\n  stats enable\n"
     let text = Self.head + "  option httpchk GET /healthz\n" + Self.api + Self.check + stats
@@ -73,7 +75,8 @@ import Testing
         == text.replacingOccurrences(of: "/healthz", with: "/readyz"))
   }
 
-  @Test func `masters are not added to a balancer that knows none of them`() throws {
+  @Test func `control-plane nodes are not added to a load balancer that lists none of them`() throws
+  {
     let folder = try Folder()
     let text =
       Self.head + Self.api + "  option httpchk GET /readyz\n"

@@ -10,7 +10,7 @@ import Testing
     "etcd: stacked")
   static let mended = faulty.replacingOccurrences(of: "'10s'", with: "'15s'")
 
-  @Test func `fix mends, then judges what is left`() throws {
+  @Test func `--fix applies fixes and then checks the result`() throws {
     let folder = try Folder()
     let file = try folder.write("c.yaml", Self.faulty)
     #expect(try Haplan.run(["check", file.path]).status == 1)
@@ -28,7 +28,7 @@ import Testing
     #expect(try names(in: folder) == ["c.yaml"])
   }
 
-  @Test func `what is left decides the status`() throws {
+  @Test func `the remaining findings determine the exit status`() throws {
     let folder = try Folder()
     try folder.write(
       "c.yaml", Self.faulty.replacingOccurrences(of: "count: 3", with: "count: 2"))
@@ -38,7 +38,7 @@ import Testing
   }
 
   /// Applying both fixes at once would give the unchecked server a plain HTTP health check.
-  @Test func `the error's fix goes first, and the note's follows it in one run`() throws {
+  @Test func `one run applies the error's fix before the note's`() throws {
     let folder = try Folder()
     func text(_ lines: String) -> String {
       "defaults\n  mode tcp\n  timeout connect 5s\n  timeout client 5m\n  timeout server 15m\n"
@@ -63,7 +63,7 @@ import Testing
     #expect(again.stderr == "haplan: 0 fixes in 0 files, 0 skipped\n")
   }
 
-  @Test func `git takes the diff`() throws {
+  @Test func `git applies the diff`() throws {
     let folder = try Folder()
     try folder.write("a b/c.yaml", Self.faulty)
     let script = """
@@ -76,7 +76,7 @@ import Testing
     #expect(try folder.read("a b/c.yaml") == Self.mended)
   }
 
-  @Test func `a diff has the lines of the file as they are`() throws {
+  @Test func `a diff preserves the file's lines exactly`() throws {
     let folder = try Folder()
     let text = String(Self.faulty.dropLast()).replacingOccurrences(of: "\n", with: "\r\n")
     try folder.write("c.yaml", text)
@@ -98,7 +98,7 @@ import Testing
     #expect(again.stdout.isEmpty)
   }
 
-  @Test func `standard input goes to standard output, mended`() throws {
+  @Test func `standard input is fixed to standard output`() throws {
     let result = try Haplan.run(["check", "--fix", "-"], text: Self.faulty)
     #expect(result.status == 0)
     #expect(result.stdout == Self.mended)
@@ -108,7 +108,7 @@ import Testing
     #expect(broken.stdout == "kind: Cluster\n  x: [\n")
   }
 
-  @Test func `fixes that change accepted timings are asked for`() throws {
+  @Test func `fixes that change valid timings require --unsafe-fixes`() throws {
     let folder = try Folder()
     let text = Self.faulty.replacingOccurrences(
       of: "'10s'", with: "14s, leader-elect-retry-period: 9s"
@@ -123,7 +123,7 @@ import Testing
     #expect(try Haplan.run(["check", "--unsafe-fixes", "c.yaml"], cwd: folder.url).status == 2)
   }
 
-  @Test func `a fix that brings an error is taken back, the others stay`() throws {
+  @Test func `a fix that causes an error is reverted and the others are kept`() throws {
     let folder = try Folder()
     // '10' is not a valid duration, but fixing it to 10s would make the lease too short.
     let text = Specs.spec(
@@ -139,7 +139,7 @@ import Testing
         == text.replacingOccurrences(of: "elect: false", with: "elect: true"))
   }
 
-  @Test func `a folder that a kubelet watches is left alone`() throws {
+  @Test func `files in a static pod directory are not edited`() throws {
     let folder = try Folder()
     try folder.write("pod-manifests/c.yaml", Self.faulty)
     let result = try Haplan.run(["check", "--fix", "pod-manifests"], cwd: folder.url)
@@ -151,7 +151,7 @@ import Testing
     )
   }
 
-  @Test func `a link stays a link, mode and owner stay`() throws {
+  @Test func `a fix preserves symlinks, mode and owner`() throws {
     let folder = try Folder()
     let file = try folder.write("real.yaml", Self.faulty)
     let isRoot = getuid() == 0
@@ -168,7 +168,7 @@ import Testing
         == "real.yaml")
   }
 
-  @Test func `a file that may not be written is said to be so`() throws {
+  @Test func `a read-only file is reported`() throws {
     let folder = try Folder()
     let file = try folder.write("c.yaml", Self.faulty)
     try FileManager.default.setAttributes([.posixPermissions: 0o444], ofItemAtPath: file.path)
@@ -178,7 +178,7 @@ import Testing
     #expect(try folder.read("c.yaml") == Self.faulty)
   }
 
-  @Test func `output to what is no file goes there`() throws {
+  @Test func `output can go to a special file`() throws {
     let folder = try Folder()
     try folder.write("c.yaml", Self.mended)
     let script = "mkfifo p; cat p >got & \"$0\" check --output-file p c.yaml; wait; test -p p"
@@ -190,7 +190,7 @@ import Testing
     try FileManager.default.contentsOfDirectory(atPath: folder.url.path).sorted()
   }
   /// No component starts from a dump, so editing it would fix nothing.
-  @Test func `what a running cluster printed is left as it is`() throws {
+  @Test func `a dump of a running cluster is not edited`() throws {
     let folder = try Folder()
     let text = """
       apiVersion: v1

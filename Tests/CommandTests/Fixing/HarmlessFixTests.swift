@@ -44,7 +44,9 @@ import Testing
     ("1.45", ["feature-gates=AddedAfterThisRelease=true"], [false, false]),
     ("1.45", ["node-monitor-period=5s"], [true, false]),
   ])
-  func `feature gates and flags`(_ version: String, _ flags: [String], _ expected: [Bool]) throws {
+  func `feature gates and flags are fixed only if certainly invalid`(
+    _ version: String, _ flags: [String], _ expected: [Bool]
+  ) throws {
     #expect(try Self.outcome("kubeadm.yaml", Self.kubeadm(version, flags)) == expected)
   }
 

@@ -6,7 +6,7 @@ import Testing
   static let files = 40
   static let rounds = ProcessInfo.processInfo.environment["HAPLAN_LONG_TESTS"] == "1" ? 100 : 8
 
-  @Test func `a killed run leaves whole files`() throws {
+  @Test func `a killed run leaves no partial files`() throws {
     let folder = try Folder()
     var outcomes: Set<Int> = []
     for round in 0..<Self.rounds {

@@ -24,7 +24,7 @@ import Testing
     (lease("30s", "200s"), lease("30s", "20s")), (lease("30s", "2s"), lease("30s", "20s")),
     (lease("20s", "20s"), lease("30s", "20s")),
   ])
-  func `the timing that nobody means is mended`(_ text: String, _ mended: String) throws {
+  func `the implausible timing is the one that is fixed`(_ text: String, _ mended: String) throws {
     #expect(try Haplan.run(["check", "--fix", "-"], text: text).stdout == mended)
   }
 
@@ -42,14 +42,14 @@ import Testing
     return folder
   }
 
-  @Test func `an address that two of three balancers have is given to the third`() throws {
+  @Test func `the address on two of three load balancers is applied to the third`() throws {
     let folder = try folder(["10.0.0.31", "10.0.0.13", "10.0.0.13"])
     _ = try Haplan.run(["check", "--fix", "."], cwd: folder.url)
     #expect(try folder.read("lb1/haproxy.cfg") == folder.read("lb2/haproxy.cfg"))
     #expect(try folder.read("lb2/haproxy.cfg").contains("10.0.0.13:6443"))
   }
 
-  @Test func `of two balancers that differ neither is changed`() throws {
+  @Test func `neither of two disagreeing load balancers is changed`() throws {
     let folder = try folder(["10.0.0.31", "10.0.0.13"])
     let result = try Haplan.run(["check", "--fix", "--unsafe-fixes", "."], cwd: folder.url)
     #expect(result.stderr.contains("0 fixes"))
@@ -70,18 +70,18 @@ import Testing
       "[Service]\nExecStart=/usr/bin/etcd --heartbeat-interval=200 --election-timeout=2000\n"
     ),
   ])
-  func `a slip in a command is mended where it stands`(_ text: String, _ mended: String) throws {
+  func `a typo in a command is fixed in place`(_ text: String, _ mended: String) throws {
     let arguments = ["check", "--fix", "--unsafe-fixes", "-", "--stdin-filename", "a.service"]
     #expect(try Haplan.run(arguments, text: text).stdout == mended)
   }
 
-  @Test func `a file in which a key stands twice is left as it is`() throws {
+  @Test func `a file with a duplicate key is not edited`() throws {
     let text = Self.kubeadm("scheduler", ["leader-elect-lease-duration": "9s"])
       .replacing("value: \"9s\"", with: "value: 30s, value: 9s")
     #expect(try Haplan.run(["check", "--fix", "-"], text: text).stdout == text)
   }
 
-  @Test func `an API server on another port than all others are asked on changes no balancer`()
+  @Test func `an API server on an outlier port does not cause a load balancer edit`()
     throws
   {
     let folder = try folder(["10.0.0.13", "10.0.0.13"])
@@ -97,7 +97,7 @@ import Testing
     #expect(result.stdout.contains("let it listen on the port of the others"))
   }
 
-  @Test func `a flag of another program is moved to it`() throws {
+  @Test func `a flag is moved to the component that it belongs to`() throws {
     let text = Self.kubeadm("scheduler", ["max-requests-inflight": "800"])
     let server = "apiServer:\n  extraArgs:\n  - {name: v, value: \"2\"}\n"
     let fixed = try Haplan.run(["check", "--fix", "-"], text: text + server).stdout
@@ -106,7 +106,7 @@ import Testing
       fixed.firstRange(of: "apiServer")!.lowerBound < fixed.firstRange(of: "max-")!.lowerBound)
   }
 
-  @Test func `of three servers the slow one is checked as the others`() throws {
+  @Test func `the one slow health check of three is aligned with the others`() throws {
     let folder = try folder(["10.0.0.13", "10.0.0.13"])
     let well = try folder.read("lb1/haproxy.cfg")
       .replacing("verify none", with: "verify none inter 3s")
@@ -120,7 +120,7 @@ import Testing
 
   /// k0s API servers reject anonymous requests for /readyz.
   @Test(arguments: ["kind: Cluster\n", "  hosts:\n", "    config:\n", ""])
-  func `a description that cannot be read changes no balancer`(_ lost: String) throws {
+  func `an unreadable cluster config prevents load balancer fixes`(_ lost: String) throws {
     let folder = try folder(["10.0.0.13"])
     let plain = try folder.read("lb1/haproxy.cfg")
       .replacing("option httpchk GET /readyz", with: "option tcp-check")

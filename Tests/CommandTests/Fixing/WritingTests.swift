@@ -9,7 +9,7 @@ import Testing
     ".c.yaml.haplan-1", ".haplan-18446744073709551615", ".prod.haplan-99/x.yaml",
   ]
 
-  @Test func `what a killed run left is no input, and the next writing run takes it away`() throws {
+  @Test func `leftover temporary files are ignored, and removed by the next write`() throws {
     let folder = try Folder()
     try folder.write("c.yaml", Specs.sound)
     for name in Self.leftOvers + [".mine.haplan-x"] { try folder.write(name, Specs.twoMembers) }
@@ -21,7 +21,7 @@ import Testing
     #expect(try names(in: folder) == ["c.yaml"])
   }
 
-  @Test func `a file of several names is not mended`() throws {
+  @Test func `a file with several hard links is not edited`() throws {
     let folder = try Folder()
     try folder.write("c.yaml", FixTests.faulty)
     try FileManager.default.linkItem(at: folder.file("c.yaml"), to: folder.file("d.txt"))
@@ -35,7 +35,7 @@ import Testing
   }
 
   /// A baseline with two hard links is written in place. The test prevents files from growing.
-  @Test func `where there is no room the old baseline stays`() throws {
+  @Test func `a failed write keeps the old baseline`() throws {
     let folder = try Folder()
     try folder.write("c.yaml", Specs.twoMembers)
     let write = ["check", "--write-baseline", "b.json", "."]
@@ -54,7 +54,7 @@ import Testing
     #expect(try folder.read("other").contains("c19.yaml"))
   }
 
-  @Test func `a baseline of many findings is read back`() throws {
+  @Test func `a large baseline can be read back`() throws {
     let folder = try Folder()
     let texts = (0..<1001).map { Specs.twoMembers.replacingOccurrences(of: "pair", with: "c\($0)") }
     try folder.write("c.yaml", texts.joined(separator: "---\n"))
@@ -63,7 +63,7 @@ import Testing
     #expect(try Haplan.run(["check", "--baseline", "b.json", "."], cwd: folder.url).status == 0)
   }
 
-  @Test func `many files are accepted in one go`() throws {
+  @Test func `findings in many files are accepted in one run`() throws {
     let folder = try Folder()
     for number in 0..<300 { try folder.write("c\(number).yaml", Specs.twoMembers) }
     let result = try Haplan.run(["check", "--add-ignore", "."], cwd: folder.url)

@@ -2,7 +2,8 @@ import Testing
 
 /// Running clusters of distributions that expose control-plane state in their own ways.
 @Suite struct DistributionTests {
-  @Test(arguments: Distribution.allCases) func `one of three may go, and no second one`(
+  @Test(arguments: Distribution.allCases)
+  func `one of three nodes can be drained, but not a second`(
     _ distribution: Distribution
   ) throws {
     var cluster = RecordedCluster(3)
@@ -17,7 +18,7 @@ import Testing
     }
   }
 
-  @Test func `the events cluster of kOps counts`() throws {
+  @Test func `the kOps events cluster is evaluated`() throws {
     var cluster = RecordedCluster(3)
     cluster.machines[2].stopped = ["etcd-manager-events"]
     let result = try cluster.installed(by: .kops).run("can-drain", "m1")
@@ -25,7 +26,7 @@ import Testing
       result.stdout.contains("the events etcd member on m3") && result.status == 1, "\(result)")
   }
 
-  @Test func `a pod that is not ready is missed`() throws {
+  @Test func `a pod that is not ready counts as down`() throws {
     var cluster = RecordedCluster(3)
     cluster.machines[2].stopped = ["etcd"]
     let result = try run(["can-drain", "m1"], cluster)
@@ -33,7 +34,7 @@ import Testing
     #expect(result.stdout.hasSuffix("etcd member m3 is not responding, so restore it first\n"))
   }
 
-  @Test func `an unready API server puts its only member in doubt`() throws {
+  @Test func `an unready API server makes the state of its only etcd member unknown`() throws {
     var cluster = RecordedCluster(3)
     cluster.machines[2].stopped = ["kube-apiserver"]
     let local = try cluster.run("can-drain", "m1")
@@ -64,7 +65,7 @@ import Testing
       result.stdout.contains("nothing is known to be down") && result.status == 0, "\(result)")
   }
 
-  @Test func `thousands of workers change no answer`() throws {
+  @Test func `thousands of workers do not change the answer`() throws {
     let folder = try Folder()
     let masters = (1...3).map { "m\($0)  Ready  control-plane,etcd  9d  v1.33.1+rke2r1\n" }
     let workers = (1...5000).map { "w\($0)  Ready  <none>  9d  v1.33.1+rke2r1\n" }
@@ -77,7 +78,7 @@ import Testing
   }
 
   /// The node keeps reporting Ready for up to a minute.
-  @Test func `a machine whose API server falls silent is gone, unless its kubelet says more`()
+  @Test func `a silent API server means its machine is down, unless the kubelet reports otherwise`()
     throws
   {
     var cluster = RecordedCluster(3)

@@ -12,7 +12,7 @@ import Testing
     #expect(watched.stdout.contains("m3 is not responding") && watched.status == 1, "\(watched)")
   }
 
-  @Test func `status notices that no lease renews, as under a NOSPACE alarm`() throws {
+  @Test func `status detects that no lease is renewed, as under a NOSPACE alarm`() throws {
     var cluster = RecordedCluster(3)
     cluster.start = Date() - 60
     for index in 0..<3 { cluster.machines[index].silence = 0 }
@@ -41,7 +41,7 @@ import Testing
     #expect(result.stdout.contains("no API server identity leases") && result.status == 0)
   }
 
-  @Test func `a refused request names the permission, and blocks workers only if it matters`()
+  @Test func `a forbidden request names the permission, and blocks workers only if it matters`()
     throws
   {
     var cluster = RecordedCluster(3)

@@ -85,7 +85,7 @@ import Testing
     .enabled(
       if: FileManager.default.isExecutableFile(atPath: ansible),
       "ansible-playbook is not on this machine"))
-  func `Ansible takes the tasks`() throws {
+  func `Ansible accepts the tasks`() throws {
     let folder = try Folder()
     let tasks = try #require(try blocks("yaml").first)
     try folder.write("tasks.yaml", tasks)

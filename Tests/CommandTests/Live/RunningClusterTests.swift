@@ -8,14 +8,14 @@ import Testing
     return try Haplan.run(words, env: cluster.install(in: folder), cwd: folder.url)
   }
 
-  @Test func `all well`() throws {
+  @Test func `a healthy cluster is reported as healthy`() throws {
     let result = try run(["status"], RecordedCluster(3))
     #expect(result.stdout.contains("prod: ") && result.stdout.contains("any 1 machine"))
     #expect(result.stdout.contains("\n    Now         everything is up\n"), "\(result)")
     #expect(result.status == 0)
   }
 
-  @Test func `one master is down`() throws {
+  @Test func `a control-plane node that is down is reported`() throws {
     var cluster = RecordedCluster(3)
     cluster.machines[2].isReady = false
     let result = try run(["status"], cluster)
@@ -24,7 +24,7 @@ import Testing
     #expect(result.status == 1)
   }
 
-  @Test func `since a saved report only what changed is told`() throws {
+  @Test func `only changes since a saved report are shown`() throws {
     let folder = try Folder()
     var cluster = RecordedCluster(3)
     cluster.machines[1].isReady = false
@@ -49,7 +49,7 @@ import Testing
   }
 
   /// A spec and a running cluster are compared like two specs.
-  @Test func `what was designed against what runs`() throws {
+  @Test func `a spec can be compared with the running cluster`() throws {
     let folder = try Folder()
     try folder.write(
       "prod.yaml",
@@ -69,7 +69,7 @@ import Testing
 
   /// Checks every node against quorum arithmetic, for every way in which up to two of three or five
   /// machines can be down.
-  @Test(arguments: [3, 5]) func `each machine may go as long as a majority stays`(_ count: Int)
+  @Test(arguments: [3, 5]) func `a node can be drained as long as quorum remains`(_ count: Int)
     throws
   {
     let folder = try Folder()
@@ -104,7 +104,7 @@ import Testing
     #expect(try run(["can-drain", "m1"], cluster).status == 1)
   }
 
-  @Test func `a worker may always go, and a stranger is none`() throws {
+  @Test func `a worker can always be drained, and an unknown node is an error`() throws {
     let cluster = RecordedCluster(1)
     #expect(
       try run(["can-drain", "w1"], cluster).stdout == "yes: w1 runs no control-plane components\n")
@@ -115,7 +115,7 @@ import Testing
     #expect(apart.stderr.contains("with commas: haplan can-drain m1,m2"))
   }
 
-  @Test func `further machines may be kept to spare`() throws {
+  @Test func `--leave reserves additional failures`() throws {
     let cluster = RecordedCluster(5)
     #expect(try run(["can-drain", "m1", "--leave", "1"], cluster).status == 0)
     let result = try run(["can-drain", "m1,m2", "--leave", "1"], cluster)
@@ -123,7 +123,7 @@ import Testing
     #expect(result.status == 1)
   }
 
-  @Test func `what is refused costs its facts, and is named`() throws {
+  @Test func `a forbidden request is reported and its facts are unknown`() throws {
     var cluster = RecordedCluster(3)
     cluster.refused = ["leases"]
     let partly = try run(["status"], cluster)
@@ -136,7 +136,7 @@ import Testing
     #expect(wholly.stderr.contains("kubectl: Error from server (Forbidden): not allowed"))
   }
 
-  @Test func `an answer that does not come, or not whole, costs its facts too`() throws {
+  @Test func `a missing or truncated response leaves its facts unknown`() throws {
     var cluster = RecordedCluster(3)
     for (command, said) in [
       ("exec sleep 30", "kubectl timed out after 2 s"),
@@ -154,7 +154,7 @@ import Testing
     }
   }
 
-  @Test func `without etcd's members the answer is never yes`() throws {
+  @Test func `the answer is never yes if the etcd members are unknown`() throws {
     var cluster = RecordedCluster(3)
     cluster.hasPods = false
     let result = try run(["can-drain", "m1"], cluster)
@@ -162,7 +162,7 @@ import Testing
   }
 
   /// Requests select the control plane, so thousands of workers add no cost.
-  @Test func `only the control plane is asked for, and nothing but get`() throws {
+  @Test func `only control-plane objects are requested, and only with get`() throws {
     let folder = try Folder()
     let environment = try RecordedCluster(3).install(in: folder)
     _ = try Haplan.run(["status", "live:prod"], env: environment, cwd: folder.url)
@@ -177,14 +177,14 @@ import Testing
     }
   }
 
-  @Test func `every command takes a running cluster, and none edits it`() throws {
+  @Test func `every command accepts a running cluster and none modifies it`() throws {
     let cluster = RecordedCluster(3)
     #expect(try run(["check", "live:prod"], cluster).status == 0)
     #expect(try run(["table", "live:prod"], cluster).stdout.contains("m1"))
     #expect(try run(["convert", "--context", "prod"], cluster).stdout.contains("name: prod"))
   }
 
-  @Test func `under kubectl's name it tells the status of the running cluster`() throws {
+  @Test func `the kubectl plugin defaults to the status of the running cluster`() throws {
     let folder = try Folder()
     let environment = try RecordedCluster(3).install(in: folder)
     let plugin = folder.file("bin/kubectl-haplan")
@@ -199,7 +199,7 @@ import Testing
     #expect(help.stdout.contains("USAGE: kubectl haplan"))
   }
 
-  @Test func `metrics say what is left`() throws {
+  @Test func `metrics report the remaining fault tolerance`() throws {
     var cluster = RecordedCluster(3)
     cluster.machines[0].isReady = false
     let metrics = try run(["status", "-o", "prometheus"], cluster).stdout

@@ -307,7 +307,7 @@ import Testing
     #expect(result.status == question.status, "\(result)")
   }
 
-  @Test func `what went down is a difference`() throws {
+  @Test func `a machine that went down shows up in a diff`() throws {
     let folder = try Folder()
     try folder.write("monday.txt", Self.table("Ready", "Ready", "Ready"))
     try folder.write("tuesday.txt", Self.table("Ready", "Ready", "NotReady"))

@@ -44,7 +44,7 @@ import Testing
   }
 
   @Test(arguments: forms.keys.sorted())
-  func `who leads is found in every version's columns`(_ version: String) throws {
+  func `the leader is found in the output of every version`(_ version: String) throws {
     let form = try #require(Self.forms[version])
     let result = try play(
       status(form, leader: 2),
@@ -54,14 +54,14 @@ import Testing
 
   /// A step that moves the leader must not pass if the leader is unknown.
   @Test(arguments: ["", "| HTTPS | ID |\n", forms["3.7"] ?? ""])
-  func `no leader is no answer`(_ form: String) throws {
+  func `output without a leader gives no answer`(_ form: String) throws {
     let check = "[ \"$(leads https://10.7.0.3:2380)\" = no ] && echo moved"
     let result = try play(status(form, leader: nil), "leader_id || echo unknown; \(check)")
     #expect(result.stdout == "unknown\n" && result.status != 0, "\(result.stdout)")
     #expect(result.stderr.contains("no leader found"))
   }
 
-  @Test func `the page asks just so`() throws {
+  @Test func `the runbook uses the commands that are tested here`() throws {
     let folder = try Folder()
     try folder.write("from.yaml", MigrationCase.members([1, 2, 3]))
     try folder.write("to.yaml", MigrationCase.members([1, 2]))

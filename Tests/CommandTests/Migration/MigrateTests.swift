@@ -21,7 +21,7 @@ import Testing
     try steps(result).map { "\($0["action"] ?? "") \($0["target"] ?? "")" }
   }
 
-  @Test func `one to three, step by step`() throws {
+  @Test func `one member grows to three step by step`() throws {
     let result = try migrate(
       MigrationCase.members([1]), MigrationCase.members([1, 2, 3]), ["-o", "json"])
     #expect(result.status == 0)
@@ -53,7 +53,7 @@ import Testing
     #expect(start.contains("ETCD_INITIAL_CLUSTER_STATE=existing\n"))
   }
 
-  @Test func `five to three removes two, and asks nobody who goes`() throws {
+  @Test func `five to three removes two members and never uses them as endpoints`() throws {
     let result = try migrate(
       MigrationCase.external(2, "{a: 2, b: 2, c: 1}"),
       MigrationCase.external(2, "{a: 1, b: 1, c: 1}"),
@@ -74,7 +74,7 @@ import Testing
         "export ETCDCTL_ENDPOINTS=https://etcd-1:2379,https://etcd-3:2379,https://etcd-5:2379"))
   }
 
-  @Test func `a dead member goes first, whether named or silent`() throws {
+  @Test func `a dead member is removed first, whether named or unresponsive`() throws {
     let to = MigrationCase.members([1, 2, 4])
     let named = try migrate(MigrationCase.members([1, 2, 3]), to, ["-o", "json", "--dead", "e3"])
     let folder = try Folder()
@@ -95,7 +95,7 @@ import Testing
     }
   }
 
-  @Test func `names of a machine that moves are not used twice`() throws {
+  @Test func `the replacement for a moved machine gets a new name`() throws {
     let result = try migrate(
       MigrationCase.stacked([(1, "a"), (2, "a"), (3, "a")]),
       MigrationCase.stacked([(1, "a"), (2, "b"), (3, "c")]).replacing("10.8.0.2", with: "10.8.1.2")
@@ -111,7 +111,7 @@ import Testing
     #expect(remarks.contains { $0.hasPrefix("m2 in TO is not the same machine") })
   }
 
-  @Test func `nothing to do is no failure`() throws {
+  @Test func `a migration with no steps succeeds`() throws {
     let result = try migrate(MigrationCase.members([1, 2, 3]), MigrationCase.members([1, 2, 3]))
     #expect(result.status == 0)
     #expect(result.stdout.contains("Nothing to do"))
@@ -124,7 +124,7 @@ import Testing
     ),
     ([], "e1 is a voting member in FROM and a learner in TO", "make another member"),
   ])
-  func `what is not possible says why, and what would help`(
+  func `an impossible migration gives the reason and a remedy`(
     _ words: [String], _ reason: String, _ change: String
   ) throws {
     let to =
@@ -147,7 +147,7 @@ import Testing
     (["from.yaml", "to.yaml", "--dead", "e9"], "no such member in FROM (available: e1"),
     (["from.yaml", "to.yaml", "--tool", "salt"], "salt"), (["from.yaml"], "to"),
   ])
-  func `what cannot be compared ends with 2`(_ words: [String], _ message: String) throws {
+  func `inputs that cannot be compared exit 2`(_ words: [String], _ message: String) throws {
     let folder = try Folder()
     try folder.write("from.yaml", MigrationCase.members([1]))
     try folder.write("to.yaml", MigrationCase.members([1, 2, 3]))
@@ -166,7 +166,7 @@ import Testing
   @Test(arguments: [
     ("1", 1), ("1 ?2", 8), ("1 ~2", 9), ("1 2", 10), ("1 2 ?3", 11), ("1 2 ~3", 12), ("1 2 3", 13),
   ])
-  func `a running etcd tells where to go on`(_ live: String, _ step: Int) throws {
+  func `the running etcd state determines the next step`(_ live: String, _ step: Int) throws {
     let result = try migrate(
       MigrationCase.members([1]), MigrationCase.members([1, 2, 3]),
       ["--live", "live.json", "-o", "json"], also: ["live.json": MigrationCase.list(live)])
@@ -175,7 +175,7 @@ import Testing
   }
 
   /// A member that is replaced in place differs only in its member ID.
-  @Test func `a replacement that is done is not begun again`() throws {
+  @Test func `a completed replacement is not repeated`() throws {
     let before = MigrationCase.list("1 2 3")
     let after = before.replacing("\"ID\":3001", with: "\"ID\":3999")
     let to = MigrationCase.members([1, 2, 3])
@@ -201,7 +201,9 @@ import Testing
     ("1 2 7", "has a member, e7, that is in neither FROM nor TO"),
     ("1 3", "which this migration never passes through"),
   ])
-  func `a running etcd that is elsewhere stops it`(_ live: String, _ reason: String) throws {
+  func `an etcd state that matches no step blocks the migration`(_ live: String, _ reason: String)
+    throws
+  {
     let result = try migrate(
       MigrationCase.members([1]), MigrationCase.members([1, 2, 3]), ["--live", "live.json"],
       also: ["live.json": MigrationCase.list(live)])
@@ -210,7 +212,7 @@ import Testing
     #expect(words.contains(reason), "\(result.stdout)")
   }
 
-  @Test func `a silent member stops it`() throws {
+  @Test func `an unresponsive member blocks the migration`() throws {
     let folder = try Folder()
     try folder.write("from.yaml", MigrationCase.members([1, 2, 3]))
     try folder.write("to.yaml", MigrationCase.members([1, 2, 3, 4, 5]))

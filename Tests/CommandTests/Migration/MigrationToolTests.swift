@@ -33,7 +33,7 @@ import Testing
   ]
 
   @Test(arguments: tools, sides.map(\.title))
-  func `a shell reads every command`(_ tool: String, _ title: String) throws {
+  func `every command is valid shell`(_ tool: String, _ title: String) throws {
     let side = try #require(Self.sides.first { $0.title == title })
     let folder = try Folder()
     try folder.write("from.yaml", side.from)
@@ -110,8 +110,9 @@ import Testing
     ("kops", "kops update cluster", ["--accept-outage"]),
     ("cluster-api", "\"replicas\":3", []),
   ])
-  func `a tool adds its members itself`(_ tool: String, _ command: String, _ words: [String]) throws
-  {
+  func `a managing tool adds etcd members itself`(
+    _ tool: String, _ command: String, _ words: [String]
+  ) throws {
     let side = Self.sides[0]
     let page = try text(["--tool", tool] + words, side.from, side.to)
     #expect(page.status == 0)
@@ -123,7 +124,7 @@ import Testing
   @Test(arguments: [
     ("kubespray", "v1.33.2"), ("kops", "v1.33.2"), ("kubeadm", "v1.28.4"),
   ])
-  func `a voter that is added before it runs is no safe second`(
+  func `adding a second voting member before it starts requires --accept-outage`(
     _ tool: String, _ version: String
   ) throws {
     let result = try text(
@@ -134,7 +135,7 @@ import Testing
     #expect(result.stdout.contains("--accept-outage"))
   }
 
-  @Test func `the documents tell the tool`() throws {
+  @Test func `the tool is detected from the inputs`() throws {
     let inventory = """
       [kube_control_plane]
       n1 ansible_host=10.6.0.1
@@ -176,7 +177,7 @@ import Testing
   }
 
   /// The dumps have static pods with kubeadm's certificate paths.
-  @Test func `what kubeadm made is kubeadm's, also in dumps`() throws {
+  @Test func `kubeadm is also detected in dumps`() throws {
     let nodes = (1...5).map { "{name: cp-\($0), address: 10.30.\($0).10}" }.joined(separator: ", ")
     let folder = try Folder()
     try folder.write(
@@ -192,7 +193,7 @@ import Testing
   }
 
   @Test(arguments: ["stock/talos", "stock/k0sctl", "stock/openshift"])
-  func `who runs etcd itself is not worked against`(_ example: String) throws {
+  func `distributions that manage etcd themselves are declined`(_ example: String) throws {
     let folder = try Folder()
     try folder.write("to.yaml", Self.sides[0].to)
     let words = ["migrate", "examples/\(example)", folder.file("to.yaml").path]
@@ -203,7 +204,7 @@ import Testing
   }
 
   /// remove-node.yml always removes the whole machine.
-  @Test func `kubespray takes no member from a machine that stays`() throws {
+  @Test func `kubespray cannot remove a member from a machine that stays`() throws {
     let side = Self.sides[2]
     let result = try text(["--tool", "kubespray"], side.from, side.to)
     #expect(result.status == 1)
@@ -211,7 +212,7 @@ import Testing
   }
 
   /// Each worker has its own list of API servers, which is updated only when kubespray runs on it.
-  @Test func `kubespray's workers know new masters before the old go`() throws {
+  @Test func `kubespray workers are updated before old control-plane nodes are removed`() throws {
     let result = try text(
       ["--tool", "kubespray", "-o", "json"], Self.sides[2].from,
       MigrationCase.stacked([(4, "a"), (5, "b"), (6, "c")]))
@@ -223,7 +224,7 @@ import Testing
     #expect(!lines[told - 1].contains("--limit"))
   }
 
-  @Test func `kOps is told of members before their groups`() throws {
+  @Test func `kOps gets etcd members before their instance groups`() throws {
     let lines = try text(
       ["--tool", "kops", "--accept-outage"], Self.sides[0].from, Self.sides[0].to
     ).stdout.split(separator: "\n")
@@ -234,7 +235,7 @@ import Testing
     #expect(leaving.contains("kops delete instancegroup"))
   }
 
-  @Test func `kubeadm's own etcd pod goes by its manifest`() throws {
+  @Test func `kubeadm's etcd pod is stopped by moving its manifest`() throws {
     let side = Self.sides[2]
     let result = try text(["--tool", "kubeadm"], side.from, side.to)
     #expect(result.status == 0)
@@ -244,7 +245,7 @@ import Testing
     #expect(result.stdout.contains("issue-certificates etcd-4"))
   }
 
-  @Test func `Cluster API cannot do all`() throws {
+  @Test func `changes that Cluster API cannot make are declined`() throws {
     let even = try text(
       ["--tool", "cluster-api"], Self.sides[0].from, MigrationCase.stacked([(1, "a"), (2, "b")]))
     #expect(even.status == 1)
@@ -256,7 +257,7 @@ import Testing
         "rejects a switch between local and external etcd"))
   }
 
-  @Test func `one machine of Cluster API becomes three by its number of replicas`() throws {
+  @Test func `Cluster API scales from one machine to three by replica count`() throws {
     let folder = try Folder()
     try folder.write(
       "kcp.yaml",

@@ -51,7 +51,7 @@ import Testing
   /// Adding an unstarted voting member to a single member loses quorum, which the writer must
   /// detect.
   @Test(.enabled(if: isPossible, "etcd or etcdctl is not on this machine"))
-  func `a lost quorum is seen`() throws {
+  func `quorum loss is detected`() throws {
     let folder = try Folder()
     let base = Self.ports + 12 * Self.cases.count
     try folder.write(

@@ -57,7 +57,7 @@ import Testing
   }
 
   @Test(.enabled(if: etcd != nil, "etcd is not on this machine"), arguments: cases)
-  func `etcd refuses what haplan says it refuses`(_ item: Case) throws {
+  func `etcd rejects the configs that haplan says it rejects`(_ item: Case) throws {
     let folder = try Folder()
     let head = [
       "name: e1", "data-dir: \(folder.file("data").path)",
@@ -79,7 +79,7 @@ import Testing
 
   /// Since 3.4, etcd rejects this even if both have the same value.
   @Test(.enabled(if: etcd != nil, "etcd is not on this machine"), arguments: [false, true])
-  func `etcd refuses a flag beside its variable`(_ hasBoth: Bool) throws {
+  func `etcd rejects a flag that is also set by its environment variable`(_ hasBoth: Bool) throws {
     let folder = try Folder()
     let data = folder.file("data").path
     let flags = [

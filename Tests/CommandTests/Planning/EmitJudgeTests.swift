@@ -50,7 +50,7 @@ import Testing
   static let haproxy = "/usr/sbin/haproxy"
 
   @Test(.enabled(if: has(haproxy), "haproxy is not on this machine"))
-  func `haproxy takes its configurations`() throws {
+  func `HAProxy accepts the emitted configs`() throws {
     try expectTaken("haproxy.cfg", word: "balance") { text in
       try Self.judge(
         text, "haproxy.cfg", "\(Self.haproxy) -c -f \"$1\"", refusals: ["WARNING"])
@@ -60,7 +60,7 @@ import Testing
   static let nginx = "/usr/sbin/nginx"
 
   @Test(.enabled(if: has(nginx), "nginx is not on this machine"))
-  func `nginx takes its configurations`() throws {
+  func `nginx accepts the emitted configs`() throws {
     try expectTaken("nginx.conf", word: "least_conn") { text in
       try Self.judge(
         text, "nginx.conf",
@@ -80,7 +80,7 @@ import Testing
     .enabled(
       if: has(keepalived) && interface != nil && has("/usr/bin/curl"),
       "keepalived, curl or a network interface is not on this machine"))
-  func `keepalived takes its configurations`() throws {
+  func `keepalived accepts the emitted configs`() throws {
     try expectTaken("keepalived.conf", word: "virtual_router_id") { text in
       try Self.judge(
         text.replacing("eth0", with: Self.interface ?? ""), "keepalived.conf",
@@ -92,7 +92,7 @@ import Testing
   static let systemd = "/usr/bin/systemd-analyze"
 
   @Test(.enabled(if: has(systemd), "systemd-analyze is not on this machine"))
-  func `systemd takes its units`() throws {
+  func `systemd accepts the emitted units`() throws {
     let programs = ["etcd", "kube-apiserver", "kube-controller-manager", "kube-scheduler"]
     let stubs = try Folder()
     for program in programs {

@@ -60,7 +60,7 @@ import Testing
     return (paths, arguments)
   }
 
-  @Test func `only fields that kubeadm has`() throws {
+  @Test func `configs use only kubeadm's fields`() throws {
     var seen: Set<String> = []
     var versions: Set<String> = []
     for plan in try EmittedPlan.all.get() where plan.tools.contains("kubeadm") {

@@ -3,7 +3,7 @@ import Testing
 
 /// Reads the output of `plan --emit` back with haplan.
 @Suite struct EmitTests {
-  @Test func `there are plans of every kind`() throws {
+  @Test func `the test plans cover every kind`() throws {
     let plans = try EmittedPlan.all.get()
     #expect(plans.count >= 60)
     #expect(Set(plans.map(\.title)).count >= 35)
@@ -17,7 +17,7 @@ import Testing
     #expect(specs.contains { $0.contains("node: master-1}") && $0.contains("{name: etcd-3, dom") })
   }
 
-  @Test func `everything written is listed`() throws {
+  @Test func `every emitted file is listed`() throws {
     for plan in try EmittedPlan.all.get() {
       #expect(plan.result.status == 0 && plan.result.stderr.isEmpty, "\(plan)")
       let listed = plan.result.stdout.split(separator: "\n").map(String.init).sorted()
@@ -26,7 +26,7 @@ import Testing
   }
 
   /// The files must form one cluster with the same figures as the plan's spec.
-  @Test func `the folder reads back as the plan`() throws {
+  @Test func `the directory reads back as the plan`() throws {
     for plan in try EmittedPlan.all.get() {
       let planned = try Haplan.run(["table", "-", "-o", "json"], text: plan.spec).clusters()
       let read = try Haplan.run(["table", plan.folder.path, "-o", "json"]).clusters()
@@ -38,7 +38,7 @@ import Testing
     }
   }
 
-  @Test func `nothing is found but what is to be replaced`() throws {
+  @Test func `placeholders cause the only warnings`() throws {
     for plan in try EmittedPlan.all.get() {
       let check = try Haplan.run(
         ["check", "--profile", "prod", "-o", "json", plan.folder.path])
@@ -60,7 +60,7 @@ import Testing
   }
 
   /// The marker is on the same line, or on the previous one if the format has no trailing comments.
-  @Test func `each open address is marked`() throws {
+  @Test func `each placeholder address is marked`() throws {
     var count = 0
     for plan in try EmittedPlan.all.get() {
       for path in try plan.files {
@@ -77,7 +77,7 @@ import Testing
     #expect(count > 1000)
   }
 
-  @Test func `settled names and addresses are taken`() throws {
+  @Test func `specified names and addresses are used`() throws {
     let request = """
       apiVersion: haplan.dev/v1alpha1
       kind: PlanRequest
@@ -115,7 +115,7 @@ import Testing
 
   private static let plan = ["plan", "--zones", "a,b,c", "--survive", "zone=1"]
 
-  @Test func `a folder is not written over`() throws {
+  @Test func `an existing directory is not overwritten`() throws {
     let folder = try Folder()
     let words = Self.plan + ["--emit", "kubeadm", "--output-folder", folder.file("out").path]
     #expect(try Haplan.run(words).status == 0)
@@ -134,7 +134,7 @@ import Testing
     #expect(try FileManager.default.contentsOfDirectory(atPath: folder.url.path) == ["out"])
   }
 
-  @Test func `a folder that cannot be made is left as it was`() throws {
+  @Test func `a failed write leaves the directory unchanged`() throws {
     let folder = try Folder()
     try folder.write("file", "mine")
     for path in ["file", "file/out"] {
@@ -162,14 +162,14 @@ import Testing
       "not a Kubernetes version"
     ),
   ])
-  func `what cannot be emitted is said`(_ words: [String], _ message: String) throws {
+  func `output that cannot be emitted is reported`(_ words: [String], _ message: String) throws {
     let result = try Haplan.run(Self.plan + words)
     #expect(result.status == 2 && result.stdout.isEmpty)
     #expect(result.stderr.contains(message), "\(result.stderr)")
     #expect(!FileManager.default.fileExists(atPath: Haplan.root.path + "/x"))
   }
 
-  @Test func `documentation addresses run out aloud`() throws {
+  @Test func `running out of documentation addresses is reported`() throws {
     let folder = try Folder()
     let request = """
       apiVersion: haplan.dev/v1alpha1
@@ -187,7 +187,7 @@ import Testing
     #expect(!FileManager.default.fileExists(atPath: folder.file("out").path))
   }
 
-  @Test func `what cannot be had is not written`() throws {
+  @Test func `an infeasible request writes nothing`() throws {
     let folder = try Folder()
     let result = try Haplan.run([
       "plan", "--zones", "a,b", "--survive", "zone=1", "--emit", "kubeadm", "--output-folder",

@@ -4,7 +4,7 @@ import Testing
 /// Each emitted example matches the output of the command in its README.
 @Suite struct EmittedExampleTests {
   @Test(arguments: ["planned-kubeadm", "planned-tie-breaker", "planned-kubespray"])
-  func `is what its command writes`(_ name: String) throws {
+  func `matches the output of its command`(_ name: String) throws {
     let example = Haplan.root.appendingPathComponent("examples/good/\(name)")
     let readme = try String(
       contentsOf: example.appendingPathComponent("README.md"), encoding: .utf8)

@@ -32,7 +32,7 @@ import Testing
     return (result, text.joined(separator: " "))
   }
 
-  @Test func `what-if takes any unique name`() throws {
+  @Test func `what-if accepts any unique name`() throws {
     #expect(
       try run(Self.stretched, "what-if", "--fail", "south").text.contains("without site south"))
     #expect(try run(Self.stretched, "what-if", "--fail", "site=cloud,edge").result.status == 0)
@@ -65,7 +65,7 @@ import Testing
     #expect(text.contains("can then survive the loss of 1 site plus 1 node"), "\(text)")
   }
 
-  @Test func `plan takes any failure-domain type for its zones`() throws {
+  @Test func `plan accepts any failure-domain type for its zones`() throws {
     let plan = try Haplan.run(["plan", "--zones", "r1,r2,r3", "--survive", "1 rack"])
     #expect(plan.status == 0 && plan.stdout.contains("domains: {rack: r3}"), "\(plan.stderr)")
   }
@@ -87,7 +87,9 @@ import Testing
   }
 
   @Test(arguments: [("v1.31.4+k3s1", "k3s"), ("v1.31.4+rke2r1", "RKE2")])
-  func `migrate declines a distribution that the version names`(_ version: String, _ name: String)
+  func `migrate declines a distribution that is detected from the version`(
+    _ version: String, _ name: String
+  )
     throws
   {
     let spec = Specs.spec(
@@ -110,7 +112,7 @@ import Testing
     #expect(!text.contains("draft:") && !text.contains("kubectl"), "\(text)")
   }
 
-  @Test func `a spec without kind says so`() throws {
+  @Test func `a spec without kind is reported`() throws {
     let text = try run(Self.oneRack.replacing("kind: Cluster\n", with: ""), "check").text
     #expect(text.contains("kind is missing; add `kind: Cluster`"), "\(text)")
   }

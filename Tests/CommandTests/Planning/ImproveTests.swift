@@ -9,7 +9,7 @@ import Testing
     "etcd: stacked", "loadBalancers:", "  - name: lb-1", "    kind: haproxy",
     "    domains: {zone: a}")
 
-  @Test func `the changes, one by one, with their places`() throws {
+  @Test func `each change is listed with its location`() throws {
     let folder = try Folder()
     try folder.write("shop.yaml", Self.twoZones)
     let words = ["improve", "shop.yaml", "--survive", "1 zone"]
@@ -50,7 +50,7 @@ import Testing
         "loadBalancers:", "  - {name: lb-1, kind: haproxy, backends: [\"10.0.0.1:6443\"]}")
     ),
   ])
-  func `what is written keeps it`(_ asked: String, _ spec: String) throws {
+  func `the improved spec meets the requirement`(_ asked: String, _ spec: String) throws {
     let folder = try Folder()
     try folder.write("own.yaml", spec)
     let words = ["improve", "own.yaml", "--survive", asked]
@@ -67,7 +67,7 @@ import Testing
     #expect(edited.stdout.contains("No changes needed"), "\(diff.stdout)\n\(edited.stdout)")
   }
 
-  @Test func `the table, the finding and the command say the same`() throws {
+  @Test func `the table, the finding and improve agree`() throws {
     let path = "examples/bad/two-zones"
     let advice =
       "ove master-2 to a third zone and lb-2 to zone b"
@@ -81,7 +81,7 @@ import Testing
   }
 
   /// No machine is added if flags prevent the existing standbys from starting.
-  @Test func `flags come before machines`() throws {
+  @Test func `flag changes come before new machines`() throws {
     let refused = "controllerManager: {flags: {leader-elect-lease-duration: 10s}}"
     let spec = Specs.spec(
       named: "n", "controlPlane:", "  nodes:", "    - {name: m1}", "    - {name: m2, \(refused)}",
@@ -93,7 +93,7 @@ import Testing
     #expect(!text.contains("leader-elect-durations-differ"), "\(text)")
   }
 
-  @Test func `the way there`() throws {
+  @Test func `migrate --survive gives the steps to the improved cluster`() throws {
     let folder = try Folder()
     let members = ["a", "a", "b"].enumerated().map {
       "{name: etcd-\($0 + 1), domains: {zone: \($1)}}"
@@ -110,7 +110,7 @@ import Testing
     #expect(try Haplan.run(["migrate", "ring.yaml"], cwd: folder.url).status == 2)
   }
 
-  @Test func `what cannot be asked, or answered`() throws {
+  @Test func `invalid and unanswerable requests are reported`() throws {
     let spec = Specs.spec(named: "n", "controlPlane: {zones: {a: 1, b: 1, c: 1}}", "etcd: stacked")
     let unknown = try Haplan.run(["improve", "-", "--survive", "1 rakc"], text: spec)
     #expect(unknown.status == 2 && unknown.stderr.contains("failure domain `rakc`"))
@@ -223,7 +223,7 @@ import Testing
       ["etcd: stacked", "sources: [{path: haproxy.cfg}]"],
       "make haproxy route to every listed API server"
     ),
-  ]) func `no machine is added where one stands ready`(_ lines: [String], _ step: String) throws {
+  ]) func `no machine is added if an unused one exists`(_ lines: [String], _ step: String) throws {
     let folder = try Folder()
     try folder.write(
       "haproxy.cfg",

@@ -34,7 +34,7 @@ import Testing
         topology:
       """)
 
-  @Test func `a search that is given up says how far it may be from the best`() throws {
+  @Test func `an interrupted search reports its distance from the optimum`() throws {
     let words = ["plan", "-", "--search-steps", "4000", "-o"]
     let text = try Haplan.run(words + ["text"], text: Self.long)
     #expect(text.status == 0)
@@ -49,7 +49,7 @@ import Testing
     #expect(json.stderr.contains("the search stopped at 4000 steps"))
   }
 
-  @Test func `a search that found nothing in time does not say that there is nothing`() throws {
+  @Test func `a search that times out does not claim that no plan exists`() throws {
     let words = ["plan", "-", "--search-steps", "5"]
     let result = try Haplan.run(words, text: Self.long)
     #expect(result.status == 2 && result.stdout.isEmpty)
@@ -68,7 +68,7 @@ import Testing
     .enabled(
       if: FileManager.default.isExecutableFile(atPath: "/usr/bin/script"),
       "script is not on this machine"))
-  func `progress is for terminals`() throws {
+  func `progress is shown only on a terminal`() throws {
     let folder = try Folder()
     let request = try folder.write("request.yaml", Self.longest).path
     // An optimized build searches a million placements per second.
@@ -110,7 +110,7 @@ import Testing
         + "with up to 2 load balancers"
     ),
   ])
-  func `the least change that helps`(_ words: [String], _ reason: String) throws {
+  func `the smallest change that helps is suggested`(_ words: [String], _ reason: String) throws {
     let result = try Haplan.run(["plan", "-o", "text"] + words)
     #expect(result.status == 1)
     #expect(
@@ -118,7 +118,7 @@ import Testing
         == "cluster: not possible \(reason)")
   }
 
-  @Test func `others lose for a reason`() throws {
+  @Test func `each rejected alternative has a reason`() throws {
     let result = try Haplan.run(
       ["plan", "-", "-o", "text", "--survive", "1 zone", "--survive", "1 load-balancer"],
       text: PlanTests.request)
@@ -133,7 +133,7 @@ import Testing
     #expect(words.contains(third), "\(result.stdout)")
   }
 
-  @Test func `an availability of things that never fail is not passed over`() throws {
+  @Test func `an availability target without failure rates is not silently met`() throws {
     let words = ["plan", "--zones", "a,b,c", "--survive", "zone=1", "--availability", "99.99%"]
     for output in ["yaml", "json"] {
       let result = try Haplan.run(words + ["-o", output])

@@ -20,7 +20,7 @@ import Testing
         load-balancer: {unavailability: 0.003}
     """
 
-  @Test func `the plan of a request, as JSON`() throws {
+  @Test func `a plan is printed as JSON`() throws {
     let result = try Haplan.run(["plan", "-", "-o", "json"], text: Self.request)
     let report = try result.json()
     #expect(result.status == 0)
@@ -35,7 +35,7 @@ import Testing
     #expect(placement.map { $0["loadBalancers"] as? Int } == [1, 1, 0])
   }
 
-  @Test func `flags lie over a request`() throws {
+  @Test func `flags override a request`() throws {
     let result = try Haplan.run(
       ["plan", "-", "-o", "json", "--availability", "99.99%"], text: Self.request)
     #expect(try result.json()["cost"] as? Int == 39)
@@ -49,7 +49,7 @@ import Testing
     ["--zones", "a,b,c,d,e", "--survive", "2 zones", "--topology", "external"],
     ["--zones", "x y,b", "--survive", "1 node", "--etcd-endpoints", "all"],
   ])
-  func `the spec of a plan is clean and keeps it`(_ flags: [String]) throws {
+  func `a planned spec passes check and meets its requirements`(_ flags: [String]) throws {
     let plan = try Haplan.run(["plan"] + flags)
     #expect(plan.status == 0, "\(plan.stderr)")
     let check = try Haplan.run(
@@ -60,7 +60,7 @@ import Testing
     #expect(try check.problems().isEmpty)
   }
 
-  @Test func `what cannot be had is said, with the cure, and the status is 1`() throws {
+  @Test func `an infeasible request exits 1 with a remedy`() throws {
     let result = try Haplan.run(["plan", "--zones", "a,b", "--survive", "zone=1"])
     #expect(result.status == 1 && result.stdout.isEmpty)
     #expect(result.stderr.contains("2 zones cannot survive the loss of either"))
@@ -76,7 +76,7 @@ import Testing
         || (try report.json()["placement"] as? [Any])?.isEmpty == true)
   }
 
-  @Test func `a cluster's own requirements are planned for`() throws {
+  @Test func `plan uses a cluster's own requirements`() throws {
     let spec = """
       apiVersion: haplan.dev/v1alpha1
       kind: Cluster
@@ -92,7 +92,7 @@ import Testing
   }
 
   /// Machines that are already in the right zones stay and keep their names.
-  @Test func `the way from a cluster to its plan`() throws {
+  @Test func `a plan lists the changes from the existing cluster`() throws {
     let folder = try Folder()
     let nodes = [("alpha", "a"), ("beta", "a"), ("gamma", "b")].map {
       "{name: \($0), domains: {zone: \($1)}}"
@@ -122,7 +122,7 @@ import Testing
   }
 
   /// Of five unevenly spread members, only one moves.
-  @Test func `the fewest changes of what is there`() throws {
+  @Test func `a plan changes the existing cluster as little as possible`() throws {
     let folder = try Folder()
     let members = ["a", "a", "a", "b", "c"].enumerated().map {
       "{name: e\($0 + 1), domains: {zone: \($1)}}"
@@ -143,7 +143,7 @@ import Testing
   }
 
   /// A drained node counts as one more failure, which the planned spec states only once.
-  @Test func `a promise during maintenance is planned for`() throws {
+  @Test func `a plan meets a requirement during maintenance`() throws {
     let spec = """
       apiVersion: haplan.dev/v1alpha1
       kind: Cluster
@@ -162,7 +162,7 @@ import Testing
     #expect(text.stdout.contains("prod: 5 control-plane nodes, 5 etcd members (stacked)"))
   }
 
-  @Test func `nothing asked for is said`() throws {
+  @Test func `a request without requirements gets a notice`() throws {
     let text = try Haplan.run(["plan", "--zones", "a", "-o", "text"])
     #expect(text.stdout.contains("No requirements were given"))
     let kept = try Haplan.run(["plan", "--zones", "a", "-o", "text", "--survive", "1 node"])
@@ -171,7 +171,7 @@ import Testing
 
   /// Two load balancers in one zone are a common setup.
   @Test(arguments: [["2", "1 node"], ["1..2", "1 load-balancer"]])
-  func `balancers share a zone where there is no other`(_ words: [String]) throws {
+  func `load balancers share a zone if there is no other`(_ words: [String]) throws {
     let result = try Haplan.run([
       "plan", "--zones", "a", "--load-balancers", words[0], "--survive", words[1], "-o", "json",
     ])
@@ -182,7 +182,7 @@ import Testing
     #expect(zones.map { $0["loadBalancers"] as? Int } == [2, 1, 1])
   }
 
-  @Test func `a limit on balancers in a zone is what is named`() throws {
+  @Test func `a per-zone load balancer limit is named as the obstacle`() throws {
     let request = """
       apiVersion: haplan.dev/v1alpha1
       kind: PlanRequest
@@ -204,7 +204,7 @@ import Testing
     ["--zones", "a", "--assume", "node=7"], ["--zones", "a", "--cost", "rack=1"],
     ["--zones", "a", "--load-balancers", "2}"], ["--zones", "a", "--nodes", "0"],
   ])
-  func `a request that makes no sense is a problem`(_ flags: [String]) throws {
+  func `an invalid request is a problem`(_ flags: [String]) throws {
     let result = try Haplan.run(["plan"] + flags)
     #expect(result.status == 2, "\(result.stdout)")
     #expect(result.stdout.isEmpty)
@@ -214,14 +214,15 @@ import Testing
   @Test(arguments: [
     ("any zone", "1 zone"), ("one master and 1 zone", "1 node + 1 zone"),
     ("any 2 masters", "2 nodes"), ("two voters", "2 etcd-member"),
-  ]) func `failures may be said as people say them`(_ spoken: String, _ written: String) throws {
+  ]) func `failures can be written in everyday wording`(_ spoken: String, _ written: String) throws
+  {
     let zones = ["plan", "--zones", "a,b,c", "-o", "json", "--survive"]
     let first = try Haplan.run(zones + [spoken])
     #expect(first.status == 0)
     #expect(first.stdout == (try Haplan.run(zones + [written])).stdout)
   }
 
-  @Test func `without zones it plans for as many as are needed, and says so`() throws {
+  @Test func `without zones, plan uses as many as needed and reports that`() throws {
     let result = try Haplan.run(["plan", "--survive", "1 zone", "-o", "text"])
     #expect(result.status == 0)
     #expect(
@@ -230,12 +231,12 @@ import Testing
     #expect(result.stderr == "haplan: assumed zones a, b, c; pass --zones to use your own\n")
   }
 
-  @Test func `zones may be counted`() throws {
+  @Test func `zones can be given as a count`() throws {
     let plan = ["plan", "--survive", "1 zone", "--zones"]
     #expect(try Haplan.run(plan + ["3"]).stdout == Haplan.run(plan + ["a,b,c"]).stdout)
   }
 
-  @Test func `zones are used where that costs nothing`() throws {
+  @Test func `zones are used if they add no cost`() throws {
     let result = try Haplan.run(
       ["plan", "--zones", "a,b,c", "--survive", "2 nodes", "--load-balancers", "2", "-o", "json"])
     let placement = try #require(try result.json()["placement"] as? [[String: Any]])

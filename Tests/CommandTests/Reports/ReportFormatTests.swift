@@ -23,7 +23,7 @@ import Testing
     return result.stdout
   }
 
-  @Test func `examples say the same in every format`() throws {
+  @Test func `examples have the same findings in every format`() throws {
     let folder = try Folder()
     for example in Example.all where example.kind == .bad {
       for input in try example.inputs() {
@@ -38,7 +38,7 @@ import Testing
     #expect(try #require(counts.first.flatMap { Int($0) }) >= 8)
   }
 
-  @Test func `JUnit fails what fails the run`() throws {
+  @Test func `JUnit failures match the findings that fail the run`() throws {
     let folder = try Folder()
     try folder.write("c.yaml", Specs.twoMembers)
     for (level, count) in [("error", 1), ("never", 0)] {
@@ -49,7 +49,7 @@ import Testing
     }
   }
 
-  @Test func `names that are markup, problems and many findings`() throws {
+  @Test func `reports handle markup in names, problems and many findings`() throws {
     let folder = try Folder()
     for number in 0..<13 {
       try folder.write(
@@ -61,7 +61,7 @@ import Testing
     #expect(counts.hasPrefix("13 3"))
   }
 
-  @Test func `fingerprints survive moved lines`() throws {
+  @Test func `fingerprints are stable when lines move`() throws {
     let folder = try Folder()
     try folder.write("c.yaml", Specs.twoMembers + "---\n" + FixTests.faulty)
     let before = try fingerprints(folder)
@@ -77,7 +77,7 @@ import Testing
     return results.compactMap { ($0["partialFingerprints"] as? [String: String])?["haplan/v1"] }
   }
 
-  @Test func `paths are below the top of the repository`() throws {
+  @Test func `paths are relative to the repository root`() throws {
     let folder = try Folder()
     try folder.write("deep/er/c d.yaml", Specs.twoMembers)
     let script = "git init -q . && cd deep/er && exec \"$0\" check -o \"$1\" 'c d.yaml'"
@@ -91,7 +91,7 @@ import Testing
     }
   }
 
-  @Test func `a report that cannot be written, or of no format, is the status 2`() throws {
+  @Test func `an unwritable report or an unknown format exits 2`() throws {
     let folder = try Folder()
     try folder.write("c.yaml", Specs.sound)
     for report in ["sarif=no/folder/x", "sarif", "xml=x", "=x", "sarif="] {

@@ -3,7 +3,7 @@ import Testing
 
 /// Baselines, which record existing findings so that only new ones are reported.
 @Suite struct BaselineTests {
-  @Test func `what is accepted is silent, what is new is not`() throws {
+  @Test func `baselined findings are hidden and new ones are reported`() throws {
     let folder = try Folder()
     try folder.write("c.yaml", Specs.twoMembers)
     let written = try Haplan.run(["check", "--write-baseline", "b.json", "."], cwd: folder.url)
@@ -35,7 +35,7 @@ import Testing
   }
 
   /// The baseline is from version 0.1.0, and the message has been reworded since.
-  @Test func `what was accepted under other words stays accepted`() throws {
+  @Test func `a baseline entry still matches a reworded finding`() throws {
     let folder = try Folder()
     let text = """
       frontend api
@@ -67,7 +67,7 @@ import Testing
     #expect(try Haplan.run(check + ["--baseline", "b.json", "."], cwd: folder.url).status == 1)
   }
 
-  @Test func `owners and days stay, and a day that has passed ends it`() throws {
+  @Test func `owners and expiry dates are kept, and expired entries stop matching`() throws {
     let folder = try Folder()
     try folder.write("c.yaml", Specs.twoMembers)
     _ = try Haplan.run(["check", "--write-baseline", "b.json", "."], cwd: folder.url)
@@ -88,7 +88,7 @@ import Testing
     #expect(try Haplan.run(["check", "--baseline", "b.json", "."], cwd: folder.url).status == 2)
   }
 
-  @Test func `what is mended is said to be accepted in vain`() throws {
+  @Test func `the entry for a fixed finding is reported as stale`() throws {
     let folder = try Folder()
     try folder.write("c.yaml", Specs.twoMembers)
     _ = try Haplan.run(["check", "--write-baseline", "b.json", "."], cwd: folder.url)
@@ -98,7 +98,7 @@ import Testing
     #expect(result.stderr.contains("1 baseline entry no longer matches"))
   }
 
-  @Test func `a baseline that cannot be read ends the run`() throws {
+  @Test func `an unreadable baseline aborts the run`() throws {
     let folder = try Folder()
     try folder.write("c.yaml", Specs.sound)
     for text in ["{}", "{\"formatVersion\": \"1\", \"accepted\": [{\"rul\": 1}]}", "", "["] {
@@ -109,7 +109,7 @@ import Testing
     }
   }
 
-  @Test func `statistics count what the findings are`() throws {
+  @Test func `statistics match the findings`() throws {
     let folder = try Folder()
     try folder.write("c.yaml", Specs.twoMembers + "---\n" + Specs.twoMembers)
     try folder.write("d.yaml", FixTests.faulty)

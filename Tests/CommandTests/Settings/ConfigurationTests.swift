@@ -19,7 +19,7 @@ import Testing
     return folder
   }
 
-  @Test func `the nearest one holds, up to the top of the repository`() throws {
+  @Test func `the nearest config applies, up to the repository root`() throws {
     let folder = try repository()
     try folder.write(".haplan.yaml", "severity: {etcd-two-members: warning}\n")
     try folder.write("lab/.haplan.yaml", "severity: {quorum: note}\n")
@@ -35,7 +35,7 @@ import Testing
     #expect(try rules(["prod"], in: folder) == ["etcd-two-members error"])
   }
 
-  @Test func `a list is none`() throws {
+  @Test func `a config that is a list is rejected`() throws {
     let folder = try repository()
     try folder.write(".haplan.yaml", "- a\n")
     let result = try Haplan.run(["check", "."], cwd: folder.url)
@@ -43,7 +43,7 @@ import Testing
     #expect(result.stderr.contains("the document must be a mapping, not a list"))
   }
 
-  @Test func `select, ignore and per-file-ignores`() throws {
+  @Test func `select, ignore and per-file-ignores apply`() throws {
     let folder = try repository()
     try folder.write(".haplan.yaml", "ignore: [quorum]\n")
     #expect(try rules(["."], in: folder).isEmpty)
@@ -57,7 +57,7 @@ import Testing
     }
   }
 
-  @Test func `what is excluded is left out of walks, and read when named`() throws {
+  @Test func `excluded files are skipped in scans but read when named`() throws {
     let folder = try repository()
     try folder.write(".haplan.yaml", "exclude: [lab/, '*.yml']\n")
     try folder.write("prod/x.yml", Specs.twoMembers)
@@ -65,7 +65,7 @@ import Testing
     #expect(try rules(["lab/c.yaml"], in: folder).count == 1)
   }
 
-  @Test func `a profile is for clusters that ask for none`() throws {
+  @Test func `the profile applies to clusters that do not set one`() throws {
     let folder = try Folder()
     try folder.write(".haplan.yaml", "profile: lab\n")
     try folder.write("a.yaml", Specs.twoMembers)
@@ -80,7 +80,7 @@ import Testing
     #expect(try profiles(["--profile", "standard", "."]) == ["standard", "standard"])
   }
 
-  @Test func `another file is asked for by flag or environment`() throws {
+  @Test func `another config can be selected by flag or environment`() throws {
     let folder = try repository()
     try folder.write("other.yaml", "ignore: [quorum]\n")
     try folder.write(".haplan.yaml", "severity: {quorum: note}\n")
@@ -100,7 +100,7 @@ import Testing
     ("ignore: [", "2:1", "expected a value"),
     ("ignore: []\n---\nignore: []", "3:1", "expected a single YAML document"),
   ])
-  func `what it must not say is located, and the run ends`(
+  func `an invalid config aborts the run with a located error`(
     text: String, place: String, message: String
   ) throws {
     let folder = try Folder()
@@ -115,7 +115,7 @@ import Testing
     }
   }
 
-  @Test func `show says what holds, in its own language`() throws {
+  @Test func `config show prints the effective settings in config syntax`() throws {
     let folder = try repository()
     let text = """
       ignore: [quorum]
@@ -138,7 +138,7 @@ import Testing
     #expect(none.stdout.hasPrefix("# no configuration"))
   }
 
-  @Test(arguments: [".haplan.yaml", ".haplan.yml"]) func `what holds for a whole run`(
+  @Test(arguments: [".haplan.yaml", ".haplan.yml"]) func `run-wide settings apply`(
     _ name: String
   )
     throws

@@ -29,7 +29,9 @@ import Testing
     ("examples/hosts.ini", kubespray, "examples/hosts.ini:1 (an example file)"),
     ("k8s.sh", "# kubeadm\nMASTERS=(10.0.0.1 10.0.0.2 10.0.0.3)\n", "a shell variable, k8s.sh:2"),
   ])
-  func `a guessed count is labelled and fails no run`(path: String, text: String, source: String)
+  func `a guessed count is labeled and does not fail the run`(
+    path: String, text: String, source: String
+  )
     throws
   {
     let result = try run("check", "--profile", "prod", in: folder([path: text]))

@@ -18,14 +18,14 @@ import Testing
     ("p's # haplan: ignore-file[etcd-two-members] the lab's", false),
     (#""p" # haplan: ignore-file[etcd-two-members] "lab""#, false),
   ])
-  func `what stands in a quoted value is no comment`(_ name: String, _ isFound: Bool) throws {
+  func `text in a quoted value is not a comment`(_ name: String, _ isFound: Bool) throws {
     let text = Specs.spec(named: "x", "controlPlane: {count: 2}", "etcd: stacked")
       .replacingOccurrences(of: "{name: x}", with: "\n  name: \(name)")
     #expect(try rules(text).contains("etcd-two-members") == isFound)
   }
 
   /// Both a long run of comments and a statement with many comments must stay within the CPU limit.
-  @Test func `ten thousand comments`() throws {
+  @Test func `10,000 comments are handled`() throws {
     let comment = "# haplan: ignore[etcd-two-members]\n"
     let run = try rules(Specs.twoMembers + String(repeating: comment, count: 10_000))
     #expect(run.filter { $0 == "unused-suppression" }.count == 10_000)
@@ -49,7 +49,7 @@ import Testing
     ("  # haplan: ignore-file[etcd-two-members] why", ""),
     ("", "# haplan: ignore[etcd-two-members] until=2999-12-31 why"),
   ])
-  func `comments accept`(above: String, behind: String) throws {
+  func `comments suppress findings`(above: String, behind: String) throws {
     let rules = try rules(Self.spec(above, behind))
     #expect(!rules.contains("etcd-two-members"))
     #expect(rules.contains("unused-suppression") == behind.contains("single"))
@@ -63,13 +63,13 @@ import Testing
     ("", "# haplan: ignore[etcd-two-members] until=tomorrow", "expired-suppression"),
     ("  # haplan: ignore[etcd-two-members]\n    x-a: 1", "", "unused-suppression"),
   ])
-  func `comments that accept nothing are said to`(
+  func `comments that suppress nothing are reported`(
     above: String, behind: String, rule: String
   ) throws {
     #expect(try Set(rules(Self.spec(above, behind))) == ["etcd-two-members", rule])
   }
 
-  @Test func `the last day still counts`() throws {
+  @Test func `a suppression still applies on its expiry date`() throws {
     let formatter = DateFormatter()
     formatter.calendar = Calendar(identifier: .gregorian)
     formatter.timeZone = TimeZone(identifier: "UTC")
@@ -81,7 +81,7 @@ import Testing
     #expect(try rules(Self.spec("", comment + yesterday)).count == 2)
   }
 
-  @Test func `annotations accept for their object`() throws {
+  @Test func `annotations suppress findings in their object`() throws {
     let annotated = Specs.twoMembers.replacingOccurrences(
       of: "metadata: {name: pair}",
       with: "metadata: {name: a, annotations: {haplan.dev/ignore.etcd-two-members: lab}}")
@@ -95,7 +95,7 @@ import Testing
     #expect(try rules(json, name: "c.json").isEmpty)
   }
 
-  @Test func `a comment above a command holds for all of its lines`() throws {
+  @Test func `a comment above a command applies to all of its lines`() throws {
     let unit = """
       [Service]
       %@ExecStart=/usr/bin/kube-controller-manager \\
@@ -110,7 +110,7 @@ import Testing
     #expect(try !rules(accepted, name: "m.service").contains(rule))
   }
 
-  @Test func `what was not asked for is not accepted in vain`() throws {
+  @Test func `a suppression for an unselected rule is not reported as unused`() throws {
     let folder = try Folder()
     try folder.write("c.yaml", Self.spec("", "# haplan: ignore[etcd-single-member]"))
     let words = ["check", "-o", "json", "--select", "etcd-two-members,suppression", "c.yaml"]
@@ -118,7 +118,7 @@ import Testing
     #expect(found.map { $0["rule"] as? String } == ["etcd-two-members"])
   }
 
-  @Test func `fix takes out what is in vain, and nothing else`() throws {
+  @Test func `--fix removes only unused suppressions`() throws {
     let folder = try Folder()
     try folder.write(
       "c.yaml",
@@ -131,7 +131,7 @@ import Testing
       try folder.read("c.yaml") == Self.spec("", "# haplan: ignore[etcd-two-members] stays"))
   }
 
-  @Test func `accepted findings are marked in SARIF`() throws {
+  @Test func `suppressed findings are marked in SARIF`() throws {
     let folder = try Folder()
     try folder.write("c.yaml", Self.spec("", "# haplan: ignore[etcd-two-members] third in May"))
     let report = try Haplan.run(["check", "-o", "sarif", "c.yaml"], cwd: folder.url)
@@ -143,7 +143,7 @@ import Testing
     #expect(suppressions == [["kind": "inSource", "justification": "third in May"]])
   }
 
-  @Test func `add-ignore accepts everything where it stands`() throws {
+  @Test func `--add-ignore suppresses every finding in place`() throws {
     let folder = try Folder()
     try folder.write("a.yaml", Self.spec("", "# why two"))
     try folder.write(
