@@ -195,9 +195,9 @@ import Testing
     }
     let both = ["--fail", "load-balancer=lb-1", "--fail", "load-balancer=lb-2", "-o", "json"]
     let said = try Haplan.run(["what-if"] + both, cwd: folder.url).stdout
-    #expect(said.contains("there may be others"), "\(said)")
+    #expect(said.contains("others may exist"), "\(said)")
     let one = try Haplan.run(["what-if"] + both.dropFirst(2), cwd: folder.url).stdout
-    #expect(!one.contains("there may be others"), "\(one)")
+    #expect(!one.contains("others may exist"), "\(one)")
   }
 
   @Test

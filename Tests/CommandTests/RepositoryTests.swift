@@ -20,7 +20,7 @@ import Testing
     try folder.write("cluster.yaml", Specs.sound)
     try folder.write(name, data)
     let fixed = try Haplan.run(["check", "--fix", "-q", "."], cwd: folder.url)
-    #expect(fixed.stderr.isEmpty || !fixed.stderr.contains("mended"))
+    #expect(fixed.stderr.isEmpty || !fixed.stderr.contains("haplan: fixed "))
     #expect(try Data(contentsOf: folder.file(name)) == data)
     return try Haplan.run(["check", "."], cwd: folder.url)
   }

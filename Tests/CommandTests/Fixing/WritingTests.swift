@@ -29,7 +29,7 @@ import Testing
       let result = try Haplan.run(["check", way, "c.yaml"], cwd: folder.url)
       #expect(result.status == 2)
       #expect(result.stderr.contains("the file has 2 hard links"))
-      #expect(!result.stderr.contains("accepted") && !result.stderr.contains("mended"))
+      #expect(!result.stderr.contains("suppressed ") && !result.stderr.contains("fixed "))
     }
     #expect(try folder.read("c.yaml") == FixTests.faulty)
   }

@@ -59,7 +59,7 @@ import Testing
       """)
     let check = ["check", "--select", "lb-detection-time", "--profile", "prod"]
     let accepted = try Haplan.run(check + ["--baseline", "b.json", "."], cwd: folder.url)
-    #expect(accepted.status == 0 && !accepted.stderr.contains("not there any more"))
+    #expect(accepted.status == 0 && !accepted.stderr.contains("no longer match"))
     _ = try Haplan.run(check + ["--write-baseline", "b.json", "."], cwd: folder.url)
     #expect(try folder.read("b.json").contains("team-x"))
     // A changed source line is a different finding.
