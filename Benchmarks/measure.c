@@ -1,6 +1,6 @@
 /* measure DIVISOR RUNS -- A [ARG...] -- B [ARG...]
-   Runs A and B in turn and prints the medians of CPU and wall seconds, those of B divided by
-   DIVISOR, and the median of the ratios A/B of each pair. */
+   Runs A and B alternately and prints their median CPU and wall times, with B's divided by
+   DIVISOR, and the median A/B ratio over all pairs of runs. */
 #include <fcntl.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -30,7 +30,7 @@ static Cost run(char **command) {
   wait4(child, &status, 0, &usage);
   clock_gettime(CLOCK_MONOTONIC, &end);
   if (!WIFEXITED(status) || WEXITSTATUS(status) > 1) {
-    fprintf(stderr, "%s ended with %d\n", command[0], status);
+    fprintf(stderr, "%s failed with wait status %d\n", command[0], status);
     exit(2);
   }
   Cost cost = {seconds(usage.ru_utime) + seconds(usage.ru_stime),

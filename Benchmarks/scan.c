@@ -1,4 +1,4 @@
-/* The bare cost of YAML: every event of every file, five times over, and nothing else. */
+/* The baseline cost of YAML parsing: reads every libyaml event of every file five times. */
 #include <stdio.h>
 #include <stdlib.h>
 #include <yaml.h>
