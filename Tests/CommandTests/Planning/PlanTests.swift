@@ -121,7 +121,7 @@ import Testing
     #expect(try Haplan.run(words, cwd: folder.url).stdout.hasPrefix("apiVersion: haplan.dev"))
   }
 
-  /// Of five unevenly spread members, only one moves.
+  /// Only one of the five unevenly spread members moves.
   @Test func `a plan changes the existing cluster as little as possible`() throws {
     let folder = try Folder()
     let members = ["a", "a", "a", "b", "c"].enumerated().map {
