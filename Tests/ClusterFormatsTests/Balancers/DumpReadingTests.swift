@@ -52,7 +52,7 @@ struct DumpReadingTests {
     #expect(balancer.backends?.value.map(\.text.value) == ["10.240.0.10:6443", "m2:6443"])
     let check = try #require(balancer.check)
     #expect(check.kind.value == .https && check.path?.value == "/readyz")
-    // Three times 5 s and 1 s of waiting.
+    // Three intervals of 5 s, plus a 1 s timeout.
     #expect(check.detection == 18_000)
   }
 

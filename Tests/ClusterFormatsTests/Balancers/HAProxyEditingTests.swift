@@ -5,7 +5,7 @@ import Testing
 
 @Suite("haproxy configurations are edited in their own hand, and haproxy takes them")
 struct HAProxyEditingTests {
-  /// A change of a fixture, and the line that it changes: before, and after (several, or none).
+  /// An edit to a fixture, with the affected line and the lines (if any) that replace it.
   struct Case: Sendable, CustomTestStringConvertible {
     let testDescription: String
     let text: String
@@ -145,7 +145,7 @@ struct HAProxyEditingTests {
     }
   }
 
-  /// The one balancer of a text, with no API server known.
+  /// Returns the only load balancer in a config, read without any known API servers.
   static func balancer(_ text: String) throws -> (Rendering, LoadBalancer) {
     let read = Rendering(text, path: "haproxy.cfg")
     let part = try #require(read.result.parts.first)
@@ -162,7 +162,7 @@ struct HAProxyEditingTests {
 }
 
 extension String {
-  /// Into how many pieces a text cuts this one.
+  /// Returns the number of pieces that result from splitting at `text`.
   fileprivate func components(_ text: String) -> Int {
     split(separator: text, omittingEmptySubsequences: false).count
   }

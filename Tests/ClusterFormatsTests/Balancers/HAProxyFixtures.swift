@@ -1,4 +1,4 @@
-/// haproxy configurations that the tests read, edit, and show to haproxy.
+/// HAProxy configs that the tests read, edit, and validate with HAProxy.
 enum HAProxyFixtures {
   static let head = """
     global
@@ -13,7 +13,7 @@ enum HAProxyFixtures {
 
     """
 
-  /// In the manner of kubeadm's guide.
+  /// A config in the style of the kubeadm guide.
   static let kubeadm =
     head + """
       frontend apiserver
@@ -38,7 +38,7 @@ enum HAProxyFixtures {
 
       """
 
-  /// In the manner of OpenShift's guide, with sections that are no API server's.
+  /// A config in the style of the OpenShift guide, with sections that are unrelated to the API.
   static let openshift =
     head + """
       frontend stats
@@ -60,7 +60,7 @@ enum HAProxyFixtures {
 
       """
 
-  /// Tabs, CRLF, quotes, escapes, comments, and version 6.
+  /// A config with tabs, CRLF, quotes, escapes, comments and IPv6 addresses.
   static let odd =
     head.replacing("\n", with: "\r\n")
     + [

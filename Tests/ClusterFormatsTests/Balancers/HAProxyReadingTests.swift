@@ -37,7 +37,7 @@ import Testing
     #expect(check.path?.span.map { read.file.text($0) } == "/healthz")
     #expect(check.interval.value == 10_000 && check.fall.value == 2 && check.rise.value == 2)
     #expect(check.interval.span.map { read.file.text($0) } == "10s")
-    // Without `timeout check` each has one interval to answer.
+    // Without `timeout check`, the timeout is one interval.
     #expect(check.detection == 40_000)
   }
 
@@ -63,7 +63,7 @@ import Testing
     #expect(read.file.text(backends[1].text.span) == "ipv6@fd00::2:6443")
   }
 
-  /// Lines of a backend, and the kind of its server's check.
+  /// Backend lines and the resulting kind of health check.
   static let kinds: [(lines: String, kind: HealthCheck.Kind?)] = [
     ("server a 10.0.0.1:6443", HealthCheck.Kind.none),
     ("server a 10.0.0.1:6443 check no-check", HealthCheck.Kind.none),
@@ -90,7 +90,7 @@ import Testing
     #expect(try balancer(text).backends?.value.first?.check?.kind.value == kind)
   }
 
-  /// Words of `option httpchk` and its like, and the path that is asked.
+  /// `option httpchk` and similar directives, with the path that they probe.
   static let paths: [(lines: String, path: String)] = [
     ("option httpchk", "/"), ("option httpchk /readyz", "/readyz"),
     ("option httpchk GET /livez", "/livez"), ("option httpchk HEAD / HTTP/1.0", "/"),
@@ -185,7 +185,7 @@ import Testing
     }
   }
 
-  /// Numbers beyond any clock, and blocks without their words.
+  /// Out-of-range durations, and directives without their arguments.
   static let extremes: [(path: String, text: String)] = [
     (
       "haproxy.cfg",

@@ -13,7 +13,7 @@ struct HAProxySectionTests {
     try #require(balancers(text, path).first)
   }
 
-  /// Rules of `http-check`, whether an answer 200 of /readyz meets them, and whether a 400 may.
+  /// `http-check` rules, whether a 200 from /readyz passes them, and whether a 400 can.
   static let expectations: [(rules: String, ready: Bool, refusal: Bool)] = [
     ("", true, false),
     ("http-check expect status 200", true, false),
@@ -40,7 +40,7 @@ struct HAProxySectionTests {
     #expect(check.expectation.mayTake(400) == refusal)
   }
 
-  /// haproxy configuration manual 4.2: a disabled proxy neither listens nor sends.
+  /// HAProxy configuration manual 4.2: a disabled proxy neither listens nor forwards.
   @Test func whatIsDisabledIsNoBalancer() throws {
     let text = """
       defaults off
@@ -77,7 +77,8 @@ struct HAProxySectionTests {
     #expect(found.last?.listens.map(\.value) == [":10443"])
   }
 
-  /// What of a file's own lines can be known of its checks, where other files say the defaults.
+  /// The kind of health check that a partial config determines when its defaults are in another
+  /// file.
   static let pieces: [(lines: String, kind: HealthCheck.Kind?)] = [
     ("server a 10.0.0.1:6443", nil),
     ("server a 10.0.0.1:6443 check", nil),

@@ -3,9 +3,9 @@ import ClusterModel
 import Syntax
 import Testing
 
-/// keepalived configurations that the tests read and show to keepalived.
+/// keepalived configs that the tests read and validate with keepalived.
 enum KeepalivedFixtures {
-  /// In the manner of kubeadm's guide.
+  /// A config in the style of the kubeadm guide.
   static let kubeadm = """
     ! Configuration for the control plane's address
     global_defs {
@@ -40,7 +40,7 @@ enum KeepalivedFixtures {
 
     """
 
-  /// One-line blocks, a brace on a line of its own, quotes, unicast, version 6.
+  /// A config with one-line blocks, a brace on its own line, quotes, unicast and IPv6.
   static let odd = """
     global_defs {
       script_user root
@@ -149,7 +149,7 @@ enum KeepalivedFixtures {
     let checks = backends.compactMap(\.check)
     #expect(checks.map(\.kind.value) == [.https, .tcp, HealthCheck.Kind.none])
     #expect(checks[0].path?.value == "/healthz")
-    // 6 s to the next check, then two more, 3 s apart, each of 3 s.
+    // 6 s until the next check, then two retries 3 s apart, each with a 3 s timeout.
     #expect(checks[0].detection == 21_000)
     #expect(checks[1].detection == 13_000)
   }
@@ -235,7 +235,7 @@ enum KeepalivedFixtures {
     }
   }
 
-  /// A change of the LVS fixture, a text of it that changes, and what it becomes.
+  /// Edits to the LVS fixture, each with the affected text and its replacement.
   static let edits: [(change: BalancerChange, before: String, after: String)] = [
     (
       .removeBackend(1),

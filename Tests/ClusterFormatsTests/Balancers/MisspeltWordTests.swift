@@ -2,13 +2,13 @@ import ClusterFormats
 import Syntax
 import Testing
 
-/// A word that a balancer does not know, for a letter too few or two that changed places.
+/// Tests load balancer keywords with a missing letter or two transposed letters.
 @Suite struct MisspeltWordTests {
   struct Sample: Sendable, CustomTestStringConvertible {
     let peer: Peer
     let path: String
     let text: String
-    /// Misspelt words with what stands there rightly.
+    /// Misspelled keywords and their correct spellings.
     let typical: [(wrong: String, right: String)]
     var testDescription: String { peer.name }
   }
@@ -123,7 +123,7 @@ import Testing
     }
   }
 
-  /// From haproxy's own list of its words (`haproxy -dKall`): those that are nearly more usual ones.
+  /// Valid keywords from `haproxy -dKall` that resemble more common ones.
   @Test func `rare words are no misspelt ones`() throws {
     let sample = try #require(Self.samples.first)
     for (line, others) in [
@@ -149,7 +149,8 @@ import Testing
     #expect(problems(text, Self.samples[1]).isEmpty)
   }
 
-  /// A letter is taken out of each word in turn: whatever is called unknown, the program does not know.
+  /// Removes a letter from each word in turn. The real program must reject every word that is
+  /// reported as unknown.
   @Test(
     .enabled(if: Peer.hasLoadBalancers, "haproxy, nginx or keepalived is not installed"),
     arguments: samples)

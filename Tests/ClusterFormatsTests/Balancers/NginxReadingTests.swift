@@ -3,7 +3,7 @@ import ClusterModel
 import Syntax
 import Testing
 
-/// nginx configurations that the tests read, edit, and show to nginx.
+/// nginx configs that the tests read, edit, and validate with nginx.
 enum NginxFixtures {
   static let stream = """
     worker_processes 1;
@@ -135,7 +135,7 @@ enum NginxFixtures {
     #expect(read.result.parts.isEmpty && !read.result.isRecognised, "\(read.lines)")
   }
 
-  /// nginx's ngx_stream_map_module: the variable stands for one of the values.
+  /// In ngx_stream_map_module, the variable resolves to one of the mapped values.
   @Test func aMapLeadsToEachOfItsUpstreams() throws {
     let text = """
       stream {
@@ -169,7 +169,7 @@ enum NginxFixtures {
     }
   }
 
-  /// Names of common guides, on ports that other programs have too.
+  /// Upstream names from common guides, on ports that other programs also use.
   @Test func anAPIServerIsOneWhateverFollowsItsName() {
     for name in ["kubernetes-apiserver-https", "kube_api_https", "kubernetes-api-http"] {
       let text =

@@ -2,8 +2,8 @@ import ClusterFormats
 import Syntax
 import Testing
 
-/// Values and places of words that a balancer's program refuses or reads otherwise than they are meant: the
-/// programs themselves are asked.
+/// Tests values and misplaced directives that a load balancer rejects or misinterprets. Each case
+/// is confirmed with the real program.
 @Suite struct RefusedValueTests {
   struct Mistake: Sendable, CustomTestStringConvertible {
     let sample: MisspeltWordTests.Sample
@@ -93,7 +93,7 @@ import Testing
   func `the real program rejects the same mistakes`(_ mistake: Mistake) throws {
     let peer = mistake.sample.peer
     let answer = try peer.judge(mistake.text)
-    // keepalived goes on without what it does not understand, and says so.
+    // keepalived logs and skips lines that it does not understand.
     #expect(!answer.accepts || peer.name == "keepalived" && !answer.output.isEmpty)
   }
 

@@ -84,7 +84,7 @@ import Testing
     #expect(balancer.mayHaveMoreBackends)
   }
 
-  /// Resources of a cloud, and the check that they state: kind, path, detection in milliseconds.
+  /// Cloud resources and their health checks: kind, path, and detection time in milliseconds.
   static let clouds: [(text: String, check: String)] = [
     (
       """
@@ -243,7 +243,7 @@ import Testing
     #expect(Rendering(cut, path: "lb.tf").lines.contains { $0.hasPrefix("problem") })
   }
 
-  /// Words that say plain HTTP, and what they become.
+  /// Settings that select plain HTTP, and their replacements.
   @Test(arguments: [
     ("\"HTTPS\"", "\"HTTP\"", "\"HTTPS\""), ("\"HTTPS\"", "\"http\"", "\"https\""),
   ])
@@ -256,7 +256,7 @@ import Testing
     #expect(BalancerEditing.edits(.removeBackend(0), of: balancer, file: read.file) == nil)
   }
 
-  /// Terraform lets a template go on over lines.
+  /// Terraform allows an interpolation to span several lines.
   @Test func `strings whose templates have several lines`() {
     let text = """
       locals {
@@ -269,7 +269,7 @@ import Testing
     let result = Rendering(text + Self.nlb, path: "lb.tf").result
     #expect(result.problems.isEmpty)
     #expect(!result.parts.flatMap(\.balancers).isEmpty)
-    // One that has no end leaves the next lines as they are.
+    // An unterminated interpolation does not affect the following lines.
     let open = Rendering("x = \"${\n" + Self.nlb, path: "lb.tf").result
     #expect(!open.parts.flatMap(\.balancers).isEmpty)
   }

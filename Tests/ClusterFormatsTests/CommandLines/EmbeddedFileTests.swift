@@ -1,6 +1,6 @@
 import Testing
 
-/// Documents and files that scripts write and pages show.
+/// Tests config files that are embedded in scripts and documentation pages.
 @Suite struct EmbeddedFileTests {
   @Test(arguments: EmbeddedFileTests.cases)
   func factsStandWhereTheyAreWritten(_ example: ReadingCase) {
@@ -90,7 +90,7 @@ import Testing
       expected: [], forbidden: ["problem"]),
   ]
 
-  /// Each heredoc is copied with what stands before it, so that their number must be bounded.
+  /// Each heredoc is copied along with the preceding text, so their number must be limited.
   @Test func manyHeredocsCostNoMoreThanTheirBudget() {
     let heredoc = "cat <<EOF\napiVersion: kubeadm.k8s.io/v1beta3\nkind: X\nEOF\n"
     let text =

@@ -4,9 +4,9 @@ import Folding
 import Syntax
 import Testing
 
-/// What a unit's files and variables add to its command line.
+/// Tests how config files and environment variables combine with a unit's command line.
 @Suite struct CommandLayersTests {
-  /// A machine's files beside its unit.
+  /// A unit and the other files on its machine.
   private final class Machine: Companions {
     let files: [SourceFile]
 
@@ -19,7 +19,7 @@ import Testing
     func file(_ path: String) -> SourceFile? { files.first { $0.path == path } }
     func files(inFolder folder: String, ending: String) -> [SourceFile] { [] }
 
-    /// The part of the first file, sealed: the flag that counts, by component and name.
+    /// Returns the effective value of a component's flag, after merging the first file's fragment.
     func flag(_ component: Component, _ name: String) -> String? {
       invocation(component)?.flag(name)?.flag.text
     }
@@ -85,11 +85,11 @@ import Testing
     #expect(machine.flag(.scheduler, "leader-elect-retry-period") == "3s")
     #expect(machine.flag(.scheduler, "leader-elect-lease-duration") == "30s")
     let election = machine.invocation(.scheduler).map(LeaderElection.init)
-    // Neither says the renew deadline: it is the default, no longer unknown.
+    // Neither source sets the renew deadline, so it has its default value.
     #expect(election?.renewDeadline == .defaulted(10_000_000_000))
   }
 
-  /// What etcd gets from a variable that cannot be read is not its default.
+  /// An etcd variable that cannot be resolved must not fall back to the default.
   @Test(arguments: [
     "Environment=ETCD_NAME=%H\nExecStart=/usr/bin/etcd --initial-cluster=m1=http://10.0.0.1:2380",
     "PassEnvironment=ETCD_NAME\nExecStart=/usr/bin/etcd --data-dir=/d",
@@ -147,7 +147,7 @@ import Testing
     #expect(name != nil && name?.text == nil)
   }
 
-  /// etcd takes a variable that is set and empty for one that is not (pkg/flags/flag.go).
+  /// etcd treats an empty variable as unset (pkg/flags/flag.go).
   @Test func aContainersVariablesAreFlags() {
     let machine = pod(
       "env: [{name: ETCD_ELECTION_TIMEOUT, value: '5000'}, {name: ETCD_NAME, value: ''}]")

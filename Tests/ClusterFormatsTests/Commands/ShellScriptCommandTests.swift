@@ -4,7 +4,7 @@ import Foundation
 import Syntax
 import Testing
 
-/// Components that a shell starts with a script, in pods, units and scripts.
+/// Tests components that are started by a shell script in a pod, a unit or another script.
 @Suite struct ShellScriptCommandTests {
   private static let script =
     "S=https://10.2.0.1:2379,https://10.2.0.2:2379; exec kube-apiserver --etcd-servers=$S --profiling=false"
@@ -14,7 +14,7 @@ import Testing
     "bash -euxo pipefail -c",
   ]
 
-  /// The same shell, wherever it is started.
+  /// A shell command must be read the same way wherever it appears.
   @Test(arguments: shells) func aScriptIsReadAlikeInEveryWrapping(shell: String) {
     let list = shell.split(separator: " ").map { "\"\($0)\"" }.joined(separator: ", ")
     let texts = [
@@ -120,7 +120,8 @@ import Testing
         """),
   ]
 
-  /// What a shell gives to etcd after each edit, compared with what the edit was meant to do.
+  /// Compares the arguments that a real shell passes to etcd after each edit with the intended
+  /// ones.
   @Test(.enabled(if: Self.hasShell, "no /bin/bash here"), arguments: examples)
   func theMendedTextIsWhatTheShellReads(example: Example) throws {
     let before = try Self.started(example.pod)
@@ -144,7 +145,7 @@ import Testing
 
   private static let hasShell = FileManager.default.isExecutableFile(atPath: "/bin/bash")
 
-  /// The arguments that bash gives to the etcd of a pod's script.
+  /// Returns the arguments that bash passes to etcd when it runs the pod's script.
   private static func started(_ pod: String) throws -> [String] {
     let file = SourceFile(id: FileID(0), path: "x", text: pod)
     let parsed = file.looksLikeJSON ? JSONParser.parse(file) : YAMLParser.parse(file)

@@ -2,7 +2,7 @@ import ClusterFormats
 import ClusterModel
 import Testing
 
-/// Lines that systemd ignores or refuses in a unit of the control plane, which it is asked itself.
+/// Tests unit file lines that systemd ignores or rejects. Each case is confirmed with systemd.
 @Suite struct UnitFaultTests {
   private static let unit = """
     [Unit]

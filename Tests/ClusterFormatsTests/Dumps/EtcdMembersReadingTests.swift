@@ -1,7 +1,7 @@
 import Testing
 
-/// The texts are what etcdctl 3.4 printed of three members and a learner that was only added, with
-/// other addresses.
+/// The inputs are real etcdctl 3.4 output for three members and an unstarted learner, with the
+/// addresses changed.
 @Suite struct EtcdMembersReadingTests {
   @Test(arguments: EtcdMembersReadingTests.cases)
   func factsStandWhereTheyAreWritten(_ example: ReadingCase) {

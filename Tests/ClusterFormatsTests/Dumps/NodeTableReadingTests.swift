@@ -3,7 +3,7 @@ import ClusterModel
 import Syntax
 import Testing
 
-/// Tables that people paste, with and without their headings.
+/// Tests pasted tables, with and without header rows.
 @Suite struct NodeTableReadingTests {
   private func part(_ text: String) throws -> ClusterPart {
     try #require(Rendering(text, path: "paste.txt").result.parts.first)
@@ -61,7 +61,7 @@ import Testing
     #expect(part.stated.workers?.value == 1)
   }
 
-  /// As they come from a page, and from a terminal that was told to colour.
+  /// Text copied from a web page has no-break spaces, and terminal output has color codes.
   @Test func `no-break spaces and colours part cells`() throws {
     let table = """
       NAME   STATUS     ROLES           AGE   VERSION

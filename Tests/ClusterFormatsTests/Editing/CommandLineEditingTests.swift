@@ -3,7 +3,8 @@ import ClusterModel
 import Syntax
 import Testing
 
-/// Command lines as units and scripts have them, their flags located by hand.
+/// Tests edits to command lines in units and scripts. The flags are located without the real
+/// parser.
 @Suite struct CommandLineEditingTests {
   struct Example: CustomTestStringConvertible, Sendable {
     let title: String
@@ -25,7 +26,7 @@ import Testing
     #expect(edits.map { FlagEditingTests.apply($0, to: file) } == example.after)
   }
 
-  /// Every `--name=value` word of the text, found by splitting at blanks.
+  /// Returns every `--name=value` word in the text, found by splitting at whitespace.
   private static func flagSet(of text: String) -> FlagSet {
     var flags: [Flag] = []
     var offset = 0

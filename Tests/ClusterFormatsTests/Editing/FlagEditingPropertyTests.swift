@@ -3,7 +3,7 @@ import ClusterModel
 import Syntax
 import Testing
 
-/// What holds for every document that the readers' tests have.
+/// Properties of flag edits that hold for every document in the reader tests.
 @Suite struct FlagEditingPropertyTests {
   static let inputs =
     (KubeadmReadingTests.cases + StaticPodReadingTests.cases + KopsReadingTests.cases
@@ -25,7 +25,7 @@ import Testing
     }
   }
 
-  /// The sets that a document states, in its order.
+  /// Returns the flag sets that the document specifies, in order.
   private static func written(_ read: Rendering) -> [FlagSet] {
     read.result.parts.flatMap(\.flagSets).filter { $0.style != .derived }
   }
@@ -39,7 +39,7 @@ import Testing
     let again = Rendering(text)
     #expect(again.result.problems.count <= read.result.problems.count, "\(text)")
     let sets = Self.written(again)
-    // A set that lost its only flag is gone.
+    // Removing a set's only flag removes the set.
     if value == nil, set.flags.allSatisfy({ $0.name == name }) { return }
     guard sets.indices.contains(place) else {
       Issue.record("the set is gone: \(text)")

@@ -3,12 +3,12 @@ import ClusterModel
 import Syntax
 import Testing
 
-/// A text, a change to the flags of its first set of a component, and the text wanted.
+/// An input, an edit to the first flag set of a component, and the expected output.
 struct EditingCase: CustomTestStringConvertible, Sendable {
   let title: String
   let component: Component
   let name: String
-  /// `nil` takes the flag away.
+  /// The new value, or `nil` to remove the flag.
   let value: String?
   let before: String
   let after: String
@@ -49,7 +49,7 @@ struct EditingCase: CustomTestStringConvertible, Sendable {
     }
   }
 
-  /// The edits carried out by a second, plain implementation: from the last to the first.
+  /// Applies the edits from last to first, independently of the code under test.
   static func apply(_ edits: [TextEdit], to file: SourceFile) -> String {
     var bytes = file.bytes
     for edit in edits.sorted(by: { $0.span > $1.span }) {

@@ -3,7 +3,7 @@ import ClusterModel
 import Syntax
 import Testing
 
-/// Edits of variables and of fields of configuration files.
+/// Tests edits to environment variables and config file fields.
 @Suite struct LayerEditingTests {
   private func edited(
     _ text: String, _ path: String, _ edits: (FlagSet, SourceFile) -> [TextEdit]?

@@ -10,7 +10,7 @@ import Testing
     }
   }
 
-  /// etcd 3.4 was asked about each of these.
+  /// Each case was confirmed with etcd 3.4.
   static let cases = [
     ReadingCase(
       title: "one member of three, with a comma at the end",

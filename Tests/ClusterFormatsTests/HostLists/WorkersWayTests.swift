@@ -1,6 +1,6 @@
 import Testing
 
-/// How kubelets and clients reach the API servers where an installer settles it.
+/// Tests the API endpoints that installers configure for kubelets and clients.
 @Suite struct WorkersWayTests {
   @Test(arguments: WorkersWayTests.cases)
   func factsStandWhereTheyAreWritten(_ example: ReadingCase) {

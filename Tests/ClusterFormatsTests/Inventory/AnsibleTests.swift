@@ -4,10 +4,10 @@ import Foundation
 import Syntax
 import Testing
 
-/// Ansible itself reads random inventories, and haplan must see the same hosts in the same groups,
-/// with the same variables, and refuse what Ansible refuses.
+/// Compares haplan with Ansible on random inventories. Both must find the same hosts, groups and
+/// variables, and reject the same files.
 @Suite struct AnsibleTests {
-  /// What Ansible says of one inventory; `nil` where it refuses it.
+  /// Ansible's view of one inventory. A rejected inventory is decoded as `nil`.
   private struct Answer: Decodable {
     let groups: [String: [String]]
     let hosts: [String: [String: String]]
@@ -39,7 +39,7 @@ import Testing
       #expect(reading.problems.map(\.message) == [], "Ansible takes it: \(text(path))")
       compare(reading.parts.first, answer, path)
     }
-    // The judge must have something to refuse, and more to take.
+    // The sample must include some invalid inventories, and more valid ones.
     #expect(refused >= 3 && refused < Self.count / 2)
   }
 
@@ -87,7 +87,7 @@ import Testing
     return Formats.read(FormatInput(file, companions: DiskShelf()))
   }
 
-  /// `nil` where no Ansible can be had.
+  /// Runs Ansible on the inventories, or returns `nil` if Ansible is not available.
   private func ask(_ paths: [String], _ folder: URL) throws -> [Answer?]? {
     let root = URL(fileURLWithPath: #filePath).deletingLastPathComponent()
       .deletingLastPathComponent().deletingLastPathComponent()
@@ -108,7 +108,7 @@ import Testing
   }
 }
 
-/// Files beside an input, as they are on the disk.
+/// Reads an input's companion files from disk.
 private final class DiskShelf: Companions {
   func file(_ path: String) -> SourceFile? {
     var isFolder: ObjCBool = false

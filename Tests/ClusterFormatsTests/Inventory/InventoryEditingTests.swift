@@ -3,9 +3,10 @@ import ClusterModel
 import Syntax
 import Testing
 
-/// Changes of flags that variables of an inventory, or fields of a host list, set.
+/// Tests edits to flags that are set by inventory variables or host list fields.
 @Suite struct InventoryEditingTests {
-  /// The text of the file at `path` after a flag was set in the set that has `beside`.
+  /// Sets a flag in the flag set that contains `beside`, and returns the new text of the file at
+  /// `path`.
   private func setting(
     _ name: String, _ value: String, _ component: Component, beside other: String, in path: String,
     of files: [String: String]

@@ -1,7 +1,6 @@
 import Foundation
 
-/// Makes inventories at random, of everything that people write in them and some of what Ansible
-/// refuses; the same for the same seed.
+/// Generates seeded random inventories that cover common syntax and some that Ansible rejects.
 struct InventoryMaker {
   private var state: UInt64
 
@@ -28,7 +27,7 @@ struct InventoryMaker {
     "[two words]", "n[1:2:0]", "---",
   ]
 
-  /// Writes an inventory with its files of variables into a folder; gives its path.
+  /// Writes an inventory and its variable files to a directory, and returns the inventory's path.
   mutating func write(to folder: URL) throws -> String {
     try FileManager.default.createDirectory(at: folder, withIntermediateDirectories: true)
     let isYAML = chance(40)

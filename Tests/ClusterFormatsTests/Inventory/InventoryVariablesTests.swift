@@ -1,6 +1,6 @@
 import Testing
 
-/// Variables in files beside an inventory, and inventories in YAML.
+/// Tests YAML inventories and the variable files next to an inventory.
 @Suite struct InventoryVariablesTests {
   private static let hosts = """
     all:
@@ -65,7 +65,7 @@ import Testing
       #"flag etcd heartbeat-interval=200 inv/group_vars/all/zz.yaml:1:27 "200""#,
       #"flag etcd election-timeout=2000 inv/group_vars/etcd:1:25 "2000""#,
       #"flag kube-controller-manager node-monitor-period=4s inv/host_vars/one.yml:2:38 "4s""#,
-      // kubespray's own, where nobody writes it.
+      // Kubespray's default applies when the variable is not set.
       #"flag kube-controller-manager node-monitor-grace-period=40s 8:5 "kube_control_plane""#,
     ] {
       #expect(lines.contains(line), "\(lines)")
@@ -92,7 +92,7 @@ import Testing
     ] {
       #expect(lines.contains(line), "\(lines)")
     }
-    // An expression of Ansible's is no mark that its author left.
+    // An Ansible expression is not a placeholder.
     #expect(!lines.contains { $0.hasPrefix("mark") }, "\(lines)")
   }
 

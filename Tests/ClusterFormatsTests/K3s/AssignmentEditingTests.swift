@@ -3,7 +3,7 @@ import ClusterModel
 import Syntax
 import Testing
 
-/// Edits of arguments as RKE2 and k3s list them: `name=value`, without dashes.
+/// Tests edits to RKE2 and k3s argument lists, which use `name=value` without dashes.
 @Suite struct AssignmentEditingTests {
   private static let text = """
     cluster-init: true

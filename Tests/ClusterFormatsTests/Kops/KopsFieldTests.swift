@@ -3,8 +3,8 @@ import ClusterModel
 import Syntax
 import Testing
 
-/// Fields and flags of kOps, against the pairs that its own source pairs
-/// (pkg/apis/kops/componentconfig.go); and edits in its hand.
+/// Checks the mapping between kOps fields and flags against pkg/apis/kops/componentconfig.go, and
+/// that edits preserve the file's style.
 @Suite struct KopsFieldTests {
   private static let text = """
     apiVersion: kops.k8s.io/v1alpha2

@@ -4,7 +4,7 @@ import Testing
 
 @testable import ClusterFormats
 
-/// The look at a file that tells what it may be.
+/// Tests the quick scan that determines which formats a file could have.
 @Suite("The outline of a file")
 struct FileOutlineTests {
   private func outline(_ text: String) -> FileOutline {

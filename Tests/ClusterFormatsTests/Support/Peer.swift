@@ -1,26 +1,26 @@
 import Foundation
 import Testing
 
-/// A real program of this machine that judges configurations: the tests' authority on what is one.
+/// An installed program, such as HAProxy, that the tests use as the authority on valid configs.
 struct Peer: Sendable {
   let name: String
   let path: String
-  /// The arguments that make it look at the file of this path, and do nothing else.
+  /// Returns the arguments that make the program validate the file at a path and exit.
   let arguments: @Sendable (_ path: String, _ folder: String) -> [String]
-  /// What stands in its own file around the text judged.
+  /// The text to put around the config under test.
   var wrap: @Sendable (_ text: String, _ folder: String) -> String = { text, _ in text }
-  /// Words in its output by which it refuses, whatever its status.
+  /// Output that indicates a rejection, regardless of the exit status.
   var refusals: [String] = []
-  /// What the file has to be called.
+  /// The file name that the program requires.
   var fileName = "input.conf"
-  /// Files without which it cannot judge.
+  /// Files that must exist for the program to validate a config.
   var needs: [String] = []
 
   static let haproxy = Peer(name: "haproxy", path: "/usr/sbin/haproxy") { path, _ in
     ["-c", "-f", path]
   }
 
-  /// The stream module has to be loaded, and everything that nginx writes goes to the folder.
+  /// nginx needs the stream module, and must write all its files to the temporary directory.
   static let nginx = Peer(
     name: "nginx", path: "/usr/sbin/nginx",
     arguments: { path, folder in
@@ -30,21 +30,21 @@ struct Peer: Sendable {
       "load_module /usr/lib/nginx/modules/ngx_stream_module.so; pid \(folder)/pid;\n" + text
     }, needs: ["/usr/lib/nginx/modules/ngx_stream_module.so"])
 
-  /// It answers 0 for a file that it cannot find, and wants an interface that exists.
+  /// keepalived exits 0 if the file is missing, and requires an existing network interface.
   static let keepalived = Peer(
     name: "keepalived", path: "/usr/sbin/keepalived",
     arguments: { path, _ in ["--config-test", "--use-file", path] },
     wrap: { text, _ in text.replacing("eth0", with: interface ?? "eth0") },
     refusals: ["missing", "Unknown"], needs: ["/sys/class/net/\(interface ?? "none")"])
 
-  /// It answers 0 for lines that it ignores.
+  /// systemd-analyze exits 0 even if it ignores lines.
   static let systemd = Peer(
     name: "systemd", path: "/usr/bin/systemd-analyze",
     arguments: { path, _ in ["verify", "--man=no", path] },
     refusals: ["gnoring", "Refusing", "Neither a valid", "Invalid section"],
     fileName: "etcd.service")
 
-  /// A network interface that is no loop.
+  /// A network interface other than loopback.
   private static let interface =
     (try? FileManager.default.contentsOfDirectory(
       atPath: "/sys/class/net"))?.sorted().first { $0.hasPrefix("e") }
@@ -57,7 +57,7 @@ struct Peer: Sendable {
       && needs.allSatisfy { FileManager.default.fileExists(atPath: $0) }
   }
 
-  /// What the program says of a text, and whether it takes it.
+  /// Runs the program on a config, and returns whether it accepts the config and what it prints.
   func judge(_ text: String) throws -> (accepts: Bool, output: String) {
     let folder = FileManager.default.temporaryDirectory.appending(path: "haplan-\(UUID())")
     try FileManager.default.createDirectory(at: folder, withIntermediateDirectories: true)

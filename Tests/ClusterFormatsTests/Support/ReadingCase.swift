@@ -1,6 +1,6 @@
 import Testing
 
-/// A text, and lines that the rendering of what was read of it must have, or must not begin with.
+/// An input, with lines that its rendering must contain and prefixes that it must not contain.
 struct ReadingCase: CustomTestStringConvertible, Sendable {
   let title: String
   let input: String

@@ -2,15 +2,15 @@ import ClusterFormats
 import ClusterModel
 import Syntax
 
-/// What was read of a text, one line for each fact, each with line and column of its place and the
-/// text that stands there: a reader's answer in a form that is easy to write down by hand.
+/// A reader's result in a form that is easy to write by hand: one line per fact, with its line,
+/// column and source text.
 struct Rendering {
   let file: SourceFile
   let result: ReadResult
   private let shelf: Shelf
   private(set) var lines: [String] = []
 
-  /// `beside`: further files, by path.
+  /// Reads a text. `beside` holds additional files, keyed by path.
   init(_ text: String, path: String = "input.yaml", beside: [String: String] = [:]) {
     file = SourceFile(id: FileID(0), path: path, text: text)
     shelf = Shelf(file, beside)
@@ -22,7 +22,7 @@ struct Rendering {
     if let template = result.template { lines.append("template\(place(template.span))") }
   }
 
-  /// ` 3:7 "text"`: where a span begins, and what stands there.
+  /// Formats a span as its start and its source text, such as ` 3:7 "text"`.
   private func place(_ span: Span?) -> String {
     guard let span else { return "" }
     let own = shelf.files[Int(span.file.rawValue)]

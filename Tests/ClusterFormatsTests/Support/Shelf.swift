@@ -1,7 +1,7 @@
 import ClusterFormats
 import Syntax
 
-/// Files beside an input, by path, with the input as the first.
+/// An input and its companion files, held in memory. The input is the first file.
 final class Shelf: Companions {
   private(set) var files: [SourceFile]
 
