@@ -4,7 +4,7 @@ import Foundation
 import Syntax
 import Testing
 
-@Suite("Envoy's bootstraps and Amazon's dumps")
+@Suite("Envoy bootstrap configs and AWS CLI output")
 struct DumpReadingTests {
   static let envoy = """
     static_resources:
@@ -42,7 +42,7 @@ struct DumpReadingTests {
 
     """
 
-  @Test func staticClustersOfEnvoy() throws {
+  @Test func `Envoy static clusters are read`() throws {
     let read = Rendering(Self.envoy, path: "envoy.yaml")
     let part = try #require(read.result.parts.first)
     #expect(part.balancers.count == 1)
@@ -56,7 +56,7 @@ struct DumpReadingTests {
     #expect(check.detection == 18_000)
   }
 
-  @Test func envoyWithoutChecks() throws {
+  @Test func `an Envoy cluster without health checks`() throws {
     let start = try #require(Self.envoy.range(of: "      health_checks"))
     let end = try #require(Self.envoy.range(of: "      transport_socket"))
     let text = Self.envoy.replacingCharacters(in: start.lowerBound..<end.lowerBound, with: "")
@@ -64,7 +64,7 @@ struct DumpReadingTests {
     #expect(balancer?.check?.kind.value == HealthCheck.Kind.none)
   }
 
-  @Test func targetHealth() throws {
+  @Test func `AWS target health is read`() throws {
     let text = """
       {"TargetHealthDescriptions": [
         {"Target": {"Id": "10.240.0.10", "Port": 6443, "AvailabilityZone": "eu-1a"},
@@ -82,7 +82,7 @@ struct DumpReadingTests {
     #expect(!balancer.mayHaveMoreBackends)
   }
 
-  @Test func targetsThatAreInstancesMayBeAnyMachine() throws {
+  @Test func `an instance target can be any machine`() throws {
     let text = """
       {"TargetHealthDescriptions": [{"Target": {"Id": "i-0abc", "Port": 6443}}]}
       """
@@ -90,7 +90,7 @@ struct DumpReadingTests {
     #expect(balancer?.mayHaveMoreBackends == true)
   }
 
-  @Test func balancersOfAnAccount() throws {
+  @Test func `the load balancers of an AWS account are read`() throws {
     let text = """
       {"LoadBalancers": [
         {"LoadBalancerName": "prod-api", "DNSName": "prod-api-1.elb.eu-1.amazonaws.com",
@@ -117,7 +117,7 @@ struct DumpReadingTests {
   ]
 
   @Test(arguments: foreign)
-  func nobodysFilesAreLeftAlone(_ path: String, _ text: String) {
+  func `unrelated files are ignored`(_ path: String, _ text: String) {
     #expect(Rendering(text, path: path).result.parts.isEmpty)
   }
 }

@@ -3,7 +3,7 @@ import ClusterModel
 import Syntax
 import Testing
 
-@Suite("haproxy configurations are edited in their own hand, and haproxy takes them")
+@Suite("Edits preserve the style of HAProxy configs, and HAProxy accepts the result")
 struct HAProxyEditingTests {
   /// An edit to a fixture, with the affected line and the lines (if any) that replace it.
   struct Case: Sendable, CustomTestStringConvertible {
@@ -114,7 +114,7 @@ struct HAProxyEditingTests {
   ]
 
   @Test(arguments: cases)
-  func nothingElseChanges(_ item: Case) throws {
+  func `an edit changes nothing else`(_ item: Case) throws {
     let (read, balancer) = try Self.balancer(item.text)
     let edits = try #require(BalancerEditing.edits(item.change, of: balancer, file: read.file))
     let text = FlagEditingTests.apply(edits, to: read.file)
@@ -123,7 +123,7 @@ struct HAProxyEditingTests {
   }
 
   @Test(.enabled(if: Peer.haproxy.isHere, "haproxy is not installed"), arguments: cases)
-  func haproxyTakesBothTexts(_ item: Case) throws {
+  func `HAProxy accepts the config before and after the edit`(_ item: Case) throws {
     let (read, balancer) = try Self.balancer(item.text)
     let edits = try #require(BalancerEditing.edits(item.change, of: balancer, file: read.file))
     for text in [item.text, FlagEditingTests.apply(edits, to: read.file)] {
@@ -133,7 +133,7 @@ struct HAProxyEditingTests {
   }
 
   @Test(.enabled(if: Peer.haproxy.isHere, "haproxy is not installed"))
-  func haproxyRefuses() throws {
+  func `HAProxy rejects invalid configs`() throws {
     for text in [
       HAProxyFixtures.plain + "  server cp2 10.240.0.12:6443\n",
       HAProxyFixtures.plain.replacing("check", with: "chekc"),

@@ -12,7 +12,7 @@ import Testing
     try #require(balancers(text).first)
   }
 
-  @Test func backendsStandBehindTheirFrontend() throws {
+  @Test func `backends are linked to their frontend`() throws {
     let read = Rendering(HAProxyFixtures.kubeadm, path: "haproxy.cfg")
     let part = try #require(read.result.parts.first)
     let balancer = try #require(part.balancers.first)
@@ -28,7 +28,7 @@ import Testing
     #expect(!balancer.mayHaveMoreBackends)
   }
 
-  @Test func theCheckOfKubeadmsGuide() throws {
+  @Test func `the health check from the kubeadm guide is read`() throws {
     let read = Rendering(HAProxyFixtures.kubeadm, path: "haproxy.cfg")
     let balancer = try #require(read.result.parts.first?.balancers.first)
     let check = try #require(balancer.backends?.value.first?.check)
@@ -41,7 +41,7 @@ import Testing
     #expect(check.detection == 40_000)
   }
 
-  @Test func onlyTheSectionThatFrontsTheAPICounts() throws {
+  @Test func `only the section for the API counts`() throws {
     let found = balancers(HAProxyFixtures.openshift)
     #expect(found.count == 1)
     let backends = try #require(found.first?.backends).value
@@ -52,7 +52,7 @@ import Testing
     #expect(backends[1].check?.fall == .defaulted(3))
   }
 
-  @Test func oddWriting() throws {
+  @Test func `unusual formatting is read`() throws {
     let read = Rendering(HAProxyFixtures.odd, path: "haproxy.cfg")
     let balancer = try #require(read.result.parts.first?.balancers.first)
     #expect(balancer.listens.map(\.value) == [":6443"])
@@ -85,7 +85,7 @@ import Testing
   ]
 
   @Test(arguments: kinds)
-  func whatIsAsked(_ lines: String, _ kind: HealthCheck.Kind?) throws {
+  func `the kind of health check is detected`(_ lines: String, _ kind: HealthCheck.Kind?) throws {
     let text = HAProxyFixtures.head + "backend api\n\(lines)\n"
     #expect(try balancer(text).backends?.value.first?.check?.kind.value == kind)
   }
@@ -99,12 +99,12 @@ import Testing
   ]
 
   @Test(arguments: paths)
-  func thePathThatIsAsked(_ lines: String, _ path: String) throws {
+  func `the health check path is read`(_ lines: String, _ path: String) throws {
     let text = HAProxyFixtures.head + "backend api\n\(lines)\nserver a 10.0.0.1:6443 check\n"
     #expect(try balancer(text).backends?.value.first?.check?.path?.value == path)
   }
 
-  @Test func defaultsAreThoseAboveOrNamed() throws {
+  @Test func `defaults come from the preceding or named section`() throws {
     let text = """
       defaults slow
         default-server inter 9s
@@ -123,7 +123,7 @@ import Testing
     #expect(checks.map(\.kind.value) == [.tcp, .http])
   }
 
-  @Test func whatCannotBeKnownIsNoBackend() throws {
+  @Test func `an unresolvable server is not a backend`() throws {
     let text = """
       listen api
         bind :6443
@@ -156,12 +156,12 @@ import Testing
   ]
 
   @Test(arguments: foreign)
-  func nobodysFilesAreLeftAlone(_ path: String, _ text: String) {
+  func `unrelated files are ignored`(_ path: String, _ text: String) {
     let read = Rendering(text, path: path)
     #expect(read.result.parts.isEmpty && !read.result.isRecognised, "\(read.lines)")
   }
 
-  @Test func aTemplateIsOne() throws {
+  @Test func `a template is detected`() throws {
     let text = """
       backend kube-api
       {% for host in masters %}
@@ -173,7 +173,7 @@ import Testing
     #expect(read.result.template != nil)
   }
 
-  @Test func brokenFilesAreReadAsFarAsTheyGo() throws {
+  @Test func `malformed files are read as far as possible`() throws {
     let open = Rendering(
       "backend kube-api\n server a 10.0.0.1:6443 check\n server 'b 10.0.0.2:6443\n server",
       path: "h")
@@ -212,7 +212,7 @@ import Testing
   ]
 
   @Test(arguments: extremes)
-  func extremesAreNoHarm(_ path: String, _ text: String) {
+  func `extreme input does not crash`(_ path: String, _ text: String) {
     for balancer in Rendering(text, path: path).result.parts.flatMap(\.balancers) {
       for check in [balancer.check].compactMap(\.self)
         + (balancer.backends?.value ?? []).compactMap(

@@ -3,7 +3,7 @@ import ClusterModel
 import Syntax
 import Testing
 
-@Suite("what sections of haproxy say of each other, and of answers")
+@Suite("HAProxy section references and health check expectations")
 struct HAProxySectionTests {
   private func balancers(_ text: String, _ path: String = "haproxy.cfg") -> [BalancerFact] {
     Rendering(text, path: path).result.parts.flatMap(\.balancers)
@@ -31,7 +31,9 @@ struct HAProxySectionTests {
   ]
 
   @Test(arguments: expectations)
-  func whatIsExpected(_ rules: String, _ ready: Bool, _ refusal: Bool) throws {
+  func `health check expectations are evaluated`(_ rules: String, _ ready: Bool, _ refusal: Bool)
+    throws
+  {
     let text =
       HAProxyFixtures.head
       + "backend api\noption httpchk GET /\n\(rules)\nserver a 10.0.0.1:6443 check\n"
@@ -41,7 +43,7 @@ struct HAProxySectionTests {
   }
 
   /// HAProxy configuration manual 4.2: a disabled proxy neither listens nor forwards.
-  @Test func whatIsDisabledIsNoBalancer() throws {
+  @Test func `a disabled proxy is not a load balancer`() throws {
     let text = """
       defaults off
         disabled
@@ -89,7 +91,7 @@ struct HAProxySectionTests {
   ]
 
   @Test(arguments: pieces)
-  func aPieceOfAConfigurationHasDefaultsElsewhere(
+  func `a partial config has unknown defaults`(
     _ lines: String, _ kind: HealthCheck.Kind?
   ) throws {
     let piece = "listen api\n  bind :6443\n\(lines)\n"
@@ -100,7 +102,7 @@ struct HAProxySectionTests {
     #expect(whole.kind.value != nil && whole.interval.value == 2000)
   }
 
-  @Test func backendsThatNoFrontendUsesAreNoDoor() throws {
+  @Test func `unused backends are not API endpoints`() throws {
     let text = """
       global
         maxconn 1000

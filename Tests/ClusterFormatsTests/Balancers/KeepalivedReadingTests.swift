@@ -106,7 +106,7 @@ enum KeepalivedFixtures {
     return try #require(balancer?.vrrp.first)
   }
 
-  @Test func theInstanceOfKubeadmsGuide() throws {
+  @Test func `the instance from the kubeadm guide is read`() throws {
     let read = Rendering(KeepalivedFixtures.kubeadm, path: "keepalived.conf")
     #expect(read.result.problems.isEmpty)
     let instance = try instance(KeepalivedFixtures.kubeadm)
@@ -124,7 +124,7 @@ enum KeepalivedFixtures {
     #expect(script.weight.value == -2 && script.detection == 30_000)
   }
 
-  @Test func oddWriting() throws {
+  @Test func `unusual formatting is read`() throws {
     let instance = try instance(KeepalivedFixtures.odd)
     #expect(instance.name.value == "VI_6")
     #expect(instance.state == .defaulted(.backup))
@@ -138,7 +138,7 @@ enum KeepalivedFixtures {
     #expect(instance.authentication == nil)
   }
 
-  @Test func realServersOfLVS() throws {
+  @Test func `LVS real servers are read`() throws {
     let read = Rendering(KeepalivedFixtures.lvs, path: "keepalived.conf")
     let balancer = try #require(read.result.parts.first?.balancers.first)
     #expect(balancer.vip?.value == "10.240.0.4")
@@ -154,7 +154,7 @@ enum KeepalivedFixtures {
     #expect(checks[1].detection == 13_000)
   }
 
-  @Test func whatIsLeftToFillInIsUnknown() throws {
+  @Test func `placeholders are unknown`() throws {
     let text = """
       vrrp_instance VI_1 {
           state ${STATE}
@@ -176,7 +176,7 @@ enum KeepalivedFixtures {
   }
 
   /// keepalived: "track script nosuch not found, ignoring".
-  @Test func aScriptThatIsNowhereWatchesNothing() throws {
+  @Test func `an undefined script tracks nothing`() throws {
     let text =
       "vrrp_script chk {\n script \"/bin/true\"\n}\n"
       + "vrrp_instance V {\n virtual_router_id 1\n virtual_ipaddress {\n 10.0.0.4\n }\n"
@@ -186,14 +186,14 @@ enum KeepalivedFixtures {
     #expect(try self.instance("include more.conf\n" + text).watchesService)
   }
 
-  @Test func variablesOfTheFileAreTheirValues() throws {
+  @Test func `variables defined in the file are expanded`() throws {
     let instance = try instance(
       "$PRIO=101\n$IF=lo\nvrrp_instance V {\n virtual_router_id 1\n interface ${IF}\n"
         + " priority $PRIO\n virtual_ipaddress {\n 10.0.0.4\n }\n}\n")
     #expect(instance.priority.value == 101 && instance.interface?.value == "lo")
   }
 
-  @Test func aScriptThatIsElsewhereIsUnknown() throws {
+  @Test func `a script defined in another file is unknown`() throws {
     let instance = try instance(
       "vrrp_instance V {\n virtual_router_id 1\n virtual_ipaddress {\n 10.0.0.4\n }\n"
         + " track_script {\n chk\n }\n}\n")
@@ -201,7 +201,7 @@ enum KeepalivedFixtures {
     #expect(instance.scripts.first?.weight.value == nil)
   }
 
-  @Test func brokenFilesHavePlaces() {
+  @Test func `syntax errors have locations`() {
     let read = Rendering("vrrp_instance V {\n virtual_router_id 1\n", path: "keepalived.conf")
     #expect(read.lines.contains { $0.hasPrefix("problem 1:1") }, "\(read.lines)")
     for text in KeepalivedFixtures.all {
@@ -215,7 +215,7 @@ enum KeepalivedFixtures {
   }
 
   @Test(.enabled(if: Peer.keepalived.isHere, "keepalived is not installed"))
-  func keepalivedTakesWhatIsRead() throws {
+  func `keepalived accepts the fixtures`() throws {
     for text in KeepalivedFixtures.all {
       let verdict = try Peer.keepalived.judge(text)
       #expect(verdict.accepts, "\(verdict.output)")
@@ -223,7 +223,7 @@ enum KeepalivedFixtures {
   }
 
   @Test(.enabled(if: Peer.keepalived.isHere, "keepalived is not installed"))
-  func keepalivedRefuses() throws {
+  func `keepalived rejects invalid configs`() throws {
     for text in [
       KeepalivedFixtures.kubeadm.replacing("priority 101", with: "priorty 101"),
       KeepalivedFixtures.kubeadm.replacing("virtual_router_id 51", with: "virtual_router_id 300"),
@@ -251,7 +251,7 @@ enum KeepalivedFixtures {
   ]
 
   @Test(arguments: edits.indices)
-  func realServersComeAndGo(_ index: Int) throws {
+  func `real servers are added and removed`(_ index: Int) throws {
     let item = Self.edits[index]
     let (read, balancer) = try HAProxyEditingTests.balancer(KeepalivedFixtures.lvs)
     let edits = try #require(BalancerEditing.edits(item.change, of: balancer, file: read.file))

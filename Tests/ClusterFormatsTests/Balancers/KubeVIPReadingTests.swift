@@ -27,7 +27,7 @@ import Testing
     Rendering(text, path: "kube-vip.yaml").result.parts.first?.balancers.first
   }
 
-  @Test func aStaticPod() throws {
+  @Test func `a static pod is read`() throws {
     let text = Self.pod(
       """
           - {name: address, value: 10.240.0.4}
@@ -53,7 +53,7 @@ import Testing
     #expect(vip.kubeconfig?.value == "/etc/kubernetes/super-admin.conf")
   }
 
-  @Test func aDaemonSetIsOneForAllMachines() throws {
+  @Test func `a DaemonSet applies to all machines`() throws {
     let text = """
       apiVersion: apps/v1
       kind: DaemonSet
@@ -75,7 +75,7 @@ import Testing
     #expect(balancer.kubeVIP?.electsLeader.value == false)
   }
 
-  @Test func servicesAloneAreNobodys() {
+  @Test func `kube-vip for Services only is ignored`() {
     let text = Self.pod(
       """
           - {name: svc_enable, value: "true"}
@@ -86,7 +86,7 @@ import Testing
     #expect(only(Self.pod("    - {name: svc_enable, value: \"true\"}")) == nil)
   }
 
-  @Test func whatIsLeftToFillInIsUnknown() throws {
+  @Test func `placeholders are unknown`() throws {
     let text = Self.pod(
       """
           - {name: address, value: "${CONTROL_PLANE_ENDPOINT_IP}"}
@@ -99,7 +99,7 @@ import Testing
     #expect(balancer.kubeVIP?.retryPeriod.value == nil)
   }
 
-  @Test func aTemplateIsOne() {
+  @Test func `a template is detected`() {
     let text = Self.pod(
       """
       {{- if .ARP }}

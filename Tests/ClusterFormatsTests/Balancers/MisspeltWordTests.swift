@@ -114,7 +114,7 @@ import Testing
       .filter { $0.contains("does not recognize") }
   }
 
-  @Test(arguments: samples) func `typical ones are named with what was meant`(_ sample: Sample) {
+  @Test(arguments: samples) func `common typos are reported with a suggestion`(_ sample: Sample) {
     #expect(problems(sample.text, sample).isEmpty)
     for (wrong, right) in sample.typical {
       let text = sample.text.replacing(right, with: wrong)
@@ -124,7 +124,7 @@ import Testing
   }
 
   /// Valid keywords from `haproxy -dKall` that resemble more common ones.
-  @Test func `rare words are no misspelt ones`() throws {
+  @Test func `rare keywords are not reported as typos`() throws {
     let sample = try #require(Self.samples.first)
     for (line, others) in [
       ("  daemon\n", "maxsslconn 9,ssl-default-bind-curves X,ssl-default-server-ciphersuites X"),
@@ -142,7 +142,7 @@ import Testing
 
   /// Directives of nginx's stream module.
   @Test(.enabled(if: Peer.nginx.isHere, "nginx is not installed"))
-  func `rare directives are no misspelt ones`() throws {
+  func `rare directives are not reported as typos`() throws {
     let text = Self.samples[1].text.replacing(
       "proxy_timeout 1h;", with: "proxy_timeout 1h; preread_timeout 9s; proxy_protocol_timeout 9s;")
     #expect(try Peer.nginx.judge(text).accepts)
@@ -154,7 +154,7 @@ import Testing
   @Test(
     .enabled(if: Peer.hasLoadBalancers, "haproxy, nginx or keepalived is not installed"),
     arguments: samples)
-  func `the program knows none of them`(_ sample: Sample) throws {
+  func `the real program rejects every reported typo`(_ sample: Sample) throws {
     #expect(try sample.peer.judge(sample.text).accepts)
     let lines = sample.text.split(separator: "\n", omittingEmptySubsequences: false)
     for (index, line) in lines.enumerated() {

@@ -3,7 +3,7 @@ import ClusterModel
 import Syntax
 import Testing
 
-@Suite("nginx configurations are edited in their own hand, and nginx takes them")
+@Suite("Edits preserve the style of nginx configs, and nginx accepts the result")
 struct NginxEditingTests {
   typealias Case = HAProxyEditingTests.Case
 
@@ -32,7 +32,7 @@ struct NginxEditingTests {
   ]
 
   @Test(arguments: cases)
-  func nothingElseChanges(_ item: Case) throws {
+  func `an edit changes nothing else`(_ item: Case) throws {
     let (read, balancer) = try HAProxyEditingTests.balancer(item.text)
     let edits = try #require(BalancerEditing.edits(item.change, of: balancer, file: read.file))
     let text = FlagEditingTests.apply(edits, to: read.file)
@@ -41,7 +41,7 @@ struct NginxEditingTests {
   }
 
   @Test(.enabled(if: Peer.nginx.isHere, "nginx is not installed"), arguments: cases)
-  func nginxTakesBothTexts(_ item: Case) throws {
+  func `nginx accepts the config before and after the edit`(_ item: Case) throws {
     let (read, balancer) = try HAProxyEditingTests.balancer(item.text)
     let edits = try #require(BalancerEditing.edits(item.change, of: balancer, file: read.file))
     for text in [item.text, FlagEditingTests.apply(edits, to: read.file)] {
@@ -51,7 +51,7 @@ struct NginxEditingTests {
   }
 
   @Test(.enabled(if: Peer.nginx.isHere, "nginx is not installed"))
-  func nginxRefuses() throws {
+  func `nginx rejects invalid configs`() throws {
     for text in [
       NginxFixtures.stream.replacing("max_fails=3", with: "max_fail=3"),
       NginxFixtures.stream.replacing("10.240.0.10:6443 max", with: "10.240.0.10 max"),
@@ -64,7 +64,7 @@ struct NginxEditingTests {
   }
 
   @Test(.enabled(if: Peer.nginx.isHere, "nginx is not installed"))
-  func nginxReadsTheHTTPFixture() throws {
+  func `nginx accepts the HTTP fixture`() throws {
     let verdict = try Peer.nginx.judge(NginxFixtures.http)
     #expect(verdict.accepts, "\(verdict.output)")
   }

@@ -57,7 +57,7 @@ enum NginxFixtures {
     Rendering(text, path: "nginx.conf").result.parts.flatMap(\.balancers)
   }
 
-  @Test func upstreamsOfAStream() throws {
+  @Test func `stream upstreams are read`() throws {
     let read = Rendering(NginxFixtures.stream, path: "nginx.conf")
     let part = try #require(read.result.parts.first)
     #expect(read.result.parts.count == 1 && part.balancers.count == 1)
@@ -73,7 +73,7 @@ enum NginxFixtures {
       read.file.text(backends[0].entry) == "server 10.240.0.10:6443 max_fails=3 fail_timeout=30s;")
   }
 
-  @Test func nginxChecksNothingItself() throws {
+  @Test func `nginx has no active health checks`() throws {
     let read = Rendering(NginxFixtures.stream, path: "nginx.conf")
     let backends = try #require(read.result.parts.first?.balancers.first?.backends).value
     let checks = backends.compactMap(\.check)
@@ -84,7 +84,7 @@ enum NginxFixtures {
     #expect(checks.map(\.detection) == [3000, 3000, 1000])
   }
 
-  @Test func oneLineAndCRLF() throws {
+  @Test func `one-line configs and CRLF are read`() throws {
     let balancer = try #require(balancers(NginxFixtures.oneLine).first)
     #expect(balancer.listens.map(\.value) == ["127.0.0.1:6443"])
     let backends = try #require(balancer.backends).value
@@ -92,7 +92,7 @@ enum NginxFixtures {
     #expect(backends.first?.check?.interval.value == 90_000)
   }
 
-  @Test func upstreamsOfHTTPByTheirProxy() throws {
+  @Test func `HTTP upstreams are found through their proxy`() throws {
     let balancer = try #require(balancers(NginxFixtures.http).first)
     let backends = try #require(balancer.backends).value
     #expect(backends.map(\.text.value) == ["10.240.0.10:6443", "10.240.0.11:6443"])
@@ -100,13 +100,13 @@ enum NginxFixtures {
     #expect(backends.first?.check?.interval.value == 2000)
   }
 
-  @Test func aPassWithoutUpstream() throws {
+  @Test func `a proxy target without an upstream block is read`() throws {
     let text = "stream { server { listen 6443; proxy_pass 10.240.0.10:6443; } }\n"
     let balancer = try #require(balancers(text).first)
     #expect(balancer.backends?.value.map(\.text.value) == ["10.240.0.10:6443"])
   }
 
-  @Test func checksOfOtherModules() throws {
+  @Test func `health checks from other modules are read`() throws {
     let text = """
       stream {
         upstream api {
@@ -130,13 +130,13 @@ enum NginxFixtures {
   ]
 
   @Test(arguments: foreign)
-  func nobodysFilesAreLeftAlone(_ text: String) {
+  func `unrelated files are ignored`(_ text: String) {
     let read = Rendering(text, path: "nginx.conf")
     #expect(read.result.parts.isEmpty && !read.result.isRecognised, "\(read.lines)")
   }
 
   /// In ngx_stream_map_module, the variable resolves to one of the mapped values.
-  @Test func aMapLeadsToEachOfItsUpstreams() throws {
+  @Test func `a map routes to each of its upstreams`() throws {
     let text = """
       stream {
         map $ssl_preread_server_name $target {
@@ -160,7 +160,7 @@ enum NginxFixtures {
     #expect(!read.lines.contains { $0.hasPrefix("mark") }, "\(read.lines)")
   }
 
-  @Test func whatAClusterServesIsNotItsAPI() {
+  @Test func `workload upstreams are not the API`() {
     for name in ["kubernetes_https", "kubernetes-ingress", "kubernetes-dashboard"] {
       let text =
         "stream { upstream \(name) { server 10.0.0.11:443; }"
@@ -170,7 +170,7 @@ enum NginxFixtures {
   }
 
   /// Upstream names from common guides, on ports that other programs also use.
-  @Test func anAPIServerIsOneWhateverFollowsItsName() {
+  @Test func `an API server upstream is recognized with any suffix`() {
     for name in ["kubernetes-apiserver-https", "kube_api_https", "kubernetes-api-http"] {
       let text =
         "stream { upstream \(name) { server 10.0.0.11:443; }"
@@ -179,7 +179,7 @@ enum NginxFixtures {
     }
   }
 
-  @Test func aTemplateIsOne() throws {
+  @Test func `a template is detected`() throws {
     let text = """
       stream {
         upstream kube_apiserver {
@@ -202,7 +202,7 @@ enum NginxFixtures {
   ]
 
   @Test(arguments: broken.keys.sorted())
-  func brokenFilesHavePlaces(_ text: String) throws {
+  func `syntax errors have locations`(_ text: String) throws {
     let read = Rendering(text, path: "nginx.conf")
     let expected = try #require(Self.broken[text])
     if !expected.isEmpty {
@@ -210,7 +210,7 @@ enum NginxFixtures {
     }
   }
 
-  @Test func depthAndCutFilesAreNoHarm() {
+  @Test func `deep or truncated input does not crash`() {
     let deep = String(repeating: "a { ", count: 5000) + "upstream server proxy_pass;"
     _ = Rendering(deep, path: "nginx.conf")
     let text = NginxFixtures.stream

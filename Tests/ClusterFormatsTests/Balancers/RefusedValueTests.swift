@@ -81,7 +81,9 @@ import Testing
         "advert_int 1": "garp_master_delay 1s", "track_script": "track_process",
       ])
 
-  @Test(arguments: refused) func `what the program refuses is said`(_ mistake: Mistake) throws {
+  @Test(arguments: refused) func `a config that the program rejects is reported`(_ mistake: Mistake)
+    throws
+  {
     try #require(mistake.text != mistake.sample.text)
     let problems = Rendering(mistake.text, path: mistake.sample.path).result.problems
     #expect(!problems.isEmpty)
@@ -126,7 +128,9 @@ import Testing
         "state BACKUP": "state BACKUP\n  nopreempt",
       ])
 
-  @Test(arguments: taken) func `what the program takes is no problem`(_ form: Mistake) throws {
+  @Test(arguments: taken) func `a config that the program accepts is not reported`(_ form: Mistake)
+    throws
+  {
     let result = Rendering(form.text, path: form.sample.path).result
     #expect(result.problems.isEmpty, "\(result.problems.map(\.message))")
   }

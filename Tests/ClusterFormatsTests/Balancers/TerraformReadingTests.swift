@@ -55,7 +55,7 @@ import Testing
 
     """
 
-  @Test func aNetworkBalancerOfAmazon() throws {
+  @Test func `an AWS Network Load Balancer is read`() throws {
     let read = Rendering(Self.nlb, path: "lb.tf")
     #expect(read.result.problems.isEmpty, "\(read.lines)")
     let balancer = try #require(read.result.parts.first?.balancers.first)
@@ -71,7 +71,7 @@ import Testing
     #expect(check.detection == 30_000)
   }
 
-  @Test func whatIsComputedIsUnknown() throws {
+  @Test func `computed values are unknown`() throws {
     let text = Self.nlb.replacing("interval            = 10", with: "interval = var.interval")
       .replacing(
         "resource \"aws_instance\" \"m1\" {", with: "resource \"aws_instance\" \"m1\" {\n count = 3"
@@ -195,7 +195,7 @@ import Testing
   ]
 
   @Test(arguments: clouds)
-  func theCheckOfACloud(_ text: String, _ expected: String) throws {
+  func `each cloud's health check is read`(_ text: String, _ expected: String) throws {
     let check = try #require(balancers(text + "\n").first?.check)
     let found = [
       check.kind.value?.rawValue ?? "?", check.path?.value ?? "-",
@@ -212,11 +212,11 @@ import Testing
   ]
 
   @Test(arguments: foreign)
-  func nobodysFilesAreLeftAlone(_ text: String) {
+  func `unrelated files are ignored`(_ text: String) {
     #expect(Rendering(text, path: "main.tf").result.parts.isEmpty)
   }
 
-  @Test func oddAndBrokenFilesAreNoHarm() {
+  @Test func `unusual or malformed files do not crash`() {
     let odd = """
       locals { a = { for k, v in var.x : k => { b = v } if v != null }, c = <<-EOT
         resource "aws_lb" "no" { ${ "}" }
@@ -238,7 +238,7 @@ import Testing
     }
   }
 
-  @Test func anUnclosedBlockHasAPlace() {
+  @Test func `an unclosed block has a location`() {
     let cut = String(Self.nlb.prefix(Self.nlb.count - 3))
     #expect(Rendering(cut, path: "lb.tf").lines.contains { $0.hasPrefix("problem") })
   }
@@ -247,7 +247,9 @@ import Testing
   @Test(arguments: [
     ("\"HTTPS\"", "\"HTTP\"", "\"HTTPS\""), ("\"HTTPS\"", "\"http\"", "\"https\""),
   ])
-  func aCheckIsEncrypted(_ stated: String, _ plain: String, _ wanted: String) throws {
+  func `a health check is switched to HTTPS`(_ stated: String, _ plain: String, _ wanted: String)
+    throws
+  {
     let text = Self.nlb.replacing(stated, with: plain)
     let (read, balancer) = try HAProxyEditingTests.balancer(text)
     let edits = try #require(BalancerEditing.edits(.encryptChecks, of: balancer, file: read.file))
@@ -257,7 +259,7 @@ import Testing
   }
 
   /// Terraform allows an interpolation to span several lines.
-  @Test func `strings whose templates have several lines`() {
+  @Test func `strings with multiline interpolations are read`() {
     let text = """
       locals {
         server = length(var.masters) == 1 ? null : "https://${

@@ -2,7 +2,7 @@ import Testing
 
 @Suite struct ClusterAPIReadingTests {
   @Test(arguments: ClusterAPIReadingTests.cases + ClusterAPIReadingTests.others)
-  func factsStandWhereTheyAreWritten(_ example: ReadingCase) {
+  func `facts are read with their source locations`(_ example: ReadingCase) {
     let lines = Rendering(example.input).lines
     for line in example.expected { #expect(lines.contains(line), "\(lines)") }
     for prefix in example.forbidden {
@@ -66,7 +66,7 @@ import Testing
         #"workers 4 34:38 "4""#, #"balancer api-load-balancer cloud - 9:7 "AWSCluster""#,
       ], forbidden: ["problem", "node north-cp-4", "name other"]),
     ReadingCase(
-      title: "arguments as lists in the second beta, etcd elsewhere",
+      title: "v1beta2 argument lists and external etcd",
       input: """
         apiVersion: controlplane.cluster.x-k8s.io/v1beta2
         kind: KubeadmControlPlane
@@ -90,7 +90,7 @@ import Testing
         "group KubeadmControlPlane controlPlane cp 2 - - 1 []",
       ], forbidden: ["problem", "member on each"]),
     ReadingCase(
-      title: "the wrong shape of arguments",
+      title: "arguments of the wrong type",
       input: """
         apiVersion: controlplane.cluster.x-k8s.io/v1beta1
         kind: KubeadmControlPlane
@@ -104,7 +104,7 @@ import Testing
         #"problem 6:69 "[{name: a, value: b}]": apiServer.extraArgs must be a mapping before v1beta4"#,
       ], forbidden: ["node"]),
     ReadingCase(
-      title: "a template for clusterctl",
+      title: "a clusterctl template",
       input: """
         apiVersion: cluster.x-k8s.io/v1beta1
         kind: Cluster
@@ -128,7 +128,7 @@ import Testing
         "group KubeadmControlPlane controlPlane control-plane - - - - []",
       ], forbidden: ["problem", "template", "node", "version", "name", "members stated"]),
     ReadingCase(
-      title: "a topology of a class in the same file",
+      title: "a topology with its ClusterClass in the same file",
       input: """
         apiVersion: cluster.x-k8s.io/v1beta1
         kind: Cluster
@@ -160,7 +160,7 @@ import Testing
         #"workers 7 9:66 "2""#,
       ], forbidden: ["problem", "gap"]),
     ReadingCase(
-      title: "kube-vip among the machines' files",
+      title: "kube-vip in the machine files",
       input: """
         apiVersion: controlplane.cluster.x-k8s.io/v1beta1
         kind: KubeadmControlPlane
@@ -188,7 +188,7 @@ import Testing
         #"balancer kube-vip-cp-2 kube-vip 10.0.0.5 16:19 "kube-vip""#,
       ], forbidden: ["problem", "balancer kube-vip-cp-3"]),
     ReadingCase(
-      title: "a topology of a class elsewhere",
+      title: "a topology with its ClusterClass in another file",
       input: """
         apiVersion: cluster.x-k8s.io/v1beta2
         kind: Cluster
@@ -252,7 +252,7 @@ import Testing
         #"topology stacked 17:7 "TalosControlPlane""#, #"node c-5 - 19:18 "5""#,
       ], forbidden: ["problem", #"topology stacked 2"#]),
     ReadingCase(
-      title: "a control plane that runs elsewhere",
+      title: "a hosted control plane",
       input: """
         apiVersion: cluster.x-k8s.io/v1beta1
         kind: Cluster

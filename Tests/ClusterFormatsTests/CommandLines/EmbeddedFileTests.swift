@@ -3,7 +3,7 @@ import Testing
 /// Tests config files that are embedded in scripts and documentation pages.
 @Suite struct EmbeddedFileTests {
   @Test(arguments: EmbeddedFileTests.cases)
-  func factsStandWhereTheyAreWritten(_ example: ReadingCase) {
+  func `facts are read with their source locations`(_ example: ReadingCase) {
     let lines = Rendering(example.input, path: "page.md").lines
     for line in example.expected { #expect(lines.contains(line), "\(lines)") }
     for prefix in example.forbidden {
@@ -13,7 +13,7 @@ import Testing
 
   static let cases = [
     ReadingCase(
-      title: "kubeadm's configuration in a heredoc",
+      title: "a kubeadm config in a heredoc",
       input: """
         #!/bin/sh
         cat > kubeadm.yaml <<EOF
@@ -56,7 +56,7 @@ import Testing
         #"flag kube-controller-manager leader-elect-lease-duration=20s 7:41 "20s""#,
       ], forbidden: ["problem", "part etcd-config", "incomplete", "gap"]),
     ReadingCase(
-      title: "documents and commands of a page, fenced and indented",
+      title: "fenced and indented documents and commands on a documentation page",
       input: """
         # Text about etcd
 
@@ -78,7 +78,7 @@ import Testing
         #"flag etcd heartbeat-interval=50 11:44 "50""#,
       ], forbidden: ["problem", "flag etcd name=e2"]),
     ReadingCase(
-      title: "a broken document is the shell's business",
+      title: "a malformed embedded document is not reported",
       input: """
         #!/bin/sh
         cat <<EOF | kubectl apply -f -
@@ -91,7 +91,7 @@ import Testing
   ]
 
   /// Each heredoc is copied along with the preceding text, so their number must be limited.
-  @Test func manyHeredocsCostNoMoreThanTheirBudget() {
+  @Test func `many heredocs stay within the budget`() {
     let heredoc = "cat <<EOF\napiVersion: kubeadm.k8s.io/v1beta3\nkind: X\nEOF\n"
     let text =
       "#!/bin/sh\nkube-apiserver --etcd-servers=http://10.2.0.1:2379\n"

@@ -31,7 +31,7 @@ import Testing
     }
   }
 
-  @Test func aConfigurationFileSilencesFlagsAndVariables() {
+  @Test func `a config file disables flags and variables`() {
     let machine = Machine([
       "m/systemd/etcd.service": """
       [Service]
@@ -45,7 +45,7 @@ import Testing
     #expect(machine.invocation(.etcd)?.incompleteness == nil)
   }
 
-  @Test func aConfigurationFileThatIsNotGivenLeavesAllUnknown() {
+  @Test func `a missing config file leaves all settings unknown`() {
     let machine = Machine([
       "etcd.service": "[Service]\nExecStart=/usr/bin/etcd --config-file /x.yml --name=e1\n"
     ])
@@ -53,7 +53,7 @@ import Testing
     #expect(machine.invocation(.etcd)?.incompleteness?.contains("/x.yml") == true)
   }
 
-  @Test func aFlagCountsBeforeItsVariable() {
+  @Test func `a flag overrides its variable`() {
     let machine = Machine([
       "etcd.service": """
       [Service]
@@ -67,7 +67,7 @@ import Testing
     #expect(machine.flag(.etcd, "name") == nil)
   }
 
-  @Test func aSchedulersFlagsCountBeforeItsFile() {
+  @Test func `scheduler flags override its config file`() {
     let machine = Machine([
       "m/manifests/kube-scheduler.yaml": """
       apiVersion: v1
@@ -96,13 +96,13 @@ import Testing
     "UnsetEnvironment=ETCD_NAME\nEnvironment=ETCD_NAME=m9\nExecStart=/usr/bin/etcd --data-dir=/d",
     "ExecStart=/usr/bin/env ETCD_NAME=m1 /usr/bin/etcd --data-dir=/d",
     "ExecStart=/bin/sh -c \"ETCD_NAME=m1 exec /usr/bin/etcd --data-dir=/d\"",
-  ]) func aVariableThatIsNotKnownLeavesItsFlagOpen(lines: String) {
+  ]) func `an unknown variable leaves its flag unknown`(lines: String) {
     let machine = Machine(["etcd.service": "[Service]\n\(lines)\n"])
     #expect(machine.flag(.etcd, "name") == nil)
     #expect(machine.invocation(.etcd)?.incompleteness != nil)
   }
 
-  @Test func anEmptyCommandResetsThoseBeforeIt() {
+  @Test func `an empty command resets the earlier ones`() {
     let machine = Machine([
       "etcd.service":
         "[Service]\nExecStart=/bin/etcd --name=a\nExecStart=\nExecStart=/bin/etcd --name=b\n"
@@ -110,7 +110,7 @@ import Testing
     #expect(machine.flag(.etcd, "name") == "b")
   }
 
-  @Test func aLaterKnownValueCounts() {
+  @Test func `a later known value wins`() {
     let machine = Machine([
       "etcd.service": """
       [Service]
@@ -139,7 +139,7 @@ import Testing
     ])
   }
 
-  @Test func aContainersUnknownVariablesLeaveFlagsOpen() {
+  @Test func `a container's unknown variables leave flags unknown`() {
     let all = pod("envFrom: [{configMapRef: {name: etcd}}]").invocation(.etcd)
     #expect(all?.incompleteness != nil)
     let one = pod("env: [{name: ETCD_NAME, valueFrom: {fieldRef: {fieldPath: spec.nodeName}}}]")
@@ -148,7 +148,7 @@ import Testing
   }
 
   /// etcd treats an empty variable as unset (pkg/flags/flag.go).
-  @Test func aContainersVariablesAreFlags() {
+  @Test func `a container's variables set flags`() {
     let machine = pod(
       "env: [{name: ETCD_ELECTION_TIMEOUT, value: '5000'}, {name: ETCD_NAME, value: ''}]")
     #expect(machine.flag(.etcd, "election-timeout") == "5000")

@@ -15,7 +15,7 @@ import Testing
   ]
 
   /// A shell command must be read the same way wherever it appears.
-  @Test(arguments: shells) func aScriptIsReadAlikeInEveryWrapping(shell: String) {
+  @Test(arguments: shells) func `a script is read the same in every wrapper`(shell: String) {
     let list = shell.split(separator: " ").map { "\"\($0)\"" }.joined(separator: ", ")
     let texts = [
       "pod.yaml": """
@@ -33,7 +33,7 @@ import Testing
     }
   }
 
-  @Test func aContainersVariablesAreItsScriptsToo() {
+  @Test func `a script inherits its container's variables`() {
     let lines = Rendering(
       """
       apiVersion: v1
@@ -123,7 +123,7 @@ import Testing
   /// Compares the arguments that a real shell passes to etcd after each edit with the intended
   /// ones.
   @Test(.enabled(if: Self.hasShell, "no /bin/bash here"), arguments: examples)
-  func theMendedTextIsWhatTheShellReads(example: Example) throws {
+  func `the shell passes the edited arguments`(example: Example) throws {
     let before = try Self.started(example.pod)
     #expect(before == ["--name=e0", "--heartbeat-interval=150", "--election-timeout=1500"])
     let set = try #require(Rendering(example.pod).result.parts.first?.flagSets.first)

@@ -33,7 +33,7 @@ import Testing
       }
   }
 
-  @Test(arguments: refused.map { [$0, $1] }) func `what systemd leaves out is said`(
+  @Test(arguments: refused.map { [$0, $1] }) func `lines that systemd ignores are reported`(
     _ change: [String]
   ) throws {
     let text = Self.unit.replacing(change[0], with: change[1], maxReplacements: 1)
@@ -50,7 +50,7 @@ import Testing
     #expect(!answer.accepts, "\(answer.output)")
   }
 
-  @Test func `a right unit has no problem`() throws {
+  @Test func `a valid unit has no problems`() throws {
     #expect(!Self.isSaid(Self.unit))
   }
 

@@ -2,7 +2,7 @@ import Testing
 
 @Suite struct ComponentConfigReadingTests {
   @Test(arguments: ComponentConfigReadingTests.cases)
-  func factsStandWhereTheyAreWritten(_ example: ReadingCase) {
+  func `facts are read with their source locations`(_ example: ReadingCase) {
     let lines = Rendering(example.input).lines
     for line in example.expected { #expect(lines.contains(line), "\(lines)") }
     for prefix in example.forbidden {
@@ -12,7 +12,7 @@ import Testing
 
   static let cases = [
     ReadingCase(
-      title: "a scheduler's",
+      title: "a scheduler config",
       input: """
         kind: KubeSchedulerConfiguration
         apiVersion: kubescheduler.config.k8s.io/v1
@@ -35,7 +35,7 @@ import Testing
         "flag kube-scheduler leader-elect-retry",
       ]),
     ReadingCase(
-      title: "a scheduler's, with a field in another case, in JSON",
+      title: "a JSON scheduler config with a field in the wrong case",
       input: """
         {"apiVersion": "kubescheduler.config.k8s.io/v1",
          "kind": "KubeSchedulerConfiguration",
@@ -47,7 +47,7 @@ import Testing
           + "rejects the file; did you mean `leaderElection`?",
       ]),
     ReadingCase(
-      title: "the controller manager's, which no program reads: it has no --config",
+      title: "a controller manager config, which is unused because there is no --config flag",
       input: """
         apiVersion: kubecontrollermanager.config.k8s.io/v1alpha1
         kind: KubeControllerManagerConfiguration
@@ -55,7 +55,7 @@ import Testing
         """,
       expected: [], forbidden: ["part", "problem"]),
     ReadingCase(
-      title: "a second scheduler's, which is not the cluster's",
+      title: "a secondary scheduler's config",
       input: """
         apiVersion: kubescheduler.config.k8s.io/v1
         kind: KubeSchedulerConfiguration
@@ -64,7 +64,7 @@ import Testing
         """,
       expected: [], forbidden: ["flag", "problem"]),
     ReadingCase(
-      title: "a section of the wrong kind",
+      title: "a section of the wrong type",
       input: "apiVersion: kubescheduler.config.k8s.io/v1\nkind: KubeSchedulerConfiguration\n"
         + "leaderElection: true\n",
       expected: ["problem 3:17 \"true\": leaderElection must be a mapping, not `true`"]),

@@ -4,7 +4,7 @@ import Testing
 /// addresses changed.
 @Suite struct EtcdMembersReadingTests {
   @Test(arguments: EtcdMembersReadingTests.cases)
-  func factsStandWhereTheyAreWritten(_ example: ReadingCase) {
+  func `facts are read with their source locations`(_ example: ReadingCase) {
     let lines = Rendering(example.input, path: "members.txt").lines
     for line in example.expected { #expect(lines.contains(line), "\(lines)") }
     for prefix in example.forbidden {
@@ -31,7 +31,7 @@ import Testing
         #"members stated 1:111 "http://10.2.0.4:2380""#,
       ], forbidden: ["problem"]),
     ReadingCase(
-      title: "who is healthy",
+      title: "endpoint health",
       input: """
         https://10.0.0.1:2379 is healthy: successfully committed proposal: took = 9.5ms
         https://10.0.0.3:2379 is unhealthy: failed to commit proposal: context deadline exceeded
@@ -42,7 +42,7 @@ import Testing
         #"member - https://10.0.0.3:2379 | 2:1 "https://10.0.0.3:2379""#,
       ], forbidden: ["problem", "members stated"]),
     ReadingCase(
-      title: "the members of Talos, from two nodes",
+      title: "Talos members from two nodes",
       input: """
         NODE       ID                 HOSTNAME   PEER URLS               CLIENT URLS             LEARNER
         10.0.0.1   9e2a2f1a3b4c5d6e   cp-1       https://10.0.0.1:2380   https://10.0.0.1:2379   false
@@ -55,14 +55,14 @@ import Testing
         #"state learner, number 8e2a2f1a3b4c5d6e 3:31 "cp-2""#,
       ], forbidden: ["problem"]),
     ReadingCase(
-      title: "the members of k0s",
+      title: "k0s members",
       input: #"{"members":{"c1":"https://10.0.0.1:2380","c2":"https://10.0.0.2:2380"}}"#,
       expected: [
         #"member c1 | https://10.0.0.1:2380 1:14 "c1""#,
         #"member c2 | https://10.0.0.2:2380 1:43 "c2""#,
       ], forbidden: ["problem"]),
     ReadingCase(
-      title: "numbers as texts and rounded ones",
+      title: "IDs as strings and as rounded numbers",
       input: #"""
         {"members": [
           {"ID": "11417610130673999598", "name": "m2", "peerURLs": ["http://10.2.0.2:2380"]},
@@ -72,7 +72,7 @@ import Testing
         #"state number 9e737febb6b99eee 2:43 "m2""#, #"state number 1.1417610130674e+19 3:40 "m3""#,
       ], forbidden: ["problem"]),
     ReadingCase(
-      title: "member list for people",
+      title: "member list in the simple format",
       input: """
         $ etcdctl member list
         4ed6af12381808c4, unstarted, , http://10.2.0.4:2380, , true
@@ -102,7 +102,7 @@ import Testing
         #"members stated 4:3 "4ed6af12381808c4""#,
       ], forbidden: ["problem"]),
     ReadingCase(
-      title: "statuses are not all of them; three members on one address",
+      title: "endpoint status is not a complete member list; three members on one address",
       input: #"""
         [{"Endpoint":"127.0.0.1:2379","Status":{"header":{"member_id":9372538179322589801},
           "version":"3.5.9","leader":18249187646912138824,"raftTerm":2}},
@@ -114,7 +114,7 @@ import Testing
         #"state learner, number 91bc3c398fb3c146 3:15 "127.0.0.1:22379""#,
       ], forbidden: ["problem", "members stated"]),
     ReadingCase(
-      title: "statuses for people, before and after 3.6",
+      title: "endpoint status in the simple format, before and after 3.6",
       input: """
         http://10.2.0.1:2379, 69b38ac7138de88d, 3.4.23, 20 kB, false, true, 2, 9, 9, \n\
         http://10.2.0.2:2379, 9e737febb6b99eee, 3.6.0, 3.6.0, 20 kB, 16 kB, 20%, 0 B, true, \
@@ -125,14 +125,14 @@ import Testing
         #"state number 9e737febb6b99eee 2:1 "http://10.2.0.2:2379""#,
       ], forbidden: ["problem", "members stated"]),
     ReadingCase(
-      title: "members of something else", input: #"{"members": [{"name": "a", "role": "x"}]}"#,
+      title: "members of an unrelated system", input: #"{"members": [{"name": "a", "role": "x"}]}"#,
       expected: [], forbidden: ["part", "problem"]),
     ReadingCase(
-      title: "a table of something else",
+      title: "an unrelated table",
       input: "+----+------+\n| ID | true |\n+----+------+\n| ab | true |\n", expected: [],
       forbidden: ["part", "problem"]),
     ReadingCase(
-      title: "a drawn table, as from etcdctl 3.7 on, with a warning above it",
+      title: "a box-drawn table from etcdctl 3.7 or later, preceded by a warning",
       input: #"""
         {"level":"warn","msg":"unrecognized environment variable","environment-variable":"ETCDCTL_API=3"}
         ┌──────────────────┬───────────┬──────┬──────────────────────┬──────────────────────┬───────┐
@@ -147,7 +147,7 @@ import Testing
         #"member m3 http://10.2.0.3:2379 | http://10.2.0.3:2380 6:36 "m3""#,
       ], forbidden: ["problem"]),
     ReadingCase(
-      title: "a member list as fields",
+      title: "member list in the fields format",
       input: #"""
         "ClusterID" : 17495100640981928781
         "MemberID" : 11417610130673999598
@@ -171,7 +171,7 @@ import Testing
         #"members stated 7:14 "http://10.2.0.4:2380""#,
       ], forbidden: ["problem"]),
     ReadingCase(
-      title: "statuses as fields",
+      title: "endpoint status in the fields format",
       input: #"""
         "ClusterID" : 17495100640981928781
         "MemberID" : 11417610130673999598

@@ -2,7 +2,7 @@ import Testing
 
 @Suite struct NodeDumpReadingTests {
   @Test(arguments: NodeDumpReadingTests.cases)
-  func factsStandWhereTheyAreWritten(_ example: ReadingCase) {
+  func `facts are read with their source locations`(_ example: ReadingCase) {
     let lines = Rendering(example.input).lines
     for line in example.expected { #expect(lines.contains(line), "\(lines)") }
     for prefix in example.forbidden {
@@ -12,7 +12,7 @@ import Testing
 
   static let cases = [
     ReadingCase(
-      title: "a list of anything: roles by label of any age and by taint, zones by either label",
+      title: "a generic List with roles from old and new labels and taints, and both zone labels",
       input: """
         apiVersion: v1
         kind: List
@@ -53,7 +53,7 @@ import Testing
         #"workers 1 7:11 "cp-1""#,
       ], forbidden: ["problem", "node worker-1", "topology", "members stated", "gap"]),
     ReadingCase(
-      title: "roles of etcd, items without kind",
+      title: "etcd roles, and items without a kind",
       input: """
         {"kind": "NodeList", "apiVersion": "v1", "items": [
           {"metadata": {"name": "s1", "labels": {"node-role.kubernetes.io/etcd": "true",
@@ -67,7 +67,7 @@ import Testing
         #"topology stacked 2:26 "s1""#,
       ], forbidden: ["problem", "node s3"]),
     ReadingCase(
-      title: "one node without kind is not all of them",
+      title: "a single node without a kind is not a complete list",
       input: """
         {"metadata": {"name": "m0", "labels": {"node-role.kubernetes.io/master": ""}},
          "spec": {}, "status": {"nodeInfo": {}, "addresses": [
@@ -75,7 +75,7 @@ import Testing
         """,
       expected: [#"node m0 10.2.0.1 1:24 "m0""#], forbidden: ["problem", "nodes stated"]),
     ReadingCase(
-      title: "a managed control plane is not seen",
+      title: "a managed control plane is not visible",
       input: """
         apiVersion: v1
         kind: NodeList
@@ -88,14 +88,14 @@ import Testing
       expected: [#"gap control-plane 5:11 "ip-10-2-0-9.eu-west-1.compute.internal""#],
       forbidden: ["problem", "node ", "nodes stated", "workers"]),
     ReadingCase(
-      title: "pods are no nodes",
+      title: "pods are not nodes",
       input: """
         {"kind": "PodList", "apiVersion": "v1", "items": [
           {"metadata": {"name": "p"}, "status": {"addresses": []}}]}
         """,
       expected: [], forbidden: ["part", "problem"]),
     ReadingCase(
-      title: "cut off",
+      title: "truncated input",
       input: """
         {"kind": "NodeList", "apiVersion": "v1", "items": [
           {"metadata": {"name": "m0", "labels": {"node-role.kubernetes.io/master": ""}},

@@ -9,7 +9,7 @@ import Testing
     try #require(Rendering(text, path: "paste.txt").result.parts.first)
   }
 
-  @Test func `nodes without headings may not be all`() throws {
+  @Test func `a node table without a header may be incomplete`() throws {
     let nodes = """
       cp1   Ready      control-plane   90d   v1.31.2
       cp2   NotReady   control-plane   90d   v1.31.2
@@ -25,7 +25,7 @@ import Testing
   }
 
   @Test(arguments: ["", "kube-system   "])
-  func `pods that grep has picked`(_ namespace: String) throws {
+  func `pod rows filtered by grep are read`(_ namespace: String) throws {
     let part = try part(
       """
       $ kubectl get pods -n kube-system | grep -E 'etcd|apiserver'
@@ -39,7 +39,7 @@ import Testing
     #expect(part.stated.outages?.count == 1)
   }
 
-  @Test func `the API servers behind the Service kubernetes`() throws {
+  @Test func `the endpoints of the kubernetes Service are API servers`() throws {
     let part = try part(
       """
       NAME         ENDPOINTS                                               AGE
@@ -49,7 +49,7 @@ import Testing
     #expect(part.stated.serving.map(\.value) == ["10.0.0.1", "10.0.0.2", "10.0.0.3", ""])
   }
 
-  @Test func `the machines of Talos, from two nodes`() throws {
+  @Test func `Talos machines from two nodes are read`() throws {
     let part = try part(
       """
       NODE       NAMESPACE   TYPE     ID     VERSION   HOSTNAME   MACHINE TYPE   OS               ADDRESSES
@@ -62,7 +62,7 @@ import Testing
   }
 
   /// Text copied from a web page has no-break spaces, and terminal output has color codes.
-  @Test func `no-break spaces and colours part cells`() throws {
+  @Test func `no-break spaces and color codes separate cells`() throws {
     let table = """
       NAME   STATUS     ROLES           AGE   VERSION
       cp1    Ready      control-plane   90d   v1.31.2

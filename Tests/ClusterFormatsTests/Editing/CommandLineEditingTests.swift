@@ -17,7 +17,7 @@ import Testing
   }
 
   @Test(arguments: CommandLineEditingTests.examples)
-  func onlyTheCommandChanges(_ example: Example) {
+  func `only the command changes`(_ example: Example) {
     let file = SourceFile(id: FileID(0), path: "etcd.service", text: example.before)
     let set = Self.flagSet(of: example.before)
     let edits =
@@ -70,21 +70,21 @@ import Testing
       title: "added before a redirection", name: "c", value: "3",
       before: "  etcd \\\n  --a=1 >>log 2>&1\n", after: "  etcd \\\n  --a=1 --c=3 >>log 2>&1\n"),
     Example(
-      title: "a line taken", name: "a", value: nil,
+      title: "a line removed", name: "a", value: nil,
       before: "ExecStart=/bin/etcd \\\n  --a=1 \\\n  --b=2\nRestart=no\n",
       after: "ExecStart=/bin/etcd \\\n  --b=2\nRestart=no\n"),
     Example(
-      title: "the last line taken, with the backslash before it", name: "b", value: nil,
+      title: "the last line removed, with the preceding backslash", name: "b", value: nil,
       before: "ExecStart=/bin/etcd \\\n  --a=1 \\\n  --b=2\nRestart=no\n",
       after: "ExecStart=/bin/etcd \\\n  --a=1\nRestart=no\n"),
     Example(
-      title: "a word taken from a single line", name: "a", value: nil,
+      title: "a word removed from a single line", name: "a", value: nil,
       before: "ExecStart=/bin/etcd --a=1 --b=2\n", after: "ExecStart=/bin/etcd --b=2\n"),
     Example(
       title: "a value that a unit would expand", name: "a", value: "50%x",
       before: "ExecStart=/bin/etcd --a=1\n", after: nil),
     Example(
-      title: "a doubled backslash, in the same hand", name: "c", value: "3",
+      title: "a doubled backslash is matched", name: "c", value: "3",
       before: "ExecStart=/bin/etcd \\\\\n  --a=1 \\\\\n",
       after: "ExecStart=/bin/etcd \\\\\n  --a=1 \\\\\n  --c=3 \\\\\n"),
   ]

@@ -11,7 +11,7 @@ import Testing
     + K3sReadingTests.cases + TalosReadingTests.cases + OpenShiftReadingTests.cases).map(\.input)
 
   @Test(arguments: inputs)
-  func anEditIsReadBackAndChangesNoOtherFlag(_ input: String) {
+  func `an edit is read back and changes no other flag`(_ input: String) {
     let read = Rendering(input)
     for (place, set) in Self.written(read).enumerated() {
       for name in Set(set.flags.map(\.name) + ["x-new"]) {
@@ -53,7 +53,7 @@ import Testing
   }
 
   @Test(arguments: inputs)
-  func aFileCutShortIsReadWithoutACrash(_ input: String) {
+  func `a truncated file does not crash`(_ input: String) {
     let bytes = Array(input.utf8)
     for length in 0...bytes.count {
       let file = SourceFile(id: FileID(0), path: "cut", bytes: Array(bytes[..<length]))

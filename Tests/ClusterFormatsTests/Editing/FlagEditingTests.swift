@@ -18,7 +18,7 @@ struct EditingCase: CustomTestStringConvertible, Sendable {
 
 @Suite struct FlagEditingTests {
   @Test(arguments: editingCases)
-  func theDocumentSaysWhatWasAsked(_ example: EditingCase) throws {
+  func `the edited document has the requested value`(_ example: EditingCase) throws {
     let read = Rendering(example.before)
     let set = try #require(Self.set(read, example.component))
     let edits = try #require(
@@ -31,7 +31,7 @@ struct EditingCase: CustomTestStringConvertible, Sendable {
     #expect(Self.set(again, example.component)?.flag(example.name)?.text == example.value)
   }
 
-  @Test func whatTheDocumentDoesNotStateIsNotWritten() throws {
+  @Test func `flags that the document does not specify are not edited`() throws {
     let read = Rendering(
       kubeadm("v1beta3", "etcd: {external: {endpoints: [\"https://a:2379\"], caFile: /a}}\n"))
     let set = try #require(read.result.parts.first?.flagSets.first)
@@ -78,7 +78,7 @@ private let editingCases = [
     before: kubeadm("v1beta3", "scheduler:\n  extraArgs:\n    leader-elect: 'false' # hm\n"),
     after: kubeadm("v1beta3", "scheduler:\n  extraArgs:\n    leader-elect: 'true' # hm\n")),
   EditingCase(
-    title: "mapping, add a text that looks like a number", component: .apiServer,
+    title: "mapping, add a string that looks like a number", component: .apiServer,
     name: "goaway-chance", value: "0.001",
     before: kubeadm("v1beta3", "apiServer:\n  extraArgs:\n    v: \"2\"  # loud\ndns: {}\n"),
     after: kubeadm(
@@ -92,12 +92,12 @@ private let editingCases = [
       "v1beta2",
       "scheduler: {extraArgs: {leader-elect: \"true\", leader-elect-lease-duration: 15s}}\n")),
   EditingCase(
-    title: "mapping, take one of two", component: .scheduler, name: "leader-elect", value: nil,
+    title: "mapping, remove one of two", component: .scheduler, name: "leader-elect", value: nil,
     before: kubeadm(
       "v1beta2", "scheduler:\n  extraArgs:\n    leader-elect: \"false\"\n    v: \"2\"\n"),
     after: kubeadm("v1beta2", "scheduler:\n  extraArgs:\n    v: \"2\"\n")),
   EditingCase(
-    title: "mapping, take the only one", component: .scheduler, name: "leader-elect", value: nil,
+    title: "mapping, remove the only one", component: .scheduler, name: "leader-elect", value: nil,
     before: kubeadm("v1beta2", "scheduler:\n  extraArgs:\n    leader-elect: \"false\"\nx: 1\n"),
     after: kubeadm("v1beta2", "scheduler:\n  extraArgs: {}\nx: 1\n")),
   EditingCase(
@@ -117,7 +117,7 @@ private let editingCases = [
       "v1beta4",
       "apiServer:\n  extraArgs:\n  - name: a-b\n    value: c\n  - name: v\n    value: \"2\"\n")),
   EditingCase(
-    title: "list of name and value, take", component: .apiServer, name: "a-b", value: nil,
+    title: "list of name and value, remove", component: .apiServer, name: "a-b", value: nil,
     before: kubeadm(
       "v1beta4",
       "apiServer:\n  extraArgs:\n  - name: a-b\n    value: c\n  - {name: v, value: \"2\"}\n"),
@@ -147,11 +147,11 @@ private let editingCases = [
     before: pod("    command: [kube-apiserver, --etcd-servers=https://a:2379]\n"),
     after: pod("    command: [kube-apiserver, \"--etcd-servers=https://a:2379,https://b:2379\"]\n")),
   EditingCase(
-    title: "argument taken from brackets", component: .apiServer, name: "x", value: nil,
+    title: "argument removed from brackets", component: .apiServer, name: "x", value: nil,
     before: pod("    command: [kube-apiserver, --x=1, --y=2]\n"),
     after: pod("    command: [kube-apiserver, --y=2]\n")),
   EditingCase(
-    title: "value as an item of its own", component: .etcd, name: "heartbeat-interval",
+    title: "value as a separate item", component: .etcd, name: "heartbeat-interval",
     value: "200",
     before: pod("    command:\n    - etcd\n    - --heartbeat-interval\n    - fast\n"),
     after: pod("    command:\n    - etcd\n    - --heartbeat-interval\n    - \"200\"\n")),
@@ -160,7 +160,7 @@ private let editingCases = [
     before: pod("    command:\n    - kube-scheduler\n    - --leader-elect\n"),
     after: pod("    command:\n    - kube-scheduler\n    - --leader-elect=false\n")),
   EditingCase(
-    title: "argument and its value taken", component: .etcd, name: "name", value: nil,
+    title: "argument and its value removed", component: .etcd, name: "name", value: nil,
     before: pod("    command:\n    - etcd\n    - --name\n    - e0  # own\n    - --x=1\n"),
     after: pod("    command:\n    - etcd\n    - --x=1\n")),
   EditingCase(
@@ -171,11 +171,11 @@ private let editingCases = [
       "    command:\n    - sh\n    - -c\n    - |\n      exec etcd \\\n        --name=e0 \\\n"
         + "        --election-timeout=2000\n")),
   EditingCase(
-    title: "JSON over several lines, take the last", component: .scheduler, name: "v", value: nil,
+    title: "multiline JSON, remove the last", component: .scheduler, name: "v", value: nil,
     before: kubeadmJSON("{\n  \"a\": \"b\",\n  \"v\": \"2\"\n}"),
     after: kubeadmJSON("{\n  \"a\": \"b\"\n}")),
   EditingCase(
-    title: "JSON over several lines, add", component: .scheduler, name: "v", value: "2",
+    title: "multiline JSON, add", component: .scheduler, name: "v", value: "2",
     before: kubeadmJSON("{\n  \"a\": \"b\"\n}"),
     after: kubeadmJSON("{\n  \"a\": \"b\",\n  \"v\": \"2\"\n}")),
   EditingCase(

@@ -22,7 +22,7 @@ import Testing
     "ETCD_LISTEN_PEER_URLS=\"http://10.2.0.1:2380\"\n"
     + "ETCD_STRICT_RECONFIG_CHECK=\"false\"  \n# end\n"
 
-  @Test func variablesAreSetAddedAndRemoved() {
+  @Test func `variables are set, added and removed`() {
     #expect(
       edited(Self.variables, "etcd.env") {
         FlagEditing.set("strict-reconfig-check", to: "true", in: $0, file: $1)
@@ -47,7 +47,7 @@ import Testing
 
     """
 
-  @Test func fieldsAreSetAddedAndRemoved() {
+  @Test func `fields are set, added and removed`() {
     #expect(
       edited(Self.scheduler, "s.yaml") {
         FlagEditing.set("leader-elect", to: "true", in: $0, file: $1)
@@ -67,7 +67,7 @@ import Testing
         == nil, "the file has no such field")
   }
 
-  @Test func etcdsConfigurationIsWrittenAtItsTop() {
+  @Test func `etcd config fields are written at the top level`() {
     let text = "name: e1\ninitial-cluster-state: new\npeer-transport-security:\n  auto-tls: true\n"
     #expect(
       edited(text, "etcd.yml") { FlagEditing.set("election-timeout", to: "1000", in: $0, file: $1) }

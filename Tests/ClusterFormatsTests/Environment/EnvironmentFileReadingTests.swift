@@ -2,7 +2,7 @@ import Testing
 
 @Suite struct EnvironmentFileReadingTests {
   @Test(arguments: EnvironmentFileReadingTests.cases)
-  func factsStandWhereTheyAreWritten(_ example: ReadingCase) {
+  func `facts are read with their source locations`(_ example: ReadingCase) {
     let lines = Rendering(example.input, path: "etcd.conf").lines
     for line in example.expected { #expect(lines.contains(line), "\(lines)") }
     for prefix in example.forbidden {
@@ -12,7 +12,7 @@ import Testing
 
   static let cases = [
     ReadingCase(
-      title: "etcd's variables, comments apart",
+      title: "etcd variables, ignoring comments",
       input: """
         # [member]
         ETCD_NAME=e1  \n\
@@ -38,7 +38,7 @@ import Testing
         "flag etcd api",
       ]),
     ReadingCase(
-      title: "flags in variables, as the RPM packages have them",
+      title: "flags in variables, as in the RPM packages",
       input: """
         KUBE_LOGTOSTDERR="--logtostderr=true"
         #KUBE_ETCD_SERVERS="--etcd-servers=http://10.9.9.9:2379"

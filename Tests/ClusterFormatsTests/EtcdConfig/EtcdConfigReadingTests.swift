@@ -2,7 +2,7 @@ import Testing
 
 @Suite struct EtcdConfigReadingTests {
   @Test(arguments: EtcdConfigReadingTests.cases)
-  func factsStandWhereTheyAreWritten(_ example: ReadingCase) {
+  func `facts are read with their source locations`(_ example: ReadingCase) {
     let lines = Rendering(example.input).lines
     for line in example.expected { #expect(lines.contains(line), "\(lines)") }
     for prefix in example.forbidden {
@@ -13,7 +13,7 @@ import Testing
   /// Each case was confirmed with etcd 3.4.
   static let cases = [
     ReadingCase(
-      title: "one member of three, with a comma at the end",
+      title: "one member of three, with a trailing comma",
       input: """
         # a comment
         name: 'e1'
@@ -42,7 +42,7 @@ import Testing
         #"members stated 6:18 "e1=https://10.2.0.1:2380,e2=https://10.2.0.2:2380,""#,
       ], forbidden: ["problem", "incomplete", "flag etcd data-dir", "flag etcd log-outputs", "gap"]),
     ReadingCase(
-      title: "JSON, as etcd reads it too",
+      title: "JSON, which etcd also accepts",
       input: """
         {"name": "e1", "initial-cluster": "e1=http://10.2.0.1:2380",
          "election-timeout": 2000, "force-new-cluster": false}
@@ -52,7 +52,7 @@ import Testing
         #"flag etcd force-new-cluster=false 2:49 "false""#,
       ], forbidden: ["problem", "members stated"]),
     ReadingCase(
-      title: "numbers and truths in quotes, and a list, are refused",
+      title: "quoted numbers, quoted Booleans and a list are rejected",
       input: """
         heartbeat-interval: "200"
         strict-reconfig-check: 'false'
@@ -68,23 +68,24 @@ import Testing
           + "list",
       ]),
     ReadingCase(
-      title: "a placeholder is no value",
+      title: "a placeholder is not a value",
       input: "name: e1\ninitial-cluster: ${CLUSTER}\nlisten-peer-urls: http://10.2.0.1:2380\n",
       expected: ["flag etcd initial-cluster=? 2:18 \"${CLUSTER}\"", "mark 2:18 \"${CLUSTER}\""],
       forbidden: ["problem", "members stated"]),
     ReadingCase(
-      title: "cut off in a quote",
+      title: "truncated inside a quoted string",
       input: "name: e1\ninitial-cluster-state: 'new\nheartbeat-interval: 100\n",
       expected: [
         #"flag etcd name=e1 1:7 "e1""#,
         #"problem 4:1 "": unexpected end of input in a quoted string"#,
       ], forbidden: ["flag etcd initial-cluster-state"]),
     ReadingCase(
-      title: "values of a chart are not etcd's",
+      title: "Helm chart values are not an etcd config",
       input: "name: etcd\nreplicas: 3\ninitial-cluster-state: new\napiVersion: v2\n",
       expected: [], forbidden: ["part", "problem"]),
     ReadingCase(
-      title: "one key tells nothing", input: "initial-cluster-token: x\nimage: y\n", expected: [],
+      title: "one key is not enough for detection", input: "initial-cluster-token: x\nimage: y\n",
+      expected: [],
       forbidden: ["part", "problem"]),
   ]
 }

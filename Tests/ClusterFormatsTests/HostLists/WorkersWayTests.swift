@@ -3,7 +3,7 @@ import Testing
 /// Tests the API endpoints that installers configure for kubelets and clients.
 @Suite struct WorkersWayTests {
   @Test(arguments: WorkersWayTests.cases)
-  func factsStandWhereTheyAreWritten(_ example: ReadingCase) {
+  func `facts are read with their source locations`(_ example: ReadingCase) {
     let lines = Rendering(example.input).lines
     for line in example.expected { #expect(lines.contains(line), "\(lines)") }
     for prefix in example.forbidden {
@@ -13,7 +13,8 @@ import Testing
 
   static let cases = [
     ReadingCase(
-      title: "k0sctl: a host to be reset is none, and workers hang on the first that stays",
+      title:
+        "k0sctl: a host marked for reset is skipped, and workers depend on the first remaining one",
       input: """
         apiVersion: k0sctl.k0sproject.io/v1beta1
         kind: Cluster
@@ -29,7 +30,7 @@ import Testing
         #"node c 10.0.0.3 7:34 "c""#,
       ], forbidden: ["problem", "node a", "balancer"]),
     ReadingCase(
-      title: "k0sctl: a balancer on each worker",
+      title: "k0sctl: a load balancer on each worker",
       input: """
         apiVersion: k0sctl.k0sproject.io/v1beta1
         kind: Cluster
@@ -44,7 +45,7 @@ import Testing
         #"balancer node-local node-local - 8:35 "nodeLocalLoadBalancing""#
       ], forbidden: ["problem", "endpoint", "gap"]),
     ReadingCase(
-      title: "k0sctl: clients have a virtual address, workers the controller by which they joined",
+      title: "k0sctl: clients use a VIP, and workers use the controller that they joined",
       input: """
         apiVersion: k0sctl.k0sproject.io/v1beta1
         kind: Cluster
@@ -61,7 +62,7 @@ import Testing
         #"endpoint 10.0.0.9:6443 8:139 "10.0.0.9/24""#,
       ], forbidden: ["problem"]),
     ReadingCase(
-      title: "KubeKey 4: every hosts file leads to the first master",
+      title: "KubeKey 4: every hosts file points to the first control-plane node",
       input: """
         apiVersion: kubekey.kubesphere.io/v1
         kind: Config
@@ -88,7 +89,7 @@ import Testing
         #"workers 1 13:5 "kube_control_plane""#,
       ], forbidden: ["problem", "etcd host", "members stated"]),
     ReadingCase(
-      title: "KubeKey 4: haproxy on each worker",
+      title: "KubeKey 4: HAProxy on each worker",
       input: """
         apiVersion: kubekey.kubesphere.io/v1
         kind: Config
@@ -111,7 +112,7 @@ import Testing
         #"balancer haproxy node-local - 5:39 "control_plane_endpoint""#
       ], forbidden: ["problem", "kubelets go by"]),
     ReadingCase(
-      title: "KubeKey 4: kube-vip on each master",
+      title: "KubeKey 4: kube-vip on each control-plane node",
       input: """
         apiVersion: kubekey.kubesphere.io/v1
         kind: Config
@@ -135,7 +136,7 @@ import Testing
         #"endpoint 10.1.0.9:6443 5:100 "10.1.0.9""#,
       ], forbidden: ["problem", "kubelets go by"]),
     ReadingCase(
-      title: "KubeOne: machines that it makes itself, from 1.13 on",
+      title: "KubeOne: machines that it provisions, from 1.13 on",
       input: """
         apiVersion: kubeone.k8c.io/v1beta3
         kind: KubeOneCluster

@@ -15,7 +15,7 @@ import Testing
 
   static let count = ProcessInfo.processInfo.environment["HAPLAN_LONG_TESTS"] == "1" ? 1500 : 80
 
-  @Test func inventoriesAreReadAsAnsibleReadsThem() throws {
+  @Test func `inventories are read as Ansible reads them`() throws {
     let folder = FileManager.default.temporaryDirectory
       .appendingPathComponent("haplan-ansible-\(UUID().uuidString)")
     defer { try? FileManager.default.removeItem(at: folder) }

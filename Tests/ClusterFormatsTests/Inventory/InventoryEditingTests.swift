@@ -30,7 +30,7 @@ import Testing
 
   private static let hosts = "[kube_control_plane]\nm1\n[etcd]\nm1\n"
 
-  @Test func valuesStayInTheirQuotes() throws {
+  @Test func `values keep their quotes`() throws {
     let result = try setting(
       "election-timeout", "2500", .etcd, beside: "election-timeout", in: "group_vars/etcd.yml",
       of: [
@@ -40,7 +40,7 @@ import Testing
     #expect(result == "# slow\netcd_election_timeout: '2500'   # ms\n")
   }
 
-  @Test func aFurtherVariableStandsBelowTheLast() throws {
+  @Test func `a new variable is added after the last one`() throws {
     let result = try setting(
       "leader-elect-lease-duration", "30s", .controllerManager,
       beside: "leader-elect-renew-deadline", in: "group_vars/all/k8s.yml",
@@ -58,7 +58,7 @@ import Testing
         """)
   }
 
-  @Test func sectionsOfVariables() throws {
+  @Test func `vars sections are edited`() throws {
     let hosts = Self.hosts + "[etcd:vars]\r\n  etcd_election_timeout = 1000\r\n"
     let result = try setting(
       "heartbeat-interval", "100", .etcd, beside: "election-timeout", in: "hosts.ini",
@@ -72,7 +72,7 @@ import Testing
     #expect(inPlace == Self.hosts + "[etcd:vars]\r\n  etcd_election_timeout = 2000\r\n")
   }
 
-  @Test func whatNoVariableCarriesIsLeft() throws {
+  @Test func `a flag without a variable is not edited`() throws {
     let hosts = "[kube_control_plane]\nm1 etcd_election_timeout=1000\n[etcd]\nm1\n"
     for name in ["heartbeat-interval", "quota-backend-bytes"] {
       let result = try setting(
@@ -81,7 +81,7 @@ import Testing
     }
   }
 
-  @Test func argumentsThatAreHandedOn() throws {
+  @Test func `pass-through arguments are edited`() throws {
     let result = try setting(
       "leader-elect-lease-duration", "15s", .scheduler, beside: "leader-elect-renew-deadline",
       in: "group_vars/all.yml",

@@ -2,7 +2,7 @@ import Testing
 
 @Suite struct InventoryReadingTests {
   @Test(arguments: InventoryReadingTests.cases)
-  func factsStandWhereTheyAreWritten(_ example: ReadingCase) {
+  func `facts are read with their source locations`(_ example: ReadingCase) {
     let lines = Rendering(example.input, path: "inventory/hosts.ini").lines
     for line in example.expected { #expect(lines.contains(line), "\(lines)") }
     for prefix in example.forbidden {
@@ -12,7 +12,7 @@ import Testing
 
   static let cases = [
     ReadingCase(
-      title: "three and three, members on the masters",
+      title: "three control-plane nodes with stacked etcd",
       input: """
         ; one machine a line
         [all]
@@ -40,7 +40,7 @@ import Testing
         #"balancer node-local node-local - 7:2 "kube_control_plane""#,
       ], forbidden: ["problem", "gap", "mark", "etcd host", "endpoint", "set"]),
     ReadingCase(
-      title: "names of kubespray's first years, members elsewhere, ranges",
+      title: "legacy Kubespray group names, external etcd, ranges",
       input: """
         m[1:3].lan:2222 ansible_user=root
         [kube-master]
@@ -57,7 +57,7 @@ import Testing
         #"workers 1 6:2 "kube-node""#,
       ], forbidden: ["problem", "node m3"]),
     ReadingCase(
-      title: "kubeasz calls hosts by their addresses",
+      title: "kubeasz names hosts by address",
       input: """
         [etcd]
         192.168.4.1
@@ -76,13 +76,13 @@ import Testing
         #"member 192.168.4.9 | 4:1 "192.168.4.9""#,
       ], forbidden: ["problem", "balancer", "set"]),
     ReadingCase(
-      title: "groups that are there and empty say nothing",
+      title: "empty groups provide no facts",
       input: "[kube_control_plane]\r\n# node1\r\n\r\n[etcd]\r\n[kube_node]\r\n",
       expected: [
         #"gap count 1:2 "kube_control_plane""#, #"gap members 4:2 "etcd""#,
       ], forbidden: ["problem", "node ", "nodes stated", "member", "topology"]),
     ReadingCase(
-      title: "what still has to be filled in is no host",
+      title: "a placeholder is not a host",
       input: """
         [kube_control_plane]
         a ansible_host=<first_address>
@@ -96,21 +96,21 @@ import Testing
         #"mark 2:16 "<first_address>""#, #"node a - 2:1 "a""#, #"node b - 3:1 "b""#,
       ], forbidden: ["nodes stated", "node {{", "topology"]),
     ReadingCase(
-      title: "without the group, members are on the masters",
+      title: "etcd is stacked if there is no etcd group",
       input: "[kube_control_plane]\na\nb\nc\n",
       expected: [
         #"topology stacked 1:2 "kube_control_plane""#,
         #"members stated 1:2 "kube_control_plane""#, #"member etcd2 | 3:1 "b""#,
       ], forbidden: ["problem", "gap"]),
     ReadingCase(
-      title: "control flow is a template's",
+      title: "control flow marks a template",
       input: "[kube_control_plane]\n%{ for n in names ~}\n${n}\n%{ endfor ~}\n[etcd]\n",
       expected: [#"template 2:1 "%{ for n in names ~}""#], forbidden: ["problem"]),
     ReadingCase(
-      title: "groups of another trade are not ours",
+      title: "unrelated groups are ignored",
       input: "[masters]\nspark1\n[workers]\nspark2\n", expected: [], forbidden: ["part", "problem"]),
     ReadingCase(
-      title: "groups of a hand-made playbook",
+      title: "groups of a custom playbook",
       input: "[masters]\na ansible_host=10.0.0.1\n[etcd]\nb\nc\nd\n[workers]\nw[1:4]\n",
       expected: [
         #"node a 10.0.0.1 2:1 "a""#, #"topology external 3:2 "etcd""#, #"member b | 4:1 "b""#,
@@ -135,7 +135,9 @@ import Testing
   ]
 
   @Test(arguments: refused)
-  func whatAnsibleRefusesIsAProblem(_ item: (title: String, text: String, message: String)) {
+  func `an inventory that Ansible rejects is reported`(
+    _ item: (title: String, text: String, message: String)
+  ) {
     let lines = Rendering("[kube_control_plane]\nm1\n\(item.text)\n", path: "hosts").lines
     let problems = lines.filter { $0.hasPrefix("problem") }
     #expect(problems.count == 1, "\(lines)")

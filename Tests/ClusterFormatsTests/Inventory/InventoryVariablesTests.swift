@@ -31,7 +31,7 @@ import Testing
     Rendering(Self.hosts, path: "inv/hosts.yaml", beside: files).lines
   }
 
-  @Test func yamlInventories() {
+  @Test func `YAML inventories are read`() {
     let lines = lines([:])
     for line in [
       #"node one 10.2.0.1 10:9 "one""#, #"node two 10.1.0.2 11:9 "two""#,
@@ -44,7 +44,7 @@ import Testing
     #expect(!lines.contains { $0.hasPrefix("problem") || $0.hasPrefix("set") }, "\(lines)")
   }
 
-  @Test func groupVariablesLieOverOneAnother() {
+  @Test func `group variables override one another`() {
     let lines = lines([
       "inv/group_vars/all/all.yml": """
       loadbalancer_apiserver: {address: 10.2.0.100, port: 8443}
@@ -73,7 +73,7 @@ import Testing
     #expect(!lines.contains { $0.hasPrefix("problem") || $0.hasPrefix("balancer") }, "\(lines)")
   }
 
-  @Test func argumentsAreHandedOn() {
+  @Test func `arguments are passed through`() {
     let lines = lines([
       "inv/group_vars/kube_control_plane.yml": """
       kube_kubeadm_controller_extra_args:
@@ -96,7 +96,7 @@ import Testing
     #expect(!lines.contains { $0.hasPrefix("mark") }, "\(lines)")
   }
 
-  @Test func whoRunsEtcd() {
+  @Test func `the etcd deployment type is read`() {
     let lines = lines(["inv/group_vars/all.yml": "etcd_deployment_type: kubeadm\n"])
     let place = #"inv/group_vars/all.yml:1:23 "kubeadm""#
     #expect(lines.contains("topology stacked \(place)"), "\(lines)")
@@ -105,7 +105,7 @@ import Testing
     #expect(!lines.contains { $0.hasPrefix("members stated") }, "\(lines)")
   }
 
-  @Test func virtualAddressOfKubeVIP() {
+  @Test func `the kube-vip address is read`() {
     let lines = lines([
       "inv/group_vars/all.yml": """
       kube_vip_enabled: true
@@ -120,7 +120,7 @@ import Testing
     #expect(!lines.contains { $0.hasPrefix("balancer node-local") }, "\(lines)")
   }
 
-  @Test func filesThatCannotBeRead() {
+  @Test func `unreadable variable files`() {
     let lines = lines([
       "inv/group_vars/all/vault.yml": "$ANSIBLE_VAULT;1.1;AES256\n6162\n",
       "inv/group_vars/etcd.yml": "etcd_election_timeout: [5000\n",
@@ -131,7 +131,7 @@ import Testing
     #expect(lines.contains { $0.hasPrefix("problem inv/group_vars/etcd.yml:") }, "\(lines)")
   }
 
-  @Test func ofTheSectionsAndTheFiles() {
+  @Test func `vars sections and variable files are combined`() {
     let text = """
       [kube_control_plane]
       one

@@ -30,35 +30,35 @@ import Testing
     return String(decoding: bytes, as: UTF8.self)
   }
 
-  @Test func aValueChangesInItsPlace() throws {
+  @Test func `a value is changed in place`() throws {
     let result = try edited(.scheduler) { set, file in
       FlagEditing.set("leader-elect-lease-duration", to: "15s", in: set, file: file)
     }
     #expect(result == Self.text.replacing("=30s", with: "=15s"))
   }
 
-  @Test func aFurtherOneFollowsWithoutDashes() throws {
+  @Test func `a new argument is added without dashes`() throws {
     let result = try edited(.scheduler) { set, file in
       FlagEditing.set("leader-elect", to: "true", in: set, file: file)
     }
     #expect(result == Self.text.replacing("- v=2\n", with: "- v=2\n- leader-elect=true\n"))
   }
 
-  @Test func oneInBracketsIsAddedInBrackets() throws {
+  @Test func `an argument is added to a flow sequence`() throws {
     let result = try edited(.etcd) { set, file in
       FlagEditing.set("heartbeat-interval", to: "200", in: set, file: file)
     }
     #expect(result == Self.text.replacing("=2000]", with: "=2000, heartbeat-interval=200]"))
   }
 
-  @Test func oneIsTakenAwayWithItsLine() throws {
+  @Test func `an argument is removed with its line`() throws {
     let result = try edited(.scheduler) { set, file in
       FlagEditing.remove("v", from: set, file: file)
     }
     #expect(result == Self.text.replacing("- v=2\n", with: ""))
   }
 
-  @Test func aSingleTextTakesAValueButNoNeighbour() throws {
+  @Test func `a scalar can be changed but not extended`() throws {
     let changed = try edited(.apiServer) { set, file in
       FlagEditing.set("goaway-chance", to: "0.02", in: set, file: file)
     }

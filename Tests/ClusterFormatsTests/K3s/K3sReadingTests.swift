@@ -2,7 +2,7 @@ import Testing
 
 @Suite struct K3sReadingTests {
   @Test(arguments: K3sReadingTests.cases)
-  func factsStandWhereTheyAreWritten(_ example: ReadingCase) {
+  func `facts are read with their source locations`(_ example: ReadingCase) {
     let lines = Rendering(example.input).lines
     for line in example.expected { #expect(lines.contains(line), "\(lines)") }
     for prefix in example.forbidden {
@@ -31,7 +31,7 @@ import Testing
         #"flag etcd election-timeout=2000 7:28 "2000""#,
       ], forbidden: ["problem", "gap"]),
     ReadingCase(
-      title: "a server that joins",
+      title: "a joining server",
       input: """
         server: https://10.0.0.5:9345
         token: secret
@@ -42,7 +42,7 @@ import Testing
       expected: [#"machine 10.0.0.7 4:20 "10.0.0.7""#, "member on each node"],
       forbidden: ["problem", "set kube-scheduler"]),
     ReadingCase(
-      title: "what may be an agent's",
+      title: "a config that could be an agent's",
       input: """
         server: https://10.0.0.5:6443
         token: secret
@@ -50,7 +50,7 @@ import Testing
         """,
       expected: [], forbidden: ["part", "problem"]),
     ReadingCase(
-      title: "a database keeps the state",
+      title: "an external datastore",
       input: """
         datastore-endpoint: "mysql://user:pass@tcp(10.0.0.9:3306)/k3s"
         write-kubeconfig-mode: "0644"
@@ -60,7 +60,7 @@ import Testing
         #"gap etcd 1:22 "mysql://user:pass@tcp(10.0.0.9:3306)/k3s""#,
       ], forbidden: ["problem", "topology", "member", "set etcd"]),
     ReadingCase(
-      title: "etcd elsewhere",
+      title: "external etcd",
       input: """
         datastore-endpoint: https://10.0.0.8:2379,https://10.0.0.9:2379
         flannel-backend: none
@@ -79,7 +79,7 @@ import Testing
       ],
       forbidden: ["problem", "machine"]),
     ReadingCase(
-      title: "a list of something else",
+      title: "an unrelated list",
       input: """
         cluster-init: true
         kube-apiserver-arg: [{a: b}]

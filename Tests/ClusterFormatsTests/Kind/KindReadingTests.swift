@@ -2,7 +2,7 @@ import Testing
 
 @Suite struct KindReadingTests {
   @Test(arguments: KindReadingTests.cases)
-  func factsStandWhereTheyAreWritten(_ example: ReadingCase) {
+  func `facts are read with their source locations`(_ example: ReadingCase) {
     let lines = Rendering(example.input).lines
     for line in example.expected { #expect(lines.contains(line), "\(lines)") }
     for prefix in example.forbidden {
@@ -12,7 +12,7 @@ import Testing
 
   static let cases = [
     ReadingCase(
-      title: "three control planes behind a balancer of kind's own",
+      title: "three control-plane nodes behind kind's own load balancer",
       input: """
         kind: Cluster
         apiVersion: kind.x-k8s.io/v1alpha4
@@ -30,7 +30,7 @@ import Testing
         #"endpoint dev-external-load-balancer:6443 4:1 "nodes""#,
       ], forbidden: ["problem", "node dev-control-plane4"]),
     ReadingCase(
-      title: "nothing said is one node",
+      title: "the default is one node",
       input: """
         kind: Cluster
         apiVersion: kind.x-k8s.io/v1alpha4
@@ -38,7 +38,7 @@ import Testing
       expected: [#"node kind-control-plane - 1:7 "Cluster""#],
       forbidden: ["problem", "balancer", "endpoint", "workers"]),
     ReadingCase(
-      title: "patches of kubeadm's configuration",
+      title: "kubeadm config patches",
       input: """
         kind: Cluster
         apiVersion: kind.x-k8s.io/v1alpha4
@@ -66,7 +66,7 @@ import Testing
         #"lists http://192.168.32.1:2379 17:36 "http://192.168.32.1:2379""#,
       ], forbidden: ["problem", "member on each", "policy"]),
     ReadingCase(
-      title: "what its loader refuses",
+      title: "configs that kind rejects",
       input: """
         kind: Cluster
         apiVersion: kind.x-k8s.io/v1alpha4
@@ -83,7 +83,7 @@ import Testing
         #"problem 8:5 "role": kind does not recognize `role` here and rejects the file"#,
       ]),
     ReadingCase(
-      title: "no kind of kind's",
+      title: "an unrelated kind",
       input: """
         kind: not-valid
         apiVersion: kind.x-k8s.io/v1alpha4

@@ -40,14 +40,14 @@ import Testing
     return String(decoding: bytes, as: UTF8.self)
   }
 
-  @Test func aFlagIsSetInItsPlace() throws {
+  @Test func `a flag is set in place`() throws {
     let result = try edited(.scheduler) { set, file in
       FlagEditing.set("leader-elect-lease-duration", to: "15s", in: set, file: file)
     }
     #expect(result == Self.text.replacing("30s #", with: "15s #"))
   }
 
-  @Test func aFurtherFlagIsWrittenAsAField() throws {
+  @Test func `a new flag is written as a field`() throws {
     let result = try edited(.scheduler) { set, file in
       FlagEditing.set("leader-elect-renew-deadline", to: "20s", in: set, file: file)
     }
@@ -65,14 +65,14 @@ import Testing
     ("concurrent-rc-syncs", "concurrentRCSyncs"), ("profiling", "enableProfiling"),
     ("horizontal-pod-autoscaler-sync-period", "horizontalPodAutoscalerSyncPeriod"),
   ])
-  func flagsHaveFields(_ flag: String, _ field: String) throws {
+  func `flags map to their fields`(_ flag: String, _ field: String) throws {
     let result = try edited(.controllerManager) { set, file in
       FlagEditing.set(flag, to: "1", in: set, file: file)
     }
     #expect(result.contains("nodeMonitorPeriod: 5s\n    \(field): 1\n"), "\(result)")
   }
 
-  @Test func etcdIsSetByItsEnvironment() throws {
+  @Test func `etcd is configured through its environment`() throws {
     let result = try edited(.etcd) { set, file in
       FlagEditing.set("election-timeout", to: "2000", in: set, file: file)
     }
@@ -82,7 +82,7 @@ import Testing
       "\(result)")
   }
 
-  @Test func aFieldIsTakenAway() throws {
+  @Test func `a field is removed`() throws {
     let result = try edited(.scheduler) { set, file in
       FlagEditing.remove("leader-elect", from: set, file: file)
     }

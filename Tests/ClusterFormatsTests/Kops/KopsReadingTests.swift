@@ -2,7 +2,7 @@ import Testing
 
 @Suite struct KopsReadingTests {
   @Test(arguments: KopsReadingTests.cases)
-  func factsStandWhereTheyAreWritten(_ example: ReadingCase) {
+  func `facts are read with their source locations`(_ example: ReadingCase) {
     let lines = Rendering(example.input).lines
     for line in example.expected { #expect(lines.contains(line), "\(lines)") }
     for prefix in example.forbidden {
@@ -12,7 +12,7 @@ import Testing
 
   static let cases = [
     ReadingCase(
-      title: "a cluster and its groups",
+      title: "a cluster and its instance groups",
       input: """
         apiVersion: kops.k8s.io/v1alpha2
         kind: Cluster
@@ -53,7 +53,7 @@ import Testing
         "group InstanceGroup workers workers - 4 9 - [] ?s1",
       ], forbidden: ["problem", "member on each", "gap"]),
     ReadingCase(
-      title: "the third version, on GCE",
+      title: "v1alpha3 on GCE",
       input: """
         apiVersion: kops.k8s.io/v1alpha3
         kind: Cluster
@@ -75,7 +75,7 @@ import Testing
         "group InstanceGroup controlPlane cp - 1 1 - [zone=r1-b]",
       ], forbidden: ["problem"]),
     ReadingCase(
-      title: "groups of API servers have no etcd",
+      title: "API server instance groups have no etcd",
       input: """
         apiVersion: kops/v1alpha2
         kind: InstanceGroup
@@ -124,7 +124,7 @@ import Testing
         #"mark 13:5 "leaderElection""#,
       ], forbidden: ["problem", "flag kube-apiserver image", "flag etcd x"]),
     ReadingCase(
-      title: "what serves no API server is left out",
+      title: "etcd clusters that no API server uses are skipped",
       input: """
         apiVersion: kops.k8s.io/v1alpha2
         kind: Cluster
@@ -136,7 +136,7 @@ import Testing
       expected: [#"gap etcd cilium 6:20 "etcdMembers""#],
       forbidden: ["problem", "override", "member a", "topology"]),
     ReadingCase(
-      title: "placeholders leave facts open",
+      title: "placeholders leave facts unknown",
       input: """
         apiVersion: kops.k8s.io/v1alpha2
         kind: Cluster
@@ -167,7 +167,7 @@ import Testing
         """,
       expected: [#"template 7:1 "${members}""#], forbidden: ["problem", "members stated"]),
     ReadingCase(
-      title: "broken ones",
+      title: "malformed documents",
       input: """
         apiVersion: kops.k8s.io/v1alpha2
         kind: InstanceGroup
@@ -185,7 +185,7 @@ import Testing
         #"problem 9:22 "{name: main}": etcdClusters must be a list, not a mapping"#,
       ]),
     ReadingCase(
-      title: "objects of the same kind that others have",
+      title: "same-named kinds from other tools",
       input: """
         apiVersion: cluster.example.io/v1
         kind: Cluster

@@ -2,7 +2,7 @@ import Testing
 
 @Suite struct KubeadmProblemTests {
   @Test(arguments: KubeadmProblemTests.cases)
-  func whatIsWrongHasItsPlace(_ example: ReadingCase) {
+  func `problems are reported with their locations`(_ example: ReadingCase) {
     let lines = Rendering(example.input).lines
     for line in example.expected {
       #expect(lines.contains { $0.hasPrefix(line) }, "\(line) not in \(lines)")
@@ -21,11 +21,11 @@ import Testing
       ],
       forbidden: ["part"]),
     ReadingCase(
-      title: "kind and version that do not go together",
+      title: "mismatched kind and version",
       input: "apiVersion: kubeadm.k8s.io/v1beta1\nkind: MasterConfiguration\n",
       expected: [#"problem 2:7 "MasterConfiguration": kind MasterConfiguration does not exist"#]),
     ReadingCase(
-      title: "null where mappings belong is as good as absent",
+      title: "a null mapping is treated as absent",
       input: """
         apiVersion: kubeadm.k8s.io/v1beta3
         kind: ClusterConfiguration
@@ -35,7 +35,7 @@ import Testing
         """,
       expected: ["part kubeadm whole", #"topology stacked 4:1 "etcd""#], forbidden: ["problem"]),
     ReadingCase(
-      title: "texts where mappings belong",
+      title: "strings in place of mappings",
       input: """
         apiVersion: kubeadm.k8s.io/v1beta3
         kind: ClusterConfiguration
@@ -51,7 +51,7 @@ import Testing
         #"problem 6:14 "{a: b}": clusterName must be a single value"#,
       ]),
     ReadingCase(
-      title: "values that kubeadm refuses, being no texts",
+      title: "non-string values, which kubeadm rejects",
       input: """
         apiVersion: kubeadm.k8s.io/v1beta3
         kind: ClusterConfiguration
@@ -66,7 +66,7 @@ import Testing
         #"flag kube-scheduler leader-elect=true 5:19"#,
       ]),
     ReadingCase(
-      title: "a value left to be filled in",
+      title: "a placeholder value",
       input: """
         apiVersion: kubeadm.k8s.io/v1beta3
         kind: ClusterConfiguration
@@ -82,7 +82,7 @@ import Testing
         #"mark 8:7 "https://${ETCD_2}:2379""#, "incomplete: the etcd endpoints",
       ], forbidden: ["endpoint", "lists", "problem"]),
     ReadingCase(
-      title: "expressions of a template without quotes",
+      title: "unquoted template expressions",
       input: """
         apiVersion: kubeadm.k8s.io/v1beta3
         kind: ClusterConfiguration
@@ -96,7 +96,7 @@ import Testing
         #"flag kube-scheduler leader-elect=? 6:19 "{{ elect }}""#,
       ], forbidden: ["endpoint", "problem"]),
     ReadingCase(
-      title: "an address that stands only in documentation",
+      title: "an address reserved for documentation",
       input: """
         apiVersion: kubeadm.k8s.io/v1beta3
         kind: ClusterConfiguration
@@ -105,7 +105,7 @@ import Testing
       expected: [#"mark 3:23 "192.0.2.10:6443""#, #"endpoint 192.0.2.10:6443 3:23"#],
       forbidden: ["gap", "problem"]),
     ReadingCase(
-      title: "a second document of one kind",
+      title: "a second document of the same kind",
       input: """
         apiVersion: kubeadm.k8s.io/v1beta3
         kind: ClusterConfiguration
@@ -115,7 +115,7 @@ import Testing
         """,
       expected: [#"problem 5:7 "ClusterConfiguration": duplicate ClusterConfiguration"#]),
     ReadingCase(
-      title: "a broken document",
+      title: "a malformed document",
       input: """
         apiVersion: kubeadm.k8s.io/v1beta3
         kind: ClusterConfiguration
@@ -146,7 +146,7 @@ import Testing
       expected: ["template 6:1"]),
   ]
 
-  @Test func deepNestingIsAProblemAndNoCrash() {
+  @Test func `deep nesting is reported and does not crash`() {
     let head = "apiVersion: kubeadm.k8s.io/v1beta3\nkind: ClusterConfiguration\netcd: "
     for depth in [100, 5_000, 100_000] {
       let nested = String(repeating: "[", count: depth) + String(repeating: "]", count: depth)

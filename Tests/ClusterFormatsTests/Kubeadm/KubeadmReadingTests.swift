@@ -2,7 +2,7 @@ import Testing
 
 @Suite struct KubeadmReadingTests {
   @Test(arguments: KubeadmReadingTests.cases)
-  func factsStandWhereTheyAreWritten(_ example: ReadingCase) {
+  func `facts are read with their source locations`(_ example: ReadingCase) {
     let lines = Rendering(example.input).lines
     for line in example.expected { #expect(lines.contains(line), "\(lines)") }
     for prefix in example.forbidden {
@@ -86,7 +86,7 @@ import Testing
         """,
       expected: [#"both 3:8 "local" 3:19 "external""#], forbidden: ["topology"]),
     ReadingCase(
-      title: "the first versions' endpoints",
+      title: "endpoints in the earliest API versions",
       input: """
         apiVersion: kubeadm.k8s.io/v1alpha1
         kind: MasterConfiguration
@@ -102,7 +102,7 @@ import Testing
         #"flag kube-apiserver apiserver-count=2 7:40 "2""#,
       ], forbidden: ["problem"]),
     ReadingCase(
-      title: "one cluster of several documents",
+      title: "one cluster from several documents",
       input: """
         ---
         apiVersion: kubeadm.k8s.io/v1beta3
@@ -123,7 +123,7 @@ import Testing
         #"flag etcd heartbeat-interval=250 12:49 "250""#, #"topology stacked 12:8 "local""#,
       ], forbidden: ["problem", "part kubeadm loose"]),
     ReadingCase(
-      title: "a worker is no node of the control plane",
+      title: "a worker is not a control-plane node",
       input: """
         apiVersion: kubeadm.k8s.io/v1beta3
         kind: JoinConfiguration
@@ -144,7 +144,7 @@ import Testing
         #"endpoint api.lan:6443 5:50 "api.lan:6443""#,
       ], forbidden: ["problem"]),
     ReadingCase(
-      title: "a kind that another tool has too",
+      title: "a kind that another tool also uses",
       input: """
         apiVersion: installer.example.io/v1alpha1
         kind: ClusterConfiguration
@@ -153,7 +153,7 @@ import Testing
         """,
       expected: [], forbidden: ["part", "problem"]),
     ReadingCase(
-      title: "a joining node of v1alpha3",
+      title: "a joining node in v1alpha3",
       input: """
         apiVersion: kubeadm.k8s.io/v1alpha3
         kind: JoinConfiguration
@@ -162,7 +162,7 @@ import Testing
         """,
       expected: [#"node 10.1.0.2 10.1.0.2 4:33 "10.1.0.2""#], forbidden: ["problem"]),
     ReadingCase(
-      title: "keys that a version no longer knows",
+      title: "keys that were removed in this version",
       input: """
         apiVersion: kubeadm.k8s.io/v1beta2
         kind: ClusterConfiguration
@@ -170,7 +170,7 @@ import Testing
         """,
       expected: ["part kubeadm whole"], forbidden: ["problem", "set kube-apiserver mapping"]),
     ReadingCase(
-      title: "the object that keeps the configuration in a cluster",
+      title: "the kubeadm-config ConfigMap",
       input: """
         apiVersion: v1
         kind: ConfigMap
@@ -197,7 +197,7 @@ import Testing
         #"flag kube-scheduler leader-elect=false 3:47 "false""#,
       ], forbidden: ["problem"]),
     ReadingCase(
-      title: "the same object as kubectl prints it in JSON, in a list",
+      title: "the same ConfigMap in a JSON List from kubectl",
       input: #"""
         {"apiVersion": "v1", "kind": "List", "items": [{
           "apiVersion": "v1", "kind": "ConfigMap", "metadata": {"name": "kubeadm-config"},
@@ -208,7 +208,7 @@ import Testing
         #"endpoint api.lan:6443 3:123 "api.lan:6443""#,
       ], forbidden: ["problem"]),
     ReadingCase(
-      title: "variables of etcd, from v1beta4 on",
+      title: "etcd variables, from v1beta4 on",
       input: """
         apiVersion: kubeadm.k8s.io/v1beta4
         kind: ClusterConfiguration

@@ -2,7 +2,7 @@ import Testing
 
 @Suite struct OpenShiftReadingTests {
   @Test(arguments: OpenShiftReadingTests.cases)
-  func factsStandWhereTheyAreWritten(_ example: ReadingCase) {
+  func `facts are read with their source locations`(_ example: ReadingCase) {
     let lines = Rendering(example.input).lines
     for line in example.expected { #expect(lines.contains(line), "\(lines)") }
     for prefix in example.forbidden {
@@ -12,7 +12,7 @@ import Testing
 
   static let cases = [
     ReadingCase(
-      title: "three machines in the zones of a cloud",
+      title: "three machines in cloud zones",
       input: """
         apiVersion: v1
         baseDomain: example.test
@@ -33,7 +33,7 @@ import Testing
         #"balancer api-load-balancer cloud - 10:12 "aws""#, #"workers 2 4:28 "2""#,
       ], forbidden: ["problem", "node master-3", "node worker"]),
     ReadingCase(
-      title: "on premises, with an arbiter and workers before",
+      title: "on premises, with an arbiter and workers listed first",
       input: """
         apiVersion: v1
         baseDomain: example.test
@@ -49,7 +49,7 @@ import Testing
         #"workers 0 3:36 "0""#,
       ], forbidden: ["problem", "balancer keepalived-arbiter"]),
     ReadingCase(
-      title: "two machines that fence each other",
+      title: "two machines with fencing",
       input: """
         apiVersion: v1
         baseDomain: example.test
@@ -59,7 +59,7 @@ import Testing
       expected: [#"gap fencing 3:43 "fencing""#, #"node master-1 - 3:40 "2""#],
       forbidden: ["problem", "workers"]),
     ReadingCase(
-      title: "a number that nobody wrote",
+      title: "the default replica count",
       input: """
         apiVersion: v1
         baseDomain: REPLACE_ME
@@ -81,7 +81,7 @@ import Testing
         #"gap machines 4:38 "HighlyAvailable""#,
       ], forbidden: ["problem", "node", "topology"]),
     ReadingCase(
-      title: "broken ones",
+      title: "malformed documents",
       input: """
         apiVersion: v1
         baseDomain: example.test
@@ -94,7 +94,7 @@ import Testing
           + "`2000000000000000000000`",
       ], forbidden: ["node", "workers"]),
     ReadingCase(
-      title: "other objects of v1",
+      title: "other v1 objects",
       input: """
         apiVersion: v1
         kind: ConfigMap
@@ -102,7 +102,7 @@ import Testing
         """,
       expected: [], forbidden: ["part", "problem"]),
     ReadingCase(
-      title: "a balancer of the user's own, from 4.16 on",
+      title: "a user-managed load balancer, from 4.16 on",
       input: """
         apiVersion: v1
         baseDomain: example.test

@@ -11,7 +11,7 @@ struct FileOutlineTests {
     FormatInput(SourceFile(id: FileID(0), path: "x", bytes: Array(text.utf8))).outline
   }
 
-  @Test("names the kind and keys of each YAML document, however they are written")
+  @Test("lists the kind and keys of each YAML document in any style")
   func yaml() {
     let found = outline(
       "# x: y\n---\nkind: \"Cluster\"\r\nspec:\n  kind: Inner\napiVersion: 'kops.k8s.io/v1' # c\n"
@@ -26,7 +26,7 @@ struct FileOutlineTests {
     #expect(!found.has(kind: "Cluster", of: "cluster.x-k8s.io/"))
   }
 
-  @Test("knows documents in brackets, with an indent of their own, or behind a template's line")
+  @Test("finds documents in flow style, indented, or after a template line")
   func oddYAML() {
     #expect(outline("{apiVersion: a/v1,\n kind: B}\n").has(kind: "B", of: "a/"))
     #expect(
@@ -44,7 +44,7 @@ struct FileOutlineTests {
     #expect(!outline("global\n  daemon\nlisten x:80\n").hasObjects)
   }
 
-  @Test("keeps no more keys than the limit, and no more documents than are read")
+  @Test("respects the limits on keys and documents")
   func limits() {
     let most = FileOutline.mostKeys
     let keys = outline(String(repeating: "a:\n", count: most) + "kind: B\n")
@@ -54,7 +54,7 @@ struct FileOutlineTests {
     #expect(many.documents.count == SyntaxLimits.documents)
   }
 
-  @Test("names those of a JSON object, or of the objects in a list, and no inner ones")
+  @Test("lists only the top-level keys of a JSON object, or of the objects in an array")
   func json() {
     let found = outline(
       #"{"items": [{"kind": "Pod"}], "kind": "List", "a\"b": "{", "apiVersion":"v1"}"#)
@@ -64,7 +64,7 @@ struct FileOutlineTests {
     #expect(list.documents.map(\.keys) == [["Endpoint", "Status"], ["Endpoint"]])
   }
 
-  @Test("holds out against files that stop anywhere")
+  @Test("handles files that are truncated at any point")
   func cut() {
     let text = Array(#"[{"a": "b\"c", "kind": {"x": [1, "2"]}}]"#.utf8)
     for count in 0...text.count {

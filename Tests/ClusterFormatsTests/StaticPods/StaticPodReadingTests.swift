@@ -2,7 +2,7 @@ import Testing
 
 @Suite struct StaticPodReadingTests {
   @Test(arguments: StaticPodReadingTests.cases)
-  func factsStandWhereTheyAreWritten(_ example: ReadingCase) {
+  func `facts are read with their source locations`(_ example: ReadingCase) {
     let lines = Rendering(example.input).lines
     for line in example.expected { #expect(lines.contains(line), "\(lines)") }
     for prefix in example.forbidden {
@@ -34,7 +34,7 @@ import Testing
         #"flag kube-apiserver allow-privileged=true 12:7 "--allow_privileged""#,
       ], forbidden: ["problem", "incomplete", "mark"]),
     ReadingCase(
-      title: "a file that breaks off in the middle of a flag",
+      title: "a file truncated in the middle of a flag",
       input: """
         apiVersion: v1
         kind: Pod
@@ -51,7 +51,7 @@ import Testing
       ],
       forbidden: ["flag kube-apiserver etcd-se"]),
     ReadingCase(
-      title: "values as items of their own, several pods among other documents",
+      title: "values as separate items, and several pods among other documents",
       input: """
         apiVersion: v1
         kind: Service
@@ -104,7 +104,7 @@ import Testing
         #"flag kube-scheduler profiling=false 5:69 "false""#,
       ], forbidden: ["problem"]),
     ReadingCase(
-      title: "the image tells the program where there are only flags",
+      title: "the image identifies the component if there are only flags",
       input: """
         apiVersion: v1
         kind: Pod
@@ -138,7 +138,7 @@ import Testing
         #"machine 10.2.0.1 11:20 "10.2.0.1""#, #"stands on cp-1 8:15 "cp-1""#,
       ], forbidden: ["problem", "members stated"]),
     ReadingCase(
-      title: "live pods without kind, a script after an option's name",
+      title: "live pods without a kind, and a script after an option name",
       input: #"""
         {"metadata": {"name": "kcm-m0"}, "spec": {"nodeName": "m0", "containers": [{"command":
           ["/bin/bash", "-euxo", "pipefail", "-c"],
@@ -150,7 +150,7 @@ import Testing
         #"flag kube-controller-manager leader-elect-retry-period=3s 3:80 "3s""#,
       ], forbidden: ["problem"]),
     ReadingCase(
-      title: "what the pod's environment sets is unknown, other such words are left over",
+      title: "variables from the pod's environment are unknown, and others are placeholders",
       input: """
         apiVersion: v1
         kind: Pod
@@ -169,7 +169,7 @@ import Testing
         #"flag kube-apiserver etcd-servers=? 8:22 "<url>""#, #"mark 8:22 "<url>""#,
       ], forbidden: ["mark 7", "machine", "problem"]),
     ReadingCase(
-      title: "expressions of a template in place of words",
+      title: "template expressions in place of arguments",
       input: """
         apiVersion: v1
         kind: Pod
@@ -208,7 +208,7 @@ import Testing
         #"flag etcd election-timeout=1500 13:28 "1500""#,
       ], forbidden: ["problem", "incomplete"]),
     ReadingCase(
-      title: "other pods are not ours, also where they speak of etcd",
+      title: "other pods are ignored even if they mention etcd",
       input: """
         apiVersion: v1
         kind: Pod
@@ -223,7 +223,7 @@ import Testing
         """,
       expected: [], forbidden: ["part", "problem", "mark"]),
     ReadingCase(
-      title: "null and numbers among a command's words",
+      title: "null and numbers in a command",
       input: """
         apiVersion: v1
         kind: Pod
@@ -239,7 +239,7 @@ import Testing
       ]),
   ]
 
-  @Test func aBrokenManifestIsAProblem() {
+  @Test func `a malformed manifest is reported`() {
     let text = "apiVersion: v1\nkind: Pod\nspec:\n  containers:\n  - command:\n    - etcd\n   - x\n"
     #expect(Rendering(text).lines.contains { $0.hasPrefix("problem") })
   }

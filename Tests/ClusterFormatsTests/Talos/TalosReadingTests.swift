@@ -4,7 +4,7 @@ import Syntax
 import Testing
 
 @Suite struct TalosReadingTests {
-  @Test func `a patch that is asked about by its name has arguments of control planes`() {
+  @Test func `a patch that is passed by name provides control-plane arguments`() {
     let text = "cluster:\n  scheduler: {extraArgs: {leader-elect-lease-duration: 12s}}\n"
     let input = FormatInput(SourceFile(id: FileID(0), path: "patch.yaml", text: text))
     #expect(Formats.read(input).parts.isEmpty)
@@ -13,7 +13,7 @@ import Testing
   }
 
   @Test(arguments: TalosReadingTests.cases)
-  func factsStandWhereTheyAreWritten(_ example: ReadingCase) {
+  func `facts are read with their source locations`(_ example: ReadingCase) {
     let lines = Rendering(example.input).lines
     for line in example.expected { #expect(lines.contains(line), "\(lines)") }
     for prefix in example.forbidden {
@@ -51,7 +51,7 @@ import Testing
         #"flag etcd election-timeout=2000 15:41 "2000""#,
       ], forbidden: ["problem"]),
     ReadingCase(
-      title: "a worker is no part of the control plane",
+      title: "a worker is not part of the control plane",
       input: """
         version: v1alpha1
         machine: {type: worker}
@@ -59,7 +59,7 @@ import Testing
         """,
       expected: [], forbidden: ["part", "problem"]),
     ReadingCase(
-      title: "talhelper's whole cluster",
+      title: "a whole talhelper cluster",
       input: """
         clusterName: home
         kubernetesVersion: v1.32.0
@@ -78,7 +78,7 @@ import Testing
         #"workers 1 9:3 "{hostname: w, ipAddress: 10.5.0.21}""#, "member on each node",
       ], forbidden: ["problem", "node w"]),
     ReadingCase(
-      title: "what still has to be filled in, and what is wrong",
+      title: "placeholders and invalid values",
       input: """
         clusterName: ${NAME}
         endpoint: not a url
@@ -93,7 +93,7 @@ import Testing
         #"gap nodes[1].controlPlane 5:32 "${B}""#,
       ], forbidden: ["node", "name"]),
     ReadingCase(
-      title: "settings in documents of their own, as from Talos 1.12 on, and lists of arguments",
+      title: "separate settings documents from Talos 1.12 on, and argument lists",
       input: """
         version: v1alpha1
         machine:
@@ -124,7 +124,7 @@ import Testing
         #"flag kube-controller-manager node-monitor-grace-period=20s 20:40 "20s""#,
       ], forbidden: ["problem"]),
     ReadingCase(
-      title: "talhelper's patches, and a Talos before KubePrism",
+      title: "talhelper patches, and a Talos version without KubePrism",
       input: """
         clusterName: home
         talosVersion: v1.5.5
@@ -142,7 +142,7 @@ import Testing
         #"gap flags 10:70 "@./a.yaml""#,
       ], forbidden: ["problem", "balancer"]),
     ReadingCase(
-      title: "talhelper: KubePrism is the workers' own, and off for control planes alone",
+      title: "talhelper: KubePrism is disabled only for control-plane nodes",
       input: """
         clusterName: home
         endpoint: https://10.5.0.10:6443
@@ -154,7 +154,7 @@ import Testing
         """,
       expected: ["kubelets know every API server"], forbidden: ["problem"]),
     ReadingCase(
-      title: "talhelper: KubePrism is switched off for workers by a patch of single values",
+      title: "talhelper: a JSON patch disables KubePrism for workers",
       input: """
         clusterName: home
         endpoint: https://10.5.0.10:6443
