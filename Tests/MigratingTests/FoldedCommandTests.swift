@@ -39,7 +39,7 @@ import Testing
   @Test(arguments: [
     "cat <<END more words follow", "echo 'open words follow", "echo two  blanks here",
   ])
-  func `stays as it is`(_ command: String) {
+  func `commands that are unsafe to wrap are unchanged`(_ command: String) {
     #expect(FoldedCommand.lines(command, width: 10) == [command])
   }
 }

@@ -30,7 +30,7 @@ struct MigrationPropertyTests {
   ]
 
   @Test(arguments: named.map(\.title))
-  func `the ones that people do`(_ title: String) throws {
+  func `common migrations`(_ title: String) throws {
     let problem = try #require(Self.named.first { $0.title == title }?.problem)
     agree(problem)
   }

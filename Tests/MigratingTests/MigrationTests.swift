@@ -37,7 +37,7 @@ import Testing
     #expect(Migration(MigrationSamples.problem("e1 e2 e3 e4 !e5 +e6")).lowestMargin == 1)
   }
 
-  @Test func `API servers move to external members when those vote, and before theirs go`() {
+  @Test func `API servers switch to external members after promotion and before removal`() {
     let migration = Migration(MigrationSamples.stackedToExternal)
     #expect(
       MigrationSamples.words(migration) == [
@@ -48,7 +48,7 @@ import Testing
   }
 
   /// The zone with one member gets the next one, so that any zone can fail throughout.
-  @Test func `five to seven over three zones keeps a zone to lose`() {
+  @Test func `five to seven over three zones survives a zone throughout`() {
     let migration = Migration(
       MigrationSamples.problem("e1@a e2@a e3@b e4@b e5@c +e6@a +e7@c"))
     #expect(
@@ -56,7 +56,7 @@ import Testing
     #expect(migration.steps.allSatisfy { migration.survives($0.after).map(\.count) == [1] })
   }
 
-  @Test func `three to five over three zones cannot`() {
+  @Test func `three to five over three zones cannot survive a zone throughout`() {
     let migration = Migration(MigrationSamples.problem("e1@a e2@b e3@c +e4@a +e5@b"))
     #expect(
       migration.steps.map { migration.survives($0.after).map(\.count) } == [[1], [0], [0], [1]])
@@ -86,7 +86,7 @@ import Testing
     #expect(words(MigrationProblem(members: dead, servers: again)) == "leave:m3 join:m3")
   }
 
-  @Test func `what cannot be done says why`() {
+  @Test func `an impossible migration reports its obstacle`() {
     func obstacle(_ problem: MigrationProblem) -> MigrationObstacle? { Migration(problem).obstacle }
     #expect(
       obstacle(MigrationSamples.problem("e1 !e2 !e3 +e4 +e5")) == .noQuorum(alive: 1, voters: 3))
@@ -122,7 +122,7 @@ import Testing
   }
 
   /// Beyond the budget, the order is still safe but is not reported as optimal.
-  @Test func `what is larger is answered within the budget`() {
+  @Test func `a larger migration gets a safe order within the budget`() {
     let old = (1...9).map { "-e\($0)@o\($0)" }
     let new = (10...18).map { "+e\($0)@n\($0)" }
     let members = MigrationSamples.members((old + new).joined(separator: " "))

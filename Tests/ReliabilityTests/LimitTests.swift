@@ -18,7 +18,7 @@ struct LimitTests {
     #expect(model.atLeast(2, of: [one, one]) == one)
   }
 
-  @Test func whatIsAlwaysDownHasOneEmptyCut() throws {
+  @Test func anAlwaysDownFormulaHasOneEmptyCut() throws {
     let diagram = try DecisionDiagram(FailureModel(), root: .always, order: [3, 4])
     #expect(diagram.isAlwaysDown)
     #expect(diagram.smallestCut() == 0)
@@ -30,7 +30,7 @@ struct LimitTests {
     #expect(try cutSets.smallest(limit: 20) == [[]])
   }
 
-  @Test func whatIsNeverDownHasNoCut() throws {
+  @Test func aNeverDownFormulaHasNoCut() throws {
     let diagram = try DecisionDiagram(FailureModel(), root: .never, order: [3, 4])
     #expect(!diagram.isAlwaysDown)
     #expect(diagram.smallestCut() == nil)
@@ -45,7 +45,7 @@ struct LimitTests {
 
   /// Uses more events than fit in one word: any 1 of 200, any 2 of 200, and gates that share an
   /// event.
-  @Test func singleCausesAmongMany() {
+  @Test func singlePointsOfFailureAmongManyEvents() {
     var model = FailureModel()
     let events = (0..<200).map { model.event($0) }
     let any = model.any(of: events)
@@ -61,7 +61,7 @@ struct LimitTests {
     #expect(model.singleCauses(of: model.any(of: [both, .always])).isEmpty)
   }
 
-  @Test func formulasThatHoldForTheSameEventsHaveOneNumber() throws {
+  @Test func equivalentFormulasShareADiagram() throws {
     var model = FailureModel()
     let events = (0..<4).map { model.event($0) }
     let pairs = model.any(of: [model.all(of: [events[0], events[1]]), events[2]])
@@ -88,7 +88,7 @@ struct LimitTests {
 
   /// 25 of 50 pairs. The halves of each pair are far apart in the order, so the diagram must
   /// remember every first half.
-  @Test func aDiagramThatOutgrowsItsBudgetSaysSo() {
+  @Test func aDiagramOverBudgetThrows() {
     var model = FailureModel()
     let pairs = (0..<50).map { model.all(of: [model.event($0), model.event($0 + 50)]) }
     let root = model.atLeast(25, of: pairs)
@@ -121,7 +121,7 @@ struct LimitTests {
     return (model, root)
   }
 
-  @Test func asManyVariablesAsAreTakenFitOnTheStack() throws {
+  @Test func theMaximumNumberOfVariablesFitsOnTheStack() throws {
     let most = BudgetExceeded.mostVariables
     let (model, root) = twoChains(events: most)
     let diagram = try DecisionDiagram(model, root: root, order: Array(0..<most))
@@ -133,7 +133,7 @@ struct LimitTests {
     }
   }
 
-  @Test func aLimitMayBeAsLargeAsItLikes() throws {
+  @Test func arbitrarilyLargeLimitsAreAccepted() throws {
     var model = FailureModel()
     let root = model.any(of: [model.event(1), model.event(2)])
     let diagram = try DecisionDiagram(model, root: root, order: [1, 2], nodeBudget: .max)

@@ -36,7 +36,7 @@ struct RandomFormulaTests {
   static let batchSize = 100
 
   @Test(arguments: 0..<24)
-  func answersAreThoseOfTryingAllSets(batch: Int) throws {
+  func resultsMatchBruteForce(batch: Int) throws {
     for seed in (batch * Self.batchSize)..<((batch + 1) * Self.batchSize) {
       let it = try Case(seed: seed)
       checkEvaluation(it, seed)
@@ -48,7 +48,7 @@ struct RandomFormulaTests {
   }
 
   /// The generator would prove little if it mostly made constants and single events.
-  @Test func manyOfTheFormulasAreIntricate() throws {
+  @Test func manyOfTheFormulasAreNontrivial() throws {
     let counts = try (0..<2400).map { seed in
       let it = try Case(seed: seed)
       return try it.diagram.minimalCutSets().count.asInt ?? 0

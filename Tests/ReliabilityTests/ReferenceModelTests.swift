@@ -38,7 +38,7 @@ struct ReferenceModelTests {
   ]
 
   @Test(arguments: known)
-  func figuresAreTheKnownOnes(_ known: Known) throws {
+  func resultsMatchTheReferenceValues(_ known: Known) throws {
     let (model, isDown) = known.system()
     let diagram = try model.diagram(isDown)
     let found = diagram.probability(of: model.probabilities)
@@ -72,7 +72,7 @@ struct ReferenceModelTests {
 
   /// The load balancers run in zones a and c. The cluster survives any one zone, but not one of
   /// those zones plus the other load balancer's rack or machine.
-  @Test func aZoneAndOneMoreElementAreTooMany() throws {
+  @Test func aZonePlusOneElementCausesAnOutage() throws {
     let (model, isDown) = ReferenceModels.fleet()
     let diagram = try model.diagram(isDown)
     let zones = Set(model.names.indices.filter { model.names[$0].hasPrefix("zone") })

@@ -8,7 +8,7 @@ import Testing
   }
 
   /// The examples from CommonMark 4.4, except for lists.
-  @Test func blocksAsCommonMarkHasThem() {
+  @Test func blocksMatchCommonMark() {
     #expect(
       blocks("    a simple\n      indented code block\n") == [
         "    a simple\n      indented code block\n"
@@ -20,7 +20,7 @@ import Testing
     #expect(blocks("") == [])
   }
 
-  @Test func whatIsFencedIsNoBlock() {
+  @Test func fencedCodeIsNotAnIndentedBlock() {
     let text = "```\n    a\n```\n\n    b\n"
     #expect(blocks(text, besides: [4..<10]) == ["    b\n"])
   }

@@ -16,7 +16,7 @@ import Testing
     "/usr/bin/env bash -c", "/usr/bin/env -i A=b bash -ec", "exec sh -c", "sudo -u etcd sh -c",
     "nohup sh -c", "tini -- sh -c", "dumb-init /bin/bash -c",
   ])
-  func aShellReadsTheWordForItsOption(start: String) {
+  func shellCommandOptionYieldsItsScript(start: String) {
     let script = ShellScript.inner(of: words(start + " 'A=1; etcd --name=$A' etcd x"))
     #expect(script?.commands.last?.words.map(\.value) == ["etcd", "--name=1"])
   }
@@ -26,7 +26,7 @@ import Testing
     "etcd -c x",
     "bash -o pipefail 'etcd'",
   ])
-  func othersStartNone(text: String) {
+  func otherCommandsYieldNoScript(text: String) {
     #expect(ShellScript.inner(of: words(text))?.commands.count == nil)
   }
 }

@@ -36,7 +36,7 @@ struct ValuesDurationTests {
       "9223372036854775.808us", "9223372036854ms775us808ns", "1 s", "15x", "\u{85}\u{85}", "5S",
       "-9223372036854775809ns", "99999999999999999999ns",
     ])
-  func refuses(text: String) {
+  func rejects(text: String) {
     #expect(throws: GoDuration.Failure.self) { try GoDuration.parse(text).get() }
   }
 

@@ -2,7 +2,7 @@ import Syntax
 import Testing
 
 @Suite struct AliasTests {
-  @Test func aliasReadsAsItsTargetAndKeepsItsPlace() throws {
+  @Test func aliasReadsAsItsTargetAndKeepsItsSpan() throws {
     let text = "a: &x [1, 2]\nb: *x\nc: &x 3\nd: *x\n"
     let root = try #require(yaml(text).documents.first?.root)
     let alias = try #require(root["b"])
@@ -46,7 +46,7 @@ import Testing
     #expect(!dumped.contains("nil"))
   }
 
-  @Test func mergeKeysGiveWhatTheMappingLacks() throws {
+  @Test func mergeKeysSupplyMissingEntries() throws {
     let text = """
       base: &b {x: 1, y: 2}
       more: &m {<<: *b, y: 3, z: 4}
@@ -62,7 +62,7 @@ import Testing
     #expect(root["list"]?["none"] == nil)
   }
 
-  @Test func mergeLookupsEnd() throws {
+  @Test func mergeLookupsTerminate() throws {
     var text = "a0: &a0 {x: 1}\n"
     for level in 1...25 { text += "a\(level): &a\(level) {<<: [*a\(level - 1), *a\(level - 1)]}\n" }
     let root = try #require(yaml(text).documents.first?.root)

@@ -13,7 +13,7 @@ import Testing
     #expect(root.source == text)
   }
 
-  @Test func treeEqualsTheOneOfYAML() throws {
+  @Test func treeMatchesTheYAMLTree() throws {
     let text = #"{"a": [1, true, null, "x", {}, []], "b": {"c": -0.5}}"#
     #expect(dump(json(text).documents.first?.root) == dump(yaml(text).documents.first?.root))
     let root = try #require(json(text).documents.first?.root)
@@ -34,7 +34,7 @@ import Testing
     "[\"a\nb\"]", "[\"\\x\"]", "[\"\\u12\"]", "[\"a", "[", "{", "{\"a\":", "]", "\"\t\"", "[1]]",
     "{\"a\": 1 \"b\": 2}", "['a']", "[1e]", "[--1]", "nul", "// x", "{,}", "[,]",
   ])
-  func refusesWhatFoundationRefuses(_ text: String) throws {
+  func rejectsWhatFoundationRejects(_ text: String) throws {
     let foundation = try? JSONSerialization.jsonObject(
       with: Data(text.utf8), options: .fragmentsAllowed)
     #expect(foundation == nil)
@@ -42,11 +42,11 @@ import Testing
   }
 
   @Test(arguments: ["{\"a\": 1,}", "[1,]"])
-  func refusesACommaBeforeABracket(_ text: String) {
+  func rejectsATrailingComma(_ text: String) {
     #expect(json(text).problems.count == 1)
   }
 
-  @Test func whatStandsBeforeAnErrorIsKept() throws {
+  @Test func contentBeforeAnErrorIsKept() throws {
     let parsed = json("{\"a\": 1}\n{\"b\": {\"c\": 2, \"d\" 3}}\n{\"e\": 1}")
     #expect(
       parsed.documents.map { dump($0.root) } == ["{'a': '1'}", "{'b': {'c': '2', 'd': null}}"])

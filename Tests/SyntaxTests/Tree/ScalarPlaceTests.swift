@@ -11,7 +11,7 @@ import Testing
     "a: \"one \\\n   two\n   three\"\n", "a: 'one\n  two'\n", "a: \"\"\n", "a: é \u{1F600} x\n",
     "{\"a\": \"x\\ny \\ud83d\\ude00 z\\u003c\"}", "a: \"x\\\\y\\/z\"\n",
   ])
-  func eachByteStandsWhereItIsWritten(text: String) throws {
+  func eachByteMapsToItsSource(text: String) throws {
     let file = SourceFile(id: FileID(0), path: "x", text: text)
     let parsed = file.looksLikeJSON ? JSONParser.parse(file) : YAMLParser.parse(file)
     let node = try #require(parsed.documents.first?.root["a"])
@@ -26,7 +26,7 @@ import Testing
     }
   }
 
-  @Test func anAliasHasThePlaceOfItsUse() throws {
+  @Test func anAliasMapsToItsUseSite() throws {
     let file = SourceFile(id: FileID(0), path: "x", text: "a: &x one\nb: *x\n")
     let node = try #require(YAMLParser.parse(file).documents.first?.root["b"])
     #expect(node.mappedText.string == "one")
@@ -34,7 +34,7 @@ import Testing
     #expect(!node.isVerbatim)
   }
 
-  @Test func aDocumentInsideAJSONTextHasPlacesInItsFile() throws {
+  @Test func aDocumentInAJSONStringMapsToItsFile() throws {
     let text = #"{"data": "kind: X\nlist:\n- \"a\\tb\"\n- {c: 'd'}\nempty:\n---\nkind: Y\n"}"#
     let file = SourceFile(id: FileID(0), path: "x", text: text)
     let node = try #require(JSONParser.parse(file).documents.first?.root["data"])
@@ -52,7 +52,7 @@ import Testing
     #expect(second.text == "Y" && file.text(second.valueSpan) == "Y")
   }
 
-  @Test func aFaultInsideATextIsToldAtItsPlace() throws {
+  @Test func anErrorInAStringIsReportedAtItsSource() throws {
     let file = SourceFile(id: FileID(0), path: "x", text: #"{"data": "a: 1\nb: [\n"}"#)
     let node = try #require(JSONParser.parse(file).documents.first?.root["data"])
     let problem = try #require(YAMLParser.parse(node.mappedText, in: file).problems.first)

@@ -33,7 +33,7 @@ import Testing
   }
 
   @Test(arguments: ["1.5", ".5", "1e3", "-.inf", ".NaN", "1.", "09", "18446744073709551616"])
-  func numbersAreNoStrings(_ text: String) throws {
+  func numbersAreNotStrings(_ text: String) throws {
     #expect(try !value(text).isString)
     #expect(try value(text).int() == nil)
   }
@@ -68,7 +68,7 @@ import Testing
   }
 
   @Test(arguments: ["a: {{ x }}", "a: ${X}", "%{foo}", "{{ ending }}", "{ {% }", "{", "%", ""])
-  func valuesAreNoControlFlow(_ text: String) {
+  func valuesAreNotControlFlow(_ text: String) {
     let isExpected = text.contains("{%")
     #expect((TemplateScan.firstControlFlow(in: source(text)) != nil) == isExpected)
   }
@@ -84,7 +84,7 @@ import Testing
     #expect(word.map { words.text($0) } == "THE_PORTS")
   }
 
-  @Test func unquotedExpressionIsNoMapping() throws {
+  @Test func unquotedExpressionIsNotAMapping() throws {
     let root = try #require(yaml("image: {{ x }}\nb: {c: d}\n").documents.first?.root)
     #expect(root["image"]?.isTemplateExpression == true)
     #expect(root["b"]?.isTemplateExpression == false)

@@ -2,7 +2,7 @@ import Syntax
 import Testing
 
 @Suite struct YAMLProblemTests {
-  @Test func duplicateKeysNameBothPlaces() throws {
+  @Test func duplicateKeysReportBothLocations() throws {
     let text = "é: 1\na: {b: 1, \"b\": 2}\n'é': 3\n"
     let parsed = yaml(text)
     let file = source(text)
@@ -96,7 +96,7 @@ import Testing
       ])
   }
 
-  @Test func largeFilesAndManyDocumentsAreRefused() {
+  @Test func largeFilesAndManyDocumentsAreRejected() {
     let large = SourceFile(
       id: FileID(0), path: "x",
       bytes: [UInt8](repeating: UInt8(ascii: "#"), count: SyntaxLimits.fileBytes + 1))

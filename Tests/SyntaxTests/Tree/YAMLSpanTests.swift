@@ -60,7 +60,7 @@ import Testing
     ("a: &x\n  # note\n  - 1\n", "- 1"), ("a: &x [1]\n", "[1]"), ("a: &x\n", ""),
     ("a: !t {b: c}\n", "{b: c}"),
   ])
-  func propertiesStandBeforeTheBody(_ text: String, _ body: String) throws {
+  func propertiesPrecedeTheBody(_ text: String, _ body: String) throws {
     let node = try #require(yaml(text).documents.first?.root["a"])
     #expect(node.tree.file.text(node.bodySpan) == body)
     #expect(node.source.first == "&" || node.source.first == "!")
