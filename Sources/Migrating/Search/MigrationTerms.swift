@@ -163,6 +163,8 @@ struct MigrationTerms {
     let before = serving(state)
     let after = serving(next)
     let added = next.servers & ~state.servers
-    return (before & next.servers | added) & ~after == 0 && (after != 0 || before == 0)
+    let mustServe = before & next.servers | added
+    let keepsAPIUp = after != 0 || before == 0
+    return mustServe & ~after == 0 && keepsAPIUp
   }
 }
