@@ -1,7 +1,7 @@
 /// A small cluster, modeled as machine counts per zone, whose failures and changes are searched
 /// exhaustively. It shares no code with the implementation.
 struct ImprovementOracle: Hashable {
-  /// The number of zones. Existing zones come first, and new ones are used in order.
+  /// The zone names. Existing zones come first, and new ones are used in order.
   static let zones = ["a", "b", "c", "d", "e", "f", "g", "h"]
 
   enum Kind: Int, CaseIterable { case master, member, balancer }
