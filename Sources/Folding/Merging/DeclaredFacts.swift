@@ -54,6 +54,8 @@ extension ClusterPart {
   /// Whether the fragment shows where the cluster stores its state.
   var locatesEtcd: Bool {
     if countsMembersOnly { return false }
+    // Terraform creates machines; without a list of etcd hosts, stacked etcd is only its default.
+    if format == .terraform, members.isEmpty { return stated.otherDatastore != nil }
     return memberList != .partial || !members.isEmpty || topology != nil || endpointList != nil
       || stated.otherDatastore != nil || stated.controlPlaneRunner != nil
       || flagSets.contains { $0.component == .etcd || $0.flag("etcd-servers") != nil }

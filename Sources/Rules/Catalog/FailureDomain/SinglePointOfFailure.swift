@@ -33,10 +33,10 @@ struct SinglePointOfFailure: Rule {
     guard let all = assessment.singlePointsOfFailure(of: .controlPlane) else {
       return outage(view)
     }
-    // webhook-blocks-control-plane reports the places that take a webhook down.
+    // Webhooks and certificates have rules of their own for the outages that they cause.
     let points = all.filter { point in
       !assessment.dependencies(stopping: .controlPlane, afterFailing: [point])
-        .contains { $0.kind == .webhook }
+        .contains { $0.kind == .webhook || $0.kind == .certificate }
     }
     let machines = points.filter { $0.failureClass == .machine }
     if !machines.isEmpty { return [violation(machines, view)].compactMap(\.self) }
