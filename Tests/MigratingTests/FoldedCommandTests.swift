@@ -10,8 +10,9 @@ import Testing
   ]
 
   /// A shell ignores a backslash followed by a line break.
-  @Test(arguments: commands, [20, 40, 60, 79]) func `says the same`(_ command: String, _ width: Int)
-  {
+  @Test(arguments: commands, [20, 40, 60, 79]) func `wrapping preserves the command`(
+    _ command: String, _ width: Int
+  ) {
     let lines = FoldedCommand.lines(command, width: width)
     #expect(lines.count > 1)
     #expect(lines.dropLast().allSatisfy { $0.hasSuffix(" \\") })
@@ -22,13 +23,13 @@ import Testing
     }
   }
 
-  @Test func `breaks where a command ends`() {
+  @Test func `lines break at the end of a command`() {
     #expect(
       FoldedCommand.lines("again() { sleep 2; done; return 1; }", width: 32)
         == ["again() { sleep 2; done; \\", "    return 1; }"])
   }
 
-  @Test func `comments have lines of their own`() {
+  @Test func `comments get their own lines`() {
     #expect(
       FoldedCommand.lines("KEY=/etc/etcd/pki/client.key  # replace: yours", width: 30)
         == ["# replace: yours", "KEY=/etc/etcd/pki/client.key"])

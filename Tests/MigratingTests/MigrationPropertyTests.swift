@@ -8,7 +8,7 @@ import Testing
   import Darwin
 #endif
 
-@Suite("Migrations agree with a search through every state")
+@Suite("Migrations agree with an exhaustive search")
 struct MigrationPropertyTests {
   /// A tenth of the cases, unless the long tests are enabled.
   static let count = getenv("HAPLAN_LONG_TESTS") == nil ? 60 : 1500
@@ -35,7 +35,7 @@ struct MigrationPropertyTests {
     agree(problem)
   }
 
-  @Test func random() {
+  @Test func `random migrations match the search`() {
     var generator = SplitMix(state: 20_261_126)
     var possible = 0
     for _ in 0..<Self.count {

@@ -8,7 +8,7 @@ import Testing
     MigrationSamples.words(Migration(problem)).joined(separator: " ")
   }
 
-  @Test func `one to three`() {
+  @Test func `growing from one member to three`() {
     let problem = MigrationSamples.problem("e1 +e2 +e3")
     #expect(words(problem) == "add:e2 promote:e2 add:e3 promote:e3")
     let migration = Migration(problem)
@@ -17,7 +17,7 @@ import Testing
   }
 
   /// No API server lists a member before it votes.
-  @Test func `API servers follow the members`() {
+  @Test func `API servers are updated after members are added and before they are removed`() {
     #expect(
       words(MigrationSamples.problem("e1 e2 e3 +e4 +e5", listing: 2))
         == "add:e4 promote:e4 add:e5 promote:e5 set:m1 set:m2")
@@ -62,7 +62,7 @@ import Testing
       migration.steps.map { migration.survives($0.after).map(\.count) } == [[1], [0], [0], [1]])
   }
 
-  @Test func `one zone to three`() {
+  @Test func `spreading from one zone to three`() {
     let migration = Migration(
       MigrationSamples.problem("e1@a -e2@a -e3@a +e4@b +e5@c", local: true))
     #expect(migration.steps.count == 10)
@@ -70,7 +70,7 @@ import Testing
     #expect(migration.steps.last.map { migration.survives($0.after).map(\.count) } == [1])
   }
 
-  @Test func `a machine joins and leaves as a whole where a tool does both`() {
+  @Test func `a machine joins and leaves in one step if a tool manages it`() {
     let members = MigrationSamples.members("e1 e2 -e3 +e4")
     let servers = members.indices.map { index in
       MigrationProblem.Server(

@@ -5,7 +5,7 @@ import Testing
 @testable import Planning
 
 /// Compares the planner with a brute-force enumeration of zone and member failures.
-@Suite("Members by zones, against losing every set of them")
+@Suite("Member placement across zones matches brute force")
 struct MembersByZonesTests {
   /// Returns whether the given members per zone keep quorum after any such zone and member
   /// failures.
@@ -53,7 +53,7 @@ struct MembersByZonesTests {
     return PlacementSearch(request, budget: SearchBudget(Plan.standardSteps))
   }
 
-  @Test("so many members over so many zones survive just as much", arguments: 1...7)
+  @Test("the tolerance of each member and zone count is exact", arguments: 1...7)
   func exactly(zones: Int) {
     for members in stride(from: 1, through: 9, by: 2) {
       for fallen in 0...2 {
@@ -94,7 +94,7 @@ struct MembersByZonesTests {
     [(0, 0), (0, 0), (1, 1), (1, 1), (2, 2)],
   ]
 
-  @Test("the published table comes out")
+  @Test("the results match the published table")
   func publishedTable() {
     for (row, columns) in Self.tolerated.enumerated() {
       for (column, cell) in columns.enumerated() {

@@ -8,9 +8,9 @@ import Testing
 
 @testable import Planning
 
-@Suite("What a plan writes says to a stranger what the plan was judged by")
+@Suite("A plan's spec reproduces the plan's results when it is read back")
 struct PlannedSpecTests {
-  @Test("verdict, downtime and what stands where")
+  @Test("the verdict, downtime and placement match")
   func stranger() throws {
     var generator = SplitMix(state: 7)
     var seen = 0

@@ -5,7 +5,7 @@ import Testing
 @testable import Planning
 
 /// Figures that were computed elsewhere, by exhaustive search and by hand.
-@Suite("Plans meet the published tables")
+@Suite("Plans match the published tables")
 struct PublishedTablesTests {
   /// For each number of zones, the fewest members that survive the given zone plus node failures,
   /// or `nil` if that is impossible.
@@ -21,7 +21,7 @@ struct PublishedTablesTests {
     (7, 2, 2, 13), (7, 2, 3, 19),
   ]
 
-  @Test("the fewest members for zones and nodes at once", arguments: fewest)
+  @Test("the fewest members for simultaneous zone and node failures", arguments: fewest)
   func fewestMembers(row: (zones: Int, fallen: Int, nodes: Int, members: Int?)) {
     var request = Sample.request(
       zones: row.zones, survive: [[("zone", row.fallen), ("node", row.nodes)]])
@@ -34,7 +34,7 @@ struct PublishedTablesTests {
     #expect((plan.reason == nil) == (row.members != nil))
   }
 
-  @Test("the cheapest topology of three zones, with two and with three balancers")
+  @Test("the cheapest three-zone topology, with two and with three load balancers")
   func optimum() throws {
     var request = Sample.request(
       zones: 3, survive: [[("node", 1), ("load-balancer", 1)], [("zone", 1)]])

@@ -15,7 +15,7 @@ struct RandomRequestTests {
   /// A tenth of the requests, unless the long tests are enabled.
   static let count = getenv("HAPLAN_LONG_TESTS") == nil ? 40 : 400
 
-  @Test("in cost, machines and unavailability")
+  @Test("cost, machine count and unavailability match")
   func random() {
     var generator = SplitMix(state: 20_261_125)
     var feasible = 0
@@ -35,7 +35,7 @@ struct RandomRequestTests {
     #expect(feasible > Self.count / 4 && feasible < Self.count)
   }
 
-  @Test("in the fewest changes of what is there")
+  @Test("the fewest changes to an existing cluster match")
   func fewestChanges() throws {
     var generator = SplitMix(state: 20)
     var changed = 0

@@ -4,7 +4,7 @@ import Testing
 
 @testable import Planning
 
-@Suite("A search that is given up says how far it came")
+@Suite("A search that reaches its limit reports a partial result")
 struct SearchLimitTests {
   /// Four zones that all differ, so that the search is long.
   static let request: PlanRequest = {
@@ -20,7 +20,7 @@ struct SearchLimitTests {
     return request
   }()
 
-  @Test("the answer does not depend on a limit that is not reached")
+  @Test("a limit that is not reached does not affect the result")
   func unreached() {
     let plan = Plan(Self.request)
     #expect(plan.isProven && plan.best != nil && plan.leastCost == nil)
@@ -30,7 +30,7 @@ struct SearchLimitTests {
 
   /// At any step limit, a result satisfies the request and costs no less than the optimum or the
   /// bound. More steps never make it worse.
-  @Test("the best so far, and the most by which it may be too dear")
+  @Test("the best placement so far is reported with its optimality gap")
   func lowered() throws {
     let best = try #require(Plan(Self.request).best)
     var last: Candidate?
@@ -60,7 +60,7 @@ struct SearchLimitTests {
   }
 
   /// If the relaxed search does not finish, the simple bound still applies.
-  @Test("the bound holds where nothing but prices is known")
+  @Test("the lower bound holds if only prices are known")
   func simpleBound() throws {
     let best = try #require(Plan(Self.request).best)
     let least = CostBound.least(Self.request, 1)
@@ -69,7 +69,7 @@ struct SearchLimitTests {
     #expect(least <= best.cost)
   }
 
-  @Test("progress is told, and only grows")
+  @Test("progress is reported and never decreases")
   func progress() {
     var request = Self.request
     request.mostMembers = 7

@@ -3,7 +3,7 @@ import Testing
 
 /// Constants, empty and repeated input, budgets.
 struct LimitTests {
-  @Test func constantsAndEmptyPartsFollowTheirDefinition() {
+  @Test func `constants and empty operands follow their definitions`() {
     var model = FailureModel()
     let one = model.event(7)
     #expect(model.any(of: []) == .never)
@@ -78,7 +78,7 @@ struct LimitTests {
     #expect(others.diagram(alone).firstSmallestCut() == [1])
   }
 
-  @Test func anEventThatIsGivenTwiceIsOneVariable() throws {
+  @Test func `a repeated event is one variable`() throws {
     var model = FailureModel()
     let root = model.any(of: [model.event(1), model.event(2)])
     let diagram = try DecisionDiagram(model, root: root, order: [1, 2, 1, 9])
@@ -101,7 +101,7 @@ struct LimitTests {
     }
   }
 
-  @Test func cutSetsHaveABudgetToo() throws {
+  @Test func `cut set enumeration has a budget`() throws {
     var model = FailureModel()
     let root = model.atLeast(10, of: (0..<20).map { model.event($0) })
     let diagram = try DecisionDiagram(model, root: root, order: Array(0..<20))
@@ -142,7 +142,7 @@ struct LimitTests {
     #expect(try diagram.smallestJointCut(limits: [FailureLimit(atMost: -1, of: [])]) == nil)
   }
 
-  @Test func countsCompareAndPrintAcrossWordBorders() {
+  @Test func `counts compare and print correctly across word boundaries`() {
     let limit = ExactCount(UInt(UInt32.max))
     let next = limit + .one
     #expect(next.description == "4294967296")

@@ -16,7 +16,7 @@ struct MajorityTests {
   }
 
   @Test(arguments: Array(1...9) + Array(stride(from: 11, through: 201, by: isLong ? 2 : 38)))
-  func cutsOfAMajorityAreBinomial(voters: Int) throws {
+  func `the number of cut sets of a majority is binomial`(voters: Int) throws {
     let diagram = try quorumLost(voters: voters)
     let size = voters - voters / 2
     #expect(diagram.smallestCut() == size)
@@ -29,7 +29,7 @@ struct MajorityTests {
     #expect(cutSets.countByOrder().mapValues(\.description) == [size: expected])
   }
 
-  @Test func aHundredAndOneVoters() throws {
+  @Test func `a cluster of 101 voting members`() throws {
     let diagram = try quorumLost(voters: 101)
     #expect(diagram.nodeCount == 2601)
     let cutSets = try diagram.minimalCutSets()
@@ -46,7 +46,7 @@ struct MajorityTests {
   /// positive and accurate to n roundings. An event is critical if just enough of the others are
   /// down.
   @Test(arguments: Array(1...9) + Array(stride(from: 11, through: 201, by: 2)), [0.004, 0.2])
-  func probabilityOfALostQuorumIsTheBinomialTail(voters: Int, p: Double) throws {
+  func `the probability of quorum loss is the binomial tail`(voters: Int, p: Double) throws {
     let least = voters - voters / 2
     let terms = Self.binomial(voters, p)
     let tail = terms[least...].reversed().reduce(0, +)
@@ -72,7 +72,7 @@ struct MajorityTests {
   }
 
   /// The expected values come from exact rational arithmetic.
-  @Test func largeQuorumsInRationals() throws {
+  @Test func `large quorums match exact arithmetic`() throws {
     let tenth = try quorumLost(voters: 101).probability(of: Array(repeating: 0.1, count: 101))
     #expect(abs(tenth - 1.15229699436526478e-24) <= 1e-12 * tenth)
     let fifth = try quorumLost(voters: 201).probability(of: Array(repeating: 0.2, count: 201))

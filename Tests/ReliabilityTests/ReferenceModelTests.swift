@@ -61,7 +61,7 @@ struct ReferenceModelTests {
         + "|node-2 zone-c|node-3 zone-a|node-3 zone-b|zone-a zone-b|zone-a zone-c|zone-b zone-c"
     ),
   ])
-  func cutSetsAreListedBySizeAndRank(zones: [String], expected: String) throws {
+  func `cut sets are sorted by size and rank`(zones: [String], expected: String) throws {
     let (model, isDown) = ReferenceModels.simple(zones: zones)
     let byName = model.names.indices.sorted { model.names[$0] < model.names[$1] }
     let cutSets = try model.diagram(isDown).minimalCutSets()

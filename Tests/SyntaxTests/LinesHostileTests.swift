@@ -2,7 +2,7 @@ import Testing
 
 @testable import Syntax
 
-@Suite("No text stops the readers of lines")
+@Suite("No input crashes the line parsers")
 struct LinesHostileTests {
   private static let sample = """
     [Service]
@@ -41,7 +41,7 @@ struct LinesHostileTests {
     return places.count { $0.range.upperBound > file.bytes.count }
   }
 
-  @Test("every beginning and every end of a text with everything in it")
+  @Test("every prefix and suffix of a text that uses all the syntax")
   func cuts() {
     let bytes = Array(Self.sample.utf8)
     for cut in stride(from: 0, through: bytes.count, by: 2) {
@@ -50,7 +50,7 @@ struct LinesHostileTests {
     }
   }
 
-  @Test("each byte once replaced by one that means something")
+  @Test("each byte replaced in turn with a special character")
   func replacements() {
     let bytes = Array(Self.sample.utf8)
     for offset in stride(from: 0, to: bytes.count, by: 2) {

@@ -25,7 +25,7 @@ private func shellSource(_ text: String) -> MappedText {
 
 private let hasBash = FileManager.default.isExecutableFile(atPath: "/bin/bash")
 
-@Suite("Shell texts are read as bash reads them", .enabled(if: hasBash, "no /bin/bash here"))
+@Suite("Shell scripts are read as bash reads them", .enabled(if: hasBash, "no /bin/bash here"))
 struct LinesShellTests {
   static let wordCases = [
     "a", "a b", "  a   b  ", "a\tb", "'a b'", "\"a b\"", "a'b'c", "a\"b\"c", "\"a'b\"", "'a\"b'",
@@ -107,7 +107,7 @@ struct LinesShellTests {
     #expect(read.trimmingSuffix == String(decoding: try bash(text), as: UTF8.self).trimmingSuffix)
   }
 
-  @Test("a unit in an unquoted heredoc is halved, and its places are those of the script")
+  @Test("an unquoted heredoc halves a unit's backslashes and keeps script locations")
   func unitInHeredoc() throws {
     let script = shellSource(
       """
@@ -152,7 +152,7 @@ struct LinesShellTests {
     #expect(inner.arguments[2].unknowns.map(\.kind) == [.specifier("i")])
   }
 
-  @Test("prompts of a document are no part of its commands")
+  @Test("shell prompts in a document are not part of its commands")
   func prompts() {
     let text = """
       $ etcd --name m0 \\
@@ -167,7 +167,7 @@ struct LinesShellTests {
     #expect(shell.commands.first?.words.last?.value == "--quiet")
   }
 
-  @Test("a value that only some runs set is not relied on, each of a loop is")
+  @Test("a conditionally set value is unknown, and each loop value is used")
   func conditional() {
     let text =
       "A=1\nif x; then A=2; fi\netcd --a=$A\nB=$(hostname)\netcd --b=$B\nfor C in 1 2; do etcd $C; done"

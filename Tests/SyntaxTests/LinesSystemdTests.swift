@@ -64,7 +64,7 @@ private enum Systemd {
   }
 }
 
-@Suite("Units and environment files are read as systemd on this machine reads them")
+@Suite("Units and environment files are read as the installed systemd reads them")
 struct LinesSystemdTests {
   static let values = [
     "a b", "'a b' \"c d\"", "a\\x20b", "a'b c'd\"e f\"g", "\\q \\e", "a\\\\b", "\"a\\\"b\"",

@@ -21,7 +21,7 @@ struct LinesUnitFileTests {
     }
   }
 
-  @Test("sections, keys, comments between continuation lines, and places")
+  @Test("sections, keys, comments between continuation lines, and locations")
   func structure() throws {
     let source = file(
       """
@@ -67,7 +67,7 @@ struct LinesUnitFileTests {
     #expect(UnitFile(MappedText(source)).orphanLines.count == orphans)
   }
 
-  @Test("a control-plane command with doubled backslashes is read on, and says so")
+  @Test("a control-plane command continues past doubled backslashes, which are reported")
   func doubledBackslashes() throws {
     let source = file(
       """
@@ -92,7 +92,9 @@ struct LinesUnitFileTests {
     #expect(unit.entries("Service", "Restart").count == 1)
   }
 
-  @Test("a control-plane command is read on behind a blank and without a backslash, and says so")
+  @Test(
+    "a control-plane command continues past a trailing space or missing backslash, which is reported"
+  )
   func otherBreaks() throws {
     let text =
       "[Service]\nExecStart=/bin/etcd --name=m0 \\ \t\n  --data-dir=/d\n  --quiet \\\nRestart=no\n"
@@ -106,7 +108,7 @@ struct LinesUnitFileTests {
     #expect(command.breaks.map { source.text($0.span) } == ["\\ \t", "d"])
   }
 
-  @Test("doubled backslashes with nothing of the command behind them cut nothing short")
+  @Test("doubled backslashes at the end of a command do not truncate it")
   func dangling() {
     let source = file("[Service]\nExecStart=/bin/etcd --name=m0 \\\\\nRestart=no\n")
     let entry = UnitFile(MappedText(source)).entries("Service", "ExecStart").first
@@ -114,7 +116,7 @@ struct LinesUnitFileTests {
     #expect(UnitFile(MappedText(source)).entries("Service", "Restart").count == 1)
   }
 
-  @Test("variables keep the place that states them")
+  @Test("variables keep the location of their definition")
   func variables() throws {
     let environment = SourceFile(
       id: FileID(4), path: "etcd.conf", text: "ARGS=\"--name m0  --q\"\nURL=http://a\n")
@@ -137,7 +139,7 @@ struct LinesUnitFileTests {
     #expect(words[7].unknowns.map(\.kind) == [.specifier("i")])
   }
 
-  @Test("a template's marks stay together and are unknown")
+  @Test("template placeholders stay intact and are unknown")
   func templates() {
     let words = commands(
       "[Service]\nExecStart=-{{ DIR }}/etcd --name={{ name }}-%i \"--x={{ a | b('c') }}\" $Y{{z}}\n"

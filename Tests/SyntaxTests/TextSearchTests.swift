@@ -2,7 +2,7 @@ import Testing
 
 @testable import Syntax
 
-@Suite("Looking for texts, and comparing them")
+@Suite("Searching and comparing strings")
 struct TextSearchTests {
   /// Every string over a two-letter alphabet, up to a given length.
   private static func words(upTo length: Int) -> [String] {
@@ -14,7 +14,7 @@ struct TextSearchTests {
     return words
   }
 
-  @Test("finds what stands first, as a look at every place does")
+  @Test("finds the first match, as a naive search does")
   func firstRange() {
     for text in Self.words(upTo: 6) {
       for word in Self.words(upTo: 3) {
@@ -27,7 +27,7 @@ struct TextSearchTests {
     }
   }
 
-  @Test("finds behind other letters than those of ASCII, and within a part")
+  @Test("finds matches after non-ASCII letters and within a range")
   func otherLetters() {
     let text = "Steuerebene für 主节点: master"
     #expect(text.firstRange(of: "主节点").map { text[$0.upperBound...] } == ": master")
@@ -35,7 +35,7 @@ struct TextSearchTests {
     #expect(!text.dropFirst(4).contains("Steuer"))
   }
 
-  @Test("counts the slips between two words")
+  @Test("computes the edit distance between two words")
   func distance() {
     /// Computes the edit distance by brute force.
     func slips(_ left: Substring, _ right: Substring) -> Int {

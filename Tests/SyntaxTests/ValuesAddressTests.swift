@@ -71,7 +71,7 @@ struct ValuesAddressTests {
     ])
   func noAddress(text: String) { #expect(IPAddress.parse(text) == nil) }
 
-  @Test("what an address is for")
+  @Test("address categories")
   func kinds() {
     let address = { IPAddress.parse($0) }
     #expect(["127.0.0.1", "127.9.9.9", "::1"].allSatisfy { address($0)?.isLoopback == true })
