@@ -50,8 +50,9 @@ struct Workspace {
       InputList.Input(
         file: SourceFile(
           id: FileID(UInt32(index)), path: input.file.path,
-          bytes: texts[input.file.path] ?? input.file.bytes),
-        origin: input.origin, configuration: input.configuration)
+          bytes: texts[input.file.path] ?? input.file.bytes,
+          sourceMap: texts[input.file.path] == nil ? input.file.sourceMap : nil),
+        origin: input.origin, copy: input.copy, configuration: input.configuration)
     }
     let index = list.inputs.firstIndex { $0.file.path == document } ?? list.inputs.count
     return (list, FileID(UInt32(index)))

@@ -14,9 +14,13 @@ import Testing
     }
     #expect(try folder.read("m/man5/haplan.yaml.5").contains("per\\-file\\-ignores"))
     #expect(try Haplan.run(["man", "nothing"]).status == 2)
-    // The groff check is skipped if groff is not installed.
+  }
+
+  @Test(.enabled(if: CompletionTests.has("groff"), "groff is not installed"))
+  func `groff accepts the man pages`() throws {
+    let folder = try Folder()
+    #expect(try Haplan.run(["man", "--folder", "m"], cwd: folder.url).status == 0)
     let script = """
-      command -v groff >/dev/null || exit 0
       for page in m/*/*; do groff -man -ww -z -T utf8 "$page" || exit 1; done
       """
     let groff = try Haplan.shell(script, [], cwd: folder.url)
@@ -24,7 +28,8 @@ import Testing
     #expect(groff.stderr.isEmpty, "\(groff.stderr)")
   }
 
-  @Test func `the tarball and the package are complete and reproducible`() throws {
+  @Test(.enabled(if: CompletionTests.has("dpkg-deb"), "dpkg-deb is not installed"))
+  func `the tarball and the package are complete and reproducible`() throws {
     let folder = try Folder()
     let script = """
       set -e; export HAPLAN="$1/haplan"
@@ -43,7 +48,6 @@ import Testing
       #expect(result.stdout.contains("\(name)\n"), "\(name)")
     }
     let unpack = """
-      command -v dpkg-deb >/dev/null || exit 0
       dpkg-deb -x one/haplan_*.deb tree && cd tree/usr && ./bin/haplan --version
       test -s share/bash-completion/completions/haplan && test -s share/man/man1/haplan.1.gz
       """
