@@ -20,17 +20,17 @@ struct ReferenceModelTests {
       testDescription: "three machines in two zones", cutSets: [1: 1, 2: 5],
       probability: 0.000551814143968, system: { ReferenceModels.simple(zones: ["a", "a", "b"]) }),
     Known(
-      testDescription: "one balancer outside", cutSets: [1: 1, 2: 27, 3: 10],
+      testDescription: "one load balancer outside the zones", cutSets: [1: 1, 2: 27, 3: 10],
       probability: 0.00309000635770515161, system: { ReferenceModels.local(balancerZones: [nil]) }),
     Known(
-      testDescription: "balancers in two zones", cutSets: [2: 30, 3: 10],
+      testDescription: "load balancers in two zones", cutSets: [2: 30, 3: 10],
       probability: 0.000102234593080476120,
       system: { ReferenceModels.local(balancerZones: ["a", "b"]) }),
     Known(
-      testDescription: "etcd on machines of its own", cutSets: [1: 1, 2: 15, 3: 124],
+      testDescription: "external etcd", cutSets: [1: 1, 2: 15, 3: 124],
       probability: 0.00301717461354498663, system: ReferenceModels.external),
     Known(
-      testDescription: "nine and nine over five zones",
+      testDescription: "nine members and nine API servers in five zones",
       cutSets: [
         2: 9, 3: 59, 4: 1312, 5: 6295, 6: 1285, 7: 90, 8: 2124, 9: 6273, 10: 1647,
       ],

@@ -18,26 +18,26 @@ struct HAProxyEditingTests {
 
   static let cases = [
     Case(
-      testDescription: "a further server like its siblings", text: HAProxyFixtures.kubeadm,
+      testDescription: "a new server copies its siblings", text: HAProxyFixtures.kubeadm,
       change: added, before: "    server m2 10.240.0.11:6443 check verify none\n",
       after: "    server m2 10.240.0.11:6443 check verify none\n"
         + "    server m3 10.240.0.12:6443 check verify none\n"),
     Case(
-      testDescription: "not like the backup; under the siblings' numbers",
+      testDescription: "a new server continues the numbering and does not copy the backup",
       text: HAProxyFixtures.openshift,
       change: .addBackends([.init(name: "cp-2", host: "10.240.0.12")]),
       before: "  server master1 10.240.0.11:6443 check inter 1s\n",
       after: "  server master1 10.240.0.11:6443 check inter 1s\n"
         + "  server cp-2 10.240.0.12:6443 check inter 1s\n"),
     Case(
-      testDescription: "several at once, numbered on", text: HAProxyFixtures.plain,
+      testDescription: "several servers are numbered consecutively", text: HAProxyFixtures.plain,
       change: .addBackends([
         .init(name: "m3", host: "10.240.0.12"), .init(name: "last", host: "10.240.0.13"),
       ]), before: "  server cp2 10.240.0.11:6443\n",
       after: "  server cp2 10.240.0.11:6443\n  server cp3 10.240.0.12:6443\n"
         + "  server cp4 10.240.0.13:6443\n"),
     Case(
-      testDescription: "nothing that names another machine",
+      testDescription: "options that name another machine are not copied",
       text: HAProxyFixtures.plain.replacing(" check\n", with: " track x/cp1\n")
         .replacing("0.11:6443\n", with: "0.11:6443 track x/cp2 weight 5\n")
         + "backend x\n  server cp1 10.240.0.10:80 check\n  server cp2 10.240.0.11:80 check\n",
@@ -45,12 +45,12 @@ struct HAProxyEditingTests {
       after: "  server cp2 10.240.0.11:6443 track x/cp2 weight 5\n"
         + "  server cp3 10.240.0.12:6443 check weight 5\n"),
     Case(
-      testDescription: "the port that most have",
+      testDescription: "the most common port is used",
       text: HAProxyFixtures.plain.replacing("11:6443\n", with: "11:8443\n"), change: added,
       before: "  server cp2 10.240.0.11:8443\n",
       after: "  server cp2 10.240.0.11:8443\n  server cp3 10.240.0.12:6443 check\n"),
     Case(
-      testDescription: "no header before the TLS of clients",
+      testDescription: "no PROXY header precedes the client's TLS",
       text: HAProxyFixtures.plain.replacing(":6443", with: ":6443 send-proxy-v2")
         .replacing("bind :6443 send-proxy-v2", with: "bind :6443"), change: .passOn,
       before: """
@@ -64,13 +64,13 @@ struct HAProxyEditingTests {
 
         """),
     Case(
-      testDescription: "tabs, CRLF and version 6; an id is one server's alone",
+      testDescription: "tabs, CRLF and IPv6; a server ID is not copied",
       text: HAProxyFixtures.odd, change: .addBackends([.init(name: "cp3", host: "fd00::3")]),
       before: "\tserver \"cp\"\\x32 ipv6@fd00::2:6443 check id 22\r\n",
       after: "\tserver \"cp\"\\x32 ipv6@fd00::2:6443 check id 22\r\n"
         + "\tserver cp3 ipv6@[fd00::3]:6443 check\r\n"),
     Case(
-      testDescription: "a line goes with its comment", text: HAProxyFixtures.odd,
+      testDescription: "a line is removed with its comment", text: HAProxyFixtures.odd,
       change: .removeBackend(0), before: "\tserver \"cp1\" [fd00::1]:6443 check  # the first\r\n",
       after: ""),
     Case(
@@ -93,10 +93,10 @@ struct HAProxyEditingTests {
 
         """),
     Case(
-      testDescription: "readyz, where something else is asked", text: HAProxyFixtures.kubeadm,
+      testDescription: "readyz replaces another path", text: HAProxyFixtures.kubeadm,
       change: .askReadyz, before: "uri /healthz", after: "uri /readyz"),
     Case(
-      testDescription: "no more than a connection", text: HAProxyFixtures.kubeadm,
+      testDescription: "a TCP-only check", text: HAProxyFixtures.kubeadm,
       change: .askNothing,
       before: """
             option httpchk

@@ -9,22 +9,23 @@ struct NginxEditingTests {
 
   static let cases = [
     Case(
-      testDescription: "a further server like its siblings", text: NginxFixtures.stream,
+      testDescription: "a new server copies its siblings", text: NginxFixtures.stream,
       change: .addBackends([.init(name: "m4", host: "10.240.0.13")]),
       before: "        server 10.240.0.12:6443 backup;\n",
       after: "        server 10.240.0.12:6443 backup;\n"
         + "        server 10.240.0.13:6443 max_fails=3 fail_timeout=30s weight=5;\n"),
     Case(
-      testDescription: "on the same line, version 6", text: NginxFixtures.oneLine,
+      testDescription: "an IPv6 server on the same line", text: NginxFixtures.oneLine,
       change: .addBackends([.init(name: "m3", host: "fd00::3")]), before: "max_fails=0; }",
       after: "max_fails=0; server [fd00::3]:6443 max_fails=0; }"),
     Case(
-      testDescription: "a line goes with its comment", text: NginxFixtures.stream,
+      testDescription: "a line is removed with its comment", text: NginxFixtures.stream,
       change: .removeBackend(0),
       before: "        server 10.240.0.10:6443 max_fails=3 fail_timeout=30s;  # rack a\n", after: ""
     ),
     Case(
-      testDescription: "one of a line", text: NginxFixtures.oneLine, change: .removeBackend(0),
+      testDescription: "one of several servers on a line", text: NginxFixtures.oneLine,
+      change: .removeBackend(0),
       before: " server 10.240.0.10:6443;", after: ""),
     Case(
       testDescription: "a check", text: NginxFixtures.oneLine, change: .enableChecks,

@@ -77,7 +77,7 @@ import Testing
             name: etcd
         """),
     Example(
-      testDescription: "the last command but one of a block",
+      testDescription: "the second-to-last command of a block",
       pod: """
         apiVersion: v1
         kind: Pod
@@ -107,7 +107,7 @@ import Testing
           "exec etcd --name=e0 --heartbeat-interval=150 --election-timeout=1500 2>&1"]}]}}
         """),
     Example(
-      testDescription: "a plain text",
+      testDescription: "a plain scalar",
       pod: """
         apiVersion: v1
         kind: Pod
