@@ -43,7 +43,7 @@ let package = Package(
     module(
       "ClusterFormats",
       ["ClusterModel", "Syntax", .product(name: "SwiftASN1", package: "swift-asn1")]),
-    module("Folding", ["ClusterModel", "Syntax"]),
+    module("ClusterAssembly", ["ClusterModel", "Syntax"]),
     module("Reliability"),
     module("FaultTolerance", ["Reliability", "ClusterModel", "Syntax"]),
     module("Rules", ["FaultTolerance", "ClusterModel", "Syntax"]),
@@ -51,7 +51,7 @@ let package = Package(
     module(
       "Planning",
       [
-        "Reporting", "Rules", "FaultTolerance", "Folding", "ClusterFormats", "ClusterModel",
+        "Reporting", "Rules", "FaultTolerance", "ClusterAssembly", "ClusterFormats", "ClusterModel",
         "Syntax",
       ]),
     module("Migrating", ["Reporting", "ClusterModel", "Syntax"]),
@@ -60,13 +60,13 @@ let package = Package(
     module(
       "Discovery",
       [
-        "Settings", "Reporting", "Folding", "ClusterFormats", "ClusterModel", "SystemCalls",
+        "Settings", "Reporting", "ClusterAssembly", "ClusterFormats", "ClusterModel", "SystemCalls",
         "Syntax",
       ]),
     module(
       "HaplanKit",
       [
-        "Discovery", "Settings", "Reporting", "Rules", "FaultTolerance", "Folding",
+        "Discovery", "Settings", "Reporting", "Rules", "FaultTolerance", "ClusterAssembly",
         "ClusterFormats", "ClusterModel", "SystemCalls", "Syntax",
       ]),
     module(
@@ -97,28 +97,30 @@ let package = Package(
       swiftSettings: settings),
     tests(of: "Syntax"),
     tests(of: "SystemCalls", ["CSystem"]),
-    tests(of: "ClusterModel", ["Folding", "Syntax"]),
-    tests(of: "ClusterFormats", ["Folding", "ClusterModel", "Syntax"]),
-    tests(of: "Folding", ["ClusterModel", "Syntax"], exclude: ["testdata"]),
+    tests(of: "ClusterModel", ["ClusterAssembly", "Syntax"]),
+    tests(of: "ClusterFormats", ["ClusterAssembly", "ClusterModel", "Syntax"]),
+    tests(of: "ClusterAssembly", ["ClusterModel", "Syntax"], exclude: ["testdata"]),
     tests(of: "Reliability"),
-    tests(of: "FaultTolerance", ["Folding", "ClusterFormats", "ClusterModel", "Syntax"]),
+    tests(of: "FaultTolerance", ["ClusterAssembly", "ClusterFormats", "ClusterModel", "Syntax"]),
     tests(
       of: "Planning",
       [
-        "Reporting", "FaultTolerance", "Folding", "ClusterFormats", "ClusterModel", "Syntax",
+        "Reporting", "FaultTolerance", "ClusterAssembly", "ClusterFormats", "ClusterModel",
+        "Syntax",
       ]),
     tests(of: "Migrating"),
     tests(
       of: "Rules",
-      ["HaplanKit", "Reporting", "FaultTolerance", "Folding", "ClusterModel", "Syntax"]),
+      ["HaplanKit", "Reporting", "FaultTolerance", "ClusterAssembly", "ClusterModel", "Syntax"]),
     tests(
       of: "Reporting",
-      ["Rules", "FaultTolerance", "Folding", "ClusterFormats", "ClusterModel", "Syntax"]),
+      ["Rules", "FaultTolerance", "ClusterAssembly", "ClusterFormats", "ClusterModel", "Syntax"]),
     tests(of: "Discovery", ["SystemCalls", "Syntax"]),
     tests(
       of: "HaplanKit",
       [
-        "Discovery", "Settings", "Planning", "Reporting", "Rules", "FaultTolerance", "Folding",
+        "Discovery", "Settings", "Planning", "Reporting", "Rules", "FaultTolerance",
+        "ClusterAssembly",
         "ClusterModel",
         "Syntax",
       ], exclude: ["Answers/cases"]),

@@ -21,7 +21,7 @@ package enum Explanation {
     return Catalog.rule(named: name).map { page($0.about) } ?? specKeys.text(of: name)
   }
 
-  private static func page(_ about: RuleAbout) -> String {
+  private static func page(_ about: RuleMetadata) -> String {
     var blocks = [
       "\(about.name) (\(about.category.rawValue))",
       wrap(about.summary), "Why\n" + indent(wrap(about.rationale, width: 76)),
@@ -38,10 +38,10 @@ package enum Explanation {
     if let good = about.examples.first(where: { $0.verdict == .good }) {
       blocks.append("Example without a finding\n" + indent(plain(good.text), by: 4))
     }
-    if !about.standsInFor.isEmpty {
+    if !about.supersedes.isEmpty {
       blocks.append(
         "Supersedes these rules when they report the same fault\n"
-          + indent(wrap(about.standsInFor.joined(separator: ", "), width: 76)))
+          + indent(wrap(about.supersedes.joined(separator: ", "), width: 76)))
     }
     blocks.append("Sources\n" + indent(about.sources.joined(separator: "\n")))
     return blocks.joined(separator: "\n\n") + "\n"

@@ -37,7 +37,7 @@ package enum Manual {
   // MARK: Input documents
 
   private static var clusterSpec: [String] {
-    let forms = SpecForms.all.flatMap { form in
+    let forms = SpecExamples.all.flatMap { form in
       ["", "### \(form.title)", ""] + code("yaml", form.document) + ["", wrapped(form.text)]
     }
     return [
@@ -51,7 +51,7 @@ package enum Manual {
         """), "", "## Examples",
     ] + forms + [
       "", "### Existing config files", "",
-    ] + code("yaml", SpecForms.sources) + [
+    ] + code("yaml", SpecExamples.sources) + [
       "",
       wrapped(
         """
@@ -198,7 +198,7 @@ package enum Manual {
 
   // MARK: Rules
 
-  private static func rule(_ about: RuleAbout) -> [String] {
+  private static func rule(_ about: RuleMetadata) -> [String] {
     var lines = [
       "# \(about.name)", "", about.summary, "", wrapped(about.rationale), "", "## What to do", "",
       wrapped(about.remedy), "", "## Severity", "", "| case | lab | standard | prod |",
@@ -209,7 +209,7 @@ package enum Manual {
       return
         "| \(grade.when.isEmpty ? "always" : grade.when) | \(levels.joined(separator: " | ")) |"
     }
-    let titles: [(String, RuleAbout.Example.Verdict)] = [
+    let titles: [(String, RuleMetadata.Example.Verdict)] = [
       ("Example with a finding", .bad), ("Example without a finding", .good),
     ]
     for (title, verdict) in titles {

@@ -24,7 +24,7 @@ struct Reference {
 
   /// The sections in document order.
   private(set) var sections: [Section] = []
-  private var told: Set<String> = []
+  private var documented: Set<String> = []
   /// Whether the document is haplan's output, in which every key is always present.
   private let isReport: Bool
   /// Whether a mapping that several keys share gets a section for each key, instead of only one.
@@ -49,7 +49,9 @@ struct Reference {
 
   private mutating func add(_ object: ObjectShape, at path: String) {
     let signature = object.about + object.keys.map(\.name).joined(separator: " ")
-    guard path.utf8.count < 200, told.insert(signature).inserted || repeatsShared else { return }
+    guard path.utf8.count < 200, documented.insert(signature).inserted || repeatsShared else {
+      return
+    }
     sections.append(
       Section(
         path: path, about: object.about,

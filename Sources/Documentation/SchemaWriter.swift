@@ -4,7 +4,7 @@ internal import Syntax
 /// Writes a shape as JSON Schema, draft 2020-12.
 struct SchemaWriter {
   /// Whether unknown keys are allowed. Reports may gain keys, whereas inputs are checked strictly.
-  let isOpen: Bool
+  let allowsUnknownKeys: Bool
 
   func schema(of shape: Shape) -> JSONValue {
     switch shape {
@@ -17,11 +17,13 @@ struct SchemaWriter {
     case .list(let item, let least, let most):
       [
         "type": "array", "minItems": least > 0 ? .integer(least) : nil,
-        "maxItems": isOpen || most == .max ? nil : .integer(most), "items": schema(of: item),
+        "maxItems": allowsUnknownKeys || most == .max ? nil : .integer(most),
+        "items": schema(of: item),
       ]
     case .text(let example, let pattern):
       [
-        "type": "string", "minLength": isOpen ? nil : 1, "pattern": pattern.map(JSONValue.text),
+        "type": "string", "minLength": allowsUnknownKeys ? nil : 1,
+        "pattern": pattern.map(JSONValue.text),
         "examples": example.isEmpty ? nil : [.text(example)],
       ]
     case .integer(let range):
@@ -51,8 +53,8 @@ struct SchemaWriter {
     return [
       "type": "object", "description": .text(object.about), "properties": .object(properties),
       "required": required.isEmpty ? nil : .texts(required),
-      "patternProperties": isOpen ? nil : ["^x-": [:]],
-      "additionalProperties": isOpen ? nil : false,
+      "patternProperties": allowsUnknownKeys ? nil : ["^x-": [:]],
+      "additionalProperties": allowsUnknownKeys ? nil : false,
     ]
   }
 

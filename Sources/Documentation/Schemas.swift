@@ -8,7 +8,7 @@ internal import Syntax
 
 /// The JSON Schemas that haplan publishes, generated from the shapes that it reads and writes.
 package enum Schemas {
-  private static let shapes: [(name: String, shape: Shape, isOpen: Bool)] = [
+  private static let shapes: [(name: String, shape: Shape, allowsUnknownKeys: Bool)] = [
     ("cluster", ClusterSchema.document, false),
     ("plan-request", PlanRequestSchema.document, false),
     ("check-report", CheckJSON.form(FileTexts([])).shape, true),
@@ -34,11 +34,13 @@ package enum Schemas {
 
   /// Returns a schema as JSON, or `nil` for an unknown name.
   package static func bytes(of name: String) -> [UInt8]? {
-    guard let (_, shape, isOpen) = shapes.first(where: { $0.name == name }) else { return nil }
+    guard let (_, shape, allowsUnknownKeys) = shapes.first(where: { $0.name == name }) else {
+      return nil
+    }
     let head: JSONValue = [
       "$schema": "https://json-schema.org/draft/2020-12/schema",
       "$id": "https://haplan.dev/schemas/\(name).schema.json", "title": "haplan \(name)",
     ]
-    return head.with(SchemaWriter(isOpen: isOpen).schema(of: shape)).render()
+    return head.with(SchemaWriter(allowsUnknownKeys: allowsUnknownKeys).schema(of: shape)).render()
   }
 }

@@ -17,17 +17,17 @@ package final class Assessment {
     uniquingKeysWith: { first, _ in first })
   private var statuses: [Service: ServiceStatus] = [:]
   private var rows: [Service: [ToleranceRow]] = [:]
-  private var answers: [ClassAnswers] = []
+  private var answers: [ClassToleranceCache] = []
   /// The cached results of the worst-case model for each failure domain level.
-  private var suspectAnswers: [FailureClass: ClassAnswers] = [:]
+  private var suspectAnswers: [FailureClass: ClassToleranceCache] = [:]
   private var suspectModels: [Set<String>: SystemModel] = [:]
   private var singlePoints: [Service: [Element]] = [:]
   /// The probability of each base event. See `chances(for:)`.
-  private(set) lazy var chances = assumedChances
-  private var weighed: [WeighedFormula] = []
+  private(set) lazy var chances = assumedProbabilities
+  private var weighed: [FormulaProbability] = []
   /// The assessment after the startup failures are fixed; `nil` if the control plane is not down,
   /// or would still not be up.
-  package private(set) lazy var mended = findMended()
+  package private(set) lazy var onceStarted = findOnceStarted()
   /// The assessment under default assumptions for the missing facts; `nil` if none are needed.
   package private(set) lazy var supposed = cluster.supposed.map {
     Assessment($0, without: gone)
@@ -68,12 +68,12 @@ package final class Assessment {
 
   /// Returns the base events of the elements, and ignores unknown elements.
   func events(of elements: [Element]) -> Set<Int> {
-    model.settled(Set(elements.compactMap { eventsByElement[$0] }))
+    model.droppingMaskedProxyFailures(Set(elements.compactMap { eventsByElement[$0] }))
   }
 
   /// Precomputes the results that tables print, and frees the intermediate data. With `advises`,
   /// this includes `improvement`.
-  package func answerTables(advises: Bool) {
+  package func precomputeTables(advises: Bool) {
     if advises { _ = improvement }
     for service in Service.allCases {
       _ = tolerance(of: service)
@@ -113,7 +113,7 @@ package final class Assessment {
 
   /// Returns a formula's tolerance for the given events while all others stay up, or `nil` if that
   /// exceeds the budget. The events must be in name order.
-  func classAnswer(to formula: Formula, failing events: [Int]) -> ClassAnswer? {
+  func classTolerance(to formula: Formula, failing events: [Int]) -> ClassTolerance? {
     if events.count <= Self.mostElements { return answers(events).answer(to: formula) }
     // Events outside the formula have no effect, so they only add to the best case.
     let support = Set(model.formulas.events(under: formula))
@@ -121,15 +121,15 @@ package final class Assessment {
     guard relevant.count <= Self.mostElements else { return nil }
     let others = events.count - relevant.count
     return answers(relevant).answer(to: formula).map { answer in
-      ClassAnswer(
+      ClassTolerance(
         weakestCut: answer.weakestCut, bestCase: answer.bestCase.map { $0 + others },
         cuts: answer.cuts)
     }
   }
 
-  private func answers(_ events: [Int]) -> ClassAnswers {
+  private func answers(_ events: [Int]) -> ClassToleranceCache {
     if let known = answers.first(where: { $0.events == events }) { return known }
-    let new = ClassAnswers(model, events)
+    let new = ClassToleranceCache(model, events)
     answers.append(new)
     return new
   }
@@ -141,7 +141,7 @@ package final class Assessment {
     let worst = model(suspecting: [elements.failureClass.name])
     guard case .when(let formula)? = worst.failing[service] else { return nil }
     if let known = suspectAnswers[elements.failureClass] { return known.diagram(of: formula) }
-    let new = ClassAnswers(worst, elements.events)
+    let new = ClassToleranceCache(worst, elements.events)
     suspectAnswers[elements.failureClass] = new
     return new.diagram(of: formula)
   }
@@ -153,14 +153,14 @@ package final class Assessment {
       return nil
     }
     if let known = singlePoints[service] { return known }
-    let causes = model.formulas.singleCauses(of: formula)
+    let causes = model.formulas.singlePointsOfFailure(of: formula)
     let points = causes.isEmpty ? [] : model.classes.flatMap { $0.elements(of: causes) }
     singlePoints[service] = points
     return points
   }
 
   /// Returns the cached probability model of a formula, or `nil` if it exceeds the budget.
-  func weighed(_ formula: Formula, _ chances: [Double]) -> WeighedFormula? {
+  func weighed(_ formula: Formula, _ chances: [Double]) -> FormulaProbability? {
     if let known = weighed.first(where: { $0.formulas.contains(formula) }) { return known }
     guard
       let diagram = try? DecisionDiagram(
@@ -170,7 +170,7 @@ package final class Assessment {
       same.formulas.insert(formula)
       return same
     }
-    let new = WeighedFormula(formula, diagram, chances)
+    let new = FormulaProbability(formula, diagram, chances)
     weighed.append(new)
     return new
   }
@@ -184,14 +184,14 @@ package final class Assessment {
     return model
   }
 
-  private func findMended() -> Assessment? {
+  private func findOnceStarted() -> Assessment? {
     guard status(of: .controlPlane) == .down,
       !cluster.refused.isEmpty || cluster.balancers.contains(where: \.isRefused)
     else { return nil }
-    let mended = Assessment(
+    let onceStarted = Assessment(
       cluster.with(
         apiServers: cluster.apiServers.map(cluster.afterEtcdStarts),
         balancers: cluster.balancers.map { $0.starting() }, refused: []))
-    return mended.status(of: .controlPlane) == .works ? mended : nil
+    return onceStarted.status(of: .controlPlane) == .works ? onceStarted : nil
   }
 }

@@ -40,7 +40,7 @@ struct FixConflict {
 
     /// Returns whether `other`, a later finding of the same rule and file, is this finding. `range`
     /// is this finding's range after the edits.
-    func isAgain(_ other: Place, movedTo range: Range<Int>) -> Bool {
+    func matches(_ other: Place, movedTo range: Range<Int>) -> Bool {
       range.lowerBound < other.range.upperBound && other.range.lowerBound < range.upperBound
         || message == other.message && range.lowerBound <= other.range.upperBound
           && other.range.lowerBound <= range.upperBound
@@ -71,7 +71,7 @@ struct FixConflict {
     for finding in fixed {
       let (key, place) = place(finding, before)
       let range = edits.moved(place.range, path: key.path)
-      if new[key]?.contains(where: { place.isAgain($0, movedTo: range) }) == true {
+      if new[key]?.contains(where: { place.matches($0, movedTo: range) }) == true {
         conflicts.append(.init(path: key.path, reason: "the fix would not resolve the finding"))
       }
     }
@@ -79,7 +79,7 @@ struct FixConflict {
       let (key, place) = place(finding, after)
       let isOld = old[key]?.contains { other in
         other.message == place.message
-          || other.isAgain(place, movedTo: edits.moved(other.range, path: key.path))
+          || other.matches(place, movedTo: edits.moved(other.range, path: key.path))
       }
       if isOld != true {
         conflicts.append(

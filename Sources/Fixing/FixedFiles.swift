@@ -15,7 +15,7 @@ package enum FixedFiles {
       return "haplan never modifies a running cluster; edit the cluster's source files"
     }
     let real = System.realPath(path) ?? path
-    if isLive(real) {
+    if isStaticPodPath(real) {
       return "the kubelet watches this directory and would apply the change immediately; "
         + "use --diff instead"
     }
@@ -24,7 +24,7 @@ package enum FixedFiles {
 
   /// Returns whether a file is in a static pod directory. The path must be absolute, with symlinks
   /// resolved.
-  package static func isLive(_ path: String) -> Bool {
+  package static func isStaticPodPath(_ path: String) -> Bool {
     path.hasPrefix(liveFolder)
       || path.split(separator: "/").dropLast().contains { $0 == liveFolderName }
   }
@@ -35,7 +35,7 @@ package enum FixedFiles {
     _ result: FixResult, of list: InputList, except standardInputName: String?
   ) -> [(path: String, reason: String)] {
     for folder in Set(list.files.map { PathName.folder(of: $0.path) ?? "." }) {
-      System.Temporary.removeLeftOvers(in: folder)
+      System.Temporary.removeLeftovers(in: folder)
     }
     var failures: [(path: String, reason: String)] = []
     for change in result.changes where change.path != standardInputName {

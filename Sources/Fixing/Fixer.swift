@@ -8,7 +8,7 @@ internal import Syntax
 /// the result again, and drops the fixes that did harm.
 package struct Fixer {
   /// The action to take for each finding.
-  package enum Way: Sendable {
+  package enum Action: Sendable {
     /// Applies its first safe fix, or its first safe or unsafe fix if `unsafe` is set.
     case fix(unsafe: Bool)
     /// Adds a suppression comment above its line.
@@ -22,13 +22,13 @@ package struct Fixer {
   }
 
   /// The maximum number of rounds. Any remaining fixes are reported instead of applied.
-  package static let mostRounds = 10
+  package static let maxRounds = 10
   /// The maximum number of fixes to try one by one after a batch did harm.
-  static let mostTrials = 64
+  static let maxTrials = 64
 
   private let list: InputList
   private let options: Options
-  private let way: Way
+  private let way: Action
   /// Returns the reason why a file must not be changed, or `nil` if it may be.
   private let refusal: (String) -> String?
 
@@ -48,7 +48,7 @@ package struct Fixer {
 
   /// Fixes the inputs in memory, without writing any file.
   package static func fix(
-    _ list: InputList, options: Options, way: Way, refusal: @escaping (String) -> String?
+    _ list: InputList, options: Options, way: Action, refusal: @escaping (String) -> String?
   ) -> FixResult {
     var fixer = Fixer(list, options, way, refusal)
     fixer.run()
@@ -56,7 +56,7 @@ package struct Fixer {
   }
 
   private init(
-    _ list: InputList, _ options: Options, _ way: Way, _ refusal: @escaping (String) -> String?
+    _ list: InputList, _ options: Options, _ way: Action, _ refusal: @escaping (String) -> String?
   ) {
     self.list = list
     self.options = options
@@ -70,7 +70,7 @@ package struct Fixer {
   private mutating func run() {
     for file in result.reading.files { originals[file.path] = file.bytes }
     var hasMore = true
-    for _ in 0..<Self.mostRounds where hasMore { hasMore = round() }
+    for _ in 0..<Self.maxRounds where hasMore { hasMore = round() }
     result.skipped = result.report.findings.compactMap(skipped)
     result.changes = texts.sorted { ByteSearch.isOrdered($0.key, $1.key) }.compactMap {
       let before = originals[$0.key] ?? []
@@ -141,8 +141,8 @@ package struct Fixer {
   }
 
   private static func rank(_ proposal: Proposal, _ place: Int) -> (Int, Int, Int) {
-    let loudness = Severity.allCases.firstIndex(of: proposal.findings[0].severity) ?? 0
-    return (-loudness, proposal.fix.safety == .safe ? 0 : 1, place)
+    let severityRank = Severity.allCases.firstIndex(of: proposal.findings[0].severity) ?? 0
+    return (-severityRank, proposal.fix.safety == .safe ? 0 : 1, place)
   }
 
   private func identity(_ proposal: Proposal) -> Identity {
@@ -156,7 +156,7 @@ package struct Fixer {
   }
 
   private func reasonToRefuse(_ fix: Finding.FixEdits) -> String? {
-    fix.edits.lazy.compactMap { refusal(path($0.span.file)) ?? reasonToKeep($0.span.file) }.first
+    fix.edits.lazy.compactMap { refusal(path($0.span.file)) ?? reasonNotToEdit($0.span.file) }.first
   }
 
   /// Only part of a filtered dump is in memory, so it cannot be written back.
@@ -166,7 +166,7 @@ package struct Fixer {
 
   /// Returns the reason not to edit a cluster dump, where an edit would have no effect. Only in a
   /// dump does a kube-system pod have a `nodeName`.
-  private func reasonToKeep(_ id: FileID) -> String? {
+  private func reasonNotToEdit(_ id: FileID) -> String? {
     if let reason = reasonOfSize(id) { return reason }
     guard let bytes = result.reading.file(id)?.bytes,
       ByteSearch.contains("nodeName: ", in: bytes)
@@ -217,7 +217,7 @@ package struct Fixer {
         kept.append(proposal)
       }
     }
-    for turn in 0..<Self.mostTrials {
+    for turn in 0..<Self.maxTrials {
       let next = suspects.compactMapValues { $0.indices.contains(turn) ? $0[turn] : nil }
       guard !next.isEmpty else { return kept }
       var reasons: [String: String] = [:]
@@ -232,7 +232,7 @@ package struct Fixer {
         }
       }
     }
-    for proposal in suspects.values.flatMap({ $0.dropFirst(Self.mostTrials) }) {
+    for proposal in suspects.values.flatMap({ $0.dropFirst(Self.maxTrials) }) {
       rejected[identity(proposal)] = "conflicts with other fixes"
     }
     return kept
@@ -262,7 +262,7 @@ package struct Fixer {
       let refusal = reasonToRefuse(fix)
       let reason =
         rejected[identity(finding, fix)] ?? refusal
-        ?? "stopped after \(Self.mostRounds) rounds of fixes"
+        ?? "stopped after \(Self.maxRounds) rounds of fixes"
       return entry(finding, fix, reason: reason, isRefused: refusal != nil)
     }
     return finding.fixes.first.map { fix in

@@ -87,7 +87,8 @@ package struct ImprovedSpec {
     for change in option.changes {
       switch change {
       case .completeBackends: break
-      case .start, .house, .seat, .mendBalancers, .holdOnEachMaster, .listMembers, .askOwnServers,
+      case .start, .house, .seat, .fixBalancers, .holdVIPOnEveryNode, .listMembers,
+        .useLocalAPIServers,
         .shareEndpoint, .leaseLocally, .promote:
         return nil
       case .forget(let member):
@@ -101,12 +102,12 @@ package struct ImprovedSpec {
       case .add(let machine, let to):
         changes[list(machine.kind), default: []].append(
           .add(machine.name, to: to?.name, node: nil))
-        if let member = member(on: machine, option.cluster), text.isWrittenOut(.members) {
+        if let member = member(on: machine, option.cluster), text.listsEachMachine(.members) {
           changes[.members, default: []].append(.add(member, to: nil, node: machine.name))
         }
       case .remove(let machine, let from):
         changes[list(machine.kind), default: []].append(.remove(machine.name, from: from))
-        if let member = member(on: machine, cluster), text.isWrittenOut(.members) {
+        if let member = member(on: machine, cluster), text.listsEachMachine(.members) {
           changes[.members, default: []].append(.remove(member, from: nil))
         }
       }

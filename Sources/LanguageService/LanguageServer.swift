@@ -17,10 +17,10 @@ package struct LanguageServer {
   /// `nil` if the editor has no directory open.
   private var workspace: Workspace?
   /// The paths of other files for which diagnostics were published, and may need to be cleared.
-  private var told: Set<String> = []
+  private var publishedPaths: Set<String> = []
   private var isInitialized = false
   private var isShutDown = false
-  private var isOver = false
+  private var hasExited = false
 
   /// Serves requests until the client sends `exit` or `read` returns no bytes. Returns the exit
   /// status that the protocol specifies: 0 if the client sent `shutdown` first, otherwise 1.
@@ -29,11 +29,11 @@ package struct LanguageServer {
   ) -> Int32 {
     var server = LanguageServer(write: write)
     var stream = MessageStream()
-    while !server.isOver {
+    while !server.hasExited {
       let bytes = read()
       guard !bytes.isEmpty else { break }
       stream.append(bytes)
-      reading: while !server.isOver {
+      reading: while !server.hasExited {
         switch stream.next() {
         case .message(let message): server.take(message)
         case .incomplete: break reading
@@ -59,7 +59,7 @@ package struct LanguageServer {
     }
     let parameters = root["params"]
     if method == "exit" {
-      isOver = true
+      hasExited = true
     } else if let id {
       answer(method, id, parameters)
     } else {
@@ -97,7 +97,7 @@ package struct LanguageServer {
     guard isInitialized, let document = parameters?["textDocument"], let uri = document["uri"]?.text
     else {
       if isInitialized, method == "workspace/didChangeWatchedFiles" { checkAgain() }
-      if isInitialized, method == "initialized" { tellOfAll() }
+      if isInitialized, method == "initialized" { publishWorkspaceDiagnostics() }
       return
     }
     switch method {
@@ -127,16 +127,16 @@ package struct LanguageServer {
       uri: uri, path: path, version: version, bytes: bytes, texts: texts, workspace: workspace)
     documents[uri] = document
     publish(document.diagnostics)
-    tellOfOthers(document)
+    publishRelatedDiagnostics(document)
   }
 
   /// Publishes the diagnostics of the other inputs, which a change to one document can affect.
-  private mutating func tellOfOthers(_ document: OpenDocument) {
+  private mutating func publishRelatedDiagnostics(_ document: OpenDocument) {
     let open = Dictionary(documents.values.map { ($0.path, $0) }) { first, _ in first }
     for path in document.paths where path != document.path {
-      if document.speaks(of: path) {
-        told.insert(path)
-      } else if told.remove(path) == nil, open[path] == nil {
+      if document.hasDiagnostics(of: path) {
+        publishedPaths.insert(path)
+      } else if publishedPaths.remove(path) == nil, open[path] == nil {
         continue
       }
       publish(document.diagnostics(of: path, open: open[path]))
@@ -144,15 +144,15 @@ package struct LanguageServer {
   }
 
   /// Publishes the diagnostics of the whole workspace, before any document is open.
-  private mutating func tellOfAll() {
+  private mutating func publishWorkspaceDiagnostics() {
     guard let first = workspace?.first else { return }
     let document = OpenDocument(
       uri: "", path: first.path, version: nil, bytes: first.bytes, texts: [:], workspace: workspace)
-    if document.speaks(of: first.path) {
-      told.insert(first.path)
+    if document.hasDiagnostics(of: first.path) {
+      publishedPaths.insert(first.path)
       publish(document.diagnostics(of: first.path, open: nil))
     }
-    tellOfOthers(document)
+    publishRelatedDiagnostics(document)
   }
 
   private mutating func checkAgain() {

@@ -4,7 +4,7 @@ struct MessageStream {
   /// The maximum size of a body. A larger one ends the session.
   static let mostBytes = 64 << 20
   /// The maximum size of a header.
-  static let mostHeaderBytes = 4096
+  static let maxHeaderBytes = 4096
 
   private var buffer: [UInt8] = []
   private var start = 0
@@ -27,7 +27,7 @@ struct MessageStream {
 
   mutating func next() -> Next {
     guard let end = headerEnd else {
-      return buffer.count - start > Self.mostHeaderBytes ? .broken : .incomplete
+      return buffer.count - start > Self.maxHeaderBytes ? .broken : .incomplete
     }
     let header = String(decoding: buffer[start..<end], as: UTF8.self)
     guard let length = Self.length(in: header), length <= Self.mostBytes else { return .broken }
@@ -40,7 +40,7 @@ struct MessageStream {
   private var headerEnd: Int? {
     let mark = Array("\r\n\r\n".utf8)
     guard buffer.count >= start + mark.count else { return nil }
-    let last = min(buffer.count - mark.count, start + Self.mostHeaderBytes)
+    let last = min(buffer.count - mark.count, start + Self.maxHeaderBytes)
     return (start...max(start, last)).first { buffer[$0..<($0 + mark.count)].elementsEqual(mark) }
   }
 

@@ -98,7 +98,7 @@ struct OpenDocument {
   }
 
   /// Returns whether an input has any finding or problem.
-  func speaks(of path: String) -> Bool {
+  func hasDiagnostics(of path: String) -> Bool {
     guard let file = list.inputs.first(where: { $0.file.path == path })?.file else { return false }
     return report.findings.contains { $0.span.file == file.id }
       || reading.problems.contains { $0.path == path }
@@ -254,7 +254,7 @@ struct OpenDocument {
 
   private static func tolerance(of cluster: Cluster) -> String {
     let assessment = Assessment(cluster)
-    let rows = (assessment.mended ?? assessment).tolerance(of: .controlPlane).map { row in
+    let rows = (assessment.onceStarted ?? assessment).tolerance(of: .controlPlane).map { row in
       let number = row.figures.map { figures in
         figures.weakestCut == nil
           ? "any"

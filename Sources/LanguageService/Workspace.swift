@@ -42,7 +42,7 @@ struct Workspace {
       let file = SourceFile(id: FileID(0), path: document, bytes: [])
       inputs.append(
         .init(
-          file: file, origin: .walked(folder: workspace?.root(above: document) ?? folder),
+          file: file, origin: .scanned(folder: workspace?.root(above: document) ?? folder),
           configuration: finder.configuration(inFolder: folder)))
     }
     var list = InputList()

@@ -8,5 +8,5 @@ package struct BudgetExceeded: Error, Equatable, Sendable {
 
   /// The maximum number of variables. Diagram operations recurse once per variable, so this
   /// prevents a stack overflow.
-  package static let mostVariables = 2_000
+  package static let maxVariables = 2_000
 }

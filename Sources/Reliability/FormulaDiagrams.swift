@@ -54,7 +54,7 @@ package struct FormulaDiagrams: Sendable {
       return failed.contains(event) ? 1 : 0
     }
     variableCount += 1
-    guard variableCount <= BudgetExceeded.mostVariables else { throw BudgetExceeded() }
+    guard variableCount <= BudgetExceeded.maxVariables else { throw BudgetExceeded() }
     return try builder.variable(Int(levels[event]))
   }
 

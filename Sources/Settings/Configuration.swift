@@ -78,7 +78,7 @@ package struct Configuration: Sendable {
   }
 
   private static func matches(_ patterns: IgnorePatterns, _ path: String) -> Bool {
-    let folders = PathName.folder(of: path).map(PathName.foldersUp) ?? []
+    let folders = PathName.folder(of: path).map(PathName.ancestorDirectories) ?? []
     return patterns.verdict(path: path, isFolder: false) == true
       || folders.contains { $0 != "." && patterns.verdict(path: $0, isFolder: true) == true }
   }

@@ -95,7 +95,7 @@ package struct ConfigurationFinder {
       let path = Self.fileNames.map { "\(base)/\($0)" }.first { path in
         revision.map { $0[path] != nil } ?? (System.kind(of: path) == .file)
       }
-      if let path, revision != nil || folder == start || !System.isOpenToAll(folder) {
+      if let path, revision != nil || folder == start || !System.isWorldWritable(folder) {
         found = load(path, shown: shown(path), folder: base)
         break
       }
@@ -104,7 +104,7 @@ package struct ConfigurationFinder {
       else { break }
       folder = above
     }
-    for folder in passed where folder == start || !System.isOpenToAll(folder) {
+    for folder in passed where folder == start || !System.isWorldWritable(folder) {
       byFolder[folder] = .some(found)
     }
     return found

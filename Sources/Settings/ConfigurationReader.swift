@@ -55,12 +55,12 @@ package struct ConfigurationReader {
       configuration.clusters.append(entry)
     }
     configuration.failOn = root["fail-on"]?.text
-    configuration.baseline = root["baseline"].map { besides(file.path, $0.text) }
+    configuration.baseline = root["baseline"].map { resolving(file.path, $0.text) }
     return configuration
   }
 
   /// Resolves a path that is written in `file` against that file's directory.
-  private func besides(_ file: String, _ path: String) -> String {
+  private func resolving(_ file: String, _ path: String) -> String {
     guard !path.hasPrefix("/"), let folder = PathName.folder(of: file) else { return path }
     return "\(folder == "/" ? "" : folder)/\(path)"
   }

@@ -6,7 +6,7 @@ package struct IgnorePatterns: Sendable {
     /// depth.
     let isAnchored: Bool
     let isNegated: Bool
-    let isForFolders: Bool
+    let isDirectoryOnly: Bool
   }
 
   private var patterns: [Pattern] = []
@@ -27,7 +27,7 @@ package struct IgnorePatterns: Sendable {
     let path = Array(path.utf8)
     let slash = UInt8(ascii: "/")
     let name = path[(path.lastIndex(of: slash).map { $0 + 1 } ?? 0)...]
-    for pattern in patterns.reversed() where isFolder || !pattern.isForFolders {
+    for pattern in patterns.reversed() where isFolder || !pattern.isDirectoryOnly {
       let isMatch =
         pattern.isAnchored
         ? Self.matches(pattern.segments[...], path.split(separator: slash)[...])
@@ -46,13 +46,14 @@ package struct IgnorePatterns: Sendable {
     guard let first = line.first, first != UInt8(ascii: "#") else { return nil }
     let isNegated = first == UInt8(ascii: "!")
     if isNegated { line = line.dropFirst() }
-    let isForFolders = line.last == UInt8(ascii: "/")
-    if isForFolders { line = line.dropLast() }
+    let isDirectoryOnly = line.last == UInt8(ascii: "/")
+    if isDirectoryOnly { line = line.dropLast() }
     let isAnchored = line.contains(UInt8(ascii: "/"))
     let segments = line.split(separator: UInt8(ascii: "/")).map { Array($0) }
     guard !segments.isEmpty, segments.count <= 64 else { return nil }
     return Pattern(
-      segments: segments, isAnchored: isAnchored, isNegated: isNegated, isForFolders: isForFolders)
+      segments: segments, isAnchored: isAnchored, isNegated: isNegated,
+      isDirectoryOnly: isDirectoryOnly)
   }
 
   private static func matches(

@@ -10,7 +10,7 @@ package struct Policy: Sendable {
       "profile", .choice(["auto"] + Profile.allCases.map(\.rawValue)),
       "Strictness profile for clusters that do not set their own.", example: "prod"),
     .init(
-      "requirements", PromiseReader.requirementsShape,
+      "requirements", RequirementsReader.requirementsShape,
       "Requirements for each cluster, in addition to its own. The keys are those of a spec."),
   ]
 
@@ -25,7 +25,7 @@ package struct Policy: Sendable {
 
   /// Reads the keys of a policy from a mapping whose shape has been checked.
   init(_ block: DataNode, problems: inout [InputProblem]) {
-    var reader = PromiseReader()
+    var reader = RequirementsReader()
     profileName = block["profile"]?.text
     requirements = reader.requirements(block["requirements"])
     requirementsText = block["requirements"].map(Self.flowText)
@@ -72,7 +72,9 @@ package struct PolicyOverride: Sendable {
   /// Returns whether the patterns select a file, given its path below the config's directory. The
   /// verdict closest to the file wins, so `!prod/lab/` carves an exception out of `prod/`.
   package func matches(_ path: String) -> Bool {
-    let folders = (PathName.folder(of: path).map(PathName.foldersUp) ?? []).filter { $0 != "." }
+    let folders = (PathName.folder(of: path).map(PathName.ancestorDirectories) ?? []).filter {
+      $0 != "."
+    }
     return patterns.verdict(path: path, isFolder: false)
       ?? folders.lazy.compactMap { patterns.verdict(path: $0, isFolder: true) }.first ?? false
   }

@@ -5,7 +5,7 @@ package indirect enum Shape: Sendable {
   case object(ObjectShape)
   /// A mapping with arbitrary keys whose values share one shape.
   case map(of: Shape, keys: String)
-  case list(of: Shape, atLeast: Int = 0, atMost: Int = Shape.mostItems)
+  case list(of: Shape, atLeast: Int = 0, atMost: Int = Shape.maxItems)
   /// A string, with an example and an optional regular expression for the JSON Schema.
   case text(example: String, pattern: String? = nil)
   /// An integer in a range.
@@ -67,7 +67,7 @@ package struct ObjectShape: Sendable {
 
 extension Shape {
   /// The default maximum length of a list. A longer one is assumed to be a mistake.
-  package static let mostItems = 1000
+  package static let maxItems = 1000
 
   /// Returns the shape of a mapping with the given keys.
   package static func object(_ about: String, _ keys: [ObjectShape.Key]) -> Shape {

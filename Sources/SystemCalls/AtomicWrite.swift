@@ -19,11 +19,11 @@ extension System {
   package static func writeFile(
     _ path: String, _ bytes: [UInt8], from old: [UInt8]? = nil
   ) throws(Failure) {
-    Temporary.removeLeftOvers(in: folder(of: path))
+    Temporary.removeLeftovers(in: folder(of: path))
     var status = stat()
     guard stat(path, &status) == 0 else { return try replace(path, bytes, from: old, like: nil) }
     guard status.st_mode & S_IFMT == S_IFREG else { return try overwrite(path, bytes) }
-    if let old, !holds(path, old) { throw .changed }
+    if let old, !hasContents(path, old) { throw .changed }
     guard status.st_nlink == 1 else { return try overwrite(path, bytes) }
     do throws(Failure) {
       try replace(realPath(path) ?? path, bytes, from: old, like: status)
@@ -39,12 +39,12 @@ extension System {
   package static func rewriteFile(
     _ path: String, from old: [UInt8], to new: [UInt8]
   ) throws(Failure) {
-    guard let target = realPath(path) else { throw .ofWriting }
+    guard let target = realPath(path) else { throw .lastWriteError }
     if let reason = reasonNotToWrite(target) { throw Failure(message: reason) }
     var status = stat()
-    guard stat(target, &status) == 0 else { throw .ofWriting }
-    if holds(target, new) { return }
-    guard holds(target, old) else { throw .changed }
+    guard stat(target, &status) == 0 else { throw .lastWriteError }
+    if hasContents(target, new) { return }
+    guard hasContents(target, old) else { throw .changed }
     try replace(target, new, from: old, like: status)
   }
 
@@ -70,7 +70,7 @@ extension System {
   }
 
   /// Returns whether a file currently contains exactly these bytes.
-  private static func holds(_ path: String, _ bytes: [UInt8]) -> Bool {
+  private static func hasContents(_ path: String, _ bytes: [UInt8]) -> Bool {
     (try? read(path, limit: bytes.count)) == bytes
   }
 
@@ -78,42 +78,42 @@ extension System {
   /// detected while the old contents are still intact.
   private static func overwrite(_ path: String, _ bytes: [UInt8]) throws(Failure) {
     let descriptor = open(path, O_WRONLY | O_CLOEXEC)
-    guard descriptor >= 0 else { throw .ofWriting }
+    guard descriptor >= 0 else { throw .lastWriteError }
     defer { close(descriptor) }
     var status = stat()
     guard fstat(descriptor, &status) == 0, status.st_mode & S_IFMT == S_IFREG else {
-      guard write(bytes, to: descriptor) else { throw .ofWriting }
+      guard write(bytes, to: descriptor) else { throw .lastWriteError }
       return
     }
     let size = Int(status.st_size)
     lseek(descriptor, 0, SEEK_END)
     guard write(Array(bytes.dropFirst(size)), to: descriptor), fsync(descriptor) == 0 else {
-      let failure = Failure.ofWriting
+      let failure = Failure.lastWriteError
       ftruncate(descriptor, status.st_size)
       throw failure
     }
     lseek(descriptor, 0, SEEK_SET)
     guard write(Array(bytes.prefix(size)), to: descriptor),
       ftruncate(descriptor, off_t(bytes.count)) == 0, fsync(descriptor) == 0
-    else { throw .ofWriting }
+    else { throw .lastWriteError }
   }
 
   /// Writes the bytes to a temporary file and renames it to `path`.
   private static func replace(
     _ path: String, _ bytes: [UInt8], from old: [UInt8]?, like status: stat?
   ) throws(Failure) {
-    try uninterrupted { () throws(Failure) in
+    try withSignalsBlocked { () throws(Failure) in
       let new = try Temporary(beside: path, mode: status == nil ? 0o666 : 0o600)
       defer { close(new.descriptor) }
       do throws(Failure) {
-        if let status { try give(path, status, to: new) }
+        if let status { try copyMetadata(path, status, to: new) }
         guard write(bytes, to: new.descriptor), fsync(new.descriptor) == 0 else {
-          throw .ofWriting
+          throw .lastWriteError
         }
         if let old {
           try exchange(new.path, path, expecting: old)
         } else if renameEntry(new.path, path) != 0 {
-          throw .ofWriting
+          throw .lastWriteError
         }
       } catch {
         unlink(new.path)
@@ -132,15 +132,15 @@ extension System {
     let descriptor = open(path, O_RDONLY | O_CLOEXEC)
     defer { close(descriptor) }
     flock(descriptor, LOCK_SH | LOCK_NB)
-    guard holds(path, old) else { throw .changed }
-    guard trade(new, path) else {
+    guard hasContents(path, old) else { throw .changed }
+    guard swapPaths(new, path) else {
       // Not every file system supports an atomic swap.
-      guard errno != ENOENT, renameEntry(new, path) == 0 else { throw .ofWriting }
+      guard errno != ENOENT, renameEntry(new, path) == 0 else { throw .lastWriteError }
       return
     }
     if isOpenForWriting(descriptor) { sleep(milliseconds: writingMilliseconds) }
-    guard holds(new, old) else {
-      if !trade(new, path) { _ = renameEntry(new, path) }
+    guard hasContents(new, old) else {
+      if !swapPaths(new, path) { _ = renameEntry(new, path) }
       throw .changed
     }
     unlink(new)
@@ -160,7 +160,7 @@ extension System {
   }
 
   /// Swaps two paths atomically. Returns `false` if that fails or is not supported.
-  private static func trade(_ one: String, _ two: String) -> Bool {
+  private static func swapPaths(_ one: String, _ two: String) -> Bool {
     #if canImport(Darwin)
       renamex_np(one, two, UInt32(RENAME_SWAP)) == 0
     #else
@@ -169,7 +169,7 @@ extension System {
   }
 
   /// Runs `body` with signals blocked, so that only SIGKILL can leave a temporary file behind.
-  static func uninterrupted(_ body: () throws(Failure) -> Void) throws(Failure) {
+  static func withSignalsBlocked(_ body: () throws(Failure) -> Void) throws(Failure) {
     var all = sigset_t()
     var before = sigset_t()
     sigfillset(&all)
@@ -189,32 +189,32 @@ extension System {
   static func folder(of path: String) -> String { PathName.folder(of: path) ?? "." }
 
   /// Copies the owner, mode and extended attributes of a file to its replacement.
-  static func give(
+  static func copyMetadata(
     _ path: String, _ status: stat, to new: Temporary
   ) throws(Failure) {
     var own = stat()
-    guard fstat(new.descriptor, &own) == 0 else { throw .ofWriting }
+    guard fstat(new.descriptor, &own) == 0 else { throw .lastWriteError }
     if own.st_uid != status.st_uid || own.st_gid != status.st_gid,
       fchown(new.descriptor, status.st_uid, status.st_gid) != 0
     {
       throw Failure(message: "cannot be replaced without changing its owner", code: EPERM)
     }
-    guard fchmod(new.descriptor, status.st_mode & 0o7777) == 0 else { throw .ofWriting }
+    guard fchmod(new.descriptor, status.st_mode & 0o7777) == 0 else { throw .lastWriteError }
     #if canImport(Darwin)
-      let isWhole =
+      let isPreserved =
         copyfile(path, new.path, nil, copyfile_flags_t(COPYFILE_ACL | COPYFILE_XATTR)) == 0
     #else
       let names = attributes(of: path)
       for name in attributes(of: new.path) where !names.contains(name) {
         removexattr(new.path, name)
       }
-      let isWhole = names.allSatisfy { name in
+      let isPreserved = names.allSatisfy { name in
         let value = attribute(name, of: path)
         return value == attribute(name, of: new.path)
           || value.map { setxattr(new.path, name, $0, UInt($0.count), 0) == 0 } ?? false
       }
     #endif
-    guard isWhole else {
+    guard isPreserved else {
       throw Failure(message: "has extended attributes that cannot be preserved", code: EPERM)
     }
   }
@@ -244,7 +244,7 @@ extension System {
 
 extension System.Failure {
   /// A write error for the current value of `errno`.
-  static var ofWriting: Self {
+  static var lastWriteError: Self {
     let code = errno
     let reason =
       code == EBUSY

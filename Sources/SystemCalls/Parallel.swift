@@ -11,7 +11,7 @@
 package enum Parallel {
   /// The minimum number of items per thread. With fewer, starting a thread costs more than it
   /// saves.
-  package static let fewestForThread = 64
+  package static let minItemsPerThread = 64
   /// The number of items that a thread takes from the queue at once.
   private static let share = 16
   /// The stack size of a thread. It matches the main thread's, because some work recurses deeply.
@@ -22,7 +22,7 @@ package enum Parallel {
   package static func map<Item: Sendable>(
     count: Int, jobs: Int?, _ transform: @escaping @Sendable (Int) -> Item
   ) -> [Item] {
-    let most = count / fewestForThread
+    let most = count / minItemsPerThread
     let threads = most > 1 ? min(jobs ?? processorCount, most) : 1
     guard threads > 1 else { return (0..<count).map(transform) }
     let places = UnsafeMutableBufferPointer<Item?>.allocate(capacity: count)

@@ -120,7 +120,7 @@ extension System {
   package enum TimedResult {
     case ended(ProcessResult)
     /// The process was killed when the timeout expired.
-    case tooLate
+    case timedOut
     case failed(Failure)
   }
 
@@ -147,14 +147,14 @@ extension System {
       guard pauses > 0 else {
         for (index, process) in running {
           process.end()
-          results[index] = .tooLate
+          results[index] = .timedOut
         }
         break
       }
       pauses -= 1
       sleep(milliseconds: pauseMilliseconds)
     }
-    return results.map { $0 ?? .tooLate }
+    return results.map { $0 ?? .timedOut }
   }
 
   private static let pauseMilliseconds = 5

@@ -169,7 +169,7 @@ package enum System {
   }
 
   /// Writes all bytes to a descriptor. A closed pipe is not an error.
-  package static func writeForReader(
+  package static func writeIgnoringClosedPipe(
     _ bytes: [UInt8], to descriptor: Int32
   ) throws(Failure) {
     guard !write(bytes, to: descriptor) else { return }
@@ -185,7 +185,7 @@ package enum System {
   private static func errorText() -> String { String(cString: strerror(errno)) }
 
   /// The name of the current directory, or `cluster` if it has none.
-  package static var currentFolderName: String {
+  package static var currentDirectoryName: String {
     let name = PathName.base(currentFolder)
     return name.isEmpty ? "cluster" : name
   }
@@ -198,7 +198,7 @@ package enum System {
   }
 
   /// Returns whether a directory is world-writable, like `/tmp`.
-  package static func isOpenToAll(_ folder: String) -> Bool {
+  package static func isWorldWritable(_ folder: String) -> Bool {
     var status = stat()
     return stat(folder, &status) == 0 && status.st_mode & S_IWOTH != 0
   }
@@ -231,9 +231,9 @@ package enum System {
   }
 
   /// Creates a directory and any missing parents, like `mkdir -p`.
-  package static func makeFolder(_ path: String) throws(Failure) {
+  package static func makeDirectory(_ path: String) throws(Failure) {
     guard kind(of: path) != .folder else { return }
-    if let above = PathName.folder(of: path), above != path { try makeFolder(above) }
+    if let above = PathName.folder(of: path), above != path { try makeDirectory(above) }
     guard mkdir(path, 0o777) == 0 || errno == EEXIST else {
       throw Failure(message: "cannot be created: \(String(cString: strerror(errno)))")
     }
@@ -241,18 +241,18 @@ package enum System {
 
   /// Creates a directory and its contents atomically. `fill` populates a temporary directory, which
   /// is then renamed to `path` and may replace an empty directory.
-  package static func makeFolder(
+  package static func makeDirectory(
     _ path: String, fill: (String) throws(Failure) -> Void
   ) throws(Failure) {
     let above = folder(of: path)
-    try makeFolder(above)
-    Temporary.removeLeftOvers(in: above)
-    try uninterrupted { () throws(Failure) in
+    try makeDirectory(above)
+    Temporary.removeLeftovers(in: above)
+    try withSignalsBlocked { () throws(Failure) in
       let new = try Temporary(beside: path, mode: nil)
       defer { close(new.descriptor) }
       do throws(Failure) {
         try fill(new.path)
-        guard renameEntry(new.path, path) == 0 else { throw .ofWriting }
+        guard renameEntry(new.path, path) == 0 else { throw .lastWriteError }
       } catch {
         remove(new.path)
         throw error

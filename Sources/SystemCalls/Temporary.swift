@@ -27,7 +27,7 @@ extension System {
         } else if mkdir(name, 0o777) == 0 {
           descriptor = open(name, O_RDONLY | O_CLOEXEC)
         }
-        guard descriptor >= 0 else { throw Failure.ofWriting }
+        guard descriptor >= 0 else { throw Failure.lastWriteError }
         var status = stat()
         // Another run may have deleted it as a leftover before it was locked.
         let isLocked = flock(descriptor, LOCK_EX | LOCK_NB) == 0 || errno != EWOULDBLOCK
@@ -48,7 +48,7 @@ extension System {
     }
 
     /// Removes the temporary files that killed runs left in a directory.
-    package static func removeLeftOvers(in folder: String) {
+    package static func removeLeftovers(in folder: String) {
       for entry in (try? System.entries(folder)) ?? [] where isName(entry.name) {
         let path = folder == "/" ? "/\(entry.name)" : "\(folder)/\(entry.name)"
         let descriptor = open(path, O_RDONLY | O_NOFOLLOW | O_NONBLOCK | O_CLOEXEC)

@@ -29,19 +29,19 @@ struct CheckRequest {
   /// would be slow with thousands of clusters.
   func run() throws(ExitStatus) -> Never {
     var request = self
-    try request.takeConfiguration()
+    try request.applyConfiguration()
     try request.check()
   }
 
   /// Applies the config file's run-wide settings where the command line gives none.
-  private mutating func takeConfiguration() throws(ExitStatus) {
+  private mutating func applyConfiguration() throws(ExitStatus) {
     let configuration = Configuration.ofRun(input.options)
     failOn = failOn ?? configuration?.failOn.flatMap(FailOn.init)
     guard let path = baseline ?? (newBaseline == nil ? configuration?.baseline : nil) else {
       return
     }
     let (known, fault) = Baseline.read(path)
-    if let fault { throw Output.tell([fault]) }
+    if let fault { throw Output.printDiagnostics([fault]) }
     input.options.baseline = known
   }
 
@@ -62,14 +62,16 @@ struct CheckRequest {
   private func finish(
     _ reading: Reading, _ report: CheckReport, isWhole: Bool
   ) throws(ExitStatus) -> Never {
-    let status = try tell(report, isWhole: isWhole)
+    let status = try printDiagnostics(report, isWhole: isWhole)
     withExtendedLifetime((reading, report)) { Output.exit(status) }
   }
 
   /// Prints the report and returns the exit status.
-  private func tell(_ report: CheckReport, isWhole: Bool) throws(ExitStatus) -> ExitStatus {
+  private func printDiagnostics(_ report: CheckReport, isWhole: Bool) throws(ExitStatus)
+    -> ExitStatus
+  {
     var report = report
-    for remark in report.remarks { Output.remark(remark) }
+    for notice in report.notices { Output.notice(notice) }
     if let newBaseline { try accept(&report, in: newBaseline) }
     let level = level
     let isFailing = level.map { level in report.findings.contains { $0.severity >= level } }
@@ -79,7 +81,7 @@ struct CheckRequest {
     for extra in reports { try Output.deliver(render(report, extra.format), to: extra.path) }
     // When fixing standard input, standard output carries the fixed text.
     if fix != nil, input.standardInputPath != nil, input.outputFile == nil {
-      Output.say(render(report, output))
+      Output.printToStandardError(render(report, output))
     } else {
       try Output.deliver(render(report, output), to: input.outputFile)
     }
@@ -96,10 +98,11 @@ struct CheckRequest {
       if texts != last {
         last = texts
         if System.isTerminal(1) { try Output.print("\u{1B}[2J\u{1B}[H") }
-        if (try? input.expectSomething(reading)) != nil {
-          _ = try tell(Checking.report(of: reading, options: input.options), isWhole: true)
+        if (try? input.requireInputs(reading)) != nil {
+          _ = try printDiagnostics(
+            Checking.report(of: reading, options: input.options), isWhole: true)
         }
-        Output.remark("watching for changes; press Ctrl-C to stop")
+        Output.notice("watching for changes; press Ctrl-C to stop")
       }
       System.sleep(milliseconds: Self.pauseMilliseconds)
     }
@@ -110,17 +113,17 @@ struct CheckRequest {
     var known = Baseline()
     if System.kind(of: path) == .file {
       let (baseline, fault) = Baseline.read(path)
-      if let fault { throw Output.tell([fault]) }
+      if let fault { throw Output.printDiagnostics([fault]) }
       known = baseline ?? known
     }
     let count = "\(report.findings.count) \(report.findings.count == 1 ? "finding" : "findings")"
     let text = known.updated(with: report).write()
     guard text.count <= Baseline.mostBytes else {
-      Output.remark("cannot write \(path): \(count) would exceed the size limit for a baseline")
+      Output.notice("cannot write \(path): \(count) would exceed the size limit for a baseline")
       throw .impossible
     }
     try Output.deliver(text, to: path, from: known.text)
-    Output.remark("wrote \(count) to the baseline \(path)")
+    Output.notice("wrote \(count) to the baseline \(path)")
     report.suppressed += report.findings.map { ($0, isInSource: false, reason: "") }
     report.findings = []
   }
@@ -131,7 +134,7 @@ struct CheckRequest {
     return switch format {
     case .text:
       CheckText.render(
-        report.withoutCopies, on: input.terminal,
+        report.mergingDuplicates, on: input.terminal,
         ending: input.isQuiet ? nil : .init(failOn: level, isWhole: input.isVerbose))
     case .concise: CheckConcise.render(report)
     case .json: CheckJSON.form(report.files).render(report)

@@ -5,7 +5,7 @@ import Reporting
 
 /// The edits that `--fix`, `--diff` and `--add-ignore` request before findings are reported.
 struct FixRequest {
-  var way: Fixer.Way
+  var way: Fixer.Action
   /// Whether to print a diff instead of writing files.
   var isDiff = false
 
@@ -13,8 +13,8 @@ struct FixRequest {
   func printDiff(_ input: InputRequest) throws(ExitStatus) -> Never {
     let result = try fix(input, Reading.gather(input.options)) { _ in nil }
     try Output.deliverPatch(of: result.changes, to: input.outputFile)
-    tell(result, input)
-    Output.tell(result.report.problems)
+    printDiagnostics(result, input)
+    Output.printDiagnostics(result.report.problems)
     let hasProblems = !result.report.problems.isEmpty
     Output.exit(hasProblems ? .impossible : result.changes.isEmpty ? .done : .found)
   }
@@ -27,15 +27,15 @@ struct FixRequest {
     let standardInput = input.standardInputPath
     let list = Reading.gather(input.options)
     if let standardInput, list.isFiltered(standardInput) {
-      Output.remark("\(standardInput) is too large to edit")
+      Output.notice("\(standardInput) is too large to edit")
       throw .impossible
     }
     let result = try fix(input, list) { path in
       path == standardInput ? nil : FixedFiles.refusal(of: path)
     }
     let failures = FixedFiles.write(result, of: list, except: standardInput)
-    for failure in failures { Output.remark("\(failure.path) \(failure.reason)") }
-    tell(result.withoutFiles(failures), input)
+    for failure in failures { Output.notice("\(failure.path) \(failure.reason)") }
+    printDiagnostics(result.withoutFiles(failures), input)
     if let standardInput {
       let change = result.changes.first { $0.path == standardInput }
       let text = change?.after ?? result.reading.text(ofInput: standardInput) ?? []
@@ -53,24 +53,24 @@ struct FixRequest {
     _ input: InputRequest, _ list: InputList, refusal: @escaping (String) -> String?
   ) throws(ExitStatus) -> FixResult {
     let result = Fixer.fix(list, options: input.options, way: way, refusal: refusal)
-    try input.expectSomething(result.reading)
+    try input.requireInputs(result.reading)
     return result
   }
 
   /// Lists the applied and skipped fixes on standard error.
-  private func tell(_ result: FixResult, _ input: InputRequest) {
+  private func printDiagnostics(_ result: FixResult, _ input: InputRequest) {
     guard !input.isQuiet else { return }
     var (done, one, many) = (isDiff ? "would fix" : "fixed", "fix", "fixes")
     if case .accept = way { (done, one, many) = ("suppressed", "finding", "findings") }
     for entry in result.applied {
-      Output.remark("\(done) \(entry.place): \(entry.title) [\(entry.rule)]")
+      Output.notice("\(done) \(entry.place): \(entry.title) [\(entry.rule)]")
     }
     for entry in result.skipped {
-      Output.remark(
+      Output.notice(
         "skipped \(entry.place): \(entry.title) [\(entry.rule)]: \(entry.reason ?? "")")
     }
     let files = result.changes.count
-    Output.remark(
+    Output.notice(
       "\(result.applied.count) \(result.applied.count == 1 ? one : many) in \(files) "
         + "\(files == 1 ? "file" : "files"), \(result.skipped.count) skipped")
   }

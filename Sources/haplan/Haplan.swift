@@ -58,27 +58,30 @@ struct Haplan: ParsableCommand {
     System.ignoreBrokenPipes()
     do {
       let words = Array(CommandLine.arguments.dropFirst())
-      if !Plugin.isOn, let request = PlainCall.check(words) { try request.run() }
+      if !Plugin.isActive, let request = CheckFastPath.check(words) { try request.run() }
       var command = try parseAsRoot(Plugin.arguments(words, commands: commandNames))
       try command.run()
     } catch let status as ExitStatus {
       Output.exit(status)
     } catch let refusal as Refusal {
-      Output.remark(refusal.message)
+      Output.notice(refusal.message)
       Output.exit(.impossible)
     } catch {
-      Output.exit(told(fullMessage(for: error), isAsked: exitCode(for: error) == .success))
+      Output.exit(
+        printParserMessage(fullMessage(for: error), isAsked: exitCode(for: error) == .success))
     }
   }
 
   /// Prints the parser's message: the requested help or version, or a usage error.
-  private static func told(_ text: String, isAsked: Bool) -> ExitStatus {
+  private static func printParserMessage(_ text: String, isAsked: Bool) -> ExitStatus {
     guard isAsked else {
-      Output.say(text + "\n")
-      if let name = nearestCommand { Output.say("Did you mean 'haplan \(name)'?\n") }
+      Output.printToStandardError(text + "\n")
+      if let name = nearestCommand {
+        Output.printToStandardError("Did you mean 'haplan \(name)'?\n")
+      }
       return .impossible
     }
-    let text = Plugin.isOn ? text.replacing("\n  haplan ", with: "\n  kubectl haplan ") : text
+    let text = Plugin.isActive ? text.replacing("\n  haplan ", with: "\n  kubectl haplan ") : text
     do throws(ExitStatus) { try Output.print(text + "\n") } catch { return error }
     return .done
   }

@@ -13,11 +13,11 @@ struct InputRequest {
 
   /// The output device. Its width comes from COLUMNS, then the terminal, then the default.
   var terminal: Terminal {
-    let isWatched = outputFile == nil && System.isTerminal(1)
+    let isTerminalOutput = outputFile == nil && System.isTerminal(1)
     let asked = System.environment("COLUMNS").flatMap { Int($0) }.flatMap { $0 > 0 ? $0 : nil }
     return Terminal(
-      width: asked ?? (isWatched ? System.columns(of: 1) : nil) ?? Terminal.usualWidth,
-      theme: theme, isASCII: isWatched && !System.isLocaleUTF8)
+      width: asked ?? (isTerminalOutput ? System.columns(of: 1) : nil) ?? Terminal.defaultWidth,
+      theme: theme, isASCII: isTerminalOutput && !System.isLocaleUTF8)
   }
 
   /// The theme, decided by `--color`, NO_COLOR, FORCE_COLOR, then whether output is a terminal.
@@ -33,37 +33,37 @@ struct InputRequest {
       ? .ansi : .plain
   }
 
-  /// Reads the inputs and validates them with `expectSomething`.
+  /// Reads the inputs and validates them with `requireInputs`.
   func read() throws(ExitStatus) -> Reading {
     let reading = Reading.read(options)
-    try expectSomething(reading)
+    try requireInputs(reading)
     return reading
   }
 
   /// Prints notices on standard error, and throws if the config is invalid or no input was found.
-  func expectSomething(_ reading: Reading) throws(ExitStatus) {
+  func requireInputs(_ reading: Reading) throws(ExitStatus) {
     Output.hideSecrets(of: reading)
-    guard reading.faults.isEmpty else { throw Output.tell(reading.faults) }
-    for remark in reading.remarks { Output.remark(remark) }
+    guard reading.faults.isEmpty else { throw Output.printDiagnostics(reading.faults) }
+    for notice in reading.notices { Output.notice(notice) }
     if isVerbose {
-      for line in reading.account { Output.remark(line) }
+      for line in reading.account { Output.notice(line) }
     }
     let kubectl = "  kubectl get nodes,pods -n kube-system -o yaml | haplan check -\n"
-    if reading.isForeign {
-      Output.remark("to check a running cluster, run:")
-      Output.say(kubectl)
+    if reading.isUnsupported {
+      Output.notice("to check a running cluster, run:")
+      Output.printToStandardError(kubectl)
     }
     if reading.fileCount == 0, !options.allowsEmpty {
       if options.paths.isEmpty, System.isPipe(0) {
-        Output.remark("to read standard input, pass `-` as the path: … | haplan check -")
+        Output.notice("to read standard input, pass `-` as the path: … | haplan check -")
       }
       let folders = options.paths.isEmpty ? ["."] : options.paths
       if folders.contains(where: { System.kind(of: "\($0)/flake.nix") == .file }) {
-        Output.remark("NixOS configuration (.nix files) is not supported")
+        Output.notice("NixOS configuration (.nix files) is not supported")
       }
-      Output.remark(
+      Output.notice(
         "no control-plane config found. Run `haplan init`, or check a running cluster with:")
-      Output.say(kubectl)
+      Output.printToStandardError(kubectl)
       throw .impossible
     }
   }

@@ -8,9 +8,9 @@ enum LeaseProgress {
 
   /// Replaces the line with `text`, or removes it for `nil`.
   @Sendable static func show(_ text: String?) {
-    let stream = Output.Stream.remarks.rawValue
+    let stream = Output.Stream.notices.rawValue
     guard System.isTerminal(stream) else { return }
-    let width = max(1, (System.columns(of: stream) ?? Terminal.usualWidth) - 1)
-    Output.say(erase + Visible.text(text ?? "").prefix(width))
+    let width = max(1, (System.columns(of: stream) ?? Terminal.defaultWidth) - 1)
+    Output.printToStandardError(erase + Visible.text(text ?? "").prefix(width))
   }
 }

@@ -44,7 +44,7 @@ struct LiveFlags: ParsableArguments {
   /// `--context` applies to each bare `live:`.
   func paths(_ paths: [String]) -> [String] {
     let live = PathName.live(context: context ?? "")
-    if paths.isEmpty { return context != nil || Plugin.isOn ? [live] : [] }
+    if paths.isEmpty { return context != nil || Plugin.isActive ? [live] : [] }
     return paths.map { PathName.liveContext(of: $0) == "" ? live : $0 }
   }
 

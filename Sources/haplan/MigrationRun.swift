@@ -34,12 +34,12 @@ struct MigrationRun {
     switch answer {
     case .kept: return try report(from: source, to: source)
     case .impossible(let reason), .unknown(let reason):
-      Output.remark("\(cluster.name): \(reason)")
+      Output.notice("\(cluster.name): \(reason)")
       if case .unknown = answer { throw ExitStatus.impossible }
       throw ExitStatus.found
     case .change(let improvement, let best, _):
       let target = improvement.clusterOfNewMachines(best) ?? best.cluster
-      let steps = ImprovementWords(improvement, best).steps
+      let steps = ImprovementWording(improvement, best).steps
       var run = self
       run.migrator.configChanges = steps.filter { Self.isManual($0.change) }.map(\.text)
       var page = try run.report(from: source, to: ([target], parts: []))
@@ -61,7 +61,7 @@ struct MigrationRun {
     guard let cluster = plan.cluster else { return nil }
     let source = try read(from)
     if let installer = migrator.unsupportedInstaller(of: source.clusters) {
-      Output.remark("no migration steps, because \(installer) manages etcd itself")
+      Output.notice("no migration steps, because \(installer) manages etcd itself")
       return nil
     }
     return try report(from: source, to: ([cluster], parts: []), isPlanned: true)
@@ -81,7 +81,7 @@ struct MigrationRun {
     request.options.paths = paths
     request.options.merges = paths.count > 1
     let reading = try request.read()
-    try Output.endOnProblems(of: reading)
+    try Output.exitOnProblems(of: reading)
     return (reading.clusters, reading.parts)
   }
 }

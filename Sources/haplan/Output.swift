@@ -11,7 +11,7 @@ enum Output {
     /// Standard output, for the command's result.
     case results = 1
     /// Standard error, for everything else.
-    case remarks = 2
+    case notices = 2
   }
 
   /// Masks the secrets of the inputs in everything that is written. It changes only while no other
@@ -29,9 +29,9 @@ enum Output {
   /// ends the command, unless the reader has closed the pipe.
   static func printVerbatim(_ bytes: [UInt8]) throws(ExitStatus) {
     do throws(System.Failure) {
-      try System.writeForReader(bytes, to: Stream.results.rawValue)
+      try System.writeIgnoringClosedPipe(bytes, to: Stream.results.rawValue)
     } catch {
-      remark("standard output \(error.message)")
+      notice("standard output \(error.message)")
       throw .impossible
     }
   }
@@ -39,10 +39,10 @@ enum Output {
   static func print(_ text: String) throws(ExitStatus) { try print(Array(text.utf8)) }
 
   /// Writes to standard error, ignoring failures because there is nowhere to report them.
-  static func say(_ text: String) { say(Array(text.utf8)) }
+  static func printToStandardError(_ text: String) { printToStandardError(Array(text.utf8)) }
 
-  static func say(_ bytes: [UInt8]) {
-    _ = System.write(redactor.document(bytes), to: Stream.remarks.rawValue)
+  static func printToStandardError(_ bytes: [UInt8]) {
+    _ = System.write(redactor.document(bytes), to: Stream.notices.rawValue)
   }
 
   /// Writes to `path`, or to standard output if it is `nil`. If `old` is given, the file must still
@@ -63,11 +63,11 @@ enum Output {
     }
     try write(diffs.flatMap(\.bytes), to: path, from: nil, makingFolder: false)
     for (change, diff) in zip(changes, diffs) where diff.exposesSecret {
-      remark(
+      notice(
         "the patch contains a secret, because it changes a line of \(change.path) that has one")
     }
     if diffs.contains(where: \.lacksContext) {
-      remark(
+      notice(
         "context lines with secrets were omitted; "
           + "apply the patch with `git apply --unidiff-zero` or `patch -p1`")
     }
@@ -78,10 +78,10 @@ enum Output {
   ) throws(ExitStatus) {
     guard let path else { return try printVerbatim(bytes) }
     do throws(System.Failure) {
-      if makingFolder, let folder = PathName.folder(of: path) { try System.makeFolder(folder) }
+      if makingFolder, let folder = PathName.folder(of: path) { try System.makeDirectory(folder) }
       try System.writeFile(path, bytes, from: old)
     } catch {
-      remark("\(path) \(error.message)")
+      notice("\(path) \(error.message)")
       throw .impossible
     }
   }
@@ -92,44 +92,46 @@ enum Output {
       return String(
         decoding: try System.read(path, limit: SyntaxLimits.fileBytes), as: UTF8.self)
     } catch {
-      remark("\(path) \(error.message)")
+      notice("\(path) \(error.message)")
       throw .impossible
     }
   }
 
   /// Prints a one-line notice on standard error, with control characters escaped.
-  static func remark(_ text: String) { say("haplan: \(Visible.text(redactor.message(text)))\n") }
+  static func notice(_ text: String) {
+    printToStandardError("haplan: \(Visible.text(redactor.message(text)))\n")
+  }
 
   /// Shows the problems of the inputs on standard error.
-  static func tellProblems(of reading: Reading) {
+  static func printProblems(of reading: Reading) {
     guard !reading.problems.isEmpty else { return }
-    tell(Checking.problems(of: reading))
+    printDiagnostics(Checking.problems(of: reading))
   }
 
   /// Shows problems on standard error, wrapped to its width if it is a terminal.
-  static func tell(_ problems: ProblemReport) {
-    let stream = Stream.remarks.rawValue
+  static func printDiagnostics(_ problems: ProblemReport) {
+    let stream = Stream.notices.rawValue
     var terminal = Terminal(width: .max)
     if System.isTerminal(stream) {
       let asked = System.environment("COLUMNS").flatMap { Int($0) }.flatMap { $0 > 0 ? $0 : nil }
-      terminal = Terminal(width: asked ?? System.columns(of: stream) ?? Terminal.usualWidth)
+      terminal = Terminal(width: asked ?? System.columns(of: stream) ?? Terminal.defaultWidth)
     }
-    say(CheckText.renderProblems(of: problems, on: terminal))
+    printToStandardError(CheckText.renderProblems(of: problems, on: terminal))
   }
 
   /// Shows the problems of the inputs, and throws exit status 2 if there are any.
-  static func endOnProblems(of reading: Reading) throws(ExitStatus) {
-    tellProblems(of: reading)
+  static func exitOnProblems(of reading: Reading) throws(ExitStatus) {
+    printProblems(of: reading)
     if !reading.problems.isEmpty { throw .impossible }
   }
 
   /// Shows the errors in a config file or baseline, and returns the exit status.
-  static func tell(_ faults: [ConfigurationFinder.Fault]) -> ExitStatus {
+  static func printDiagnostics(_ faults: [ConfigurationFinder.Fault]) -> ExitStatus {
     for fault in faults {
       let problems = fault.problems.map {
         ProblemReport.Problem(path: fault.file.path, problem: $0)
       }
-      tell(ProblemReport(problems: problems, files: [fault.file]))
+      printDiagnostics(ProblemReport(problems: problems, files: [fault.file]))
     }
     return .impossible
   }

@@ -19,25 +19,25 @@ struct PlanEmission: ParsableArguments {
   var overwrite = false
 
   /// Writes the output directory and lists the files.
-  func write(_ folder: FolderWriting, list stream: Output.Stream) throws {
+  func write(_ folder: DirectoryWriter, list stream: Output.Stream) throws {
     var folder = folder
     try folder.write(overwriting: overwrite)
     for path in folder.paths {
       if stream == .results {
         try Output.print("\(Visible.text(path))\n")
       } else {
-        Output.remark("wrote \(path)")
+        Output.notice("wrote \(path)")
       }
     }
     if !folder.others.isEmpty {
-      Output.remark(
+      Output.notice(
         "\(folder.path) also contains files that were not generated or changed: "
-          + FolderWriting.named(folder.others))
+          + DirectoryWriter.named(folder.others))
     }
   }
 
   /// Returns the files to write, or `nil` if `--emit` was not passed or the plan is infeasible.
-  func folder(for plan: Plan) throws(Refusal) -> FolderWriting? {
+  func folder(for plan: Plan) throws(Refusal) -> DirectoryWriter? {
     guard let tools = try tools() else {
       if outputFolder != nil || overwrite {
         throw Refusal("--output-folder and --overwrite require --emit")
@@ -54,9 +54,9 @@ struct PlanEmission: ParsableArguments {
     }
     let warnings = Checking.warnings(inDrafts: files)
     for (index, file) in files.enumerated() {
-      files[index].text = PlanAcceptance.comments(on: warnings[file.path] ?? []) + file.text
+      files[index].text = PlanSuppressions.comments(on: warnings[file.path] ?? []) + file.text
     }
-    return FolderWriting(bare.isEmpty ? "/" : String(bare), files)
+    return DirectoryWriter(bare.isEmpty ? "/" : String(bare), files)
   }
 
   private func tools() throws(Refusal) -> [ArtifactTool]? {

@@ -15,7 +15,7 @@ enum PlanInput {
       let read = PlanRequestReader.read(input.file, named: PathName.stem(name))
     {
       guard read.problems.isEmpty else {
-        Output.tell(
+        Output.printDiagnostics(
           ProblemReport(
             problems: read.problems.map { .init(path: name, problem: $0) }, files: list.files))
         throw ExitStatus.impossible
@@ -24,7 +24,7 @@ enum PlanInput {
     }
     let reading = Reading.read(list, options: Options())
     Output.hideSecrets(of: reading)
-    try Output.endOnProblems(of: reading)
+    try Output.exitOnProblems(of: reading)
     guard let cluster = reading.clusters.first else {
       throw Refusal("\(name) contains neither a plan request nor a cluster")
     }

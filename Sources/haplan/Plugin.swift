@@ -1,10 +1,10 @@
 /// Support for running as `kubectl haplan`, when the executable is named `kubectl-haplan`.
 enum Plugin {
-  static let isOn =
+  static let isActive =
     CommandLine.arguments.first?.split(separator: "/").last?.hasPrefix("kubectl-") == true
 
   /// The command name shown in help.
-  static let title = isOn ? "kubectl haplan" : "haplan"
+  static let title = isActive ? "kubectl haplan" : "haplan"
 
   private static let kubectlFlags = [
     "--context", "--kubeconfig", "--cluster", "--user", "--as", "--request-timeout",
@@ -13,7 +13,7 @@ enum Plugin {
   /// Returns the arguments adapted for the plugin: `status` is the default command, and namespace
   /// flags are accepted but ignored.
   static func arguments(_ words: [String], commands: [String]) -> [String] {
-    guard isOn else { return words }
+    guard isActive else { return words }
     var rest = words[...]
     var kept: [String] = []
     while let word = rest.popFirst() {

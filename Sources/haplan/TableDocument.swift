@@ -34,8 +34,8 @@ struct TableDocument {
       stale = TableCheck.changedFigures(inReport: text, report)
     }
     if stale.isEmpty {
-      Output.remark("\(path) has another release's layout, so only its facts were compared")
-      Output.remark("to switch to the current layout, run: \(updateCommand)")
+      Output.notice("\(path) has another release's layout, so only its facts were compared")
+      Output.notice("to switch to the current layout, run: \(updateCommand)")
     }
     return conclude(stale)
   }
@@ -44,13 +44,13 @@ struct TableDocument {
   func update() throws -> Bool {
     var new = text
     if TableCheck.Kind(of: text) == .document {
-      new = TableCheck.renewed(text, report)
+      new = TableCheck.updated(text, report)
     } else if TableCheck.hasSameClusters(text, report), let bytes = regenerated {
       new = String(decoding: bytes, as: UTF8.self)
     }
     if new != text { try Output.deliver(Array(new.utf8), to: path, from: Array(text.utf8)) }
     let left = TableCheck.differences(in: new, report).stale
-    for difference in left { Output.remark("\(path): \(difference)") }
+    for difference in left { Output.notice("\(path): \(difference)") }
     return left.isEmpty
   }
 
@@ -61,7 +61,7 @@ struct TableDocument {
     case .json: TableJSON.form(report.files).render(report)
     case .page: TableHTML.render(report)
     case .report:
-      ReportHTML.render(report, Checking.report(of: reading, options: options).withoutCopies)
+      ReportHTML.render(report, Checking.report(of: reading, options: options).mergingDuplicates)
     }
   }
 
@@ -72,14 +72,14 @@ struct TableDocument {
 
   private func staleFacts() -> [String] {
     let found = TableCheck.differences(in: text, report)
-    for news in found.news { Output.remark("\(path) does not yet include: \(news)") }
+    for news in found.news { Output.notice("\(path) does not yet include: \(news)") }
     return found.stale
   }
 
   private func conclude(_ differences: [String]) -> Bool {
-    for difference in differences { Output.remark("\(path) is stale: \(difference)") }
+    for difference in differences { Output.notice("\(path) is stale: \(difference)") }
     if !differences.isEmpty, TableCheck.hasSameClusters(text, report) {
-      Output.remark("to update it, run: \(updateCommand)")
+      Output.notice("to update it, run: \(updateCommand)")
     }
     return differences.isEmpty
   }

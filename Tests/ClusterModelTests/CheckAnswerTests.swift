@@ -1,5 +1,5 @@
+import ClusterAssembly
 import ClusterModel
-import Folding
 import Syntax
 import Testing
 
@@ -97,7 +97,7 @@ import Testing
 
   private static func cluster(_ flags: [String: String]) -> Cluster {
     let span = Span(FileID(0), 0, 0)
-    var part = ClusterPart(format: .haplan, anchor: span, isWhole: true)
+    var part = ClusterFragment(format: .haplan, anchor: span, isWhole: true)
     part.nodes = [NodeFact(name: "m1", span: span)]
     part.nodesStatedAt = span
     part.memberList = .onEachNode
@@ -108,6 +108,6 @@ import Testing
           Flag(name: $0, value: .text($1), nameSpan: span, valueSpan: span, entrySpan: span)
         }, absence: .isDefault, style: .commandLine, anchor: span, format: .systemdUnit)
     ]
-    return Cluster(sealing: [part], name: "test") { _ in nil }
+    return Cluster(merging: [part], name: "test") { _ in nil }
   }
 }

@@ -9,21 +9,24 @@ import Testing
     "SystemCalls": ["Syntax", "CSystem"],
     "ClusterModel": ["Syntax"],
     "ClusterFormats": ["ClusterModel", "Syntax", "SwiftASN1"],
-    "Folding": ["ClusterModel", "Syntax"],
+    "ClusterAssembly": ["ClusterModel", "Syntax"],
     "Reliability": [],
     "FaultTolerance": ["Reliability", "ClusterModel", "Syntax"],
     "Rules": ["FaultTolerance", "ClusterModel", "Syntax"],
     "Reporting": ["Rules", "FaultTolerance", "ClusterModel", "Syntax"],
     "Planning": [
-      "Reporting", "Rules", "FaultTolerance", "Folding", "ClusterFormats", "ClusterModel", "Syntax",
+      "Reporting", "Rules", "FaultTolerance", "ClusterAssembly", "ClusterFormats", "ClusterModel",
+      "Syntax",
     ],
     "Migrating": ["Reporting", "ClusterModel", "Syntax"],
     "Settings": ["Reporting", "Rules", "ClusterFormats", "ClusterModel", "SystemCalls", "Syntax"],
     "Discovery": [
-      "Settings", "Reporting", "Folding", "ClusterFormats", "ClusterModel", "SystemCalls", "Syntax",
+      "Settings", "Reporting", "ClusterAssembly", "ClusterFormats", "ClusterModel", "SystemCalls",
+      "Syntax",
     ],
     "HaplanKit": [
-      "Discovery", "Settings", "Reporting", "Rules", "FaultTolerance", "Folding", "ClusterFormats",
+      "Discovery", "Settings", "Reporting", "Rules", "FaultTolerance", "ClusterAssembly",
+      "ClusterFormats",
       "ClusterModel", "SystemCalls", "Syntax",
     ],
     "Fixing": [

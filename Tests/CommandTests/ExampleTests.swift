@@ -64,7 +64,7 @@ import Testing
   }
 
   @Test(arguments: Example.all)
-  func `says what was recorded`(_ example: Example) throws {
+  func `output matches the recording`(_ example: Example) throws {
     for (file, words) in Self.commands(for: example) {
       let result = try Haplan.run(words, env: ["COLUMNS": "80"])
       let place = example.url.appendingPathComponent("expected/\(file)")

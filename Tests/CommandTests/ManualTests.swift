@@ -27,7 +27,7 @@ import Testing
     return (folder, environment)
   }
 
-  @Test(arguments: pages) func `what a page shows is what is printed`(_ page: String) throws {
+  @Test(arguments: pages) func `console blocks match the real output`(_ page: String) throws {
     let url = Haplan.root.appending(path: page)
     let lines = try String(contentsOf: url, encoding: .utf8).components(separatedBy: "\n")
     let (folder, environment) = try place()

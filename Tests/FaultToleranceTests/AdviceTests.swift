@@ -63,6 +63,6 @@ import Testing
         """))
     #expect(assessment.tolerance(of: .scheduling, against: .node)?.figures?.guaranteed == 0)
     let best = try #require(assessment.improvement?.best)
-    #expect(best.changes == [.askOwnServers])
+    #expect(best.changes == [.useLocalAPIServers])
   }
 }

@@ -19,7 +19,7 @@ import Testing
       var random = SeededRandom(seed: UInt64(round + 900_000))
       let sketch = Sketch(from: &random)
       let assumed = Assumed(of: sketch, &random)
-      let truth = WeighedSets(sketch, assumed)
+      let truth = WeightedFailureSets(sketch, assumed)
       let assessment = Assessment(cluster(sketch.spec + "\n" + assumed.spec))
       for (index, service) in Service.allCases.enumerated() {
         let place = "cluster \(round), \(service)"
@@ -34,7 +34,8 @@ import Testing
     #expect(known > Self.rounds / 2)
   }
 
-  private func compare(_ found: Availability, _ truth: WeighedSets.Figures, _ place: String) {
+  private func compare(_ found: Availability, _ truth: WeightedFailureSets.Figures, _ place: String)
+  {
     #expect(isClose(found.unavailability, truth.unavailability), "\(place)")
     let minutes = truth.unavailability * 365.25 * 24 * 60
     #expect(isClose(found.downtimeMinutesPerYear, minutes), "\(place)")

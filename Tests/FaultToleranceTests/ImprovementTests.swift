@@ -132,7 +132,7 @@ import Testing
       asked.isEmpty
       ? assessment.improvement : goals.map { Improvement(assessment.cluster, $0) }
     return improvement.map { found in
-      found.best.map { ImprovementWords(found, $0).advice } ?? "none"
+      found.best.map { ImprovementWording(found, $0).advice } ?? "none"
     }
   }
 
@@ -211,9 +211,9 @@ import Testing
     let goals = try #require(assessment.goals(asking: [asked]))
     let improvement = Improvement(assessment.cluster, goals)
     let best = try #require(improvement.best)
-    #expect(best.count == 2 && best.opensDomains && best.voters == [1, 1, 1, 1, 1])
+    #expect(best.count == 2 && best.addsDomains && best.voters == [1, 1, 1, 1, 1])
     let next = try #require(improvement.next)
-    #expect(next.count == 6 && !next.opensDomains && next.voters == [3, 3, 3])
+    #expect(next.count == 6 && !next.addsDomains && next.voters == [3, 3, 3])
   }
 
   /// Two sites are not enough, but a single etcd member in a third site is.
@@ -224,10 +224,10 @@ import Testing
           + "requirements: {survive: [1 zone]}"))
     let improvement = try #require(assessment.improvement)
     let best = try #require(improvement.best)
-    #expect(improvement.isHopeless && improvement.goals.isPromised && improvement.isProven)
+    #expect(improvement.isHopeless && improvement.goals.isRequirement && improvement.isProven)
     #expect(improvement.needsWitnessAlone(best))
     #expect(
-      ImprovementWords.limit(of: improvement)
+      ImprovementWording.limit(of: improvement)
         == "Two zones are not enough, however many etcd members they have.")
   }
 

@@ -13,7 +13,7 @@ struct Simulator {
   var classes: [(name: String, elements: [String])] {
     let masters = sketch.machines.prefix(sketch.masters).map(\.name)
     let balancers = sketch.balancers.filter(canFail)
-    let hosts = balancers.filter { isSelfRun($0) && $0.machine == nil }.map(\.name)
+    let hosts = balancers.filter { isSelfHosted($0) && $0.machine == nil }.map(\.name)
     let machines = sketch.machines.map(\.name)
     var classes: [(String, [String])] = [
       ("node", machines),
@@ -42,15 +42,15 @@ struct Simulator {
     Simulator(sketch: sketch, failed: failed.merging(more) { $0.union($1) })
   }
 
-  private func isSelfRun(_ balancer: Sketch.Balancer) -> Bool {
+  private func isSelfHosted(_ balancer: Sketch.Balancer) -> Bool {
     !["cloud", "dns", "node-local"].contains(balancer.kind)
   }
 
   private func canFail(_ balancer: Sketch.Balancer) -> Bool {
-    isSelfRun(balancer) || !balancer.places.isEmpty
+    isSelfHosted(balancer) || !balancer.places.isEmpty
   }
 
-  private func isDark(_ places: [Sketch.Place]) -> Bool {
+  private func isInFailedDomain(_ places: [Sketch.Place]) -> Bool {
     for place in places where place.names.allSatisfy({ hasFailed(place.level, $0) }) {
       return true
     }
@@ -60,11 +60,11 @@ struct Simulator {
   func isUp(machine index: Int) -> Bool {
     let machine = sketch.machines[index]
     if hasFailed("node", machine.name) || hasFailed("machine", machine.name) { return false }
-    return !isDark(machine.places)
+    return !isInFailedDomain(machine.places)
   }
 
   func isUp(_ member: Sketch.Voter) -> Bool {
-    if hasFailed("etcd-member", member.name) || isDark(member.places) { return false }
+    if hasFailed("etcd-member", member.name) || isInFailedDomain(member.places) { return false }
     return isUp(machine: member.machine)
   }
 
@@ -90,9 +90,11 @@ struct Simulator {
 
   func isUp(_ balancer: Sketch.Balancer) -> Bool {
     guard canFail(balancer) else { return true }
-    if hasFailed("load-balancer", balancer.name) || isDark(balancer.places) { return false }
+    if hasFailed("load-balancer", balancer.name) || isInFailedDomain(balancer.places) {
+      return false
+    }
     if let machine = balancer.machine { return isUp(machine: machine) }
-    return !(isSelfRun(balancer) && hasFailed("machine", balancer.name))
+    return !(isSelfHosted(balancer) && hasFailed("machine", balancer.name))
   }
 
   private func leads(_ balancer: Sketch.Balancer) -> Bool {

@@ -1,6 +1,6 @@
+import ClusterAssembly
 import ClusterFormats
 import ClusterModel
-import Folding
 import Syntax
 
 /// Builds a cluster from the lines under `spec:`. `machines` supplies the control-plane nodes if
@@ -13,5 +13,5 @@ func cluster(_ spec: String, assuming machines: AssumedMachines? = nil) -> Clust
   let file = SourceFile(id: FileID(0), path: "test.yaml", bytes: Array(text.utf8))
   let result = HaplanFormat.read(FormatInput(file))
   precondition(result.problems.isEmpty, "\(result.problems)")
-  return Cluster(sealing: result.parts, name: "test", assuming: machines) { _ in file }
+  return Cluster(merging: result.parts, name: "test", assuming: machines) { _ in file }
 }

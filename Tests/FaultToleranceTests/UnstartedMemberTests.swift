@@ -1,7 +1,7 @@
+import ClusterAssembly
 import ClusterFormats
 import ClusterModel
 import FaultTolerance
-import Folding
 import Syntax
 import Testing
 
@@ -10,7 +10,7 @@ import Testing
   private func assessment(_ lines: String) -> Assessment {
     let file = SourceFile(id: FileID(0), path: "members.txt", text: lines)
     let parts = Formats.read(FormatInput(file)).parts
-    return Assessment(Cluster(sealing: parts, name: "test") { _ in file })
+    return Assessment(Cluster(merging: parts, name: "test") { _ in file })
   }
 
   private static let started = (1...3).map {

@@ -8,7 +8,7 @@ struct FixedFilesTests {
     ("/var/lib/rancher/rke2/agent/pod-manifests/etcd.yaml", true),
     ("/repo/pod-manifests", false), ("/repo/manifests/kube-apiserver.yaml", false),
   ])
-  func `directories that a kubelet watches are recognized`(path: String, isLive: Bool) {
-    #expect(FixedFiles.isLive(path) == isLive)
+  func `directories that a kubelet watches are recognized`(path: String, isStaticPodPath: Bool) {
+    #expect(FixedFiles.isStaticPodPath(path) == isStaticPodPath)
   }
 }

@@ -7,7 +7,7 @@ import Testing
 /// Checks that fixes do not change working configuration.
 struct HealthyPeerTests {
   private static func fixes(of rule: String, in files: [String: String]) throws -> [String] {
-    let report = try Workshop().check(files)
+    let report = try FixSandbox().check(files)
     let found = report.findings.filter { $0.rule == rule }
     #expect(!found.isEmpty)
     return found.flatMap(\.fixes).map(\.title)

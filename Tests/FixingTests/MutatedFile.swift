@@ -14,13 +14,13 @@ struct MutatedFile {
   /// format cannot express the fault.
   init?(_ fault: FlagFault, _ shape: Shape, _ random: SeededRandom? = nil) {
     let quote: String
-    var dresser: Dresser?
+    var injector: NoiseInjector?
     if let random {
-      var made = Dresser(
+      var made = NoiseInjector(
         random: random, takesCarriageReturns: shape.takesCarriageReturns,
         takesByteOrderMark: shape.takesByteOrderMark)
       quote = made.quote()
-      dresser = made
+      injector = made
     } else {
       quote = ""
     }
@@ -30,7 +30,7 @@ struct MutatedFile {
     safety = fault.safety
     place = shape.place(fault)
     beside = shape.beside(fault)
-    let texts = Self.texts(pairs, dresser)
+    let texts = Self.texts(pairs, injector)
     before = texts.before
     after = texts.after
   }
@@ -48,8 +48,8 @@ struct MutatedFile {
       pairs[index].takesComment = !isUnit && !isCopied
       pairs[index].takesBlanks = !isUnit && !isCopied
     }
-    let dresser = random.map {
-      Dresser(
+    let injector = random.map {
+      NoiseInjector(
         random: $0, takesCarriageReturns: !isUnit,
         takesByteOrderMark: fault.place.hasSuffix(".yaml"))
     }
@@ -58,15 +58,15 @@ struct MutatedFile {
     safety = fault.safety
     place = fault.place
     beside = fault.beside
-    let texts = Self.texts(pairs, dresser)
+    let texts = Self.texts(pairs, injector)
     before = texts.before
     after = texts.after
   }
 
   private static func texts(
-    _ pairs: [LinePair], _ dresser: Dresser?
+    _ pairs: [LinePair], _ injector: NoiseInjector?
   ) -> (before: String, after: String) {
-    if var dresser { return dresser.dress(pairs) }
+    if var injector { return injector.addNoise(pairs) }
     return (
       pairs.compactMap(\.before).joined(separator: "\n") + "\n",
       pairs.compactMap(\.after).joined(separator: "\n") + "\n"

@@ -11,29 +11,29 @@ struct MutatedFileTests {
   func `every flag fault is fixed in every format`(number: Int) throws {
     let files = Shape.allCases.compactMap { MutatedFile(FlagFault.all[number], $0) }
     #expect(!files.isEmpty)
-    for file in files { try expectMended(file) }
+    for file in files { try expectFixed(file) }
   }
 
   @Test func `every load balancer and document fault is fixed`() throws {
-    for fault in TextFault.all { try expectMended(MutatedFile(fault)) }
+    for fault in TextFault.all { try expectFixed(MutatedFile(fault)) }
   }
 
   @Test func `fixes preserve comments and formatting`() throws {
     for seed in 0..<Self.count {
       var random = SeededRandom(seed)
       guard !random.oneIn(4) else {
-        try expectMended(MutatedFile(random.pick(TextFault.all), random), "seed \(seed)")
+        try expectFixed(MutatedFile(random.pick(TextFault.all), random), "seed \(seed)")
         continue
       }
       let fault = random.pick(FlagFault.all)
       let shape = random.pick(Shape.allCases.filter { MutatedFile(fault, $0) != nil })
-      if let file = MutatedFile(fault, shape, random) { try expectMended(file, "seed \(seed)") }
+      if let file = MutatedFile(fault, shape, random) { try expectFixed(file, "seed \(seed)") }
     }
   }
 
   /// Every rule that offers a fix must have a fault here.
   @Test func `every fixable rule is covered`() {
-    let mended = Set(FlagFault.all.map(\.rule) + TextFault.all.map(\.rule))
+    let covered = Set(FlagFault.all.map(\.rule) + TextFault.all.map(\.rule))
     let fixing = Catalog.rules.map { $0.about }.filter { about in
       about.examples.contains { $0.fixed != nil }
     }
@@ -43,11 +43,11 @@ struct MutatedFileTests {
       "etcd-initial-cluster-mismatch", "expired-suppression", "unit-setting-ignored",
       "unused-suppression",
     ]
-    #expect(Set(fixing.map(\.name)).subtracting(mended).subtracting(elsewhere) == [])
+    #expect(Set(fixing.map(\.name)).subtracting(covered).subtracting(elsewhere) == [])
   }
 
-  private func expectMended(_ file: MutatedFile, _ comment: String = "") throws {
-    let outcome = try Workshop().mend(file)
+  private func expectFixed(_ file: MutatedFile, _ comment: String = "") throws {
+    let outcome = try FixSandbox().applyFix(file)
     let title = "\(comment) \(file.title)"
     #expect(outcome.isFound, "\(title): not found")
     #expect(outcome.text == file.after, "\(title): \(outcome.reasons)\n\(file.before)")

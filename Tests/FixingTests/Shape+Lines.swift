@@ -4,7 +4,7 @@ extension Shape {
   /// Returns the file's lines before and after the fix, without comments, or `nil` if the format
   /// cannot express the fault.
   func pairs(for fault: FlagFault, quote: String) -> [LinePair]? {
-    guard !isUnheard(fault) else { return nil }
+    guard !isNotReported(fault) else { return nil }
     guard takes(fault.needs), let frame = frame(fault.component, fault.needs) else { return nil }
     let flags = fault.lines.filter { isKnown($0, fault.component) }
     // The format must also be able to express the other lines.

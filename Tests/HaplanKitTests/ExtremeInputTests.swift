@@ -84,7 +84,7 @@ import Testing
     list.inputs.append(
       .init(
         file: SourceFile(id: FileID(0), path: name, bytes: Array(text.utf8)),
-        origin: .walked(folder: "extreme")))
+        origin: .scanned(folder: "extreme")))
     var options = Options()
     options.configuration = .none
     let reading = Reading.read(

@@ -42,7 +42,7 @@ struct NaiveMigration {
       if layer.contains(where: isDone) { return steps }
       var next: [State] = []
       for state in layer {
-        for reached in followers(state)
+        for reached in successors(state)
         where margin(reached) >= lowest && keepsServers(state, reached)
           && seen.insert(reached).inserted
         {
@@ -70,7 +70,7 @@ struct NaiveMigration {
       }
   }
 
-  private func followers(_ state: State) -> [State] {
+  private func successors(_ state: State) -> [State] {
     var found: [State] = []
     let all = state.members.indices
     let isWhole = all.allSatisfy { state.members[$0] == .absent || answers($0, state) }

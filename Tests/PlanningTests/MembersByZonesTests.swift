@@ -42,14 +42,14 @@ struct MembersByZonesTests {
     if nodes > 0 { entry.append(("node", nodes)) }
     var request = Sample.request(zones: zones, survive: entry.isEmpty ? [] : [entry])
     request.layout = .stacked
-    request.mostNodes = 40
+    request.maxNodes = 40
     return request
   }
 
   static func search(_ members: Int, _ request: PlanRequest) -> PlacementSearch {
     var request = request
-    request.fewestMembers = members
-    request.mostMembers = members
+    request.minMembers = members
+    request.maxMembers = members
     return PlacementSearch(request, budget: SearchBudget(Plan.standardSteps))
   }
 

@@ -1,7 +1,7 @@
+import ClusterAssembly
 import ClusterFormats
 import ClusterModel
 import FaultTolerance
-import Folding
 import Syntax
 
 @testable import Planning
@@ -65,7 +65,7 @@ struct NaivePlanner {
     func step(_ zones: [ZoneLoad]) {
       guard zones.count < request.zones.count else { return visit(zones) }
       let zone = request.zones[zones.count]
-      let room = min(zone.capacity ?? request.mostNodes, request.mostNodes)
+      let room = min(zone.capacity ?? request.maxNodes, request.maxNodes)
       let isNormal = !zone.isWitness
       for stacked in 0...(isNormal ? room : 0) {
         for bare in 0...(isNormal ? room - stacked : 0) {
@@ -76,7 +76,7 @@ struct NaivePlanner {
               let next =
                 zones + [ZoneLoad(stacked: stacked, bare: bare, alone: alone, balancers: balancers)]
               let whole = Placement(zones: next)
-              if whole.members <= request.mostMembers, whole.nodes <= request.mostNodes {
+              if whole.members <= request.maxMembers, whole.nodes <= request.maxNodes {
                 step(next)
               }
             }
@@ -204,7 +204,7 @@ struct NaivePlanner {
     let file = SourceFile(id: FileID(0), path: "test.yaml", bytes: Array(text.utf8))
     let result = HaplanFormat.read(FormatInput(file))
     precondition(result.problems.isEmpty, "\(result.problems) \(text)")
-    let cluster = Cluster(sealing: result.parts, name: "test") { _ in file }
+    let cluster = Cluster(merging: result.parts, name: "test") { _ in file }
     return Assessment(cluster).unavailability(of: .apiWrite) ?? .nan
   }
 }

@@ -1,7 +1,7 @@
+import ClusterAssembly
 import ClusterFormats
 import ClusterModel
 import FaultTolerance
-import Folding
 import Reporting
 import Syntax
 import Testing
@@ -21,7 +21,7 @@ struct PlannedSpecTests {
         id: FileID(0), path: "plan.yaml", bytes: Array(PlanYAML.text(plan).utf8))
       let result = HaplanFormat.read(FormatInput(file))
       #expect(result.problems.isEmpty)
-      let read = Assessment(Cluster(sealing: result.parts, name: "") { _ in file })
+      let read = Assessment(Cluster(merging: result.parts, name: "") { _ in file })
       #expect(read.verdict == planned.verdict, "request \(number)")
       for service in Service.allCases {
         #expect(read.status(of: service) == planned.status(of: service), "request \(number)")

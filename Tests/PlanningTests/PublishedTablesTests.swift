@@ -22,12 +22,12 @@ struct PublishedTablesTests {
   ]
 
   @Test("the fewest members for simultaneous zone and node failures", arguments: fewest)
-  func fewestMembers(row: (zones: Int, fallen: Int, nodes: Int, members: Int?)) {
+  func minMembers(row: (zones: Int, fallen: Int, nodes: Int, members: Int?)) {
     var request = Sample.request(
       zones: row.zones, survive: [[("zone", row.fallen), ("node", row.nodes)]])
     request.layout = .stacked
-    request.mostMembers = row.members ?? 15
-    request.mostNodes = 40
+    request.maxMembers = row.members ?? 15
+    request.maxNodes = 40
     let plan = Plan(request)
     #expect(plan.isProven)
     #expect(plan.best?.placement.members == row.members)

@@ -49,7 +49,7 @@ struct RandomRequestTests {
       }
       request.present = Dictionary(
         zip(request.zones.map(\.name), present), uniquingKeysWith: { one, _ in one })
-      request.keepPresent()
+      request.minimizeChanges()
       let naive = NaivePlanner(request: request).fewestChanges(from: present)
       let plan = Plan(request)
       #expect(plan.isProven)
@@ -61,8 +61,8 @@ struct RandomRequestTests {
 
   static func request(_ random: inout SplitMix) -> PlanRequest {
     var request = Sample.request(zones: 1 + random.below(3))
-    request.mostMembers = [1, 3, 5][random.below(3)]
-    request.mostNodes = 3 + random.below(3)
+    request.maxMembers = [1, 3, 5][random.below(3)]
+    request.maxNodes = 3 + random.below(3)
     request.layout = PlanRequest.EtcdLayout.allCases[random.below(3)]
     request.endpoints = EndpointPolicy.allCases[random.below(2)]
     request.balancers.atLeast = random.below(2)

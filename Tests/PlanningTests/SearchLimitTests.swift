@@ -9,8 +9,8 @@ struct SearchLimitTests {
   /// Four zones that all differ, so that the search is long.
   static let request: PlanRequest = {
     var request = Sample.request(zones: 4, survive: [[("zone", 1)]])
-    request.mostMembers = 5
-    request.mostNodes = 9
+    request.maxMembers = 5
+    request.maxNodes = 9
     for index in request.zones.indices {
       request.zones[index].costs["node"] = PlanCost(millionths: Int64(1_000_000 + index))
     }
@@ -72,7 +72,7 @@ struct SearchLimitTests {
   @Test("progress is reported and never decreases")
   func progress() {
     var request = Self.request
-    request.mostMembers = 7
+    request.maxMembers = 7
     request.unavailability = 2e-6
     var told: [PlanProgress] = []
     let plan = Plan(request) { told.append($0) }

@@ -49,16 +49,16 @@ struct LimitTests {
     var model = FailureModel()
     let events = (0..<200).map { model.event($0) }
     let any = model.any(of: events)
-    #expect(model.singleCauses(of: any) == Set(0..<200))
+    #expect(model.singlePointsOfFailure(of: any) == Set(0..<200))
     let two = model.atLeast(2, of: events)
-    #expect(model.singleCauses(of: two).isEmpty)
+    #expect(model.singlePointsOfFailure(of: two).isEmpty)
     // Event 130 fails four of the five parts.
     let parts = (0..<5).map { model.any(of: $0 < 4 ? [events[$0], events[130]] : [events[$0]]) }
     let four = model.atLeast(4, of: parts)
-    #expect(model.singleCauses(of: four) == [130])
+    #expect(model.singlePointsOfFailure(of: four) == [130])
     let both = model.any(of: [four, events[199]])
-    #expect(model.singleCauses(of: both) == [130, 199])
-    #expect(model.singleCauses(of: model.any(of: [both, .always])).isEmpty)
+    #expect(model.singlePointsOfFailure(of: both) == [130, 199])
+    #expect(model.singlePointsOfFailure(of: model.any(of: [both, .always])).isEmpty)
   }
 
   @Test func equivalentFormulasShareADiagram() throws {
@@ -122,7 +122,7 @@ struct LimitTests {
   }
 
   @Test func theMaximumNumberOfVariablesFitsOnTheStack() throws {
-    let most = BudgetExceeded.mostVariables
+    let most = BudgetExceeded.maxVariables
     let (model, root) = twoChains(events: most)
     let diagram = try DecisionDiagram(model, root: root, order: Array(0..<most))
     #expect(diagram.smallestCut() == most / 2)

@@ -10,10 +10,10 @@ import Testing
     let title: String
     let files: [String: String]
     let rule: String
-    let speaks: Bool
+    let isReported: Bool
 
-    init(_ title: String, _ files: [String: String], _ rule: String, _ speaks: Bool) {
-      (self.title, self.files, self.rule, self.speaks) = (title, files, rule, speaks)
+    init(_ title: String, _ files: [String: String], _ rule: String, _ isReported: Bool) {
+      (self.title, self.files, self.rule, self.isReported) = (title, files, rule, isReported)
     }
 
     var testDescription: String { title }
@@ -23,7 +23,7 @@ import Testing
   func found(_ item: Case) throws {
     let findings = try PipelineVerdictTests.findings(item.files)
     #expect(
-      findings.contains { $0.rule == item.rule } == item.speaks, "\(findings.map(\.message))")
+      findings.contains { $0.rule == item.rule } == item.isReported, "\(findings.map(\.message))")
   }
 
   // MARK: haproxy

@@ -60,7 +60,7 @@ struct CatalogTests {
 
   @Test func `superseded rules exist`() {
     for about in Catalog.rules.map({ $0.about }) {
-      for other in about.standsInFor {
+      for other in about.supersedes {
         #expect(Catalog.rule(named: other) != nil, "\(about.name) names \(other)")
         #expect(other != about.name)
       }

@@ -10,10 +10,10 @@ import Testing
 struct ExampleTests {
   /// One example of one rule.
   struct Case: Sendable, CustomTestStringConvertible {
-    let about: RuleAbout
+    let about: RuleMetadata
     let number: Int
 
-    var example: RuleAbout.Example { about.examples[number] }
+    var example: RuleMetadata.Example { about.examples[number] }
     var testDescription: String { "\(about.name) \(number + 1)" }
   }
 
@@ -70,7 +70,7 @@ struct ExampleTests {
 
   /// Checks an example with `text` as its main file, together with any additional files.
   private static func check(
-    _ text: String, of example: RuleAbout.Example, profile: Profile? = .prod
+    _ text: String, of example: RuleMetadata.Example, profile: Profile? = .prod
   ) throws -> CheckReport {
     let folder = FileManager.default.temporaryDirectory
       .appendingPathComponent("haplan-\(UUID().uuidString)")

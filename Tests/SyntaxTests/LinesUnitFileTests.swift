@@ -104,7 +104,7 @@ struct LinesUnitFileTests {
       command.words.map(\.text.string) == [
         "/bin/etcd", "--name=m0", "--data-dir=/d", "--quiet", "Restart=no",
       ])
-    #expect(command.breaks.map(\.cause) == [.blankBehindBackslash, .noBackslash])
+    #expect(command.breaks.map(\.cause) == [.whitespaceAfterBackslash, .noBackslash])
     #expect(command.breaks.map { source.text($0.span) } == ["\\ \t", "d"])
   }
 

@@ -38,19 +38,20 @@ struct TextSearchTests {
   @Test("computes the edit distance between two words")
   func distance() {
     /// Computes the edit distance by brute force.
-    func slips(_ left: Substring, _ right: Substring) -> Int {
+    func editDistance(_ left: Substring, _ right: Substring) -> Int {
       guard let one = left.first, let other = right.first else { return left.count + right.count }
       let (rest, others) = (left.dropFirst(), right.dropFirst())
-      var least = min(slips(rest, right), slips(left, others)) + 1
-      least = min(least, slips(rest, others) + (one == other ? 0 : 1))
+      var least = min(editDistance(rest, right), editDistance(left, others)) + 1
+      least = min(least, editDistance(rest, others) + (one == other ? 0 : 1))
       if one == others.first, rest.first == other {
-        least = min(least, slips(rest.dropFirst(), others.dropFirst()) + 1)
+        least = min(least, editDistance(rest.dropFirst(), others.dropFirst()) + 1)
       }
       return least
     }
     for left in Self.words(upTo: 4) {
       for right in Self.words(upTo: 4) {
-        #expect(Spelling.distance(left, right) == slips(left[...], right[...]), "\(left) \(right)")
+        #expect(
+          Spelling.distance(left, right) == editDistance(left[...], right[...]), "\(left) \(right)")
       }
     }
   }

@@ -3,7 +3,7 @@ internal import Syntax
 
 /// The output of `aws elbv2 describe-target-health` and `describe-load-balancers`.
 package enum AWSFormat: Format {
-  package static func claim(_ input: FormatInput) -> Claim {
+  package static func detect(_ input: FormatInput) -> Detection {
     input.looksLikeJSON
       && (input.outline.has(key: "TargetHealthDescriptions")
         || input.outline.has(key: "LoadBalancers"))
@@ -11,16 +11,16 @@ package enum AWSFormat: Format {
   }
 
   package static func read(_ input: FormatInput) -> ReadResult {
-    ReadResult(input, claim: .certain, documents: AWSReader.read)
+    ReadResult(input, detect: .certain, documents: AWSReader.read)
   }
 }
 
 /// Reads load balancers and their targets from AWS CLI output.
 struct AWSReader {
   private let facts: FactReader
-  private var parts: [ClusterPart] = []
+  private var parts: [ClusterFragment] = []
 
-  static func read(_ root: DataNode, _ facts: FactReader) -> [ClusterPart]? {
+  static func read(_ root: DataNode, _ facts: FactReader) -> [ClusterFragment]? {
     var reader = AWSReader(facts: facts)
     if let targets = facts.items(root["TargetHealthDescriptions"], "TargetHealthDescriptions") {
       reader.readTargets(targets, root)
@@ -34,12 +34,12 @@ struct AWSReader {
   /// Reads the targets of one target group. The output does not name the group.
   private mutating func readTargets(_ targets: [DataNode], _ root: DataNode) {
     var found = targets.compactMap(backend)
-    Self.takeOut(&found)
+    Self.disableUnroutable(&found)
     guard let list = root["TargetHealthDescriptions"],
-      APIPorts.areFronted(
+      APIPorts.isAPIServerPool(
         targets: found.map { HostPort.parse($0.text.value)?.port }, binds: [], names: ["api"])
     else { return }
-    var fact = BalancerFact(.cloud, "", at: list.span)
+    var fact = LoadBalancerFact(.cloud, "", at: list.span)
     fact.backends = Located(found, list.span)
     // A target listed by instance ID could be any machine.
     fact.mayHaveMoreBackends = found.contains { backend in
@@ -51,12 +51,12 @@ struct AWSReader {
 
   /// Disables the targets that receive no traffic. If no healthy target is left, the load balancer
   /// fails open and routes to the unhealthy ones.
-  private static func takeOut(_ targets: inout [BackendFact]) {
+  private static func disableUnroutable(_ targets: inout [BackendFact]) {
     let gone: Set<String> = ["draining", "unused", "unhealthy", "unhealthy.draining"]
-    let isOpen = !targets.contains { $0.state.map { !gone.contains($0.value) } ?? true }
+    let failsOpen = !targets.contains { $0.state.map { !gone.contains($0.value) } ?? true }
     for index in targets.indices {
       guard let state = targets[index].state?.value else { continue }
-      targets[index].isDisabled = gone.contains(state) && !(isOpen && state == "unhealthy")
+      targets[index].isDisabled = gone.contains(state) && !(failsOpen && state == "unhealthy")
     }
   }
 
@@ -84,22 +84,22 @@ struct AWSReader {
       guard let name = facts.scalar(item["LoadBalancerName"], "LoadBalancerName"),
         all.count == 1 || APIPorts.isName(name.value) || name.value.lowercased().contains("api")
       else { continue }
-      var fact = BalancerFact(.cloud, name.value, at: name.span)
+      var fact = LoadBalancerFact(.cloud, name.value, at: name.span)
       fact.address = facts.scalar(item["DNSName"], "DNSName")
       let zones = (facts.items(item["AvailabilityZones"], "AvailabilityZones") ?? []).compactMap {
         $0.kind == .mapping ? facts.scalar($0["ZoneName"], "ZoneName") : nil
       }
       if let first = zones.first {
         fact.domains = [
-          DomainPlace(level: "zone", names: zones.map(\.value), span: first.span)
+          FailureDomain(level: "zone", names: zones.map(\.value), span: first.span)
         ]
       }
       add(fact, at: name.span)
     }
   }
 
-  private mutating func add(_ fact: BalancerFact, at span: Span) {
-    var part = ClusterPart(format: .aws, anchor: span, isWhole: false)
+  private mutating func add(_ fact: LoadBalancerFact, at span: Span) {
+    var part = ClusterFragment(format: .aws, anchor: span, isWhole: false)
     part.balancers = [fact]
     facts.give(to: &part)
     parts.append(part)

@@ -4,7 +4,7 @@ internal import Syntax
 /// Cluster API objects, v1alpha3 to v1beta2: Clusters, control planes, infrastructure and workers.
 /// Objects that refer to each other form one cluster.
 package enum ClusterAPIFormat: Format {
-  package static func claim(_ input: FormatInput) -> Claim {
+  package static func detect(_ input: FormatInput) -> Detection {
     let outline = input.outline
     let isOurs = outline.contains { document in
       document.apiVersion.hasPrefix(ClusterAPIObject.controlPlaneGroup)
@@ -22,7 +22,7 @@ package enum ClusterAPIFormat: Format {
     var result = ClusterAPIReader(documents, in: input.file).result
     // Embedded commands and files contain cloud-init templates, so only a syntax error shows that
     // the manifest itself is a template.
-    result.addSyntaxProblems(of: input, claim: claim(input), documents: [])
+    result.addSyntaxProblems(of: input, detect: detect(input), documents: [])
     return result
   }
 }

@@ -5,7 +5,7 @@ internal import Syntax
 /// provider's cluster object.
 enum ClusterAPIInfrastructure {
   static func read(
-    _ object: ClusterAPIObject, into part: inout ClusterPart, facts: FactReader
+    _ object: ClusterAPIObject, into part: inout ClusterFragment, facts: FactReader
   ) {
     guard let spec = facts.mapping(object.node["spec"], "spec") else { return }
     part.endpoint = part.endpoint ?? endpoint(of: spec, facts: facts)
@@ -15,8 +15,8 @@ enum ClusterAPIInfrastructure {
     guard let span = isNamed ? type?.span : balancer(object, spec) else { return }
     part.balancers.append(
       isNamed
-        ? BalancerFact(.dns, "api-dns", at: span)
-        : BalancerFact(.cloud, "api-load-balancer", at: span))
+        ? LoadBalancerFact(.dns, "api-dns", at: span)
+        : LoadBalancerFact(.cloud, "api-load-balancer", at: span))
     part.stated.balancersStatedAt = span
   }
 
@@ -53,13 +53,13 @@ enum ClusterAPIInfrastructure {
   }
 
   /// Returns the control-plane failure domains: a mapping up to v1beta1, a list in v1beta2.
-  static func domains(_ node: DataNode?) -> [DomainPlace] {
+  static func domains(_ node: DataNode?) -> [FailureDomain] {
     guard let domains = node?["failureDomains"], !domains.isNull else { return [] }
-    func place(_ name: DataNode?, _ settings: DataNode) -> DomainPlace? {
-      guard let name, name.isFilledScalar, settings["controlPlane"]?.bool() == true,
+    func place(_ name: DataNode?, _ settings: DataNode) -> FailureDomain? {
+      guard let name, name.isNonEmptyScalar, settings["controlPlane"]?.bool() == true,
         !Placeholder.isUnknown(name.text)
       else { return nil }
-      return DomainPlace(level: "zone", names: [name.text], span: name.valueSpan)
+      return FailureDomain(level: "zone", names: [name.text], span: name.valueSpan)
     }
     switch domains.kind {
     case .mapping: return domains.entries.compactMap { place($0.key, $0.value) }

@@ -34,7 +34,7 @@ struct ClusterAPIObject {
     self.kind = kind.text
     place = kind.valueSpan
     rawName = node["metadata"]?["name"]?.text ?? ""
-    let space = node["metadata"]?["namespace"].flatMap { $0.isFilledScalar ? $0.text : nil }
+    let space = node["metadata"]?["namespace"].flatMap { $0.isNonEmptyScalar ? $0.text : nil }
     statesNamespace = space != nil
     namespace = space == "default" ? "" : space ?? ""
   }
@@ -71,7 +71,7 @@ struct ClusterAPIObject {
   /// Returns the namespace that one of this object's references points into. That is the object's
   /// own, unless the reference names another.
   func namespace(of stated: DataNode?) -> String {
-    guard let stated, stated.isFilledScalar else { return namespace }
+    guard let stated, stated.isNonEmptyScalar else { return namespace }
     return stated.text == "default" ? "" : stated.text
   }
 
@@ -81,8 +81,9 @@ struct ClusterAPIObject {
   {
     let target = namespace(of: stated)
     let exact = candidates.filter { $0.namespace == target }
-    let isOpen = !statesNamespace && stated?.isFilledScalar != true
-    return exact.isEmpty ? candidates.filter { isOpen || !$0.statesNamespace } : exact
+    let isNamespaceUnspecified = !statesNamespace && stated?.isNonEmptyScalar != true
+    return exact.isEmpty
+      ? candidates.filter { isNamespaceUnspecified || !$0.statesNamespace } : exact
   }
 
   /// Returns the identity of the named object, or nothing if the name is a placeholder.

@@ -16,11 +16,11 @@ struct ClusterAPIReader {
     let planes = objects.clusters.map(controlPlane)
     let used = Set(planes.compactMap { $0?.place })
     var result = ReadResult()
-    result.isRecognised = !objects.isEmpty
+    result.isRecognized = !objects.isEmpty
     result.parts =
       zip(objects.clusters, planes).map { part(of: $0, $1) }
       + objects.controlPlanes.filter { !used.contains($0.place) }.map(part(ofControlPlane:))
-    if result.parts.isEmpty, result.isRecognised {
+    if result.parts.isEmpty, result.isRecognized {
       result.notes.append("these Cluster API objects do not define a control plane")
     }
     if objects.clusters.isEmpty { result.parts += objects.classes.compactMap(part(ofClass:)) }
@@ -40,8 +40,8 @@ struct ClusterAPIReader {
     return objects.controlPlanes.first
   }
 
-  private func part(of cluster: ClusterAPIObject, _ plane: ClusterAPIObject?) -> ClusterPart {
-    var part = ClusterPart(format: .clusterAPI, anchor: cluster.place, isWhole: true)
+  private func part(of cluster: ClusterAPIObject, _ plane: ClusterAPIObject?) -> ClusterFragment {
+    var part = ClusterFragment(format: .clusterAPI, anchor: cluster.place, isWhole: true)
     part.name = facts.fact(cluster.node["metadata"]?["name"], "metadata.name")
     if objects.isAmbiguous(cluster) {
       let namespace = cluster.namespace.isEmpty ? "default" : cluster.namespace
@@ -72,8 +72,8 @@ struct ClusterAPIReader {
 
   /// Returns the fragment for a control plane whose Cluster is not in this file, such as a template
   /// or a patch.
-  private func part(ofControlPlane plane: ClusterAPIObject) -> ClusterPart {
-    var part = ClusterPart(format: .clusterAPI, anchor: plane.place, isWhole: true)
+  private func part(ofControlPlane plane: ClusterAPIObject) -> ClusterFragment {
+    var part = ClusterFragment(format: .clusterAPI, anchor: plane.place, isWhole: true)
     let label = plane.node["metadata"]?["labels"]?["cluster.x-k8s.io/cluster-name"]
     part.name =
       facts.fact(label, "cluster.x-k8s.io/cluster-name")
@@ -86,7 +86,7 @@ struct ClusterAPIReader {
     return part
   }
 
-  private func readInfrastructure(of cluster: ClusterAPIObject, into part: inout ClusterPart) {
+  private func readInfrastructure(of cluster: ClusterAPIObject, into part: inout ClusterFragment) {
     var places = [cluster.node["status"]]
     let reference = cluster.spec?["infrastructureRef"]
     if let object = objects.object(namedBy: reference, in: cluster), object.isInfrastructure {
@@ -101,7 +101,7 @@ struct ClusterAPIReader {
   }
 
   /// Replaces the nodes generated from `replicas` with the actual Machines, if all are present.
-  private func readMachines(of cluster: ClusterAPIObject, into part: inout ClusterPart) {
+  private func readMachines(of cluster: ClusterAPIObject, into part: inout ClusterFragment) {
     let machines = objects.machines(of: cluster)
     guard !machines.isEmpty, part.nodes.isEmpty || part.nodes.count == machines.count else {
       return
@@ -122,7 +122,7 @@ struct ClusterAPIReader {
 
   /// Reads the control plane of a managed topology, with the settings of its ClusterClass template
   /// if the file has it.
-  private func readTopology(of cluster: ClusterAPIObject, into part: inout ClusterPart) {
+  private func readTopology(of cluster: ClusterAPIObject, into part: inout ClusterFragment) {
     guard let entry = cluster.spec?.entry("topology"),
       let topology = facts.mapping(entry.value, "topology")
     else { return }
@@ -137,8 +137,8 @@ struct ClusterAPIReader {
     if template != nil {
       reader.readSettings(spec, into: &part)
     } else {
-      let scope = namespace.flatMap { $0.isFilledScalar ? "\($0.text)/" : nil } ?? ""
-      facts.addGap(
+      let scope = namespace.flatMap { $0.isNonEmptyScalar ? "\($0.text)/" : nil } ?? ""
+      facts.addMissingFact(
         "\(scope)ClusterClass/\(name?.text ?? "")",
         "ClusterClass `\(name?.text.prefix(60) ?? "")` is not in the input, so the "
           + "control plane's configuration is unknown", name?.valueSpan ?? reader.place)
@@ -166,9 +166,9 @@ struct ClusterAPIReader {
   }
 
   /// Returns a ClusterClass's control-plane settings, for Clusters that are defined in other files.
-  private func part(ofClass definition: ClusterAPIObject) -> ClusterPart? {
+  private func part(ofClass definition: ClusterAPIObject) -> ClusterFragment? {
     guard let template = template(of: definition) else { return nil }
-    var part = ClusterPart(format: .clusterAPI, anchor: definition.place, isWhole: false)
+    var part = ClusterFragment(format: .clusterAPI, anchor: definition.place, isWhole: false)
     part.identities = definition.identity
     reader(of: template, template.place, base: template.rawName)
       .readSettings(template.spec?["template"]?["spec"], into: &part)
@@ -180,7 +180,7 @@ struct ClusterAPIReader {
 
   /// Reads MachineDeployments and MachinePools. The worker count is set only if every size is
   /// known.
-  private func readWorkers(of cluster: ClusterAPIObject, into part: inout ClusterPart) {
+  private func readWorkers(of cluster: ClusterAPIObject, into part: inout ClusterFragment) {
     var sizes = objects.workers(of: cluster).map { readWorkers($0, into: &part) }
     let classes = cluster.spec?["topology"]?["workers"]
     for key in ["machineDeployments", "machinePools"] {
@@ -192,7 +192,7 @@ struct ClusterAPIReader {
   }
 
   private func readWorkers(
-    _ object: ClusterAPIObject, into part: inout ClusterPart
+    _ object: ClusterAPIObject, into part: inout ClusterFragment
   ) -> Located<Int>? {
     let size = facts.number(object.spec?["replicas"], "\(object.kind).replicas")
     guard let name = object.node["metadata"]?.located("name") else { return size }

@@ -20,15 +20,15 @@ struct ControlPlaneReader {
   ]
 
   static func read(
-    _ object: ClusterAPIObject, into part: inout ClusterPart, facts: FactReader
+    _ object: ClusterAPIObject, into part: inout ClusterFragment, facts: FactReader
   ) {
     let reader = ControlPlaneReader(
       facts: facts, place: object.place, base: facts.nameText(object.node), kind: object.kind,
       listsArguments: object.listsArguments)
     guard !hosted.contains(object.kind) else {
-      part.stated.controlPlaneRunner = Located(object.kind, object.place)
+      part.stated.managedProvider = Located(object.kind, object.place)
       part.kubernetesVersion = facts.fact(object.spec?["version"], "version")
-      facts.addGap(
+      facts.addMissingFact(
         "machines",
         "\(object.kind) is a hosted control plane, and the machines that run it are not "
           + "in the input", object.place)
@@ -47,7 +47,7 @@ struct ControlPlaneReader {
   }
 
   /// Adds one node per replica. If `replicas` is missing, adds none, because a patch may set it.
-  func readReplicas(_ node: DataNode?, into part: inout ClusterPart) {
+  func readReplicas(_ node: DataNode?, into part: inout ClusterFragment) {
     let replicas = facts.number(node, "replicas")
     let name = Located(base, place)
     var group = MachineGroup(
@@ -58,7 +58,7 @@ struct ControlPlaneReader {
   }
 
   /// Reads `rolloutStrategy` (up to v1beta1) or `rollout.strategy` (v1beta2 and later).
-  func readRollout(_ spec: DataNode?, into part: inout ClusterPart) {
+  func readRollout(_ spec: DataNode?, into part: inout ClusterFragment) {
     let strategy = spec?["rolloutStrategy"] ?? spec?["rollout"]?["strategy"]
     guard let strategy, strategy.kind == .mapping,
       let surge = facts.fact(strategy["rollingUpdate"]?["maxSurge"], "rollingUpdate.maxSurge"),
@@ -68,7 +68,7 @@ struct ControlPlaneReader {
   }
 
   /// Reads the provider-specific component and datastore settings.
-  func readSettings(_ spec: DataNode?, into part: inout ClusterPart) {
+  func readSettings(_ spec: DataNode?, into part: inout ClusterFragment) {
     switch kind {
     case "KubeadmControlPlane": readKubeadm(spec, into: &part)
     case "RKE2ControlPlane": readRKE2(spec, into: &part)
@@ -81,14 +81,14 @@ struct ControlPlaneReader {
         spec?["controlPlaneConfig"]?["controlplane"]?["strategicPatches"], "strategicPatches",
         into: &part)
     default:
-      facts.addGap(
+      facts.addMissingFact(
         "etcd", "the datastore of this \(kind.isEmpty ? "control plane" : kind) is unknown",
         place)
     }
   }
 
   /// Records stacked etcd. RKE2, k3s, k0s and Talos, which call this, also disable anonymous auth.
-  func setStacked(at span: Span, _ part: inout ClusterPart) {
+  func setStacked(at span: Span, _ part: inout ClusterFragment) {
     part.flagSets.insert(
       FlagSet.derived(
         .apiServer, format: .clusterAPI, at: span, known: [("anonymous-auth", "false")]),
@@ -97,14 +97,14 @@ struct ControlPlaneReader {
     part.etcdAnchor = span
   }
 
-  private func readKubeadm(_ spec: DataNode?, into part: inout ClusterPart) {
+  private func readKubeadm(_ spec: DataNode?, into part: inout ClusterFragment) {
     let config = facts.mapping(spec?["kubeadmConfigSpec"], "kubeadmConfigSpec")
     let entry = config?.entry("clusterConfiguration")
     let settings = facts.mapping(entry?.value, "kubeadmConfigSpec.clusterConfiguration")
     let name = part.name
     let endpoint = part.endpoint
     let version = listsArguments ? KubeadmVersion.v1beta4 : .v1beta3
-    let keys = KubeadmKeys(facts: facts, version: version, isOfKubeadm: false)
+    let keys = KubeadmKeys(facts: facts, version: version, isReadByKubeadm: false)
     for kind in ["Cluster", "Init", "Join"] {
       let node = config?["\(kind.lowercased())Configuration"]
       if let node { keys.check(node, "\(kind)Configuration") }
@@ -116,7 +116,7 @@ struct ControlPlaneReader {
     part.endpoint = endpoint ?? part.endpoint
   }
 
-  private func readRKE2(_ spec: DataNode?, into part: inout ClusterPart) {
+  private func readRKE2(_ spec: DataNode?, into part: inout ClusterFragment) {
     let config = facts.mapping(spec?["serverConfig"], "serverConfig")
     for (key, component) in [
       ("kubeAPIServer", Component.apiServer), ("kubeControllerManager", .controllerManager),
@@ -133,14 +133,14 @@ struct ControlPlaneReader {
       assignments: custom?.entry("extraArgs"), "serverConfig.etcd.customConfig.extraArgs",
       of: .etcd, facts)
     if let secret = config?.entry("externalDatastoreSecret"), !secret.value.isNull {
-      return facts.addGap(
+      return facts.addMissingFact(
         "etcd", "an external datastore is configured in a Secret; its fault tolerance is unknown",
         secret.key.span)
     }
     setStacked(at: config?.entry("etcd")?.key.span ?? place, &part)
   }
 
-  private func readK3s(_ spec: DataNode?, into part: inout ClusterPart) {
+  private func readK3s(_ spec: DataNode?, into part: inout ClusterFragment) {
     let settings = facts.mapping(spec?["kthreesConfigSpec"], "kthreesConfigSpec")
     let config = facts.mapping(settings?["serverConfig"], "serverConfig")
     for (key, component) in [
@@ -165,7 +165,7 @@ extension FactReader {
 
 extension ControlPlaneReader {
   /// Reads `k0sConfigSpec.k0s`, which is a k0s ClusterConfig.
-  func readK0s(_ spec: DataNode?, into part: inout ClusterPart) {
+  func readK0s(_ spec: DataNode?, into part: inout ClusterFragment) {
     let config = facts.mapping(spec?["k0sConfigSpec"], "k0sConfigSpec")
     let k0s = facts.mapping(config?["k0s"], "k0sConfigSpec.k0s")
     let settings = facts.mapping(k0s?["spec"], "k0sConfigSpec.k0s.spec")
@@ -183,7 +183,7 @@ extension ControlPlaneReader {
     // k0s defaults to etcd (pkg/apis/k0s/v1beta1/storage.go).
     if let type, type.value != "etcd" {
       part.stated.otherDatastore = type
-      return facts.addGap(
+      return facts.addMissingFact(
         "etcd", "the datastore is \(type.value); its fault tolerance is unknown", type.span)
     }
     let etcd = facts.mapping(storage?["etcd"], "k0s.spec.storage.etcd")
@@ -199,7 +199,7 @@ extension ControlPlaneReader {
 
   /// Reads the files that are written to the control-plane nodes. A kube-vip manifest adds a VIP
   /// holder on each node, so it adds none if the number of nodes is unknown.
-  func readFiles(_ spec: DataNode?, into part: inout ClusterPart) {
+  func readFiles(_ spec: DataNode?, into part: inout ClusterFragment) {
     let places = [spec, spec?["kubeadmConfigSpec"], spec?["k0sConfigSpec"]]
     for item in places.flatMap({ $0?["files"]?.children ?? [] }) {
       guard let path = item.located("path")?.value, let content = item["content"] else { continue }
@@ -213,13 +213,13 @@ extension ControlPlaneReader {
       let parts = documents.flatMap { KubeVIPReader.read($0, own) ?? [] }
       // Syntax errors are ignored, because the manifest may be a template that the node renders.
       facts.add(own.problems)
-      for found in parts { addVirtualAddress(found, to: &part) }
+      for found in parts { addVIP(found, to: &part) }
     }
   }
 
-  private func addVirtualAddress(_ found: ClusterPart, to part: inout ClusterPart) {
+  private func addVIP(_ found: ClusterFragment, to part: inout ClusterFragment) {
     part.stated.marks += found.stated.marks
-    part.gaps += found.gaps
+    part.missingFacts += found.missingFacts
     guard let fact = found.balancers.first else { return }
     for node in part.nodes {
       var balancer = fact

@@ -5,17 +5,17 @@ internal import Syntax
 /// `#cloud-config` (cloudinit/config/cc_write_files.py, cc_runcmd.py), as well as Butane and
 /// Ansible's `copy`, which write files the same way.
 package enum CloudInitFormat: Format {
-  package static func claim(_ input: FormatInput) -> Claim {
+  package static func detect(_ input: FormatInput) -> Detection {
     // Other formats extract the configs that are embedded in documentation, scripts and Terraform.
     if input.isPage || input.isShellScript || ["tf", "tofu"].contains(input.ending) {
       return .none
     }
-    let isTold = ["runcmd", "write_files", "autoinstall", "k3s"].contains(
+    let hasCloudInitKey = ["runcmd", "write_files", "autoinstall", "k3s"].contains(
       where: input.outline.has(key:))
     let isButane =
       input.outline.has(key: "variant")
       && ["systemd", "storage"].contains(where: input.outline.has(key:))
-    let isCloudConfig = isTold && input.contains("#cloud-config")
+    let isCloudConfig = hasCloudInitKey && input.contains("#cloud-config")
     return isCloudConfig || isButane || mayBePlaybook(input) ? .possible : .none
   }
 
@@ -51,12 +51,12 @@ package enum CloudInitFormat: Format {
 
   /// Returns a playbook's `kubeadm init` commands that have a literal address, as is common in
   /// labs.
-  private static func beginnings(in node: DataNode) -> [DataNode] {
+  private static func kubeadmInitCommands(in node: DataNode) -> [DataNode] {
     let own = node.entries.map(\.value).filter {
       $0.kind == .scalar && $0.text.hasPrefix("kubeadm init") && $0.text.contains("-address")
         && !$0.text.contains("{{")
     }
-    return own + (node.entries.map(\.value) + node.items).flatMap(beginnings)
+    return own + (node.entries.map(\.value) + node.items).flatMap(kubeadmInitCommands)
   }
 
   /// Returns the k3s install command that a unit runs, with the unit's environment variables. The
@@ -90,7 +90,7 @@ package enum CloudInitFormat: Format {
   private static func bootCommands(in root: DataNode) -> MappedText {
     var commands = MappedText(anchor: root.span)
     let started = ["bootcmd", "runcmd"].flatMap { root[$0]?.children ?? [] }
-    for item in started + beginnings(in: root) {
+    for item in started + kubeadmInitCommands(in: root) {
       for word in item.kind == .sequence ? Array(item.items) : [item] where word.kind == .scalar {
         // A list holds the words of a command, and the last word may be a shell script.
         let mark = word.text.contains(" ") ? "\n" : " "
@@ -123,12 +123,12 @@ package enum CloudInitFormat: Format {
     let bytes = input.file.bytes
     let isOurs = K3sCommand.appears(in: bytes) || ComponentNames.appear(in: bytes)
     if isOurs || input.contains("kubeadm"), !input.documents.problems.isEmpty {
-      result.isRecognised = true
-      result.addSyntaxProblems(of: input, claim: .possible, documents: [])
+      result.isRecognized = true
+      result.addSyntaxProblems(of: input, detect: .possible, documents: [])
       // Ansible only warns about duplicate keys, and uses the last one.
       let isPlay = input.documents.documents.first?.root.kind == .sequence
       if isPlay { result.problems.removeAll { !$0.related.isEmpty } }
-      result.isRecognised = !isPlay || !result.problems.isEmpty
+      result.isRecognized = !isPlay || !result.problems.isEmpty
     }
     guard let document = input.documents.documents.first?.root else { return result }
     // Ubuntu's autoinstall config nests the cloud-config under `user-data`.
@@ -155,8 +155,8 @@ package enum CloudInitFormat: Format {
         $0.kind == .placeholder && $0.text.contains("{{")
       }
     }
-    result.isRecognised =
-      result.isRecognised || !result.parts.isEmpty || !result.problems.isEmpty
+    result.isRecognized =
+      result.isRecognized || !result.parts.isEmpty || !result.problems.isEmpty
     return result
   }
 }

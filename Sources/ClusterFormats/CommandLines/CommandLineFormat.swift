@@ -3,19 +3,19 @@ internal import Syntax
 
 /// Component command lines in shell scripts and documentation, and the units that scripts write.
 package enum CommandLineFormat: Format {
-  package static func claim(_ input: FormatInput) -> Claim {
-    if CloudInitFormat.claim(input) != .none { return .none }
+  package static func detect(_ input: FormatInput) -> Detection {
+    if CloudInitFormat.detect(input) != .none { return .none }
     if !input.looksLikeScript {
-      guard !input.outline.hasObjects, !input.looksLikeJSON, !hasDataEnding(input),
+      guard !input.outline.hasObjects, !input.looksLikeJSON, !hasDataExtension(input),
         input.isPage || !SystemdUnitFormat.hasSection(input.file)
       else { return .none }
     }
     // Scripts and documentation embed objects in blocks. Other formats read those of a data file.
-    let hasBlocks = input.hasObjects && !hasDataEnding(input)
-    if !hasBlocks, ProcessListFormat.claim(input) != .none { return .none }
+    let hasBlocks = input.hasObjects && !hasDataExtension(input)
+    if !hasBlocks, ProcessListFormat.detect(input) != .none { return .none }
     return hasBlocks || hasNames(input.file.bytes)
-      || input.looksLikeScript && !hasDataEnding(input)
-        && EmbeddedFiles.mayTell(input.file.bytes)
+      || input.looksLikeScript && !hasDataExtension(input)
+        && EmbeddedFiles.mayDescribeControlPlane(input.file.bytes)
       ? .possible : .none
   }
 
@@ -26,12 +26,12 @@ package enum CommandLineFormat: Format {
   }
 
   /// Returns whether a code block may describe a control plane.
-  static func mayTell(_ block: MappedText) -> Bool {
-    hasNames(block.bytes) || EmbeddedFiles.mayTell(block.bytes)
+  static func mayDescribeControlPlane(_ block: MappedText) -> Bool {
+    hasNames(block.bytes) || EmbeddedFiles.mayDescribeControlPlane(block.bytes)
   }
 
   /// Returns whether the file extension indicates data or source code rather than shell commands.
-  private static func hasDataEnding(_ input: FormatInput) -> Bool {
+  private static func hasDataExtension(_ input: FormatInput) -> Bool {
     ["yaml", "yml", "json", "service", "conf", "ini", "cfg", "tf", "go", "py", "swift", "c"]
       .contains(input.ending)
   }
@@ -69,7 +69,7 @@ package enum CommandLineFormat: Format {
       return !input.file.bytes[line].contains(UInt8(ascii: "$"))
     }
     var result = ReadResult(parts: reader.allParts(isPage: input.isPage))
-    if result.isRecognised { result.problems = problems }
+    if result.isRecognized { result.problems = problems }
     // Documentation may show an invalid config on purpose, so do not report it as rejected.
     for part in result.parts.indices where input.isPage {
       for place in result.parts[part].balancers.indices

@@ -3,7 +3,7 @@ internal import Syntax
 
 /// Compose files. Each service is read as the equivalent `docker run` command.
 package enum ComposeFormat: Format {
-  package static func claim(_ input: FormatInput) -> Claim {
+  package static func detect(_ input: FormatInput) -> Detection {
     input.outline.has(key: "services") && !input.outline.has(key: "nodes")
       && input.contains(oneOf: "rancher/k3s:", "kube-apiserver", "initial-cl", "INITIAL_CL")
       ? .possible : .none

@@ -53,8 +53,8 @@ struct EmbeddedFiles {
     for place in range where place > 0 {
       let byte = bytes[place]
       if byte == 0x0A { depth = 0 }
-      let isOpen = depth > 0 || bytes[place - 1] == UInt8(ascii: "$")
-      if byte == UInt8(ascii: "("), isOpen { depth += 1 }
+      let isInSubstitution = depth > 0 || bytes[place - 1] == UInt8(ascii: "$")
+      if byte == UInt8(ascii: "("), isInSubstitution { depth += 1 }
       if byte == UInt8(ascii: ")"), depth > 0 { depth -= 1 }
       if depth > 0, "{}\"' ".utf8.contains(byte) { bytes[place] = UInt8(ascii: "_") }
     }
@@ -70,12 +70,15 @@ struct EmbeddedFiles {
   /// problems.
   mutating func read(_ item: WrittenFile) -> ReadResult {
     var result = ReadResult()
-    guard Self.mayTell(item.text?.bytes ?? []), let file = file(of: item) else { return result }
+    guard Self.mayDescribeControlPlane(item.text?.bytes ?? []), let file = file(of: item) else {
+      return result
+    }
     let input = FormatInput(file)
     for format in Formats.asked(about: input)
     where !Self.excluded.contains(where: { $0 == format })
       // In documentation, these formats are only examples. They count if a script writes them.
-      && (item.path != nil || !Self.files.contains { $0 == format }) && format.claim(input) != .none
+      && (item.path != nil || !Self.files.contains { $0 == format })
+      && format.detect(input) != .none
     {
       result.merge(format.read(input))
     }
@@ -83,11 +86,11 @@ struct EmbeddedFiles {
   }
 
   /// Returns whether the text contains a keyword of any supported format.
-  static func mayTell(_ bytes: [UInt8]) -> Bool {
-    telling.contains { ByteSearch.contains($0, in: bytes) }
+  static func mayDescribeControlPlane(_ bytes: [UInt8]) -> Bool {
+    identifyingKeywords.contains { ByteSearch.contains($0, in: bytes) }
   }
 
-  private static let telling: [StaticString] = [
+  private static let identifyingKeywords: [StaticString] = [
     "apiVersion", "initial-cluster", "listen-client-urls", "tls-san", "cluster-init",
     "datastore-endpoint", "backend ", "listen ", "upstream", "vrrp_instance", "cluster_init",
     "controlplane", "controlPlane:", "kube_control_plane", "kube-master", "[etcd", "[master",

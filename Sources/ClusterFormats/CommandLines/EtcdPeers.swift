@@ -47,7 +47,7 @@ struct EtcdPeers {
   }
 
   /// The fragment for these members, or `nil` if the log names none.
-  var part: ClusterPart? {
+  var part: ClusterFragment? {
     let silent = lost.sorted { $0.key < $1.key }.compactMap { id, place -> Located<String>? in
       let url = members.first { $0.id == id }?.peerURLs.first?.value ?? place.value
       return url.isEmpty ? nil : Located(url, place.span)

@@ -4,7 +4,7 @@ internal import Syntax
 /// A container's command in the output of `docker inspect`, `crictl inspect` or `ctr containers
 /// info`, or on its own as `kubectl -o jsonpath` prints it.
 package enum InspectFormat: Format {
-  package static func claim(_ input: FormatInput) -> Claim {
+  package static func detect(_ input: FormatInput) -> Detection {
     let isContainer =
       input.looksLikeJSON && ComponentNames.appear(in: input.file.bytes)
       && input.contains(oneOf: "\"Args\"", "\"runtimeSpec\"", "\"ociVersion\"")
@@ -17,7 +17,7 @@ package enum InspectFormat: Format {
   }
 
   package static func read(_ input: FormatInput) -> ReadResult {
-    var parts: [ClusterPart?] = []
+    var parts: [ClusterFragment?] = []
     for root in input.documents.documents.map(\.root) {
       let isCommand = root.children.first?.kind == .scalar && root.kind == .sequence
       for container in root.kind == .sequence && !isCommand ? root.children : [root] {

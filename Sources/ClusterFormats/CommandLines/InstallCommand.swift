@@ -41,24 +41,26 @@ struct InstallCommand {
 
   /// Adds the machines that the command creates.
   private func add(to list: inout HostList) {
-    func add(_ hosts: [Located<String>], isMaster: Bool) {
+    func add(_ hosts: [Located<String>], runsControlPlane: Bool) {
       for host in hosts where !Placeholder.isUnknown(host.value) && !host.value.contains("$") {
         var entry = HostEntry(place: host.span)
         entry.label = host
         entry.add(address: host)
-        (entry.isControlPlane, entry.isEtcd, entry.isWorker) = (isMaster, isMaster, !isMaster)
+        (entry.isControlPlane, entry.isEtcd, entry.isWorker) = (
+          runsControlPlane, runsControlPlane, !runsControlPlane
+        )
         list.append(entry)
       }
     }
     switch program {
     case "sealos":
-      add(values("--masters"), isMaster: true)
-      add(values("--nodes"), isMaster: false)
+      add(values("--masters"), runsControlPlane: true)
+      add(values("--nodes"), runsControlPlane: false)
     case "talosctl":
       let file = values("--file", "-f").first?.value ?? ""
       let nodes = values("--nodes", "-n")
-      if file.contains("control") { add(nodes, isMaster: true) }
-      if file.contains("worker") { add(nodes, isMaster: false) }
+      if file.contains("control") { add(nodes, runsControlPlane: true) }
+      if file.contains("worker") { add(nodes, runsControlPlane: false) }
     default:
       let zones = values("--control-plane-zones", "--master-zones")
       let count =
@@ -78,13 +80,13 @@ struct InstallCommand {
   }
 
   /// A marker for the Talos cluster of `talosctl gen config NAME URL`, whose size is unknown.
-  private var sign: ClusterPart? {
+  private var marker: ClusterFragment? {
     guard let place = words.firstIndex(where: { $0.text.string == "config" }),
       program == "talosctl",
       words.indices.contains(place + 1)
     else { return nil }
     let name = words[place + 1]
-    var part = ClusterPart(format: .commandLine, anchor: words[place].span, isWhole: true)
+    var part = ClusterFragment(format: .commandLine, anchor: words[place].span, isWhole: true)
     let isKnown = name.isKnown && !Placeholder.isUnknown(name.text.string)
     part.name = isKnown ? Located(name.text.string, name.span) : nil
     TalosCluster.setStacked(at: part.anchor, &part)
@@ -92,14 +94,14 @@ struct InstallCommand {
   }
 
   /// Returns the cluster that the commands create, or `nil` if they define no control plane.
-  static func part(of commands: [InstallCommand], in input: FormatInput) -> ClusterPart? {
+  static func part(of commands: [InstallCommand], in input: FormatInput) -> ClusterFragment? {
     var list = HostList(field: "the script")
     for command in commands { command.add(to: &list) }
     guard let first = list.entries.first(where: \.isControlPlane) else {
-      return commands.lazy.compactMap(\.sign).first
+      return commands.lazy.compactMap(\.marker).first
     }
     let facts = FactReader(input, isRunnable: false)
-    var part = ClusterPart(format: .commandLine, anchor: first.place, isWhole: true)
+    var part = ClusterFragment(format: .commandLine, anchor: first.place, isWhole: true)
     list.addNodes(to: &part, facts: facts, statedAt: first.place)
     list.addMembers(to: &part, statedAt: first.place)
     part.endpointPolicy = Located(.local, first.place)

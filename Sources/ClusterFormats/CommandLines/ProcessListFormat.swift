@@ -4,7 +4,7 @@ internal import Syntax
 /// Process listings: `ps aux`, `ps -ef` and `systemctl status`, as well as `ss -ltnp` and `docker
 /// ps`, which show no flags.
 package enum ProcessListFormat: Format {
-  package static func claim(_ input: FormatInput) -> Claim {
+  package static func detect(_ input: FormatInput) -> Detection {
     guard !input.looksLikeJSON, !input.looksLikeScript, !input.isPage,
       ComponentNames.appear(in: input.file.bytes) || K3sCommand.appears(in: input.file.bytes)
     else { return .none }
@@ -19,7 +19,7 @@ package enum ProcessListFormat: Format {
   private static let longestHead = 2000
 
   package static func read(_ input: FormatInput) -> ReadResult {
-    let file = BrokenLines.joined(input.file) {
+    let file = WrappedLines.joined(input.file) {
       RunningCommand.start(in: $0, of: input.file) != nil
     }
     var parts = file.lines.compactMap { RunningCommand.running(in: $0, of: file) }

@@ -8,9 +8,9 @@ struct RemoteCommand {
   let source: ShellCommand?
   let host: Host?
   /// Whether the command is nested in another command.
-  let isInner: Bool
+  let isNested: Bool
   /// Whether the command only wraps the nested commands that follow it in the list.
-  var isCarrier = false
+  var isWrapper = false
   /// The heredocs that it reads.
   let input: [Heredoc]
   /// The command that writes this command's output to a file: itself, or one later in the pipeline.
@@ -23,7 +23,7 @@ struct RemoteCommand {
   }
 
   /// The maximum nesting depth of shells.
-  private static let deepest = 4
+  private static let maxDepth = 4
 
   /// The programs that run a command on another machine. Their arguments in `others` are not hosts.
   private static let programs: Set<String> = [
@@ -44,9 +44,9 @@ struct RemoteCommand {
       }
       var item = RemoteCommand(
         command: command, source: index > 0 ? script.commands[index - 1] : nil, host: host,
-        isInner: depth > 0, input: own.isEmpty ? input : own,
+        isNested: depth > 0, input: own.isEmpty ? input : own,
         writer: writer(behind: index, of: script))
-      guard depth < deepest, command.words.count > 1 || !command.heredocs.isEmpty else {
+      guard depth < maxDepth, command.words.count > 1 || !command.heredocs.isEmpty else {
         all.append(item)
         continue
       }
@@ -71,7 +71,7 @@ struct RemoteCommand {
       if isRemote || ["sh", "bash"].contains(command.program), !isData {
         inner += own.map { ShellScript($0.body) }
       }
-      item.isCarrier = (isRemote || isData) && !inner.isEmpty
+      item.isWrapper = (isRemote || isData) && !inner.isEmpty
       all.append(item)
       all += inner.flatMap {
         self.all(in: $0, on: target?.host ?? host, reading: isData ? own : [], depth: depth + 1)

@@ -6,7 +6,7 @@ internal import Syntax
 enum RunningCommand {
   /// Returns the offset of the command in a line of a process listing, or `nil` for any other line.
   static func start(in line: Range<Int>, of file: SourceFile) -> Int? {
-    if let place = behindBranch(line, file) { return place }
+    if let place = startInProcessTree(line, file) { return place }
     let words = words(line, file)
     func isNumber(_ index: Int) -> Bool {
       words.indices.contains(index)
@@ -33,7 +33,7 @@ enum RunningCommand {
 
   /// Returns the offset of the command in a line of systemd's process tree: `└─1234 /usr/bin/etcd
   /// …`.
-  private static func behindBranch(_ line: Range<Int>, _ file: SourceFile) -> Int? {
+  private static func startInProcessTree(_ line: Range<Int>, _ file: SourceFile) -> Int? {
     let mark = Array("─".utf8)
     let bytes = file.bytes[line]
     guard let first = bytes.firstIndex(where: { !$0.isWhitespace }),
@@ -64,7 +64,7 @@ enum RunningCommand {
 
   /// Returns the node fragment for a line of a process listing that shows a control-plane
   /// component.
-  static func running(in line: Range<Int>, of file: SourceFile) -> ClusterPart? {
+  static func running(in line: Range<Int>, of file: SourceFile) -> ClusterFragment? {
     guard let start = start(in: line, of: file),
       // systemd quotes a name that contains spaces.
       var part = Self.part(
@@ -81,7 +81,7 @@ enum RunningCommand {
   /// Returns the node fragment for a line that names a component without its flags, such as
   /// `users:(("etcd",pid=812,fd=7))`, `812/etcd`, `etcd.service`, a container that is not named
   /// after a pod, or the role in `k0s status`. Long names may be truncated.
-  static func seen(in line: Range<Int>, of file: SourceFile) -> ClusterPart? {
+  static func seen(in line: Range<Int>, of file: SourceFile) -> ClusterFragment? {
     let text = file.text(line)
     let isK0s = text == "Role: controller" && !file.bytes.contains("SingleNode: true")
     guard
@@ -102,7 +102,7 @@ enum RunningCommand {
       var part = ComponentFacts.part(of: [set.running], file: file)
       // Assume the local etcd member, which is the installers' default.
       part.endpointPolicy = Located(.local, file.span(line))
-      if isK0s { part.stated.shutBy = Located("k0s", file.span(line)) }
+      if isK0s { part.stated.anonymousAuthDisabledBy = Located("k0s", file.span(line)) }
       return part
     }
   }
@@ -115,12 +115,12 @@ enum RunningCommand {
   }
 
   /// Returns the node fragment for a command, or `nil` if it runs no control-plane component.
-  static func part(of ranges: [Range<Int>], in file: SourceFile) -> ClusterPart? {
+  static func part(of ranges: [Range<Int>], in file: SourceFile) -> ClusterFragment? {
     part(of: ranges.map { Word(file, $0) }, in: file)
   }
 
   /// Returns the node fragment for a command that is already split into words.
-  static func part(of words: [Word], in file: SourceFile) -> ClusterPart? {
+  static func part(of words: [Word], in file: SourceFile) -> ClusterFragment? {
     let input = FormatInput(file)
     if let server = K3sCommand(words) { return server.part(in: input, isTitle: true) }
     guard let first = words.first, !["grep", "vi", "vim", "less", "tail"].contains(first.program),
@@ -131,12 +131,12 @@ enum RunningCommand {
     let isMarked = found.arguments.last.map { word in
       word.isEllipsis || ["…", "...", ">"].contains(where: word.text.hasSuffix)
     }
-    set = cutOff(set, isMarked: isMarked == true) ?? set
+    set = truncatedFlags(set, isMarked: isMarked == true) ?? set
     return ComponentFacts.part(of: CommandLayers(set, facts: facts))
   }
 
   /// Returns the reliable flags of a truncated command, or `nil` if the command looks complete.
-  static func cutOff(_ set: FlagSet, isMarked: Bool = false) -> FlagSet? {
+  static func truncatedFlags(_ set: FlagSet, isMarked: Bool = false) -> FlagSet? {
     let isPart = isMarked || set.flags.last.map(isPart) == true
     // The component could not run without these flags.
     let lacks =

@@ -33,7 +33,7 @@ final class ScriptFiles: Companions {
         files.append(file)
         continue
       }
-      if file.isAddition, !files[index].places.isEmpty, !file.places.isEmpty {
+      if file.isAppended, !files[index].places.isEmpty, !file.places.isEmpty {
         files[index].places += file.places
       } else {
         files[index] = file

@@ -13,7 +13,7 @@ package enum ScriptLimit {
   package static func isExceeded(by input: FormatInput) -> Bool {
     guard input.file.bytes.count > mostWords, !input.isPage,
       isScript(input) || !input.contains("```") && !isOutput(input),
-      CommandLineFormat.claim(input) != .none || ArgumentFileFormat.claim(input) != .none
+      CommandLineFormat.detect(input) != .none || ArgumentFileFormat.detect(input) != .none
     else { return false }
     return wordCount(input.file.bytes) > mostWords
   }
@@ -43,7 +43,7 @@ package enum ScriptLimit {
     let formats: [any Format.Type] = [
       NodeTableFormat.self, DescribeFormat.self, ServiceLogFormat.self,
     ]
-    return input.hasObjects || formats.contains { $0.claim(input) != .none }
+    return input.hasObjects || formats.contains { $0.detect(input) != .none }
   }
 
   /// Counts words, and stops just past the limit. Operators, variables and escapes also start a word.

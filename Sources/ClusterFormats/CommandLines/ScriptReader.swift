@@ -6,23 +6,23 @@ struct ScriptReader {
   let input: FormatInput
   /// The machine that the whole script runs on, if known.
   private let machine: Located<String>?
-  private var parts: [ClusterPart] = []
+  private var parts: [ClusterFragment] = []
   /// The k3s, RKE2 and k0s servers.
-  private var servers: [ClusterPart] = []
+  private var servers: [ClusterFragment] = []
   /// A server that is started an unknown number of times, for example in a loop.
-  private var looped: ClusterPart?
+  private var looped: ClusterFragment?
   /// The servers started in branches or functions. A machine runs only one of them.
-  private var choices: [ClusterPart] = []
+  private var choices: [ClusterFragment] = []
   /// The roles already started in a branch on an unnamed machine.
   private var branched: Set<String> = []
   /// The code block that is being read.
   private var block: Span?
   /// Whether the last server came from a config listing rather than from a command.
-  private var isLastShown: Bool?
+  private var isLastFromListing: Bool?
   /// Collected across blocks, because documentation shows `init` and `join` separately.
   private var kubeadmCommands: [KubeadmCommand] = []
   /// Whether a documented command names no machine. `isCounted` is set if one names it by ordinal.
-  private var isForAny = false
+  private var hasUnassignedCommands = false
   private var isCounted = false
   private var installCommands: [InstallCommand] = []
   private var documents: EmbeddedFiles
@@ -30,7 +30,7 @@ struct ScriptReader {
   /// The files that other code blocks show or write.
   var otherFiles: [WrittenFile] = []
   /// The irrelevant blocks since `earlier`, which may still set variables.
-  private var passed: [MappedText] = []
+  private var skippedBlocks: [MappedText] = []
   /// The process listing lines seen so far.
   private var processes: Set<String> = []
   /// The problems in the files that the script writes.
@@ -54,13 +54,13 @@ struct ScriptReader {
 
   /// Reads a code block as a unit or a config file if it is one, and otherwise as shell commands.
   mutating func readBlock(_ text: MappedText) {
-    guard CommandLineFormat.mayTell(text) else {
-      passed.append(text)
+    guard CommandLineFormat.mayDescribeControlPlane(text) else {
+      skippedBlocks.append(text)
       return
     }
     if let start = unitStart(text), !text.bytes[..<start].contains(UInt8(ascii: "<")) {
       let files = ScriptFiles(otherFiles, in: file, beside: input)
-      var units = UnitPartReader(FormatInput(file, companions: files))
+      var units = UnitReader(FormatInput(file, companions: files))
       parts += units.read(text.slice(start..<text.count))
       return
     }
@@ -80,9 +80,9 @@ struct ScriptReader {
 
   /// Returns all fragments once reading is done. If documentation bootstraps several k3s clusters,
   /// they are alternatives rather than real machines, and are dropped.
-  consuming func allParts(isPage: Bool) -> [ClusterPart] {
+  consuming func allParts(isPage: Bool) -> [ClusterFragment] {
     // It is unknown how many machines take each branch.
-    let begun = (servers + choices + [looped].compactMap(\.self)).count(where: \.beginsCluster)
+    let begun = (servers + choices + [looped].compactMap(\.self)).count(where: \.bootstrapsCluster)
     if choices.count > 1 { looped = looped ?? choices[0] } else { servers += choices }
     if let looped {
       if servers.isEmpty { servers = [looped] }
@@ -97,31 +97,31 @@ struct ScriptReader {
     }
     return Self.withoutRepeats((isPage && begun > 1 ? [] : servers) + parts)
       + KubeadmCommand.parts(
-        of: (isPage && isForAny && isCounted ? [] : kubeadmCommands)
+        of: (isPage && hasUnassignedCommands && isCounted ? [] : kubeadmCommands)
           + (isPage ? [] : KubeadmCommand.joined(in: file)),
-        on: machine ?? namesake, isPage: isPage)
+        on: machine ?? machineInFileName, isPage: isPage)
       + [isPage ? nil : InstallCommand.part(of: installCommands, in: input)].compactMap(\.self)
   }
 
   /// The machine that the script is named after: `cp-1.sh`, but not `step-1.sh` or a shell history
   /// named `july25`.
-  private var namesake: Located<String>? {
+  private var machineInFileName: Located<String>? {
     let name = PathName.stem(file.path)
     guard file.bytes.starts(with: "#!".utf8), name.first?.isLetter == true,
       name.last?.isNumber == true,
-      !name.contains("."), !PageSentence.steps.contains(where: name.lowercased().hasPrefix)
+      !name.contains("."), !MachineCaption.steps.contains(where: name.lowercased().hasPrefix)
     else { return nil }
     return Located(name, Span(file.id, 0, 0))
   }
 
   /// Drops the k3s and RKE2 servers that bootstrap again on the same machine. Such repeats are
   /// upgrades, flags that repeat a config file, or alternative ways to install.
-  private static func withoutRepeats(_ parts: [ClusterPart]) -> [ClusterPart] {
+  private static func withoutRepeats(_ parts: [ClusterFragment]) -> [ClusterFragment] {
     var machines: Set<String> = []
     return parts.filter { part in
       let isFirst =
         part.format == .k3s
-        && (part.beginsCluster && part.stated.otherDatastore == nil
+        && (part.bootstrapsCluster && part.stated.otherDatastore == nil
           || part.flagSets.contains { $0.flag("initial-cluster-state")?.text == "new" })
       return !isFirst || machines.insert(part.machineHint?.value ?? "").inserted
     }
@@ -130,8 +130,8 @@ struct ScriptReader {
   /// Reads shell commands. `written` holds the files that exist before they run, such as
   /// cloud-init's `write_files`.
   mutating func readScript(_ text: MappedText, isPage: Bool, besides written: [WrittenFile] = []) {
-    for text in passed { earlier = ShellScript(text, after: earlier) }
-    passed = []
+    for text in skippedBlocks { earlier = ShellScript(text, after: earlier) }
+    skippedBlocks = []
     let script = isPage ? ShellScript(text, after: earlier) : ShellScript(text)
     earlier = script
     let commands = RemoteCommand.all(in: script)
@@ -139,7 +139,7 @@ struct ScriptReader {
     let files = ScriptFiles(otherFiles + texts, in: file, beside: self.input)
     let input = FormatInput(file, companions: files)
     if ByteSearch.contains("kubeadm", in: text.bytes) {
-      for item in commands where !item.isCarrier {
+      for item in commands where !item.isWrapper {
         guard let command = KubeadmCommand.find(in: item.command.words, of: file) else { continue }
         kubeadmCommands += machines(of: item).map(command.run)
       }
@@ -180,7 +180,7 @@ struct ScriptReader {
       files.host = item.host?.located.value
       installer.note(command)
       let server =
-        item.isCarrier ? nil : K3sCommand(in: command, behind: item.source, installer: installer)
+        item.isWrapper ? nil : K3sCommand(in: command, behind: item.source, installer: installer)
       // On a page, the next install command is usually for another machine.
       if isPage, item.source?.isPiped == true { installer = K3sInstallerArguments() }
       if let server {
@@ -190,16 +190,16 @@ struct ScriptReader {
         add(
           server.part(
             in: input, environment: variables.merging(own) { $1 }, script: files), of: item)
-      } else if !item.isCarrier, let controller = K0sCommand(command.words) {
+      } else if !item.isWrapper, let controller = K0sCommand(command.words) {
         add(controller.part(in: input), of: item)
-      } else if !item.isInner, let part = part(of: command, input, isShown: isPage) {
+      } else if !item.isNested, let part = part(of: command, input, isShown: isPage) {
         // If several branches start a role on an unnamed machine, only one of them runs.
-        let isOpen =
+        let isAlternative =
           command.isInBranch && part.machineHint == nil
           && part.flagSets.allSatisfy { $0.flag("name")?.text == nil }
         let isNew = part.roles.isEmpty || !part.roles.isSubset(of: branched)
-        if isOpen { branched.formUnion(part.roles) }
-        if !isOpen || isNew { parts.append(part) }
+        if isAlternative { branched.formUnion(part.roles) }
+        if !isAlternative || isNew { parts.append(part) }
       }
     }
     return hosts
@@ -209,7 +209,7 @@ struct ScriptReader {
   private mutating func readWrittenFiles(
     _ texts: [WrittenFile], by text: MappedText, files: ScriptFiles, input: FormatInput
   ) {
-    var units = UnitPartReader(input)
+    var units = UnitReader(input)
     for item in texts {
       guard let text = item.text, unitStart(text) != nil else { continue }
       // This file is itself a script that writes the unit.
@@ -244,7 +244,7 @@ struct ScriptReader {
   ]
 
   /// Adds a server on each machine that runs the command.
-  private mutating func add(_ part: ClusterPart?, of item: RemoteCommand) {
+  private mutating func add(_ part: ClusterFragment?, of item: RemoteCommand) {
     guard let part else { return }
     let machines = machines(of: item)
     // The text above the block, or a comment above the command, may name several machines.
@@ -262,9 +262,9 @@ struct ScriptReader {
   }
 
   /// Adds a server from a config listing in documentation.
-  private mutating func add(shown part: ClusterPart) {
+  private mutating func add(shown part: ClusterFragment) {
     let sentence = sentence(above: part.anchor)
-    let names = sentence?.isOfNames == true ? sentence?.machines ?? [] : []
+    let names = sentence?.listsOnlyMachines == true ? sentence?.machines ?? [] : []
     if names.isEmpty, sentence?.namesSeveral == true {
       looped = looped ?? part
     } else {
@@ -275,20 +275,20 @@ struct ScriptReader {
   /// Adds a server on each machine. In documentation, a config and an adjacent install command
   /// describe the same server, in either order.
   private mutating func add(
-    _ part: ClusterPart, on machines: [Located<String>?], isShown: Bool
+    _ part: ClusterFragment, on machines: [Located<String>?], isShown: Bool
   ) {
     let last = servers.indices.suffix(machines.count)
     let areSame =
-      block != nil && isLastShown == !isShown && last.count == machines.count
+      block != nil && isLastFromListing == !isShown && last.count == machines.count
       && zip(last, machines).allSatisfy { index, machine in
         servers[index].isSame(as: part, on: machine?.value, isShown: isShown)
       }
     if areSame {
-      isLastShown = nil
+      isLastFromListing = nil
       for index in last { servers[index].take(part, isShown: isShown) }
       return
     }
-    isLastShown = isShown
+    isLastFromListing = isShown
     for (index, machine) in machines.enumerated() {
       var server = part
       server.machineHint = index == 0 ? part.machineHint ?? machine : machine
@@ -297,13 +297,13 @@ struct ScriptReader {
   }
 
   /// Returns the text above the current block, or the comment above a script command.
-  private func sentence(above place: Span) -> PageSentence? {
-    if let block { return PageSentence(above: block, in: file, isBlock: true) }
+  private func sentence(above place: Span) -> MachineCaption? {
+    if let block { return MachineCaption(above: block, in: file, isBlock: true) }
     let line = file.line(at: Int(place.start))
     guard line.lowerBound > 0,
       file.bytes[file.line(at: line.lowerBound - 1)].first == UInt8(ascii: "#")
     else { return nil }
-    return PageSentence(above: file.span(line), in: file)
+    return MachineCaption(above: file.span(line), in: file)
   }
 
   /// Returns the machines that run a command, with `nil` for an unnamed one. The name comes from
@@ -321,10 +321,10 @@ struct ScriptReader {
         && file.bytes[file.line(at: place)].prefix(12).elementsEqual(
           file.bytes[line].prefix(12))
     }
-    let above = [PageSentence(above: file.span(line), in: file), sentence(above: first.span)]
-      .compactMap(\.self).first(where: \.isOfNames)
+    let above = [MachineCaption(above: file.span(line), in: file), sentence(above: first.span)]
+      .compactMap(\.self).first(where: \.listsOnlyMachines)
     guard let above, above.machines.count == 1 || !isOwn else {
-      isForAny = isForAny || block != nil
+      hasUnassignedCommands = hasUnassignedCommands || block != nil
       return [nil]
     }
     isCounted = isCounted || above.isCounted
@@ -336,7 +336,7 @@ struct ScriptReader {
 
   private mutating func part(
     of command: ShellCommand, _ input: FormatInput, isShown: Bool
-  ) -> ClusterPart? {
+  ) -> ClusterFragment? {
     guard Self.mayRunComponent(command), Self.startsProgram(command) else { return nil }
     // In a process listing, a leading `etcd` may be the user name.
     if let first = command.words.first {
@@ -364,7 +364,7 @@ struct ScriptReader {
       set = set.withAbsence(.isUnknown("the document shows only some of the flags"))
     }
     if mentionsVariables, found.variables.isEmpty {
-      set = EtcdEnvironment.leavingOpen(set, "which the script may set")
+      set = EtcdEnvironment.withUnknownEnvironment(set, "which the script may set")
     }
     let environment = EtcdEnvironment.flagSet(of: found.variables, besides: set, facts: facts)
     return ComponentFacts.part(of: CommandLayers(set, environment: environment, facts: facts))

@@ -19,14 +19,14 @@ package enum ServiceLogFormat: Format {
     ("advertise client URLs = ", "advertise-client-urls", .etcd),
   ]
 
-  package static func claim(_ input: FormatInput) -> Claim {
-    let isTold =
+  package static func detect(_ input: FormatInput) -> Detection {
+    let hasLogMarker =
       input.contains("\"starting an etcd server\"") || input.contains("msg=\"Running kube-")
       || input.contains("FLAG: --") && input.contains("etcd-servers")
       || input.contains("initial cluster = ") || input.contains("\"added-peer-id\"")
       || input.contains("remote-peer-id\"") || areFlags(input)
-    return isTold && !input.isPage && !input.looksLikeScript
-      && ProcessListFormat.claim(input) == .none ? .possible : .none
+    return hasLogMarker && !input.isPage && !input.looksLikeScript
+      && ProcessListFormat.detect(input) == .none ? .possible : .none
   }
 
   /// Returns whether the text contains only flags, as when `grep` extracts them from a manifest.
@@ -44,7 +44,7 @@ package enum ServiceLogFormat: Format {
     let file = input.file
     // Keyed by host and program, because a journal may record several starts.
     var commands: [String: (host: Located<String>?, words: [Word])] = [:]
-    var telling: Set<String?> = []
+    var hostsWithMemberList: Set<String?> = []
     for line in file.lines {
       let text = file.text(line)
       guard let mark = [starting, executing, running, "--", " = "].first(where: text.contains)
@@ -62,10 +62,10 @@ package enum ServiceLogFormat: Format {
           word.text.string.prefix { $0 != "=" } == "--initial-cluster"
         }
         // If the member already has data, only the first of its two records lists the members.
-        if tellsMembers || !telling.contains(host?.value) {
+        if tellsMembers || !hostsWithMemberList.contains(host?.value) {
           add([Word("etcd", at: line, file)] + words, to: .etcd, isAll: true)
         }
-        if tellsMembers { telling.insert(host?.value) }
+        if tellsMembers { hostsWithMemberList.insert(host?.value) }
       case running:
         let start = line.lowerBound + offset(behind: running, in: text) - "kube-".utf8.count
         let words = RunningCommand.words(start..<line.upperBound, file).map { range in
@@ -85,7 +85,7 @@ package enum ServiceLogFormat: Format {
       }
     }
     let known = commands.sorted { $0.key < $1.key }.map(\.value)
-    let parts = known.compactMap { host, words -> ClusterPart? in
+    let parts = known.compactMap { host, words -> ClusterFragment? in
       guard var part = RunningCommand.part(of: words, in: file) else { return nil }
       part.machineStated = host
       part.flagSets = part.flagSets.map {

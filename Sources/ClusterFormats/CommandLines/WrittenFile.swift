@@ -16,7 +16,7 @@ struct WrittenFile {
   /// The path that the file is copied from.
   var source: String?
   /// Whether the content is appended to an existing file.
-  var isAddition = false
+  var isAppended = false
 
   /// Returns the files that code blocks show, each named by the last path in the line above it. A
   /// path that is shown more than once is skipped.
@@ -36,7 +36,7 @@ struct WrittenFile {
   }
 
   /// Returns the fragment, assigned to the host that the file is written to.
-  func placing(_ part: ClusterPart) -> ClusterPart {
+  func placing(_ part: ClusterFragment) -> ClusterFragment {
     guard part.machineHint == nil, let host, !host.contains("$") else { return part }
     var part = part
     part.machineHint = Located(host, part.anchor)
@@ -48,10 +48,10 @@ struct WrittenFile {
     commands.flatMap { item -> [WrittenFile] in
       let command = item.command
       let host = item.host?.located.value
-      guard !item.isCarrier else { return [] }
+      guard !item.isWrapper else { return [] }
       let writer = item.writer
       let target = writer?.outputFile?.text.string
-      let isAddition =
+      let isAppended =
         writer?.redirections.contains { $0.operation == ">>" } == true
         || writer?.arguments.contains { ["-a", "--append"].contains($0.text.string) } == true
       func file(
@@ -59,9 +59,9 @@ struct WrittenFile {
       ) -> WrittenFile {
         WrittenFile(
           path: target, host: host, places: places, text: text, variables: variables,
-          isAddition: isAddition)
+          isAppended: isAppended)
       }
-      if !item.input.isEmpty, !item.isInner || target != nil {
+      if !item.input.isEmpty, !item.isNested || target != nil {
         // A variable that is set to an empty string is a placeholder.
         return item.input.map { input in
           file([input.bodySpan], input.body, input.variables?.filter { !$0.value.isEmpty })
@@ -88,7 +88,7 @@ struct WrittenFile {
     return files.reduce(into: []) { all, file in
       let first = firsts[[file.path, file.host]]
       if first == nil { firsts[[file.path, file.host]] = all.count }
-      if file.isAddition, file.path != nil, let first {
+      if file.isAppended, file.path != nil, let first {
         all[first].places += file.places
       } else {
         all.append(file)

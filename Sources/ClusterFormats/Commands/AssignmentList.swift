@@ -1,7 +1,7 @@
 internal import ClusterModel
 internal import Syntax
 
-extension ClusterPart {
+extension ClusterFragment {
   /// Adds flags from a `name=value` string or a list of them, as RKE2 and k3s pass to a component.
   mutating func add(
     assignments entry: (key: DataNode, value: DataNode)?, _ name: String, of component: Component,

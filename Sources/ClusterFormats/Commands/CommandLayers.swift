@@ -10,11 +10,11 @@ struct CommandLayers {
   /// The config files that were read in addition to the one that holds the command.
   private(set) var files: [SourceFile] = []
   /// The files that the component reads but that are not in the input.
-  private(set) var gaps: [Gap] = []
+  private(set) var missingFacts: [MissingFact] = []
   /// The keys that all API servers must share, if the key files are in the input.
   private(set) var keyRings: [KeyRing] = []
   /// Whether this is the cluster's own component rather than a secondary scheduler.
-  private(set) var isOfCluster = true
+  private(set) var isPrimaryComponent = true
   let facts: FactReader
 
   /// Creates the layers for a command line. `environment` holds the flags set by environment
@@ -92,7 +92,7 @@ struct CommandLayers {
       absence: .isUnknown("etcd reads its configuration only from \(path)"), style: own.style,
       anchor: own.anchor, format: own.format)
     sets = [only]
-    addGap("etcd reads its configuration only from \(path)", file: path)
+    addMissingFact("etcd reads its configuration only from \(path)", file: path)
   }
 
   /// Adds the scheduler's config file. Leader election flags override it
@@ -103,25 +103,25 @@ struct CommandLayers {
     if let name = own.flag("scheduler-name")?.text,
       version.map({ $0 < KubernetesVersion(major: 1, minor: 23, patch: nil) }) ?? true
     {
-      isOfCluster = name == "default-scheduler"
+      isPrimaryComponent = name == "default-scheduler"
     }
     guard let path = own.flag("config")?.text else { return }
     if let file = facts.input.environmentFile(path),
       let root = ComponentConfigFormat.document(in: file)
     {
       let reader = ComponentConfigReader(facts: FactReader(FormatInput(file), isRunnable: true))
-      isOfCluster = ComponentConfigReader.isOfCluster(root)
+      isPrimaryComponent = ComponentConfigReader.isPrimaryComponent(root)
       sets.insert(reader.read(root), at: 0)
-      facts.takeOver(reader.facts)
+      facts.copyMarks(reader.facts)
       files = [file]
     } else {
-      addGap("kube-scheduler's leader election may be configured in \(path)", file: path)
+      addMissingFact("kube-scheduler's leader election may be configured in \(path)", file: path)
     }
   }
 
-  private mutating func addGap(_ message: String, file: String) {
-    gaps.append(
-      Gap(
+  private mutating func addMissingFact(_ message: String, file: String) {
+    missingFacts.append(
+      MissingFact(
         about: "cluster", fact: "flags", message: "\(message); add that file to the input",
         span: own.anchor, file: file))
   }

@@ -26,7 +26,7 @@ struct ComponentCommand {
     let given = container == nil ? [] : ContainerCommand.variables(of: words)
     let known = given.reduce(into: variables) { $0[$1.name] = $1.value }
     guard let script = ShellScript.inner(of: own, variables: known) else {
-      var command = find(in: words[...].withoutRunners.map(CommandWord.init))
+      var command = find(in: words[...].withoutWrappers.map(CommandWord.init))
       command?.words = words
       if command?.component == .etcd { command?.variables = ContainerCommand.variables(of: words) }
       return command

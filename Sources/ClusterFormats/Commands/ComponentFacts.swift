@@ -5,34 +5,35 @@ internal import Syntax
 enum ComponentFacts {
   /// Returns the node fragment for a command and its config files, or `nil` for a secondary
   /// scheduler.
-  static func part(of command: CommandLayers) -> ClusterPart? {
-    guard command.isOfCluster else { return nil }
-    var part = ClusterPart(format: command.own.format, anchor: command.own.anchor, isWhole: false)
+  static func part(of command: CommandLayers) -> ClusterFragment? {
+    guard command.isPrimaryComponent else { return nil }
+    var part = ClusterFragment(
+      format: command.own.format, anchor: command.own.anchor, isWhole: false)
     add(command, to: &part)
     part.stated.marks = command.facts.takeMarks()
     return part
   }
 
   /// Returns the node fragment for flag sets, of which later ones override earlier ones.
-  static func part(of layers: [FlagSet], file: SourceFile) -> ClusterPart {
+  static func part(of layers: [FlagSet], file: SourceFile) -> ClusterFragment {
     let format = layers.last?.format ?? .commandLine
     let anchor = layers.last?.anchor ?? Span(file.id, 0, 0)
-    var part = ClusterPart(format: format, anchor: anchor, isWhole: false)
+    var part = ClusterFragment(format: format, anchor: anchor, isWhole: false)
     add(layers, to: &part, files: [file])
     return part
   }
 
   /// Adds a command and its config files to a node fragment.
-  static func add(_ command: CommandLayers, to part: inout ClusterPart) {
+  static func add(_ command: CommandLayers, to part: inout ClusterFragment) {
     let file = command.facts.file
     add(command.sets, to: &part, files: [file] + command.files)
     part.includedFiles += command.files.map(\.id).filter { $0 != file.id }
-    part.gaps += command.gaps
+    part.missingFacts += command.missingFacts
     part.stated.keyRings += command.keyRings
   }
 
   private static func add(
-    _ layers: [FlagSet], to part: inout ClusterPart, files: [SourceFile]
+    _ layers: [FlagSet], to part: inout ClusterFragment, files: [SourceFile]
   ) {
     guard let top = layers.last else { return }
     part.flagSets += layers
@@ -47,7 +48,7 @@ enum ComponentFacts {
     }
   }
 
-  private static func addAPIServer(_ set: FlagSet, to part: inout ClusterPart) {
+  private static func addAPIServer(_ set: FlagSet, to part: inout ClusterFragment) {
     // OpenShift's operator lists every member (cluster-kube-apiserver-operator, etcdendpoints).
     if let own = set.flag("openshift-config") { part.endpointPolicy = Located(.all, own.entrySpan) }
     for name in ["advertise-address", "bind-address"] {
@@ -57,7 +58,7 @@ enum ComponentFacts {
   }
 
   /// Records a connection to the local API server if `--master` is a loopback address.
-  private static func addElector(_ set: FlagSet, to part: inout ClusterPart) {
+  private static func addElector(_ set: FlagSet, to part: inout ClusterFragment) {
     guard let text = located(set.flag("master")),
       let host = host(of: text.value),
       host.lowercased() == "localhost" || IPAddress.isLoopback(host)
@@ -65,7 +66,7 @@ enum ComponentFacts {
     part.connections[set.component] = Located(.local, text.span)
   }
 
-  private static func addEtcd(_ set: FlagSet, to part: inout ClusterPart, files: [SourceFile]) {
+  private static func addEtcd(_ set: FlagSet, to part: inout ClusterFragment, files: [SourceFile]) {
     part.etcdAnchor = part.etcdAnchor ?? set.anchor
     let own = ownMember(set, files)
     if let hint = hint(of: own) { part.machineHint = part.machineHint ?? hint }

@@ -11,7 +11,7 @@ enum ConfigurationVersions {
   ]
 
   /// Marks the versions of the sibling files that a fragment's flags refer to.
-  static func mark(filesOf part: inout ClusterPart, besides input: FormatInput) {
+  static func mark(filesOf part: inout ClusterFragment, besides input: FormatInput) {
     for set in part.flagSets where [.apiServer, .controllerManager].contains(set.component) {
       for name in files {
         guard let file = set.flag(name)?.text.flatMap(input.environmentFile) else { continue }

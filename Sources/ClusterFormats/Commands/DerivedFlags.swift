@@ -15,7 +15,7 @@ extension Flag {
   }
 }
 
-extension ClusterPart {
+extension ClusterFragment {
   /// Adds flags that the installer sets implicitly.
   mutating func addDerived(
     _ component: Component, _ known: [(String, String)], at span: Span? = nil,

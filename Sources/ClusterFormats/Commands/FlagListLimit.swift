@@ -4,20 +4,20 @@ internal import Syntax
 /// Limits the number of items in a list-valued flag.
 enum FlagListLimit {
   /// The reason that an oversized value is unknown.
-  private static let reason = "the list exceeds the limit of \(ClusterSchema.mostOfAnything) items"
+  private static let reason = "the list exceeds the limit of \(ClusterSchema.maxListCount) items"
 
   /// Returns an unknown value if the text has too many items, or else `nil`.
   static func value(for text: String) -> Flag.Value? {
-    guard text.utf8.count > ClusterSchema.mostOfAnything else { return nil }
+    guard text.utf8.count > ClusterSchema.maxListCount else { return nil }
     let commas = text.utf8.count { $0 == UInt8(ascii: ",") }
-    return commas < ClusterSchema.mostOfAnything ? nil : .unknown(reason)
+    return commas < ClusterSchema.maxListCount ? nil : .unknown(reason)
   }
 
   /// Returns a problem for each flag that exceeds the limit.
-  static func problems(in parts: [ClusterPart]) -> [InputProblem] {
+  static func problems(in parts: [ClusterFragment]) -> [InputProblem] {
     parts.flatMap(\.flagSets).flatMap(\.flags).filter { $0.value == .unknown(reason) }.map {
       InputProblem(
-        "--\($0.name) has more than \(ClusterSchema.mostOfAnything) items and was skipped",
+        "--\($0.name) has more than \(ClusterSchema.maxListCount) items and was skipped",
         $0.valueSpan)
     }
   }

@@ -2,7 +2,7 @@ internal import ClusterModel
 internal import Syntax
 
 /// Kubelet settings matter because a kubelet that fails to start runs no control-plane static pods.
-extension ClusterPart {
+extension ClusterFragment {
   private static let kubeletFiles = [
     "/var/lib/kubelet/kubeadm-flags.env", "/etc/systemd/system/kubelet.service",
     "/etc/systemd/system/kubelet.service.d/10-kubeadm.conf", "/etc/default/kubelet",
@@ -42,7 +42,7 @@ extension FactReader {
         markKubelet(flag: name.text, item["value"]?.text, at: name.valueSpan)
       } else if item.kind == .scalar {
         let name = item.text.prefix { $0 != "=" }
-        if let blank = name.firstIndex(of: " "), !ValueForm.isOpen(item.text) {
+        if let blank = name.firstIndex(of: " "), !ValueConstraint.containsPlaceholder(item.text) {
           report(
             "the kubelet rejects a flag and value separated by a space; write "
               + "`\(name[..<blank])=\(name[blank...].dropFirst())`",

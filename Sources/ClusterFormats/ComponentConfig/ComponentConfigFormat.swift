@@ -5,14 +5,14 @@ internal import Syntax
 /// `KubeControllerManagerConfiguration` is skipped, because kube-controller-manager uses that type
 /// only internally and has no `--config` flag.
 package enum ComponentConfigFormat: Format {
-  package static func claim(_ input: FormatInput) -> Claim {
-    let isTold = input.outline.contains { ComponentConfigReader.kinds.contains($0.kind) }
-    if isTold && !input.looksLikeScript { return .certain }
+  package static func detect(_ input: FormatInput) -> Detection {
+    let hasConfigKind = input.outline.contains { ComponentConfigReader.kinds.contains($0.kind) }
+    if hasConfigKind && !input.looksLikeScript { return .certain }
     return Kubeconfig.isOfKubelet(input) ? .possible : .none
   }
 
   package static func read(_ input: FormatInput) -> ReadResult {
-    ReadResult(input, claim: claim(input), isRunnable: true) { root, facts in
+    ReadResult(input, detect: detect(input), isRunnable: true) { root, facts in
       if root["kind"]?.text == "Config", Kubeconfig.isOfKubelet(input) {
         guard let server = Kubeconfig.server(in: root) else { return nil }
         return [.ofKubelet(asking: server, .componentConfig)]
@@ -21,10 +21,10 @@ package enum ComponentConfigFormat: Format {
         return nil
       }
       guard kind == ComponentConfigReader.scheduler else {
-        return facts.leaveOut("kube-controller-manager does not read a configuration file")
+        return facts.skipDocument("kube-controller-manager does not read a configuration file")
       }
-      guard ComponentConfigReader.isOfCluster(root) else {
-        return facts.leaveOut("this configures an additional scheduler, not the default one")
+      guard ComponentConfigReader.isPrimaryComponent(root) else {
+        return facts.skipDocument("this configures an additional scheduler, not the default one")
       }
       let set = ComponentConfigReader(facts: facts).read(root)
       return [ComponentFacts.part(of: [set], file: input.file)]
@@ -41,10 +41,10 @@ package enum ComponentConfigFormat: Format {
   }
 }
 
-extension ClusterPart {
+extension ClusterFragment {
   /// Returns a node fragment that records which API server the kubelet connects to.
-  static func ofKubelet(asking server: Located<String>, _ format: FormatName) -> ClusterPart {
-    var part = ClusterPart(format: format, anchor: server.span, isWhole: false)
+  static func ofKubelet(asking server: Located<String>, _ format: FormatName) -> ClusterFragment {
+    var part = ClusterFragment(format: format, anchor: server.span, isWhole: false)
     part.stated.kubeletServer = server
     return part
   }
@@ -74,7 +74,7 @@ struct ComponentConfigReader {
 
   /// Returns whether the config has the default profile. Without it, this is a secondary scheduler
   /// (pkg/scheduler/apis/config/v1/defaults.go).
-  static func isOfCluster(_ root: DataNode) -> Bool {
+  static func isPrimaryComponent(_ root: DataNode) -> Bool {
     let profiles = root["profiles"]?.children ?? []
     // Versions without profiles have a top-level `schedulerName`.
     let names = profiles.isEmpty ? [root["schedulerName"]] : profiles.map { $0["schedulerName"] }

@@ -9,7 +9,7 @@ struct ComponentPod {
   private var address: Located<String>?
   private(set) var isRunning: Bool
   /// Whether the input includes the pod's status. A cleaned-up dump does not.
-  private(set) var tellsState = true
+  private(set) var hasStatus = true
   /// The secondary etcd cluster that the pod belongs to, such as kOps's `events`.
   private(set) var store: String?
 
@@ -26,7 +26,7 @@ struct ComponentPod {
     if let program = row["COMPONENT"].flatMap({ Component(rawValue: $0.value) }),
       let node = row["NODE"]
     {
-      (component, machine, isRunning, tellsState) = (program, node, true, false)
+      (component, machine, isRunning, hasStatus) = (program, node, true, false)
       return
     }
     guard let name = row["POD"] ?? container ?? row["NAME"] else { return nil }
@@ -41,7 +41,7 @@ struct ComponentPod {
     self.store = store
     machine = row["NODE"] ?? name.map { _ in rest }
     address = row["IP"].flatMap { IPAddress.parse($0.value) == nil ? nil : $0 }
-    tellsState = ["READY", "STATUS", "STATE"].contains { row[$0] != nil }
+    hasStatus = ["READY", "STATUS", "STATE"].contains { row[$0] != nil }
     let ready = (row["READY"]?.value ?? "1/1").split(separator: "/")
     let status = (row["STATUS"] ?? row["STATE"])?.value ?? "Running"
     isRunning =
@@ -59,7 +59,7 @@ struct ComponentPod {
     self.store = store
     self.machine = machine
     let ready = status["conditions"]?.children.first { $0["type"]?.text == "Ready" }
-    tellsState = ready != nil || status["phase"] != nil
+    hasStatus = ready != nil || status["phase"] != nil
     isRunning =
       (ready?["status"]?.text ?? "True") == "True"
       && (status["phase"]?.text ?? "Running") == "Running"
@@ -97,7 +97,7 @@ struct ComponentPod {
 
   /// The evidence that it is up; `nil` if it is not ready or has no status.
   var sighting: Sighting? {
-    isRunning && tellsState && store == nil ? Sighting(failureClass, machine.value, .podReady) : nil
+    isRunning && hasStatus && store == nil ? Sighting(failureClass, machine.value, .podReady) : nil
   }
 
   /// Whether it runs a member of the main etcd cluster.
@@ -115,9 +115,9 @@ struct ComponentPod {
   private static func latest(of all: [ComponentPod]) -> [ComponentPod] {
     let programs = Dictionary(grouping: all, by: \.machine.value)
       .mapValues { Set($0.map(\.component)).count }
-    let isTold = programs.contains { $0.value > 1 }
+    let hasColocatedComponents = programs.contains { $0.value > 1 }
     let found = all.filter { pod in
-      !isTold || programs[pod.machine.value] != 1 || !pod.isGenerated
+      !hasColocatedComponents || programs[pod.machine.value] != 1 || !pod.isGenerated
     }
     func key(_ pod: ComponentPod) -> [String] {
       [pod.store ?? pod.component.program, pod.machine.value]
@@ -131,10 +131,11 @@ struct ComponentPod {
   }
 
   /// Adds the pods' facts to the nodes' fragment, or creates a fragment from the pods' nodes.
-  static func add(_ found: [ComponentPod], to part: ClusterPart?) -> ClusterPart? {
+  static func add(_ found: [ComponentPod], to part: ClusterFragment?) -> ClusterFragment? {
     let pods = latest(of: found)
     guard let first = pods.first else { return part }
-    var result = part ?? ClusterPart(format: .nodeDump, anchor: first.machine.span, isWhole: false)
+    var result =
+      part ?? ClusterFragment(format: .nodeDump, anchor: first.machine.span, isWhole: false)
     result.isLive = true
     if part == nil {
       for pod in pods where pod.component == .apiServer {
@@ -146,20 +147,20 @@ struct ComponentPod {
         pods.first { $0.machine.value == result.nodes[index].name }?.address
     }
     let members = pods.filter(\.isMember)
-    let masters = Set(result.nodes.map(\.name))
+    let controlPlaneNodes = Set(result.nodes.map(\.name))
     // `crictl ps` shows only one of the control-plane nodes.
-    let isGlimpse = masters.count > 1 && Set(pods.map(\.machine.value)).count == 1
-    let areOnMasters = members.allSatisfy { masters.contains($0.machine.value) }
+    let showsOneNode = controlPlaneNodes.count > 1 && Set(pods.map(\.machine.value)).count == 1
+    let areOnMasters = members.allSatisfy { controlPlaneNodes.contains($0.machine.value) }
     // With `-o wide`, the pods alone identify all nodes, even one that has lost its API server.
-    let areAll = masters.isEmpty || part == nil && pods.contains { $0.address != nil }
-    if result.members.isEmpty, !isGlimpse, let place = members.first?.machine.span,
+    let areAll = controlPlaneNodes.isEmpty || part == nil && pods.contains { $0.address != nil }
+    if result.members.isEmpty, !showsOneNode, let place = members.first?.machine.span,
       areAll || areOnMasters
     {
       result.etcdAnchor = place
-      if !masters.isEmpty, areOnMasters { result.topology = Located(.stacked, place) }
+      if !controlPlaneNodes.isEmpty, areOnMasters { result.topology = Located(.stacked, place) }
       result.members = members.map { pod in
         let url =
-          masters.isEmpty
+          controlPlaneNodes.isEmpty
           ? pod.address?.map { HostPort(host: $0, port: StandardPort.etcd).text } : nil
         return MemberFact(
           node: pod.machine, clients: [url?.map { "https://\($0)" }], at: pod.machine.span)
@@ -167,23 +168,23 @@ struct ComponentPod {
     }
     result.stated.outages =
       (result.stated.outages ?? [])
-      + pods.filter { areAll || masters.contains($0.machine.value) }.compactMap(\.outage)
+      + pods.filter { areAll || controlPlaneNodes.contains($0.machine.value) }.compactMap(\.outage)
     result.stated.presence.sightings += pods.compactMap(\.sighting)
     return result
   }
 }
 
-extension ClusterPart {
+extension ClusterFragment {
   /// Records the VIP holders if only some control-plane nodes run a kube-vip static pod, because
   /// the VIP cannot move to the others. DaemonSet pods are named differently and may serve only
   /// Services.
-  mutating func noteAddressHolders(_ pods: [TextTable.Row]) {
+  mutating func addVIPHolders(_ pods: [TextTable.Row]) {
     let holders = nodes.filter { node in
       pods.contains { $0["NAME"]?.value == "kube-vip-\(node.name)" }
     }
     guard let first = holders.first, holders.count < nodes.count else { return }
     balancers += holders.map { node in
-      var balancer = BalancerFact(.kubeVIP, "kube-vip-\(node.name)", at: node.span)
+      var balancer = LoadBalancerFact(.kubeVIP, "kube-vip-\(node.name)", at: node.span)
       balancer.node = Located(node.name, node.span)
       return balancer
     }

@@ -4,7 +4,7 @@ internal import Syntax
 /// The output of `kubectl describe` for nodes, control-plane pods, and the `kubernetes` Service and
 /// its endpoints.
 package enum DescribeFormat: Format {
-  package static func claim(_ input: FormatInput) -> Claim {
+  package static func detect(_ input: FormatInput) -> Detection {
     guard input.contains("Name:"), !input.looksLikeJSON, !input.looksLikeScript else {
       return .none
     }
@@ -22,12 +22,12 @@ package enum DescribeFormat: Format {
       pod(object, input.file) + [servers(object)].compactMap(\.self)
     }
     let part = ComponentPod.add(
-      described.flatMap(pods), to: ClusterPart.nodes(nodes, isList: nodes.count > 1))
+      described.flatMap(pods), to: ClusterFragment.nodes(nodes, isList: nodes.count > 1))
     return ReadResult(parts: [part].compactMap(\.self) + others)
   }
 
   /// Returns the API server addresses of the `kubernetes` Service.
-  private static func servers(_ object: DescribedObject) -> ClusterPart? {
+  private static func servers(_ object: DescribedObject) -> ClusterFragment? {
     guard object["Name"]?.value == "kubernetes" else { return nil }
     let subsets = object.below("Subsets").first { $0.value.hasPrefix("Addresses:") }
     let serving = [object["Endpoints"], subsets].compactMap(\.self).flatMap { cell in
@@ -80,7 +80,7 @@ package enum DescribeFormat: Format {
   }
 
   /// Returns a node fragment for each container that runs a component.
-  private static func pod(_ object: DescribedObject, _ file: SourceFile) -> [ClusterPart] {
+  private static func pod(_ object: DescribedObject, _ file: SourceFile) -> [ClusterFragment] {
     object.commands.compactMap { image, words in
       guard var part = RunningCommand.part(of: words, in: file) else { return nil }
       part.flagSets = part.flagSets.map { set in

@@ -4,7 +4,7 @@ internal import Syntax
 /// The dqlite members of a MicroK8s cluster, from `cluster.yaml` or the output of `microk8s
 /// status`.
 package enum DqliteFormat: Format {
-  package static func claim(_ input: FormatInput) -> Claim {
+  package static func detect(_ input: FormatInput) -> Detection {
     isStatus(input) || isList(input) ? .possible : .none
   }
 
@@ -20,7 +20,7 @@ package enum DqliteFormat: Format {
   package static func read(_ input: FormatInput) -> ReadResult {
     let found = isStatus(input) ? status(input.file) : list(input.documents.documents.first?.root)
     guard let place = found.first?.address.span else { return ReadResult() }
-    var part = ClusterPart(format: .nodeDump, anchor: place, isWhole: false)
+    var part = ClusterFragment(format: .nodeDump, anchor: place, isWhole: false)
     part.isLive = true
     part.nodes = found.map { NodeFact(name: $0.address.value, span: $0.address.span) }
     part.nodesStatedAt = place

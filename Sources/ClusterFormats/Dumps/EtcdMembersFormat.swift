@@ -4,11 +4,13 @@ internal import Syntax
 /// The output of `etcdctl member list`, `endpoint status` and `endpoint health` in any format, the
 /// responses of etcd's gRPC gateway, and the member lists of Talos and k0s.
 package enum EtcdMembersFormat: Format {
-  package static func claim(_ input: FormatInput) -> Claim {
-    if input.looksLikeJSON, input.outline.contains(where: isTelling) { return .possible }
+  package static func detect(_ input: FormatInput) -> Detection {
+    if input.looksLikeJSON, input.outline.contains(where: hasDistinctiveContent) {
+      return .possible
+    }
     guard !input.outline.hasObjects, !input.looksLikeScript,
-      isOfTalos(input) || OldMembersText.appears(in: input)
-        || EtcdMembersText.isTelling(input.file)
+      isOfTalos(input) || EtcdV2MembersText.appears(in: input)
+        || EtcdMembersText.hasDistinctiveContent(input.file)
     else { return .none }
     return .certain
   }
@@ -20,7 +22,7 @@ package enum EtcdMembersFormat: Format {
   }
 
   /// Reads `talosctl etcd status`, which prints one line per queried node.
-  private static func talosStatus(_ file: SourceFile) -> ClusterPart? {
+  private static func talosStatus(_ file: SourceFile) -> ClusterFragment? {
     let rows = TextTable.tables(in: file) { $0.contains("RAFT APPLIED INDEX") }.flatMap(\.rows)
     let members = rows.compactMap { row -> MemberFact? in
       guard let node = row["NODE"], let id = row["MEMBER"] else { return nil }
@@ -33,26 +35,26 @@ package enum EtcdMembersFormat: Format {
     let complete = rows.filter { $0["NODE"] != nil && $0["MEMBER"] != nil }
     let answers = zip(complete, members.flatMap(\.clientURLs)).map { row, endpoint in
       func number(_ heading: String) -> Int? { row[heading].flatMap { Int($0.value) } }
-      return EtcdAnswer(
+      return EtcdEndpointStatus(
         endpoint: endpoint, leads: row["LEADER"]?.value == row["MEMBER"]?.value,
         term: number("RAFT TERM"), index: number("RAFT INDEX"),
         isLearner: row["LEARNER"]?.value == "true", id: row["MEMBER"]?.value,
         appliedIndex: number("RAFT APPLIED INDEX"))
     }
     let leaderless = zip(complete, answers).filter { row, _ in
-      row.values.contains(where: EtcdTrouble.isLeaderless)
+      row.values.contains(where: EtcdWriteOutage.isLeaderless)
     }.map(\.1.endpoint)
     part?.stated.outages =
-      EtcdTrouble.outages(
-        alarm: complete.flatMap(\.values).lazy.compactMap(EtcdTrouble.alarm).first,
+      EtcdWriteOutage.outages(
+        alarm: complete.flatMap(\.values).lazy.compactMap(EtcdWriteOutage.alarm).first,
         leaderless: leaderless, isAll: leaderless.count == answers.count)
-      + EtcdAnswer.outages(answers)
+      + EtcdEndpointStatus.outages(answers)
     return part
   }
 
   /// Reads k0s's `kubectl get etcdmembers`, or `talosctl etcd members`, in which each queried node
   /// lists all members.
-  private static func talosMembers(_ file: SourceFile) -> ClusterPart? {
+  private static func talosMembers(_ file: SourceFile) -> ClusterFragment? {
     let rows = TextTable.tables(in: file) { headings in
       headings.contains("PEER URLS") || headings.contains("PEER ADDRESS")
     }.flatMap(\.rows).filter { $0["JOINED"]?.value != "False" }
@@ -70,7 +72,7 @@ package enum EtcdMembersFormat: Format {
     return part
   }
 
-  private static func isTelling(_ document: FileOutline.Document) -> Bool {
+  private static func hasDistinctiveContent(_ document: FileOutline.Document) -> Bool {
     document.has("members")
       || (document.has("Endpoint") && document.has("Status"))
       || (document.has("endpoint") && document.has("status"))
@@ -80,23 +82,24 @@ package enum EtcdMembersFormat: Format {
 
   package static func read(_ input: FormatInput) -> ReadResult {
     var result = ReadResult()
-    let asksAll = input.isPrinted(with: "--cluster")
+    let queriedAllMembers = input.isPrinted(with: "--cluster")
     // With `2>&1`, a JSON warning can precede plain text output.
     let isJSON =
-      input.looksLikeJSON && input.outline.contains(where: isTelling)
+      input.looksLikeJSON && input.outline.contains(where: hasDistinctiveContent)
       && !input.file.bytes.starts(with: "{\"level\"".utf8)
     if isJSON {
       // Unreachable members are reported above the JSON and are missing from the list.
-      let asksAll = asksAll && !input.contains("Failed to get the status of endpoint")
+      let queriedAllMembers =
+        queriedAllMembers && !input.contains("Failed to get the status of endpoint")
       result.parts = input.documents.documents.compactMap {
-        EtcdMembersReader(asksAll: asksAll).read($0.root)
+        EtcdMembersReader(queriedAllMembers: queriedAllMembers).read($0.root)
       }
     } else if isOfTalos(input) {
       result.parts = [talosMembers(input.file), talosStatus(input.file)].compactMap(\.self)
-    } else if OldMembersText.appears(in: input) {
-      result.parts = OldMembersText(input.file).part.map { [$0] } ?? []
+    } else if EtcdV2MembersText.appears(in: input) {
+      result.parts = EtcdV2MembersText(input.file).part.map { [$0] } ?? []
     } else {
-      let text = EtcdMembersText(input.file, asksAll: asksAll)
+      let text = EtcdMembersText(input.file, queriedAllMembers: queriedAllMembers)
       result.parts = text.parts
       if !result.parts.isEmpty { result.problems = text.problems }
       result.template = input.template
@@ -104,15 +107,15 @@ package enum EtcdMembersFormat: Format {
     let isBroken = isJSON && input.contains("peerURLs") && !input.documents.problems.isEmpty
     // A partial list would be mistaken for the whole cluster.
     if isBroken { result.parts = [] }
-    result.isRecognised = !result.parts.isEmpty || isBroken
-    if result.isRecognised, isJSON { result.problems += input.documents.problems }
+    result.isRecognized = !result.parts.isEmpty || isBroken
+    if result.isRecognized, isJSON { result.problems += input.documents.problems }
     return result
   }
 }
 
 /// Reads etcdctl v2 output: the `ID: name=… peerURLs=… clientURLs=… isLeader=…` lines of `member
 /// list`, and `cluster-health`, which queries every member (etcdctl/ctlv2/command).
-struct OldMembersText {
+struct EtcdV2MembersText {
   private var members: [MemberFact] = []
   private var outages: [Outage] = []
   private var healthy: [Sighting] = []
@@ -136,7 +139,7 @@ struct OldMembersText {
     }
   }
 
-  var part: ClusterPart? {
+  var part: ClusterFragment? {
     guard var part = EtcdMembersReader.part(of: members, isComplete: true) else { return nil }
     if !outages.isEmpty || !healthy.isEmpty { part.stated.outages = outages }
     part.stated.presence.sightings = healthy

@@ -5,10 +5,10 @@ internal import Syntax
 /// bits and may be numbers, strings (from the gateway), or rounded by another tool.
 struct EtcdMembersReader {
   /// Whether all members were queried, as with `endpoint status --cluster`.
-  let asksAll: Bool
+  let queriedAllMembers: Bool
 
   /// Returns the fragment for a document, or `nil` if it is not etcd output.
-  func read(_ root: DataNode) -> ClusterPart? {
+  func read(_ root: DataNode) -> ClusterFragment? {
     if let members = root["members"], members.kind != .scalar {
       return members.kind == .sequence ? readMembers(members.children) : readMap(members)
     }
@@ -16,7 +16,8 @@ struct EtcdMembersReader {
     if let part = readHealth(answers) { return part }
     let members = answers.compactMap(status)
     guard members.count == answers.count,
-      var part = Self.part(of: members, isComplete: asksAll && Self.mayBeAll(members))
+      var part = Self.part(
+        of: members, isComplete: queriedAllMembers && Self.mayBeAllMembers(members))
     else { return nil }
     part.stated.answering = members.flatMap(\.clientURLs)
     part.stated.versions = zip(answers, members).compactMap { answer, member in
@@ -24,12 +25,12 @@ struct EtcdMembersReader {
         RunningVersion(.etcd, of: member.clientURLs.first?.value ?? member.id ?? "", $0)
       }
     }
-    let told = zip(answers, members).compactMap { answer, member -> EtcdAnswer? in
+    let told = zip(answers, members).compactMap { answer, member -> EtcdEndpointStatus? in
       let status = Self.status(of: answer)
       func number(_ key: String) -> Int? { status[key].flatMap { Int($0.text) } }
       let leader = status["leader"].map { Self.hexadecimal($0.text) }
       return member.clientURLs.first.map { endpoint in
-        EtcdAnswer(
+        EtcdEndpointStatus(
           endpoint: endpoint, leads: leader != nil && leader == member.id, term: number("raftTerm"),
           index: number("raftIndex"), isLearner: member.isLearner, id: member.id,
           clusterID: status["header"]?["cluster_id"]?.text, appliedIndex: number("raftAppliedIndex")
@@ -37,25 +38,25 @@ struct EtcdMembersReader {
       }
     }
     part.stated.leader = told.first(where: \.leads)?.endpoint
-    if EtcdAnswer.areApart(told) { part.memberList = .open }
+    if EtcdEndpointStatus.isSplit(told) { part.memberList = .open }
     let errors = answers.map { Self.status(of: $0)["errors"]?.texts ?? [] }
     let leaderless = zip(errors, members).compactMap { errors, member in
-      errors.first(where: EtcdTrouble.isLeaderless).map { member.clientURLs.first ?? $0 }
+      errors.first(where: EtcdWriteOutage.isLeaderless).map { member.clientURLs.first ?? $0 }
     }
     part.stated.outages =
-      EtcdTrouble.outages(
-        alarm: errors.joined().lazy.compactMap(EtcdTrouble.alarm).first, leaderless: leaderless,
-        isAll: leaderless.count == answers.count) + EtcdAnswer.outages(told)
+      EtcdWriteOutage.outages(
+        alarm: errors.joined().lazy.compactMap(EtcdWriteOutage.alarm).first, leaderless: leaderless,
+        isAll: leaderless.count == answers.count) + EtcdEndpointStatus.outages(told)
     return part
   }
 
   /// Returns whether all members may have responded. An even count suggests that one is missing.
-  static func mayBeAll(_ answers: [MemberFact]) -> Bool { answers.count % 2 == 1 }
+  static func mayBeAllMembers(_ answers: [MemberFact]) -> Bool { answers.count % 2 == 1 }
 
   /// Returns the fragment for the members of a running cluster, or `nil` if there are none.
-  static func part(of members: [MemberFact], isComplete: Bool) -> ClusterPart? {
+  static func part(of members: [MemberFact], isComplete: Bool) -> ClusterFragment? {
     guard let first = members.first else { return nil }
-    var part = ClusterPart(format: .etcdctl, anchor: first.span, isWhole: false)
+    var part = ClusterFragment(format: .etcdctl, anchor: first.span, isWhole: false)
     part.isLive = true
     part.etcdAnchor = first.span
     part.members = members.enumerated().map { $1.numbered($0 + 1) }
@@ -64,13 +65,13 @@ struct EtcdMembersReader {
   }
 
   /// Reads a member list, which is always complete.
-  private func readMembers(_ objects: [DataNode]) -> ClusterPart? {
+  private func readMembers(_ objects: [DataNode]) -> ClusterFragment? {
     guard objects.allSatisfy({ $0["peerURLs"] != nil }) else { return nil }
     return Self.part(of: objects.map(member), isComplete: true)
   }
 
   /// Reads `k0s etcd member-list`: the peer URLs of stacked members, keyed by name.
-  private func readMap(_ map: DataNode) -> ClusterPart? {
+  private func readMap(_ map: DataNode) -> ClusterFragment? {
     let members = map.entries.compactMap { name, value -> MemberFact? in
       guard let url = value.located, EndpointURL.parse(url.value) != nil else { return nil }
       let place = name.valueSpan
@@ -83,19 +84,20 @@ struct EtcdMembersReader {
   }
 
   /// Reads the output of `etcdctl endpoint health`.
-  private func readHealth(_ answers: [DataNode]) -> ClusterPart? {
+  private func readHealth(_ answers: [DataNode]) -> ClusterFragment? {
     let endpoints = answers.enumerated().compactMap { index, answer -> (Located<String>, Bool)? in
       guard let isHealthy = answer["health"]?.bool() else { return nil }
-      return answer.located("endpoint").map { (HiddenName.told($0, index + 1), isHealthy) }
+      return answer.located("endpoint").map { (RedactedName.told($0, index + 1), isHealthy) }
     }
     let members = endpoints.map { MemberFact(clients: [$0.0], at: $0.0.span) }
     guard endpoints.count == answers.count,
-      var part = Self.part(of: members, isComplete: asksAll)
+      var part = Self.part(of: members, isComplete: queriedAllMembers)
     else { return nil }
     part.stated.answering = endpoints.filter(\.1).map(\.0)
-    let alarm = answers.lazy.compactMap { $0.located("error") }.compactMap(EtcdTrouble.alarm).first
+    let alarm = answers.lazy.compactMap { $0.located("error") }.compactMap(EtcdWriteOutage.alarm)
+      .first
     part.stated.outages =
-      EtcdTrouble.outages(alarm: alarm, leaderless: [], isAll: true)
+      EtcdWriteOutage.outages(alarm: alarm, leaderless: [], isAll: true)
       + endpoints.filter { !$0.1 }.map { endpoint, _ in
         Outage(.etcdMember, endpoint.value, .silent, at: endpoint.span)
       }
@@ -147,9 +149,9 @@ extension MemberFact {
   /// number.
   fileprivate func numbered(_ number: Int) -> MemberFact {
     var member = self
-    if let name, HiddenName.hides(name.value[...]) { member.name = nil }
-    member.peerURLs = peerURLs.map { HiddenName.told($0, number) }
-    member.clientURLs = clientURLs.map { HiddenName.told($0, number) }
+    if let name, RedactedName.hides(name.value[...]) { member.name = nil }
+    member.peerURLs = peerURLs.map { RedactedName.told($0, number) }
+    member.clientURLs = clientURLs.map { RedactedName.told($0, number) }
     return member
   }
 
@@ -168,7 +170,7 @@ extension MemberFact {
 
 /// Conditions in which etcd rejects writes although all members run: a missing leader, or an alarm,
 /// which applies to the whole cluster until it is disarmed (etcd server/etcdserver/apply).
-enum EtcdTrouble {
+enum EtcdWriteOutage {
   /// Returns the name of the alarm in a line. `alarm list` and `endpoint status` print `memberID:…
   /// alarm:NOSPACE`, and `endpoint health` prints `Active Alarm(s): NOSPACE`.
   static func alarm(in text: Located<String>) -> Located<String>? {

@@ -11,7 +11,7 @@ struct EtcdMembersText {
   private var members: [MemberFact] = []
   private var topology: Located<EtcdCluster.Topology>?
   private var statuses: [MemberFact] = []
-  private var answers: [EtcdAnswer] = []
+  private var answers: [EtcdEndpointStatus] = []
   private var versions: [RunningVersion] = []
   /// The leader's endpoint.
   private var leader: Located<String>?
@@ -28,29 +28,29 @@ struct EtcdMembersText {
   private var embedded: [Outage] = []
   private var isInterrupted = false
   /// The fragments from earlier runs of the command in the same file.
-  private var earlier: [ClusterPart] = []
+  private var earlier: [ClusterFragment] = []
   /// The member rows that could not be read. A skipped member may change the quorum.
   private(set) var problems: [InputProblem] = []
   /// The values of the current `-w fields` record, by key.
   private var record: [String: [Located<String>]] = [:]
 
-  private let asksAll: Bool
+  private let queriedAllMembers: Bool
 
-  /// Reads a file. `asksAll` is true if all members were queried.
-  init(_ broken: SourceFile, asksAll: Bool) {
-    let file = BrokenLines.joined(broken) { line in
+  /// Reads a file. `queriedAllMembers` is true if all members were queried.
+  init(_ broken: SourceFile, queriedAllMembers: Bool) {
+    let file = WrappedLines.joined(broken) { line in
       let bytes = broken.bytes[line].drop(while: \.isWhitespace)
       return ["|", "+", "http"].contains { bytes.starts(with: $0.utf8) }
         || Self.isMember(Self.fields(line, broken))
     }
     self.file = file
-    self.asksAll = asksAll
+    self.queriedAllMembers = queriedAllMembers
     let mayHaveAlarm = file.bytes.contains("larm")
     var isDisarmed = false
     for line in Self.lines(of: file) {
       if mayHaveAlarm {
         let text = Self.field(line, file)
-        if let found = EtcdTrouble.alarm(in: text) {
+        if let found = EtcdWriteOutage.alarm(in: text) {
           alarm = isDisarmed ? nil : found
         } else {
           // `alarm disarm` prints the alarms that it cleared.
@@ -71,11 +71,11 @@ struct EtcdMembersText {
         if !statuses.isEmpty { begin() }
         silent.append(endpoint)
       } else if let (told, isHealthy) = Self.health(line, file) {
-        let endpoint = HiddenName.told(told, checked.count + 1)
+        let endpoint = RedactedName.told(told, checked.count + 1)
         if checked.contains(endpoint.value), !EtcdMembersReader.isLocal(endpoint) { begin() }
         checked.insert(endpoint.value)
         if isHealthy { healthy.append(endpoint) } else { silent.append(endpoint) }
-      } else if Self.isRemark(line, file) {
+      } else if Self.isComment(line, file) {
         continue
       } else if let (key, value) = Self.entry(line, file) {
         let isRepeated = ["ID", "Endpoint"].contains(key) && record[key] != nil
@@ -95,7 +95,7 @@ struct EtcdMembersText {
   }
 
   /// Returns whether one of the first lines is etcdctl output.
-  static func isTelling(_ file: SourceFile) -> Bool {
+  static func hasDistinctiveContent(_ file: SourceFile) -> Bool {
     let mayHaveAlarm = file.bytes.contains(" alarm:")
     guard
       file.bytes.contains("true") || file.bytes.contains("false") || mayHaveAlarm
@@ -103,7 +103,7 @@ struct EtcdMembersText {
     else { return false }
     return lines(of: file).prefix(longestHead).contains { line in
       if health(line, file) != nil { return true }
-      if mayHaveAlarm, EtcdTrouble.alarm(in: field(line, file)) != nil { return true }
+      if mayHaveAlarm, EtcdWriteOutage.alarm(in: field(line, file)) != nil { return true }
       if let (key, value) = entry(line, file) {
         return key == "ClusterID" && UInt64(value.value) != nil || key == "Health"
       }
@@ -114,10 +114,10 @@ struct EtcdMembersText {
   }
 
   /// The fragments that were read.
-  var parts: [ClusterPart] { EtcdAnswer.apart(answered).map { [$0] } ?? answered }
+  var parts: [ClusterFragment] { EtcdEndpointStatus.apart(answered).map { [$0] } ?? answered }
 
   /// The fragments so far. A member list is complete, but statuses cover only the queried members.
-  private var answered: [ClusterPart] {
+  private var answered: [ClusterFragment] {
     var list = EtcdMembersReader.part(of: self.members, isComplete: true)
     list?.topology = topology
     let told = Set(statuses.flatMap(\.clientURLs).map(\.value))
@@ -130,20 +130,20 @@ struct EtcdMembersText {
     let asked = statuses + members(at: silent.filter { known.insert($0.value).inserted })
     // Unreachable members are reported on standard error, which a saved copy may lack.
     let areAll =
-      asksAll && !EtcdAnswer.areApart(self.answers)
-      && (!silent.isEmpty || EtcdMembersReader.mayBeAll(asked))
+      queriedAllMembers && !EtcdEndpointStatus.isSplit(self.answers)
+      && (!silent.isEmpty || EtcdMembersReader.mayBeAllMembers(asked))
     var answers = EtcdMembersReader.part(of: asked, isComplete: areAll)
     answers?.stated.answering = answering
     answers?.stated.versions = versions
     answers?.stated.leader = leader
-    let trouble = EtcdTrouble.outages(
+    let trouble = EtcdWriteOutage.outages(
       alarm: alarm, leaderless: leaderless, isAll: leaderless.count == statuses.count)
-    if EtcdAnswer.areApart(self.answers) { answers?.memberList = .open }
+    if EtcdEndpointStatus.isSplit(self.answers) { answers?.memberList = .open }
     answers?.stated.outages =
-      trouble + embedded + EtcdAnswer.outages(self.answers)
+      trouble + embedded + EtcdEndpointStatus.outages(self.answers)
       + silent.map { Outage(.etcdMember, $0.value, .silent, at: $0.span) }
     if answers == nil, let first = trouble.first {
-      answers = ClusterPart(format: .etcdctl, anchor: first.span, isWhole: false)
+      answers = ClusterFragment(format: .etcdctl, anchor: first.span, isWhole: false)
       answers?.isLive = true
       answers?.stated.outages = trouble
     }
@@ -151,13 +151,13 @@ struct EtcdMembersText {
   }
 
   /// Reads a line of JSON output, which can follow a log line.
-  private static func json(_ line: Range<Int>, _ file: SourceFile) -> ClusterPart? {
+  private static func json(_ line: Range<Int>, _ file: SourceFile) -> ClusterFragment? {
     guard "[{".utf8.contains(file.bytes[line.lowerBound]),
       ["\"Endpoint\"", "\"endpoint\"", "\"members\""].contains(where: {
         ByteSearch.contains($0, in: Array(file.bytes[line]))
       }), let root = JSONParser.parse(file.excerpt(line)).documents.first?.root
     else { return nil }
-    return EtcdMembersReader(asksAll: false).read(root)
+    return EtcdMembersReader(queriedAllMembers: false).read(root)
   }
 
   /// `Failed to get the status of endpoint https://10.0.0.3:2379 (context deadline exceeded)`.
@@ -183,7 +183,7 @@ struct EtcdMembersText {
     }
     guard bars.contains(where: { bytes.starts(with: $0) }) else { return nil }
     let fields = fields(line, file)
-    guard (3...5).contains(fields.count), fields[0].value.contains(":"), isTruth(fields[1]) else {
+    guard (3...5).contains(fields.count), fields[0].value.contains(":"), isBoolean(fields[1]) else {
       return nil
     }
     return (fields[0], fields[1].value == "true")
@@ -191,7 +191,7 @@ struct EtcdMembersText {
 
   /// Returns whether a line is a comment within the output: it follows no empty line and contains
   /// no command.
-  private static func isRemark(_ line: Range<Int>, _ file: SourceFile) -> Bool {
+  private static func isComment(_ line: Range<Int>, _ file: SourceFile) -> Bool {
     file.bytes[line.lowerBound] == UInt8(ascii: "#")
       && file.bytes[safe: line.lowerBound - 2] != 0x0A
       && !ByteSearch.contains("etcdctl", in: Array(file.bytes[line]))
@@ -225,22 +225,22 @@ struct EtcdMembersText {
         $0.clientURLs.first?.value == fields[0].value && $0.id == fields[1].value
       }
       if isRepeated { begin() }
-      let endpoint = HiddenName.told(fields[0], statuses.count + 1)
-      if fields.contains(where: EtcdTrouble.isLeaderless) {
+      let endpoint = RedactedName.told(fields[0], statuses.count + 1)
+      if fields.contains(where: EtcdWriteOutage.isLeaderless) {
         leaderless.append(fields[0])
       } else if fields.contains(where: { $0.value.hasPrefix("etcdserver:") }) {
         silent.append(endpoint)
       }
       // The Boolean columns are IS LEADER and, since 3.4, IS LEARNER.
-      let truths = fields.drop { !Self.isTruth($0) }.map(\.value)
+      let truths = fields.drop { !Self.isBoolean($0) }.map(\.value)
       let numbers = truths.drop { ["true", "false"].contains($0) }.map { Int($0) }
       take(
-        EtcdAnswer(
+        EtcdEndpointStatus(
           endpoint: endpoint, leads: truths.first == "true", term: numbers.first ?? nil,
           index: numbers.dropFirst().first ?? nil, isLearner: truths.dropFirst().first == "true",
           id: fields[1].value, appliedIndex: numbers.dropFirst(2).first ?? nil),
         fields.dropFirst(2).first { $0.value.hasPrefix("3.") })
-    } else if let odd = Self.oddNumber(in: fields) {
+    } else if let odd = Self.malformedID(in: fields) {
       problems.report(
         "`\(odd.value.prefix(40))` is not a valid etcd member ID, so this line is ignored", odd.span
       )
@@ -256,18 +256,19 @@ struct EtcdMembersText {
   /// Returns whether the fields are `endpoint, ID, version, …, is leader, …`.
   private static func isStatus(_ fields: [Located<String>]) -> Bool {
     fields.count >= 6 && isNumber(fields[1].value) && fields[0].value.contains(":")
-      && fields[3...].contains(where: isTruth)
+      && fields[3...].contains(where: isBoolean)
   }
 
   /// Returns the malformed member ID in an otherwise valid row.
-  private static func oddNumber(in fields: [Located<String>]) -> Located<String>? {
+  private static func malformedID(in fields: [Located<String>]) -> Located<String>? {
     if fields.count >= 4, ["started", "unstarted"].contains(fields[1].value) { return fields[0] }
     let isStatus =
-      fields.count >= 6 && fields[0].value.contains("://") && fields[3...].contains(where: isTruth)
+      fields.count >= 6 && fields[0].value.contains("://")
+      && fields[3...].contains(where: isBoolean)
     return isStatus ? fields[1] : nil
   }
 
-  private static func isTruth(_ field: Located<String>) -> Bool {
+  private static func isBoolean(_ field: Located<String>) -> Bool {
     field.value == "true" || field.value == "false"
   }
 
@@ -293,9 +294,9 @@ struct EtcdMembersText {
     } else if let endpoint = values["Endpoint"], let health = values["Health"] {
       if health.value == "true" { healthy.append(endpoint) } else { silent.append(endpoint) }
     } else if let endpoint = values["Endpoint"], let id = values["MemberID"] {
-      if values["Errors"].map(EtcdTrouble.isLeaderless) == true { leaderless.append(endpoint) }
+      if values["Errors"].map(EtcdWriteOutage.isLeaderless) == true { leaderless.append(endpoint) }
       take(
-        EtcdAnswer(
+        EtcdEndpointStatus(
           endpoint: endpoint, leads: values["Leader"]?.value == id.value,
           term: values["RaftTerm"].flatMap { Int($0.value) },
           index: values["RaftIndex"].flatMap { Int($0.value) }, isLearner: isLearner,
@@ -306,7 +307,7 @@ struct EtcdMembersText {
     record = [:]
   }
 
-  private mutating func take(_ answer: EtcdAnswer, _ version: Located<String>?) {
+  private mutating func take(_ answer: EtcdEndpointStatus, _ version: Located<String>?) {
     let endpoint = answer.endpoint
     answers.append(answer)
     if answer.leads { leader = endpoint }

@@ -4,17 +4,17 @@ internal import Syntax
 /// Kubernetes objects that list etcd members: k0s's `EtcdMember`, OpenShift's `etcd-endpoints`
 /// ConfigMap, and the pods of kOps's etcd-manager.
 package enum EtcdObjectsFormat: Format {
-  package static func claim(_ input: FormatInput) -> Claim {
-    let isTold = input.contains(oneOf: "EtcdMember", "etcd-endpoints", "etcd-manager-main")
+  package static func detect(_ input: FormatInput) -> Detection {
+    let hasKeyword = input.contains(oneOf: "EtcdMember", "etcd-endpoints", "etcd-manager-main")
     let kinds = ["EtcdMember", "EtcdMemberList", "ConfigMap", "Pod", "PodList", "List"]
-    return isTold && kinds.contains { input.outline.has(kind: $0) } ? .possible : .none
+    return hasKeyword && kinds.contains { input.outline.has(kind: $0) } ? .possible : .none
   }
 
   package static func read(_ input: FormatInput) -> ReadResult {
     ReadResult(ofObjectsIn: input, part)
   }
 
-  private static func part(of objects: [DataNode]) -> ClusterPart? {
+  private static func part(of objects: [DataNode]) -> ClusterFragment? {
     let members = objects.flatMap { object -> [MemberFact] in
       switch object["kind"]?.text {
       case "EtcdMember": ofK0s(object).map { [$0] } ?? []
@@ -27,7 +27,7 @@ package enum EtcdObjectsFormat: Format {
     var part = EtcdMembersReader.part(of: members, isComplete: true)
     part?.topology = members.first.map { Located(.stacked, $0.span) }
     if let k0s = objects.first(where: { $0["kind"]?.text == "EtcdMember" }) {
-      part?.stated.shutBy = Located("k0s", members.first?.span ?? k0s.span)
+      part?.stated.anonymousAuthDisabledBy = Located("k0s", members.first?.span ?? k0s.span)
     }
     return part
   }

@@ -7,7 +7,7 @@ internal import Syntax
 package enum EtcdOperatorFormat: Format {
   private static let mark: StaticString = " members are available"
 
-  package static func claim(_ input: FormatInput) -> Claim {
+  package static func detect(_ input: FormatInput) -> Detection {
     let kinds = ["ClusterOperator", "ClusterOperatorList", "Etcd", "EtcdList", "List"]
     let isAsked =
       input.hasObjects ? kinds.contains { input.outline.has(kind: $0) } : input.isSavedOutput
@@ -24,7 +24,7 @@ package enum EtcdOperatorFormat: Format {
     // `3 members are available`, `2 of 3 members are available`
     let number = zip(words, words.dropFirst()).first { $1.value == "members" }?.0
     guard let total = number.flatMap({ Int($0.value) }),
-      (1...ClusterSchema.mostOfAnything).contains(total)
+      (1...ClusterSchema.maxListCount).contains(total)
     else { return ReadResult() }
     let members =
       silent.map { MemberFact(name: $0, node: $0, at: $0.span) }

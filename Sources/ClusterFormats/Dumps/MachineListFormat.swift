@@ -3,7 +3,7 @@ internal import Syntax
 
 /// Hand-maintained tables of machines and roles, in documentation or a spreadsheet.
 package enum MachineListFormat: Format {
-  package static func claim(_ input: FormatInput) -> Claim {
+  package static func detect(_ input: FormatInput) -> Detection {
     !input.looksLikeJSON && !input.looksLikeScript && !input.hasObjects
       && input.contains(oneOf: "etcd", "ontrol", "aster")
       && !input.contains(oneOf: "lave", "eplica")
@@ -13,10 +13,10 @@ package enum MachineListFormat: Format {
   package static func read(_ input: FormatInput) -> ReadResult {
     let file = input.file
     let lines = Array(file.lines)
-    let parts = lines.indices.prefix(400).compactMap { start -> ClusterPart? in
+    let parts = lines.indices.prefix(400).compactMap { start -> ClusterFragment? in
       guard let (names, mark) = headings(in: lines[start], file) else { return nil }
       let rows = lines[(start + 1)...].prefix { file.bytes[$0].contains { $0 > 0x20 } }
-      var part = ClusterPart.nodes(
+      var part = ClusterFragment.nodes(
         rows.flatMap { nodes(zip(names, TextTable.cells(of: $0, in: file, by: mark))) },
         isList: true)
       // Without a status column, the table says nothing about which machines are up.

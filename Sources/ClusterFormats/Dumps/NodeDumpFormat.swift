@@ -4,7 +4,7 @@ internal import Syntax
 /// The output of `kubectl get nodes -o yaml` or `-o json`: a list or a single node, with or without
 /// `kind` and `apiVersion`.
 package enum NodeDumpFormat: Format {
-  package static func claim(_ input: FormatInput) -> Claim {
+  package static func detect(_ input: FormatInput) -> Detection {
     let isTold = input.outline.contains { document in
       switch document.kind {
       case "NodeList", "Node", "List": document.apiVersion == "v1"
@@ -22,12 +22,12 @@ package enum NodeDumpFormat: Format {
   }
 
   package static func read(_ input: FormatInput) -> ReadResult {
-    ReadResult(input, claim: claim(input), documents: parts)
+    ReadResult(input, detect: detect(input), documents: parts)
   }
 
   /// Reads a document. A list has all nodes of the cluster, whereas a single node may be one of
   /// many.
-  private static func parts(of root: DataNode, _ facts: FactReader) -> [ClusterPart]? {
+  private static func parts(of root: DataNode, _ facts: FactReader) -> [ClusterFragment]? {
     // `jq .items` prints the list alone.
     let items = root.kind == .sequence ? root : root["items"]
     let list = items.flatMap { $0.kind == .sequence ? $0.children : nil }
@@ -45,7 +45,9 @@ package enum NodeDumpFormat: Format {
         || facts.input.contains(oneOf: "/control-plane", "/master", "/etcd")
     else { return [] }
     let isCut = root["kind"] == nil && root["apiVersion"] != nil
-    guard var part = ClusterPart.nodes(records, isList: list != nil && !isCut) else { return nil }
+    guard var part = ClusterFragment.nodes(records, isList: list != nil && !isCut) else {
+      return nil
+    }
     part.stated.showsLabels = true
     return [part]
   }

@@ -15,7 +15,7 @@ struct NodeRecord {
   var isOfMicroK8s = false
   /// Whether the node's etcd member is a learner.
   var isLearner = false
-  var domains: [DomainPlace] = []
+  var domains: [FailureDomain] = []
   /// The node's addresses, in order of preference.
   var addresses: [Located<String>] = []
   /// The managed service that runs the control plane.
@@ -27,7 +27,7 @@ struct NodeRecord {
   /// The reason that the node is unavailable, if any.
   var outage: Outage.Cause?
   /// Whether the node's etcd member is unresponsive, even if the node is Ready.
-  var isMemberSilent = false
+  var isMemberUnresponsive = false
   /// Whether the input states that the node is Ready.
   var isReady = false
   /// The `EtcdIsVoter` condition is true.
@@ -61,7 +61,7 @@ struct NodeRecord {
     }
     for (level, names) in Self.levels where names.contains(key) && !value.value.isEmpty {
       guard !domains.contains(where: { $0.level == level }) else { continue }
-      domains.append(DomainPlace(level: level, names: [value.value], span: value.span))
+      domains.append(FailureDomain(level: level, names: [value.value], span: value.span))
     }
     if manager == nil, let entry = Self.managers.first(where: { key.hasPrefix($0.key) }) {
       manager = Located(entry.value, place)
@@ -104,7 +104,7 @@ struct NodeRecord {
 
   /// The node's distribution, if it disables anonymous auth (k3s pkg/daemons/control/server.go,
   /// Talos control_plane_static_pod.go, k0s pkg/component/controller/apiserver.go).
-  fileprivate var shutBy: Located<String>? {
+  fileprivate var anonymousAuthDisabledBy: Located<String>? {
     let builds = ["+k3s": "k3s", "+rke2": "RKE2", "+k0s": "k0s"]
     let build = kubelet.flatMap { kubelet in
       builds.first { kubelet.value.contains($0.key) }.map { Located($0.value, kubelet.span) }
@@ -124,10 +124,10 @@ struct NodeRecord {
   ]
 }
 
-extension ClusterPart {
+extension ClusterFragment {
   /// Returns the fragment for the nodes in one command's output. `isList` is true if the output
   /// lists all nodes of the cluster.
-  static func nodes(_ records: [NodeRecord], isList: Bool) -> ClusterPart? {
+  static func nodes(_ records: [NodeRecord], isList: Bool) -> ClusterFragment? {
     guard let first = records.first else { return nil }
     var records = records
     if records.contains(where: \.isArbiter) {
@@ -135,16 +135,16 @@ extension ClusterPart {
         records[index].etcdRole = records[index].name.span
       }
     }
-    var part = ClusterPart(format: .nodeDump, anchor: first.name.span, isWhole: false)
+    var part = ClusterFragment(format: .nodeDump, anchor: first.name.span, isWhole: false)
     part.isLive = true
     part.stated.levels = NodeRecord.levels.map(\.level)
-    let masters = records.filter(\.isControlPlane)
+    let controlPlaneNodes = records.filter(\.isControlPlane)
     // Such builds also run in self-managed clusters, such as EKS Anywhere.
-    part.stated.controlPlaneRunner =
+    part.stated.managedProvider =
       records.lazy.compactMap(\.manager).first
-      ?? (masters.isEmpty ? records.lazy.compactMap(\.builder).first : nil)
-    part.stated.shutBy = records.lazy.compactMap(\.shutBy).first
-    part.nodes = masters.map { record in
+      ?? (controlPlaneNodes.isEmpty ? records.lazy.compactMap(\.builder).first : nil)
+    part.stated.anonymousAuthDisabledBy = records.lazy.compactMap(\.anonymousAuthDisabledBy).first
+    part.nodes = controlPlaneNodes.map { record in
       var fact = NodeFact(name: record.name.value, span: record.name.span)
       let others = record.addresses.filter { $0.value != record.name.value }
       fact.address = record.addresses.first
@@ -152,19 +152,19 @@ extension ClusterPart {
       fact.domains = record.domains
       return fact
     }
-    if isList, masters.isEmpty {
-      part.gaps.append(hidden(part.stated.controlPlaneRunner, at: first.name.span))
-    } else if isList, part.stated.shutBy?.value != "k0s" {
+    if isList, controlPlaneNodes.isEmpty {
+      part.missingFacts.append(hidden(part.stated.managedProvider, at: first.name.span))
+    } else if isList, part.stated.anonymousAuthDisabledBy?.value != "k0s" {
       // k0s is excluded because controllers that run no workloads do not register as nodes.
-      part.nodesStatedAt = masters.first?.name.span
-      let workers = records.count - masters.count
+      part.nodesStatedAt = controlPlaneNodes.first?.name.span
+      let workers = records.count - controlPlaneNodes.count
       if workers > 0 { part.stated.workers = Located(workers, first.name.span) }
     }
     part.addVersions(of: records)
     part.addEtcd(records, isComplete: isList)
-    let isOfOpenShift = masters.count > 2 && masters.allSatisfy(\.isOfOpenShift)
-    part.inferDatastore(of: masters, isList: isList, isOfOpenShift: isOfOpenShift)
-    part.stated.furtherPlaces = records.filter { !$0.isControlPlane }.flatMap(\.domains)
+    let isOfOpenShift = controlPlaneNodes.count > 2 && controlPlaneNodes.allSatisfy(\.isOfOpenShift)
+    part.inferDatastore(of: controlPlaneNodes, isList: isList, isOfOpenShift: isOfOpenShift)
+    part.stated.additionalDomains = records.filter { !$0.isControlPlane }.flatMap(\.domains)
     part.addState(of: records)
     if isOfOpenShift { part.stated.presence.promoter = "OpenShift" }
     for record in records where !record.isControlPlane {
@@ -190,22 +190,23 @@ extension ClusterPart {
   }
 
   /// Infers the datastore from the distribution, for those whose node roles do not show it.
-  private mutating func inferDatastore(of masters: [NodeRecord], isList: Bool, isOfOpenShift: Bool)
-  {
+  private mutating func inferDatastore(
+    of controlPlaneNodes: [NodeRecord], isList: Bool, isOfOpenShift: Bool
+  ) {
     // Talos and OpenShift run etcd on every control-plane node, without an etcd role label.
     // Two-node OpenShift is excluded because it may use fencing.
-    if stated.shutBy?.value == "Talos" || isOfOpenShift, members.isEmpty,
-      let first = masters.first
+    if stated.anonymousAuthDisabledBy?.value == "Talos" || isOfOpenShift, members.isEmpty,
+      let first = controlPlaneNodes.first
     {
       topology = Located(.stacked, first.name.span)
       memberList = .onEachNode
     }
-    if isList, let first = masters.first, first.isOfMicroK8s {
+    if isList, let first = controlPlaneNodes.first, first.isOfMicroK8s {
       setDqlite(at: first.name.span)
     }
     // Several k3s servers without the etcd role must share an external datastore.
-    if let first = masters.first, masters.count > 1, members.isEmpty,
-      masters.allSatisfy({ $0.kubelet?.value.contains("+k3s") == true })
+    if let first = controlPlaneNodes.first, controlPlaneNodes.count > 1, members.isEmpty,
+      controlPlaneNodes.allSatisfy({ $0.kubelet?.value.contains("+k3s") == true })
     {
       stated.otherDatastore = Located("an external datastore", first.name.span)
     }
@@ -219,7 +220,7 @@ extension ClusterPart {
     }
     for record in records {
       let name = record.name
-      if record.isMemberSilent || record.hasLeftEtcd {
+      if record.isMemberUnresponsive || record.hasLeftEtcd {
         let cause: Outage.Cause = record.hasLeftEtcd ? .notAMember : .silent
         stated.outages?.append(Outage(.etcdMember, name.value, cause, at: name.span))
       }
@@ -236,9 +237,9 @@ extension ClusterPart {
   }
 
   /// Returns a fragment with the addresses of the running API servers, or `nil` if there are none.
-  static func serving(_ addresses: [Located<String>]) -> ClusterPart? {
+  static func serving(_ addresses: [Located<String>]) -> ClusterFragment? {
     guard let first = addresses.first else { return nil }
-    var part = ClusterPart(format: .nodeDump, anchor: first.span, isWhole: false)
+    var part = ClusterFragment(format: .nodeDump, anchor: first.span, isWhole: false)
     part.isLive = true
     part.stated.serving = addresses
     return part
@@ -267,11 +268,12 @@ extension ClusterPart {
   }
 
   /// Returns the missing fact for a list without control-plane nodes, as in a managed cluster.
-  private static func hidden(_ manager: Located<String>?, at span: Span) -> Gap {
+  private static func hidden(_ manager: Located<String>?, at span: Span) -> MissingFact {
     let message =
       manager.map { "the control plane is managed by \($0.value) and cannot be inspected" }
       ?? "no node has a control-plane role, so the control plane cannot be inspected"
-    return Gap(about: "cluster", fact: Gap.hiddenControlPlane, message: message, span: span)
+    return MissingFact(
+      about: "cluster", fact: MissingFact.hiddenControlPlane, message: message, span: span)
   }
 }
 
@@ -328,7 +330,7 @@ extension NodeRecord {
       switch reason {
       case "MemberIsLearner", "", nil: isLearner = true
       case "NotAMember": (hasLeftEtcd, etcdRole) = (etcdRole != nil, nil)
-      default: isMemberSilent = true
+      default: isMemberUnresponsive = true
       }
     default: break
     }

@@ -9,9 +9,9 @@ internal import Syntax
 /// - `kops validate cluster`, `kops get ig` and `k3d node list`
 /// - `crictl ps` and `docker ps` on a single node
 package enum NodeTableFormat: Format {
-  package static func claim(_ input: FormatInput) -> Claim {
+  package static func detect(_ input: FormatInput) -> Detection {
     let isPod = input.contains(oneOf: "kube-apiserver-", "etcd-")
-    let isTold =
+    let hasKnownHeadings =
       input.contains("STATUS") && input.contains(oneOf: "ROLE", "RESTARTS")
       || input.contains("ENDPOINTS") && input.contains("kubernetes")
       || input.contains("HOLDER") && input.contains(identityLease)
@@ -30,7 +30,7 @@ package enum NodeTableFormat: Format {
         || input.contains("kubernetes ") && input.contains(":6443"))
     let isObject = input.outline.contains { $0.has("node") && $0.has("metadata") }
     if isObject, input.contains(talosMembers) { return .possible }
-    guard isTold || hasRows else { return .none }
+    guard hasKnownHeadings || hasRows else { return .none }
     return input.looksLikeJSON || input.looksLikeScript ? .none : .possible
   }
 
@@ -41,7 +41,7 @@ package enum NodeTableFormat: Format {
   private static let identityLease: StaticString = "apiserver-"
 
   /// The headings that identify a supported table.
-  private static let telling: Set<String> = [
+  private static let identifyingHeadings: Set<String> = [
     "ROLES", "RESTARTS", "ENDPOINTS", "HOLDER", "MACHINE TYPE", "POD", "POD ID", "NAMES", "NODE",
     "TAINTS", "API SERVER AVAILABLE", "PROVIDERID", "MESSAGE", "ROLE", "NODE NAME",
     "INITIALIZED",
@@ -49,7 +49,7 @@ package enum NodeTableFormat: Format {
 
   package static func read(_ input: FormatInput) -> ReadResult {
     var tables = TextTable.tables(
-      in: input.file, wanted: { !telling.isDisjoint(with: $0) },
+      in: input.file, wanted: { !identifyingHeadings.isDisjoint(with: $0) },
       implied: { input.isPage ? nil : headings(above: $0) })
     if input.contains(talosMembers) {
       let specs = input.documents.documents.compactMap { $0.root["spec"] }
@@ -82,7 +82,7 @@ package enum NodeTableFormat: Format {
     return answers
   }
 
-  private static func parts(of tables: [TextTable], in input: FormatInput) -> [ClusterPart] {
+  private static func parts(of tables: [TextTable], in input: FormatInput) -> [ClusterFragment] {
     func rows(_ headings: String...) -> [TextTable.Row] {
       tables.filter { !Set(headings).isDisjoint(with: $0.headings) }.flatMap(\.rows)
     }
@@ -96,7 +96,7 @@ package enum NodeTableFormat: Format {
     let isPart = tables.contains {
       ($0.isImplied || $0.isCut) && !Set(["ROLES", "ROLE"]).isDisjoint(with: $0.headings)
     }
-    var part = ClusterPart.nodes(nodes, isList: !isPart)
+    var part = ClusterFragment.nodes(nodes, isList: !isPart)
     if !members.isEmpty, let first = part?.nodes.first {
       // Talos and kOps run etcd on every control-plane machine.
       part?.topology = Located(.stacked, first.span)
@@ -110,7 +110,7 @@ package enum NodeTableFormat: Format {
     let leasing = rows("HOLDER").compactMap { $0["NAME"] }
       .filter { $0.value.hasPrefix("\(identityLease)") }.map { Located("", $0.span) }
     var running = ComponentPod.add(pods, to: part)
-    running?.noteAddressHolders(podRows)
+    running?.addVIPHolders(podRows)
     // If control-plane pods name their nodes, the remaining nodes are workers.
     if nodes.isEmpty, running?.nodes.count ?? 0 > 1 {
       let all = Set(podRows.compactMap { $0["NODE"]?.value })
@@ -182,7 +182,7 @@ package enum NodeTableFormat: Format {
       let name = name.drop { "# ".contains($0) }
       return String(name.hasPrefix("node/") ? name.dropFirst(5) : name)
     }
-    var record = NodeRecord(name: HiddenName.told(bare, number))
+    var record = NodeRecord(name: RedactedName.told(bare, number))
     for role in ((row["ROLES"] ?? row["ROLE"])?.value ?? "").split(separator: ",") {
       record.take(role: String(role), at: name.span)
     }
@@ -201,7 +201,7 @@ package enum NodeTableFormat: Format {
     record.addresses = ["INTERNAL-IP", "EXTERNAL-IP"].compactMap { row[$0] }
     for (heading, level) in [("REGION", "region"), ("ZONE", "zone")] {
       guard let place = row[heading] else { continue }
-      record.domains.append(DomainPlace(level: level, names: [place.value], span: place.span))
+      record.domains.append(FailureDomain(level: level, names: [place.value], span: place.span))
     }
     if let labels = row["LABELS"] {
       for label in labels.value.split(separator: ",") {
@@ -303,13 +303,14 @@ extension NodeTableFormat {
   }
 
   /// Reads `kubectl get componentstatuses`, which lists each etcd endpoint of one API server.
-  static func members(_ components: [(name: Located<String>, isHealthy: Bool)]) -> ClusterPart? {
+  static func members(_ components: [(name: Located<String>, isHealthy: Bool)]) -> ClusterFragment?
+  {
     // If the command was repeated, the last result wins.
     let members = Array(
       components.reversed().filter { $0.name.value.hasPrefix("etcd-") }.uniqued(by: \.name.value)
         .reversed())
     guard let first = members.first else { return nil }
-    var part = ClusterPart(format: .nodeDump, anchor: first.name.span, isWhole: false)
+    var part = ClusterFragment(format: .nodeDump, anchor: first.name.span, isWhole: false)
     part.isLive = true
     part.members = members.map { MemberFact(name: $0.name, at: $0.name.span) }
     // An API server that uses only its local member lists just that one.

@@ -4,22 +4,22 @@ internal import Syntax
 /// Objects that show what is running now: API server identity leases, the endpoints of the
 /// `kubernetes` Service, control-plane pods and component statuses.
 package enum PresenceFormat: Format {
-  package static func claim(_ input: FormatInput) -> Claim {
+  package static func detect(_ input: FormatInput) -> Detection {
     let kinds = [
       "List", "Lease", "LeaseList", "EndpointSlice", "EndpointSliceList", "Endpoints",
       "EndpointsList", "Pod", "PodList", "ComponentStatus", "ComponentStatusList",
     ]
-    let isTold = input.contains(
+    let hasKeyword = input.contains(
       oneOf: "renewTime", "EndpointSlice", "subsets", "nodeName", "ComponentStatus",
       "HaplanLiveQuery")
-    return isTold && kinds.contains { input.outline.has(kind: $0) } ? .possible : .none
+    return hasKeyword && kinds.contains { input.outline.has(kind: $0) } ? .possible : .none
   }
 
   package static func read(_ input: FormatInput) -> ReadResult {
     ReadResult(ofObjectsIn: input, part)
   }
 
-  private static func part(of objects: [DataNode]) -> ClusterPart? {
+  private static func part(of objects: [DataNode]) -> ClusterFragment? {
     let statuses = objects.filter { $0["kind"]?.text == "ComponentStatus" }.compactMap { status in
       status["metadata"]?.located("name").map { name in
         (name, status["conditions"]?.children.first?["status"]?.text == "True")
@@ -44,12 +44,12 @@ package enum PresenceFormat: Format {
     let pods = objects.compactMap(ComponentPod.init)
     let stopped = pods.compactMap(\.outage)
     // The pods of a single node say nothing about the other nodes.
-    let told = Set(pods.filter(\.tellsState).map(\.machine.value)).count > 1 ? pods : []
+    let told = Set(pods.filter(\.hasStatus).map(\.machine.value)).count > 1 ? pods : []
     guard
       let place = leases.first?.renewTime.span ?? serving.first?.span ?? stopped.first?.span
         ?? told.first?.machine.span ?? query?.span
     else { return nil }
-    var part = ClusterPart(format: .nodeDump, anchor: place, isWhole: false)
+    var part = ClusterFragment(format: .nodeDump, anchor: place, isWhole: false)
     part.isLive = true
     part.stated.serving = serving
     // If other members have a running pod, one without is considered down.

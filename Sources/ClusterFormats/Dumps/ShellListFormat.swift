@@ -7,7 +7,7 @@ package enum ShellListFormat: Format {
   /// The minimum list size. A list of two may hold only the nodes that join the first.
   private static let least = 3
 
-  package static func claim(_ input: FormatInput) -> Claim {
+  package static func detect(_ input: FormatInput) -> Detection {
     ["sh", "bash", "env"].contains(input.ending)
       && input.contains(oneOf: "MASTER", "master", "CONTROL", "control")
       && input.contains(oneOf: "kube", "KUBE", "k8s", "K8S", "k3s", "K3S", "rke2", "k0s")
@@ -61,7 +61,7 @@ package enum ShellListFormat: Format {
       }
       nodes[place]["ROLES"] = nodes[place]["ROLES"]?.map { "\($0),etcd" }
     }
-    var part = ClusterPart.nodes(nodes.compactMap { NodeTableFormat.node($0) }, isList: true)
+    var part = ClusterFragment.nodes(nodes.compactMap { NodeTableFormat.node($0) }, isList: true)
     part?.stated.outages = nil
     return ReadResult(parts: [part].compactMap(\.self))
   }
@@ -81,11 +81,13 @@ package enum ShellListFormat: Format {
         && text.value.allSatisfy { $0.isLetter || $0.isNumber || "-.".contains($0) }
     }
     let words = list.split(separator: "_").filter { !["ip", "ips", "host", "hosts"].contains($0) }
-    let isMaster =
+    let runsControlPlane =
       InventoryGroups.isControlPlane(words.joined(separator: "_"))
       || address != nil && name.map { InventoryGroups.isControlPlane($0.value) } == true
-    guard let label = name ?? address, isMaster || words.first == "etcd" else { return nil }
-    var row = ["NAME": label, "ROLES": label.map { _ in isMaster ? "control-plane" : "etcd" }]
+    guard let label = name ?? address, runsControlPlane || words.first == "etcd" else { return nil }
+    var row = [
+      "NAME": label, "ROLES": label.map { _ in runsControlPlane ? "control-plane" : "etcd" },
+    ]
     row["INTERNAL-IP"] = address
     return row
   }

@@ -32,7 +32,8 @@ struct TextTable {
       if names.count > 1, names.allSatisfy(isHeading) {
         let headings = words.flatMap { cell in
           let areHeadings =
-            cell.text != "NODE NAME" && cell.words.allSatisfy { ofOneWord.contains($0.text) }
+            cell.text != "NODE NAME"
+            && cell.words.allSatisfy { singleWordHeadings.contains($0.text) }
           return areHeadings && !cell.words.isEmpty ? cell.words : [cell]
         }
         columns = wanted(names) ? headings : nil
@@ -75,7 +76,7 @@ struct TextTable {
   }
 
   /// Headings whose cells have one word each.
-  private static let ofOneWord: Set<String> = [
+  private static let singleWordHeadings: Set<String> = [
     "NAMESPACE", "NAME", "READY", "STATUS", "ROLES", "RESTARTS", "AGE", "VERSION", "INTERNAL-IP",
     "EXTERNAL-IP", "IP", "NODE",
   ]
@@ -131,7 +132,7 @@ struct TextTable {
         cells.append(cell)
         continue
       }
-      if file.bytes[word.lowerBound] == UInt8(ascii: "(") || isOpen(last.text) {
+      if file.bytes[word.lowerBound] == UInt8(ascii: "(") || hasUnclosedParenthesis(last.text) {
         let whole = last.range.lowerBound..<word.upperBound
         cells[cells.count - 1].range = whole
         cells[cells.count - 1].text = file.text(whole)
@@ -199,7 +200,7 @@ struct TextTable {
   }
 
   /// Returns whether the text has an unclosed parenthesis.
-  private static func isOpen(_ text: String) -> Bool {
+  private static func hasUnclosedParenthesis(_ text: String) -> Bool {
     text.contains("(") && !text.contains(")")
   }
 
@@ -231,7 +232,7 @@ struct TextTable {
     for cell in cells {
       var rest = cell.words[...]
       while rest.count > 1, found.count < headings.count,
-        Self.ofOneWord.contains(headings[found.count])
+        Self.singleWordHeadings.contains(headings[found.count])
       {
         found.append(rest.removeFirst())
       }

@@ -6,7 +6,7 @@ package enum BalancerEditing {
   /// Returns the edits for a change, or `nil` if the format cannot express it.
   package static func edits(
     _ change: BalancerChange, of balancer: LoadBalancer, file: SourceFile,
-    configs: BalancerConfigs = BalancerConfigs()
+    configs: LoadBalancerConfigCache = LoadBalancerConfigCache()
   ) -> [TextEdit]? {
     switch balancer.format {
     case .haplan: specEdits(change, of: balancer, file: file)
@@ -33,7 +33,7 @@ package enum BalancerEditing {
     case .removeBackend(let index):
       guard backends.indices.contains(index) else { return nil }
       return remove(itemAt: backends[index].text.span.range, text)
-    case .enableChecks, .encryptChecks, .askReadyz, .askNothing, .passOn: return nil
+    case .enableChecks, .encryptChecks, .probeReadyz, .probeTCP, .passThroughTLS: return nil
     }
   }
 
@@ -135,7 +135,7 @@ extension LoadBalancer {
 }
 
 /// A cache of parsed load balancer configs, so that each file is parsed once per run.
-package final class BalancerConfigs {
+package final class LoadBalancerConfigCache {
   private var pools: [FileID: (bySpan: [Span: HAProxyPool], isFragment: Bool)] = [:]
   private var blocks: [FileID: [Span: BlockConfig.Directive]] = [:]
 

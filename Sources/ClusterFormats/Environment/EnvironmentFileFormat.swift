@@ -4,20 +4,20 @@ internal import Syntax
 /// Environment files that hold etcd variables or a Kubernetes component's flags. If the input
 /// includes the unit that uses the file, the unit's reader reads it instead.
 package enum EnvironmentFileFormat: Format {
-  package static func claim(_ input: FormatInput) -> Claim {
+  package static func detect(_ input: FormatInput) -> Detection {
     guard !input.looksLikeJSON, !input.outline.hasObjects, !["yaml", "yml"].contains(input.ending),
       input.contains("ETCD_") || input.contains("KUBE_"), !input.looksLikeScript,
       // A `.env` file usually belongs to an application, which may have its own etcd.
       !input.file.name.hasPrefix(".env") || input.contains("ETCD_INITIAL_CLUSTER=")
     else { return .none }
-    return EnvironmentVariables(input.file).isTelling ? .certain : .none
+    return EnvironmentVariables(input.file).hasDistinctiveContent ? .certain : .none
   }
 
   package static func read(_ input: FormatInput) -> ReadResult {
     var result = ReadResult()
     let variables = EnvironmentVariables(input.file)
-    guard variables.isTelling else { return result }
-    result.isRecognised = true
+    guard variables.hasDistinctiveContent else { return result }
+    result.isRecognized = true
     result.template = input.controlFlow
     let facts = FactReader(input, isRunnable: true)
     result.parts = variables.flagSets(facts: facts).map {
@@ -33,7 +33,7 @@ package enum EnvironmentFileFormat: Format {
 /// The variables of an environment file, and the components that they are for.
 struct EnvironmentVariables {
   /// The variables that each identify an etcd environment file.
-  private static let telling: Set<String> = [
+  private static let identifyingVariables: Set<String> = [
     "ETCD_INITIAL_CLUSTER", "ETCD_INITIAL_CLUSTER_STATE", "ETCD_LISTEN_PEER_URLS",
     "ETCD_LISTEN_CLIENT_URLS", "ETCD_ADVERTISE_CLIENT_URLS", "ETCD_INITIAL_ADVERTISE_PEER_URLS",
     "ETCD_HEARTBEAT_INTERVAL", "ETCD_ELECTION_TIMEOUT", "ETCD_CONFIG_FILE",
@@ -44,8 +44,8 @@ struct EnvironmentVariables {
   init(_ file: SourceFile) { assignments = EnvironmentAssignment.read(file: MappedText(file)) }
 
   /// Whether the file configures a control-plane component.
-  var isTelling: Bool {
-    assignments.contains { Self.telling.contains($0.name) || Self.holdsFlags($0) }
+  var hasDistinctiveContent: Bool {
+    assignments.contains { Self.identifyingVariables.contains($0.name) || Self.holdsFlags($0) }
   }
 
   /// Returns whether a `KUBE_…` variable holds flags or is an empty `_ARGS`, as in the RPM
@@ -60,7 +60,7 @@ struct EnvironmentVariables {
   func flagSets(facts: FactReader) -> [FlagSet] {
     let absence = FlagSet.Absence.isUnknown("the unit that reads this file may set more flags")
     var sets: [FlagSet] = []
-    if assignments.contains(where: { Self.telling.contains($0.name) }),
+    if assignments.contains(where: { Self.identifyingVariables.contains($0.name) }),
       let set = EtcdEnvironment.flagSet(of: assignments, facts: facts)
     {
       sets.append(set.withAbsence(absence))

@@ -26,7 +26,7 @@ enum EtcdEnvironment {
   }
 
   /// Returns the etcd flag set with absent flags marked unknown, because a variable may set them.
-  static func leavingOpen(_ set: FlagSet, _ reason: String) -> FlagSet {
+  static func withUnknownEnvironment(_ set: FlagSet, _ reason: String) -> FlagSet {
     guard set.component == .etcd, set.absence == .isDefault else { return set }
     return set.withAbsence(.isUnknown("etcd also reads environment variables, \(reason)"))
   }

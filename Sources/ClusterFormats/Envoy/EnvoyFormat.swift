@@ -3,13 +3,13 @@ internal import Syntax
 
 /// An Envoy bootstrap config with static clusters of API servers.
 package enum EnvoyFormat: Format {
-  package static func claim(_ input: FormatInput) -> Claim {
+  package static func detect(_ input: FormatInput) -> Detection {
     input.outline.has(key: "static_resources") && input.contains("clusters") ? .certain : .none
   }
 
   package static func read(_ input: FormatInput) -> ReadResult {
     // Envoy has many uses, so report a broken config only if it mentions an API server.
-    ReadResult(input, claim: .possible, isRunnable: true, documents: EnvoyReader.read)
+    ReadResult(input, detect: .possible, isRunnable: true, documents: EnvoyReader.read)
   }
 }
 
@@ -17,25 +17,25 @@ package enum EnvoyFormat: Format {
 struct EnvoyReader {
   private let facts: FactReader
 
-  static func read(_ root: DataNode, _ facts: FactReader) -> [ClusterPart]? {
+  static func read(_ root: DataNode, _ facts: FactReader) -> [ClusterFragment]? {
     guard let resources = root["static_resources"] else { return nil }
     let reader = EnvoyReader(facts: facts)
-    let doors = reader.listeners(of: resources)
-    var balancers: [BalancerFact] = []
+    let frontendListeners = reader.listeners(of: resources)
+    var balancers: [LoadBalancerFact] = []
     for cluster in resources["clusters"]?.children ?? [] {
-      if var fact = reader.balancer(of: cluster, doors) {
+      if var fact = reader.balancer(of: cluster, frontendListeners) {
         if !balancers.isEmpty { fact.section = facts.scalar(cluster["name"], "name")?.value }
         balancers.append(fact)
       }
     }
     guard let first = balancers.first else { return nil }
-    var part = ClusterPart(format: .envoy, anchor: first.span, isWhole: false)
+    var part = ClusterFragment(format: .envoy, anchor: first.span, isWhole: false)
     part.balancers = balancers
     return [part]
   }
 
   /// A listener's filter chain that routes to a cluster.
-  private struct Door {
+  private struct Listener {
     let address: Located<String>
     /// The `tcp_proxy` idle timeout. It defaults to one hour, and 0 disables it.
     let idleTimeout: Fact<Int64>
@@ -43,8 +43,8 @@ struct EnvoyReader {
   }
 
   /// Returns the filter chains that route to each cluster, keyed by cluster name.
-  private func listeners(of resources: DataNode) -> [String: [Door]] {
-    var doors: [String: [Door]] = [:]
+  private func listeners(of resources: DataNode) -> [String: [Listener]] {
+    var frontendListeners: [String: [Listener]] = [:]
     for listener in resources["listeners"]?.children ?? [] {
       guard let address = Self.socket(listener["address"]) else { continue }
       for chain in listener["filter_chains"]?.children ?? [] {
@@ -52,14 +52,14 @@ struct EnvoyReader {
           let config = filter["typed_config"] ?? filter["config"]
           guard let cluster = config?["cluster"], cluster.kind == .scalar else { continue }
           let idle = config?["idle_timeout"].map(duration) ?? .defaulted(3_600_000)
-          doors[cluster.text, default: []].append(
-            Door(
+          frontendListeners[cluster.text, default: []].append(
+            Listener(
               address: address, idleTimeout: idle.map { $0 == 0 ? .max : $0 },
               endsTLS: chain.entry("transport_socket").map { Located("tls", $0.key.span) }))
         }
       }
     }
-    return doors
+    return frontendListeners
   }
 
   /// `address: {socket_address: {address, port_value}}`.
@@ -72,19 +72,19 @@ struct EnvoyReader {
   }
 
   private func balancer(
-    of cluster: DataNode, _ doors: [String: [Door]]
-  ) -> BalancerFact? {
+    of cluster: DataNode, _ frontendListeners: [String: [Listener]]
+  ) -> LoadBalancerFact? {
     guard let name = facts.scalar(cluster["name"], "name") else { return nil }
     let check = check(of: cluster, name.span)
     let endpoints = endpoints(of: cluster, check)
-    let own = doors[name.value] ?? []
+    let own = frontendListeners[name.value] ?? []
     let listens = own.map(\.address)
     guard !endpoints.isEmpty,
-      APIPorts.areFronted(
+      APIPorts.isAPIServerPool(
         targets: endpoints.map { HostPort.parse($0.text.value)?.port },
         binds: listens.compactMap { HostPort.parse("x" + $0.value)?.port }, names: [name.value])
     else { return nil }
-    var fact = BalancerFact(name: "", span: name.span)
+    var fact = LoadBalancerFact(name: "", span: name.span)
     fact.listens = listens
     fact.kind = fact.isNodeLocal ? .nodeLocal : .envoy
     fact.check = check
@@ -94,7 +94,7 @@ struct EnvoyReader {
     if let first = accepts.first, accepts.allSatisfy({ $0 == first }) {
       let own = cluster.entry("transport_socket")
       let sign = fact.endsTLS?.span ?? own?.key.span ?? name.span
-      fact.mismatch = TLSMismatch(reads: false, accepts: first, sends: own != nil)
+      fact.mismatch = ConnectionFault(reads: false, accepts: first, sends: own != nil)
         .map { Located($0, sign) }
     }
     let known = endpoints.filter { !facts.isUnknown($0.text) }

@@ -3,15 +3,15 @@ internal import Syntax
 
 /// The YAML or JSON file of `etcd --config-file`, which configures one member.
 package enum EtcdConfigFormat: Format {
-  package static func claim(_ input: FormatInput) -> Claim {
-    let isTold = input.outline.contains {
-      !$0.isObject && EtcdConfigKeys.areTelling($0.keys)
+  package static func detect(_ input: FormatInput) -> Detection {
+    let hasEtcdKeys = input.outline.contains {
+      !$0.isObject && EtcdConfigKeys.areDistinctive($0.keys)
     }
-    return isTold && !input.looksLikeScript ? .certain : .none
+    return hasEtcdKeys && !input.looksLikeScript ? .certain : .none
   }
 
   package static func read(_ input: FormatInput) -> ReadResult {
-    ReadResult(input, claim: claim(input), isRunnable: true) { root, facts in
+    ReadResult(input, detect: detect(input), isRunnable: true) { root, facts in
       guard EtcdConfigReader.recognises(root) else { return nil }
       return [ComponentFacts.part(of: EtcdConfigReader(facts: facts).read(root), file: input.file)]
     }
@@ -24,7 +24,7 @@ package enum EtcdConfigFormat: Format {
     guard documents.problems.isEmpty, let root = documents.documents.first?.root,
       root.kind == .mapping
     else { return nil }
-    defer { facts.takeOver(own) }
+    defer { facts.copyMarks(own) }
     return EtcdConfigReader(facts: own).read(root)
   }
 }
@@ -36,7 +36,7 @@ struct EtcdConfigReader {
 
   /// Returns whether a document is an etcd config.
   static func recognises(_ root: DataNode) -> Bool {
-    root.kind == .mapping && EtcdConfigKeys.areTelling(root.entries.map(\.key.text))
+    root.kind == .mapping && EtcdConfigKeys.areDistinctive(root.entries.map(\.key.text))
   }
 
   /// Returns the flags of the nested sections, followed by the top-level flags, which fixes can
@@ -129,7 +129,7 @@ struct EtcdConfigReader {
 /// server/embed/config.go `Config`, `configJSON`, `securityConfig`).
 enum EtcdConfigKeys {
   /// The keys that distinguish an etcd config from other YAML.
-  private static let telling = texts.subtracting(common).union(numbers).union(sections.keys)
+  private static let identifyingKeys = texts.subtracting(common).union(numbers).union(sections.keys)
     .union(["strict-reconfig-check"])
 
   /// Keys that other files may have too.
@@ -159,8 +159,8 @@ enum EtcdConfigKeys {
   static let sections = ["client-transport-security": "", "peer-transport-security": "peer-"]
 
   /// Returns whether the keys identify an etcd config: a distinctive key plus another known one.
-  static func areTelling(_ keys: [String]) -> Bool {
-    let told = keys.filter(telling.contains)
+  static func areDistinctive(_ keys: [String]) -> Bool {
+    let told = keys.filter(identifyingKeys.contains)
     // etcd's log records contain its settings too.
     let others = ["apiVersion", "kind", "msg"]
     guard !told.isEmpty, !others.contains(where: keys.contains) else { return false }

@@ -10,7 +10,7 @@ struct HAProxyEdits {
   private let isFragment: Bool
 
   /// Returns `nil` if the file has no such pool.
-  init?(balancer: LoadBalancer, file: SourceFile, configs: BalancerConfigs) {
+  init?(balancer: LoadBalancer, file: SourceFile, configs: LoadBalancerConfigCache) {
     guard let (pool, isFragment) = configs.pool(at: balancer.span, in: file) else { return nil }
     self.pool = pool
     self.balancer = balancer
@@ -27,10 +27,10 @@ struct HAProxyEdits {
     case _ where isFragment: nil
     case .enableChecks: enableChecks()
     case .encryptChecks: encryptChecks()
-    case .askReadyz: askReadyz()
+    case .probeReadyz: probeReadyz()
     // This checks the TCP connection, plus the TLS handshake for servers with `check-ssl`.
-    case .askNothing: replaceRequest(with: ["option tcp-check"])
-    case .passOn: passOn()
+    case .probeTCP: replaceRequest(with: ["option tcp-check"])
+    case .passThroughTLS: passThroughTLS()
     }
   }
 
@@ -156,22 +156,24 @@ struct HAProxyEdits {
   }
 
   private func encryptChecks() -> [TextEdit]? {
-    let plain = pool.servers.filter(asksPlainly)
+    let plain = pool.servers.filter(usesPlainHTTPCheck)
     // A `connect` rule overrides the server options, and may be shared through `defaults`.
     let isDecided = pool.settings.rules.contains { $0.begins("http-check", "connect") }
     return plain.isEmpty || isDecided ? nil : plain.map(encryptCheck)
   }
 
-  private func asksPlainly(_ server: HAProxyServer) -> Bool {
+  private func usesPlainHTTPCheck(_ server: HAProxyServer) -> Bool {
     pool.settings.healthCheck(of: server).kind.value == .http
   }
 
   /// Switches the health check to `GET /readyz` over TLS, editing the existing request if any.
-  private func askReadyz() -> [TextEdit]? {
+  private func probeReadyz() -> [TextEdit]? {
     guard pool.servers.allSatisfy({ $0.options.checkTLS != false }) else { return nil }
     guard case .http = pool.settings.check, let edit = requestEdits() else { return newRequest() }
-    guard HAProxyExpect.expectation(of: pool.settings.rules).takesReady else { return nil }
-    guard pool.servers.contains(where: asksPlainly) else { return edit }
+    guard HAProxyExpect.expectation(of: pool.settings.rules).acceptsReadyResponse else {
+      return nil
+    }
+    guard pool.servers.contains(where: usesPlainHTTPCheck) else { return edit }
     guard let connect = ownLine("http-check", "connect") else {
       return encryptChecks().flatMap { (edit + $0).withoutOverlap }
     }
@@ -240,13 +242,13 @@ struct HAProxyEdits {
 
   /// Switches to TLS passthrough. A backend and its frontends must use the same mode, and a
   /// server's `ssl` is kept only for health checks, as `check-ssl`.
-  private func passOn() -> [TextEdit]? {
+  private func passThroughTLS() -> [TextEdit]? {
     let modes = Set(pool.modes.filter { $0.text == "http" }.map(\.span))
     let wrapping = pool.servers.filter(\.options.isTLS).map { server in
       server.line.words.lastIndex { $0.text == "ssl" }.map { (server: server, index: $0) }
     }
     let own = wrapping.compactMap(\.self)
-    let headers = Set(pool.servers.compactMap(\.options.announcement?.span))
+    let headers = Set(pool.servers.compactMap(\.options.proxyProtocolOption?.span))
     guard !pool.acceptsTLS, !modes.isEmpty || !own.isEmpty || !headers.isEmpty,
       own.count == wrapping.count, !headers.contains(where: balancer.isShared),
       !modes.contains(where: balancer.isShared)

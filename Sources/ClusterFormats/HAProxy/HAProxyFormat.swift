@@ -4,7 +4,7 @@ internal import Syntax
 /// HAProxy configs that route to API servers. Unrelated sections are ignored, and a file with only
 /// those is not recognized.
 package enum HAProxyFormat: Format {
-  package static func claim(_ input: FormatInput) -> Claim {
+  package static func detect(_ input: FormatInput) -> Detection {
     guard input.mayBeConfiguration, input.contains("server"),
       input.contains("ackend ") || input.contains("isten ") || input.contains("rontend "),
       !input.looksLikeScript
@@ -31,7 +31,7 @@ package enum HAProxyFormat: Format {
     let everything = HAProxyPool.all(of: layers)
     let all = everything.filter(frontsAPIServers)
     guard !all.isEmpty else { return result }
-    result.isRecognised = true
+    result.isRecognized = true
     result.problems = config.problems
     let pools = result.limited(all) { $0.name.span }
     result.problems += layers.repeats.prefix(SyntaxLimits.problems).map { header in
@@ -40,14 +40,15 @@ package enum HAProxyFormat: Format {
           + "HAProxy rejects",
         header.span)
     }
-    let own = pools.flatMap(\.sections) + config.sections.filter(\.isOfProxies)
+    let own = pools.flatMap(\.sections) + config.sections.filter(\.isCoreSection)
     let refused = HAProxyKeywords.problems(of: own.uniqued(by: \.header.span))
     result.problems += refused
     // An invalid name that is already reported would be reported again as undefined.
     if result.problems.isEmpty, !layers.isFragment {
-      result.problems += HAProxyPool.missingTargets(in: config) + pools.compactMap(\.shutDoor)
-      result.problems += pools.compactMap(\.settings.refusedStep).uniqued(by: \.span)
-      let modes = layers.isBare ? [] : pools.compactMap(\.refusedMode).uniqued(by: \.span)
+      result.problems +=
+        HAProxyPool.missingTargets(in: config) + pools.compactMap(\.ignoredBindProblem)
+      result.problems += pools.compactMap(\.settings.stepOrderProblem).uniqued(by: \.span)
+      let modes = layers.isBare ? [] : pools.compactMap(\.conflictingMode).uniqued(by: \.span)
       for mode in modes {
         result.problems.report(
           "HAProxy rejects a `mode http` frontend that routes to a `mode tcp` backend", mode.span)
@@ -57,37 +58,39 @@ package enum HAProxyFormat: Format {
       section.lines.contains { $0.begins("ssl-server-verify", "none") }
     }
     result.problems += pools.flatMap {
-      $0.refusedServers(
+      $0.serverProblems(
         isWhole: !layers.isBare, isVerifying: isVerifying, besides: refused.compactMap(\.span))
     }
     let fault = all.count == pools.count ? result.problems.lazy.compactMap(\.span).first : nil
     for pool in pools {
-      guard let place = pool.firstUnread else { continue }
+      guard let place = pool.firstSkippedServer else { continue }
       result.problems.report(
-        "\(pool.name.value) has more than \(ClusterSchema.mostOfAnything) servers; the rest were "
+        "\(pool.name.value) has more than \(ClusterSchema.maxListCount) servers; the rest were "
           + "skipped", place)
     }
     let reader = HAProxyReader(input, beside: everything)
     let shared = HAProxySharing(layers, besides: pools).places.sorted()
     var part = reader.part(of: pools, shared)
     part.includedFiles = [main?.id].compactMap(\.self)
-    part.stated.marks += laterRefusals(of: config, input)
+    part.stated.marks += newerReleaseRejections(of: config, input)
     let about = (pools.flatMap(\.sections) + config.sections.filter { $0.keyword == "defaults" })
       .flatMap(\.lines).filter { !["timeout", "log", "balance", "bind"].contains($0.keyword) }
-    part.forgetSettings(
+    part.discardSettings(
       refusedAt: refused.compactMap(\.span).filter { place in
         about.contains { $0.span.range.overlaps(place.range) }
       })
     result.template = input.controlFlow
-    if result.template == nil { part.refuseConfiguration(at: fault) }
+    if result.template == nil { part.markConfigurationRejected(at: fault) }
     result.parts = [part]
     return result
   }
 
   /// Returns marks for what newer releases reject: removed keywords, and a missing final newline,
   /// which HAProxy treats as a truncated file (src/cfgparse.c).
-  private static func laterRefusals(of config: HAProxyConfig, _ input: FormatInput) -> [TextMark] {
-    var places = HAProxyKeywords.laterRefusals(in: config.sections)
+  private static func newerReleaseRejections(of config: HAProxyConfig, _ input: FormatInput)
+    -> [TextMark]
+  {
+    var places = HAProxyKeywords.newerReleaseRejections(in: config.sections)
     let bytes = input.file.bytes
     if input.isFile, input.ending == "cfg", let last = bytes.last, last != 0x0A {
       let place = input.file.located(bytes.count - 1..<bytes.count)
@@ -113,7 +116,7 @@ package enum HAProxyFormat: Format {
       line.words.dropFirst(3).first.flatMap { HAProxyAddress($0)?.port }
     }
     guard !(targets + templates).isEmpty else { return false }
-    return APIPorts.areFronted(
+    return APIPorts.isAPIServerPool(
       targets: targets + templates,
       binds: pool.binds.compactMap { HAProxyAddress($0)?.port }, names: pool.names)
   }
@@ -132,20 +135,20 @@ struct HAProxyReader {
     facts = FactReader(input, isRunnable: true)
   }
 
-  func part(of pools: [HAProxyPool], _ shared: [Span]) -> ClusterPart {
+  func part(of pools: [HAProxyPool], _ shared: [Span]) -> ClusterFragment {
     let anchor = pools[0].section.header.span
-    var part = ClusterPart(format: .haproxy, anchor: anchor, isWhole: false)
-    part.balancers = BalancerFact.ofOneFile(pools.map { (balancer(of: $0), $0.name.value) })
+    var part = ClusterFragment(format: .haproxy, anchor: anchor, isWhole: false)
+    part.balancers = LoadBalancerFact.ofOneFile(pools.map { (balancer(of: $0), $0.name.value) })
     for index in part.balancers.indices { part.balancers[index].sharedPlaces = shared }
     facts.give(to: &part)
     return part
   }
 
-  private func balancer(of pool: HAProxyPool) -> BalancerFact {
-    var fact = BalancerFact(name: "", span: pool.name.span)
+  private func balancer(of pool: HAProxyPool) -> LoadBalancerFact {
+    var fact = LoadBalancerFact(name: "", span: pool.name.span)
     fact.listens = pool.binds
     fact.kind = fact.isNodeLocal ? .nodeLocal : .haproxy
-    fact.mayHaveMoreBackends = !pool.templates.isEmpty || pool.firstUnread != nil
+    fact.mayHaveMoreBackends = !pool.templates.isEmpty || pool.firstSkippedServer != nil
     fact.endsTLS = pool.endsTLS
     fact.mismatch = pool.mismatch
     fact.routeFault = pool.routeFault
@@ -166,7 +169,7 @@ struct HAProxyReader {
         ports: ports[address.host] ?? [], names: pool.names + [server.label.value])
       backends.append(backend)
     }
-    if let step = pool.settings.idleStep {
+    if let step = pool.settings.ignoredStep {
       let why = "HAProxy ignores this line without `option httpchk`"
       facts.mark(Located("", step), .ignoredSetting(why, losesFlags: false))
     }
@@ -179,7 +182,7 @@ struct HAProxyReader {
 
   private func isUnknown(_ server: HAProxyServer, _ address: HAProxyAddress) -> Bool {
     guard facts.isUnknown(Located(address.text, address.span)) else { return false }
-    facts.addGap(
+    facts.addMissingFact(
       "backends", "the address of server \(server.label.value) is an unresolved placeholder",
       address.span)
     return true
@@ -198,8 +201,8 @@ struct HAProxySharing {
     let targets = Set(pools.map(\.section.name))
     for (section, base) in layers.sections {
       let settings = base.reading(section)
-      let isDoor = section.keyword != "backend"
-      let sent = isDoor ? HAProxyPool.targets(of: section, settings) : []
+      let acceptsClients = section.keyword != "backend"
+      let sent = acceptsClients ? HAProxyPool.targets(of: section, settings) : []
       let isOwn = own.contains(section.header.span) && targets.isSuperset(of: sent)
       if !isOwn { add(section, settings, sends: !sent.isEmpty) }
     }

@@ -45,7 +45,7 @@ enum HAProxyKeywords {
       """,
     instead: [
       "retry": "retries", "algorithm": "balance", "protocol": "mode", "connect": "timeout connect",
-    ], areAll: true)
+    ], isExhaustive: true)
   private static let timeouts = Keywords(
     "HAProxy",
     usual: """
@@ -70,7 +70,7 @@ enum HAProxyKeywords {
       nolinger originalto persist prefer-last-server socket-stats splice-auto splice-request \
       splice-response tcp-smart-accept tcp-smart-connect transparent use-small-buffers \
       assume-rfc6587-ntf dont-parse-log
-      """, instead: ["health-check": "httpchk"], areAll: true)
+      """, instead: ["health-check": "httpchk"], isExhaustive: true)
   private static let ofServers = Keywords(
     "HAProxy",
     usual: """
@@ -88,19 +88,19 @@ enum HAProxyKeywords {
       no-send-proxy-v2 no-send-proxy-v2-ssl no-send-proxy-v2-ssl-cn no-sni-auto no-ssl-reuse no-tfo \
       no-tls-tickets no-tlsv10 no-tlsv11 no-tlsv12 no-tlsv13 non-stick renegotiate sni-auto stick \
       strict-maxconn tfo tls-tickets
-      """, instead: ["health-check": "check", "chk": "check"], areAll: true)
+      """, instead: ["health-check": "check", "chk": "check"], isExhaustive: true)
 
   /// Returns the first problem on each line of the sections.
   static func problems(of sections: [HAProxyConfig.Section]) -> [InputProblem] {
     oldTimeouts(in: sections)
       + sections.problems { section in
         [header(of: section)].compactMap(\.self)
-          + linesToJudge(of: section).compactMap { problem($0, in: section.keyword) }
+          + linesToCheck(of: section).compactMap { problem($0, in: section.keyword) }
       }
   }
 
   /// Returns the lines to check. Several `server` lines in a frontend count as one mistake.
-  private static func linesToJudge(of section: HAProxyConfig.Section) -> [HAProxyConfig.Line] {
+  private static func linesToCheck(of section: HAProxyConfig.Section) -> [HAProxyConfig.Line] {
     guard section.keyword == "frontend",
       let first = section.lines.firstIndex(where: { $0.keyword == "server" })
     else { return section.lines }
@@ -122,7 +122,7 @@ enum HAProxyKeywords {
 
   /// Returns the first keyword that 2.1 rejects and the first that 2.5 rejects. Older releases are
   /// still in use.
-  static func laterRefusals(
+  static func newerReleaseRejections(
     in sections: [HAProxyConfig.Section]
   ) -> [(what: String, place: Located<String>)] {
     let words = sections.flatMap(\.lines).compactMap { line -> (since: String, word: ConfigWord)? in
@@ -157,7 +157,7 @@ enum HAProxyKeywords {
   }
 
   private static func name(_ word: ConfigWord) -> InputProblem? {
-    HAProxyEdits.isName(word.text) || ValueForm.isOpen(word.text)
+    HAProxyEdits.isName(word.text) || ValueConstraint.containsPlaceholder(word.text)
       ? nil : InputProblem("`\(word.text.prefix(60))` is not a valid name in HAProxy", word.span)
   }
 
@@ -223,7 +223,9 @@ enum HAProxyKeywords {
 
   /// Reports a global keyword with an underscore, which only a few proxy keywords have.
   private static func underscored(_ word: ConfigWord) -> InputProblem? {
-    guard word.text.contains("_"), !lines.has(word.text), !ValueForm.isOpen(word.text) else {
+    guard word.text.contains("_"), !lines.has(word.text),
+      !ValueConstraint.containsPlaceholder(word.text)
+    else {
       return nil
     }
     return InputProblem("HAProxy does not recognize `\(word.text.prefix(60))`", word.span)
@@ -238,7 +240,7 @@ enum HAProxyKeywords {
       allow-0rtt defer-accept force-sslv3 force-tlsv10 force-tlsv11 force-tlsv12 force-tlsv13 \
       generate-certificates no-alpn no-ca-names no-sslv3 no-strict-sni no-tls-tickets no-tlsv10 \
       no-tlsv11 no-tlsv12 no-tlsv13 prefer-client-ciphers quic-force-retry strict-sni tfo tls-tickets
-      """, areAll: true)
+      """, isExhaustive: true)
   private static let valuedOfBinds: Set<String> = Set(
     """
     accept-netscaler-cip alpn backlog ca-file ca-ignore-err ca-sign-file ca-sign-pass ca-verify-file \

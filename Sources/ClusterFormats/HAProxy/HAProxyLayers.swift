@@ -23,7 +23,7 @@ struct HAProxyLayers {
     isFragment = Self.isFragment(config)
     isBare = Self.isBare(config)
     unnamed = HAProxySettings(
-      isIncomplete: isBare && main == nil, isPiece: isFragment && main == nil)
+      isIncomplete: isBare && main == nil, isKnownFragment: isFragment && main == nil)
     for section in main?.sections ?? [] where section.keyword == "defaults" {
       read(defaults: section)
       foreignDefaults.append(section.lines.reduce(section.header.span) { $0.union($1.span) })
@@ -57,7 +57,7 @@ struct HAProxyLayers {
   }
 
   static func isFragment(_ config: HAProxyConfig) -> Bool {
-    !config.isNamedWhole && isBare(config)
+    !config.hasMainConfigName && isBare(config)
   }
 
   private static func isBare(_ config: HAProxyConfig) -> Bool {

@@ -5,10 +5,10 @@ internal import Syntax
 struct HAProxyPool {
   let section: HAProxyConfig.Section
   let settings: HAProxySettings
-  /// The servers, at most `ClusterSchema.mostOfAnything`.
+  /// The servers, at most `ClusterSchema.maxListCount`.
   let servers: [HAProxyServer]
   /// The first server beyond the limit.
-  let firstUnread: Span?
+  let firstSkippedServer: Span?
   /// The `server-template` lines, whose servers cannot be enumerated.
   let templates: [HAProxyConfig.Line]
   /// The listen addresses from its own `bind` lines and those of its frontends.
@@ -20,12 +20,12 @@ struct HAProxyPool {
   /// The effective `mode` values of the pool and its frontends.
   let modes: [ConfigWord]
   /// A frontend's `mode http`, if the pool is in TCP mode.
-  let refusedMode: ConfigWord?
+  let conflictingMode: ConfigWord?
   /// Whether a `bind` line in front of it has `ssl`.
   let acceptsTLS: Bool
   /// The setting that prevents TLS passthrough: the pool's `mode http`, or `ssl` on a `bind` line.
   let endsTLS: Located<String>?
-  private(set) var mismatch: Located<TLSMismatch>?
+  private(set) var mismatch: Located<ConnectionFault>?
   /// The fault in the conditions, if no frontend has a working route to the pool.
   private(set) var routeFault: Located<RouteFault>?
   /// Whether it is disabled, or its frontends are.
@@ -42,10 +42,10 @@ struct HAProxyPool {
   /// Returns a config's pools in order. Skips unused pools, and disabled ones unless all are
   /// disabled.
   static func all(of layers: HAProxyLayers, evenOff: Bool = false) -> [HAProxyPool] {
-    var doors: [String: [Door]] = [:]
+    var frontendListeners: [String: [Listener]] = [:]
     var isSending = false
     for (section, base) in layers.sections where section.keyword != "backend" {
-      var door = Door(section: section, settings: base.reading(section))
+      var door = Listener(section: section, settings: base.reading(section))
       // A frontend without a `mode` may get one from defaults in another file.
       if door.settings.mode.map({ $0.text == "tcp" }) ?? !layers.isBare, door.tls == nil {
         door.faults = HAProxyRouting(section, defaultsInspect: layers.defaultsInspect).faults
@@ -54,26 +54,27 @@ struct HAProxyPool {
       let targets = Set(Self.targets(of: section, door.settings))
       isSending = isSending || !targets.isEmpty
       if door.settings.isDisabled, !evenOff { continue }
-      for target in targets { doors[target, default: []].append(door) }
+      for target in targets { frontendListeners[target, default: []].append(door) }
     }
     // An undefined target may be a typo or computed at run time, so it could mean any backend.
     let names = Set(layers.sections.map(\.section.name))
-    let areAllKnown = !layers.isFragment && names.isSuperset(of: doors.keys)
-    let idle = layers.sections.lazy.map { Door(section: $0, settings: $1.reading($0)) }
-      .first { areAllKnown && $0.leadsNowhere }
+    let areAllKnown = !layers.isFragment && names.isSuperset(of: frontendListeners.keys)
+    let idle = layers.sections.lazy.map { Listener(section: $0, settings: $1.reading($0)) }
+      .first { areAllKnown && $0.hasNoRoute }
     let pools = layers.sections.compactMap { section, base -> HAProxyPool? in
       // HAProxy rejects servers in a frontend, but they show that it was meant as a pool.
-      let isDoor = section.keyword == "frontend"
-      if isDoor, !section.lines.contains(where: { $0.keyword == "server" }) { return nil }
-      var own = doors[section.name] ?? []
+      let isListener = section.keyword == "frontend"
+      if isListener, !section.lines.contains(where: { $0.keyword == "server" }) { return nil }
+      var own = frontendListeners[section.name] ?? []
       let isAlone = section.keyword == "backend" && own.isEmpty
       let isUnused = isAlone && isSending && areAllKnown && idle == nil
       if isAlone, let idle { own = [idle] }
       var pool = HAProxyPool(section, base, own)
-      let isDeaf = pool.binds.isEmpty && !layers.isBare && (section.keyword == "listen" || !isAlone)
-      if isAlone && idle != nil || isDeaf {
+      let hasNoListener =
+        pool.binds.isEmpty && !layers.isBare && (section.keyword == "listen" || !isAlone)
+      if isAlone && idle != nil || hasNoListener {
         let place = (own.first?.section ?? section).header.span
-        pool.mismatch = Located(isDeaf ? .isDeaf : .leadsNowhere, place)
+        pool.mismatch = Located(hasNoListener ? .hasNoListener : .hasNoRoute, place)
       }
       pool.isOff = evenOff
       return pool.settings.isDisabled && !evenOff || isUnused ? nil : pool
@@ -82,7 +83,7 @@ struct HAProxyPool {
   }
 
   /// The problem if a backend without a frontend has a `bind` line, which HAProxy ignores.
-  var shutDoor: InputProblem? {
+  var ignoredBindProblem: InputProblem? {
     guard section.keyword == "backend", sections.count == 1 else { return nil }
     return section.lines.first { $0.keyword == "bind" }.map {
       InputProblem(
@@ -97,44 +98,46 @@ struct HAProxyPool {
     func names(_ keywords: String...) -> [String] {
       config.sections.filter { keywords.contains($0.keyword) }.map(\.name)
     }
-    let lines = config.sections.filter(\.isOfProxies).flatMap(\.lines)
+    let lines = config.sections.filter(\.isCoreSection).flatMap(\.lines)
     let targets = lines.filter { ["default_backend", "use_backend"].contains($0.keyword) }
       .compactMap(\.arguments.first)
     let resolvers = lines.filter { $0.keyword.contains("server") }
       .compactMap { $0.words.word(behind: "resolvers") }.uniqued(by: \.text)
     return missing(targets, "backend", among: names("backend", "listen"))
       + missing(resolvers, "resolvers section", among: names("resolvers") + ["default"])
-      + config.sections.filter(\.isOfProxies).flatMap(HAProxyConditions.problems)
+      + config.sections.filter(\.isCoreSection).flatMap(HAProxyConditions.problems)
   }
 
   private static func missing(
     _ words: [ConfigWord], _ what: String, among names: [String]
   ) -> [InputProblem] {
     let known = Set(names)
-    return words.filter { !known.contains($0.text) && !ValueForm.isOpen($0.text) }
-      .prefix(SyntaxLimits.problems).map { word in
-        let meant = Spelling.nearest(to: word.text, among: names)
-        return InputProblem(
-          "HAProxy rejects the undefined \(what) `\(word.text.prefix(60))`"
-            + (meant.map { "; did you mean `\($0)`?" } ?? ""), word.span)
-      }
+    return words.filter {
+      !known.contains($0.text) && !ValueConstraint.containsPlaceholder($0.text)
+    }
+    .prefix(SyntaxLimits.problems).map { word in
+      let meant = Spelling.nearest(to: word.text, among: names)
+      return InputProblem(
+        "HAProxy rejects the undefined \(what) `\(word.text.prefix(60))`"
+          + (meant.map { "; did you mean `\($0)`?" } ?? ""), word.span)
+    }
   }
 
   /// A frontend, or the frontend half of a `listen` section.
-  private struct Door {
+  private struct Listener {
     let section: HAProxyConfig.Section
     let settings: HAProxySettings
     /// The backends that it names but cannot reach.
     var faults: [String: Located<RouteFault>] = [:]
 
     /// Whether this is an API frontend that has no backend and serves no responses itself.
-    var leadsNowhere: Bool {
+    var hasNoRoute: Bool {
       let answers = ["server", "stats", "http-request", "redirect", "monitor-uri", "use-fcgi-app"]
       let ports = HAProxyPool.binds(of: section).compactMap { HAProxyAddress($0)?.port }
       return section.keyword == "frontend" && !settings.isDisabled
         && HAProxyPool.targets(of: section, settings).isEmpty
         && !section.lines.contains { answers.contains($0.keyword) }
-        && APIPorts.areFronted(targets: [], binds: ports, names: [section.name])
+        && APIPorts.isAPIServerPool(targets: [], binds: ports, names: [section.name])
     }
 
     /// The `ssl` option on one of its `bind` lines, if any.
@@ -145,27 +148,28 @@ struct HAProxyPool {
   }
 
   private init(
-    _ section: HAProxyConfig.Section, _ base: HAProxySettings, _ frontends: [Door]
+    _ section: HAProxyConfig.Section, _ base: HAProxySettings, _ frontends: [Listener]
   ) {
     self.section = section
     settings = base.reading(section)
-    (servers, firstUnread) = Self.servers(of: section, base.serverOptions)
+    (servers, firstSkippedServer) = Self.servers(of: section, base.serverOptions)
     templates = section.lines.filter { $0.keyword == "server-template" }
-    let isDoor = section.keyword != "backend"
-    let doors = (isDoor ? [Door(section: section, settings: settings)] : []) + frontends
-    binds = doors.flatMap { Self.binds(of: $0.section) }
+    let isListener = section.keyword != "backend"
+    let frontendListeners =
+      (isListener ? [Listener(section: section, settings: settings)] : []) + frontends
+    binds = frontendListeners.flatMap { Self.binds(of: $0.section) }
     names = [section.name] + frontends.map(\.section.name)
     sections = [section] + frontends.map(\.section)
-    modes = [settings.mode].compactMap(\.self) + doors.compactMap(\.settings.mode)
-    refusedMode =
+    modes = [settings.mode].compactMap(\.self) + frontendListeners.compactMap(\.settings.mode)
+    conflictingMode =
       [nil, "tcp"].contains(settings.mode?.text)
       ? frontends.lazy.compactMap(\.settings.mode).first { $0.text == "http" } : nil
-    acceptsTLS = doors.contains { $0.tls != nil }
+    acceptsTLS = frontendListeners.contains { $0.tls != nil }
     let http = settings.mode.flatMap { $0.text == "http" ? $0.located : nil }
-    endsTLS = http ?? doors.lazy.compactMap(\.tls).first
-    mismatch = Self.mismatch(doors, servers, http: http)
-    let faults = doors.compactMap { $0.faults[section.name] }
-    if mismatch == nil, http == nil, faults.count == doors.count {
+    endsTLS = http ?? frontendListeners.lazy.compactMap(\.tls).first
+    mismatch = Self.mismatch(frontendListeners, servers, http: http)
+    let faults = frontendListeners.compactMap { $0.faults[section.name] }
+    if mismatch == nil, http == nil, faults.count == frontendListeners.count {
       routeFault = faults.first { !$0.value.isCertain } ?? faults.first
       if let routeFault, routeFault.value.isCertain {
         mismatch = Located(.neverRouted, routeFault.span)
@@ -174,26 +178,29 @@ struct HAProxyPool {
     // In TCP mode, `timeout tunnel` supersedes both timeouts (configuration manual 4.2).
     idleTimeout =
       (http == nil ? settings.timeout("tunnel") : nil)
-      ?? Self.shortest(doors.map { $0.settings.timeout("client") } + [settings.timeout("server")])
+      ?? Self.shortest(
+        frontendListeners.map { $0.settings.timeout("client") } + [settings.timeout("server")])
   }
 
   /// Returns the TLS or PROXY protocol mismatch, if it affects all frontends and all servers.
   private static func mismatch(
-    _ doors: [Door], _ servers: [HAProxyServer], http: Located<String>?
-  ) -> Located<TLSMismatch>? {
-    let announcing = servers.compactMap(\.options.announcement)
+    _ frontendListeners: [Listener], _ servers: [HAProxyServer], http: Located<String>?
+  ) -> Located<ConnectionFault>? {
+    let announcing = servers.compactMap(\.options.proxyProtocolOption)
     if let word = announcing.first, announcing.count == servers.count {
       return Located(.announces, word.span)
     }
-    let (tls, own) = (doors.compactMap(\.tls), servers.map(\.options.isTLS))
+    let (tls, own) = (frontendListeners.compactMap(\.tls), servers.map(\.options.isTLS))
     // Clients on port 80 are not expected to use TLS.
-    let ports = Set(doors.flatMap { binds(of: $0.section) }.map { HAProxyAddress($0)?.port })
+    let ports = Set(
+      frontendListeners.flatMap { binds(of: $0.section) }.map { HAProxyAddress($0)?.port })
     if http != nil, ports == [80], own.allSatisfy(\.self) { return nil }
-    guard !doors.isEmpty, tls.isEmpty || tls.count == doors.count, let sends = own.first,
+    guard !frontendListeners.isEmpty, tls.isEmpty || tls.count == frontendListeners.count,
+      let sends = own.first,
       own.allSatisfy({ $0 == sends }),
-      let mismatch = TLSMismatch(reads: http != nil, accepts: !tls.isEmpty, sends: sends)
+      let mismatch = ConnectionFault(reads: http != nil, accepts: !tls.isEmpty, sends: sends)
     else {
-      let binds = doors.flatMap(\.section.lines).filter { $0.keyword == "bind" }
+      let binds = frontendListeners.flatMap(\.section.lines).filter { $0.keyword == "bind" }
       let waiting = binds.compactMap { line in line.arguments.first { $0.text == "accept-proxy" } }
       return waiting.count == binds.count
         ? waiting.first.map { Located(.awaitsHeader, $0.span) } : nil
@@ -206,7 +213,7 @@ struct HAProxyPool {
   /// Returns the server problems that stop HAProxy from starting: a duplicate name, a health check
   /// without a port, or TLS without a CA. `isWhole` is true if no other file can add settings, and
   /// `places` are the spans that are already reported.
-  func refusedServers(
+  func serverProblems(
     isWhole: Bool, isVerifying: Bool, besides places: [Span]
   ) -> [InputProblem] {
     var names: Set<String> = []
@@ -221,7 +228,7 @@ struct HAProxyPool {
       let options = server.options
       if let address = server.address, address.port == nil, options.isChecked,
         !options.isTracking, settings.healthCheck(of: server).port == nil,
-        !ValueForm.isOpen(server.line.words[2].text)
+        !ValueConstraint.containsPlaceholder(server.line.words[2].text)
       {
         return InputProblem(
           "HAProxy has no port for this health check; add one, such as `\(address.host):6443`",
@@ -249,7 +256,7 @@ struct HAProxyPool {
   /// Returns a section's servers. A `default-server` line applies only to the servers below it.
   private static func servers(
     of section: HAProxyConfig.Section, _ base: HAProxyServerOptions
-  ) -> (servers: [HAProxyServer], firstUnread: Span?) {
+  ) -> (servers: [HAProxyServer], firstSkippedServer: Span?) {
     var options = base
     var servers: [HAProxyServer] = []
     for line in section.lines {
@@ -259,7 +266,7 @@ struct HAProxyPool {
         line.keyword == "server"
           || line.keyword.hasPrefix("s") && Spelling.distance(line.keyword, "server") == 1
       else { continue }
-      guard servers.count < ClusterSchema.mostOfAnything else { return (servers, line.span) }
+      guard servers.count < ClusterSchema.maxListCount else { return (servers, line.span) }
       if let server = HAProxyServer(line, defaults: options) { servers.append(server) }
     }
     return (servers, nil)
@@ -296,7 +303,7 @@ enum HAProxyConditions {
     let names = section.lines.filter { $0.keyword == "acl" }.compactMap { $0.arguments.first?.text }
     let known = Set(names)
     let missing = section.lines.flatMap(conditions).filter { name, _ in
-      !known.contains(name) && !isPredefined(name) && !ValueForm.isOpen(name)
+      !known.contains(name) && !isPredefined(name) && !ValueConstraint.containsPlaceholder(name)
     }
     let hasTable = section.lines.contains { $0.keyword == "stick-table" }
     let sticking = section.lines.filter { line in

@@ -10,7 +10,7 @@ struct HAProxyRequest {
   /// The `option httpchk` line, which acts as an implicit first `send`.
   private var option: HAProxyConfig.Line?
   /// Whether the request has an Authorization header.
-  private(set) var namesCaller = false
+  private(set) var hasAuthorizationHeader = false
 
   /// The maximum number of steps read. It bounds the cost, because each applies to every server.
   static let mostSteps = 100
@@ -26,7 +26,7 @@ struct HAProxyRequest {
     guard own != nil || !steps.isEmpty else { return }
     rules = Array(steps.prefix(Self.mostSteps))
     option = own
-    namesCaller = (rules + [own].compactMap(\.self)).contains { line in
+    hasAuthorizationHeader = (rules + [own].compactMap(\.self)).contains { line in
       line.words.contains { $0.text.lowercased().contains("authorization") }
     }
   }
@@ -80,7 +80,7 @@ enum HAProxyExpect {
       expectation.statuses = expectation.statuses.flatMap { one in
         other.statuses.compactMap { $0.overlaps(one) ? $0.clamped(to: one) : nil }
       }
-      expectation.asksMore = expectation.asksMore || other.asksMore
+      expectation.matchesContent = expectation.matchesContent || other.matchesContent
     }
     return expectation
   }
@@ -106,10 +106,10 @@ enum HAProxyExpect {
     // Only a ready server responds with `ok`. The error for plain HTTP does not contain it.
     case "string" where pattern == "ok" && !isInverse: return Expectation(statuses: [200...200])
     case "string" where pattern == "ok" && path.map(short.contains) == true:
-      return Expectation(statuses: [400...599], asksMore: true)
+      return Expectation(statuses: [400...599], matchesContent: true)
     // Only an error response has a longer body that could match.
     case "string" where !isInverse && path.map(short.contains) == true && !"ok".contains(pattern):
-      return Expectation(statuses: [400...599], asksMore: true)
+      return Expectation(statuses: [400...599], matchesContent: true)
     default: return .unknown
     }
   }

@@ -26,7 +26,7 @@ struct HAProxyServerOptions {
   private(set) var checkTLS: Bool?
   private(set) var isTLS = false
   /// The `send-proxy` or `send-proxy-v2` option, which prepends a PROXY protocol header.
-  private(set) var announcement: ConfigWord?
+  private(set) var proxyProtocolOption: ConfigWord?
   private(set) var isBackup = false
   private(set) var isDisabled = false
 
@@ -48,8 +48,8 @@ struct HAProxyServerOptions {
       checkSpan = word.span
     case "check-ssl": checkTLS = true
     case "no-check-ssl": checkTLS = false
-    case _ where word.text.hasPrefix("send-proxy"): announcement = word
-    case _ where word.text.hasPrefix("no-send-proxy"): announcement = nil
+    case _ where word.text.hasPrefix("send-proxy"): proxyProtocolOption = word
+    case _ where word.text.hasPrefix("no-send-proxy"): proxyProtocolOption = nil
     case "ssl": isTLS = true
     case "no-ssl": isTLS = false
     case "backup": isBackup = true

@@ -17,14 +17,14 @@ struct HAProxySettings {
   private let isIncomplete: Bool
   /// Whether the file is known to be a fragment, so that missing defaults may also enable TLS
   /// checks.
-  private let isPiece: Bool
+  private let isKnownFragment: Bool
   private(set) var check = Check.connection
   /// The request that `option httpchk` and the `http-check` lines define.
   private(set) var request = HAProxyRequest()
   /// The `healthcheck` sections by name, which servers can refer to since 3.4.
   var healthchecks: [String: HAProxySettings] = [:]
   /// The `tcp-check` lines. A section's own lines replace the inherited ones.
-  private var talk: [HAProxyConfig.Line] = []
+  private var tcpCheckRules: [HAProxyConfig.Line] = []
   private(set) var serverOptions = HAProxyServerOptions()
   private(set) var timeouts: [String: ConfigWord] = [:]
   private(set) var mode: ConfigWord?
@@ -32,9 +32,9 @@ struct HAProxySettings {
   /// Whether the proxy is `disabled`, and so handles no traffic.
   private(set) var isDisabled = false
 
-  init(isIncomplete: Bool = false, isPiece: Bool = false) {
+  init(isIncomplete: Bool = false, isKnownFragment: Bool = false) {
     self.isIncomplete = isIncomplete
-    self.isPiece = isPiece
+    self.isKnownFragment = isKnownFragment
   }
 
   /// Returns these settings overridden by a section's.
@@ -46,8 +46,10 @@ struct HAProxySettings {
 
   private mutating func read(_ section: HAProxyConfig.Section) {
     request.read(section)
-    let ownTalk = section.lines.filter { $0.keyword == "tcp-check" }
-    if !ownTalk.isEmpty { talk = Array(ownTalk.prefix(HAProxyRequest.mostSteps)) }
+    let ownTCPCheckRules = section.lines.filter { $0.keyword == "tcp-check" }
+    if !ownTCPCheckRules.isEmpty {
+      tcpCheckRules = Array(ownTCPCheckRules.prefix(HAProxyRequest.mostSteps))
+    }
     for line in section.lines {
       switch line.keyword {
       case "option", "type": readOption(line)
@@ -73,7 +75,7 @@ struct HAProxySettings {
 
   /// The steps of the effective health check.
   var rules: [HAProxyConfig.Line] {
-    if case .http = check { request.rules } else { talk }
+    if case .http = check { request.rules } else { tcpCheckRules }
   }
 
   private mutating func readOption(_ line: HAProxyConfig.Line) {
@@ -116,23 +118,23 @@ struct HAProxySettings {
     }
     check.quickest = "inter 1s fall 3"
     if case .stated(let kind, _) = check.kind,
-      kind == .http || kind == .https || asksUnchecked(kind)
+      kind == .http || kind == .https || hasUnusedHTTPCheck(kind)
     {
       // A section with its own request inherits none from `defaults`.
       check.path = request.isSent ? request.path : known(request.path)
       check.method = request.isSent ? request.method : known(request.method)
-      check.isAnonymous = !request.namesCaller && options.values["crt"] == nil
-      check.isFutile = !request.isSent && !isIncomplete && kind != .none
+      check.isAnonymous = !request.hasAuthorizationHeader && options.values["crt"] == nil
+      check.canNeverPass = !request.isSent && !isIncomplete && kind != .none
       check.expectation =
         isIncomplete && !request.isSent
         ? .unknown : HAProxyExpect.expectation(of: rules, path: request.path.value)
     }
-    if case .rules = self.check, options.isChecked, !isTLS(options), waitsInVain {
+    if case .rules = self.check, options.isChecked, !isTLS(options), expectsImpossibleText {
       check.kind = .stated(.tcp, check.span)
-      check.isFutile = true
+      check.canNeverPass = true
     }
     // `ssl-hello-chk` inside a TLS connection sends a ClientHello, which is not valid HTTP.
-    if case .tls = self.check, isServerTLS(options) { check.isFutile = true }
+    if case .tls = self.check, isServerTLS(options) { check.canNeverPass = true }
     check.port = port(of: options)
     // A TCP user timeout also ends connections, at a time that is not modeled.
     check.closesConnections =
@@ -147,14 +149,14 @@ struct HAProxySettings {
     let section = healthchecks[name.text]
     settings.check = section?.check ?? .other("healthcheck \(name.text)", name.span)
     settings.request = section?.request ?? HAProxyRequest()
-    settings.talk = section?.talk ?? []
+    settings.tcpCheckRules = section?.tcpCheckRules ?? []
     var server = server
     server.options.values["healthcheck"] = nil
     return settings.healthCheck(of: server)
   }
 
   /// Returns whether the section defines an HTTP check that the server has not enabled.
-  private func asksUnchecked(_ kind: HealthCheck.Kind) -> Bool {
+  private func hasUnusedHTTPCheck(_ kind: HealthCheck.Kind) -> Bool {
     if case .http = check { kind == .none } else { false }
   }
 
@@ -163,7 +165,7 @@ struct HAProxySettings {
     "HTTP/1.0 400 Bad Request\r\n\r\nClient sent an HTTP request to an HTTPS server.\n"
 
   /// Whether `tcp-check expect string` waits for text that an API server never sends.
-  private var waitsInVain: Bool {
+  private var expectsImpossibleText: Bool {
     rules.contains { line in
       let words = line.words.map(\.text)
       return words.count == 4 && line.begins("tcp-check", "expect") && words[2] == "string"
@@ -191,7 +193,7 @@ struct HAProxySettings {
     switch check {
     case .connection where isIncomplete: return .unknown(Self.elsewhere)
     case .connection: return .stated(isTLS(options) ? .tls : .tcp, place)
-    case .http where isPiece && !isTLS(options): return .unknown(Self.elsewhere)
+    case .http where isKnownFragment && !isTLS(options): return .unknown(Self.elsewhere)
     case .http(let line): return .stated(isTLS(options) ? .https : .http, line.span)
     case .tls(let span): return .stated(.tls, span)
     case .rules(let line): return kindOfRules(options, line)
@@ -216,7 +218,7 @@ struct HAProxySettings {
 
   /// The problem if the steps are out of order: `connect` must come first, and `send` cannot
   /// directly follow `expect` (src/tcpcheck.c, `tcpcheck_add_http_rule`).
-  var refusedStep: InputProblem? {
+  var stepOrderProblem: InputProblem? {
     let steps = request.rules.map { ($0.arguments.first?.text ?? "", $0.span) }
       .filter { ["connect", "send", "expect"].contains($0.0) }
     return zip(steps, steps.dropFirst()).first { before, step in
@@ -227,7 +229,7 @@ struct HAProxySettings {
   }
 
   /// The first `http-check` step, if HAProxy ignores it for lack of `option httpchk`.
-  var idleStep: Span? {
+  var ignoredStep: Span? {
     guard case .connection = check, !isIncomplete else { return nil }
     return request.rules.first?.span
   }

@@ -3,8 +3,8 @@ internal import Syntax
 /// Finds invalid values of known keywords, any one of which prevents HAProxy from starting
 /// (configuration manual, src/cfgparse-listen.c, src/server.c).
 enum HAProxyValues {
-  private static let time = ValueForm("a duration such as 5s") { number(of: $0) != nil }
-  private static let someTime = ValueForm("a positive duration such as 2s") {
+  private static let time = ValueConstraint("a duration such as 5s") { number(of: $0) != nil }
+  private static let someTime = ValueConstraint("a positive duration such as 2s") {
     number(of: $0).map { $0 > 0 } ?? false
   }
 
@@ -17,14 +17,16 @@ enum HAProxyValues {
 
   /// Returns the form of a number in a range. HAProxy stops parsing at the first non-digit
   /// (`atol`).
-  private static func number(_ range: ClosedRange<Int>) -> ValueForm {
-    ValueForm(ValueForm.number(range).name) { text in
+  private static func number(_ range: ClosedRange<Int>) -> ValueConstraint {
+    ValueConstraint(ValueConstraint.number(range).name) { text in
       let digits = text.drop { $0 == "+" }.prefix { $0.isNumber }
       return range.contains(Int(digits) ?? (text.hasPrefix("-") ? -1 : 0))
     }
   }
 
-  private static let balancing = ValueForm("roundrobin, leastconn, source or another algorithm") {
+  private static let balancing = ValueConstraint(
+    "roundrobin, leastconn, source or another algorithm"
+  ) {
     let known = [
       "roundrobin", "static-rr", "leastconn", "first", "source", "uri", "url_param", "hdr",
       "random", "rdp-cookie", "hash", "log-hash", "sticky", "log-sticky",
@@ -32,10 +34,10 @@ enum HAProxyValues {
     return known.contains(String($0.prefix { $0 != "(" }))
   }
   private static let lines = [
-    "mode": ValueForm.choice("tcp http log spop health"), "balance": balancing,
-    "hash-type": ValueForm.choice("consistent map-based"),
-    "tcp-request": ValueForm.choice("connection content session inspect-delay"),
-    "stats": ValueForm.choice(
+    "mode": ValueConstraint.choice("tcp http log spop health"), "balance": balancing,
+    "hash-type": ValueConstraint.choice("consistent map-based"),
+    "tcp-request": ValueConstraint.choice("connection content session inspect-delay"),
+    "stats": ValueConstraint.choice(
       """
       enable uri realm refresh auth admin scope hide-version show-version show-legends show-modules \
       show-node show-desc http-request
@@ -44,13 +46,15 @@ enum HAProxyValues {
   private static let ofServers = [
     "inter": someTime, "fastinter": someTime, "downinter": someTime, "slowstart": time,
     "fall": number(1...Int.max), "rise": number(1...Int.max), "weight": number(0...256),
-    "verify": ValueForm.choice("none required"),
-    "on-marked-down": ValueForm("shutdown-sessions") { $0 == "shutdown-sessions" },
-    "on-marked-up": ValueForm("shutdown-backup-sessions") { $0 == "shutdown-backup-sessions" },
-    "observe": ValueForm.choice("layer4 layer7"),
-    "on-error": ValueForm.choice("fastinter fail-check sudden-death mark-down"),
+    "verify": ValueConstraint.choice("none required"),
+    "on-marked-down": ValueConstraint("shutdown-sessions") { $0 == "shutdown-sessions" },
+    "on-marked-up": ValueConstraint("shutdown-backup-sessions") {
+      $0 == "shutdown-backup-sessions"
+    },
+    "observe": ValueConstraint.choice("layer4 layer7"),
+    "on-error": ValueConstraint.choice("fastinter fail-check sudden-death mark-down"),
   ]
-  private static let checks = ValueForm("expect, send, connect or another step") {
+  private static let checks = ValueConstraint("expect, send, connect or another step") {
     let known = [
       "expect", "send", "connect", "comment", "disable-on-404", "send-state", "set-var",
       "set-var-fmt", "unset-var",
@@ -75,10 +79,11 @@ enum HAProxyValues {
     "kern user mail daemon auth syslog lpr news uucp cron auth2 ftp ntp audit alert cron2".split(
       separator: " "
     ).map(String.init) + (0...7).map { "local\($0)" })
-  private static let levels = ValueForm.choice("emerg alert crit err warning notice info debug")
-  private static let expectations = ValueForm.choice(
+  private static let levels = ValueConstraint.choice(
+    "emerg alert crit err warning notice info debug")
+  private static let expectations = ValueConstraint.choice(
     "status string rstatus rstring string-lf hdr fhdr")
-  private static let statuses = ValueForm("status codes such as 200") { text in
+  private static let statuses = ValueConstraint("status codes such as 200") { text in
     !text.isEmpty && text.allSatisfy { $0.isNumber || $0 == "," || $0 == "-" }
   }
   private static let methods = Keywords(
@@ -98,7 +103,7 @@ enum HAProxyValues {
   static func surplus(_ line: HAProxyConfig.Line) -> InputProblem? {
     let name = line.keyword == "option" ? line.arguments.first?.text : line.keyword
     guard let most = most[name ?? ""], let word = line.arguments.dropFirst(most).first,
-      !line.arguments.contains(where: { ValueForm.isOpen($0.text) })
+      !line.arguments.contains(where: { ValueConstraint.containsPlaceholder($0.text) })
     else { return nil }
     return InputProblem(
       "HAProxy rejects the extra argument `\(word.text.prefix(60))`", word.span
@@ -115,7 +120,7 @@ enum HAProxyValues {
     case "mode", "balance", "hash-type", "tcp-request", "stats":
       return lines[line.keyword]?.problem(of: "HAProxy", word, arguments.first)
     case "use_backend" where arguments.count > 1:
-      return ValueForm.choice("if unless").problem(of: "HAProxy", arguments[0], arguments[1])
+      return ValueConstraint.choice("if unless").problem(of: "HAProxy", arguments[0], arguments[1])
     case "acl" where arguments.count > 1:
       let method = arguments[1]
       return methods.problem(method, String(method.text.prefix { $0 != "(" && $0 != "," }))
@@ -125,13 +130,13 @@ enum HAProxyValues {
     case "bind" where arguments.isEmpty:
       return InputProblem("HAProxy requires a port after `bind`, such as `bind *:6443`", word.span)
     case "bind":
-      return arguments.first.flatMap { HAProxyPlaces.problem(listening: $0) }
+      return arguments.first.flatMap { HAProxyAddressCheck.problem(listening: $0) }
         ?? certificate(arguments)
     case "log" where arguments.count < 2:
-      return ValueForm("global, or an address and a facility") { $0 == "global" }
+      return ValueConstraint("global, or an address and a facility") { $0 == "global" }
         .problem(of: "HAProxy", word, arguments.first)
     case "log" where arguments.count == 2:
-      return ValueForm("a facility such as local0") { facilities.contains($0) }
+      return ValueConstraint("a facility such as local0") { facilities.contains($0) }
         .problem(of: "HAProxy", word, arguments[1])
     case "log":
       // Check the levels after the facility, whatever precedes it.
@@ -146,7 +151,7 @@ enum HAProxyValues {
     case "server" where arguments.count < 2:
       return InputProblem("HAProxy requires a name and an address after `server`", line.span)
     case "server":
-      return HAProxyPlaces.problem(server: arguments[1], named: arguments[0])
+      return HAProxyAddressCheck.problem(server: arguments[1], named: arguments[0])
     default: return nil
     }
   }
@@ -161,7 +166,9 @@ enum HAProxyValues {
       "crt", "crt-list", "default-crt", "strict-sni", "generate-certificates", "ca-sign-file",
     ]
     guard let tls = words.first(where: { $0.text == "ssl" }),
-      !words.contains(where: { sources.contains($0.text) || ValueForm.isOpen($0.text) })
+      !words.contains(where: {
+        sources.contains($0.text) || ValueConstraint.containsPlaceholder($0.text)
+      })
     else { return nil }
     return InputProblem("HAProxy requires a certificate for `ssl`; add `crt FILE`", tls.span)
   }
@@ -171,7 +178,7 @@ enum HAProxyValues {
     var rest = arguments.dropFirst()
     while let word = rest.popFirst() {
       guard let count = step.names[word.text] else {
-        return ValueForm.isOpen(word.text)
+        return ValueConstraint.containsPlaceholder(word.text)
           ? nil
           : InputProblem(
             "HAProxy does not recognize `\(word.text.prefix(60))` here; the syntax is "
@@ -207,7 +214,7 @@ enum HAProxyValues {
 }
 
 /// Finds addresses that HAProxy rejects (`str2sa_range` in src/tools.c).
-enum HAProxyPlaces {
+enum HAProxyAddressCheck {
   /// Checks the comma-separated addresses of a `bind` line, each of which needs a port.
   static func problem(listening word: ConfigWord) -> InputProblem? {
     word.text.split(separator: ",").lazy.compactMap { piece -> InputProblem? in
@@ -232,7 +239,9 @@ enum HAProxyPlaces {
 
   /// Returns the address without its family prefix, or `nil` for a socket or a placeholder.
   private static func bare(_ text: Substring) -> Substring? {
-    guard !ValueForm.isOpen(String(text)), !text.hasPrefix("/") else { return nil }
+    guard !ValueConstraint.containsPlaceholder(String(text)), !text.hasPrefix("/") else {
+      return nil
+    }
     guard let at = text.firstIndex(of: "@") else { return text }
     let families = ["ipv4", "ipv6", "ip", "tcp", "tcp4", "tcp6"]
     return families.contains(String(text[..<at])) ? text[text.index(after: at)...] : nil

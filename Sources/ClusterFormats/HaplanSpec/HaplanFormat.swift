@@ -3,12 +3,12 @@ internal import Syntax
 
 /// haplan's own `Cluster` documents.
 package enum HaplanFormat: Format {
-  package static func claim(_ input: FormatInput) -> Claim {
+  package static func detect(_ input: FormatInput) -> Detection {
     input.outline.has(group: "haplan.dev/") ? .certain : .none
   }
 
   package static func read(_ input: FormatInput) -> ReadResult {
-    ReadResult(input, claim: .certain) { root, facts in
+    ReadResult(input, detect: .certain) { root, facts in
       guard let version = root["apiVersion"], version.text.hasPrefix("haplan.dev/") else {
         return nil
       }
@@ -55,17 +55,17 @@ package enum HaplanFormat: Format {
 struct ClusterSpecReader {
   let document: DataNode
   let facts: FactReader
-  var part: ClusterPart
+  var part: ClusterFragment
 
   /// Returns the fragment for a `Cluster` document.
-  static func read(_ document: DataNode, _ facts: FactReader) -> ClusterPart {
+  static func read(_ document: DataNode, _ facts: FactReader) -> ClusterFragment {
     var reader = ClusterSpecReader(
       document: document, facts: facts,
-      part: ClusterPart(
+      part: ClusterFragment(
         format: .haplan, anchor: document["spec"]?.span ?? document.span, isWhole: true))
     reader.part.name = document["metadata"]?.located("name")
     if let spec = document["spec"], spec.kind == .mapping { reader.readSpec(spec) }
-    reader.markOpenAddresses()
+    reader.markDocumentationAddresses()
     return reader.part
   }
 
@@ -92,12 +92,12 @@ struct ClusterSpecReader {
       part.sources.append(SourceFact(path: path, node: source.located("node")))
     }
     readDependencies(of: spec)
-    var promises = PromiseReader()
-    part.stated.requirements = promises.requirements(spec["requirements"])
-    part.stated.assumptions = promises.assumptions(spec["assumptions"])
-    facts.add(promises.problems)
+    var requirementsReader = RequirementsReader()
+    part.stated.requirements = requirementsReader.requirements(spec["requirements"])
+    part.stated.assumptions = requirementsReader.assumptions(spec["assumptions"])
+    facts.add(requirementsReader.problems)
     checkAssumptions(spec["assumptions"])
-    takeBack(Set((spec["partial"]?.texts ?? []).compactMap { PartialList(rawValue: $0.value) }))
+    markPartial(Set((spec["partial"]?.texts ?? []).compactMap { PartialList(rawValue: $0.value) }))
     let seen = Set((spec["seen"]?.texts ?? []).compactMap { SeenList(rawValue: $0.value) })
     if seen.contains(.nodes) { part.nodesStatedAt = nil }
     if seen.contains(.members) { part.memberList = .partial }
@@ -120,7 +120,7 @@ struct ClusterSpecReader {
   }
 
   /// Marks the lists named in `partial` as incomplete.
-  private mutating func takeBack(_ partial: Set<PartialList>) {
+  private mutating func markPartial(_ partial: Set<PartialList>) {
     if partial.contains(.nodes) {
       part.nodesStatedAt = nil
       part.stated.isPartialView = true
@@ -131,7 +131,7 @@ struct ClusterSpecReader {
 
   private mutating func readControlPlane(_ node: DataNode, key: DataNode?) {
     part.endpoint = node.located("endpoint")
-    part.stated.controlPlaneRunner = node.located("runBy")
+    part.stated.managedProvider = node.located("runBy")
     if let policy = node.located("etcdEndpoints"),
       let value = EndpointPolicy(rawValue: policy.value)
     {
@@ -141,7 +141,9 @@ struct ClusterSpecReader {
     for (name, component) in Self.componentKeys {
       guard let settings = node[name] else { continue }
       readFlags(of: settings, component: component, machines: .all)
-      if let path = settings.located("connectsTo"), let value = Elector.Path(rawValue: path.value) {
+      if let path = settings.located("connectsTo"),
+        let value = ControllerInstance.Path(rawValue: path.value)
+      {
         part.connections[component] = Located(value, path.span)
       }
     }
@@ -165,7 +167,7 @@ struct ClusterSpecReader {
       part.nodes = slots.enumerated().map { index, slot in
         var fact = NodeFact(name: "master-\(index + 1)", span: slot.span)
         fact.domains = slot.domains
-        (fact.isCounted, fact.isStandIn) = (true, true)
+        (fact.isCounted, fact.hasPlaceholderName) = (true, true)
         return fact
       }
       part.nodesStatedAt = place
@@ -173,9 +175,11 @@ struct ClusterSpecReader {
   }
 
   private mutating func readNode(_ item: DataNode) {
-    guard part.nodes.count < ClusterSchema.mostOfAnything else { return }
+    guard part.nodes.count < ClusterSchema.maxListCount else { return }
     guard item.kind == .mapping else {
-      if item.isFilledScalar { part.nodes.append(NodeFact(name: item.text, span: item.valueSpan)) }
+      if item.isNonEmptyScalar {
+        part.nodes.append(NodeFact(name: item.text, span: item.valueSpan))
+      }
       return
     }
     guard let name = item.located("name") else { return }
@@ -210,7 +214,7 @@ struct ClusterSpecReader {
   private mutating func expandBalancers(_ node: DataNode) {
     let slots = counted(node, "loadBalancers")?.slots ?? []
     part.balancers = slots.enumerated().map { index, slot in
-      var fact = BalancerFact(name: "lb-\(index + 1)", span: slot.span)
+      var fact = LoadBalancerFact(name: "lb-\(index + 1)", span: slot.span)
       fact.kind = node["kind"].flatMap { LoadBalancer.Kind(rawValue: $0.text) } ?? .other
       fact.vip = node.located("vip")
       fact.domains = slot.domains
@@ -219,15 +223,15 @@ struct ClusterSpecReader {
   }
 
   private mutating func readBalancer(_ item: DataNode) {
-    guard part.balancers.count < ClusterSchema.mostOfAnything else { return }
+    guard part.balancers.count < ClusterSchema.maxListCount else { return }
     guard item.kind == .mapping else {
-      if item.isFilledScalar {
-        part.balancers.append(BalancerFact(name: item.text, span: item.valueSpan))
+      if item.isNonEmptyScalar {
+        part.balancers.append(LoadBalancerFact(name: item.text, span: item.valueSpan))
       }
       return
     }
     guard let name = item.located("name") else { return }
-    var fact = BalancerFact(name: name.value, span: name.span)
+    var fact = LoadBalancerFact(name: name.value, span: name.span)
     fact.kind = item["kind"].flatMap { LoadBalancer.Kind(rawValue: $0.text) } ?? .other
     fact.node = item.located("node")
     fact.address = item.located("address")

@@ -2,10 +2,10 @@ package import Syntax
 
 extension DataNode {
   /// Whether the node is a scalar that is neither null nor empty.
-  package var isFilledScalar: Bool { kind == .scalar && !isNull && !text.isEmpty }
+  package var isNonEmptyScalar: Bool { kind == .scalar && !isNull && !text.isEmpty }
 
   /// The node's text and span, if it is a non-empty scalar.
-  package var located: Located<String>? { isFilledScalar ? Located(text, valueSpan) : nil }
+  package var located: Located<String>? { isNonEmptyScalar ? Located(text, valueSpan) : nil }
 
   /// Returns the non-empty scalar under a key.
   package func located(_ key: String) -> Located<String>? { self[key]?.located }

@@ -4,7 +4,7 @@ internal import Syntax
 extension ClusterSpecReader {
   /// Reads `webhooks` and `dependencies`.
   mutating func readDependencies(of spec: DataNode) {
-    for item in (spec["webhooks"]?.children ?? []).prefix(ClusterSchema.mostOfAnything) {
+    for item in (spec["webhooks"]?.children ?? []).prefix(ClusterSchema.maxListCount) {
       guard let name = item.located("name") else { continue }
       var webhook = Webhook(name: name.value, at: name.span)
       let blocks = (item["blocks"]?.texts ?? []).map(\.value)
@@ -17,7 +17,7 @@ extension ClusterSpecReader {
       part.stated.webhooks.append(webhook)
     }
     checkUnique(part.stated.webhooks.map { Located($0.name, $0.span) }, "webhook")
-    let items = (spec["dependencies"]?.children ?? []).prefix(ClusterSchema.mostOfAnything)
+    let items = (spec["dependencies"]?.children ?? []).prefix(ClusterSchema.maxListCount)
     for item in items { readDependency(item) }
     checkUnique(items.compactMap { $0.located("name") }, "dependency")
   }
@@ -42,7 +42,7 @@ extension ClusterSpecReader {
     guard let nodes = item["nodes"], nodes.kind == .sequence else {
       return shared.isEmpty ? nil : [Dependency.Replica(machine: nil, domains: shared)]
     }
-    return nodes.children.prefix(ClusterSchema.mostOfAnything).map { node in
+    return nodes.children.prefix(ClusterSchema.maxListCount).map { node in
       let own = node.kind == .mapping ? readDomains(node["domains"]) : []
       return Dependency.Replica(
         machine: (node.located ?? node.located("name"))?.value,

@@ -31,7 +31,7 @@ package struct SpecEditing {
   }
 
   /// Returns whether the spec lists the machines individually rather than by count.
-  package func isWrittenOut(_ list: List) -> Bool {
+  package func listsEachMachine(_ list: List) -> Bool {
     if case .items = form(of: list) { true } else { false }
   }
 
@@ -177,7 +177,7 @@ package struct SpecEditing {
     var parts = ["\(key("name")): \(scalar(name))"]
     if let node { parts.append("\(key("node")): \(scalar(node))") }
     for shared in ["kind", "vip"] {
-      if let value = other?[shared], value.isFilledScalar {
+      if let value = other?[shared], value.isNonEmptyScalar {
         parts.append("\(key(shared)): \(scalar(value.text))")
       }
     }

@@ -47,7 +47,7 @@ extension ClusterSpecReader {
   ) -> (members: [MemberFact], statedAt: Span?) {
     let key = prefix == "etcd" ? "etcd" : "etcd override \(prefix)"
     if let list = node.entry("members"), list.value.kind == .sequence {
-      let members = list.value.items.prefix(ClusterSchema.mostOfAnything).compactMap {
+      let members = list.value.items.prefix(ClusterSchema.maxListCount).compactMap {
         readMember($0, topology: topology)
       }
       checkNumbers(in: node, key, beside: ("members", members.count, list.key.span))

@@ -31,7 +31,7 @@ extension ClusterSchema {
   ]
 }
 
-extension PromiseReader {
+extension RequirementsReader {
   /// Returns the positive duration under `key` in seconds, and reports any other value.
   static func seconds(_ key: String, in node: DataNode, _ problems: inout [InputProblem])
     -> Located<Int>?
@@ -64,7 +64,7 @@ extension ClusterSpecReader {
     var problems: [InputProblem] = []
     var backup = Backup(at: node.span)
     backup.isOff = node.kind == .scalar && node.text == "none"
-    backup.interval = PromiseReader.seconds("every", in: node, &problems)?.value
+    backup.interval = RequirementsReader.seconds("every", in: node, &problems)?.value
     backup.schedule = node["every"]?.text ?? ""
     backup.storage = node["keptOn"].flatMap { Backup.Storage(rawValue: $0.text) }
     part.stated.upkeep.declaredBackup = backup

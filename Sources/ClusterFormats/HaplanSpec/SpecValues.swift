@@ -63,16 +63,16 @@ extension ClusterSpecReader {
   }
 
   /// Reads `domains: {zone: a, feed: [a1, a2]}`.
-  mutating func readDomains(_ node: DataNode?) -> [DomainPlace] {
+  mutating func readDomains(_ node: DataNode?) -> [FailureDomain] {
     guard let node, node.kind == .mapping else { return [] }
     return node.entries.compactMap { entry in
       checkLevel(Located(entry.key.text, entry.key.span))
       let names =
         entry.value.kind == .sequence
         ? entry.value.texts.map(\.value)
-        : entry.value.isFilledScalar ? [entry.value.text] : []
+        : entry.value.isNonEmptyScalar ? [entry.value.text] : []
       guard !names.isEmpty else { return nil }
-      return DomainPlace(level: entry.key.text, names: names, span: entry.value.span)
+      return FailureDomain(level: entry.key.text, names: names, span: entry.value.span)
     }
   }
 
@@ -87,7 +87,7 @@ extension ClusterSpecReader {
   /// the span of the setting.
   mutating func counted(
     _ node: DataNode, _ key: String
-  ) -> (slots: [(span: Span, domains: [DomainPlace])], statedAt: Span)? {
+  ) -> (slots: [(span: Span, domains: [FailureDomain])], statedAt: Span)? {
     let count = node["count"]
     if let zones = node["zones"], zones.kind == .mapping {
       let slots = expand(zones: zones)
@@ -99,27 +99,27 @@ extension ClusterSpecReader {
   }
 
   /// Returns one zone per machine, in the order written.
-  private mutating func expand(zones: DataNode) -> [DomainPlace] {
+  private mutating func expand(zones: DataNode) -> [FailureDomain] {
     let total = zones.entries.reduce(0) { $0 + (boundedCount($1.value) ?? 0) }
-    if total > ClusterSchema.mostOfAnything {
+    if total > ClusterSchema.maxListCount {
       facts.report(
         "the zone counts add up to \(total), which exceeds the limit of "
-          + "\(ClusterSchema.mostOfAnything)",
+          + "\(ClusterSchema.maxListCount)",
         zones.span)
     }
-    var places: [DomainPlace] = []
+    var places: [FailureDomain] = []
     for entry in zones.entries {
       guard let number = boundedCount(entry.value) else { continue }
       let span = entry.key.span.union(entry.value.span)
-      for _ in 0..<number where places.count < ClusterSchema.mostOfAnything {
-        places.append(DomainPlace(level: "zone", names: [entry.key.text], span: span))
+      for _ in 0..<number where places.count < ClusterSchema.maxListCount {
+        places.append(FailureDomain(level: "zone", names: [entry.key.text], span: span))
       }
     }
     return places
   }
 
   func boundedCount(_ node: DataNode) -> Int? {
-    node.int().flatMap { (1...ClusterSchema.mostOfAnything).contains($0) ? $0 : nil }
+    node.int().flatMap { (1...ClusterSchema.maxListCount).contains($0) ? $0 : nil }
   }
 
   mutating func compareCount(_ count: DataNode, _ actual: Int, _ key: String, _ span: Span) {
@@ -156,7 +156,7 @@ extension ClusterSpecReader {
 
   /// Marks addresses in the ranges reserved for documentation, and reports member URLs with a wrong
   /// scheme.
-  mutating func markOpenAddresses() {
+  mutating func markDocumentationAddresses() {
     let nodes = part.nodes.flatMap(\.addresses)
     let members = part.members + part.overrides.flatMap(\.members)
     let balancers = part.balancers.flatMap { fact in

@@ -1,7 +1,7 @@
 internal import ClusterModel
 internal import Syntax
 
-extension ClusterPart {
+extension ClusterFragment {
   /// Adds the flags in an installer's `name: value` mapping for a component. Reports a value that
   /// is not a mapping, and marks placeholders. For the API server and etcd, absent flags are
   /// unknown, because the installer sets more of them.
@@ -56,7 +56,7 @@ extension FactReader {
   }
 }
 
-extension ClusterPart {
+extension ClusterFragment {
   /// Adds a flag set, unless `flags` is empty.
   mutating func add(
     _ flags: [Flag], of component: Component, _ style: FlagSet.Style, at key: Span,
@@ -80,7 +80,7 @@ extension ClusterPart {
 
   /// Records that the installer disables anonymous auth. Does nothing if the API server's etcd
   /// endpoints are unknown, because none of its flags are recorded then.
-  mutating func addAnonymousRefusal() {
+  mutating func addAnonymousAuthDisabled() {
     guard endpointPolicy != nil || endpointList != nil else { return }
     addDerived(.apiServer, [("anonymous-auth", "false")])
   }

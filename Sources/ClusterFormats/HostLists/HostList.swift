@@ -6,20 +6,20 @@ struct HostList {
   /// The maximum number of hosts per document.
   static let mostHosts = 10_000
   /// The maximum number of control-plane and etcd hosts, the same as in other formats.
-  static let mostMasters = 1000
+  static let maxControlPlaneHosts = 1000
 
   /// The name of the field that lists the hosts, for messages.
   let field: String
   private(set) var entries: [HostEntry] = []
-  private var masterCount = 0
+  private var controlPlaneCount = 0
   /// The first host beyond the limit.
   private var surplus: Span?
 
   init(field: String) { self.field = field }
 
   mutating func append(_ entry: HostEntry) {
-    if entry.isControlPlane || entry.isEtcd { masterCount += 1 }
-    guard entries.count < Self.mostHosts, masterCount <= Self.mostMasters else {
+    if entry.isControlPlane || entry.isEtcd { controlPlaneCount += 1 }
+    guard entries.count < Self.mostHosts, controlPlaneCount <= Self.maxControlPlaneHosts else {
       surplus = surplus ?? entry.place
       return
     }
@@ -42,10 +42,10 @@ struct HostList {
 
   /// Records the control-plane nodes and the number of workers. `statedAt` is the span of the list,
   /// or `nil` if the list may be incomplete.
-  func addNodes(to part: inout ClusterPart, facts: FactReader, statedAt: Span?) {
+  func addNodes(to part: inout ClusterFragment, facts: FactReader, statedAt: Span?) {
     if let surplus {
       facts.report(
-        "\(field) has more than \(Self.mostMasters) control-plane hosts, or more than "
+        "\(field) has more than \(Self.maxControlPlaneHosts) control-plane hosts, or more than "
           + "\(Self.mostHosts) hosts in total", surplus)
     }
     let statedAt = surplus == nil ? statedAt : nil
@@ -71,7 +71,7 @@ struct HostList {
   }
 
   /// Records an etcd member on each host with that role, and the resulting topology.
-  func addMembers(to part: inout ClusterPart, statedAt: Span?) {
+  func addMembers(to part: inout ClusterFragment, statedAt: Span?) {
     var names: Set<String> = []
     var isStacked = true
     for (index, entry) in entries.enumerated() where entry.isEtcd {
@@ -99,7 +99,7 @@ struct HostList {
     fact.address = entry.addresses.first
     fact.otherAddresses = Array(entry.addresses.dropFirst())
     fact.domains = entry.domains
-    fact.isStandIn = entry.name == nil && entry.addresses.isEmpty
+    fact.hasPlaceholderName = entry.name == nil && entry.addresses.isEmpty
     return fact
   }
 }
@@ -118,7 +118,7 @@ struct HostEntry {
   var isControlPlane = false
   var isEtcd = false
   var isWorker = false
-  var domains: [DomainPlace] = []
+  var domains: [FailureDomain] = []
   /// The span of the entry.
   var place: Span
 
@@ -141,7 +141,7 @@ struct HostEntry {
 
   /// Returns the zone and region in node labels: a mapping, or `key=value` strings in a list or
   /// separated by commas.
-  static func domains(_ labels: DataNode?) -> [DomainPlace] {
+  static func domains(_ labels: DataNode?) -> [FailureDomain] {
     guard let labels else { return [] }
     guard labels.kind == .mapping else {
       return domains(
@@ -151,12 +151,12 @@ struct HostEntry {
       guard let value = keys.compactMap({ labels.located($0) }).first,
         !Placeholder.isUnknown(value.value)
       else { return nil }
-      return DomainPlace(level: level, names: [value.value], span: value.span)
+      return FailureDomain(level: level, names: [value.value], span: value.span)
     }
   }
 
   /// Returns the zone and region in labels of the form that `--node-labels` takes.
-  static func domains(_ labels: [Located<String>]) -> [DomainPlace] {
+  static func domains(_ labels: [Located<String>]) -> [FailureDomain] {
     guard let first = labels.first else { return [] }
     var record = NodeRecord(name: first)
     for text in labels {

@@ -7,18 +7,18 @@ struct HostPattern {
   let port: Int?
 
   /// The reason that Ansible rejects a pattern.
-  struct Refusal: Error {
+  struct ParseError: Error {
     let message: String
   }
 
   /// Splits off the port and expands the ranges, like Ansible's `_expand_hostpattern`
   /// (plugins/inventory/__init__.py). A template placeholder is kept as one name, even if it has
   /// brackets.
-  static func read(_ text: String, limit: Int) throws(Refusal) -> HostPattern {
+  static func read(_ text: String, limit: Int) throws(ParseError) -> HostPattern {
     if Placeholder.isUnknown(text) { return HostPattern(names: [text], port: nil) }
     let (pattern, port) = splitPort(text)
     if port == nil, text.hasSuffix(":") {
-      throw Refusal(message: "`\(text.prefix(60))` has no port after the colon")
+      throw ParseError(message: "`\(text.prefix(60))` has no port after the colon")
     }
     return HostPattern(names: try expand(pattern, limit: limit), port: port)
   }
@@ -66,10 +66,10 @@ struct HostPattern {
   // MARK: Ranges
 
   /// Expands every range, with the first one varying slowest.
-  private static func expand(_ text: String, limit: Int) throws(Refusal) -> [String] {
+  private static func expand(_ text: String, limit: Int) throws(ParseError) -> [String] {
     guard let open = text.firstIndex(of: "[") else { return [text] }
     guard let close = text.firstIndex(of: "]"), close > open else {
-      throw Refusal(message: "the range in `\(text.prefix(60))` has no closing `]`")
+      throw ParseError(message: "the range in `\(text.prefix(60))` has no closing `]`")
     }
     let values = try values(of: text[text.index(after: open)..<close], limit: limit)
     let head = text[..<open]
@@ -77,44 +77,45 @@ struct HostPattern {
     let tails = try expand(tail, limit: limit)
     let (count, isTooMany) = values.count.multipliedReportingOverflow(by: tails.count)
     guard !isTooMany, count <= limit else {
-      throw Refusal(
+      throw ParseError(
         message: "the range in `\(text.prefix(60))` expands to more than \(limit) hosts")
     }
     return values.flatMap { value in tails.map { "\(head)\(value)\($0)" } }
   }
 
   /// Expands the inclusive range `begin:end` or `begin:end:step`, of numbers or single letters.
-  private static func values(of range: Substring, limit: Int) throws(Refusal) -> [String] {
+  private static func values(of range: Substring, limit: Int) throws(ParseError) -> [String] {
     let bounds = range.split(separator: ":", omittingEmptySubsequences: false)
     guard bounds.count == 2 || bounds.count == 3 else {
-      throw Refusal(
+      throw ParseError(
         message: "a range must be [begin:end] or [begin:end:step], not [\(range.prefix(60))]")
     }
     let begin = bounds[0].isEmpty ? "0" : bounds[0]
     let end = bounds[1]
     guard !end.isEmpty else {
-      throw Refusal(message: "the range [\(range.prefix(60))] has no end value")
+      throw ParseError(message: "the range [\(range.prefix(60))] has no end value")
     }
     let step = bounds.count == 3 ? number(bounds[2]) : 1
     guard let step, step > 0 else {
-      throw Refusal(message: "the step of [\(range.prefix(60))] must be a positive integer")
+      throw ParseError(message: "the step of [\(range.prefix(60))] must be a positive integer")
     }
     let isPadded = begin.hasPrefix("0") && begin.count > 1
     if isPadded, begin.count != end.count {
-      throw Refusal(message: "the bounds of [\(range.prefix(60))] must have the same length")
+      throw ParseError(message: "the bounds of [\(range.prefix(60))] must have the same length")
     }
     if let first = letter(begin), let last = letter(end) {
       guard first <= last else {
-        throw Refusal(message: "the range [\(range.prefix(60))] ends before it begins")
+        throw ParseError(message: "the range [\(range.prefix(60))] ends before it begins")
       }
       return stride(from: first, through: last, by: step).map { letters[$0] }
     }
     guard let first = number(begin), let last = number(end) else {
-      throw Refusal(
+      throw ParseError(
         message: "the bounds of [\(range.prefix(60))] must be two numbers or two letters")
     }
     guard last < first || (last - first) / step < limit else {
-      throw Refusal(message: "the range [\(range.prefix(60))] expands to more than \(limit) hosts")
+      throw ParseError(
+        message: "the range [\(range.prefix(60))] expands to more than \(limit) hosts")
     }
     return stride(from: first, through: last, by: step).map { value in
       let text = String(value)

@@ -34,12 +34,12 @@ struct INIInventoryReader {
     {
       !$0.isEmpty && !"#;".utf8.contains(file.bytes[$0.lowerBound])
     }
-    for line in withoutWords(lines) { read(line) }
+    for line in droppingSurroundingProse(lines) { read(line) }
   }
 
   /// Drops the prose or shell output around a pasted inventory: lines before the first section that
   /// are not hosts, and trailing lines that nothing else refers to.
-  private func withoutWords(_ lines: [Range<Int>]) -> ArraySlice<Range<Int>> {
+  private func droppingSurroundingProse(_ lines: [Range<Int>]) -> ArraySlice<Range<Int>> {
     func begins(_ line: Range<Int>) -> Bool { file.bytes[line.lowerBound] == UInt8(ascii: "[") }
     guard let first = lines.firstIndex(where: begins), let last = lines.lastIndex(where: begins)
     else { return lines[...] }
@@ -51,18 +51,20 @@ struct INIInventoryReader {
       file.text(line).split { " \t[]:".contains($0) }.first ?? ""
     }
     let known = Set(lines[..<last].map(word))
-    func isTold(_ line: Range<Int>) -> Bool {
+    func belongsToInventory(_ line: Range<Int>) -> Bool {
       known.contains(word(line)) || file.bytes[line].contains(UInt8(ascii: "="))
     }
     func isWord(_ line: Range<Int>) -> Bool {
       let isName = file.text(line).allSatisfy { !$0.isWhitespace && $0 != "," }
-      return !isTold(line) && !(isName && word(line).contains { $0.isNumber || "-.".contains($0) })
+      return !belongsToInventory(line)
+        && !(isName && word(line).contains { $0.isNumber || "-.".contains($0) })
     }
     let end = lines.indices.dropFirst(last + 1).first { index in
       if Self.ends.contains(file.text(lines[index])) { return true }
       let between = file.bytes[lines[index - 1].upperBound..<lines[index].lowerBound]
       return index > last + 1 && between.count { $0 == 0x0A } > 1
-        && lines[(last + 1)..<index].allSatisfy(isTold) && lines[index...].allSatisfy(isWord)
+        && lines[(last + 1)..<index].allSatisfy(belongsToInventory)
+        && lines[index...].allSatisfy(isWord)
     }
     return lines[(areHosts ? 0 : first)..<(end ?? lines.endIndex)]
   }
@@ -157,7 +159,7 @@ struct INIInventoryReader {
   private mutating func readHost(_ line: Range<Int>) {
     guard inventory.surplus == nil else { return }
     let words: [MappedText]
-    do throws(InventoryWords.Refusal) {
+    do throws(InventoryWords.ParseError) {
       words = try InventoryWords.split(MappedText(file, line))
     } catch {
       refuse(
@@ -171,7 +173,7 @@ struct INIInventoryReader {
     }
     // Ansible treats an odd character as part of the host name.
     if !ByteSearch.isASCII(first.bytes),
-      let problem = OddCharacter.problem(in: file, first.span.range)
+      let problem = LookalikeCharacters.problem(in: file, first.span.range)
     {
       problems.append(problem)
     }
@@ -184,7 +186,7 @@ struct INIInventoryReader {
       return refuse("`---` is YAML syntax, but this is an INI inventory", file.span(line))
     }
     let pattern: HostPattern
-    do throws(HostPattern.Refusal) {
+    do throws(HostPattern.ParseError) {
       pattern = try HostPattern.read(first.string, limit: inventory.room)
     } catch {
       return refuse(error.message, first.span)
@@ -265,9 +267,9 @@ struct INIInventoryReader {
 /// unquoted `#` starts a comment.
 enum InventoryWords {
   /// Why the line cannot be split.
-  enum Refusal: Error { case openQuote, openEscape }
+  enum ParseError: Error { case openQuote, openEscape }
 
-  static func split(_ line: MappedText) throws(Refusal) -> [MappedText] {
+  static func split(_ line: MappedText) throws(ParseError) -> [MappedText] {
     var words: [MappedText] = []
     var isInWord = false
     /// The span of a backslash that escapes the next byte.

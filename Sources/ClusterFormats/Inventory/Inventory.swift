@@ -71,7 +71,7 @@ struct Inventory {
   }
 
   /// Treats misspelled kubespray groups as the intended ones, and returns a problem for each.
-  mutating func mendGroups() -> [InputProblem] {
+  mutating func fixMisspelledGroups() -> [InputProblem] {
     let wanted = ["kube_control_plane", "etcd", "kube_node"]
     guard wanted.contains(where: { self[$0]?.hosts.isEmpty == false }) else { return [] }
     return wanted.compactMap { name in
@@ -205,7 +205,7 @@ struct InventoryVariable {
   var text: Located<String>? {
     switch value {
     case .text(let text): text.value.isEmpty ? nil : text
-    case .node(let node): node.isFilledScalar ? Located(node.text, node.valueSpan) : nil
+    case .node(let node): node.isNonEmptyScalar ? Located(node.text, node.valueSpan) : nil
     }
   }
 

@@ -9,9 +9,9 @@ package struct InventoryEditing {
   /// Returns `nil` if the file is not an inventory.
   package init?(_ file: SourceFile) {
     let input = FormatInput(file)
-    guard AnsibleInventoryFormat.claim(input) != .none else { return nil }
+    guard AnsibleInventoryFormat.detect(input) != .none else { return nil }
     text = EditedText(file)
-    isYAML = !AnsibleInventoryFormat.isSections(file)
+    isYAML = !AnsibleInventoryFormat.isINI(file)
     if !isYAML {
       inventory = INIInventoryReader.read(file).inventory
     } else if let root = input.documents.documents.first?.root, root.kind == .mapping {

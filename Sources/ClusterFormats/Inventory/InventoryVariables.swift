@@ -56,7 +56,7 @@ final class InventoryVariables {
 /// An index from hosts to the groups that contain them.
 struct InventoryGraph {
   /// The maximum group depth, which ensures termination if groups form a cycle.
-  private static let deepest = 64
+  private static let maxDepth = 64
 
   private let groups: [Inventory.Group]
   private var parents: [Int: [Int]] = [:]
@@ -99,7 +99,7 @@ struct InventoryGraph {
     if groups[index].name == "all" { return 0 }
     var level: Set<Int> = [index]
     var depth = 1
-    while depth < Self.deepest {
+    while depth < Self.maxDepth {
       let above = Set(level.flatMap { parents[$0] ?? [] }).filter { groups[$0].name != "all" }
       if above.isEmpty { break }
       level = above

@@ -5,20 +5,20 @@ internal import Syntax
 /// extension, or a directory of such files (parsing/dataloader.py, `find_vars_files`).
 final class VariableFiles {
   /// The file extensions, in the order in which Ansible tries them.
-  private static let endings = ["", ".yml", ".yaml", ".json"]
+  private static let fileExtensions = ["", ".yml", ".yaml", ".json"]
   /// The maximum directory depth within `group_vars/NAME`.
-  private static let deepest = 8
+  private static let maxDepth = 8
 
   private let input: FormatInput
   /// The directories that Ansible reads variables from: the inventory's, and the playbook directory
   /// above an inventory directory.
-  private let homes: [String]
+  private let searchDirectories: [String]
   private var known: [String: [DataNode]] = [:]
   /// The files that were read.
   private(set) var texts: [FileID: SourceFile] = [:]
   private var hasFolder: [String: Bool] = [:]
   private(set) var problems: [InputProblem] = []
-  private(set) var gaps: [Gap] = []
+  private(set) var missingFacts: [MissingFact] = []
   /// Whether no variables file has been read.
   private(set) var isEmpty = true
 
@@ -27,24 +27,24 @@ final class VariableFiles {
 
   /// Whether the inventory mentions Kubernetes, or was passed explicitly and mentions no other
   /// product.
-  var areOfKubernetes: Bool {
+  var mayBeForKubernetes: Bool {
     input.contains(oneOf: "kubernetes", "Kubernetes", "kubeadm", "k8s", "k3s", "rke2")
       || input.isNamed && !input.contains(oneOf: "spark", "adoop", "enkins", "sql", "swarm")
   }
 
   /// Whether a nearby README mentions Kubernetes, or a nearby playbook or role installs a control
   /// plane.
-  private(set) lazy var areForInstaller: Bool = {
-    let isTold = homes.contains { home in
+  private(set) lazy var isBesideInstaller: Bool = {
+    let isInReadme = searchDirectories.contains { home in
       let page = input.companion(home == "." ? "README.md" : "\(home)/README.md")
       let heading = page.map { Array($0.bytes.prefix(400)) } ?? []
       return ["ubernetes", "k8s", "K8s", "k3s", "K3s", "kubeadm"].contains {
         ByteSearch.contains($0, in: heading)
       }
     }
-    if isTold { return true }
-    let plays = homes.map { $0 == "." ? "playbooks" : "\($0)/playbooks" }
-    return (homes + plays).contains { home in
+    if isInReadme { return true }
+    let plays = searchDirectories.map { $0 == "." ? "playbooks" : "\($0)/playbooks" }
+    return (searchDirectories + plays).contains { home in
       let base = home == "." ? "" : "\(home)/"
       let folders = input.companionNames(inFolder: home).folders.map { base + $0 }
       let roles = input.companionNames(inFolder: "\(base)roles").folders
@@ -69,9 +69,9 @@ final class VariableFiles {
 
   init(_ input: FormatInput) {
     self.input = input
-    let above = PathName.foldersUp(from: PathName.folder(of: input.file.path) ?? ".")
+    let above = PathName.ancestorDirectories(from: PathName.folder(of: input.file.path) ?? ".")
     let own = above.prefix(2).lastIndex { PathName.base($0).hasPrefix("inventor") }
-    homes = [above[0]] + (own.map { above[($0 + 1)...].prefix(1) } ?? [])
+    searchDirectories = [above[0]] + (own.map { above[($0 + 1)...].prefix(1) } ?? [])
   }
 
   /// Returns the variable documents of a group or host, from lowest to highest precedence.
@@ -82,7 +82,7 @@ final class VariableFiles {
   /// Returns the documents of several groups, from lowest to highest precedence: all those beside the
   /// inventory, then all those beside the playbook.
   func variables(in kind: String, ofAll names: [String]) -> [DataNode] {
-    homes.flatMap { home -> [DataNode] in
+    searchDirectories.flatMap { home -> [DataNode] in
       let folder = home == "." ? kind : "\(home)/\(kind)"
       guard exists(folder) else { return [] }
       return names.filter { !$0.contains("/") }.flatMap { name -> [DataNode] in
@@ -105,7 +105,7 @@ final class VariableFiles {
 
   /// Returns the files for the first extension that exists, preferring a directory to a file.
   private func files(_ base: String) -> [SourceFile] {
-    for ending in Self.endings {
+    for ending in Self.fileExtensions {
       let path = base + ending
       let inside = filesBelow(path, depth: 0)
       if !inside.isEmpty { return inside }
@@ -115,7 +115,7 @@ final class VariableFiles {
   }
 
   private func filesBelow(_ path: String, depth: Int) -> [SourceFile] {
-    guard depth < Self.deepest else { return [] }
+    guard depth < Self.maxDepth else { return [] }
     let names = input.companionNames(inFolder: path)
     let entries = names.files.map { ($0, false) } + names.folders.map { ($0, true) }
     return entries.sorted { ByteSearch.isOrdered($0.0, $1.0) }.flatMap { name, isFolder in
@@ -124,7 +124,7 @@ final class VariableFiles {
         return name.contains(".") ? [] : filesBelow("\(path)/\(name)", depth: depth + 1)
       }
       let ending = name.lastIndex(of: ".").map { String(name[$0...]) } ?? ""
-      guard Self.endings.contains(ending) else { return [] }
+      guard Self.fileExtensions.contains(ending) else { return [] }
       return input.companion("\(path)/\(name)").map { [$0] } ?? []
     }
   }
@@ -133,8 +133,8 @@ final class VariableFiles {
     isEmpty = false
     texts[file.id] = file
     if file.bytes.starts(with: "$ANSIBLE_VAULT".utf8) {
-      gaps.append(
-        Gap(
+      missingFacts.append(
+        MissingFact(
           about: "cluster", fact: "variables", message: "\(file.path) is encrypted",
           span: Span(file.id, 0, 14)))
       return nil

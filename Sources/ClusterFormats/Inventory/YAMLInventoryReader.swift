@@ -4,7 +4,7 @@ internal import Syntax
 /// at the top is a group with `hosts`, `children` and `vars`.
 struct YAMLInventoryReader {
   /// The maximum nesting depth of groups.
-  private static let deepest = 64
+  private static let maxDepth = 64
 
   private(set) var inventory = Inventory()
   private(set) var problems: [InputProblem] = []
@@ -21,7 +21,7 @@ struct YAMLInventoryReader {
   }
 
   private mutating func readGroup(_ key: DataNode, _ node: DataNode, depth: Int) {
-    guard key.kind == .scalar, depth < Self.deepest else { return }
+    guard key.kind == .scalar, depth < Self.maxDepth else { return }
     // Ansible warns about and skips a group that is neither a mapping nor null.
     guard node.kind == .mapping || node.isNull else { return }
     let group = inventory.declare(key.text, at: key.valueSpan)
@@ -42,7 +42,7 @@ struct YAMLInventoryReader {
   }
 
   private mutating func readChildren(_ node: DataNode, of group: Int, depth: Int) {
-    if node.isFilledScalar {
+    if node.isNonEmptyScalar {
       return inventory.add(child: Located(node.text, node.valueSpan), to: group)
     }
     for entry in entries(node, "children", group) where entry.key.kind == .scalar {
@@ -52,7 +52,7 @@ struct YAMLInventoryReader {
   }
 
   private mutating func readHosts(_ node: DataNode, of group: Int) {
-    if node.isFilledScalar { return readHost(node, nil, of: group) }
+    if node.isNonEmptyScalar { return readHost(node, nil, of: group) }
     for entry in entries(node, "hosts", group) where entry.key.kind == .scalar {
       readHost(entry.key, isPrinted ? nil : entry.value, of: group)
     }
@@ -61,7 +61,7 @@ struct YAMLInventoryReader {
   private mutating func readHost(_ key: DataNode, _ node: DataNode?, of group: Int) {
     guard inventory.surplus == nil else { return }
     let pattern: HostPattern
-    do throws(HostPattern.Refusal) {
+    do throws(HostPattern.ParseError) {
       pattern = try HostPattern.read(key.text, limit: inventory.room)
     } catch {
       problems.report("Ansible rejects this host: \(error.message)", key.valueSpan)

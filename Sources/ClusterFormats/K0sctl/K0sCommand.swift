@@ -23,7 +23,7 @@ struct K0sCommand {
   var joins: Bool { arguments.value(of: "--token-file") != nil }
 
   /// Returns the controller's node fragment, including its config file if that is in the input.
-  func part(in input: FormatInput) -> ClusterPart {
+  func part(in input: FormatInput) -> ClusterFragment {
     let path = arguments.value(of: "--config") ?? arguments.value(of: "-c")
     let own = input.environmentFile(path?.value ?? "/etc/k0s/k0s.yaml")
     let single = arguments.first { $0.value.prefix { $0 != "=" } == "--single" }
@@ -34,7 +34,8 @@ struct K0sCommand {
     part.flagSets = part.flagSets.map(\.unwritable)
     part.stated.joined = arguments.value(of: "--token-file")
     part.stated.start = Located(
-      joins ? .joins(port: nil) : single.map { _ in .isSingle(by: "--single") } ?? .founds,
+      joins
+        ? .joins(port: nil) : single.map { _ in .isSingle(by: "--single") } ?? .startsNewCluster,
       single?.span ?? program.span)
     if let own, own.id != input.file.id { part.includedFiles = [own.id] }
     facts.give(to: &part)

@@ -7,13 +7,13 @@ package enum K0sctlFormat: Format {
   /// The API group of k0s's own per-controller config.
   static let ownGroup = "k0s.k0sproject.io/"
 
-  package static func claim(_ input: FormatInput) -> Claim {
+  package static func detect(_ input: FormatInput) -> Detection {
     guard input.outline.has(anyGroup: [group, ownGroup]) else { return .none }
     return input.looksLikeScript ? .possible : .certain
   }
 
   package static func read(_ input: FormatInput) -> ReadResult {
-    ReadResult(input, claim: claim(input), documents: K0sctlReader.read)
+    ReadResult(input, detect: detect(input), documents: K0sctlReader.read)
   }
 }
 
@@ -22,12 +22,12 @@ struct K0sctlReader {
   private let spec: DataNode?
   /// The k0s config under `spec.k0s.config.spec`.
   private let config: DataNode?
-  private var part: ClusterPart
+  private var part: ClusterFragment
   private var facts: FactReader
   /// The span of the setting that selects single-node mode.
   private var single: Span?
 
-  static func read(_ root: DataNode, _ facts: FactReader) -> [ClusterPart]? {
+  static func read(_ root: DataNode, _ facts: FactReader) -> [ClusterFragment]? {
     guard root.kind == .mapping, let version = root["apiVersion"]?.text,
       let kind = root["kind"] ?? root["apiVersion"], kind.kind == .scalar
     else { return nil }
@@ -41,11 +41,11 @@ struct K0sctlReader {
         facts.report("k0sctl accepts only `kind: Cluster`", kind.valueSpan)
         return []
       }
-      return facts.leaveOut("the k0sctl kind \(kind.text.prefix(60)) does not define hosts")
+      return facts.skipDocument("the k0sctl kind \(kind.text.prefix(60)) does not define hosts")
     }
     var reader = K0sctlReader(
       spec: root["spec"], config: root["spec"]?["k0s"]?["config"]?["spec"],
-      part: ClusterPart(format: .k0sctl, anchor: kind.valueSpan, isWhole: true), facts: facts)
+      part: ClusterFragment(format: .k0sctl, anchor: kind.valueSpan, isWhole: true), facts: facts)
     facts.check(root, by: .k0sctl)
     facts.check(reader.config, by: .k0s, at: "spec")
     reader.part.name = root["metadata"]?.located("name")
@@ -57,8 +57,8 @@ struct K0sctlReader {
   /// Returns the node fragment for one controller, from its `k0s.yaml` if there is one.
   static func controller(
     _ config: DataNode?, at place: Span, single: Span?, _ facts: FactReader
-  ) -> ClusterPart {
-    let part = ClusterPart(format: .k0sctl, anchor: place, isWhole: false)
+  ) -> ClusterFragment {
+    let part = ClusterFragment(format: .k0sctl, anchor: place, isWhole: false)
     var reader = K0sctlReader(spec: nil, config: config, part: part, facts: facts, single: single)
     reader.part.machineHint =
       facts.known(config?["storage"]?["etcd"]?["peerAddress"], "storage.etcd.peerAddress")
@@ -88,7 +88,7 @@ struct K0sctlReader {
     guard let hosts = facts.items(spec["hosts"], "spec.hosts"), let entry = spec.entry("hosts"),
       !hosts.isEmpty
     else {
-      facts.addGap("count", "no hosts are listed", part.anchor)
+      facts.addMissingFact("count", "no hosts are listed", part.anchor)
       return
     }
     // k0sctl removes hosts with `reset: true` from the cluster (phase/reset_controllers.go).
@@ -101,7 +101,7 @@ struct K0sctlReader {
     list.addNodes(to: &part, facts: facts, statedAt: place)
     readStorage(at: place ?? entry.key.span)
     readFlags()
-    readFrontDoor()
+    readAPIEndpoint()
   }
 
   private mutating func readVersion(_ spec: DataNode) {
@@ -162,7 +162,7 @@ struct K0sctlReader {
     }
     if storage == nil, let single = single {
       part.stated.otherDatastore = Located("SQLite", single)
-      facts.addGap("etcd", "single-node k0s uses SQLite instead of etcd", single)
+      facts.addMissingFact("etcd", "single-node k0s uses SQLite instead of etcd", single)
       return
     }
     part.setStacked(at: part.etcdAnchor ?? hosts)
@@ -174,12 +174,13 @@ struct K0sctlReader {
     let source = facts.fact(kine?["dataSource"], "storage.kine.dataSource")
     let scheme = source.flatMap { $0.value.split(separator: ":").first.map(String.init) }
     if let scheme, scheme.hasPrefix("http") || scheme == "etcd" {
-      facts.addGap("etcd", "k0s uses kine, so the datastore may not be etcd", type.span)
+      facts.addMissingFact("etcd", "k0s uses kine, so the datastore may not be etcd", type.span)
       return
     }
     let name = scheme ?? "SQLite"
     part.stated.otherDatastore = Located(name, source?.span ?? type.span)
-    facts.addGap("etcd", "the datastore is \(name); its fault tolerance is unknown", type.span)
+    facts.addMissingFact(
+      "etcd", "the datastore is \(name); its fault tolerance is unknown", type.span)
   }
 
   // MARK: Flags
@@ -204,7 +205,7 @@ struct K0sctlReader {
       part.add(gates: given, at: gates.key.span, absence: more)
     }
     // k0s disables anonymous auth (pkg/component/controller/apiserver.go).
-    part.addAnonymousRefusal()
+    part.addAnonymousAuthDisabled()
     part.add(
       mapping: config?["api"]?.entry("extraArgs"), "api.extraArgs", of: .apiServer, by: "k0s",
       facts)
@@ -219,14 +220,14 @@ struct K0sctlReader {
   /// the first controller (k0sctl spec.go, `clusterExternalAddress`). Without node-local load
   /// balancing, workers use the external address or the controller that they joined (k0s
   /// pkg/token/kubeconfig.go).
-  private mutating func readFrontDoor() {
+  private mutating func readAPIEndpoint() {
     let network = config?["network"]
     let port = apiPort
     let address = readVirtualAddress(network?.entry("controlPlaneLoadBalancing"))
     let local = network?.entry("nodeLocalLoadBalancing")
     let isLocal = local?.value["enabled"]?.bool() == true
     if let local, isLocal {
-      part.balancers.append(BalancerFact(.nodeLocal, "node-local", at: local.key.span))
+      part.balancers.append(LoadBalancerFact(.nodeLocal, "node-local", at: local.key.span))
     }
     if readExternalAddress() { return }
     // A controller's kubelet uses the local API server (k0s cmd/controller, `startWorker`).
@@ -269,7 +270,7 @@ struct K0sctlReader {
       return nil
     }
     let address = first.map { text in String(text.prefix { $0 != "/" }) }
-    part.addVirtualAddress(address, heldBy: .keepalived, at: entry.key.span)
+    part.addVIP(address, heldBy: .keepalived, at: entry.key.span)
     return servers?.first { !Placeholder.isUnknown($0.value) } ?? address
   }
 }

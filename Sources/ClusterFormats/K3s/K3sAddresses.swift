@@ -32,7 +32,9 @@ extension K3sLayers {
       && !has("tls_san")
       && entries.allSatisfy { entry in
         let items = entry.value.kind == .sequence ? Array(entry.value.items) : [entry.value]
-        return items.allSatisfy { $0.kind == .scalar && !ValueForm.isOpen($0.text) }
+        return items.allSatisfy {
+          $0.kind == .scalar && !ValueConstraint.containsPlaceholder($0.text)
+        }
       }
     return ServingNames(
       extra: isKnown ? values("tls-san") : nil, own: own.map(\.value), isShared: !isRKE2,

@@ -153,7 +153,7 @@ struct K3sCommand {
   func part(
     in input: FormatInput, environment: [String: MappedText] = [:], script: ScriptFiles? = nil,
     isTitle: Bool = false
-  ) -> ClusterPart? {
+  ) -> ClusterFragment? {
     var settings = Settings(renamed: renamed)
     for (variable, value) in environment.sorted(by: { $0.key < $1.key }) {
       if let name = Self.variables[variable] { settings.add(name, value, at: value.span) }
@@ -167,7 +167,8 @@ struct K3sCommand {
     var reader = K3sReader(
       file: input.file, layers: K3sLayers(layers: layers), server: isAgent ? nil : program.span,
       isRKE2: isRKE2,
-      mayJoin: script?.mayJoin(tool) == true || settings.isOpen || isTitle && arguments.isEmpty
+      mayJoin: script?.mayJoin(tool) == true || settings.mayHaveMoreFlags
+        || isTitle && arguments.isEmpty
         || environment["INSTALL_K3S_SKIP_START"] != nil
         || environment["INSTALL_K3S_SKIP_ENABLE"] != nil)
     guard var part = reader.part() else { return nil }
@@ -182,7 +183,7 @@ struct K3sCommand {
     let renamed: [String: String]
     private var values: [(name: MappedText, values: [MappedText])] = []
     /// Whether an unresolved variable may add more flags.
-    private(set) var isOpen = false
+    private(set) var mayHaveMoreFlags = false
 
     init(renamed: [String: String]) { self.renamed = renamed }
 
@@ -194,7 +195,7 @@ struct K3sCommand {
         let text = word.text
         let dashes = text.bytes.prefix { $0 == UInt8(ascii: "-") }.count
         guard dashes > 0 else {
-          isOpen = isOpen || !word.isKnown || Placeholder.isUnknown(text.string)
+          mayHaveMoreFlags = mayHaveMoreFlags || !word.isKnown || Placeholder.isUnknown(text.string)
           continue
         }
         let equals = text.bytes.firstIndex(of: UInt8(ascii: "=")) ?? text.count
@@ -240,9 +241,10 @@ struct K3sCommand {
     func misspelt(_ program: String) -> [TextMark] {
       values.compactMap { entry in
         let name = entry.name.string
-        return K3sKeys.deciding.correction(of: name).map { meant in
+        return K3sKeys.topologyKeys.correction(of: name).map { meant in
           TextMark(
-            kind: .misspeltFlag(program: program, meant: meant), span: entry.name.span, text: name,
+            kind: .misspelledFlag(program: program, meant: meant), span: entry.name.span,
+            text: name,
             isInRunnable: true)
         }
       }

@@ -51,7 +51,8 @@ struct K3sCriticalValues {
     let nodes = layers.entries(key).flatMap {
       $0.value.kind == .sequence ? Array($0.value.items) : [$0.value]
     }
-    guard nodes.allSatisfy({ $0.kind == .scalar && !ValueForm.isOpen($0.text) }) else { return nil }
+    guard nodes.allSatisfy({ $0.kind == .scalar && !ValueConstraint.containsPlaceholder($0.text) })
+    else { return nil }
     return nodes.filter { !$0.isNull }.flatMap { node in
       node.text.split { $0 == "," || $0 == " " }.map { Located(String($0), node.span) }
     }

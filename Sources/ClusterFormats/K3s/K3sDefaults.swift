@@ -4,9 +4,9 @@ internal import Syntax
 /// The component flags that k3s and RKE2 set implicitly (k3s pkg/daemons/control/server.go,
 /// pkg/etcd/etcd.go).
 enum K3sDefaults {
-  /// Returns the flags of a server with embedded etcd. `founds` is true if it bootstraps the
+  /// Returns the flags of a server with embedded etcd. `startsNewCluster` is true if it bootstraps the
   /// cluster.
-  static func embedded(at span: Span, founds: Bool = false) -> [FlagSet] {
+  static func embedded(at span: Span, startsNewCluster: Bool = false) -> [FlagSet] {
     [
       set(.apiServer, span, [("etcd-servers", "https://127.0.0.1:2379"), refusal] + files),
       set(.controllerManager, span, []), set(.scheduler, span, []),
@@ -14,7 +14,7 @@ enum K3sDefaults {
       FlagSet.derivedMember(
         format: .k3s, tool: "k3s/RKE2", at: span,
         known: [("heartbeat-interval", "500"), ("election-timeout", "5000")]
-          + (founds ? [("initial-cluster-state", "new")] : [])),
+          + (startsNewCluster ? [("initial-cluster-state", "new")] : [])),
     ]
   }
 

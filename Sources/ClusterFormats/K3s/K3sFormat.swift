@@ -8,12 +8,12 @@ package enum K3sFormat: Format {
     "skipped because this k3s or RKE2 config may belong to an agent; to confirm, add "
     + "`kubectl get nodes` output"
 
-  package static func claim(_ input: FormatInput) -> Claim {
+  package static func detect(_ input: FormatInput) -> Detection {
     let keys = input.outline.documents.first?.keys ?? []
     guard let document = input.outline.documents.first, document.apiVersion.isEmpty,
       document.kind.isEmpty, !input.file.bytes.starts(with: "#!".utf8)
     else { return .none }
-    let isOurs = keys.contains { K3sKeys.telling.contains(K3sKeys.bare($0)) }
+    let isOurs = keys.contains { K3sKeys.identifyingKeys.contains(K3sKeys.bare($0)) }
     if isOurs || isInPlace(input) { return .certain }
     let hasToken = keys.contains("token") || input.file.path.contains("/config.yaml.d/")
     // Keys with underscores could belong to any tool, so accept them only in `config.yaml`.
@@ -39,7 +39,7 @@ package enum K3sFormat: Format {
     var result = ReadResult()
     let roots = input.documents.documents.map(\.root)
     guard let first = roots.first, first.kind == .mapping else {
-      result.addSyntaxProblems(of: input, claim: claim(input), documents: [])
+      result.addSyntaxProblems(of: input, detect: detect(input), documents: [])
       return result
     }
     // The server reads only the first document. At other paths, each may be for a different
@@ -47,14 +47,14 @@ package enum K3sFormat: Format {
     let others = isInPlace(input) ? [] : roots.dropFirst().filter(K3sKeys.areKnown)
     for document in [first] + others { result.merge(read(document, of: input)) }
     result.addSyntaxProblems(
-      of: input, claim: claim(input), documents: ([first] + others).map(\.span))
+      of: input, detect: detect(input), documents: ([first] + others).map(\.span))
     return result
   }
 
   /// Reads one machine's config.
   private static func read(_ document: DataNode, of input: FormatInput) -> ReadResult {
     var result = ReadResult()
-    result.isRecognised = true
+    result.isRecognized = true
     var reader = K3sReader(file: input.file, layers: K3sLayers.layers(of: document, in: input))
     if var part = reader.part() {
       // A file such as `others.yaml`, or an Ansible template, covers an unknown number of servers.
@@ -81,7 +81,7 @@ struct K3sReader {
   private let keys: Set<String>
   /// The span of the command that starts the server, or `nil` if there is only a config file.
   private let server: Span?
-  private let isToldRKE2: Bool
+  private let isKnownRKE2: Bool
   /// Whether settings that are not in the input may name a server to join.
   private let mayJoin: Bool
   /// One reader per file, because spans in a drop-in refer to that file.
@@ -94,7 +94,7 @@ struct K3sReader {
     self.file = file
     self.mayJoin = mayJoin
     self.server = server
-    isToldRKE2 = isRKE2
+    isKnownRKE2 = isRKE2
     self.layers = layers
     keys = layers.keys
     for file in [file] + layers.layers.map(\.file) where readers[file.id] == nil {
@@ -107,7 +107,7 @@ struct K3sReader {
 
   /// Returns the fragment for a server, or for an agent that connects to a single server. Returns
   /// `nil` if the file may belong to any other agent.
-  mutating func part() -> ClusterPart? {
+  mutating func part() -> ClusterFragment? {
     // If the keys are inconclusive, a file name such as `k3s_agent.yml` decides.
     let name = PathName.base(file.path).lowercased()
     let isOfAgent = keys.contains("server") || ["agent", "worker"].contains(where: name.contains)
@@ -118,7 +118,7 @@ struct K3sReader {
       let isDirect = layers.isOn("disable-apiserver-lb") == true
       return isDirect ? fact("server").map { .ofKubelet(asking: $0, .k3s) } : nil
     }
-    var part = ClusterPart(format: .k3s, anchor: anchor, isWhole: false)
+    var part = ClusterFragment(format: .k3s, anchor: anchor, isWhole: false)
     let nodeName = fact("node-name")
     let addresses = ownAddressKeys.compactMap { fact($0) }
     // A dual-stack value has one address per family. Use the first.
@@ -167,7 +167,7 @@ struct K3sReader {
   }
 
   /// Records the address that the API server advertises and the hosts in its certificate.
-  private func addAPIAddresses(to part: inout ClusterPart) {
+  private func addAPIAddresses(to part: inout ClusterFragment) {
     guard part.flagSets.contains(where: { $0.component == .apiServer }) else { return }
     // Documentation may show only part of a config, and k3sup adds the host that it connects to.
     let isComplete =
@@ -204,7 +204,7 @@ struct K3sReader {
   /// Returns how the server bootstraps or joins. RKE2 registers servers on port 9345, and k3s on
   /// the API port.
   private mutating func start(or anchor: Span) -> Located<ServerStart>? {
-    let isK3s = file.path.contains("k3s") || self.server != nil && !isToldRKE2
+    let isK3s = file.path.contains("k3s") || self.server != nil && !isKnownRKE2
     guard layers.has("server") else {
       let switches = ["cluster-init", "disable-apiserver"].filter { layers.isOn($0) == true }
       let place = switches.first.flatMap { layers.entry($0) }?.key.span
@@ -212,7 +212,8 @@ struct K3sReader {
       if place == nil, mayJoin || self.server == nil && PathName.isPage(file.path) { return nil }
       return Located(
         isRKE2 || place != nil
-          ? .founds : .lacks("cluster-init", isSupposed: !isK3s && !layers.tellK3s), place ?? anchor
+          ? .startsNewCluster : .lacks("cluster-init", isSupposed: !isK3s && !layers.identifiesK3s),
+        place ?? anchor
       )
     }
     guard let server = fact("server") else { return nil }
@@ -229,7 +230,7 @@ struct K3sReader {
     }
     let url = EndpointURL.parse(right)
     if let asked = url?.port, isK3s || isRKE2,
-      asked == other || HostPort.isSlip(asked, of: port)
+      asked == other || HostPort.isTypo(asked, of: port)
         || !isK3s && Spelling.distance(String(asked), String(port)) == 1,
       right.hasSuffix(":\(asked)")
     {
@@ -237,20 +238,21 @@ struct K3sReader {
     }
     let own = ownAddressKeys + ["node-name"]
     if let host = url?.host, own.contains(where: { fact($0)?.value == host }) {
-      return server.map { _ in .asksInVain(right: nil) }
+      return server.map { _ in .joinAddressUnreachable(right: nil) }
     }
     return server.map {
-      $0 == right ? .joins(port: EndpointURL.parse(right)?.port) : .asksInVain(right: right)
+      $0 == right
+        ? .joins(port: EndpointURL.parse(right)?.port) : .joinAddressUnreachable(right: right)
     }
   }
 
   private var isRKE2: Bool {
     let server = layers.entry("server")?.value.text ?? ""
-    return isToldRKE2 || file.path.contains("rke2") || server.hasSuffix(":9345")
+    return isKnownRKE2 || file.path.contains("rke2") || server.hasSuffix(":9345")
       || !keys.isDisjoint(with: K3sKeys.rke2)
   }
 
-  private mutating func readDatastore(into part: inout ClusterPart) {
+  private mutating func readDatastore(into part: inout ClusterFragment) {
     let place = layers.entry("cluster-init")?.key.span ?? part.anchor
     if layers.entry("datastore-endpoint") != nil { return readEndpoint(into: &part) }
     let joins = layers.has("server") || mayJoin
@@ -270,18 +272,19 @@ struct K3sReader {
       part.topology = Located(.stacked, place)
       part.etcdAnchor = place
       part.memberList = .onEachNode
-      part.flagSets = K3sDefaults.embedded(at: place, founds: !joins)
+      part.flagSets = K3sDefaults.embedded(at: place, startsNewCluster: !joins)
     } else {
       // A single k3s server uses SQLite (k3s pkg/cluster/storage.go).
       part.flagSets = K3sDefaults.elsewhere(
         at: place, "k3s uses SQLite as its datastore", isTold: false)
       part.endpointPolicy = Located(.local, place)
-      addGap("the datastore is SQLite if this is a k3s server that no other server joins", place)
+      addMissingFact(
+        "the datastore is SQLite if this is a k3s server that no other server joins", place)
     }
   }
 
   /// Reads `datastore-endpoint`, which is a list of etcd URLs or a database.
-  private mutating func readEndpoint(into part: inout ClusterPart) {
+  private mutating func readEndpoint(into part: inout ClusterFragment) {
     guard let text = fact("datastore-endpoint") else {
       part.flagSets = K3sDefaults.elsewhere(
         at: part.anchor, "the datastore endpoint is unknown")
@@ -305,15 +308,15 @@ struct K3sReader {
     let name = text.value.contains("://") ? database : "a database"
     part.flagSets = K3sDefaults.elsewhere(at: text.span, "the datastore is \(name), not etcd")
     part.stated.otherDatastore = Located(name, text.span)
-    addGap("the datastore is \(name); its fault tolerance is unknown", text.span)
+    addMissingFact("the datastore is \(name); its fault tolerance is unknown", text.span)
   }
 
-  private mutating func addGap(_ message: String, _ span: Span) {
-    readers[file.id]?.addGap("etcd", message, span)
+  private mutating func addMissingFact(_ message: String, _ span: Span) {
+    readers[file.id]?.addMissingFact("etcd", message, span)
   }
 
   /// Removes disabled components, for dedicated etcd nodes and for servers without etcd.
-  private func removeDisabled(from part: inout ClusterPart, _ node: NodeFact) {
+  private func removeDisabled(from part: inout ClusterFragment, _ node: NodeFact) {
     let switches: [(String, Component)] = [
       ("disable-etcd", .etcd), ("disable-apiserver", .apiServer),
       ("disable-controller-manager", .controllerManager), ("disable-scheduler", .scheduler),

@@ -32,12 +32,12 @@ enum K3sKeys {
   ]
 
   /// The keys that identify a k3s or RKE2 config.
-  static let telling = server.subtracting(common)
+  static let identifyingKeys = server.subtracting(common)
     .union(["node-external-ip", "kubelet-arg", "protect-kernel-defaults"])
 
   /// The keys that affect the control plane's topology. No other valid key is within two typos of
   /// these, and k3s silently skips unknown keys (k3s pkg/configfilearg).
-  static let deciding = Keywords(
+  static let topologyKeys = Keywords(
     "k3s/RKE2", " and ignores it",
     usual: """
       server cluster-init tls-san datastore-endpoint disable-etcd disable-apiserver \
@@ -45,12 +45,12 @@ enum K3sKeys {
       kube-scheduler-arg etcd-arg advertise-address node-name node-ip token secrets-encryption \
       etcd-snapshot-schedule-cron
       """,
-    instead: ["K3S_TOKEN": "token", "K3S_URL": "server", "RKE2_TOKEN": "token"], mostSlips: 2)
+    instead: ["K3S_TOKEN": "token", "K3S_URL": "server", "RKE2_TOKEN": "token"], maxTypos: 2)
 
   /// Returns the misspelled keys and other schema problems in a config.
   static func problems(in document: DataNode) -> [InputProblem] {
     document.entries.compactMap { entry in
-      deciding.problem(
+      topologyKeys.problem(
         ConfigWord(text: bare(entry.key.text), span: entry.key.valueSpan, isQuoted: false))
     } + (KeyTable.of(.server)?.problems(in: document) ?? [])
   }
@@ -72,7 +72,7 @@ enum K3sKeys {
     document["server"].map { $0.kind == .scalar } != false
       && document.entries.contains { entry in
         let key = bare(entry.key.text)
-        return deciding.has(key) || server.contains(key) || telling.contains(key)
+        return topologyKeys.has(key) || server.contains(key) || identifyingKeys.contains(key)
           || ["data-dir", "node-label", "node-taint", "selinux", "debug"].contains(key)
       }
   }

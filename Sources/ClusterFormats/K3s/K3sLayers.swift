@@ -32,7 +32,7 @@ struct K3sLayers {
   }
 
   private static func dropIns(in folder: String, _ input: FormatInput) -> [Layer] {
-    let files = [".yaml", ".yml"].flatMap { input.companionsInFolder(folder, $0) }
+    let files = [".yaml", ".yml"].flatMap { input.companionsInDirectory(folder, $0) }
     return files.sorted { ByteSearch.isOrdered($0.name, $1.name) }.compactMap(Layer.init)
   }
 
@@ -40,7 +40,7 @@ struct K3sLayers {
   static func layers(for tool: String, _ input: FormatInput) -> [Layer] {
     let path = "etc/rancher/\(tool)/config.yaml"
     let own = input.environmentFile("/" + path)
-    let folders = own.map { [$0.path] } ?? input.foldersUp.map { $0 + path }
+    let folders = own.map { [$0.path] } ?? input.ancestorDirectories.map { $0 + path }
     let further = folders.lazy.map { dropIns(in: $0 + ".d", input) }
       .first { !$0.isEmpty }
     // A `config.yaml` may belong to another program.
@@ -81,7 +81,7 @@ struct K3sLayers {
   }
 
   /// Whether a setting that RKE2 lacks identifies this as a k3s config.
-  var tellK3s: Bool {
+  var identifiesK3s: Bool {
     let parts = entries("disable").flatMap(\.value.texts).map(\.value)
     return !K3sKeys.k3s.isDisjoint(with: keys + parts)
       || keys.contains { Spelling.isWithin(2, $0, "cluster-init") }

@@ -8,7 +8,7 @@ struct KeepalivedEdits {
   private let text: EditedText
 
   /// Returns `nil` if the file has no such virtual server.
-  init?(balancer: LoadBalancer, file: SourceFile, configs: BalancerConfigs) {
+  init?(balancer: LoadBalancer, file: SourceFile, configs: LoadBalancerConfigCache) {
     self.balancer = balancer
     text = EditedText(file)
     let virtual = configs.block("virtual_server", at: balancer.span, in: file, .keepalived)
@@ -20,7 +20,7 @@ struct KeepalivedEdits {
     switch change {
     case .addBackends(let new): add(new)
     case .removeBackend(let index): remove(index)
-    case .enableChecks, .encryptChecks, .askReadyz, .askNothing, .passOn: nil
+    case .enableChecks, .encryptChecks, .probeReadyz, .probeTCP, .passThroughTLS: nil
     }
   }
 

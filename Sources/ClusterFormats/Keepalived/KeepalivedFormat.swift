@@ -4,7 +4,7 @@ internal import Syntax
 /// The keepalived.conf format: virtual IPs (`vrrp_instance`) and LVS load balancing of API servers
 /// (`virtual_server`).
 package enum KeepalivedFormat: Format {
-  package static func claim(_ input: FormatInput) -> Claim {
+  package static func detect(_ input: FormatInput) -> Detection {
     input.mayBeConfiguration
       && input.contains(oneOf: "vrrp_instance", "virtual_server", "virtual_ipaddress")
       && input.contains("{") && !input.looksLikeScript ? .possible : .none
@@ -15,7 +15,7 @@ package enum KeepalivedFormat: Format {
     let config = BlockConfig(input.file, .keepalived)
     var reader = KeepalivedReader(input, directives: config.directives)
     guard let part = reader.part() else { return result }
-    result.isRecognised = true
+    result.isRecognized = true
     result.problems = config.problems + reader.misspelt
     result.parts = [part]
     result.template = input.controlFlow
@@ -33,7 +33,7 @@ struct KeepalivedReader {
   private var scripts: [String: BlockConfig.Directive] = [:]
   private var processes: [String: BlockConfig.Directive] = [:]
   /// Whether scripts may be defined in other files.
-  private let isIncluding: Bool
+  private let mayIncludeScripts: Bool
   /// The `vrrp_sync_group` blocks and the directives in `global_defs`.
   private let groups: [BlockConfig.Directive]
   private let global: [BlockConfig.Directive]
@@ -47,7 +47,7 @@ struct KeepalivedReader {
       [block] + (block.children ?? []).filter { blocks.contains($0.name) && $0.children != nil }
     }
     let resolved = KeepalivedConditions.resolve(flat, path: input.file.path)
-    let meant = resolved.map(KeepalivedKeywords.blockMeant)
+    let meant = resolved.map(KeepalivedKeywords.intendedBlockName)
     let directives = zip(resolved, meant).map { $1.map($0.called) ?? $0 }
     misnamed = zip(resolved, meant).compactMap { block, name in
       name.map {
@@ -62,7 +62,7 @@ struct KeepalivedReader {
     global = directives.filter { $0.name == "global_defs" }.flatMap { $0.children ?? [] }
     facts = FactReader(input, isRunnable: true)
     // A fragment with neither global_defs nor scripts has its scripts in another file.
-    isIncluding =
+    mayIncludeScripts =
       directives.contains { $0.name.hasPrefix("include") }
       || !directives.contains { ["global_defs", "vrrp_script"].contains($0.name) }
     for directive in directives {
@@ -102,20 +102,20 @@ struct KeepalivedReader {
     let name = directive.name
     let isOwn = !name.hasPrefix("$") && !name.hasPrefix("@")
     guard isOwn, name.hasSuffix(":") || name.contains("=") else {
-      return KeepalivedKeywords.problem(directive, in: block) ?? refusedValue(of: directive)
+      return KeepalivedKeywords.problem(directive, in: block) ?? undefinedTrackTarget(of: directive)
     }
     return InputProblem(
       "keepalived does not recognize `\(name.prefix(60))` and ignores the line", directive.nameSpan)
   }
 
   /// Returns a problem for the first tracked script or process that is not defined.
-  private func refusedValue(of directive: BlockConfig.Directive) -> InputProblem? {
+  private func undefinedTrackTarget(of directive: BlockConfig.Directive) -> InputProblem? {
     let isProcess = directive.name == "track_process"
-    guard isProcess || directive.name == "track_script", !isIncluding else { return nil }
+    guard isProcess || directive.name == "track_script", !mayIncludeScripts else { return nil }
     let known = isProcess ? processes : scripts
     return (directive.children ?? []).lazy.compactMap { child in
       guard known[child.name] == nil, !child.name.hasPrefix("include"),
-        !ValueForm.isOpen(child.name)
+        !ValueConstraint.containsPlaceholder(child.name)
       else { return nil }
       let meant = Spelling.nearest(to: child.name, among: known.keys.sorted())
       return InputProblem(
@@ -126,7 +126,7 @@ struct KeepalivedReader {
   }
 
   /// Returns the cluster fragment, or `nil` if the file has no VIP and fronts no API servers.
-  mutating func part() -> ClusterPart? {
+  mutating func part() -> ClusterFragment? {
     let instances = directives.filter { block in
       // Skip the sample configuration that ships with the keepalived package.
       block.name == "vrrp_instance" && block.children != nil
@@ -136,20 +136,20 @@ struct KeepalivedReader {
       $0.name == "virtual_server" && $0.children != nil && Self.frontsAPIServers($0)
     }
     guard let anchor = (instances + virtualServers).first?.span else { return nil }
-    var part = ClusterPart(format: .keepalived, anchor: anchor, isWhole: false)
+    var part = ClusterFragment(format: .keepalived, anchor: anchor, isWhole: false)
     for block in virtualServers { facts.markUnknownSchedulers(in: block) }
     var vrrp = instances.map { instance($0) }
     // An instance that enters FAULT takes its whole sync group with it.
     for group in groups.map(Self.members) where group.count > 1 {
       let own = vrrp.indices.filter { group.contains(vrrp[$0].name.value) }
-      guard own.contains(where: { vrrp[$0].watchesService }) else { continue }
-      for index in own where !vrrp[index].watchesService {
-        (vrrp[index].watchesService, vrrp[index].watchesMore) = (true, true)
+      guard own.contains(where: { vrrp[$0].tracksService }) else { continue }
+      for index in own where !vrrp[index].tracksService {
+        (vrrp[index].tracksService, vrrp[index].tracksNonScripts) = (true, true)
       }
     }
     var balancers = virtualServers.map { balancer(of: $0) }
     if balancers.isEmpty, let first = vrrp.first {
-      balancers = [BalancerFact(name: "", span: first.name.span)]
+      balancers = [LoadBalancerFact(name: "", span: first.name.span)]
     }
     for index in balancers.indices {
       balancers[index].kind = .keepalived
@@ -178,7 +178,7 @@ struct KeepalivedReader {
         Located(line.name, line.nameSpan), .ignoredSetting(why, losesFlags: false))
     }
     let own = groups.filter { Self.members(of: $0).contains(instance.name.value) }
-    if own.contains(where: Self.ignoresWeights) { leaveOutWeights(of: &instance) }
+    if own.contains(where: Self.ignoresWeights) { removeWeightedScripts(of: &instance) }
     for directive in own.flatMap({ $0.children ?? [] }) where directive.name.hasPrefix("track_") {
       read(directive, into: &instance)
     }
@@ -202,12 +202,12 @@ struct KeepalivedReader {
   }
 
   /// Removes weighted scripts: "ignoring tracked script with weights due to SYNC group" (vrrp.c).
-  private func leaveOutWeights(of instance: inout VRRPInstance) {
+  private func removeWeightedScripts(of instance: inout VRRPInstance) {
     let ignored = instance.scripts.filter { ($0.weight.value ?? 0) != 0 }
     guard let first = ignored.first else { return }
     instance.ignoredScript = first.name
     instance.scripts.removeAll { ($0.weight.value ?? 0) != 0 }
-    instance.watchesService = instance.watchesMore || !instance.scripts.isEmpty
+    instance.tracksService = instance.tracksNonScripts || !instance.scripts.isEmpty
   }
 
   /// Whether keepalived uses the password. VRRPv3, which IPv6 requires, has no authentication, and
@@ -261,23 +261,25 @@ struct KeepalivedReader {
     case "track_script":
       // keepalived ignores a script that no file defines.
       let children = (directive.children ?? []).filter { child in
-        isIncluding || child.name.hasPrefix("include") || scripts[child.name] != nil
+        mayIncludeScripts || child.name.hasPrefix("include") || scripts[child.name] != nil
       }
-      instance.watchesService = instance.watchesService || !children.isEmpty
+      instance.tracksService = instance.tracksService || !children.isEmpty
       instance.scripts += children.map { script($0, scripts) }
     case "track_process":
       // The default weight is 0, which puts the instance into FAULT when the process exits.
-      let watched = (directive.children ?? []).filter { isIncluding || processes[$0.name] != nil }
-        .map { script($0, processes) }
+      let watched = (directive.children ?? []).filter {
+        mayIncludeScripts || processes[$0.name] != nil
+      }
+      .map { script($0, processes) }
       if watched.isEmpty, directive.children?.isEmpty == false { return }
       let weighted = watched.filter { ($0.weight.value ?? 0) != 0 }
       instance.scripts += weighted
-      instance.watchesService = true
-      instance.watchesMore =
-        instance.watchesMore || watched.isEmpty || weighted.count < watched.count
+      instance.tracksService = true
+      instance.tracksNonScripts =
+        instance.tracksNonScripts || watched.isEmpty || weighted.count < watched.count
     case "track_file", "track_bfd":
-      instance.watchesService = true
-      instance.watchesMore = true
+      instance.tracksService = true
+      instance.tracksNonScripts = true
     default: break
     }
   }

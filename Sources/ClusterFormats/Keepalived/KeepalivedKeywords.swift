@@ -58,34 +58,36 @@ enum KeepalivedKeywords {
   private static let ofAuthentication = Keywords(
     "keepalived", " and ignores the line", usual: "auth_type auth_pass")
 
-  private static let above0 = ValueForm.number(1...Int.max)
+  private static let above0 = ValueConstraint.number(1...Int.max)
   /// The valid values of each keyword, and what keepalived does with an invalid one.
-  private static let values: [String: (form: ValueForm, consequence: String)] = [
+  private static let values: [String: (form: ValueConstraint, consequence: String)] = [
     "state": (.choice("MASTER BACKUP"), ", so the instance starts as BACKUP"),
     "virtual_router_id": (.number(1...255), ", so the instance will not start"),
     "priority": (.number(1...255), ", and uses 100 instead"),
     "advert_int": (
-      ValueForm("a value from 0.01 to 255 seconds") {
+      ValueConstraint("a value from 0.01 to 255 seconds") {
         Double($0).map { (0.01...255).contains($0) } ?? false
       },
       ", and uses 1 instead"
     ),
     "auth_type": (.choice("PASS AH"), ", so authentication is disabled"),
-    "interface": (ValueForm("an interface name") { _ in true }, ""),
+    "interface": (ValueConstraint("an interface name") { _ in true }, ""),
     // A trailing prefix length is harmless.
     "unicast_src_ip": (
-      ValueForm(ValueForm.address.name) { IPAddress.parse(String($0.prefix { $0 != "/" })) != nil },
+      ValueConstraint(ValueConstraint.address.name) {
+        IPAddress.parse(String($0.prefix { $0 != "/" })) != nil
+      },
       ", and ignores the line"
     ),
     "garp_master_delay": (.number(0...Int.max), ", and ignores the line"),
     "garp_master_refresh": (.number(0...Int.max), ", and ignores the line"),
     "garp_master_repeat": (above0, ", and ignores the line"),
     "protocol": (
-      ValueForm("TCP, UDP or SCTP") { ["TCP", "UDP", "SCTP"].contains($0.uppercased()) },
+      ValueConstraint("TCP, UDP or SCTP") { ["TCP", "UDP", "SCTP"].contains($0.uppercased()) },
       ", and uses UDP instead"
     ),
   ]
-  private static let ofChecks: [String: (form: ValueForm, consequence: String)] = [
+  private static let ofChecks: [String: (form: ValueConstraint, consequence: String)] = [
     "interval": (above0, ", and uses 1 instead"), "fall": (above0, ", and uses 1 instead"),
     "rise": (above0, ", and uses 1 instead"),
     "timeout": (.number(0...4294), ", and ignores the line"),
@@ -93,10 +95,10 @@ enum KeepalivedKeywords {
   ]
 
   /// Returns the intended name of an unrecognized block, inferred from its contents or spelling.
-  static func blockMeant(_ block: BlockConfig.Directive) -> String? {
+  static func intendedBlockName(_ block: BlockConfig.Directive) -> String? {
     let signs = [("virtual_ipaddress", "vrrp_instance"), ("real_server", "virtual_server")]
     guard !["vrrp_instance", "virtual_server"].contains(block.name), !block.name.hasPrefix("@"),
-      !ValueForm.isOpen(block.name)
+      !ValueConstraint.containsPlaceholder(block.name)
     else { return nil }
     return signs.first { block.last($0.0) != nil }?.1
       ?? (block.children == nil ? nil : ofFile.correction(of: block.name))
@@ -104,12 +106,14 @@ enum KeepalivedKeywords {
 
   /// Returns the problems in a `virtual_server` that fronts API servers.
   static func problems(ofServer block: BlockConfig.Directive) -> [InputProblem] {
-    guard block.all("real_server").contains(where: isOfAPI) || isOfAPI(block) else { return [] }
+    guard block.all("real_server").contains(where: usesAPIPort) || usesAPIPort(block) else {
+      return []
+    }
     return place(block)
       ?? (block.children ?? []).compactMap { problem(ofServer: $0, "virtual_server") }
   }
 
-  private static func isOfAPI(_ server: BlockConfig.Directive) -> Bool {
+  private static func usesAPIPort(_ server: BlockConfig.Directive) -> Bool {
     server.arguments.contains { $0.text.hasSuffix(String(StandardPort.apiServer)) }
   }
 
@@ -182,7 +186,7 @@ enum KeepalivedKeywords {
         return ofAuthentication.problem(word)
           ?? values[child.name]?.form.problem(of: "keepalived", word, child.argument)
       }.first
-    case "virtual_ipaddress": return addresses(of: directive) ?? foreign(in: directive)
+    case "virtual_ipaddress": return addresses(of: directive) ?? ignoredAddress(in: directive)
     case "unicast_peer": return addresses(of: directive)
     default: return nil
     }
@@ -190,7 +194,7 @@ enum KeepalivedKeywords {
 
   /// Reports entries that keepalived ignores: a different IP version than the first address, an
   /// overlong label, or an interface without `dev` (keepalived/vrrp/vrrp_ipaddress.c).
-  private static func foreign(in block: BlockConfig.Directive) -> InputProblem? {
+  private static func ignoredAddress(in block: BlockConfig.Directive) -> InputProblem? {
     let addresses = (block.children ?? []).filter {
       $0.name.first?.isHexDigit == true || $0.name.hasPrefix(":")
     }
@@ -225,7 +229,7 @@ enum KeepalivedKeywords {
     return children.lazy.compactMap { child -> InputProblem? in
       guard let word = child.words.first, !word.text.hasPrefix("@"),
         !word.text.hasPrefix("include"),
-        !ValueForm.isOpen(word.text), !word.text.allSatisfy(\.isLetter)
+        !ValueConstraint.containsPlaceholder(word.text), !word.text.allSatisfy(\.isLetter)
       else { return nil }
       let parts = word.text.split(separator: "/", omittingEmptySubsequences: false)
       let address = IPAddress.parse(String(parts[0]))

@@ -12,12 +12,12 @@ extension KeepalivedReader {
     let ports = server.all("real_server").map { $0.port.flatMap { Int($0.text) } }
     guard !ports.isEmpty else { return false }
     let bind = server.port.flatMap { Int($0.text) }
-    return APIPorts.areFronted(targets: ports, binds: [bind].compactMap(\.self), names: [])
+    return APIPorts.isAPIServerPool(targets: ports, binds: [bind].compactMap(\.self), names: [])
   }
 
-  mutating func balancer(of server: BlockConfig.Directive) -> BalancerFact {
+  mutating func balancer(of server: BlockConfig.Directive) -> LoadBalancerFact {
     let address = server.argument?.located ?? Located("", server.span)
-    var fact = BalancerFact(name: "", span: address.span)
+    var fact = LoadBalancerFact(name: "", span: address.span)
     if let vip = server.argument.flatMap({ known($0) }), IPAddress.parse(vip.value) != nil {
       fact.vip = vip
       fact.listens = [server.port.map { vip.withPort($0.text) } ?? vip]

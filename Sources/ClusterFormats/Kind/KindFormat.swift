@@ -5,13 +5,13 @@ internal import Syntax
 package enum KindFormat: Format {
   static let group = "kind.x-k8s.io/"
 
-  package static func claim(_ input: FormatInput) -> Claim {
+  package static func detect(_ input: FormatInput) -> Detection {
     input.outline.has(group: group) ? .certain : .none
   }
 
   package static func read(_ input: FormatInput) -> ReadResult {
     let isBase = isBase(input)
-    return ReadResult(input, claim: .certain) { root, facts in
+    return ReadResult(input, detect: .certain) { root, facts in
       guard root["apiVersion"]?.text.hasPrefix(group) == true else { return nil }
       return KindReader(facts: facts, isBase: isBase).read(root).map { [$0] } ?? []
     }
@@ -35,14 +35,14 @@ struct KindReader {
   /// Whether kustomize processes the file before kind reads it.
   let isBase: Bool
 
-  func read(_ document: DataNode) -> ClusterPart? {
+  func read(_ document: DataNode) -> ClusterFragment? {
     let kind = document["kind"]
     let place = kind?.valueSpan ?? document.span
     guard kind?.text == "Cluster" else {
       facts.report("unknown kind `\(kind?.text.prefix(60) ?? "")` in a kind cluster config", place)
       return nil
     }
-    var part = ClusterPart(format: .kind, anchor: place, isWhole: true)
+    var part = ClusterFragment(format: .kind, anchor: place, isWhole: true)
     if !isBase { facts.check(document, by: .kind) }
     let named = document["name"] ?? (isBase ? document["metadata"]?["name"] : nil)
     part.name = facts.fact(named, "name")
@@ -62,14 +62,14 @@ struct KindReader {
     readPatches(document, into: &part)
     readNodes(document, named: name, into: &part)
     // The node names are provisional because `kind create cluster --name` overrides the file.
-    for index in part.nodes.indices { part.nodes[index].isStandIn = true }
-    addDoor(named: name, to: &part)
+    for index in part.nodes.indices { part.nodes[index].hasPlaceholderName = true }
+    addLoadBalancer(named: name, to: &part)
     return part
   }
 
   /// Reads `nodes`, which defaults to one control-plane node (pkg/apis/config/v1alpha4/default.go).
   private func readNodes(
-    _ document: DataNode, named name: String, into part: inout ClusterPart
+    _ document: DataNode, named name: String, into part: inout ClusterFragment
   ) {
     guard let entry = document.entry("nodes"), let items = facts.items(entry.value, "nodes"),
       !items.isEmpty
@@ -107,16 +107,16 @@ struct KindReader {
 
   /// Adds the load balancer container that kind runs for two or more control-plane nodes (HAProxy,
   /// or Envoy since kind 0.32).
-  private func addDoor(named name: String, to part: inout ClusterPart) {
+  private func addLoadBalancer(named name: String, to part: inout ClusterFragment) {
     guard part.nodes.count > 1, let span = part.nodesStatedAt else { return }
     let host = "\(name)-external-load-balancer"
-    part.balancers = [BalancerFact(name: host, span: span)]
+    part.balancers = [LoadBalancerFact(name: host, span: span)]
     part.stated.balancersStatedAt = span
     part.endpoint = Located("\(host):6443", span)
   }
 
   /// Applies `kubeadmConfigPatches`, which are strings that contain partial kubeadm documents.
-  private func readPatches(_ node: DataNode, into part: inout ClusterPart) {
+  private func readPatches(_ node: DataNode, into part: inout ClusterFragment) {
     for patch in facts.items(node["kubeadmConfigPatches"], "kubeadmConfigPatches") ?? [] {
       let parsed = YAMLParser.parse(patch.mappedText, in: facts.file)
       facts.add(parsed.problems)
@@ -132,7 +132,7 @@ struct KindReader {
           facts.mark(version, .ignoredPatch(version: "\(KubeadmKind.group)v1beta3"))
           continue
         }
-        KubeadmClusterReader.lay(document, over: &part, facts: facts)
+        KubeadmClusterReader.applyPatch(document, over: &part, facts: facts)
       }
       if !patch.isVerbatim {
         part.flagSets = part.flagSets.map { set in

@@ -5,10 +5,10 @@ internal import Syntax
 /// and component settings.
 struct KopsClusterReader {
   private let spec: DataNode
-  private var part: ClusterPart
+  private var part: ClusterFragment
   private var facts: FactReader
 
-  static func read(_ document: DataNode, into part: inout ClusterPart, facts: FactReader) {
+  static func read(_ document: DataNode, into part: inout ClusterFragment, facts: FactReader) {
     guard let spec = facts.mapping(document["spec"], "spec") else { return }
     var reader = KopsClusterReader(spec: spec, part: part, facts: facts)
     reader.readFields()
@@ -28,14 +28,14 @@ struct KopsClusterReader {
       ?? facts.fact(api?["publicName"], "api.publicName")
     guard let api else { return }
     if let entry = api.entry("loadBalancer"), !entry.value.isNull {
-      addDoor("api-load-balancer", .cloud, entry.key.span)
+      addLoadBalancer("api-load-balancer", .cloud, entry.key.span)
     } else if let entry = api.entry("dns"), !entry.value.isNull {
-      addDoor("api-dns", .dns, entry.key.span)
+      addLoadBalancer("api-dns", .dns, entry.key.span)
     }
   }
 
-  private mutating func addDoor(_ name: String, _ kind: LoadBalancer.Kind, _ span: Span) {
-    part.balancers.append(BalancerFact(kind, name, at: span))
+  private mutating func addLoadBalancer(_ name: String, _ kind: LoadBalancer.Kind, _ span: Span) {
+    part.balancers.append(LoadBalancerFact(kind, name, at: span))
     part.stated.balancersStatedAt = span
   }
 
@@ -49,7 +49,7 @@ struct KopsClusterReader {
         let zone = facts.fact(subnet["zone"], "subnets[\(index)].zone")
       else { continue }
       part.placeNames[name.value] = .zone(zone)
-      part.stated.furtherPlaces.append(.zone(zone))
+      part.stated.additionalDomains.append(.zone(zone))
     }
   }
 
@@ -70,7 +70,7 @@ struct KopsClusterReader {
     case "events", "leases": readOverride(entry, path, name, place)
     case "main", nil: readMain(cluster, entry, path, place)
     case let other:
-      facts.addGap(
+      facts.addMissingFact(
         "etcd \(other ?? "")",
         "etcd cluster \(other?.prefix(60) ?? "") was skipped because no API server uses it", place)
     }
@@ -89,7 +89,7 @@ struct KopsClusterReader {
     for group in members.lazy.compactMap(\.node) {
       var node = NodeFact(name: group.value, span: group.span)
       node.group = group.value
-      node.isStandIn = true
+      node.hasPlaceholderName = true
       part.nodes.append(node)
     }
     guard isComplete else { return }

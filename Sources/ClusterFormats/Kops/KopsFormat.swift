@@ -8,7 +8,7 @@ package enum KopsFormat: Format {
   static let groups = ["kops.k8s.io/", "kops/"]
   static let kinds = ["Cluster", "InstanceGroup"]
 
-  package static func claim(_ input: FormatInput) -> Claim {
+  package static func detect(_ input: FormatInput) -> Detection {
     let isOurs = input.outline.contains { document in
       kinds.contains(document.kind) && groups.contains { document.apiVersion.hasPrefix($0) }
     }
@@ -21,7 +21,7 @@ package enum KopsFormat: Format {
     }
     let reader = KopsReader(facts: FactReader(input, isRunnable: false))
     return ReadResult(
-      parts: reader.parts(of: objects), of: objects.map(\.span), reader.facts, claim: .certain)
+      parts: reader.parts(of: objects), of: objects.map(\.span), reader.facts, detect: .certain)
   }
 }
 
@@ -29,10 +29,10 @@ package enum KopsFormat: Format {
 struct KopsReader {
   let facts: FactReader
 
-  func parts(of objects: [DataNode]) -> [ClusterPart] {
+  func parts(of objects: [DataNode]) -> [ClusterFragment] {
     let clusters = objects.filter { $0["kind"]?.text == "Cluster" }
     let groups = objects.filter { $0["kind"]?.text == "InstanceGroup" }
-    var parts: [ClusterPart] = []
+    var parts: [ClusterFragment] = []
     // Groups whose cluster label is missing or a placeholder are keyed by `nil`.
     var rest = Dictionary(grouping: groups) { Self.label(of: $0)?.value }
     for cluster in clusters {
@@ -66,10 +66,10 @@ struct KopsReader {
   /// Returns the fragment for a Cluster, or for InstanceGroups whose Cluster is in another file.
   private func part(
     of cluster: DataNode?, named name: Located<String>?, _ groups: [DataNode]
-  ) -> ClusterPart {
+  ) -> ClusterFragment {
     let first = cluster ?? groups.first
     let place = first.map { $0["kind"]?.valueSpan ?? $0.span } ?? facts.file.span
-    var part = ClusterPart(format: .kops, anchor: place, isWhole: true)
+    var part = ClusterFragment(format: .kops, anchor: place, isWhole: true)
     part.name = name
     if let cluster {
       part.identities = Self.identities(of: name?.value)

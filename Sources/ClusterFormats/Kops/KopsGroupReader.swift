@@ -11,7 +11,7 @@ enum KopsGroupReader {
   /// The valid roles that are irrelevant to the control plane.
   private static let others: Set<String> = ["Bastion"]
 
-  static func read(_ document: DataNode, into part: inout ClusterPart, facts: FactReader) {
+  static func read(_ document: DataNode, into part: inout ClusterFragment, facts: FactReader) {
     let place = document["kind"]?.valueSpan ?? document.span
     let metadata = facts.mapping(document["metadata"], "metadata")
     guard let spec = facts.mapping(document["spec"], "spec"),
@@ -43,7 +43,7 @@ enum KopsGroupReader {
     return nil
   }
 
-  private static func addMachines(of group: MachineGroup, to part: inout ClusterPart) {
+  private static func addMachines(of group: MachineGroup, to part: inout ClusterFragment) {
     switch group.role {
     case .controlPlane:
       // kOps allows only one machine per control-plane group (ValidateInstanceGroup).
@@ -52,7 +52,7 @@ enum KopsGroupReader {
     case .apiServers:
       // An autoscaling group counts as its minimum size.
       guard let size = group.smallest ?? group.largest,
-        size.value <= ClusterSchema.mostOfAnything
+        size.value <= ClusterSchema.maxListCount
       else { return }
       for number in 1...max(1, size.value) {
         let suffix = size.value > 1 ? "-\(number)" : ""
@@ -72,7 +72,7 @@ enum KopsGroupReader {
   private static func node(named name: String, _ group: MachineGroup) -> NodeFact {
     var node = NodeFact(name: name, span: group.name.span)
     node.group = group.name.value
-    node.isStandIn = true
+    node.hasPlaceholderName = true
     return node
   }
 }

@@ -5,14 +5,14 @@ internal import Syntax
 package enum KubeKeyFormat: Format {
   static let group = "kubekey.kubesphere.io/"
 
-  package static func claim(_ input: FormatInput) -> Claim {
+  package static func detect(_ input: FormatInput) -> Detection {
     guard input.outline.has(group: group) else { return .none }
     return input.looksLikeScript ? .possible : .certain
   }
 
   package static func read(_ input: FormatInput) -> ReadResult {
     var result = ReadResult(
-      input, claim: claim(input), keys: .kubeKey, documents: KubeKeyReader.read)
+      input, detect: detect(input), keys: .kubeKey, documents: KubeKeyReader.read)
     guard input.outline.has(kind: "Inventory", of: group), result.parts.count == 1 else {
       return result
     }
@@ -40,7 +40,7 @@ struct KubeKeyConfig {
     var found = documents(input)
     if found.isEmpty {
       found = [".yaml", ".yml"].flatMap {
-        input.companionsInFolder(PathName.folder(of: input.file.path) ?? "", $0)
+        input.companionsInDirectory(PathName.folder(of: input.file.path) ?? "", $0)
       }
       .filter { $0.id != input.file.id }.flatMap { documents(FormatInput($0)) }
     }
@@ -50,7 +50,7 @@ struct KubeKeyConfig {
   }
 
   /// Adds the settings to the inventory's fragment.
-  func add(to part: inout ClusterPart) {
+  func add(to part: inout ClusterFragment) {
     let kubernetes = facts.mapping(spec["kubernetes"], "kubernetes")
     part.kubernetesVersion = facts.fact(kubernetes?["kube_version"], "kubernetes.kube_version")
     let type = facts.fact(spec["etcd"]?["deployment_type"], "etcd.deployment_type")
@@ -61,20 +61,20 @@ struct KubeKeyConfig {
       part.etcdAnchor = type.span
       part.setStacked(at: type.span)
     }
-    let door = kubernetes?.entry("control_plane_endpoint")
-    readDoor(door?.value, at: door?.key.span ?? part.anchor, into: &part)
+    let endpointEntry = kubernetes?.entry("control_plane_endpoint")
+    readAPIEndpoint(endpointEntry?.value, at: endpointEntry?.key.span ?? part.anchor, into: &part)
     facts.give(to: &part)
     if facts.file.id != part.anchor.file { part.includedFiles.append(facts.file.id) }
   }
 
-  private func readDoor(_ node: DataNode?, at span: Span, into part: inout ClusterPart) {
+  private func readAPIEndpoint(_ node: DataNode?, at span: Span, into part: inout ClusterFragment) {
     let port = facts.known(node?["port"], "control_plane_endpoint.port")?.value ?? "6443"
     switch facts.fact(node?["type"], "control_plane_endpoint.type")?.value {
-    case "haproxy": part.balancers.append(BalancerFact(.nodeLocal, "haproxy", at: span))
+    case "haproxy": part.balancers.append(LoadBalancerFact(.nodeLocal, "haproxy", at: span))
     case "kube-vip", "kube_vip":
       let name = "control_plane_endpoint.kube_vip.address"
       guard let address = facts.fact(node?["kube_vip"]?["address"], name) else { return }
-      part.addVirtualAddress(address, heldBy: .kubeVIP, at: address.span)
+      part.addVIP(address, heldBy: .kubeVIP, at: address.span)
       part.endpoint = address.withPort(port)
       if part.nodesStatedAt != nil { part.stated.balancersStatedAt = span }
     default:

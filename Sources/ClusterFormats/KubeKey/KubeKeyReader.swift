@@ -4,23 +4,24 @@ internal import Syntax
 /// Reads one KubeKey document.
 struct KubeKeyReader {
   let spec: DataNode?
-  var part: ClusterPart
+  var part: ClusterFragment
   var facts: FactReader
   /// The hosts, keyed by name.
   var hosts: [String: HostEntry] = [:]
 
-  static func read(_ root: DataNode, _ facts: FactReader) -> [ClusterPart]? {
+  static func read(_ root: DataNode, _ facts: FactReader) -> [ClusterFragment]? {
     guard root.kind == .mapping, root["apiVersion"]?.text.hasPrefix(KubeKeyFormat.group) == true,
       let kind = root["kind"], kind.kind == .scalar
     else { return nil }
     var reader = KubeKeyReader(
       spec: root["spec"],
-      part: ClusterPart(format: .kubekey, anchor: kind.valueSpan, isWhole: true), facts: facts)
+      part: ClusterFragment(format: .kubekey, anchor: kind.valueSpan, isWhole: true), facts: facts)
     reader.part.name = root["metadata"]?.located("name")
     switch kind.text {
     case "Cluster": reader.readCluster()
     case "Inventory": reader.readInventory()
-    default: return facts.leaveOut("the KubeKey kind \(kind.text.prefix(60)) does not define hosts")
+    default:
+      return facts.skipDocument("the KubeKey kind \(kind.text.prefix(60)) does not define hosts")
     }
     return [reader.part]
   }
@@ -31,7 +32,7 @@ struct KubeKeyReader {
     let items = facts.items(spec["hosts"], "spec.hosts") ?? []
     for (index, item) in items.enumerated() { readHost(item, "spec.hosts[\(index)]") }
     guard let groups = facts.mapping(spec["roleGroups"], "spec.roleGroups"), !items.isEmpty else {
-      facts.addGap("count", "no hosts are listed", part.anchor)
+      facts.addMissingFact("count", "no hosts are listed", part.anchor)
       return
     }
     let masters = ["control-plane", "master", "controlPlane", "control_plane"]
@@ -43,7 +44,7 @@ struct KubeKeyReader {
     let list = makeList(items)
     list.addNodes(to: &part, facts: facts, statedAt: place)
     readEtcd(list, spec.entry("etcd"), etcdPlace)
-    readFrontDoor(spec["controlPlaneEndpoint"])
+    readAPIEndpoint(spec["controlPlaneEndpoint"])
     readFlags(spec)
   }
 
@@ -157,7 +158,7 @@ extension KubeKeyReader {
       hosts[name.value] = host
     }
     guard let groups = facts.mapping(spec["groups"], "spec.groups") else {
-      facts.addGap("count", "no role groups are listed", part.anchor)
+      facts.addMissingFact("count", "no role groups are listed", part.anchor)
       return
     }
     let place = assignGroup(groups, "kube_control_plane") { $0.isControlPlane = true }
@@ -234,7 +235,7 @@ extension KubeKeyReader {
 
   /// Reads the API endpoint: HAProxy on every worker, kube-vip on the control-plane nodes, or an
   /// external load balancer. The default is the first node (default.go, SetDefaultLBCfg).
-  mutating func readFrontDoor(_ node: DataNode?) {
+  mutating func readAPIEndpoint(_ node: DataNode?) {
     let settings = facts.mapping(node, "controlPlaneEndpoint")
     let kind = facts.fact(
       settings?["internalLoadbalancer"], "controlPlaneEndpoint.internalLoadbalancer")
@@ -242,11 +243,11 @@ extension KubeKeyReader {
     let domain = facts.fact(settings?["domain"], "controlPlaneEndpoint.domain")
     let port = facts.fact(settings?["port"], "controlPlaneEndpoint.port")?.value ?? "6443"
     if kind?.value == "haproxy", let kind {
-      part.balancers.append(BalancerFact(.nodeLocal, "haproxy", at: kind.span))
+      part.balancers.append(LoadBalancerFact(.nodeLocal, "haproxy", at: kind.span))
       return
     }
     if kind?.value == "kube-vip", let kind, let address {
-      part.addVirtualAddress(address, heldBy: .kubeVIP, at: kind.span)
+      part.addVIP(address, heldBy: .kubeVIP, at: kind.span)
     }
     let isOutside = settings?["externalDNS"]?.bool() == true
     let isDirect = part.hasNode(at: address) || kind?.value == "kube-vip"

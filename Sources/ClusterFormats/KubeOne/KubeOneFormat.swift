@@ -5,13 +5,13 @@ internal import Syntax
 package enum KubeOneFormat: Format {
   static let groups = ["kubeone.k8c.io/", "kubeone.io/"]
 
-  package static func claim(_ input: FormatInput) -> Claim {
+  package static func detect(_ input: FormatInput) -> Detection {
     guard input.outline.has(anyGroup: groups) else { return .none }
     return input.looksLikeScript ? .possible : .certain
   }
 
   package static func read(_ input: FormatInput) -> ReadResult {
-    ReadResult(input, claim: claim(input), keys: .kubeOne, documents: KubeOneReader.read)
+    ReadResult(input, detect: detect(input), keys: .kubeOne, documents: KubeOneReader.read)
   }
 }
 
@@ -19,19 +19,19 @@ package enum KubeOneFormat: Format {
 /// its local member.
 struct KubeOneReader {
   private let root: DataNode
-  private var part: ClusterPart
+  private var part: ClusterFragment
   private var facts: FactReader
 
-  static func read(_ root: DataNode, _ facts: FactReader) -> [ClusterPart]? {
+  static func read(_ root: DataNode, _ facts: FactReader) -> [ClusterFragment]? {
     guard root.kind == .mapping, let version = root["apiVersion"],
       KubeOneFormat.groups.contains(where: { version.text.hasPrefix($0) }),
       let kind = root["kind"], kind.kind == .scalar
     else { return nil }
     guard kind.text == "KubeOneCluster" else {
-      return facts.leaveOut("the KubeOne kind \(kind.text.prefix(60)) does not define hosts")
+      return facts.skipDocument("the KubeOne kind \(kind.text.prefix(60)) does not define hosts")
     }
     var reader = KubeOneReader(
-      root: root, part: ClusterPart(format: .kubeone, anchor: kind.valueSpan, isWhole: true),
+      root: root, part: ClusterFragment(format: .kubeone, anchor: kind.valueSpan, isWhole: true),
       facts: facts)
     reader.read()
     return [reader.part]
@@ -52,7 +52,7 @@ struct KubeOneReader {
     guard let items = facts.items(field?.value, "controlPlane.hosts"), let field, !items.isEmpty
     else {
       if readNodeSets(controlPlane) { return }
-      facts.addGap(
+      facts.addMissingFact(
         "count", "no control-plane hosts are listed; KubeOne reads them from the Terraform output",
         part.anchor)
       return
@@ -118,7 +118,7 @@ struct KubeOneReader {
       let first = root["controlPlane"]?["hosts"]?.item(0)
       let key = first?.located("publicAddress") == nil ? "privateAddress" : "publicAddress"
       if let address = first?.known(key) { part.endpoint = address.withPort("6443") }
-      facts.addGap(
+      facts.addMissingFact(
         "endpoint",
         "apiEndpoint is not set, so KubeOne uses the first host's address unless the Terraform "
           + "output defines a load balancer", part.anchor)

@@ -4,7 +4,7 @@ internal import Syntax
 /// The manifests of kube-vip static pods and DaemonSets that hold the control-plane VIP. Instances
 /// that only handle Services are ignored.
 package enum KubeVIPFormat: Format {
-  package static func claim(_ input: FormatInput) -> Claim {
+  package static func detect(_ input: FormatInput) -> Detection {
     guard ["Pod", "DaemonSet", "List", "PodList"].contains(where: { input.outline.has(kind: $0) }),
       input.contains("kube-vip")
     else {
@@ -15,7 +15,8 @@ package enum KubeVIPFormat: Format {
 
   package static func read(_ input: FormatInput) -> ReadResult {
     ReadResult(
-      input, claim: claim(input), isRunnable: true, splitsLists: true, documents: KubeVIPReader.read
+      input, detect: detect(input), isRunnable: true, splitsLists: true,
+      documents: KubeVIPReader.read
     )
   }
 }
@@ -28,7 +29,7 @@ struct KubeVIPReader {
   private let facts: FactReader
 
   /// Returns one fragment for each kube-vip container in a Pod or DaemonSet.
-  static func read(_ object: DataNode, _ facts: FactReader) -> [ClusterPart]? {
+  static func read(_ object: DataNode, _ facts: FactReader) -> [ClusterFragment]? {
     let kind = object["kind"]?.text ?? "Pod"
     let template = kind == "DaemonSet" ? object["spec"]?["template"] : object
     guard ["Pod", "DaemonSet"].contains(kind), let spec = template?["spec"] else { return nil }
@@ -46,7 +47,7 @@ struct KubeVIPReader {
 
   private func part(
     of container: DataNode, _ pod: DataNode, _ spec: DataNode, isOneMachine: Bool
-  ) -> ClusterPart? {
+  ) -> ClusterFragment? {
     let values = environment(of: container)
     let address = values["address"] ?? values["vip_address"]
     let holds = values["cp_enable"].map { GoBool.parse($0.text) ?? true } ?? (address != nil)
@@ -72,14 +73,14 @@ struct KubeVIPReader {
       KubeVIPLease(
         container: container, pod: spec, environment: values, version: Self.version(of: container)
       ).server
-    var fact = BalancerFact(.kubeVIP, isOneMachine ? "" : "kube-vip", at: place.valueSpan)
+    var fact = LoadBalancerFact(.kubeVIP, isOneMachine ? "" : "kube-vip", at: place.valueSpan)
     fact.vip = facts.fact(address, "address")
     if let vip = fact.vip {
       let port = values["port"].map(\.text).flatMap { Int($0) } ?? StandardPort.apiServer
       fact.listens = [vip.map { HostPort(host: $0, port: port).text }]
     }
     fact.kubeVIP = vip
-    var part = ClusterPart(format: .kubeVIP, anchor: place.valueSpan, isWhole: false)
+    var part = ClusterFragment(format: .kubeVIP, anchor: place.valueSpan, isWhole: false)
     part.balancers = holds ? [fact] : []
     if isOneMachine {
       part.machineHint = facts.fact(spec["nodeName"] ?? pod["status"]?["hostIP"], "nodeName")
@@ -112,7 +113,8 @@ struct KubeVIPReader {
   private func examine(_ name: DataNode, _ value: DataNode) {
     let text = value.text
     // Skip values such as `\"true\"`, which a shell unescapes first.
-    guard value.kind == .scalar, !text.isEmpty, !text.contains("\\"), !ValueForm.isOpen(text)
+    guard value.kind == .scalar, !text.isEmpty, !text.contains("\\"),
+      !ValueConstraint.containsPlaceholder(text)
     else { return }
     let word = ConfigWord(text: name.text, span: name.valueSpan)
     if name.text.contains("_"), let problem = Self.names.problem(word) {

@@ -9,16 +9,17 @@ struct KubeadmArguments {
   let name: String
   let listsArguments: Bool
   /// Whether a value may be a list that repeats the flag for each item (Talos 1.13 and later).
-  var takesLists = false
+  var allowsListValues = false
 
   /// Adds the flags in `entry` to the fragment.
   func add(
-    _ entry: (key: DataNode, value: DataNode), of component: Component, to part: inout ClusterPart,
+    _ entry: (key: DataNode, value: DataNode), of component: Component,
+    to part: inout ClusterFragment,
     machines: FlagSet.Machines = .all, format: FormatName? = nil
   ) {
     let node = entry.value
     // List values can be read, but fixes cannot edit them.
-    let hasLists = takesLists && node.entries.contains { $0.value.kind == .sequence }
+    let hasLists = allowsListValues && node.entries.contains { $0.value.kind == .sequence }
     part.add(
       read(node), of: component,
       node.kind == .sequence ? .nameValueList : hasLists ? .derived : .mapping(stringsOnly: true),
@@ -35,7 +36,7 @@ struct KubeadmArguments {
       return node.mergedEntries.flatMap(arguments)
     case .sequence:
       if !listsArguments, node.count > 0 {
-        reportShape("must be a mapping\(takesLists ? "" : " before v1beta4")", node)
+        reportShape("must be a mapping\(allowsListValues ? "" : " before v1beta4")", node)
         // A list of plain strings is a single mistake, so do not report each item.
         if node.items.allSatisfy({ $0.kind == .scalar }) { return [] }
       }
@@ -49,12 +50,12 @@ struct KubeadmArguments {
 
   /// Reports the wrong shape once per file, since all of its arguments share one API version.
   private func reportShape(_ fault: String, _ node: DataNode) {
-    guard facts.toldShapes.insert(listsArguments).inserted else { return }
+    guard facts.reportedShapeErrors.insert(listsArguments).inserted else { return }
     facts.report("\(name) \(fault)", node.span)
   }
 
   private func arguments(_ key: DataNode, _ value: DataNode) -> [Flag] {
-    let values = takesLists && value.kind == .sequence ? Array(value.items) : [value]
+    let values = allowsListValues && value.kind == .sequence ? Array(value.items) : [value]
     return values.compactMap { flag(key, $0) }
   }
 
@@ -67,7 +68,7 @@ struct KubeadmArguments {
     } else if value.isTemplateExpression {
       text = facts.flagValue(facts.file.located(value.span.range))
     } else if value.kind == .scalar {
-      if !takesLists { checkIsText(value, key) }
+      if !allowsListValues { checkIsText(value, key) }
       text = facts.flagValue(Located(value.text, value.valueSpan))
     } else {
       facts.report("\(name).\(key.text) must be a string", value.span)

@@ -10,15 +10,15 @@ struct KubeadmClusterReader {
   /// The span of the document's `kind`, which is the location reported for defaulted settings.
   let anchor: Span
   let facts: FactReader
-  var part: ClusterPart
+  var part: ClusterFragment
 
   static func read(
-    _ document: DataNode?, version: KubeadmVersion, anchor: Span, into part: inout ClusterPart,
+    _ document: DataNode?, version: KubeadmVersion, anchor: Span, into part: inout ClusterFragment,
     facts: FactReader
   ) {
     var reader = KubeadmClusterReader(
       document: document, version: version, anchor: anchor, facts: facts,
-      part: ClusterPart(format: part.format, anchor: anchor, isWhole: part.isWhole))
+      part: ClusterFragment(format: part.format, anchor: anchor, isWhole: part.isWhole))
     // Swap the fragment in and out to avoid copying it.
     swap(&reader.part, &part)
     reader.readFields()
@@ -47,7 +47,7 @@ struct KubeadmClusterReader {
       // `stable-1.33` means the latest patch release of 1.33.
       part.kubernetesVersion = text.map { _ in "v\(version.major).\(version.minor)" }
     } else {
-      facts.addGap(
+      facts.addMissingFact(
         "kubernetesVersion", "kubeadm resolves the version `\(text.value.prefix(60))` at run time",
         text.span)
     }
@@ -186,19 +186,20 @@ struct KubeadmClusterReader {
   }
 
   /// Applies a ClusterConfiguration patch. Its arguments override existing ones, and its external
-  /// etcd replaces the local one. Pass `isOfGo` to skip key validation if the keys are Go field
+  /// etcd replaces the local one. Pass `usesGoFieldNames` to skip key validation if the keys are Go field
   /// names, which include fields that kubeadm does not have.
-  static func lay(
-    _ document: DataNode, over part: inout ClusterPart, facts: FactReader, isOfGo: Bool = false
+  static func applyPatch(
+    _ document: DataNode, over part: inout ClusterFragment, facts: FactReader,
+    usesGoFieldNames: Bool = false
   ) {
     let place = document["kind"]?.valueSpan ?? document.span
     let version =
       document["apiVersion"].flatMap { KubeadmVersion(of: $0.text) }
       ?? (hasLists(document) ? .v1beta4 : .v1beta3)
-    if !isOfGo {
+    if !usesGoFieldNames {
       KubeadmKeys(facts: facts, version: version).check(document, "ClusterConfiguration")
     }
-    var patch = ClusterPart(format: part.format, anchor: place, isWhole: true)
+    var patch = ClusterFragment(format: part.format, anchor: place, isWhole: true)
     read(document, version: version, anchor: place, into: &patch, facts: facts)
     part.kubernetesVersion = patch.kubernetesVersion ?? part.kubernetesVersion
     if patch.topology?.value == .external {

@@ -24,7 +24,7 @@ struct KubeadmCommand {
       words[..<place].allSatisfy({ $0.program != "kubectl" })
     else { return nil }
     let arguments = words[(place + 2)...].map { Located($0.text.string, $0.span) }
-    let isMaster = arguments.contains {
+    let runsControlPlane = arguments.contains {
       ["--control-plane", "--experimental-control-plane"].contains($0.value)
     }
     let task = words[place + 1].text.string
@@ -40,7 +40,7 @@ struct KubeadmCommand {
     let isRun =
       arguments.first.map { $0.value.hasPrefix("-") || $0.value.hasPrefix("$") }
       ?? words[..<place].allSatisfy { $0.program == "sudo" }
-    guard task == "init" && isRun || task == "join" && isMaster,
+    guard task == "init" && isRun || task == "join" && runsControlPlane,
       // A phase reruns on an existing node, and a dry run creates nothing.
       arguments.first?.value != "phase",
       !arguments.contains(where: { $0.value.hasPrefix("--dry-run") })
@@ -78,7 +78,7 @@ struct KubeadmCommand {
   /// join command, only the first node is known, and `--config` leaves that node to its config
   /// file. `machine` is the machine that the script runs on, if known.
   static func parts(of all: [KubeadmCommand], on machine: Located<String>?, isPage: Bool)
-    -> [ClusterPart]
+    -> [ClusterFragment]
   {
     // If a machine is initialized again, assume that the earlier attempt was reset.
     let commands = all.indices.filter { index in
@@ -103,8 +103,8 @@ struct KubeadmCommand {
     return first.count == 1 ? first.map(\.part) : []
   }
 
-  private var part: ClusterPart {
-    var part = ClusterPart(format: .commandLine, anchor: place, isWhole: false)
+  private var part: ClusterFragment {
+    var part = ClusterFragment(format: .commandLine, anchor: place, isWhole: false)
     part.machineHint = machine
     part.kubernetesVersion = value("kubernetes-version").flatMap {
       KubernetesVersion.parse($0.value) == nil ? nil : $0
@@ -116,9 +116,11 @@ struct KubeadmCommand {
         .derived(component, format: .kubeadm, at: place, known: [("leader-elect", "true")]))
     }
     if !isFirst { part.stated.joined = Located(arguments.first?.value ?? "", place) }
-    let isOpen = part.endpoint != nil || value("config") != nil
+    let allowsJoining = part.endpoint != nil || value("config") != nil
     part.stated.start = Located(
-      !isFirst ? .joins(port: nil) : isOpen ? .founds : .lacks("--control-plane-endpoint"), place)
+      !isFirst
+        ? .joins(port: nil)
+        : allowsJoining ? .startsNewCluster : .lacks("--control-plane-endpoint"), place)
     if isFirst, value("config") == nil {
       part.setStacked(at: place)
       part.etcdAnchor = place

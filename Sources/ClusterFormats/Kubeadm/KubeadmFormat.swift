@@ -4,7 +4,7 @@ internal import Syntax
 /// The kubeadm configuration format, v1alpha1 to v1beta4. All kubeadm documents in a file describe
 /// the same cluster.
 package enum KubeadmFormat: Format {
-  package static func claim(_ input: FormatInput) -> Claim {
+  package static func detect(_ input: FormatInput) -> Detection {
     if input.outline.has(group: KubeadmKind.group) {
       // Next to a sealos or sealer Cluster, kubeadm documents are patches that `SealosFormat` reads.
       let isTheirs = SealosFormat.groups.contains { input.outline.has(kind: "Cluster", of: $0) }
@@ -19,14 +19,14 @@ package enum KubeadmFormat: Format {
     var reader = KubeadmReader(facts: FactReader(input, isRunnable: false))
     for document in input.documents.documents { reader.read(document.root) }
     return ReadResult(
-      parts: reader.parts(), of: reader.documents, reader.facts, claim: claim(input))
+      parts: reader.parts(), of: reader.documents, reader.facts, detect: detect(input))
   }
 }
 
 /// Reads the kubeadm documents in one file into one fragment.
 struct KubeadmReader {
   let facts: FactReader
-  private var part: ClusterPart?
+  private var part: ClusterFragment?
   /// The first document of each kind that kubeadm allows only once.
   private var firsts: [KubeadmKind: Span] = [:]
   /// The spans of all kubeadm documents, including those that contribute no facts.
@@ -98,17 +98,17 @@ struct KubeadmReader {
         $0.readKubeadm(initial: document, $1)
       }
     case .join: readJoin(document)
-    case .node: facts.leaveOut("NodeConfiguration configures a worker node")
+    case .node: facts.skipDocument("NodeConfiguration configures a worker node")
     case .status:
       withPart(isWhole: false, anchor: document["kind"]?.valueSpan ?? document.span) {
         $0.readKubeadm(status: document, $1)
       }
-    case .reset, .upgrade: facts.leaveOut("\(kind.rawValue) does not affect the topology")
+    case .reset, .upgrade: facts.skipDocument("\(kind.rawValue) does not affect the topology")
     }
   }
 
   /// Returns the fragment built from the documents read so far.
-  mutating func parts() -> [ClusterPart] {
+  mutating func parts() -> [ClusterFragment] {
     guard var part = part.take() else {
       // A worker's configuration describes no cluster, but its invalid values are still reported.
       for mark in facts.takeMarks() {
@@ -120,14 +120,14 @@ struct KubeadmReader {
       }
       return []
     }
-    if let member = memberAlone(part) { part = member }
+    if let member = externalEtcdFragment(part) { part = member }
     facts.give(to: &part)
     return [part]
   }
 
   /// Returns an etcd-only fragment if the file is meant for `kubeadm init phase etcd local` on an
   /// external etcd host. Only such files list several members in `initial-cluster`.
-  private func memberAlone(_ part: ClusterPart) -> ClusterPart? {
+  private func externalEtcdFragment(_ part: ClusterFragment) -> ClusterFragment? {
     let etcd = part.flagSets.filter { $0.component == .etcd }
     guard part.isWhole, part.endpoint == nil,
       etcd.contains(where: { $0.flag(InitialCluster.flag)?.text?.contains(",") == true })
@@ -168,11 +168,11 @@ struct KubeadmReader {
 
   /// Updates the file's fragment. A ClusterConfiguration makes the fragment cluster-scoped.
   private mutating func withPart(
-    isWhole: Bool, anchor: Span, _ body: (inout ClusterPart, FactReader) -> Void
+    isWhole: Bool, anchor: Span, _ body: (inout ClusterFragment, FactReader) -> Void
   ) {
-    var current = part.take() ?? ClusterPart(format: .kubeadm, anchor: anchor, isWhole: isWhole)
+    var current = part.take() ?? ClusterFragment(format: .kubeadm, anchor: anchor, isWhole: isWhole)
     if isWhole, !current.isWhole {
-      var whole = ClusterPart(format: .kubeadm, anchor: anchor, isWhole: true)
+      var whole = ClusterFragment(format: .kubeadm, anchor: anchor, isWhole: true)
       whole.nodes = current.nodes
       whole.nodesStatedAt = current.nodesStatedAt
       whole.stated.hosts = current.stated.hosts
@@ -216,7 +216,7 @@ extension KubeadmReader {
         ?? misplaced.map({ (key: $0.key, value: document) }), !entry.value.isNull,
       entry.value.kind != .scalar || entry.value.bool() != false
     else {
-      facts.leaveOut("JoinConfiguration without controlPlane configures a worker node")
+      facts.skipDocument("JoinConfiguration without controlPlane configures a worker node")
       return
     }
     withPart(isWhole: false, anchor: place) { part, facts in

@@ -96,7 +96,7 @@ struct KubeadmKeys {
   let facts: FactReader
   let version: KubeadmVersion
   /// Whether kubeadm reads the keys directly. Cluster API has its own variants of these types.
-  var isOfKubeadm = true
+  var isReadByKubeadm = true
 
   /// Recursively marks the keys that kubeadm ignores. For Cluster API, marks only those whose
   /// intended key is known.
@@ -104,15 +104,15 @@ struct KubeadmKeys {
     for item in node.children { check(item, path, isItem: true) }
     let own = isItem ? path.fields(at: ".").last.flatMap { Self.ofItems[String($0)] } : nil
     guard node.kind == .mapping, let keys = own ?? Self.known[path] else { return }
-    if isOfKubeadm, path == "JoinConfiguration.discovery" { checkDiscovery(node) }
-    if isOfKubeadm, path == "ClusterConfiguration" { checkPodNetwork(node) }
+    if isReadByKubeadm, path == "JoinConfiguration.discovery" { checkDiscovery(node) }
+    if isReadByKubeadm, path == "ClusterConfiguration" { checkPodNetwork(node) }
     for entry in node.entries where entry.key.kind == .scalar {
       let key = entry.key.text
       let place = Located(key, entry.key.valueSpan)
       if let (since, new) = Self.moved[key], version >= since {
         facts.mark(place, .ignoredKey(meant: [new]))
       } else if keys.contains(key) {
-        if isOfKubeadm, let since = Self.newer[key], version < since {
+        if isReadByKubeadm, let since = Self.newer[key], version < since {
           facts.mark(place, .keyOfOtherVersion(since: since.rawValue))
         } else if Self.gone.contains(key), version >= .v1beta3 {
           facts.mark(place, .keyOfOtherVersion(since: nil))
@@ -123,7 +123,7 @@ struct KubeadmKeys {
         let meant = meaning(of: key, among: keys)
         if own != nil, node[keys[0]] == nil { continue }
         // `metadata` is harmless, and templates and unusual characters are reported elsewhere.
-        let isOdd = isOfKubeadm && key != "metadata" && key.utf8.allSatisfy(\.isNamePart)
+        let isOdd = isReadByKubeadm && key != "metadata" && key.utf8.allSatisfy(\.isNamePart)
         if !meant.isEmpty || isOdd {
           let isThere = meant.contains { node[$0] != nil }
           facts.mark(place, .ignoredKey(meant: meant, isThere: isThere))

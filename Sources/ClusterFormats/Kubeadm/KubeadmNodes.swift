@@ -3,7 +3,7 @@ internal import Syntax
 
 /// Reads the control-plane node that each kubeadm document configures. The list may be incomplete,
 /// because only ClusterStatus lists every node.
-extension ClusterPart {
+extension ClusterFragment {
   /// Reads a MasterConfiguration (v1alpha1, v1alpha2), which covers the cluster and its first node.
   mutating func readKubeadm(master document: DataNode, _ facts: FactReader) {
     let api = facts.mapping(document["api"], "api")
@@ -74,7 +74,7 @@ extension ClusterPart {
   /// already exists or has neither a name nor an address.
   @discardableResult
   private mutating func addNode(
-    _ name: Located<String>?, at address: Located<String>?, in domains: [DomainPlace] = []
+    _ name: Located<String>?, at address: Located<String>?, in domains: [FailureDomain] = []
   ) -> String? {
     let own = address.flatMap { HostEntry.isSpecific($0.value) ? $0 : nil }
     guard let place = name ?? own, !nodes.contains(where: { $0.name == place.value }) else {

@@ -4,14 +4,14 @@ internal import Syntax
 /// The Ansible inventory format (INI or YAML) of kubespray, kubeasz and playbooks with similar
 /// group names. Adjacent `group_vars` and `host_vars` are read with the inventory.
 package enum AnsibleInventoryFormat: Format {
-  package static func claim(_ input: FormatInput) -> Claim {
-    if isOfPlugin(input) { return .possible }
-    let isOfTool = isOfTool(input)
-    if isOfTool || input.contains(oneOf: "[kube", "[etcd", "[k8s", "[k0s", "[cp")
+  package static func detect(_ input: FormatInput) -> Detection {
+    if isDynamicInventory(input) { return .possible }
+    let hasDistributionMarkers = hasDistributionMarkers(input)
+    if hasDistributionMarkers || input.contains(oneOf: "[kube", "[etcd", "[k8s", "[k0s", "[cp")
       || input.contains(oneOf: "[master", "[Master", "[control", "[Control", "[all")
     {
       if input.looksLikeScript { return .none }
-      return hasSection(input.file) ? .certain : isOfTool ? .possible : .none
+      return hasSection(input.file) ? .certain : hasDistributionMarkers ? .possible : .none
     }
     let outline = input.outline
     let groups = others.union(InventoryGroups.controlPlane)
@@ -25,7 +25,7 @@ package enum AnsibleInventoryFormat: Format {
   }
 
   /// Whether this is a dynamic inventory, which must be named after its plugin (`aws_ec2.yml`).
-  private static func isOfPlugin(_ input: FormatInput) -> Bool {
+  private static func isDynamicInventory(_ input: FormatInput) -> Bool {
     guard input.outline.has(key: "plugin"), let root = input.documents.documents.first?.root,
       let plugin = root["plugin"]?.text.split(separator: ".").last
     else { return false }
@@ -33,19 +33,19 @@ package enum AnsibleInventoryFormat: Format {
   }
 
   /// Whether the file has groups or variables specific to k3s, RKE2, k0s or MicroK8s.
-  private static func isOfTool(_ input: FormatInput) -> Bool {
-    let isSections = isSections(input.file)
+  private static func hasDistributionMarkers(_ input: FormatInput) -> Bool {
+    let isINI = isINI(input.file)
     return
       (input.contains(oneOf: "k3s_", "rke2_", "k3s:", "rke2:", "initial_controller", "microk8s_HA")
-      || isSections && input.contains(oneOf: "k3s", "rke2")
+      || isINI && input.contains(oneOf: "k3s", "rke2")
       || input.contains(oneOf: "server:", "servers:", "[server")
         && input.contains(oneOf: "agent:", "agents:", "[agent")
-      || Inventory.hasRoles(input)) && (isSections || input.contains("hosts:"))
+      || Inventory.hasRoles(input)) && (isINI || input.contains("hosts:"))
   }
 
   /// Whether the file is an INI inventory. Ungrouped hosts and prose may precede the first section,
   /// but YAML keys and `name = value` settings may not.
-  static func isSections(_ file: SourceFile) -> Bool {
+  static func isINI(_ file: SourceFile) -> Bool {
     let lines = file.bytes.dropFirst(file.byteOrderMarkLength).split(separator: 0x0A)
     let first = lines.lazy.map { $0.drop(while: \.isWhitespace) }.first { line in
       guard let first = line.first, !"#;".utf8.contains(first) else { return false }
@@ -62,7 +62,7 @@ package enum AnsibleInventoryFormat: Format {
   /// Reads an inventory. The `declared` groups replace those that would be detected by name.
   package static func read(_ input: FormatInput, groups declared: DeclaredGroups?) -> ReadResult {
     var result = ReadResult()
-    if isOfPlugin(input) {
+    if isDynamicInventory(input) {
       result.notes = [
         "this is a dynamic inventory; to list its hosts, run "
           + "`ansible-inventory -i \(input.file.path) --list`"
@@ -71,7 +71,9 @@ package enum AnsibleInventoryFormat: Format {
     }
     var inventory: Inventory
     var places: [Span] = []
-    if hasSection(input.file) || (declared != nil || isOfTool(input)) && isSections(input.file) {
+    if hasSection(input.file)
+      || (declared != nil || hasDistributionMarkers(input)) && isINI(input.file)
+    {
       let reader = INIInventoryReader.read(input.file)
       inventory = reader.inventory
       result.problems = reader.problems
@@ -86,7 +88,7 @@ package enum AnsibleInventoryFormat: Format {
       result.problems = reader.problems
       places = [root.span]
     }
-    let others = InventoryFolder.others(beside: input)
+    let others = InventoryDirectory.others(beside: input)
     if inventory.hasControlPlane || declared?.controlPlane.contains(where: inventory.has) == true {
       // An inventory with its own control plane describes another cluster.
       for other in others where !other.hasControlPlane { inventory.merge(other) }
@@ -95,14 +97,14 @@ package enum AnsibleInventoryFormat: Format {
       result.notes = ["read together with its inventory"]
       return result
     }
-    let misspelt = declared == nil ? inventory.mendGroups() : []
+    let misspelt = declared == nil ? inventory.fixMisspelledGroups() : []
     if result.problems.isEmpty { result.problems = misspelt }
     let files = VariableFiles(input)
     if Inventory.hasRoles(input) { inventory.addGroups(byRolesIn: files) }
     guard let groups = InventoryGroups(inventory, files: files, declared: declared) else {
       return places.isEmpty ? ReadResult() : broken(input)
     }
-    result.isRecognised = true
+    result.isRecognized = true
     let clusters =
       groups.isDeclared ? [(nil, inventory)] : inventory.clusters(with: groups.controlPlane)
     for (name, inventory) in clusters {
@@ -120,7 +122,7 @@ package enum AnsibleInventoryFormat: Format {
     if places.isEmpty {
       result.template = input.controlFlow
     } else {
-      result.addSyntaxProblems(of: input, claim: .certain, documents: places)
+      result.addSyntaxProblems(of: input, detect: .certain, documents: places)
       result.problems.removeAll { isRepeatedHost($0, inventory) }
     }
     if result.template != nil { result.problems = [] }
@@ -130,7 +132,7 @@ package enum AnsibleInventoryFormat: Format {
   /// Returns only the syntax errors of YAML that names a cluster group but yields no cluster.
   private static func broken(_ input: FormatInput) -> ReadResult {
     var result = ReadResult()
-    if isNamed(input) { result.addSyntaxProblems(of: input, claim: .certain, documents: []) }
+    if isNamed(input) { result.addSyntaxProblems(of: input, detect: .certain, documents: []) }
     return result
   }
 
@@ -154,7 +156,7 @@ package enum AnsibleInventoryFormat: Format {
     let name = file.name.lowercased()
     let isNamed = ["inventory", "hosts", ".ini"].contains { name.contains($0) }
     var signs = (isNamed ? 1 : 0) + (ByteSearch.contains("ansible_", in: file.bytes) ? 1 : 0)
-    var isTold = false
+    var hasClusterGroup = false
     var isBegun = false
     for line in file.bytes.dropFirst(file.byteOrderMarkLength).split(separator: 0x0A) {
       let line = line.drop { $0 <= 0x20 }
@@ -163,7 +165,7 @@ package enum AnsibleInventoryFormat: Format {
       {
         let name = String(decoding: line[(line.startIndex + 1)..<close], as: UTF8.self)
         isBegun = name == "etcd" || InventoryGroups.isControlPlane(name)
-        isTold = isTold || isBegun
+        hasClusterGroup = hasClusterGroup || isBegun
         if isBegun || InventoryGroups.isWorkers(name) || others.contains(name) { signs += 1 }
         isBegun = isBegun && line[close] == UInt8(ascii: "]")
       } else if let first = line.first, first != UInt8(ascii: "#"), first != UInt8(ascii: ";") {
@@ -171,6 +173,6 @@ package enum AnsibleInventoryFormat: Format {
         isBegun = false
       }
     }
-    return isTold && signs > 1
+    return hasClusterGroup && signs > 1
   }
 }

@@ -28,7 +28,7 @@ extension AnsibleInventoryFormat {
   /// Returns no groups if the file is not an inventory.
   package static func groups(in file: SourceFile) -> [(name: String, hostCount: Int)] {
     let input = FormatInput(file)
-    guard !input.looksLikeScript, !input.isPage, let inventory = InventoryFolder.read(file)
+    guard !input.looksLikeScript, !input.isPage, let inventory = InventoryDirectory.read(file)
     else { return [] }
     return inventory.groups.map { ($0.name, inventory.hostCount(of: $0.name)) }
   }

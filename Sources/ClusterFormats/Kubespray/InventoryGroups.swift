@@ -21,16 +21,16 @@ struct InventoryGroups {
   static let workers = ["kube_node", "kube-node", "workers", "worker", "nodes", "node"]
 
   /// The names used in custom inventories, after an optional prefix such as `kube` or `k8s`.
-  private static let ownMasters: Set<String> = [
+  private static let customControlPlaneNames: Set<String> = [
     "master", "masters", "master_nodes", "control_plane", "control_planes", "control_plane_nodes",
     "controlplane", "controlplanes", "controllers", "controller", "control_node", "control_nodes",
     "cp", "cps", "cp_nodes", "apiserver", "apiservers", "master_backup", "backup_master",
     "all_masters",
   ]
-  private static let ownWorkers: Set<String> = [
+  private static let customWorkerNames: Set<String> = [
     "node", "nodes", "worker", "workers", "worker_nodes", "minions",
   ]
-  private static let ownEtcd: Set<String> = [
+  private static let customEtcdNames: Set<String> = [
     "etcd", "etcds", "etcd_cluster", "etcd_node", "etcd_nodes", "etcd_servers", "etcd_hosts",
   ]
   private static let marks = ["kubernetes", "kube", "k8s", "k3s", "rke2", "rke", "k0s"]
@@ -62,19 +62,20 @@ struct InventoryGroups {
   }
 
   /// Returns the control-plane groups in `names`, excluding the Ansible control node's group.
-  private static func masters(_ names: [String], _ inventory: Inventory) -> [String] {
+  private static func controlPlaneGroups(_ names: [String], _ inventory: Inventory) -> [String] {
     let others = names.filter { !operators.contains(bare($0)) }
-    let areTold = others.contains { !inventory.hosts(of: $0).isEmpty }
-    return areTold ? others : names.filter { inventory.hosts(of: $0).map(\.value) != ["localhost"] }
+    let haveHosts = others.contains { !inventory.hosts(of: $0).isEmpty }
+    return haveHosts
+      ? others : names.filter { inventory.hosts(of: $0).map(\.value) != ["localhost"] }
   }
 
   /// Whether `name` is a conventional name for a control-plane group.
   static func isControlPlane(_ name: String) -> Bool {
-    controlPlane.contains(name) || ownMasters.contains(bare(name))
+    controlPlane.contains(name) || customControlPlaneNames.contains(bare(name))
   }
 
   static func isWorkers(_ name: String) -> Bool {
-    workers.contains(name) || ownWorkers.contains(bare(name))
+    workers.contains(name) || customWorkerNames.contains(bare(name))
   }
 
   /// Whether a group or variable name starts with `k3s` or `rke2`.
@@ -122,12 +123,12 @@ struct InventoryGroups {
     tool = words.contains(where: Self.isOfK3s) ? .k3s : .other
     isRKE2 = words.contains { $0.hasPrefix("rke2") }
     controlPlane = []
-    etcd = tool == .k3s ? [] : names.filter { Self.ownEtcd.contains(Self.bare($0)) }
+    etcd = tool == .k3s ? [] : names.filter { Self.customEtcdNames.contains(Self.bare($0)) }
     workers = names.filter(Self.isWorkers)
   }
 
   /// Detects the groups, using the adjacent variable `files` as evidence. Returns `nil` if the
-  /// inventory is not for Kubernetes; a `masters` group alone is not enough.
+  /// inventory is not for Kubernetes; a `controlPlaneGroups` group alone is not enough.
   init?(_ inventory: Inventory, files: VariableFiles) {
     func known(_ names: [String]) -> [String] { names.filter { inventory[$0] != nil } }
     let usual = known(Self.controlPlane)
@@ -142,7 +143,8 @@ struct InventoryGroups {
       // A single host is a server, regardless of its group name.
       let hosts = inventory.groups.flatMap(\.hosts).uniqued(by: \.value)
       let isAlone = hosts.count == 1 && inventory.hostVariables[hosts[0].value] != nil
-      controlPlane = Self.masters(isAlone && servers.isEmpty ? names : servers, inventory)
+      controlPlane = Self.controlPlaneGroups(
+        isAlone && servers.isEmpty ? names : servers, inventory)
       etcd = []
       workers = names.filter { Self.isWorkers($0) || Self.isOf(Self.k3sAgents, $0) }
       isRKE2 = (controlPlane + variables).contains { $0.hasPrefix("rke2") }
@@ -161,14 +163,15 @@ struct InventoryGroups {
       workers = known(others)
       return
     }
-    etcd = isNamed ? known(Self.etcd) : names.filter { Self.ownEtcd.contains(Self.bare($0)) }
+    etcd =
+      isNamed ? known(Self.etcd) : names.filter { Self.customEtcdNames.contains(Self.bare($0)) }
     if usual.contains("kube_control_plane") || usual.contains("kube-master") {
       tool = .kubespray
     } else if usual.contains("kube_master") {
       tool = .kubeasz
     } else {
       tool = .other
-      controlPlane = Self.masters(names.filter(Self.isControlPlane), inventory)
+      controlPlane = Self.controlPlaneGroups(names.filter(Self.isControlPlane), inventory)
       workers = names.filter(Self.isWorkers)
       guard !controlPlane.isEmpty, looksLikeCluster(inventory, files: files) else { return nil }
       return
@@ -184,7 +187,7 @@ struct InventoryGroups {
     servers: [String], groups: [String], files: VariableFiles
   ) -> Bool {
     !servers.contains(where: isControlPlane) && !servers.isEmpty
-      && groups.contains { isOf(k3sAgents, $0) } && files.areForInstaller
+      && groups.contains { isOf(k3sAgents, $0) } && files.isBesideInstaller
   }
 
   /// Whether there is evidence of Kubernetes beyond generic group names. Spark and Jenkins also
@@ -194,9 +197,9 @@ struct InventoryGroups {
     let words = inventory.groups.map(\.name) + hosts + inventory.groups.flatMap(\.variables.keys)
     let markers = ["kube", "k8s", "k3s", "rke2", "k0s", "control_plane", "controlplane"]
     let mentionsKubernetes =
-      files.areOfKubernetes && !hosts.isEmpty
+      files.mayBeForKubernetes && !hosts.isEmpty
       || words.contains { word in markers.contains { word.lowercased().contains($0) } }
-    return !etcd.isEmpty || mentionsKubernetes || !hosts.isEmpty && files.areForInstaller
+    return !etcd.isEmpty || mentionsKubernetes || !hosts.isEmpty && files.isBesideInstaller
   }
 
   /// Returns the load balancer groups. Those named after the API or Kubernetes are preferred,

@@ -25,7 +25,7 @@ extension KubesprayReader {
     guard let place else { return addMembers(hosts) }
     part.memberList = .complete(place)
     addMembers(hosts)
-    let isStacked = hosts.allSatisfy { masters.contains($0.value) }
+    let isStacked = hosts.allSatisfy { controlPlaneNames.contains($0.value) }
     if part.nodesStatedAt != nil {
       part.topology = Located(isStacked ? .stacked : .external, place)
     }
@@ -71,9 +71,9 @@ extension KubesprayReader {
   }
 
   private mutating func addMembers(_ hosts: [Located<String>]) {
-    for (index, host) in hosts.prefix(ClusterSchema.mostOfAnything).enumerated() {
+    for (index, host) in hosts.prefix(ClusterSchema.maxListCount).enumerated() {
       part.members.append(member(host, index, suffix: ""))
-      if !masters.contains(host.value) { part.etcdHosts.append(node(host)) }
+      if !controlPlaneNames.contains(host.value) { part.etcdHosts.append(node(host)) }
     }
   }
 
@@ -94,7 +94,7 @@ extension KubesprayReader {
     var events = OverrideFact(name: "events", span: enabled.span)
     events.resources = [Located("/events", enabled.span)]
     events.topology = part.topology
-    events.members = hosts.prefix(ClusterSchema.mostOfAnything).enumerated().map {
+    events.members = hosts.prefix(ClusterSchema.maxListCount).enumerated().map {
       member($1, $0, suffix: "-events")
     }
     events.memberList = .complete(place)

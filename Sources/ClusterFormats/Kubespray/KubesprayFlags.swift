@@ -71,7 +71,7 @@ extension KubesprayReader {
       }
     }
     readExtraVariables()
-    if !flag("kube_api_anonymous_auth", default: true) { part.addAnonymousRefusal() }
+    if !flag("kube_api_anonymous_auth", default: true) { part.addAnonymousAuthDisabled() }
   }
 
   private func anchor(of component: Component) -> Span {
@@ -109,7 +109,7 @@ extension KubesprayReader {
   }
 
   private mutating func argument(_ key: DataNode, _ node: DataNode) -> Flag? {
-    guard key.kind == .scalar, node.isFilledScalar else { return nil }
+    guard key.kind == .scalar, node.isNonEmptyScalar else { return nil }
     let text = value(Located(node.text, node.valueSpan))
     return Flag(FlagName.normalise(key.text), text, in: (key, node))
   }

@@ -18,12 +18,12 @@ struct KubesprayReader {
   let files: VariableFiles
   let variables: InventoryVariables
   var facts: FactReader
-  var part: ClusterPart
+  var part: ClusterFragment
   /// The known control-plane and etcd hosts, without duplicates.
   private(set) var controlPlane: [Located<String>] = []
   private(set) var etcd: [Located<String>] = []
   /// The names of the hosts in `controlPlane`.
-  private(set) var masters: Set<String> = []
+  private(set) var controlPlaneNames: Set<String> = []
 
   init(
     _ inventory: Inventory, groups: InventoryGroups, files: VariableFiles, input: FormatInput
@@ -34,15 +34,15 @@ struct KubesprayReader {
     variables = InventoryVariables(inventory, files: files)
     facts = FactReader(input, isRunnable: false)
     let anchor = (groups.controlPlane + groups.etcd).compactMap { inventory[$0]?.span }.first
-    part = ClusterPart(
+    part = ClusterFragment(
       format: .ansibleInventory, anchor: anchor ?? input.file.span, isWhole: true)
   }
 
   var problems: [InputProblem] { facts.problems + files.problems }
 
-  mutating func read() -> ClusterPart {
+  mutating func read() -> ClusterFragment {
     controlPlane = known(groups.controlPlane)
-    masters = Set(controlPlane.map(\.value))
+    controlPlaneNames = Set(controlPlane.map(\.value))
     etcd = known(groups.etcd)
     readNodes()
     readEtcd()
@@ -51,7 +51,7 @@ struct KubesprayReader {
     if groups.tool == .kubespray {
       // The default depends on the kubespray release, which is unknown.
       part.kubernetesVersion = fact("kube_version")
-      readFrontDoor()
+      readAPIEndpoint()
       readFlags()
       for document in files.documents { facts.check(document, by: .kubespray) }
     }
@@ -60,10 +60,10 @@ struct KubesprayReader {
       readServerVariables()
     }
     if [.k3s, .other].contains(groups.tool) { readBalancers() }
-    part.stated.shutBy = distribution
+    part.stated.anonymousAuthDisabledBy = distribution
     part.stated.levels = ["region", "zone"]
     facts.give(to: &part)
-    part.gaps += files.gaps
+    part.missingFacts += files.missingFacts
     return part
   }
 
@@ -96,8 +96,8 @@ struct KubesprayReader {
     else { return }
     part.stated.balancersStatedAt = inventory[names[0]]?.span
     part.balancers = hosts.map { host in
-      var fact = BalancerFact(.haproxy, host.value, at: host.span)
-      fact.node = masters.contains(host.value) ? host : nil
+      var fact = LoadBalancerFact(.haproxy, host.value, at: host.span)
+      fact.node = controlPlaneNames.contains(host.value) ? host : nil
       fact.address = addresses(of: host).first
       return fact
     }
@@ -105,11 +105,11 @@ struct KubesprayReader {
 
   /// Returns the hosts of the given groups, skipping placeholders.
   private func known(_ names: [String]) -> [Located<String>] {
-    names.flatMap { inventory.hosts(of: $0) }.uniqued(by: \.value).filter { !isOpen($0) }
+    names.flatMap { inventory.hosts(of: $0) }.uniqued(by: \.value).filter { !isPlaceholder($0) }
   }
 
   /// Whether a host's name is a placeholder.
-  private func isOpen(_ host: Located<String>) -> Bool { Placeholder.isUnknown(host.value) }
+  private func isPlaceholder(_ host: Located<String>) -> Bool { Placeholder.isUnknown(host.value) }
 
   /// Returns the span at which the groups list their hosts. If the list is empty or contains a
   /// placeholder, records a missing fact and returns `nil`.
@@ -119,16 +119,16 @@ struct KubesprayReader {
     let place = known.first { !inventory.hosts(of: $0.name).isEmpty } ?? known.first
     let group = place?.name ?? fact
     let span = place?.span ?? part.anchor
-    if let open = all.first(where: isOpen) {
+    if let open = all.first(where: isPlaceholder) {
       facts.mark(open)
-      facts.addGap(fact, "a host in \(group) is an unresolved placeholder", open.span)
+      facts.addMissingFact(fact, "a host in \(group) is an unresolved placeholder", open.span)
       return nil
     }
     if all.isEmpty {
-      facts.addGap(fact, "no hosts are listed in \(group)", span)
+      facts.addMissingFact(fact, "no hosts are listed in \(group)", span)
       return nil
     }
-    let most = ClusterSchema.mostOfAnything
+    let most = ClusterSchema.maxListCount
     if all.count > most, Set(all.map(\.value)).count > most {
       facts.report("\(group) has more than \(most) hosts", span)
       return nil
@@ -143,7 +143,7 @@ struct KubesprayReader {
       let names = groups.controlPlane.filter { !inventory.hosts(of: $0).isEmpty }
       part.stated.countSource = .name("group \(names.joined(separator: " + "))", at: place)
     }
-    let hosts = controlPlane.prefix(ClusterSchema.mostOfAnything)
+    let hosts = controlPlane.prefix(ClusterSchema.maxListCount)
     part.nodes = hosts.map(node)
     for host in hosts {
       for name in Self.addressVariables {
@@ -192,8 +192,8 @@ struct KubesprayReader {
   private mutating func readWorkers() {
     guard let name = groups.workers.first, let group = inventory[name] else { return }
     let hosts = groups.workers.flatMap { inventory.hosts(of: $0) }
-    guard !hosts.contains(where: isOpen) else { return }
-    let names = Set(hosts.map(\.value)).subtracting(masters)
+    guard !hosts.contains(where: isPlaceholder) else { return }
+    let names = Set(hosts.map(\.value)).subtracting(controlPlaneNames)
     part.stated.workers = Located(names.count, group.span)
     part.stated.workerNames = names.subtracting(etcd.map(\.value))
   }
@@ -204,10 +204,10 @@ struct KubesprayReader {
     var addressed: Set<String> = []
     for name in groups.controlPlane + groups.etcd + groups.workers {
       for group in inventory.descendants(of: name) where seen.insert(group.name).inserted {
-        for host in group.hosts where !isOpen(host) {
+        for host in group.hosts where !isPlaceholder(host) {
           var fact = HostFact(list: group.name, span: host.span)
           fact.name = host
-          fact.isFolded = true
+          fact.mergesDuplicates = true
           if addressed.insert(host.value).inserted { fact.addresses = ownAddresses(of: host) }
           part.stated.hosts.append(fact)
         }

@@ -4,7 +4,8 @@ internal import Syntax
 extension KubesprayReader {
   /// Returns the variable that is in effect for `host`.
   func variable(_ name: String, of host: String) -> InventoryVariable? {
-    variables.variable(name, of: host, groups: groups.added(isControlPlane: masters.contains(host)))
+    variables.variable(
+      name, of: host, groups: groups.added(isControlPlane: controlPlaneNames.contains(host)))
   }
 
   /// Returns a variable's value unless it is a Jinja expression or a placeholder.
@@ -18,7 +19,7 @@ extension KubesprayReader {
   /// Returns the value of a cluster-wide variable, and records a missing fact if it is unresolved.
   mutating func fact(_ name: String) -> Located<String>? {
     guard let text = clusterVariable(name)?.text else { return nil }
-    return settled(text, name)
+    return resolvedValue(text, name)
   }
 
   /// Returns a cluster-wide variable as seen by the first control-plane host.
@@ -26,13 +27,13 @@ extension KubesprayReader {
     (controlPlane.first ?? etcd.first).flatMap { variable(name, of: $0.value) }
   }
 
-  mutating func settled(_ text: Located<String>, _ name: String) -> Located<String>? {
+  mutating func resolvedValue(_ text: Located<String>, _ name: String) -> Located<String>? {
     if InventoryVariable.isExpression(text.value) {
-      facts.addGap(name, "Ansible evaluates \(name) at run time", text.span)
+      facts.addMissingFact(name, "Ansible evaluates \(name) at run time", text.span)
       return nil
     }
     if facts.isUnknown(text) {
-      facts.addGap(name, "\(name) is an unresolved placeholder", text.span)
+      facts.addMissingFact(name, "\(name) is an unresolved placeholder", text.span)
       return nil
     }
     return text
@@ -59,7 +60,7 @@ extension KubesprayReader {
     part.kubernetesVersion = ["k3s_version", "k3s_release_version", "rke2_version"].lazy
       .compactMap { [self] in clusterVariable($0)?.text }
       .first { KubernetesVersion.parse($0.value) != nil }
-    var parts: [ClusterPart?] = []
+    var parts: [ClusterFragment?] = []
     for variable in Self.flags.compactMap(clusterVariable) {
       var text = MappedText(anchor: variable.nameSpan)
       text.append("k3s server ".utf8, from: variable.nameSpan)

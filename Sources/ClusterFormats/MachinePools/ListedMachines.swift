@@ -20,12 +20,12 @@ enum ListedMachines {
   }
 
   /// Returns the document's fragment, or `nil` if it lists no control-plane node.
-  static func part(of root: DataNode, _ facts: FactReader) -> ClusterPart? {
+  static func part(of root: DataNode, _ facts: FactReader) -> ClusterFragment? {
     let masters = root["workers"].flatMap { _ in root.entry("masters") }
     guard let nodes = masters ?? root.entry("nodes"), root["kind"] == nil else { return nil }
     let named = nodes.value.entries.map { (name: $0.key.located, node: $0.value) }
     var list = HostList(field: "nodes")
-    var balancers: [BalancerFact] = []
+    var balancers: [LoadBalancerFact] = []
     for (name, node) in named + nodes.value.items.map({ (nil, $0) }) {
       guard node.kind == .mapping else { return nil }
       var entry = HostEntry(place: node.span)
@@ -34,7 +34,7 @@ enum ListedMachines {
         address: ["ip", "address", "ipAddress", "ipaddr"].lazy.compactMap { node.known($0) }.first)
       let role = roles.lazy.compactMap { node[$0]?.text }.first ?? ""
       if proxies.contains(role), let name = entry.name ?? entry.addresses.first {
-        var balancer = BalancerFact(.haproxy, name.value, at: name.span)
+        var balancer = LoadBalancerFact(.haproxy, name.value, at: name.span)
         balancer.address = entry.addresses.first
         balancers.append(balancer)
         continue
@@ -47,7 +47,7 @@ enum ListedMachines {
       list.append(entry)
     }
     guard list.entries.contains(where: \.isControlPlane) else { return nil }
-    var part = ClusterPart(format: .machinePools, anchor: nodes.key.span, isWhole: true)
+    var part = ClusterFragment(format: .machinePools, anchor: nodes.key.span, isWhole: true)
     part.name = facts.known(root["clusterName"] ?? root["cluster_name"], "clusterName")
     part.kubernetesVersion = facts.known(root["kubernetesVersion"], "kubernetesVersion")
     list.addNodes(to: &part, facts: facts, statedAt: nodes.key.span)

@@ -6,7 +6,7 @@ internal import Syntax
 package enum MachinePoolFormat: Format {
   static let rancher = "provisioning.cattle.io/"
 
-  package static func claim(_ input: FormatInput) -> Claim {
+  package static func detect(_ input: FormatInput) -> Detection {
     let isOurs = input.outline.contains { document in
       document.kind == "Cluster" && document.apiVersion.hasPrefix(rancher)
         || document.has("masters_pool") || isOmni(document) || CountedMachines.mayBe(document)
@@ -25,16 +25,16 @@ package enum MachinePoolFormat: Format {
   }
 
   package static func read(_ input: FormatInput) -> ReadResult {
-    ReadResult(input, claim: claim(input), documents: MachinePoolReader.read)
+    ReadResult(input, detect: detect(input), documents: MachinePoolReader.read)
   }
 }
 
 /// Reads one cluster that is defined by machine pools.
 struct MachinePoolReader {
-  private var part: ClusterPart
+  private var part: ClusterFragment
   private let facts: FactReader
 
-  static func read(_ root: DataNode, _ facts: FactReader) -> [ClusterPart]? {
+  static func read(_ root: DataNode, _ facts: FactReader) -> [ClusterFragment]? {
     if let part = CountedMachines.part(of: root, facts) ?? ListedMachines.part(of: root, facts) {
       return [part]
     }
@@ -42,7 +42,8 @@ struct MachinePoolReader {
       let kind = root["kind"], kind.text == "Cluster"
     {
       guard let settings = facts.mapping(root["spec"]?["rkeConfig"], "spec.rkeConfig") else {
-        return facts.leaveOut("Rancher did not provision this cluster, so no machines are listed")
+        return facts.skipDocument(
+          "Rancher did not provision this cluster, so no machines are listed")
       }
       var reader = Self(at: kind.valueSpan, facts)
       reader.part.name = facts.fact(root["metadata"]?["name"], "metadata.name")
@@ -66,7 +67,7 @@ struct MachinePoolReader {
   }
 
   private init(at anchor: Span, _ facts: FactReader) {
-    part = ClusterPart(format: .machinePools, anchor: anchor, isWhole: true)
+    part = ClusterFragment(format: .machinePools, anchor: anchor, isWhole: true)
     self.facts = facts
     // Agents have a built-in load balancer across all servers (k3s pkg/agent/loadbalancer).
     part.stated.kubeletPath = Located(.everyServer, anchor)
@@ -78,7 +79,7 @@ struct MachinePoolReader {
     guard let pools = settings.entry("machinePools"),
       let items = facts.items(pools.value, "machinePools"), !items.isEmpty
     else {
-      return facts.addGap(
+      return facts.addMissingFact(
         "count", "no machine pools are listed, and self-registered machines are not in the input",
         part.anchor)
     }
@@ -166,7 +167,7 @@ struct MachinePoolReader {
     guard part.stated.otherDatastore == nil else { return }
     part.etcdAnchor = part.anchor
     part.endpointPolicy = Located(part.etcdHosts.isEmpty ? .local : .all, part.anchor)
-    part.addAnonymousRefusal()
+    part.addAnonymousAuthDisabled()
   }
 }
 
@@ -202,7 +203,7 @@ struct CountedMachines {
   }
 
   /// Returns the document's fragment, or `nil` if it is in none of these formats.
-  static func part(of root: DataNode, _ facts: FactReader) -> ClusterPart? {
+  static func part(of root: DataNode, _ facts: FactReader) -> ClusterFragment? {
     let version = root["apiVersion"]?.text
     let tool = tools.first { tool in
       root["kind"]?.text == tool.kind && version?.hasPrefix(tool.group) == true
@@ -213,7 +214,7 @@ struct CountedMachines {
     guard let tool = tool ?? (version == nil ? juju : nil), let count = node(tool.masters) else {
       return nil
     }
-    var part = ClusterPart(format: .machinePools, anchor: count.span, isWhole: true)
+    var part = ClusterFragment(format: .machinePools, anchor: count.span, isWhole: true)
     part.name = facts.fact(root["metadata"]?["name"] ?? root["name"], "name")
     part.kubernetesVersion = facts.known(root["spec"]?["kubernetesVersion"], "kubernetesVersion")
     var list = HostList(field: tool.masters.joined(separator: "."))
@@ -234,7 +235,7 @@ struct CountedMachines {
     part.topology = Located(.external, members.span)
     part.etcdAnchor = members.span
     guard let number = facts.number(members, "etcd"),
-      (1...HostList.mostMasters).contains(number.value)
+      (1...HostList.maxControlPlaneHosts).contains(number.value)
     else { return part }
     part.members = (0..<number.value).map { _ in MemberFact(span: number.span) }
     part.memberList = .complete(number.span)

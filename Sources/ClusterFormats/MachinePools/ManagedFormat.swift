@@ -16,18 +16,18 @@ package enum ManagedFormat: Format {
     runners.first { $0.kind == kind && version.hasPrefix($0.group) }?.runner
   }
 
-  package static func claim(_ input: FormatInput) -> Claim {
+  package static func detect(_ input: FormatInput) -> Detection {
     input.outline.contains { runner($0.apiVersion, $0.kind) != nil } ? .certain : .none
   }
 
   package static func read(_ input: FormatInput) -> ReadResult {
-    ReadResult(input, claim: .certain) { root, facts in
+    ReadResult(input, detect: .certain) { root, facts in
       guard let kind = root["kind"],
         let runner = runner(root["apiVersion"]?.text ?? "", kind.text)
       else { return nil }
-      var part = ClusterPart(format: .managed, anchor: kind.valueSpan, isWhole: true)
+      var part = ClusterFragment(format: .managed, anchor: kind.valueSpan, isWhole: true)
       part.name = facts.fact(root["metadata"]?["name"], "metadata.name")
-      part.stated.controlPlaneRunner = Located(runner, kind.valueSpan)
+      part.stated.managedProvider = Located(runner, kind.valueSpan)
       return [part]
     }
   }

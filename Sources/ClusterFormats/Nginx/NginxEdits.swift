@@ -8,7 +8,7 @@ struct NginxEdits {
   private let text: EditedText
 
   /// Returns `nil` if the file has no such upstream.
-  init?(balancer: LoadBalancer, file: SourceFile, configs: BalancerConfigs) {
+  init?(balancer: LoadBalancer, file: SourceFile, configs: LoadBalancerConfigCache) {
     self.balancer = balancer
     text = EditedText(file)
     guard let upstream = configs.block("upstream", at: balancer.span, in: file, .nginx) else {
@@ -22,7 +22,7 @@ struct NginxEdits {
     case .addBackends(let new): add(new)
     case .removeBackend(let index): remove(index)
     case .enableChecks: enableChecks()
-    case .encryptChecks, .askReadyz, .askNothing, .passOn: nil
+    case .encryptChecks, .probeReadyz, .probeTCP, .passThroughTLS: nil
     }
   }
 

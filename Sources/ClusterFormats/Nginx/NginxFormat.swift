@@ -4,7 +4,7 @@ internal import Syntax
 /// The nginx configuration format, for API servers behind a `stream` or `http` upstream. Included
 /// files are read too.
 package enum NginxFormat: Format {
-  package static func claim(_ input: FormatInput) -> Claim {
+  package static func detect(_ input: FormatInput) -> Detection {
     guard input.mayBeConfiguration, input.contains("{"), input.contains(";") else { return .none }
     let isWhole = input.contains("upstream") || input.contains("proxy_pass")
     guard isWhole || (input.contains("include") && input.contains("stream")),
@@ -24,13 +24,13 @@ package enum NginxFormat: Format {
       !pool.isUnused && !refused.contains { $0.span == pool.name.span }
     }
     let all = used.isEmpty ? known : used
-    result.isRecognised = true
+    result.isRecognized = true
     let pools = result.limited(all) { $0.name.span }
     result.problems +=
       source.problems
       + pools.compactMap(\.firstUnread).prefix(1).map { place in
         InputProblem(
-          "more than \(ClusterSchema.mostOfAnything) `listen` lines route to one "
+          "more than \(ClusterSchema.maxListCount) `listen` lines route to one "
             + "upstream; the rest "
             + "were skipped", place)
       }
@@ -38,10 +38,10 @@ package enum NginxFormat: Format {
     var reader = NginxReader(input)
     var part = reader.part(of: pools)
     part.includedFiles = source.includedFiles
-    part.forgetSettings(refusedAt: refused.compactMap(\.span))
+    part.discardSettings(refusedAt: refused.compactMap(\.span))
     result.template = input.controlFlow
     if result.template == nil {
-      part.refuseConfiguration(at: (source.problems + refused).lazy.compactMap(\.span).first)
+      part.markConfigurationRejected(at: (source.problems + refused).lazy.compactMap(\.span).first)
     }
     result.parts = [part]
     return result
@@ -51,7 +51,7 @@ package enum NginxFormat: Format {
     let targets =
       pool.servers.isEmpty
       ? [HostPort.parse(pool.name.value)?.port] : pool.servers.map { port(of: $0.address.value) }
-    return APIPorts.areFronted(
+    return APIPorts.isAPIServerPool(
       targets: targets, binds: pool.listens.compactMap { port(of: $0.value) },
       names: [pool.name.value])
   }
@@ -68,15 +68,15 @@ struct NginxReader {
 
   init(_ input: FormatInput) { facts = FactReader(input, isRunnable: true) }
 
-  mutating func part(of pools: [NginxPool]) -> ClusterPart {
-    var part = ClusterPart(format: .nginx, anchor: pools[0].name.span, isWhole: false)
-    part.balancers = BalancerFact.ofOneFile(pools.map { (balancer(of: $0), $0.name.value) })
+  mutating func part(of pools: [NginxPool]) -> ClusterFragment {
+    var part = ClusterFragment(format: .nginx, anchor: pools[0].name.span, isWhole: false)
+    part.balancers = LoadBalancerFact.ofOneFile(pools.map { (balancer(of: $0), $0.name.value) })
     facts.give(to: &part)
     return part
   }
 
-  private mutating func balancer(of pool: NginxPool) -> BalancerFact {
-    var fact = BalancerFact(name: "", span: pool.name.span)
+  private mutating func balancer(of pool: NginxPool) -> LoadBalancerFact {
+    var fact = LoadBalancerFact(name: "", span: pool.name.span)
     fact.listens = pool.listens
     fact.kind = fact.isNodeLocal ? .nodeLocal : .nginx
     fact.mayHaveMoreBackends = pool.mayHaveMore
@@ -112,7 +112,7 @@ struct NginxReader {
 
   private mutating func isUnknown(_ address: Located<String>) -> Bool {
     guard facts.isUnknown(address) else { return false }
-    facts.addGap("backends", "a server address is an unresolved placeholder", address.span)
+    facts.addMissingFact("backends", "a server address is an unresolved placeholder", address.span)
     return true
   }
 }

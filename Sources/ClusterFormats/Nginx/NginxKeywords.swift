@@ -17,7 +17,7 @@ enum NginxKeywords {
       preread_timeout proxy_protocol_timeout proxy_ssl
       """, instead: ["connect_timeout": "proxy_connect_timeout", "least_connections": "least_conn"])
   /// The HAProxy keywords that are often copied into nginx configurations.
-  private static let foreign: Set<String> = [
+  private static let haproxyKeywords: Set<String> = [
     "balance", "option", "bind", "backend", "frontend", "default_backend", "default-server",
     "timeout", "roundrobin", "round_robin",
   ]
@@ -30,7 +30,7 @@ enum NginxKeywords {
       check_http_expect_alive check_keepalive_requests check_shm_size fair jvm_route upsync \
       upsync_lb upsync_dump_path session_sticky dynamic_resolve consistent_hash \
       balancer_by_lua_block balancer_by_lua_file
-      """, areAll: true)
+      """, isExhaustive: true)
   private static let ofServers = Keywords(
     "nginx",
     usual: """
@@ -57,7 +57,7 @@ enum NginxKeywords {
     }
     for block in blocks {
       let around = isWhole ? block.children ?? [] : blocks
-      let place = NginxValues.Place(
+      let place = NginxValues.Context(
         isHTTP: isWhole ? block.name != "stream" : isHTTP,
         upstreams: around.filter(\.isUpstream).compactMap(\.argument?.text),
         formats: around.filter { $0.name == "log_format" }.compactMap(\.argument?.text),
@@ -89,14 +89,14 @@ enum NginxKeywords {
     }
     if directive.name == "error_log" { return NginxValues.level(of: directive) }
     if directive.name == "worker_processes" {
-      return ValueForm("a number or auto") { $0 == "auto" || Int($0) != nil }
+      return ValueConstraint("a number or auto") { $0 == "auto" || Int($0) != nil }
         .problem(of: "nginx", directive.words[0], directive.argument)
     }
     return directive.words.first.flatMap { ofMain.problem($0) }
   }
 
   private static func collect(
-    _ list: [BlockConfig.Directive], in parent: String, _ place: NginxValues.Place,
+    _ list: [BlockConfig.Directive], in parent: String, _ place: NginxValues.Context,
     into found: inout [InputProblem]
   ) {
     for directive in list where found.count < SyntaxLimits.problems {
@@ -122,7 +122,7 @@ enum NginxKeywords {
     if word.text.first?.isNumber == true, word.text.contains(":") {
       return InputProblem("missing `server` before `\(word.text.prefix(60))`", word.span)
     }
-    return foreign.contains(word.text)
+    return haproxyKeywords.contains(word.text)
       ? InputProblem(
         "nginx does not recognize `\(word.text)`, which is an HAProxy keyword", word.span)
       : directives.problem(word)

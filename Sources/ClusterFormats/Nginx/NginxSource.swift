@@ -17,7 +17,7 @@ struct NginxSource {
     let config = BlockConfig(input.file, .nginx)
     problems = config.problems
     directives = expanded(config.directives, depth: 0)
-    splitSwallowed()
+    recoverMissingBraces()
     if !directives.contains(where: { $0.name == "stream" }) { findMainBlocks() }
   }
 
@@ -25,7 +25,7 @@ struct NginxSource {
   private static let known = main + ["server", "upstream", "mail", "events", "map", "geo"]
 
   /// Recovers from a missing brace, as in `stream upstream api {`, by keeping the inner block.
-  private mutating func splitSwallowed() {
+  private mutating func recoverMissingBraces() {
     directives = directives.map { block in
       let words = block.words
       guard block.children != nil, Self.main.contains(block.name),
@@ -91,7 +91,7 @@ struct NginxSource {
         let files = files(of: pattern).map { ($0, BlockConfig($0, .nginx).directives) }
           .filter { file, directives in
             let isThere = PathName.folder(of: file.path).map(PathName.base) == folder
-            return Self.mayStand(directives, in: block)
+            return Self.isAllowed(directives, in: block)
               && (isThere || !directives.contains { Self.main.contains($0.name) })
           }
         if files.isEmpty { result.append(directive) }
@@ -116,7 +116,7 @@ struct NginxSource {
 
   /// Whether a file's directives are valid in `block`. A flat copy of a machine's files mixes
   /// `http` and `stream` snippets in one directory.
-  private static func mayStand(_ directives: [BlockConfig.Directive], in block: String) -> Bool {
+  private static func isAllowed(_ directives: [BlockConfig.Directive], in block: String) -> Bool {
     let servers = directives.filter { $0.name == "server" }
     return switch block {
     case "stream": !servers.contains { !$0.all("location").isEmpty }
@@ -133,7 +133,7 @@ struct NginxSource {
       if let star = path.firstIndex(of: "*") {
         let place = String(path[..<star])
         guard place.hasSuffix("/") || place.isEmpty else { continue }
-        let found = input.companionsInFolder(
+        let found = input.companionsInDirectory(
           place.isEmpty ? "." : String(place.dropLast()), String(path[path.index(after: star)...]))
         let others = found.filter { $0.path != input.file.path && !Self.isForeign($0, pattern) }
         if !others.isEmpty { return others }
@@ -148,6 +148,6 @@ struct NginxSource {
   /// flat copy of a machine's files may also contain keepalived.conf.
   private static func isForeign(_ file: SourceFile, _ pattern: String) -> Bool {
     pattern.split(separator: "/").dropLast().last?.hasPrefix("modules") == true
-      || KeepalivedFormat.claim(FormatInput(file)) != .none
+      || KeepalivedFormat.detect(FormatInput(file)) != .none
   }
 }

@@ -18,7 +18,7 @@ struct NginxPool {
   let isTLS: Bool
   /// The setting that makes nginx terminate TLS: an HTTP `proxy_pass`, or `ssl` on `listen`.
   let endsTLS: Located<String>?
-  let mismatch: Located<TLSMismatch>?
+  let mismatch: Located<ConnectionFault>?
   /// Whether no `server` block routes to the pool.
   let isUnused: Bool
   /// The spans of outer settings that other `server` blocks share.
@@ -144,7 +144,7 @@ struct NginxPools {
     settings.add(children)
     if let check = children.last(where: { $0.name == "check" }) { settings.active = check }
     let own = children.filter { $0.children == nil }.flatMap(\.servers)
-    let doors = listens(of: passes)
+    let listeners = listens(of: passes)
     let isHidden =
       own.contains { $0.words.contains { $0.text == "resolve" } }
       || children.contains { $0.name == "include" } || name.value.contains("$")
@@ -152,8 +152,8 @@ struct NginxPools {
       server.name == "server" && !passes.contains { $0.server.span == server.span }
     }
     return NginxPool(
-      name: name, servers: own.compactMap(NginxServer.init), listens: doors.read,
-      firstUnread: doors.firstUnread, settings: settings, mayHaveMore: isHidden,
+      name: name, servers: own.compactMap(NginxServer.init), listens: listeners.read,
+      firstUnread: listeners.firstUnread, settings: settings, mayHaveMore: isHidden,
       isTLS: passes.contains(where: \.isTLS),
       endsTLS: isHTTP ? passes.first?.target : tls(of: passes).first?.located,
       mismatch: mismatch(passes), isUnused: isUnused,
@@ -211,22 +211,22 @@ struct NginxPools {
 
   /// Returns a TLS or PROXY protocol mismatch if it affects every listener. Before nginx 1.25,
   /// `ssl on` enabled TLS on all of a server's listeners.
-  private func mismatch(_ passes: [Pass]) -> Located<TLSMismatch>? {
+  private func mismatch(_ passes: [Pass]) -> Located<ConnectionFault>? {
     let headers = passes.compactMap { $0.server.last("proxy_protocol") }
       .filter { $0.argument?.text == "on" }
     if !isHTTP, let header = headers.first, headers.count == passes.count {
       return Located(.announces, header.nameSpan)
     }
-    let doors = passes.flatMap { $0.server.all("listen") }
+    let listeners = passes.flatMap { $0.server.all("listen") }
     let tls = tls(of: passes)
-    guard let first = passes.first, !doors.isEmpty, tls.isEmpty || tls.count == doors.count,
+    guard let first = passes.first, !listeners.isEmpty, tls.isEmpty || tls.count == listeners.count,
       passes.allSatisfy({ $0.isTLS == first.isTLS && $0.server.last("ssl") == nil }),
-      let mismatch = TLSMismatch(reads: isHTTP, accepts: !tls.isEmpty, sends: first.isTLS)
+      let mismatch = ConnectionFault(reads: isHTTP, accepts: !tls.isEmpty, sends: first.isTLS)
     else {
-      let waiting = doors.compactMap { door in
+      let waiting = listeners.compactMap { door in
         door.arguments.first { $0.text == "proxy_protocol" }
       }
-      return waiting.count == doors.count
+      return waiting.count == listeners.count
         ? waiting.first.map { Located(.awaitsHeader, $0.span) } : nil
     }
     let wrapping = mismatch == .wrapsTwice ? first.server.last("proxy_ssl")?.span : nil
@@ -251,7 +251,7 @@ struct NginxPools {
     var found: [Located<String>] = []
     for listen in passes.map(\.server).uniqued(by: \.span).flatMap({ $0.all("listen") }) {
       guard let word = listen.argument, !word.text.hasPrefix("unix:") else { continue }
-      guard found.count < ClusterSchema.mostOfAnything else { return (found, word.span) }
+      guard found.count < ClusterSchema.maxListCount else { return (found, word.span) }
       let isPort = word.text.allSatisfy(\.isNumber)
       // `[::]` accepts only IPv6 connections unless `ipv6only=off` is set.
       let isBoth = listen.arguments.contains { $0.text == "ipv6only=off" }

@@ -3,14 +3,14 @@ internal import Syntax
 /// Finds invalid uses of known directives, any one of which stops nginx from starting
 /// (ngx_stream_core_module, ngx_stream_proxy_module, ngx_stream_upstream_module, ngx_inet.c).
 enum NginxValues {
-  private static let time = ValueForm("a duration such as 5s") { text in
+  private static let time = ValueConstraint("a duration such as 5s") { text in
     let units = ["", "ms", "s", "m", "h", "d", "w", "M", "y"]
     let digits = text.prefix { $0.isNumber }
     return !digits.isEmpty && units.contains(String(text.dropFirst(digits.count)))
   }
-  private static let count = ValueForm.number(0...Int.max)
-  private static let switches = ValueForm.choice("on off")
-  private static let network = ValueForm("an address, a network or `all`") { text in
+  private static let count = ValueConstraint.number(0...Int.max)
+  private static let switches = ValueConstraint.choice("on off")
+  private static let network = ValueConstraint("an address, a network or `all`") { text in
     ["all", "unix:"].contains(text) || IPAddress.parse(text) != nil
       || IPAddress.hostBits(ofNetwork: text) != nil
   }
@@ -24,7 +24,7 @@ enum NginxValues {
     "proxy_socket_keepalive": switches, "tcp_nodelay": switches,
   ]
   private static let ofServers = [
-    "max_fails": count, "max_conns": count, "weight": ValueForm.number(1...Int.max),
+    "max_fails": count, "max_conns": count, "weight": ValueConstraint.number(1...Int.max),
     "fail_timeout": time, "slow_start": time,
   ]
   private static let bare: Set<String> = ["backup", "down", "resolve", "drain"]
@@ -67,7 +67,7 @@ enum NginxValues {
   }
 
   /// The context in which a directive appears.
-  struct Place {
+  struct Context {
     let isHTTP: Bool
     let upstreams: [String]
     /// The names of the defined log formats.
@@ -77,7 +77,7 @@ enum NginxValues {
   }
 
   static func problem(
-    _ directive: BlockConfig.Directive, in parent: String, _ place: Place
+    _ directive: BlockConfig.Directive, in parent: String, _ place: Context
   ) -> InputProblem? {
     let isHTTP = place.isHTTP
     guard let word = directive.words.first else { return nil }
@@ -105,7 +105,8 @@ enum NginxValues {
     case ("server", _) where directive.children != nil && !arguments.isEmpty:
       return InputProblem("nginx does not allow a name here; write `server {`", arguments[0].span)
     case ("hash", "upstream") where arguments.count > 1:
-      return ValueForm("consistent") { $0 == "consistent" }.problem(of: "nginx", word, arguments[1])
+      return ValueConstraint("consistent") { $0 == "consistent" }.problem(
+        of: "nginx", word, arguments[1])
     case ("error_log", _): return level(of: directive)
     case ("server", _), ("location", _), ("stream", _), ("http", _):
       return repeated(directive)
@@ -134,7 +135,9 @@ enum NginxValues {
       return InputProblem("nginx requires a `log_format` name here", word.span)
     }
     let format = arguments[1]
-    if formats.contains(format.text) || ValueForm.isOpen(format.text) { return nil }
+    if formats.contains(format.text) || ValueConstraint.containsPlaceholder(format.text) {
+      return nil
+    }
     return InputProblem(
       "the log format `\(format.text.prefix(60))` is not defined in this `stream` block",
       format.span)
@@ -153,7 +156,7 @@ enum NginxValues {
   /// Returns the problem with the level argument of `error_log`, if any.
   static func level(of log: BlockConfig.Directive) -> InputProblem? {
     guard log.words.count > 2 else { return nil }
-    return ValueForm.choice("debug info notice warn error crit alert emerg")
+    return ValueConstraint.choice("debug info notice warn error crit alert emerg")
       .problem(of: "nginx", log.words[0], log.words[2])
   }
 
@@ -163,7 +166,7 @@ enum NginxValues {
     return arguments.dropFirst().lazy.compactMap { word -> InputProblem? in
       let parts = word.text.split(separator: "=", maxSplits: 1, omittingEmptySubsequences: false)
       let name = String(parts[0])
-      if ValueForm.isOpen(word.text) || bare.contains(word.text) { return nil }
+      if ValueConstraint.containsPlaceholder(word.text) || bare.contains(word.text) { return nil }
       guard parts.count == 2 else {
         return InputProblem(
           "nginx does not recognize the parameter `\(word.text.prefix(60))` here", word.span)
@@ -222,19 +225,19 @@ enum NginxValues {
     }
     guard block.name == "stream" else { return nil }
     // Since nginx 1.25.5, servers with a `server_name` may share an address.
-    let doors = children.filter { $0.name == "server" && $0.last("server_name") == nil }
+    let listeners = children.filter { $0.name == "server" && $0.last("server_name") == nil }
       .flatMap { $0.all("listen") }.filter { $0.span.file == block.span.file }
-    return doors.first { !seen.insert($0.words.map(\.text)).inserted }.map {
+    return listeners.first { !seen.insert($0.words.map(\.text)).inserted }.map {
       InputProblem(
         "nginx rejects this address because another server already listens on it", $0.span)
     }
   }
 
   /// Validates a stream's `proxy_pass` target: an upstream name, or an address with a port.
-  private static func target(_ word: ConfigWord, _ place: Place) -> InputProblem? {
+  private static func target(_ word: ConfigWord, _ place: Context) -> InputProblem? {
     let text = word.text
     let host = text.split(separator: ":").first.map(String.init) ?? text
-    if ValueForm.isOpen(text) || place.upstreams.contains(text) { return nil }
+    if ValueConstraint.containsPlaceholder(text) || place.upstreams.contains(text) { return nil }
     if place.upstreams.contains(host), !text.contains("://") {
       return InputProblem(
         "upstream `\(host)` defines its own ports; write `\(host)` without a port", word.span)
@@ -261,7 +264,8 @@ enum NginxValues {
     }
     if !isPort, let problem = address(place, needsPort: false) { return problem }
     return arguments.dropFirst().first {
-      !ofListen.contains(String($0.text.prefix { $0 != "=" })) && !ValueForm.isOpen($0.text)
+      !ofListen.contains(String($0.text.prefix { $0 != "=" }))
+        && !ValueConstraint.containsPlaceholder($0.text)
         || !isHTTP && ["http2", "quic", "spdy"].contains($0.text)
     }.map {
       InputProblem(
@@ -272,7 +276,7 @@ enum NginxValues {
   /// Validates an address such as `10.0.0.1:6443`, `api`, `[::1]:6443` or `unix:/run/x`.
   private static func address(_ word: ConfigWord, needsPort: Bool) -> InputProblem? {
     let text = word.text
-    guard !ValueForm.isOpen(text), !text.hasPrefix("unix:") else { return nil }
+    guard !ValueConstraint.containsPlaceholder(text), !text.hasPrefix("unix:") else { return nil }
     if let scheme = text.firstRange(of: "://") {
       return InputProblem(
         "nginx expects an address, not a URL; remove `\(text[..<scheme.upperBound])`", word.span)

@@ -44,7 +44,7 @@ package struct ObjectReader {
     case "Node":
       let domains = NodeRecord.levels.compactMap { level, labels in
         labels.lazy.compactMap { metadata["labels"]?.located($0) }.first.map {
-          DomainPlace(level: level, names: [$0.value], span: $0.span)
+          FailureDomain(level: level, names: [$0.value], span: $0.span)
         }
       }
       if !domains.isEmpty { objects.nodeDomains[name.value] = domains }
@@ -67,7 +67,7 @@ package struct ObjectReader {
     }
     objects.endpoints[service, default: []] += ready.map { endpoint in
       let zone = endpoint.located("zone").map {
-        DomainPlace(level: "zone", names: [$0.value], span: $0.span)
+        FailureDomain(level: "zone", names: [$0.value], span: $0.span)
       }
       return Dependency.Replica(
         machine: endpoint.located("nodeName")?.value, domains: zone.map { [$0] } ?? [])

@@ -5,7 +5,7 @@ internal import Syntax
 package enum OpenShiftFormat: Format {
   private static let group = "hypershift.openshift.io/"
 
-  package static func claim(_ input: FormatInput) -> Claim {
+  package static func detect(_ input: FormatInput) -> Detection {
     let isOurs = input.outline.contains { document in
       (document.apiVersion == "v1" && document.kind.isEmpty && document.has("baseDomain"))
         || (document.kind == "HostedCluster" && document.apiVersion.hasPrefix(group))
@@ -14,7 +14,7 @@ package enum OpenShiftFormat: Format {
   }
 
   package static func read(_ input: FormatInput) -> ReadResult {
-    ReadResult(input, claim: .certain, keys: .openShift) { document, facts in
+    ReadResult(input, detect: .certain, keys: .openShift) { document, facts in
       let version = document["apiVersion"]?.text ?? ""
       if version == "v1", document["kind"] == nil, document["baseDomain"] != nil {
         return [InstallConfigReader.read(document, facts: facts)]
@@ -25,11 +25,11 @@ package enum OpenShiftFormat: Format {
   }
 
   /// Reads a HostedCluster, whose control plane runs as pods in a management cluster.
-  private static func hostedCluster(_ document: DataNode, facts: FactReader) -> ClusterPart {
+  private static func hostedCluster(_ document: DataNode, facts: FactReader) -> ClusterFragment {
     let place = document["kind"]?.valueSpan ?? document.span
-    var part = ClusterPart(format: .openShift, anchor: place, isWhole: true)
+    var part = ClusterFragment(format: .openShift, anchor: place, isWhole: true)
     part.name = facts.fact(document["metadata"]?["name"], "metadata.name")
-    part.stated.controlPlaneRunner = Located("HostedCluster", place)
+    part.stated.managedProvider = Located("HostedCluster", place)
     let spec = facts.mapping(document["spec"], "spec")
     let policy = facts.fact(spec?["controllerAvailabilityPolicy"], "controllerAvailabilityPolicy")
     let copies =
@@ -38,7 +38,7 @@ package enum OpenShiftFormat: Format {
       case "SingleReplica": " (1 replica per component)"
       default: ""
       }
-    facts.addGap(
+    facts.addMissingFact(
       "machines",
       "the control plane runs as pods\(copies) in a management cluster whose machines "
         + "are not in the input", policy?.span ?? place)
@@ -61,12 +61,12 @@ struct InstallConfigReader {
 
   private let document: DataNode
   private let facts: FactReader
-  private var part: ClusterPart
+  private var part: ClusterFragment
 
-  static func read(_ document: DataNode, facts: FactReader) -> ClusterPart {
+  static func read(_ document: DataNode, facts: FactReader) -> ClusterFragment {
     let entry = document.entry("controlPlane")
     let anchor = entry?.key.span ?? document.entry("baseDomain")?.key.span ?? document.span
-    var part = ClusterPart(format: .openShift, anchor: anchor, isWhole: true)
+    var part = ClusterFragment(format: .openShift, anchor: anchor, isWhole: true)
     part.name = facts.fact(document["metadata"]?["name"], "metadata.name")
     part.stated.levels = ["zone"]
     part.topology = Located(.stacked, anchor)
@@ -78,7 +78,7 @@ struct InstallConfigReader {
     var reader = InstallConfigReader(document: document, facts: facts, part: part)
     reader.addDefaults()
     reader.readMachines()
-    reader.readDoor()
+    reader.readAPIEndpoint()
     reader.readWorkers()
     return reader.part
   }
@@ -92,7 +92,7 @@ struct InstallConfigReader {
     part.spread(over: zones(of: pool))
     if let fencing = pool.entry("fencing"), !fencing.value.isNull {
       part.stated.fencing = fencing.key.span
-      facts.addGap(
+      facts.addMissingFact(
         "fencing", "the surviving node continues only after it has fenced the other node",
         fencing.key.span)
     }
@@ -103,7 +103,7 @@ struct InstallConfigReader {
   private mutating func readArbiter() {
     guard let pool = facts.mapping(document["arbiter"], "arbiter"),
       let replicas = facts.number(pool["replicas"], "arbiter.replicas"),
-      (1...ClusterSchema.mostOfAnything).contains(replicas.value)
+      (1...ClusterSchema.maxListCount).contains(replicas.value)
     else { return }
     let name = facts.fact(pool["name"], "arbiter.name")?.value ?? "arbiter"
     for number in 0..<replicas.value {
@@ -114,7 +114,7 @@ struct InstallConfigReader {
   }
 
   /// Returns the pool's zones, or else the platform's default. Machines are assigned round-robin.
-  private func zones(of pool: DataNode) -> [DomainPlace] {
+  private func zones(of pool: DataNode) -> [FailureDomain] {
     let own = (pool["platform"]?.mergedEntries ?? []).map { $0.value["zones"] }
     let standard = (document["platform"]?.mergedEntries ?? []).map {
       $0.value["defaultMachinePlatform"]?["zones"]
@@ -122,28 +122,28 @@ struct InstallConfigReader {
     return (own + standard).lazy.map(facts.zones).first { !$0.isEmpty } ?? []
   }
 
-  private mutating func readDoor() {
+  private mutating func readAPIEndpoint() {
     if let name = part.name, let domain = facts.fact(document["baseDomain"], "baseDomain") {
       part.endpoint = Located("api.\(name.value).\(domain.value):6443", name.span)
     }
     for platform in document["platform"]?.mergedEntries ?? [] {
       let kind = platform.key.text
       if Self.clouds.contains(kind) {
-        part.balancers = [BalancerFact(.cloud, "api-load-balancer", at: platform.key.span)]
+        part.balancers = [LoadBalancerFact(.cloud, "api-load-balancer", at: platform.key.span)]
         part.stated.balancersStatedAt = platform.key.span
       } else if Self.onPremises.contains(kind) {
-        addVirtualAddress(of: platform.value)
+        addVIP(of: platform.value)
       }
     }
   }
 
-  private mutating func addVirtualAddress(of platform: DataNode) {
+  private mutating func addVIP(of platform: DataNode) {
     // The file does not describe a user-managed load balancer.
     if platform["loadBalancer"]?["type"]?.text == "UserManaged" { return }
     let list = platform["apiVIPs"]
     let first = list?.kind == .sequence ? list?.item(0) : list
     guard let vip = facts.fact(first ?? platform["apiVIP"], "apiVIPs") else { return }
-    part.addVirtualAddress(vip, heldBy: .keepalived, at: vip.span)
+    part.addVIP(vip, heldBy: .keepalived, at: vip.span)
     part.stated.balancersStatedAt = vip.span
   }
 

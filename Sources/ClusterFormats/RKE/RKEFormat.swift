@@ -3,7 +3,7 @@ internal import Syntax
 
 /// The RKE `cluster.yml` format: nodes, their roles and service settings.
 package enum RKEFormat: Format {
-  package static func claim(_ input: FormatInput) -> Claim {
+  package static func detect(_ input: FormatInput) -> Detection {
     let outline = input.outline
     guard outline.has(key: "nodes"), !outline.has(key: "apiVersion"), input.contains("controlplane")
     else { return .none }
@@ -11,22 +11,22 @@ package enum RKEFormat: Format {
   }
 
   package static func read(_ input: FormatInput) -> ReadResult {
-    ReadResult(input, claim: claim(input), keys: .rke, documents: RKEReader.read)
+    ReadResult(input, detect: detect(input), keys: .rke, documents: RKEReader.read)
   }
 }
 
 /// Reads one `cluster.yml`.
 struct RKEReader {
   private let root: DataNode
-  private var part: ClusterPart
+  private var part: ClusterFragment
   private var facts: FactReader
 
-  static func read(_ root: DataNode, _ facts: FactReader) -> [ClusterPart]? {
+  static func read(_ root: DataNode, _ facts: FactReader) -> [ClusterFragment]? {
     guard root.kind == .mapping, root["apiVersion"] == nil, let nodes = root.entry("nodes"),
       nodes.value.kind == .sequence, nodes.value.children.contains(where: hasRole)
     else { return nil }
     var reader = RKEReader(
-      root: root, part: ClusterPart(format: .rke, anchor: nodes.key.span, isWhole: true),
+      root: root, part: ClusterFragment(format: .rke, anchor: nodes.key.span, isWhole: true),
       facts: facts)
     reader.read(nodes)
     return [reader.part]
@@ -59,7 +59,7 @@ struct RKEReader {
     readEtcd(list, place)
     readFlags()
     // RKE runs nginx on each node that has no API server (cluster/plan.go, BuildProxyProcess).
-    part.balancers.append(BalancerFact(.nodeLocal, "nginx-proxy", at: part.anchor))
+    part.balancers.append(LoadBalancerFact(.nodeLocal, "nginx-proxy", at: part.anchor))
   }
 
   private mutating func readNode(_ node: DataNode, _ name: String) -> HostEntry? {
@@ -111,7 +111,7 @@ struct RKEReader {
       ("scheduler", .scheduler),
     ]
     // kontainer-driver-metadata rke/k8s_service_options.go.
-    part.addAnonymousRefusal()
+    part.addAnonymousAuthDisabled()
     let isNew = part.kubernetesVersion.flatMap { KubernetesVersion.parse($0.value) }.map {
       $0 >= KubernetesVersion(major: 1, minor: 25, patch: nil)
     }

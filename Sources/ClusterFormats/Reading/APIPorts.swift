@@ -7,13 +7,15 @@ enum APIPorts {
   private static let others: Set<Int> = [443, 5443, 7443, 8443, 9443, 10443, 16443, 60443, 8383]
   /// The ports of other cluster services: OpenShift's machine config server, the RKE2 supervisor,
   /// konnectivity, etcd and HTTP.
-  private static let foreign: Set<Int> = [22623, 22624, 9345, 8132, 8133, 2379, 2380, 80, 8080]
+  private static let otherServicePorts: Set<Int> = [
+    22623, 22624, 9345, 8132, 8133, 2379, 2380, 80, 8080,
+  ]
 
   /// Whether a pool's backends are API servers, based on its ports and, if ambiguous, its names.
-  static func areFronted(targets: [Int?], binds: [Int], names: [String]) -> Bool {
+  static func isAPIServerPool(targets: [Int?], binds: [Int], names: [String]) -> Bool {
     let stated = Set(targets.compactMap(\.self))
     if stated.contains(StandardPort.apiServer) { return true }
-    guard stated.isDisjoint(with: foreign) else { return false }
+    guard stated.isDisjoint(with: otherServicePorts) else { return false }
     if binds.contains(StandardPort.apiServer) { return true }
     let isLikely =
       stated.isEmpty
@@ -25,8 +27,9 @@ enum APIPorts {
   /// Infers whether the API servers allow anonymous requests from the load balancer's other ports
   /// (the RKE2 supervisor, Talos apid, the k0s join API) or from a distribution in its names.
   static func access(ports: Set<Int>, names: [String]) -> AnonymousAccess? {
-    let isTold = !ports.isDisjoint(with: [9345, 50000]) || ports.isSuperset(of: [8132, 9443])
-    if isTold { return .closed }
+    let hasDistributionPorts =
+      !ports.isDisjoint(with: [9345, 50000]) || ports.isSuperset(of: [8132, 9443])
+    if hasDistributionPorts { return .closed }
     let distributions = ["k3s", "rke2", "talos", "k0s", "microk8s"]
     return names.contains { name in distributions.contains { name.lowercased().contains($0) } }
       ? .either : nil

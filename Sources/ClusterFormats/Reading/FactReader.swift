@@ -11,11 +11,11 @@ final class FactReader {
   let isRunnable: Bool
   private(set) var problems: [InputProblem] = []
   private(set) var marks: [TextMark] = []
-  private(set) var gaps: [Gap] = []
+  private(set) var missingFacts: [MissingFact] = []
   /// The reasons why documents were skipped.
   private(set) var notes: [String] = []
   /// The `extraArgs` shape errors already reported, keyed by whether a list was expected.
-  var toldShapes: Set<Bool> = []
+  var reportedShapeErrors: Set<Bool> = []
 
   init(_ input: FormatInput, isRunnable: Bool) {
     self.input = input
@@ -31,10 +31,10 @@ final class FactReader {
   }
 
   /// Moves the marks and missing facts collected so far into a fragment.
-  func give(to part: inout ClusterPart) {
+  func give(to part: inout ClusterFragment) {
     part.stated.marks += takeMarks()
-    part.gaps += gaps
-    gaps = []
+    part.missingFacts += missingFacts
+    missingFacts = []
   }
 
   func add(_ problems: [InputProblem]) { self.problems += problems }
@@ -46,16 +46,16 @@ final class FactReader {
 
   /// Records why a document is skipped, and returns no fragments.
   @discardableResult
-  func leaveOut(_ reason: String) -> [ClusterPart] {
+  func skipDocument(_ reason: String) -> [ClusterFragment] {
     notes.append(reason)
     return []
   }
 
   /// Copies the marks and missing facts from the reader of a companion file. That file's problems
   /// are reported when it is read on its own.
-  func takeOver(_ other: FactReader) {
+  func copyMarks(_ other: FactReader) {
     marks += other.marks
-    gaps += other.gaps
+    missingFacts += other.missingFacts
   }
 
   func report(_ message: String, _ span: Span, related: [InputProblem.Note] = []) {
@@ -63,14 +63,16 @@ final class FactReader {
   }
 
   /// Reports `value` if it does not match `form`.
-  func check(_ name: String, _ value: Located<String>, of program: String, _ form: ValueForm) {
+  func check(_ name: String, _ value: Located<String>, of program: String, _ form: ValueConstraint)
+  {
     let word = ConfigWord(text: value.value, span: value.span)
     let problem = form.problem(of: program, ConfigWord(text: name, span: value.span), word)
     add([problem].compactMap(\.self))
   }
 
-  func addGap(_ fact: String, _ message: String, _ span: Span, file: String? = nil) {
-    gaps.append(Gap(about: "cluster", fact: fact, message: message, span: span, file: file))
+  func addMissingFact(_ fact: String, _ message: String, _ span: Span, file: String? = nil) {
+    missingFacts.append(
+      MissingFact(about: "cluster", fact: fact, message: message, span: span, file: file))
   }
 
   /// Returns the node if it is a mapping, and reports any other non-null node.
@@ -103,7 +105,7 @@ final class FactReader {
   func fact(_ node: DataNode?, _ name: @autoclosure () -> String) -> Located<String>? {
     guard let text = scalar(node, name()) else { return nil }
     guard isUnknown(text) else { return text }
-    addGap(
+    addMissingFact(
       name(), "\(name()) contains an unresolved placeholder: `\(text.value.prefix(60))`", text.span)
     return nil
   }
@@ -164,7 +166,7 @@ final class FactReader {
   private func reportKind(_ node: DataNode, _ name: String, _ expected: String) {
     if node.isTemplateExpression {
       _ = isUnknown(Located(file.text(node.span), node.span))
-      addGap(name, "\(name) is an unresolved placeholder", node.span)
+      addMissingFact(name, "\(name) is an unresolved placeholder", node.span)
       return
     }
     report("\(name) must be \(expected), not \(ShapeCheck.describe(node))", node.span)

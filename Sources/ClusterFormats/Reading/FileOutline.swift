@@ -42,7 +42,7 @@ package struct FileOutline: Sendable {
   /// Scans a range of bytes that starts after any byte order mark.
   init(_ bytes: [UInt8], _ range: Range<Int>, isJSON: Bool) {
     documents = bytes.withUnsafeBufferPointer { buffer in
-      var scan = OutlineScan(buffer, range.clamped(to: bytes.indices), of: bytes)
+      var scan = OutlineScanner(buffer, range.clamped(to: bytes.indices), of: bytes)
       return isJSON ? scan.readJSON() : scan.readYAML()
     }
   }

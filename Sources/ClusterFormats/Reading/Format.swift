@@ -2,14 +2,14 @@
 /// file name, and extracts facts with their source locations. Evaluating them is left to the rules.
 package protocol Format: Sendable {
   /// Detects the format without parsing. This runs on every file, so it must be cheap.
-  static func claim(_ input: FormatInput) -> Claim
+  static func detect(_ input: FormatInput) -> Detection
 
   /// Reads the documents in this format and ignores the rest of the file.
   static func read(_ input: FormatInput) -> ReadResult
 }
 
 /// How confident a format is, before parsing, that it can read a file.
-package enum Claim: Comparable, Sendable {
+package enum Detection: Comparable, Sendable {
   /// The file is not in this format.
   case none
   /// The file may be in this format, and reading it decides.

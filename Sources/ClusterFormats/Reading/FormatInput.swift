@@ -10,7 +10,7 @@ package final class FormatInput {
     if looksLikeJSON { return JSONParser.parse(file) }
     let parsed = YAMLParser.parse(file)
     return parsed.problems.isEmpty
-      ? parsed : TouchingDocuments.parse(file, isPrinted: command != nil) ?? parsed
+      ? parsed : ConcatenatedDocuments.parse(file, isPrinted: command != nil) ?? parsed
   }()
 
   /// The top-level keys and kinds of the documents, which format detection uses to avoid parsing.
@@ -63,7 +63,7 @@ package final class FormatInput {
   }
 
   /// Returns the files in a directory whose names end in `ending`, sorted by name.
-  func companionsInFolder(_ folder: String, _ ending: String) -> [SourceFile] {
+  func companionsInDirectory(_ folder: String, _ ending: String) -> [SourceFile] {
     let folder = folder.isEmpty ? "." : folder.last == "/" ? String(folder.dropLast()) : folder
     let files = companions?.files(inFolder: folder, ending: ending) ?? []
     for file in files { note(file) }
@@ -177,7 +177,7 @@ extension [UInt8] {
 }
 
 /// Parses objects that are concatenated without `---`, as `cat manifests/*.yaml` prints them.
-enum TouchingDocuments {
+enum ConcatenatedDocuments {
   /// Returns the separated documents, or `nil` if no separator is missing.
   /// - Parameter isPrinted: Whether this is command output, in which that is not a mistake.
   static func parse(_ file: SourceFile, isPrinted: Bool) -> ParsedDocuments? {

@@ -4,7 +4,7 @@ internal import Syntax
 /// The formats haplan reads.
 package enum Formats {
   /// The kind of file that a format applies to. Files of other kinds skip its detection entirely.
-  enum Material {
+  enum FileCategory {
     /// Documents with a top-level `kind` or `apiVersion`.
     case objects
     /// Plain text and other data, plus scripts and documentation pages with any content.
@@ -14,7 +14,7 @@ package enum Formats {
   }
 
   /// The formats that read a single file, in the order in which their fragments are returned.
-  static let all: [(format: any Format.Type, material: Material)] = [
+  static let all: [(format: any Format.Type, material: FileCategory)] = [
     (HAProxyFormat.self, .all), (NginxFormat.self, .all), (KeepalivedFormat.self, .all),
     (KubeVIPFormat.self, .all), (EnvoyFormat.self, .all), (AWSFormat.self, .all),
     (TerraformFormat.self, .all), (HaplanFormat.self, .objects), (KubeadmFormat.self, .objects),
@@ -53,21 +53,21 @@ package enum Formats {
   package static func read(_ input: FormatInput) -> ReadResult {
     if ScriptLimit.isExceeded(by: input) { return ScriptLimit.rejection(of: input.file) }
     var result = readText(input)
-    if !input.isPage { addAnswers(to: &result, of: input) }
+    if !input.isPage { addCodeBlocks(to: &result, of: input) }
     MachineHeadings.note(in: &result.parts, of: input)
     UpkeepFacts.add(to: &result, of: input)
-    PrintingCommand.note(in: &result.parts, of: input.file)
+    PastedCommand.note(in: &result.parts, of: input.file)
     return result
   }
 
   private static func readText(_ input: FormatInput) -> ReadResult {
     if !input.isPage, let conflict = MergeConflict(in: input.file) {
       var result = readWhole(input.with(conflict.oneSide))
-      if result.isRecognised { result.problems = [conflict.problem] }
+      if result.isRecognized { result.problems = [conflict.problem] }
       return result
     }
-    if let plain = OddCharacter.withoutMarks(input.file) ?? PlaceholderWords.joined(input)
-      ?? PlainText.withoutSeal(input.file) ?? TerraformTexts.filled(input)
+    if let plain = LookalikeCharacters.withoutMarks(input.file) ?? PlaceholderWords.joined(input)
+      ?? OutputCleaner.withoutSopsMetadata(input.file) ?? TerraformScripts.filled(input)
     {
       return readText(input.with(plain))
     }
@@ -78,22 +78,22 @@ package enum Formats {
     {
       let text = input.with(text)
       var plain = readWhole(text)
-      if !plain.isFaultless { plain = readPaste(text, insteadOf: plain) ?? plain }
-      if plain.isFaultless { return plain }
+      if !plain.isValid { plain = readPaste(text, insteadOf: plain) ?? plain }
+      if plain.isValid { return plain }
     }
     var result = readWhole(input)
     if result.exceedsLimit { return result }
-    if !input.isPage, let text = PlainText.of(input.file, insteadOf: result) {
+    if !input.isPage, let text = OutputCleaner.of(input.file, insteadOf: result) {
       let plain = readText(input.with(text))
-      if plain.isAnswer { return plain }
+      if plain.isLiveOutput { return plain }
     }
     if !result.problems.isEmpty, let answers = readObjects(input) { return answers }
-    guard !input.isPage, result.template == nil, !result.isFaultless else {
-      let problem = input.isPage ? nil : OddCharacter.indentation(in: input.file)
-      if result.isRecognised { result.problems += [problem].compactMap(\.self) }
+    guard !input.isPage, result.template == nil, !result.isValid else {
+      let problem = input.isPage ? nil : LookalikeCharacters.indentation(in: input.file)
+      if result.isRecognized { result.problems += [problem].compactMap(\.self) }
       return result
     }
-    return readPaste(input, insteadOf: result) ?? OddCharacter.explain(result, of: input)
+    return readPaste(input, insteadOf: result) ?? LookalikeCharacters.explain(result, of: input)
   }
 
   /// Reads the concatenated output of several `kubectl get -o yaml` commands.
@@ -101,35 +101,35 @@ package enum Formats {
     let starts = input.file.lines.filter {
       input.file.bytes[$0].starts(with: "apiVersion: v1".utf8)
     }.map(\.lowerBound)
-    guard (2...mostObjects).contains(starts.count), starts[0] == input.file.byteOrderMarkLength,
+    guard (2...maxObjects).contains(starts.count), starts[0] == input.file.byteOrderMarkLength,
       !input.contains("\n---")
     else { return nil }
     var result = ReadResult()
     for (start, end) in zip(starts, starts.dropFirst() + [input.file.bytes.count]) {
       result.merge(readWhole(input.with(input.file.excerpt(start..<end))))
     }
-    return result.isAnswer ? result : nil
+    return result.isLiveOutput ? result : nil
   }
 
-  private static let mostObjects = 64
+  private static let maxObjects = 64
 
   /// Adds the pasted content of a documentation page that the user passed explicitly. In other
   /// pages, such content is assumed to be an example.
   package static func readPage(_ input: FormatInput, _ result: ReadResult) -> ReadResult {
     var result = result
-    if result.isRecognised {
-      addAnswers(to: &result, of: input)
+    if result.isRecognized {
+      addCodeBlocks(to: &result, of: input)
     } else if let paste = readPaste(input, insteadOf: ReadResult()) {
       result = paste
     }
-    PrintingCommand.note(in: &result.parts, of: input.file)
+    PastedCommand.note(in: &result.parts, of: input.file)
     return result
   }
 
   /// Adds fragments from code blocks that have not been read yet, since a text can mix commands and
   /// files with output from a running cluster.
-  private static func addAnswers(to result: inout ReadResult, of input: FormatInput) {
-    guard result.isRecognised, !result.exceedsLimit, input.contains("```"),
+  private static func addCodeBlocks(to result: inout ReadResult, of input: FormatInput) {
+    guard result.isRecognized, !result.exceedsLimit, input.contains("```"),
       !input.file.bytes.starts(with: "#!".utf8)
     else { return }
     for text in PastedText.texts(of: input.file) {
@@ -146,26 +146,26 @@ package enum Formats {
     _ input: FormatInput, insteadOf whole: ReadResult
   ) -> ReadResult? {
     guard !input.file.bytes.starts(with: "#!".utf8), !input.isShellScript,
-      TellingWords.appear(in: input.file, input.file.bytes.indices)
+      RelevanceKeywords.appear(in: input.file, input.file.bytes.indices)
     else { return nil }
     if let quotation = PastedText.quotation(in: input.file) {
       let input = input.with(quotation)
       let quoted = readWhole(input)
-      return quoted.isFaultless ? quoted : readPaste(input, insteadOf: whole)
+      return quoted.isValid ? quoted : readPaste(input, insteadOf: whole)
     }
     var texts = PastedText.texts(of: input.file)
     if texts.isEmpty, input.isPage, let text = PastedText.page(input.file) { texts = [(text, nil)] }
     var result = ReadResult()
-    if !texts.isEmpty || whole.isRecognised, isSound(input.documents) { return nil }
+    if !texts.isEmpty || whole.isRecognized, isWellFormed(input.documents) { return nil }
     if texts.isEmpty { result = readDocument(in: input) ?? result }
     for text in texts {
       let text = input.with(text.file, printedBy: text.command)
       var part = readWhole(text)
-      if !part.isFaultless { part = readDocument(in: text) ?? part }
-      if part.isRecognised { result.merge(part) }
+      if !part.isValid { part = readDocument(in: text) ?? part }
+      if part.isRecognized { result.merge(part) }
     }
-    let isBetter = result.problems.count < whole.problems.count || !whole.isRecognised
-    return result.isRecognised && isBetter ? result : nil
+    let isBetter = result.problems.count < whole.problems.count || !whole.isRecognized
+    return result.isRecognized && isBetter ? result : nil
   }
 
   /// Reads a well-formed document that is surrounded by other text, if there is one.
@@ -175,26 +175,26 @@ package enum Formats {
       let block = PastedText.withoutIndentation(excerpt)
       let text = input.with(block ?? excerpt)
       let result = readWhole(text)
-      let isWhole = isSound(text.documents) || block != nil && result.problems.isEmpty
-      return result.isRecognised && isWhole ? result : nil
+      let isWhole = isWellFormed(text.documents) || block != nil && result.problems.isEmpty
+      return result.isRecognized && isWhole ? result : nil
     }.first
   }
 
   /// Whether the text parses cleanly into mappings or playbooks, which rules out a paste.
-  private static func isSound(_ documents: ParsedDocuments) -> Bool {
+  private static func isWellFormed(_ documents: ParsedDocuments) -> Bool {
     documents.problems.isEmpty && !documents.documents.isEmpty
       && documents.documents.allSatisfy { $0.root.kind == .mapping || $0.root.isPlaybook }
   }
 
   private static func readWhole(_ input: FormatInput) -> ReadResult {
     var result = ReadResult()
-    var formats = asked(about: input).filter { $0.claim(input) != .none }
+    var formats = asked(about: input).filter { $0.detect(input) != .none }
     if formats.contains(where: { $0 == CloudInitFormat.self }) {
       result = CloudInitFormat.read(input)
       // A cloud-init file embeds other files, so no other format should read it directly.
-      formats = result.isRecognised ? [] : formats.filter { $0 != CloudInitFormat.self }
+      formats = result.isRecognized ? [] : formats.filter { $0 != CloudInitFormat.self }
     }
-    if let texts = TerraformTexts.read(input) {
+    if let texts = TerraformScripts.read(input) {
       result = texts
       formats.removeAll { $0 == CommandLineFormat.self }
     }
@@ -214,12 +214,12 @@ package enum Formats {
     result.problems += addresses(in: result, of: input.file.id)
     let misspelt = KindSpelling.problems(in: input)
     result.problems += misspelt.filter { !result.problems.contains($0) }
-    if result.isRecognised, result.problems.isEmpty, input.outline.contains(where: \.isCut) {
+    if result.isRecognized, result.problems.isEmpty, input.outline.contains(where: \.isCut) {
       let place = input.documents.documents.first?.root["apiVersion"]?.valueSpan
       result.problems.append(
         InputProblem("this list has no `kind` and appears to be truncated", place))
     }
-    result.isRecognised = result.isRecognised || !misspelt.isEmpty
+    result.isRecognized = result.isRecognized || !misspelt.isEmpty
     return result
   }
 
@@ -248,14 +248,14 @@ package enum Formats {
   }
 
   /// Whether the file may describe a transient state, as logs and Compose files do.
-  package static func isPassing(_ input: FormatInput) -> Bool {
-    ServiceLogFormat.claim(input) != .none || ComposeFormat.claim(input) != .none
+  package static func isTransient(_ input: FormatInput) -> Bool {
+    ServiceLogFormat.detect(input) != .none || ComposeFormat.detect(input) != .none
   }
 
   /// Whether any format detects the file with certainty, regardless of what reading it yields.
   package static func isCertain(_ input: FormatInput) -> Bool {
     !input.isPage && !input.looksLikeScript
-      && asked(about: input).contains { $0.claim(input) == .certain }
+      && asked(about: input).contains { $0.detect(input) == .certain }
   }
 }
 

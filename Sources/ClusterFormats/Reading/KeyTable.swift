@@ -20,7 +20,7 @@ struct KeyTable {
   private let program: String
   private let consequence: String
   private var places: [String: Keywords] = [:]
-  private var choices: [String: ValueForm] = [:]
+  private var choices: [String: ValueConstraint] = [:]
   private var types: [FieldTypes] = []
 
   /// The tables parsed from `text`. A header line names the tool and how it treats an unknown key.
@@ -51,12 +51,12 @@ struct KeyTable {
     let words = keys.split(separator: " ").map { $0.fields(at: "=").map(String.init) }
     places[place] = Keywords(
       program, consequence, usual: words.map { $0[0] }.joined(separator: " "),
-      areAll: head.hasSuffix("!"), mostSlips: head.hasSuffix("?") ? 2 : .max)
+      isExhaustive: head.hasSuffix("!"), maxTypos: head.hasSuffix("?") ? 2 : .max)
     for word in words where word.count > 1 {
       types.append(FieldTypes("\(word[1]): \(place).\(word[0])"))
       guard word[1].contains("|") else { continue }
-      let choice = ValueForm.choice(word[1].replacing("|", with: " "))
-      choices["\(place).\(word[0])"] = ValueForm(choice.name) { text in
+      let choice = ValueConstraint.choice(word[1].replacing("|", with: " "))
+      choices["\(place).\(word[0])"] = ValueConstraint(choice.name) { text in
         text.split(separator: ",").allSatisfy { choice.takes(String($0)) }
       }
     }

@@ -11,16 +11,16 @@ struct Keywords {
   /// The corrections for mistakes that do not resemble the intended keyword.
   private let instead: [String: String]
   /// Whether the vocabulary is exhaustive for every release of the program.
-  private let areAll: Bool
-  private let mostSlips: Int
+  private let isExhaustive: Bool
+  private let maxTypos: Int
 
   init(
     _ program: String, _ consequence: String = "", usual: String, further: String = "",
-    instead: [String: String] = [:], areAll: Bool = false, mostSlips: Int = .max
+    instead: [String: String] = [:], isExhaustive: Bool = false, maxTypos: Int = .max
   ) {
-    self.mostSlips = mostSlips
+    self.maxTypos = maxTypos
     self.instead = instead
-    self.areAll = areAll
+    self.isExhaustive = isExhaustive
     self.program = program
     self.consequence = consequence
     self.usual = usual.split(whereSeparator: \.isWhitespace).map(String.init)
@@ -34,7 +34,8 @@ struct Keywords {
   func problem(_ word: ConfigWord, _ name: String? = nil) -> InputProblem? {
     let text = name ?? word.text
     let meant = correction(of: text)
-    guard meant != nil || areAll && !has(text) && !ValueForm.isOpen(text) else { return nil }
+    guard meant != nil || isExhaustive && !has(text) && !ValueConstraint.containsPlaceholder(text)
+    else { return nil }
     return InputProblem(
       "\(program) does not recognize "
         + "`\(text.prefix(60))`\(meant == nil ? " here" : "")\(consequence)"
@@ -74,7 +75,7 @@ struct Keywords {
       word.split { $0 == "-" || $0 == "_" }.sorted()
     }
     let own = parts(text)
-    return Spelling.nearest(to: text, among: usual, most: mostSlips)
+    return Spelling.nearest(to: text, among: usual, most: maxTypos)
       ?? (own.count > 1 ? usual.first { parts($0) == own } : nil)
   }
 }

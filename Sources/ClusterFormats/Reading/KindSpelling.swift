@@ -19,20 +19,21 @@ enum KindSpelling {
 
   /// Returns the problems with the `kind` and `apiVersion` of a file's documents.
   static func problems(in input: FormatInput) -> [InputProblem] {
-    if !input.isPage, input.outline.contains(where: { isHalf($0, in: input) }),
+    if !input.isPage, input.outline.contains(where: { hasMalformedAPIVersion($0, in: input) }),
       !input.looksLikeScript, let broken = input.documents.problems.first
     {
       return [broken]
     }
     let isOfKubeadm = input.outline.contains { $0.apiVersion.hasPrefix(KubeadmKind.group) }
-    func isOpen(_ kind: String) -> Bool {
+    func isKubeadmKind(_ kind: String) -> Bool {
       isOfKubeadm && kind.hasSuffix("Configuration") && kinds.values.contains(kind)
     }
     guard !input.isPage, !input.looksLikeJSON,
       input.outline.contains(where: {
         $0.kind.isEmpty
           ? isOurs($0.apiVersion)
-          : meant(by: $0.kind, $0.apiVersion) != nil || $0.apiVersion.isEmpty && isOpen($0.kind)
+          : meant(by: $0.kind, $0.apiVersion) != nil
+            || $0.apiVersion.isEmpty && isKubeadmKind($0.kind)
       }), !input.looksLikeScript
     else { return [] }
     return input.documents.documents.compactMap { document in
@@ -42,7 +43,7 @@ enum KindSpelling {
           "this document has an `apiVersion`, but `kind` is missing", version.valueSpan)
       }
       guard let version = document.root["apiVersion"] else {
-        return isOpen(kind.text)
+        return isKubeadmKind(kind.text)
           ? InputProblem("`apiVersion` is missing, and kubeadm requires it", kind.valueSpan) : nil
       }
       guard let meant = meant(by: kind.text, version.text) else { return nil }
@@ -56,7 +57,9 @@ enum KindSpelling {
   }
 
   /// Whether a document has a known kind, and a known API group on a malformed `apiVersion` line.
-  private static func isHalf(_ document: FileOutline.Document, in input: FormatInput) -> Bool {
+  private static func hasMalformedAPIVersion(
+    _ document: FileOutline.Document, in input: FormatInput
+  ) -> Bool {
     guard document.apiVersion.isEmpty, kinds.values.contains(document.kind),
       input.file.bytes.starts(with: "apiVersion".utf8)
     else { return false }

@@ -27,12 +27,12 @@ struct MachineHeadings {
   }
 
   /// Assigns each node-scoped fragment to the machine in its heading, unless it already has a name.
-  static func note(in parts: inout [ClusterPart], of input: FormatInput) {
+  static func note(in parts: inout [ClusterFragment], of input: FormatInput) {
     guard parts.count > 1, !input.isPage, !input.looksLikeScript else { return }
     lazy var headings = MachineHeadings(in: input.file)
-    for index in parts.indices where parts[index].isOfMachine {
-      let isOpen = parts[index].machineHint.map { IPAddress.parse($0.value) != nil } ?? true
-      guard isOpen, parts[index].machineStated == nil else { continue }
+    for index in parts.indices where parts[index].isPerMachine {
+      let isUnnamed = parts[index].machineHint.map { IPAddress.parse($0.value) != nil } ?? true
+      guard isUnnamed, parts[index].machineStated == nil else { continue }
       parts[index].machineStated = headings.machine(above: Int(parts[index].anchor.start))
     }
   }
@@ -53,11 +53,11 @@ struct MachineHeadings {
     guard file.bytes[line].count(where: { $0 == 0x20 }) < 6 else { return nil }
     let text = file.text(line)
     let words = text.split { " #=*<>~_:`,".contains($0) }.filter { $0.contains { $0 != "-" } }
-      .drop { PageSentence.further.contains($0.lowercased()[...]) }
+      .drop { MachineCaption.further.contains($0.lowercased()[...]) }
     guard let name = words.first, name.count < text.count, !text.hasPrefix("- "), words.count < 3,
       words.dropFirst().allSatisfy({ $0.contains(".") && $0.contains(where: \.isLetter) }),
       name.allSatisfy({ $0.isLetter || $0.isNumber || "-.".contains($0) }),
-      !PageSentence.steps.contains(where: name.lowercased().hasPrefix)
+      !MachineCaption.steps.contains(where: name.lowercased().hasPrefix)
     else { return nil }
     // Names share a stem if they differ only in digits or the last letter (`lb-a`, `lb-b`).
     let bare = name.filter { !$0.isNumber }

@@ -4,7 +4,7 @@ package import Syntax
 /// Rejects inputs with more control-plane machines than haplan evaluates.
 package enum MachineLimit {
   /// The maximum number of control-plane nodes, and of etcd members, in a cluster.
-  package static let most = ClusterSchema.mostOfAnything
+  package static let most = ClusterSchema.maxListCount
 
   /// Returns the problem of an input that exceeds the limit.
   package static func problem(at span: Span?) -> InputProblem {
@@ -17,7 +17,7 @@ package enum MachineLimit {
   }
 
   /// Returns a rejection if the parts of one file exceed the limit, in one list or as one part each.
-  static func rejection(of parts: [ClusterPart]) -> ReadResult? {
+  static func rejection(of parts: [ClusterFragment]) -> ReadResult? {
     var counts: [Set<String>: Int] = [:]
     for part in parts {
       if part.nodes.count > most {
@@ -39,7 +39,7 @@ extension ReadResult {
   init(exceeding problem: InputProblem) {
     self.init()
     problems = [problem]
-    isRecognised = true
+    isRecognized = true
     exceedsLimit = true
   }
 }

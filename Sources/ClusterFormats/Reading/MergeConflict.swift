@@ -13,15 +13,15 @@ struct MergeConflict {
     else { return nil }
     var marks: [Range<Int>] = []
     var first: Range<Int>?
-    var isOpen = false
+    var isInConflict = false
     var isOther = false
     for line in file.lines {
       func begins(_ mark: String) -> Bool { file.bytes[line].starts(with: mark.utf8) }
       let isStart = begins("<<<<<<< ")
       let isEnd = begins(">>>>>>> ")
       if isStart { first = first ?? line }
-      if isStart || isEnd { (isOpen, isOther) = (isStart, false) }
-      if isOpen, begins("=======") || begins("||||||| ") { isOther = true }
+      if isStart || isEnd { (isInConflict, isOther) = (isStart, false) }
+      if isInConflict, begins("=======") || begins("||||||| ") { isOther = true }
       if isStart || isEnd || isOther { marks.append(line) }
     }
     guard let first else { return nil }

@@ -50,7 +50,7 @@ enum PastedDocument {
         isRuled = false
         // An earlier line such as `Note: …` may only have looked like a key.
         let isObject = !isBegun && file.bytes[line].starts(with: "apiVersion:".utf8)
-        if starts.isEmpty || isObject, above.map({ !isSlip(file.text($0)) }) ?? true {
+        if starts.isEmpty || isObject, above.map({ !looksLikeMistypedKey(file.text($0)) }) ?? true {
           starts.append((line.lowerBound, false))
         }
       case .bracket:
@@ -60,7 +60,7 @@ enum PastedDocument {
       }
       below = nil
     }
-    if let line = below, isSlip(file.text(line)) { below = nil }
+    if let line = below, looksLikeMistypedKey(file.text(line)) { below = nil }
     let end = below?.lowerBound ?? file.bytes.count
     return ranges(from: starts, yamlEnd: end, jsonEnd: lastBracket, in: file)
       + [block].compactMap(\.self)
@@ -90,7 +90,7 @@ enum PastedDocument {
     file.bytes[line].allSatisfy { $0 <= 0x20 }
   }
 
-  private static let remarks = ["error: ", "Error ", "Warning: "]
+  private static let notices = ["error: ", "Error ", "Warning: "]
 
   /// Classifies an unindented line.
   private static func kind(of line: ArraySlice<UInt8>) -> Line {
@@ -99,7 +99,7 @@ enum PastedDocument {
     let isWord = line.dropFirst().first.map { $0.isLetter || $0 == UInt8(ascii: "/") } ?? false
     if "{}[]".utf8.contains(first) { return isWord ? .other : .bracket }
     // Skip horizontal rules and kubectl's errors and warnings.
-    if line.starts(with: "----".utf8) || remarks.contains(where: { line.starts(with: $0.utf8) }) {
+    if line.starts(with: "----".utf8) || notices.contains(where: { line.starts(with: $0.utf8) }) {
       return .other
     }
     if "#-\"'".utf8.contains(first) { return .key }
@@ -110,8 +110,8 @@ enum PastedDocument {
   }
 
   /// Whether a line looks like a mistyped key, which makes it part of a broken document.
-  static func isSlip(_ text: String) -> Bool {
-    if remarks.contains(where: text.hasPrefix) { return false }
+  static func looksLikeMistypedKey(_ text: String) -> Bool {
+    if notices.contains(where: text.hasPrefix) { return false }
     // `//` does not start a comment in YAML.
     if text.hasPrefix("//") { return true }
     let words = text.split { $0 == " " || $0 == "\r" }

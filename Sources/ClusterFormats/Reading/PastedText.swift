@@ -22,9 +22,9 @@ enum PastedText {
       PathName.isPage(file.name)
       ? [:] : MachineHeadings(in: file, areWritten: true).all.filter { !$1.kind.isEmpty }
     guard !machines.isEmpty || !beginsWithKey(file) else { return [] }
-    var texts: [(range: Range<Int>, border: Border?)] = []
+    var texts: [(range: Range<Int>, border: Separator?)] = []
     var start = file.byteOrderMarkLength
-    var last: Border?
+    var last: Separator?
     var isFirst = true
     var place = start
     var lines = 0
@@ -34,18 +34,19 @@ enum PastedText {
       lines += 1
       let end = ByteSearch.firstIndex(of: 0x0A, in: file.bytes, from: place) ?? file.bytes.count
       let line = file.bytes[place..<min(end, place + 400)]
-      let goesOn = last?.goesOn == true && start == place
+      let continues = last?.continues == true && start == place
       if last != nil, let fence = fence(behind: file.bytes[place..<end]) {
         texts.append((start..<fence, last))
         start = min(end + 1, file.bytes.count)
-        last = Border()
-      } else if let border = machines[place].map({ _ in Border() })
-        ?? (goesOn || mayBeBorder(line, isFirst: isFirst)
-          ? border(String(decoding: line, as: UTF8.self), goesOn: goesOn, isFirst: isFirst) : nil)
+        last = Separator()
+      } else if let border = machines[place].map({ _ in Separator() })
+        ?? (continues || mayBeSeparator(line, isFirst: isFirst)
+          ? border(String(decoding: line, as: UTF8.self), continues: continues, isFirst: isFirst)
+          : nil)
       {
         texts.append((start..<place, last))
         start = border.length.map { place + $0 } ?? min(end + 1, file.bytes.count)
-        if goesOn { last?.goesOn = border.goesOn } else { last = border }
+        if continues { last?.continues = border.continues } else { last = border }
         isFirst = true
       } else {
         isFirst = isFirst && line.allSatisfy(isBlank)
@@ -54,7 +55,7 @@ enum PastedText {
     }
     guard let last else { return [] }
     texts.append((start..<file.bytes.count, last))
-    return texts.filter { TellingWords.appear(in: file, $0.range) }.map { range, border in
+    return texts.filter { RelevanceKeywords.appear(in: file, $0.range) }.map { range, border in
       // Drop the page's extension so that its code blocks are not treated as pages.
       let name = border?.file ?? (PathName.isPage(file.name) ? PathName.stem(file.name) : nil)
       let path = name.map { (PathName.folder(of: file.path) ?? ".") + "/" + PathName.base($0) }
@@ -77,7 +78,8 @@ enum PastedText {
     func isQuoted(_ line: Range<Int>) -> Bool { file.bytes[line].first == UInt8(ascii: ">") }
     let lines = file.lines.filter(isQuoted)
     guard lines.contains(where: { file.bytes[$0].starts(with: "> ".utf8) }),
-      isAll || !file.lines.contains(where: { !isQuoted($0) && TellingWords.appear(in: file, $0) })
+      isAll
+        || !file.lines.contains(where: { !isQuoted($0) && RelevanceKeywords.appear(in: file, $0) })
     else { return nil }
     return text(of: Array(lines), behind: "> ", in: file)
   }
@@ -180,7 +182,7 @@ enum PastedText {
   }
 
   /// Whether a line could be a separator. This cheap test rules out most lines.
-  private static func mayBeBorder(_ line: ArraySlice<UInt8>, isFirst: Bool) -> Bool {
+  private static func mayBeSeparator(_ line: ArraySlice<UInt8>, isFirst: Bool) -> Bool {
     let text = line.drop(while: isBlank)
     guard let first = text.first else { return false }
     return isFirst || first >= 0x80 || "{`~+=".utf8.contains(first)
@@ -191,10 +193,10 @@ enum PastedText {
   private static let firstLetters = Set(
     (programs + ["sudo", "ETCDCTL_"]).compactMap(\.utf8.first))
 
-  /// A separator line between texts. `goesOn` is set if it continues on the next line, and `file`
+  /// A separator line between texts. `continues` is set if it continues on the next line, and `file`
   /// is the file that its command prints.
-  private struct Border {
-    var goesOn = false
+  private struct Separator {
+    var continues = false
     var file: String?
     var command: String?
     /// The separator's length, if a text starts on the same line.
@@ -202,29 +204,29 @@ enum PastedText {
 
   }
 
-  private static func border(_ line: String, goesOn: Bool, isFirst: Bool) -> Border? {
+  private static func border(_ line: String, continues: Bool, isFirst: Bool) -> Separator? {
     let text = line.trimmed
-    if goesOn { return Border(goesOn: text.hasSuffix("\\")) }
+    if continues { return Separator(continues: text.hasSuffix("\\")) }
     if text.hasPrefix("```") || text.hasPrefix("~~~") {
       // An info string such as `yaml` or `{.yaml}` is part of the fence.
       let info = text.dropFirst(3).prefix { $0 != " " }
       let isInfo =
         info != "{" && info.allSatisfy { $0.isLetter || $0.isNumber || "`~+-_.{}".contains($0) }
       let length = line.utf8.count - line.drop(while: \.isWhitespace).utf8.count + 3
-      return Border(length: isInfo && !text.contains("  ") ? nil : length)
+      return Separator(length: isInfo && !text.contains("  ") ? nil : length)
     }
-    if isHeading(text) { return Border() }
+    if isHeading(text) { return Separator() }
     if let command = command(in: text) {
       let words = command.split(separator: " ").map(String.init)
       let isReading = words.contains { readers.contains($0) }
-      return Border(
-        goesOn: command.hasSuffix("\\"),
+      return Separator(
+        continues: command.hasSuffix("\\"),
         file: isReading ? words.last { !$0.hasPrefix("-") && $0.contains("/") } : nil,
         command: String(command))
     }
     // An indented line belongs to a document.
     let isBetween = text.hasSuffix(":") && line.first?.isWhitespace == false
-    if isFirst || isBetween, isTitle(text) { return Border() }
+    if isFirst || isBetween, isTitle(text) { return Separator() }
     return nil
   }
 
@@ -282,9 +284,12 @@ enum PastedText {
     let isPlain = bare.allSatisfy { $0.isLetter || $0.isNumber || " ,.()'/-".contains($0) }
     let isOutput = ["output", "result", "stdout", "response"].contains(bare.lowercased())
     let isTable = bare.contains("  ") || !bare.contains(where: \.isLowercase)
-    let isSlip = bare.contains { !$0.isLetter && $0 != " " } && PastedDocument.isSlip(String(bare))
+    let looksLikeMistypedKey =
+      bare.contains { !$0.isLetter && $0 != " " }
+      && PastedDocument.looksLikeMistypedKey(String(bare))
     return isOutput
-      || !isSlip && isPlain && bare.first?.isLetter == true && bare.contains(" ") && !isTable
+      || !looksLikeMistypedKey && isPlain && bare.first?.isLetter == true && bare.contains(" ")
+        && !isTable
   }
 
   private static func isBlank(_ byte: UInt8) -> Bool { byte <= 0x20 }

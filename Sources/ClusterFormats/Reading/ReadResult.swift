@@ -9,10 +9,10 @@ extension [InputProblem] {
 /// The result of reading one file.
 package struct ReadResult: Sendable {
   /// One fragment for each cluster or machine that the file describes.
-  package var parts: [ClusterPart] = []
+  package var parts: [ClusterFragment] = []
   package var problems: [InputProblem] = []
   /// Whether the file contains a document in a supported format, even one that yields no facts.
-  package var isRecognised = false
+  package var isRecognized = false
   /// The problem to report if the file is a template that must be rendered first. A directory scan
   /// counts the file as skipped instead. Whatever could be read is in `parts`.
   package var template: InputProblem?
@@ -24,13 +24,13 @@ package struct ReadResult: Sendable {
   package init() {}
 
   /// Creates a result that counts as recognized if it has any fragments.
-  init(parts: [ClusterPart]) {
+  init(parts: [ClusterFragment]) {
     self.parts = parts
-    isRecognised = !parts.isEmpty
+    isRecognized = !parts.isEmpty
   }
 
   /// Creates at most one fragment per document, from the document itself or the items of its list.
-  init(ofObjectsIn input: FormatInput, _ part: ([DataNode]) -> ClusterPart?) {
+  init(ofObjectsIn input: FormatInput, _ part: ([DataNode]) -> ClusterFragment?) {
     self.init(parts: input.documents.documents.compactMap { part($0.root.objects) })
   }
 
@@ -38,12 +38,12 @@ package struct ReadResult: Sendable {
   /// another format. With `splitsLists`, each list item is read as a document. `keys` selects the
   /// table against which keys are validated.
   init(
-    _ input: FormatInput, claim: Claim, isRunnable: Bool = false, splitsLists: Bool = false,
+    _ input: FormatInput, detect: Detection, isRunnable: Bool = false, splitsLists: Bool = false,
     keys tool: KeyTable.Tool? = nil,
-    documents read: (DataNode, FactReader) -> [ClusterPart]?
+    documents read: (DataNode, FactReader) -> [ClusterFragment]?
   ) {
     let facts = FactReader(input, isRunnable: isRunnable)
-    var parts: [ClusterPart] = []
+    var parts: [ClusterFragment] = []
     var places: [Span] = []
     let roots = input.documents.documents.map(\.root)
     for root in splitsLists ? roots.flatMap(\.objects) : roots {
@@ -53,34 +53,34 @@ package struct ReadResult: Sendable {
       if let tool, !found.isEmpty { facts.check(root, by: tool) }
       if !found.isEmpty { facts.give(to: &parts[parts.count - 1]) }
     }
-    self.init(parts: parts, of: places, facts, claim: claim)
+    self.init(parts: parts, of: places, facts, detect: detect)
   }
 
   /// Creates a result from fragments and the spans of all recognized documents.
-  init(parts: [ClusterPart], of places: [Span], _ facts: FactReader, claim: Claim) {
+  init(parts: [ClusterFragment], of places: [Span], _ facts: FactReader, detect: Detection) {
     self.parts = parts
-    isRecognised = !places.isEmpty
+    isRecognized = !places.isEmpty
     problems = facts.problems
     notes = facts.notes
-    addSyntaxProblems(of: facts.input, claim: claim, documents: places)
+    addSyntaxProblems(of: facts.input, detect: detect, documents: places)
   }
 
   /// Whether the file was recognized and has no problems.
-  var isFaultless: Bool { isRecognised && problems.isEmpty }
+  var isValid: Bool { isRecognized && problems.isEmpty }
 
   /// Whether the file consists entirely of valid output from a running cluster.
-  var isAnswer: Bool {
-    isFaultless && parts.allSatisfy { $0.isLive || $0.flagSets.contains(where: \.isRunning) }
+  var isLiveOutput: Bool {
+    isValid && parts.allSatisfy { $0.isLive || $0.flagSets.contains(where: \.isRunning) }
   }
 
   /// Adds the file's syntax errors, or sets `template` if template syntax explains them. If no
   /// document was recognized, this requires certain detection. `documents` are the spans of the
   /// recognized documents.
-  mutating func addSyntaxProblems(of input: FormatInput, claim: Claim, documents: [Span]) {
+  mutating func addSyntaxProblems(of input: FormatInput, detect: Detection, documents: [Span]) {
     let syntax = input.documents.problems
-    let isCertain = claim == .certain && !input.looksLikeScript
-    guard isRecognised || (isCertain && !syntax.isEmpty) else { return }
-    isRecognised = true
+    let isCertain = detect == .certain && !input.looksLikeScript
+    guard isRecognized || (isCertain && !syntax.isEmpty) else { return }
+    isRecognized = true
     var place = TemplateScan.firstControlFlow(in: input.file)
     if place == nil, let broken = syntax.lazy.compactMap(\.span).first {
       place =
@@ -99,7 +99,7 @@ package struct ReadResult: Sendable {
   package mutating func merge(_ other: ReadResult) {
     if parts.isEmpty { parts = other.parts } else { parts += other.parts }
     for problem in other.problems where !problems.contains(problem) { problems.append(problem) }
-    isRecognised = isRecognised || other.isRecognised
+    isRecognized = isRecognized || other.isRecognized
     exceedsLimit = exceedsLimit || other.exceedsLimit
     if template == nil { template = other.template }
     notes += other.notes

@@ -18,7 +18,7 @@ package enum ClusterSchema {
   /// The `kind` of a cluster spec.
   package static let kind = "Cluster"
   /// The maximum number of nodes, members or load balancers in a list or count.
-  package static let mostOfAnything = Shape.mostItems
+  package static let maxListCount = Shape.maxItems
 
   /// The shape of the whole document, used for validation and to generate the JSON Schema.
   package static let document = Shape.object(
@@ -77,7 +77,7 @@ package enum ClusterSchema {
     ])
 
   private static let topologies = EtcdCluster.Topology.allCases.map(\.rawValue) + ["unknown"]
-  private static let count = Shape.integer(1...mostOfAnything)
+  private static let count = Shape.integer(1...maxListCount)
   private static let names = Shape.either([
     .text(example: "a1"), .list(of: .text(example: "a1"), atLeast: 1),
   ])
@@ -118,7 +118,7 @@ package enum ClusterSchema {
     "kube-controller-manager or kube-scheduler settings for all nodes.",
     [
       .init(
-        "connectsTo", .choice(Elector.Path.allCases.map(\.rawValue)),
+        "connectsTo", .choice(ControllerInstance.Path.allCases.map(\.rawValue)),
         "Whether the component uses its local API server or the control-plane endpoint."),
       leaseFlags,
     ])
@@ -262,7 +262,7 @@ package enum ClusterSchema {
       .init("node", .text(example: "cp-1"), "The machine that the file configures."),
     ])
 
-  private static let failures = Shape.map(of: .integer(0...mostOfAnything), keys: "failure type")
+  private static let failures = Shape.map(of: .integer(0...maxListCount), keys: "failure type")
 
   /// The shape of a list of failures to survive.
   package static let survive = Shape.list(

@@ -116,7 +116,7 @@ package struct ShapeCheck {
 
   private mutating func report(_ node: DataNode, _ shape: Shape, _ name: String) {
     let subject = name.isEmpty ? "the document" : name
-    let isQuoted = node.kind == .scalar && node.style != .plain && Self.isNoText(shape)
+    let isQuoted = node.kind == .scalar && node.style != .plain && Self.rejectsStrings(shape)
     problems.report(
       "\(subject) must be \(shape.description), not \(isQuoted ? "the string " : "")"
         + Self.describe(node) + hint(node, shape, name), node.span)
@@ -163,7 +163,7 @@ package struct ShapeCheck {
   }
 
   /// Whether the shape rejects quoted values.
-  private static func isNoText(_ shape: Shape) -> Bool {
+  private static func rejectsStrings(_ shape: Shape) -> Bool {
     switch shape {
     case .integer, .boolean: true
     default: false

@@ -8,7 +8,7 @@ struct ContainerReader {
 
   /// Returns the flags of the component that the container runs, or `nil` if it runs none.
   func read() -> FlagSet? {
-    guard isTelling else { return nil }
+    guard mentionsComponent else { return nil }
     let variables = variables()
     let items = items()
     let words = items.map { variables.expand($0.word) }
@@ -22,10 +22,10 @@ struct ContainerReader {
     )
     .of(version: Self.version(in: container.located("image"), of: command.component.program))
     if EtcdEnvironment.mayBeSet(in: words) {
-      return EtcdEnvironment.leavingOpen(set, "which the script sets")
+      return EtcdEnvironment.withUnknownEnvironment(set, "which the script sets")
     }
     let hasMore = container["envFrom"].map { !$0.isNull } ?? false
-    return hasMore ? EtcdEnvironment.leavingOpen(set, "which the container sets") : set
+    return hasMore ? EtcdEnvironment.withUnknownEnvironment(set, "which the container sets") : set
   }
 
   /// Returns the version in the image's tag if the image is that of `program` or hyperkube.
@@ -47,7 +47,7 @@ struct ContainerReader {
   }
 
   /// Whether the container mentions a control-plane component. This skips most of a pod dump.
-  private var isTelling: Bool {
+  private var mentionsComponent: Bool {
     let texts = ["command", "args"].compactMap { container[$0] }.flatMap(\.children)
     return (texts + [container["image"]].compactMap(\.self)).contains { node in
       node.withText { text in

@@ -4,12 +4,12 @@ internal import Syntax
 /// The Pod manifests of control-plane components: static pods and `kubectl get pods` output. Each
 /// pod yields a node-scoped fragment.
 package enum StaticPodFormat: Format {
-  package static func claim(_ input: FormatInput) -> Claim {
+  package static func detect(_ input: FormatInput) -> Detection {
     let isPod = input.outline.has(kind: "Pod", of: "v1")
     let isList = ["List", "PodList"].contains { input.outline.has(kind: $0, of: "v1") }
-    let isTold =
+    let mayContainPods =
       isPod || isList || input.outline.contains(where: isBare)
-    guard isTold, input.contains("container"), ComponentNames.appear(in: input.file.bytes)
+    guard mayContainPods, input.contains("container"), ComponentNames.appear(in: input.file.bytes)
     else { return .none }
     let isCertain =
       (isPod || isList) && Component.allCases.contains { input.hasListItem($0.program) }
@@ -23,7 +23,7 @@ package enum StaticPodFormat: Format {
 
   package static func read(_ input: FormatInput) -> ReadResult {
     var result = ReadResult(
-      input, claim: claim(input), isRunnable: true, splitsLists: true,
+      input, detect: detect(input), isRunnable: true, splitsLists: true,
       documents: StaticPodReader.read)
     if !result.parts.isEmpty {
       let place = result.parts[0].anchor
@@ -71,9 +71,9 @@ enum StaticPodReader {
 
   /// Returns the fragment for the pod's node, or `nil` if the pod runs no component. `kind` and
   /// `apiVersion` are optional because some tools omit them.
-  static func read(_ pod: DataNode, _ facts: FactReader) -> [ClusterPart]? {
+  static func read(_ pod: DataNode, _ facts: FactReader) -> [ClusterFragment]? {
     guard isText(pod["apiVersion"], "v1"), isText(pod["kind"], "Pod") else { return nil }
-    var part: ClusterPart?
+    var part: ClusterFragment?
     var faults: [InputProblem] = []
     let containers = pod["spec"].flatMap { ofPods.value(of: "containers", in: $0) }
     for container in containers?.children ?? [] {
@@ -89,14 +89,14 @@ enum StaticPodReader {
       // A file that ends inside the command, before `name` and `image`, is truncated.
       if container["name"] == nil, container["image"] == nil,
         let last = set.flags.last?.entrySpan, Int(last.end) == facts.input.file.bytes.count,
-        let rest = RunningCommand.cutOff(set)
+        let rest = RunningCommand.truncatedFlags(set)
       {
         set = rest
         facts.report("the file appears to be truncated here", last)
       }
       let layers = CommandLayers(set, environment: reader.environment(besides: set), facts: own)
-      guard layers.isOfCluster else { continue }
-      var current = part ?? ClusterPart(format: .staticPod, anchor: set.anchor, isWhole: false)
+      guard layers.isPrimaryComponent else { continue }
+      var current = part ?? ClusterFragment(format: .staticPod, anchor: set.anchor, isWhole: false)
       ComponentFacts.add(layers, to: &current)
       own.give(to: &current)
       facts.add(own.problems)
@@ -111,7 +111,7 @@ enum StaticPodReader {
     if part.roles == [Component.scheduler.program], name.hasSuffix("-scheduler"),
       !name.contains(Component.scheduler.program)
     {
-      return facts.leaveOut("this is an additional scheduler, not the default one")
+      return facts.skipDocument("this is an additional scheduler, not the default one")
     }
     // Only a running pod names its node. For a manifest, the node is inferred from the flags.
     part.machineHint = facts.fact(pod["status"]?["hostIP"], "hostIP") ?? part.machineHint

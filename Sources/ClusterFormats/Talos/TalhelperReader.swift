@@ -27,9 +27,9 @@ struct TalhelperReader {
 
   /// talhelper applies the group's patches, then the node's, then the top-level ones. `overridePatches`
   /// skips the group's (pkg/config/nodeconfigs.go, pkg/generate/config.go).
-  func read(_ document: DataNode) -> ClusterPart {
+  func read(_ document: DataNode) -> ClusterFragment {
     let anchor = document.entry("nodes")?.key.span ?? document.span
-    var part = ClusterPart(format: .talos, anchor: anchor, isWhole: true)
+    var part = ClusterFragment(format: .talos, anchor: anchor, isWhole: true)
     part.name = facts.fact(document["clusterName"], "clusterName")
     part.endpoint = TalosEndpoint.read(document["endpoint"], "endpoint", facts: facts)
     part.kubernetesVersion = facts.fact(document["kubernetesVersion"], "kubernetesVersion")
@@ -64,7 +64,7 @@ struct TalhelperReader {
         entries.append(Entry(names: names, own: own, inherits: inherits, settings: settings))
       } else {
         workers += repeatElement(
-          (span: node.span, settings: settings), count: max(1, fleet(of: node).count))
+          (span: node.span, settings: settings), count: max(1, fleetAddresses(of: node).count))
         if let name = node.located("hostname") { part.stated.workerNames.insert(name.value) }
       }
     }
@@ -85,9 +85,9 @@ struct TalhelperReader {
   }
 
   private func layer(
-    _ list: DataNode?, _ name: String, isRecent: Bool, _ part: inout ClusterPart
+    _ list: DataNode?, _ name: String, isRecent: Bool, _ part: inout ClusterFragment
   ) -> Layer {
-    var scratch = ClusterPart(format: .talos, anchor: part.anchor, isWhole: false)
+    var scratch = ClusterFragment(format: .talos, anchor: part.anchor, isWhole: false)
     var patches = TalosPatches(facts: facts, isRecent: isRecent)
     patches.read(list, name, into: &scratch)
     for file in scratch.includedFiles where !part.includedFiles.contains(file) {
@@ -149,9 +149,9 @@ struct TalhelperReader {
 
   /// Returns the addresses of an entry with `ignoreHostname`, each of which is a separate machine
   /// (docs/guides.md, Generate single config file for multiple nodes).
-  private func fleet(of node: DataNode) -> [Located<String>] {
+  private func fleetAddresses(of node: DataNode) -> [Located<String>] {
     guard node["ignoreHostname"]?.bool() == true, let value = node["ipAddress"],
-      value.isFilledScalar
+      value.isNonEmptyScalar
     else { return [] }
     let text = value.mappedText
     return text.bytes.split(separator: UInt8(ascii: ",")).compactMap { field in
@@ -165,23 +165,25 @@ struct TalhelperReader {
   private func machines(of node: DataNode, _ index: Int) -> [Machine] {
     let host = facts.fact(node["hostname"], "nodes[\(index)].hostname")
     let address = facts.fact(node["ipAddress"], "nodes[\(index)].ipAddress")
-    let fleet = fleet(of: node)
-    guard fleet.count > 1 else {
+    let fleetAddresses = fleetAddresses(of: node)
+    guard fleetAddresses.count > 1 else {
       let first = address?.map { String($0.prefix { $0 != "," }) }
       return [Machine(host: host, address: first)]
     }
-    guard fleet.count <= ClusterSchema.mostOfAnything else {
+    guard fleetAddresses.count <= ClusterSchema.maxListCount else {
       facts.report(
-        "ipAddress lists more than \(ClusterSchema.mostOfAnything) machines", fleet[0].span)
+        "ipAddress lists more than \(ClusterSchema.maxListCount) machines", fleetAddresses[0].span)
       return []
     }
-    return fleet.map { Machine(host: nil, address: Placeholder.isUnknown($0.value) ? nil : $0) }
+    return fleetAddresses.map {
+      Machine(host: nil, address: Placeholder.isUnknown($0.value) ? nil : $0)
+    }
   }
 
   /// Adds a control-plane node and returns its name, which is numbered if the file gives none.
   private func add(
     _ machine: Machine, _ node: DataNode, _ shared: DataNode?, _ settings: TalosSettings,
-    to part: inout ClusterPart
+    to part: inout ClusterFragment
   ) -> String {
     // A repeated address is a mistake in the file, and still a separate machine.
     let unique = machine.address.flatMap { text in
@@ -189,7 +191,7 @@ struct TalhelperReader {
     }
     let name = machine.host ?? unique ?? Located("node-\(part.nodes.count + 1)", node.span)
     var fact = NodeFact(name: name.value, span: name.span)
-    fact.isStandIn = machine.host == nil && machine.address == nil
+    fact.hasPlaceholderName = machine.host == nil && machine.address == nil
     fact.address = machine.address
     fact.domains = settings.domains
     for component in settings.disabled { fact.components.remove(component) }

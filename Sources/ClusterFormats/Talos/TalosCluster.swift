@@ -6,7 +6,7 @@ enum TalosCluster {
   /// Configures stacked etcd, with each API server using its local member
   /// (internal/app/machined/pkg/controllers/k8s/control_plane_static_pod.go).
   static func setStacked(
-    at place: Span, access: TalosSettings.HealthAccess = .closed, _ part: inout ClusterPart
+    at place: Span, access: TalosSettings.HealthAccess = .closed, _ part: inout ClusterFragment
   ) {
     part.topology = Located(.stacked, place)
     part.etcdAnchor = place
@@ -57,8 +57,9 @@ enum TalosEndpoint {
 
   static func virtualAddress(
     _ address: Located<String>, node: Located<String>?
-  ) -> BalancerFact {
-    var balancer = BalancerFact(name: node.map { "vip-\($0.value)" } ?? "vip", span: address.span)
+  ) -> LoadBalancerFact {
+    var balancer = LoadBalancerFact(
+      name: node.map { "vip-\($0.value)" } ?? "vip", span: address.span)
     balancer.vip = address
     balancer.node = node
     return balancer

@@ -25,13 +25,13 @@ struct TalosDocument {
   private var cluster: DataNode? { isMain ? facts.mapping(root["cluster"], "cluster") : nil }
 
   /// Whether `root` is an additional document rather than the main one.
-  static func isFurther(_ root: DataNode) -> Bool {
+  static func isAdditionalDocument(_ root: DataNode) -> Bool {
     root.kind == .mapping && root["apiVersion"]?.text == version && root["kind"]?.isNull == false
   }
 
   /// Adds the document's cluster and node settings. Earlier documents take precedence, since Talos
   /// rejects duplicate settings anyway.
-  func read(into part: inout ClusterPart) {
+  func read(into part: inout ClusterFragment) {
     let base = kind == "KubeClusterConfig" ? root : cluster
     if isMain {
       Self.mark(version: root["machine"]?["install"]?.located("image"), facts)
@@ -72,7 +72,7 @@ struct TalosDocument {
 
   /// Reads each component's version from its image, and marks embedded configs for version checks.
   /// The API server's version becomes the cluster's.
-  private func readImages(into part: inout ClusterPart) {
+  private func readImages(into part: inout ClusterFragment) {
     if let version {
       let name = part.machineHint?.value ?? "this machine"
       part.stated.versions.append(RunningVersion(.kubelet, of: name, version))
@@ -93,12 +93,12 @@ struct TalosDocument {
 
   // MARK: Network
 
-  private func readNetwork(into part: inout ClusterPart) {
+  private func readNetwork(into part: inout ClusterFragment) {
     switch kind {
     case "HostnameConfig":
       if let name = facts.fact(root["hostname"], "hostname") { part.machineHint = name }
     case "Layer2VIPConfig", "HCloudVIPConfig":
-      addVirtualAddress(facts.fact(root["name"], "name"), to: &part)
+      addVIP(facts.fact(root["name"], "name"), to: &part)
     case "":
       let network = facts.mapping(machine?["network"], "machine.network")
       part.machineHint =
@@ -107,7 +107,7 @@ struct TalosDocument {
       for (index, item) in interfaces.enumerated() {
         let name = "machine.network.interfaces[\(index)]"
         readAddress(item["addresses"]?.item(0), "\(name).addresses", into: &part)
-        addVirtualAddress(facts.fact(item["vip"]?["ip"], "\(name).vip.ip"), to: &part)
+        addVIP(facts.fact(item["vip"]?["ip"], "\(name).vip.ip"), to: &part)
       }
     default:
       // Link documents of every kind have `addresses`.
@@ -116,7 +116,7 @@ struct TalosDocument {
   }
 
   /// Records an address, which identifies the node if it has no hostname.
-  private func readAddress(_ node: DataNode?, _ name: String, into part: inout ClusterPart) {
+  private func readAddress(_ node: DataNode?, _ name: String, into part: inout ClusterFragment) {
     guard let address = facts.fact(node, name)?.map({ String($0.prefix { $0 != "/" }) }) else {
       return
     }
@@ -125,7 +125,7 @@ struct TalosDocument {
     part.nodes[0].otherAddresses.append(address)
   }
 
-  private func addVirtualAddress(_ address: Located<String>?, to part: inout ClusterPart) {
+  private func addVIP(_ address: Located<String>?, to part: inout ClusterFragment) {
     guard let address else { return }
     if IPAddress.parse(address.value) == nil {
       facts.report(
@@ -137,13 +137,13 @@ struct TalosDocument {
   // MARK: Flags
 
   /// Adds the `extraArgs` of each component, and marks those that Talos rejects.
-  func addFlags(to part: inout ClusterPart) {
+  func addFlags(to part: inout ClusterFragment) {
     for (kind, key, component) in Self.components {
       let path = isMain ? "cluster.\(key)" : kind
       let own = isMain ? facts.mapping(cluster?[key], path) : self.kind == kind ? root : nil
       guard let entry = own?.entry("extraArgs") else { continue }
       KubeadmArguments(
-        facts: facts, name: "\(path).extraArgs", listsArguments: false, takesLists: true
+        facts: facts, name: "\(path).extraArgs", listsArguments: false, allowsListValues: true
       ).add(entry, of: component, to: &part)
       for (key, _) in entry.value.entries
       where TalosDeniedArguments.contains(
@@ -162,11 +162,11 @@ enum TalosMachineReader {
   private static let types: Set<String> = ["controlplane", "init"]
 
   /// Reads the `extraArgs` in a standalone patch for control-plane machine configs.
-  static func read(patch root: DataNode, facts: FactReader) -> ClusterPart? {
+  static func read(patch root: DataNode, facts: FactReader) -> ClusterFragment? {
     guard root["version"] == nil, root["machine"]?["type"] == nil,
       let cluster = root.entry("cluster")
     else { return nil }
-    var part = ClusterPart(format: .talos, anchor: cluster.key.span, isWhole: false)
+    var part = ClusterFragment(format: .talos, anchor: cluster.key.span, isWhole: false)
     TalosDocument(root: root, facts: facts).addFlags(to: &part)
     let arguments = part.flagSets
     guard !arguments.isEmpty else { return nil }
@@ -177,7 +177,8 @@ enum TalosMachineReader {
   }
 
   /// Returns the fragment for a control-plane machine config, or `nil` for a worker.
-  static func read(_ main: DataNode, besides others: [DataNode], facts: FactReader) -> ClusterPart?
+  static func read(_ main: DataNode, besides others: [DataNode], facts: FactReader)
+    -> ClusterFragment?
   {
     facts.check(main, by: .talos)
     let machine = facts.mapping(main["machine"], "machine")
@@ -196,9 +197,9 @@ enum TalosMachineReader {
 
   /// Returns the fragment for the control-plane node that the documents configure.
   static func read(at place: Span, etcd: Span? = nil, _ documents: [DataNode], facts: FactReader)
-    -> ClusterPart
+    -> ClusterFragment
   {
-    var part = ClusterPart(format: .talos, anchor: place, isWhole: false)
+    var part = ClusterFragment(format: .talos, anchor: place, isWhole: false)
     var settings = TalosSettings()
     for root in documents { settings.apply(root) }
     TalosCluster.setStacked(at: etcd ?? place, access: settings.healthAccess, &part)

@@ -3,7 +3,7 @@ internal import Syntax
 
 /// The Talos machine config format, and talhelper's cluster definition.
 package enum TalosFormat: Format {
-  package static func claim(_ input: FormatInput) -> Claim {
+  package static func detect(_ input: FormatInput) -> Detection {
     let isOurs = input.outline.contains { document in
       document.apiVersion.isEmpty && document.kind.isEmpty
         && ((document.has("machine")
@@ -11,11 +11,11 @@ package enum TalosFormat: Format {
           || (document.has("clusterName") && document.has("endpoint") && document.has("nodes"))
           || input.isNamed && document.has("cluster") && input.contains("extraArgs"))
     }
-    return isOurs || isNamedPlane(input) ? .certain : .none
+    return isOurs || isControlPlaneTemplate(input) ? .certain : .none
   }
 
   /// Whether the file is a partial template that sets a hostname, in a control-plane directory.
-  private static func isNamedPlane(_ input: FormatInput) -> Bool {
+  private static func isControlPlaneTemplate(_ input: FormatInput) -> Bool {
     TemplateScan.isName(input.file.name) && input.outline.has(kind: "HostnameConfig")
       && !input.outline.contains { $0.apiVersion != TalosDocument.version }
       && ["controlplane/", "control-plane/", "control_plane/"].contains(
@@ -23,9 +23,9 @@ package enum TalosFormat: Format {
   }
 
   package static func read(_ input: FormatInput) -> ReadResult {
-    let others = input.documents.documents.map(\.root).filter(TalosDocument.isFurther)
-    return ReadResult(input, claim: .certain) { document, facts in
-      if document["kind"]?.text == "HostnameConfig", isNamedPlane(input) {
+    let others = input.documents.documents.map(\.root).filter(TalosDocument.isAdditionalDocument)
+    return ReadResult(input, detect: .certain) { document, facts in
+      if document["kind"]?.text == "HostnameConfig", isControlPlaneTemplate(input) {
         return [TalosMachineReader.read(at: document.span, others, facts: facts)]
       }
       guard document["apiVersion"] == nil, document["kind"] == nil else { return nil }
@@ -40,10 +40,10 @@ package enum TalosFormat: Format {
         // A patch without a machine type could apply to any machine.
         if document["version"] == nil, document["machine"]?["type"] == nil {
           return TemplateScan.isName(input.file.name)
-            ? facts.leaveOut("this is a machine config patch") : nil
+            ? facts.skipDocument("this is a machine config patch") : nil
         }
         return TalosMachineReader.read(document, besides: others, facts: facts).map { [$0] }
-          ?? facts.leaveOut("this machine config is for a worker node or is incomplete")
+          ?? facts.skipDocument("this machine config is for a worker node or is incomplete")
       }
       guard document["clusterName"] != nil, document["nodes"] != nil else { return nil }
       return [TalhelperReader(facts: facts).read(document)]

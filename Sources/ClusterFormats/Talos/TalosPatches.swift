@@ -9,8 +9,8 @@ struct TalosPatches {
   /// The combined effect of the patches that have been read.
   private(set) var settings = TalosSettings()
 
-  mutating func read(_ list: DataNode?, _ name: String, into part: inout ClusterPart) {
-    for item in facts.items(list, name) ?? [] where item.isFilledScalar {
+  mutating func read(_ list: DataNode?, _ name: String, into part: inout ClusterFragment) {
+    for item in facts.items(list, name) ?? [] where item.isNonEmptyScalar {
       if item.text.hasPrefix("@") {
         readFile(item, into: &part)
       } else {
@@ -21,22 +21,23 @@ struct TalosPatches {
     }
   }
 
-  private mutating func readFile(_ item: DataNode, into part: inout ClusterPart) {
+  private mutating func readFile(_ item: DataNode, into part: inout ClusterFragment) {
     let path = String(item.text.dropFirst())
     let name = path.hasPrefix("./") ? String(path.dropFirst(2)) : path
     guard let file = facts.input.companion(facts.input.folder + name) else {
-      return facts.addGap(
+      return facts.addMissingFact(
         "flags", "\(path) patches the machine configs; add that file to the input", item.valueSpan,
         file: path)
     }
     let own = FactReader(FormatInput(file), isRunnable: false)
     read(own.input.documents, own, isWritable: true, into: &part)
-    facts.takeOver(own)
+    facts.copyMarks(own)
     part.includedFiles.append(file.id)
   }
 
   private mutating func read(
-    _ parsed: ParsedDocuments, _ facts: FactReader, isWritable: Bool, into part: inout ClusterPart
+    _ parsed: ParsedDocuments, _ facts: FactReader, isWritable: Bool,
+    into part: inout ClusterFragment
   ) {
     let known = part.flagSets.count
     for root in parsed.documents.map(\.root) {
@@ -48,7 +49,7 @@ struct TalosPatches {
       }
       // Talos accepts JSON patches (RFC 6902) for single-document configs.
       if root.items.contains(where: { $0["path"]?.text.hasPrefix("/cluster/") == true }) {
-        facts.addGap(
+        facts.addMissingFact(
           "flags", "JSON patches (RFC 6902) are not supported, so this one was skipped", root.span)
       }
       for item in root.items { settings.apply(operation: item) }

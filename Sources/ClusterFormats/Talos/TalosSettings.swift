@@ -9,7 +9,7 @@ struct TalosSettings {
   /// Whether kubelets reach the API through KubePrism; `nil` if no document says.
   private(set) var hasKubePrism: Bool?
   /// The failure domains in the node's labels.
-  var domains: [DomainPlace] = []
+  var domains: [FailureDomain] = []
   private var isEnabled: [Component: Bool] = [:]
   private var hasAPIServerDocument = false
   /// The access that a KubeAuthenticationConfig grants.
@@ -83,7 +83,7 @@ struct TalosSettings {
     return result
   }
 
-  private mutating func override(_ places: [DomainPlace]) {
+  private mutating func override(_ places: [FailureDomain]) {
     domains = domains.filter { old in !places.contains { $0.level == old.level } } + places
   }
 

@@ -6,7 +6,7 @@ extension TerraformReader {
   /// The load balancers built from `aws_lb`, its listeners, target groups and attachments. The
   /// provider defaults to a 30 s interval and thresholds of 3. Without a `health_check` block, AWS
   /// uses the group's protocol and removes a target after 2 failures (CreateTargetGroup).
-  var networkBalancers: [BalancerFact] {
+  var networkBalancers: [LoadBalancerFact] {
     let listeners = Dictionary(
       grouping: resources.all("aws_lb_listener", "aws_alb_listener")
     ) { Self.target(of: $0) ?? "" }
@@ -15,7 +15,7 @@ extension TerraformReader {
     return resources.all("aws_lb_target_group", "aws_alb_target_group").compactMap { group in
       let own = listeners[group.address] ?? []
       let ports = own.compactMap { $0.int("port") }
-      guard isOfAPI(group, to: [group.int("port")], at: ports) else { return nil }
+      guard frontsAPIServers(group, to: [group.int("port")], at: ports) else { return nil }
       let lb = own.lazy.compactMap { $0.target("load_balancer_arn") }.first
         .flatMap { resources[$0] }
       var fact = balancer(lb ?? group, port: ports.first)
@@ -41,16 +41,16 @@ extension TerraformReader {
 
   /// Returns the mismatch between a TLS or HTTP listener's protocol and that of its targets.
   private static func mismatch(
-    _ sign: Located<String>?, to target: Located<String>?
-  ) -> Located<TLSMismatch>? {
-    guard let sign, let target = target?.value.uppercased() else { return nil }
-    let reads = sign.value.uppercased()
+    _ listenerProtocol: Located<String>?, to target: Located<String>?
+  ) -> Located<ConnectionFault>? {
+    guard let listenerProtocol, let target = target?.value.uppercased() else { return nil }
+    let reads = listenerProtocol.value.uppercased()
     let known = ["TCP", "HTTP", "TLS", "SSL", "HTTPS"]
     guard known.contains(target) else { return nil }
-    return TLSMismatch(
+    return ConnectionFault(
       reads: reads.hasPrefix("HTTP"), accepts: reads != "HTTP",
       sends: ["TLS", "SSL", "HTTPS"].contains(target)
-    ).map { Located($0, sign.span) }
+    ).map { Located($0, listenerProtocol.span) }
   }
 
   /// Returns the address of the target group that a listener forwards to.
@@ -85,12 +85,12 @@ extension TerraformReader {
   }
 
   /// The `aws_elb` load balancers. Terraform requires every attribute of their `health_check`.
-  var classicBalancers: [BalancerFact] {
+  var classicBalancers: [LoadBalancerFact] {
     resources.all("aws_elb").compactMap { elb in
       let listeners = elb.body.all("listener")
       let targets = listeners.map { $0.body["instance_port"]?.int }
       let binds = listeners.compactMap { $0.body["lb_port"]?.int }
-      guard isOfAPI(elb, to: targets, at: binds) else { return nil }
+      guard frontsAPIServers(elb, to: targets, at: binds) else { return nil }
       var fact = balancer(elb, port: binds.first)
       fact.check = elb.body.all("health_check").first.map(classicCheck)
       fact.endsTLS = listeners.lazy.compactMap { $0.body["lb_protocol"]?.text }

@@ -5,10 +5,10 @@ internal import Syntax
 extension TerraformReader {
   /// The Azure load balancers. Probes default to `interval_in_seconds` 15 and `probe_threshold` 1.
   /// Azure ignores `number_of_probes` (Load Balancer health probes, limitations).
-  var azure: [BalancerFact] {
+  var azure: [LoadBalancerFact] {
     resources.all("azurerm_lb_rule").compactMap { rule in
       let bind = rule.int("frontend_port")
-      guard isOfAPI(rule, to: [rule.int("backend_port")], at: [bind]) else { return nil }
+      guard frontsAPIServers(rule, to: [rule.int("backend_port")], at: [bind]) else { return nil }
       var fact = balancer(resource("loadbalancer_id", of: rule) ?? rule, port: bind)
       fact.mayHaveMoreBackends = true
       if let probe = resource("probe_id", of: rule) {
@@ -26,18 +26,18 @@ extension TerraformReader {
   }
 
   /// The Google Cloud backend services. Health checks default to 5 s and thresholds of 2.
-  var google: [BalancerFact] {
+  var google: [LoadBalancerFact] {
     let services = resources.all(
       "google_compute_backend_service", "google_compute_region_backend_service",
       "google_compute_target_pool")
-    let doors = Dictionary(
+    let forwardingRules = Dictionary(
       grouping: resources.all(
         "google_compute_forwarding_rule", "google_compute_global_forwarding_rule"), by: leadsTo)
     return services.compactMap { service in
       let references = (service.body["health_checks"]?.items ?? []).compactMap(\.reference)
       let check = references.lazy.compactMap(TerraformResources.address)
         .compactMap { resources[$0] }.first
-      let ports = (doors[service.address] ?? []).flatMap { door in
+      let ports = (forwardingRules[service.address] ?? []).flatMap { door in
         ["port_range", "ports"].compactMap { door.body[$0] }.flatMap(\.items)
       }
       let binds = ports.compactMap { value in
@@ -45,7 +45,9 @@ extension TerraformReader {
           text.value.split(separator: "-").first.flatMap { Int($0) }.map { Located($0, text.span) }
         }
       }
-      guard isOfAPI(service, to: [check.flatMap(Self.askedPort)], at: binds) else { return nil }
+      guard frontsAPIServers(service, to: [check.flatMap(Self.probedPort)], at: binds) else {
+        return nil
+      }
       var fact = balancer(service, port: binds.first)
       fact.mayHaveMoreBackends = true
       fact.check = check.flatMap(googleCheck)
@@ -66,7 +68,7 @@ extension TerraformReader {
     ("https_health_check", .https),
   ]
 
-  private static func askedPort(_ check: TerraformResource) -> Located<Int>? {
+  private static func probedPort(_ check: TerraformResource) -> Located<Int>? {
     googleKinds.lazy.compactMap { check.body.all($0.block).first?.body["port"]?.int }.first
   }
 
@@ -88,11 +90,13 @@ extension TerraformReader {
   }
 
   /// The Hetzner load balancers. Health checks default to TCP every 15 s, with 3 retries.
-  var hetzner: [BalancerFact] {
+  var hetzner: [LoadBalancerFact] {
     let allTargets = resources.all("hcloud_load_balancer_target", by: "load_balancer_id")
     return resources.all("hcloud_load_balancer_service").compactMap { service in
       let bind = service.int("listen_port")
-      guard isOfAPI(service, to: [service.int("destination_port")], at: [bind]) else { return nil }
+      guard frontsAPIServers(service, to: [service.int("destination_port")], at: [bind]) else {
+        return nil
+      }
       let lb = resource("load_balancer_id", of: service)
       var fact = balancer(lb ?? service, port: bind)
       fact.check = hetznerCheck(service)
@@ -133,7 +137,7 @@ extension TerraformReader {
       result.expectation =
         Expectation.statuses(list).map { Expectation(statuses: $0) } ?? .unknown
     }
-    if http.body["response"] != nil { result.expectation.asksMore = true }
+    if http.body["response"] != nil { result.expectation.matchesContent = true }
     return result
   }
 
@@ -143,11 +147,11 @@ extension TerraformReader {
   }
 
   /// The DigitalOcean load balancers. Health checks default to every 10 s, fall 3 and rise 5.
-  var digitalOcean: [BalancerFact] {
+  var digitalOcean: [LoadBalancerFact] {
     resources.all("digitalocean_loadbalancer").compactMap { lb in
       let rules = lb.body.all("forwarding_rule")
       let binds = rules.compactMap { $0.body["entry_port"]?.int }
-      guard isOfAPI(lb, to: rules.map { $0.body["target_port"]?.int }, at: binds) else {
+      guard frontsAPIServers(lb, to: rules.map { $0.body["target_port"]?.int }, at: binds) else {
         return nil
       }
       var fact = balancer(lb, port: binds.first)
@@ -170,14 +174,14 @@ extension TerraformReader {
   }
 
   /// The OpenStack load balancers, built from each pool's members, monitor and listener.
-  var openStack: [BalancerFact] {
+  var openStack: [LoadBalancerFact] {
     let allMembers = resources.all("openstack_lb_member_v2", by: "pool_id")
     let monitors = resources.all("openstack_lb_monitor_v2", by: "pool_id")
     return resources.all("openstack_lb_pool_v2").compactMap { pool in
       let members = allMembers[pool.address] ?? []
       let listener = resource("listener_id", of: pool)
       let bind = listener?.int("protocol_port")
-      guard isOfAPI(pool, to: members.map { $0.int("protocol_port") }, at: [bind]) else {
+      guard frontsAPIServers(pool, to: members.map { $0.int("protocol_port") }, at: [bind]) else {
         return nil
       }
       let lb = resource("loadbalancer_id", of: listener) ?? resource("loadbalancer_id", of: pool)

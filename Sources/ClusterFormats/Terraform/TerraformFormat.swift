@@ -4,9 +4,9 @@ internal import Syntax
 /// Terraform and OpenTofu configurations, variable files and state that create control-plane
 /// machines, or a managed load balancer in front of the API servers.
 package enum TerraformFormat: Format {
-  package static func claim(_ input: FormatInput) -> Claim {
+  package static func detect(_ input: FormatInput) -> Detection {
     if let result = input.terraform?.results[input.file.id] {
-      return result.isRecognised ? .possible : .none
+      return result.isRecognized ? .possible : .none
     }
     if TerraformState.isCandidate(input) { return .possible }
     // `kube.tf.example` is read too, but only load balancers are recognized under any other name.
@@ -32,7 +32,7 @@ package enum TerraformFormat: Format {
       return TerraformState.read(input)
     }
     var result = ReadResult()
-    result.isRecognised = true
+    result.isRecognized = true
     result.notes = ["ignored this Terraform state, because the configuration gives the machines"]
     return result
   }
@@ -44,15 +44,16 @@ extension ReadResult {
     let resources = TerraformResources(body)
     let balancers = limited(TerraformReader(resources: resources).balancers, place: \.span)
     guard !balancers.isEmpty else { return }
-    isRecognised = true
+    isRecognized = true
     problems += resources.repeats.prefix(SyntaxLimits.problems).map {
       InputProblem("\($0.address) is defined twice, which Terraform rejects", $0.name.span)
     }
     for first in balancers.uniqued(by: \.span.file) {
-      var part = ClusterPart(format: .terraform, anchor: first.span, isWhole: false)
+      var part = ClusterFragment(format: .terraform, anchor: first.span, isWhole: false)
       part.balancers = balancers.filter { $0.span.file == first.span.file }
-      part.gaps = part.balancers.filter { $0.backends == nil || $0.mayHaveMoreBackends }.map {
-        Gap(
+      part.missingFacts = part.balancers.filter { $0.backends == nil || $0.mayHaveMoreBackends }.map
+      {
+        MissingFact(
           about: "load-balancer:\($0.name)", fact: "backends",
           message: "the backends of \($0.name) are unknown because Terraform computes them",
           span: $0.span)
@@ -66,15 +67,15 @@ extension ReadResult {
 struct TerraformReader {
   let resources: TerraformResources
 
-  var balancers: [BalancerFact] {
+  var balancers: [LoadBalancerFact] {
     networkBalancers + classicBalancers + azure + google + hetzner + digitalOcean + openStack
   }
 
   /// Whether a resource with these target and listener ports fronts the API servers.
-  func isOfAPI(
+  func frontsAPIServers(
     _ resource: TerraformResource, to targets: [Located<Int>?], at binds: [Located<Int>?]
   ) -> Bool {
-    APIPorts.areFronted(
+    APIPorts.isAPIServerPool(
       targets: targets.map { $0?.value }, binds: binds.compactMap { $0?.value },
       names: [resource.name.value])
   }
@@ -85,8 +86,8 @@ struct TerraformReader {
   }
 
   /// Returns a load balancer named after its resource.
-  func balancer(_ resource: TerraformResource, port: Located<Int>?) -> BalancerFact {
-    var fact = BalancerFact(.cloud, resource.name.value, at: resource.name.span)
+  func balancer(_ resource: TerraformResource, port: Located<Int>?) -> LoadBalancerFact {
+    var fact = LoadBalancerFact(.cloud, resource.name.value, at: resource.name.span)
     if let port { fact.listens = [Located(":\(port.value)", port.span)] }
     return fact
   }
@@ -94,7 +95,7 @@ struct TerraformReader {
   /// Sets the backends that have literal addresses. Any other entry makes the list incomplete.
   func setBackends(
     _ entries: [(machine: TerraformMachine?, port: Int?, entry: Span)], isPartial: Bool,
-    in fact: inout BalancerFact
+    in fact: inout LoadBalancerFact
   ) {
     fact.mayHaveMoreBackends = isPartial || entries.contains { $0.machine == nil }
     let known = entries.compactMap { entry in

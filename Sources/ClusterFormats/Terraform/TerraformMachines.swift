@@ -59,7 +59,8 @@ struct TerraformMachines {
   }
 
   /// Returns the clusters that variables, locals and resource arguments list or count.
-  func listed(in body: HCLBody, variables: [Setting], label: Located<String>?) -> [ClusterPart] {
+  func listed(in body: HCLBody, variables: [Setting], label: Located<String>?) -> [ClusterFragment]
+  {
     guard words.mayHaveMachines else { return [] }
     func settings(_ attributes: [HCLBody.Attribute]) -> [Setting] {
       attributes.map { ($0.name, $0.value) }
@@ -72,12 +73,12 @@ struct TerraformMachines {
   }
 
   /// Returns the cluster that the machine resources of a configuration create.
-  func created(in body: HCLBody) -> ClusterPart? {
-    words.mayHaveMachines ? made(by: body.all("resource")) ?? sign(in: body) : nil
+  func created(in body: HCLBody) -> ClusterFragment? {
+    words.mayHaveMachines ? made(by: body.all("resource")) ?? marker(in: body) : nil
   }
 
   /// Returns the cluster of the resource instances in a state or plan, which lists them all.
-  func existing(_ instances: [HCLBody.Block]) -> ClusterPart? {
+  func existing(_ instances: [HCLBody.Block]) -> ClusterFragment? {
     func list(_ role: Role) -> HostList { made(by: instances, for: role, isState: true).list }
     let nodes = list(.controlPlane)
     return nodes.entries.first.map {
@@ -85,33 +86,34 @@ struct TerraformMachines {
     }
   }
 
-  /// Returns whether a name refers to one role of a cluster, such as `masters`.
+  /// Returns whether a name refers to one role of a cluster, such as `controlPlaneNodes`.
   func namesRole(_ name: String) -> Bool {
     [Role.controlPlane, .etcd].contains { kind(of: name, for: $0) != nil }
   }
 
   /// Returns the cluster created by resources that are named after the control plane. Its size is
   /// unknown if the count is computed or if the resource looks like one node of several.
-  private func made(by resources: [HCLBody.Block]) -> ClusterPart? {
-    let (masters, isOpen) = made(by: resources, for: .controlPlane)
+  private func made(by resources: [HCLBody.Block]) -> ClusterFragment? {
+    let (controlPlaneNodes, isCountUnknown) = made(by: resources, for: .controlPlane)
     let etcd = made(by: resources, for: .etcd)
-    guard let first = masters.entries.first else { return nil }
+    guard let first = controlPlaneNodes.entries.first else { return nil }
     let label = first.label?.value ?? ""
     let isOne =
-      masters.entries.count == 1
+      controlPlaneNodes.entries.count == 1
       && (label.contains(where: \.isNumber) || Self.ordinals.contains(where: label.contains))
-    return isOpen || isOne || etcd.isOpen
-      ? sign(at: first.place)
+    return isCountUnknown || isOne || etcd.isCountUnknown
+      ? marker(at: first.place)
       : part(
-        of: masters, etcd.list, made(by: resources, for: .balancer).list, isComplete: true,
+        of: controlPlaneNodes, etcd.list, made(by: resources, for: .balancer).list,
+        isComplete: true,
         at: first.place, from: first.place)
   }
 
   private func made(
     by resources: [HCLBody.Block], for role: Role, isState: Bool = false
-  ) -> (list: HostList, isOpen: Bool) {
+  ) -> (list: HostList, isCountUnknown: Bool) {
     var list = HostList(field: "resource")
-    var isOpen = false
+    var isCountUnknown = false
     for resource in resources where resource.labels.count == 2 {
       let (label, body) = (resource.labels[1], resource.body)
       guard Self.machines.contains(where: resource.labels[0].value.hasSuffix),
@@ -120,10 +122,10 @@ struct TerraformMachines {
       else { continue }
       // `master_bootstrap` may be one more node, but `jenkins_master` is not.
       guard Self.areMachines(rest) || Self.ordinals.contains(where: rest.contains) else {
-        isOpen = true
+        isCountUnknown = true
         continue
       }
-      isOpen = isOpen || body.instanceCount == nil
+      isCountUnknown = isCountUnknown || body.instanceCount == nil
       let isSingle = body["count"] == nil && body["for_each"] == nil
       let name = isState ? body["name"]?.text.flatMap { $0.value.isEmpty ? nil : $0 } : nil
       let keys = Self.keys(of: body["for_each"])
@@ -137,7 +139,7 @@ struct TerraformMachines {
         if isState, let address { entry.addresses = [address] }
       }
     }
-    return (list, isOpen)
+    return (list, isCountUnknown)
   }
 
   /// Returns the keys of the instances that `for_each` creates.
@@ -146,37 +148,37 @@ struct TerraformMachines {
     return value?.items.compactMap(\.text) ?? []
   }
 
-  /// Whether the rest of a name, without the role, refers to machines (`masters`, `master_node`).
+  /// Whether the rest of a name, without the role, refers to machines (`controlPlaneNodes`, `master_node`).
   private static func areMachines(_ rest: String) -> Bool {
     [rest, rest + "s"].contains(where: lists.contains)
   }
 
   /// Returns a marker for a control plane of unknown size.
-  private func sign(at place: Span) -> ClusterPart {
-    var part = ClusterPart(format: .terraform, anchor: place, isWhole: true)
+  private func marker(at place: Span) -> ClusterFragment {
+    var part = ClusterFragment(format: .terraform, anchor: place, isWhole: true)
     part.setStacked(at: place)
     part.etcdAnchor = place
     return part
   }
 
   /// Returns a marker for a Talos control plane of unknown size.
-  private func sign(in body: HCLBody) -> ClusterPart? {
-    let sign = body.all("data").first {
+  private func marker(in body: HCLBody) -> ClusterFragment? {
+    let marker = body.all("data").first {
       $0.labels.first?.value == "talos_machine_configuration"
         && $0.body["machine_type"]?.text?.value != "worker"
     }
-    guard let sign else { return nil }
-    var part = self.sign(at: sign.type.span)
-    part.name = sign.body["cluster_name"]?.text
+    guard let marker else { return nil }
+    var part = self.marker(at: marker.type.span)
+    part.name = marker.body["cluster_name"]?.text
     return part
   }
 
   /// Returns the cluster that the settings describe, or else those of nested objects such as
   /// per-environment maps.
-  func parts(of settings: [Setting], in label: Located<String>?) -> [ClusterPart] {
+  func parts(of settings: [Setting], in label: Located<String>?) -> [ClusterFragment] {
     if let part = part(of: settings, in: label) { return [part] }
     var inner = settings.flatMap { setting in
-      guard case .object(let fields, _) = setting.value else { return [ClusterPart]() }
+      guard case .object(let fields, _) = setting.value else { return [ClusterFragment]() }
       return parts(of: fields, in: setting.key)
     }
     // A single nested cluster takes the name of the enclosing block.
@@ -186,7 +188,7 @@ struct TerraformMachines {
     return inner
   }
 
-  private func part(of settings: [Setting], in label: Located<String>?) -> ClusterPart? {
+  private func part(of settings: [Setting], in label: Located<String>?) -> ClusterFragment? {
     func best(_ role: Role) -> (setting: Setting, list: HostList, isComplete: Bool)? {
       let found = settings.compactMap { setting in
         list(setting, for: role).map { (setting, $0, $1) }
@@ -194,12 +196,14 @@ struct TerraformMachines {
       // Prefer a list to a count, because it has more detail.
       return found.first { $0.0.value.int == nil } ?? found.first
     }
-    guard let masters = best(.controlPlane) else { return nil }
-    let setting = masters.setting
+    guard let controlPlaneNodes = best(.controlPlane) else { return nil }
+    let setting = controlPlaneNodes.setting
     let name = settings.last { $0.key.value == "cluster_name" }?.value.text
     var part = part(
-      of: masters.list, best(.etcd)?.list, hasBalancerMachines ? best(.balancer)?.list : nil,
-      isComplete: masters.isComplete, at: setting.value.span, from: (label ?? setting.key).span,
+      of: controlPlaneNodes.list, best(.etcd)?.list,
+      hasBalancerMachines ? best(.balancer)?.list : nil,
+      isComplete: controlPlaneNodes.isComplete, at: setting.value.span,
+      from: (label ?? setting.key).span,
       // Modules with node pools, such as kube-hetzner, also install Kubernetes.
       isTool: setting.key.value.hasSuffix("nodepools"))
     part.name = name?.value.isEmpty == false ? name : label
@@ -214,14 +218,14 @@ struct TerraformMachines {
   }
 
   private func part(
-    of masters: HostList, _ etcd: HostList?, _ balancers: HostList?, isComplete: Bool,
+    of controlPlaneNodes: HostList, _ etcd: HostList?, _ balancers: HostList?, isComplete: Bool,
     at place: Span, from anchor: Span, isTool: Bool = false
-  ) -> ClusterPart {
-    var part = ClusterPart(format: .terraform, anchor: anchor, isWhole: true)
+  ) -> ClusterFragment {
+    var part = ClusterFragment(format: .terraform, anchor: anchor, isWhole: true)
     let members = etcd?.entries ?? []
     let hasEtcd = !members.isEmpty || !words.hasDatastore
-    var list = HostList(field: masters.field)
-    for (entries, isControlPlane) in [(masters.entries, true), (members, false)] {
+    var list = HostList(field: controlPlaneNodes.field)
+    for (entries, isControlPlane) in [(controlPlaneNodes.entries, true), (members, false)] {
       for var entry in entries {
         entry.isControlPlane = isControlPlane
         entry.isEtcd = !isControlPlane || members.isEmpty && hasEtcd
@@ -231,7 +235,7 @@ struct TerraformMachines {
     list.addNodes(to: &part, facts: facts, statedAt: isComplete ? place : nil)
     list.addMembers(to: &part, statedAt: isComplete ? place : nil)
     part.balancers = (balancers?.entries ?? []).map { entry in
-      var fact = BalancerFact(.haproxy, entry.label?.value ?? "balancer", at: entry.place)
+      var fact = LoadBalancerFact(.haproxy, entry.label?.value ?? "balancer", at: entry.place)
       fact.domains = entry.domains
       return fact
     }
@@ -247,7 +251,7 @@ struct TerraformMachines {
     if isTool { part.identities = ["terraform/\(place.start)"] }
     if isTool || words.hasNodeLocalBalancing {
       part.stated.kubeletPath = Located(.everyServer, place)
-      part.addAnonymousRefusal()
+      part.addAnonymousAuthDisabled()
     }
     return part
   }
@@ -261,7 +265,9 @@ struct TerraformMachines {
     for (index, machine) in machines.enumerated() {
       var fields: [Setting] = []
       if case .object(let entries, _) = machine.value { fields = entries }
-      guard isNamed || role == .controlPlane && fields.contains(where: saysRole) else { continue }
+      guard isNamed || role == .controlPlane && fields.contains(where: marksControlPlane) else {
+        continue
+      }
       let place = machine.value.span
       let name = fields.last { ["name", "hostname", "node_name"].contains($0.key.value) }
       let number = machines.count > 1 ? "-\(index + 1)" : ""
@@ -280,10 +286,10 @@ struct TerraformMachines {
     return list.entries.isEmpty ? nil : (list, isComplete)
   }
 
-  private func domains(_ fields: [Setting]) -> [DomainPlace] {
+  private func domains(_ fields: [Setting]) -> [FailureDomain] {
     fields.compactMap { field in
       guard let level = Self.levels[field.key.value] else { return nil }
-      return field.value.text.map { DomainPlace(level: level, names: [$0.value], span: $0.span) }
+      return field.value.text.map { FailureDomain(level: level, names: [$0.value], span: $0.span) }
     }
   }
 
@@ -329,7 +335,7 @@ struct TerraformMachines {
   }
 
   /// Whether a machine's field marks it as a control-plane node.
-  private func saysRole(_ field: Setting) -> Bool {
+  private func marksControlPlane(_ field: Setting) -> Bool {
     if case .bool(let isTrue) = field.value {
       return isTrue.value && ["", "is"].contains(kind(of: field.key.value))
     }

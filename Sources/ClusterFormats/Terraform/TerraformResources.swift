@@ -25,7 +25,7 @@ struct TerraformResource {
   }
 
   /// Returns a mismatch if `attribute`, which enables the PROXY protocol, is `true`.
-  func announces(_ attribute: String) -> Located<TLSMismatch>? {
+  func announces(_ attribute: String) -> Located<ConnectionFault>? {
     guard case .bool(let value) = body[attribute], value.value else { return nil }
     return Located(.announces, value.span)
   }

@@ -25,13 +25,13 @@ final class TerraformRoot {
   private var usesDefaults: Bool { !"/\(module.directory)/".contains("/modules/") }
 
   /// Returns the clusters: one for each `-var-file` that changes them, or else the root's own.
-  func clusters() -> [ClusterPart] {
-    func parts(_ extra: [HCLBody.Attribute]) -> [ClusterPart] {
+  func clusters() -> [ClusterFragment] {
+    func parts(_ extra: [HCLBody.Attribute]) -> [ClusterFragment] {
       self.parts(
         of: module, arguments: module.assignments + extra, usesDefaults: usesDefaults, label: nil,
         callers: [])
     }
-    func shape(_ parts: [ClusterPart]) -> [Span?] {
+    func shape(_ parts: [ClusterFragment]) -> [Span?] {
       parts.flatMap { $0.nodes.map(\.span) + $0.members.map(\.span) }
     }
     let own = parts([])
@@ -71,7 +71,7 @@ final class TerraformRoot {
   private func parts(
     of module: TerraformModule, arguments: [HCLBody.Attribute], usesDefaults: Bool,
     label: Located<String>?, callers: [SourceFile], depth: Int = 0
-  ) -> [ClusterPart] {
+  ) -> [ClusterFragment] {
     guard budget.calls > 0, depth < Self.mostCallDepth else { return [] }
     budget.calls -= 1
     filesRead.formUnion(module.files.map(\.id))
@@ -106,7 +106,7 @@ final class TerraformRoot {
   private func parts(
     ofCall call: HCLBody.Block, in module: TerraformModule, _ machines: TerraformMachines,
     callers: [SourceFile], depth: Int
-  ) -> [ClusterPart] {
+  ) -> [ClusterFragment] {
     let arguments = call.body.attributes.filter { !["count", "for_each"].contains($0.name.value) }
     let called = module.directory(calledBy: call).flatMap(loader.module).map { callee in
       parts(
@@ -122,12 +122,12 @@ final class TerraformRoot {
   }
 }
 
-extension ClusterPart {
+extension ClusterFragment {
   /// The location of the value that gives the control-plane machines of a Terraform cluster.
   var countOrigin: Span? { nodesStatedAt ?? nodes.first?.span }
 
   /// Returns the part, marked if its count is the default of one of the module's variables.
-  fileprivate func notingDefault(in module: TerraformModule) -> ClusterPart {
+  fileprivate func notingDefault(in module: TerraformModule) -> ClusterFragment {
     let doubt = "a variable's default"
     guard let place = nodesStatedAt, stated.countSource?.doubts.contains(doubt) != true,
       module.body.all("variable").contains(where: {

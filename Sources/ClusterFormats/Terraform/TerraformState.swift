@@ -61,7 +61,7 @@ struct TerraformState {
     let machines = TerraformMachines(facts: facts, words: TerraformWords([input.file]))
     // Top-level modules that each have a control plane of their own are separate clusters.
     let modules = Dictionary(grouping: instances) { Self.names(inModule: $0.module).first ?? "" }
-    var parts = modules.keys.sorted().compactMap { name -> ClusterPart? in
+    var parts = modules.keys.sorted().compactMap { name -> ClusterFragment? in
       guard !name.isEmpty, !machines.namesRole(name), let own = modules[name],
         var part = machines.existing(Self.blocks(of: own))
       else { return nil }

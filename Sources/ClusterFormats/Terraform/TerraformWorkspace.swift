@@ -62,7 +62,7 @@ package struct TerraformWorkspace: Sendable {
     }
     for problem in problems {
       results[owner(problem.span), default: ReadResult()].problems.append(problem)
-      results[owner(problem.span)]?.isRecognised = true
+      results[owner(problem.span)]?.isRecognized = true
     }
     // One owner is enough to account for the other files, and keeps the work linear.
     if let owner = inputs.first(where: { owners.contains($0.id) }) {

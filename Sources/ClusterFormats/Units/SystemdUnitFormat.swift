@@ -3,7 +3,7 @@ internal import Syntax
 
 /// systemd units that run a control-plane component, with their drop-ins and environment files.
 package enum SystemdUnitFormat: Format {
-  package static func claim(_ input: FormatInput) -> Claim {
+  package static func detect(_ input: FormatInput) -> Detection {
     guard !input.outline.hasObjects,
       input.contains("xecStart") || input.contains("xecstart") || input.contains("[Container]"),
       hasSection(input.file),
@@ -22,10 +22,10 @@ package enum SystemdUnitFormat: Format {
           ? "read together with its unit" : "systemd ignores drop-ins that do not end in `.conf`")
       return result
     }
-    var reader = UnitPartReader(input)
+    var reader = UnitReader(input)
     result.parts = reader.read(MappedText(input.file))
-    result.isRecognised = !result.parts.isEmpty || !reader.problems.isEmpty
-    if result.isRecognised {
+    result.isRecognized = !result.parts.isEmpty || !reader.problems.isEmpty
+    if result.isRecognized {
       result.problems = reader.problems
       result.template = input.template
     }

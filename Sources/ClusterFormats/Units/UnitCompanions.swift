@@ -5,7 +5,7 @@ extension FormatInput {
   /// The `NAME.service.d/*.conf` files in systemd's search path, sorted by name. If two have the
   /// same name, the first takes precedence.
   var dropIns: [SourceFile] {
-    UnitPath(file.path).places.flatMap { companionsInFolder("\($0).d", ".conf") }
+    UnitPath(file.path).places.flatMap { companionsInDirectory("\($0).d", ".conf") }
       .uniqued(by: \.name).sorted { ByteSearch.isOrdered($0.name, $1.name) }
   }
 
@@ -15,7 +15,7 @@ extension FormatInput {
   func environmentFile(_ path: String) -> SourceFile? {
     let steps = path.split(separator: "/")
     guard let name = steps.last else { return nil }
-    let folders = foldersUp
+    let folders = ancestorDirectories
     let whole = steps.count < 2 ? [] : folders.map { $0 + steps.joined(separator: "/") }
     let beside = folders.prefix(2).flatMap { folder in
       ["\(folder)\(name)"] + Self.subfolders.map { "\(folder)\($0)/\(name)" }
@@ -28,18 +28,18 @@ extension FormatInput {
 
   /// The unit's directory and its ancestors, each with a trailing `/`. A relative path stops at the
   /// working directory. `/` is included only for an installed unit, which belongs to this host.
-  var foldersUp: [String] {
+  var ancestorDirectories: [String] {
     let path = file.path
     let steps = path.split(separator: "/", omittingEmptySubsequences: false).dropLast()
     let isInstalled = ["/etc/", "/usr/lib/", "/lib/", "/var/lib/"].contains { path.hasPrefix($0) }
     let most = steps.count - (!path.hasPrefix("/") ? 0 : isInstalled ? 1 : 2)
-    return (0...max(0, min(most, Self.mostAbove))).map { count in
+    return (0...max(0, min(most, Self.maxAncestors))).map { count in
       steps.dropLast(count).map { $0 + "/" }.joined()
     }
   }
 
   /// The number of ancestors to search, enough for `root/var/lib/rancher/rke2/agent/pod-manifests`.
-  private static let mostAbove = 6
+  private static let maxAncestors = 6
 
   /// The common directory names under which copies of a machine's files are sorted.
   private static let subfolders = [

@@ -60,14 +60,14 @@ struct UnitFaults {
       add(
         "systemd does not run `ExecStart=` in a shell; set this variable with `Environment=`",
         words[0].span)
-    } else if Self.ofShells.contains(program) {
+    } else if Self.shellBuiltins.contains(program) {
       add(
         "systemd does not run `ExecStart=` in a shell, and `\(program)` is not an "
           + "executable; remove it",
         words[0].span)
     } else if words.count == 1, program.contains(" ") {
       add("systemd treats this whole quoted string as the executable name", words[0].span)
-    } else if Self.isNoPath(program) {
+    } else if Self.isRelativePath(program) {
       add(
         "systemd rejects the unit because the executable must be a literal, absolute path",
         words[0].span)
@@ -77,7 +77,7 @@ struct UnitFaults {
         "systemd rejects the unit because `ExecStart=` has more than one command",
         commands[1].span)
     }
-    for word in words.dropFirst() where Self.isBare(word) {
+    for word in words.dropFirst() where Self.hasUnbracedVariable(word) {
       refused.append(
         InputProblem(
           "systemd does not expand this variable; inside a word, use the `${NAME}` form",
@@ -124,7 +124,7 @@ struct UnitFaults {
     }
   }
 
-  private static let time = ValueForm("a duration such as 5s") { text in
+  private static let time = ValueConstraint("a duration such as 5s") { text in
     let units = [
       "", "us", "ms", "s", "sec", "second", "seconds", "m", "min", "minute", "minutes", "h", "hr",
       "hour", "hours", "d", "day", "days", "w", "week", "weeks", "infinity",
@@ -138,36 +138,38 @@ struct UnitFaults {
     } while rest.first?.isNumber == true
     return rest.isEmpty && !text.isEmpty
   }
-  private static let limit = ValueForm("a number or infinity") { text in
+  private static let limit = ValueConstraint("a number or infinity") { text in
     text.split { ":%".contains($0) }.allSatisfy {
       $0 == "infinity" || Int($0).map { $0 >= 0 } ?? false
     }
   }
-  private static let size = ValueForm("a size such as 2G") { text in
+  private static let size = ValueConstraint("a size such as 2G") { text in
     let unit = text.drop { $0.isNumber || $0 == "." }
     return text == "infinity"
       || unit.count < text.count && ["", "K", "M", "G", "T", "%"].contains(String(unit))
   }
-  private static let units = ValueForm("unit names such as etcd.service") { text in
+  private static let units = ValueConstraint("unit names such as etcd.service") { text in
     !text.contains(",") && text.split(separator: " ").allSatisfy { $0.contains(".") }
   }
 
   /// The valid values of each key. systemd ignores any other (systemd.service(5), systemd.exec(5)).
-  private static let forms: [String: ValueForm] = [
+  private static let forms: [String: ValueConstraint] = [
     "After": units, "Before": units, "Wants": units, "Requires": units, "BindsTo": units,
     "PartOf": units, "RestartSec": time, "TimeoutStartSec": time, "TimeoutStopSec": time,
     "TimeoutSec": time, "StartLimitIntervalSec": time, "WatchdogSec": time, "LimitNOFILE": limit,
     "TasksMax": limit, "StartLimitBurst": limit, "Nice": .number(-20...19),
     "OOMScoreAdjust": .number(-1000...1000), "LimitNPROC": limit, "LimitCORE": size,
     "MemoryMax": size, "MemoryHigh": size,
-    "MemoryLimit": size, "CPUQuota": ValueForm("a percentage such as 50%") { $0.hasSuffix("%") },
+    "MemoryLimit": size,
+    "CPUQuota": ValueConstraint("a percentage such as 50%") { $0.hasSuffix("%") },
     "Type": .choice("simple exec forking oneshot dbus notify notify-reload idle"),
     "KillMode": .choice("control-group mixed process none"),
   ]
 
   private mutating func read(_ entry: UnitFile.Entry, _ known: Keywords) {
     let (key, value) = (entry.key, entry.value.string)
-    if let form = Self.forms[key], !entry.isReset, !form.takes(value), !ValueForm.isOpen(value),
+    if let form = Self.forms[key], !entry.isReset, !form.takes(value),
+      !ValueConstraint.containsPlaceholder(value),
       entry.section == "Unit" || entry.section == "Service"
     {
       return ignore("ignores this value because `\(key)=` must be \(form.name)", entry.value.span)
@@ -227,7 +229,9 @@ struct UnitFaults {
   ]
 
   /// The shell builtins that are often mistakenly put before a program.
-  private static let ofShells: Set<String> = ["exec", "cd", "export", "source", "eval", "ulimit"]
+  private static let shellBuiltins: Set<String> = [
+    "exec", "cd", "export", "source", "eval", "ulimit",
+  ]
 
   private static let restarts = [
     "no", "always", "on-success", "on-failure", "on-abnormal", "on-abort", "on-watchdog",
@@ -313,7 +317,7 @@ struct UnitFaults {
   }
 
   /// Whether a word has the form `--name=$NAME`, which a shell expands but systemd does not.
-  private static func isBare(_ word: Word) -> Bool {
+  private static func hasUnbracedVariable(_ word: Word) -> Bool {
     let bytes = word.text.bytes
     guard word.isKnown, bytes.starts(with: "--".utf8), !bytes.contains(where: \.isWhitespace),
       let sign = bytes.firstIndex(of: UInt8(ascii: "$")), sign + 1 < bytes.count
@@ -331,7 +335,7 @@ struct UnitFaults {
   }
 
   /// Whether the executable is a relative path such as `./etcd`, `~/bin/etcd` or `$BIN/etcd`.
-  private static func isNoPath(_ program: String) -> Bool {
+  private static func isRelativePath(_ program: String) -> Bool {
     // `{{ bin }}/etcd` and `<bin>/etcd` are substituted before systemd sees them.
     program.contains("/") && !["/", "%", "{{", "<", "@"].contains(where: program.hasPrefix)
   }

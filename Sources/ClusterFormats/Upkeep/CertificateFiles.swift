@@ -29,7 +29,7 @@ struct CertificateFiles {
   private(set) var certificates: [Certificate] = []
   private(set) var problems: [InputProblem] = []
 
-  init(of part: ClusterPart, _ input: FormatInput) {
+  init(of part: ClusterFragment, _ input: FormatInput) {
     self.input = input
     if part.format == .k3s { readK3s(at: part.anchor) }
     for set in part.flagSets where !set.isRunning {
@@ -48,7 +48,7 @@ struct CertificateFiles {
   }
 
   private mutating func readK3s(at span: Span) {
-    for folder in input.foldersUp.prefix(4) {
+    for folder in input.ancestorDirectories.prefix(4) {
       for tool in ["k3s", "rke2"] {
         let directory = "\(folder)var/lib/rancher/\(tool)/server/tls"
         if input.companionNames(inFolder: directory).files.isEmpty { continue }
@@ -107,7 +107,7 @@ struct CertificateFiles {
   private func find(_ path: String) -> SourceFile? {
     let steps = path.split(separator: "/")
     guard !steps.isEmpty, !path.hasSuffix(".key"), !steps.contains("..") else { return nil }
-    let folders = input.foldersUp
+    let folders = input.ancestorDirectories
     let isNested = ["manifests/", "systemd/", "units/"].contains(where: input.folder.hasSuffix)
     // kubeadm has both `ca.crt` and `etcd/ca.crt`.
     let shortest = steps.dropLast().last == "etcd" ? 2 : 1

@@ -5,7 +5,7 @@ internal import Syntax
 package enum CertificateReportFormat: Format {
   private static let kind = "CertificateExpirationInfo"
 
-  package static func claim(_ input: FormatInput) -> Claim {
+  package static func detect(_ input: FormatInput) -> Detection {
     if input.hasObjects { return input.outline.has(kind: kind) ? .certain : .none }
     return input.contains("RESIDUAL TIME") && !input.looksLikeScript ? .possible : .none
   }
@@ -16,11 +16,11 @@ package enum CertificateReportFormat: Format {
       input.hasObjects
       ? objects(in: input, &result.problems) : rows(in: input.file, &result.problems)
     if let first = certificates.first {
-      var part = ClusterPart(format: .certificateReport, anchor: first.span, isWhole: false)
+      var part = ClusterFragment(format: .certificateReport, anchor: first.span, isWhole: false)
       part.stated.upkeep.certificates = certificates
       result.parts = [part]
     }
-    result.isRecognised = !result.parts.isEmpty || !result.problems.isEmpty
+    result.isRecognized = !result.parts.isEmpty || !result.problems.isEmpty
     return result
   }
 

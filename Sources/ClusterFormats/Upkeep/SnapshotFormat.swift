@@ -3,7 +3,7 @@ internal import Syntax
 
 /// The `ETCDSnapshotFile` objects of k3s and RKE2.
 package enum SnapshotFormat: Format {
-  package static func claim(_ input: FormatInput) -> Claim {
+  package static func detect(_ input: FormatInput) -> Detection {
     input.contains("ETCDSnapshotFile") && !input.looksLikeScript ? .possible : .none
   }
 
@@ -11,7 +11,7 @@ package enum SnapshotFormat: Format {
     ReadResult(ofObjectsIn: input) { objects in
       let files = objects.filter { $0["kind"]?.text == "ETCDSnapshotFile" }
       guard let anchor = files.first?["kind"]?.valueSpan else { return nil }
-      var part = ClusterPart(format: .nodeDump, anchor: anchor, isWhole: false)
+      var part = ClusterFragment(format: .nodeDump, anchor: anchor, isWhole: false)
       part.isLive = true
       part.stated.upkeep.snapshots = files.compactMap(attempt)
       return part

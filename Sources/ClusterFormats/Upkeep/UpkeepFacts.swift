@@ -6,7 +6,7 @@ enum UpkeepFacts {
   static func add(to result: inout ReadResult, of input: FormatInput) {
     guard !result.parts.isEmpty, !input.isPage else { return }
     for (index, part) in result.parts.enumerated()
-    where input.isFile && part.isOfMachine && !part.isLive && part.machineStated == nil {
+    where input.isFile && part.isPerMachine && !part.isLive && part.machineStated == nil {
       let files = CertificateFiles(of: part, input)
       result.parts[index].stated.upkeep.certificates += files.certificates
       result.problems += files.problems

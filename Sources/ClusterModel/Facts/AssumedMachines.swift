@@ -8,7 +8,7 @@ public struct AssumedMachines: Hashable, Sendable {
   public let zones: [String?]
   /// Whether the count comes from a provisioning tool rather than from the user. If as many
   /// machines were found, those take precedence.
-  public var isByTool = false
+  public var isFromProvisioner = false
 
   /// Creates `count` machines without zones.
   public init(count: Int) { zones = Array(repeating: nil, count: count) }

@@ -19,9 +19,9 @@ public enum BalancerChange: Hashable, Sendable {
   /// Switches plain HTTP health checks to TLS.
   case encryptChecks
   /// Replaces the health check with `GET /readyz` over TLS.
-  case askReadyz
+  case probeReadyz
   /// Replaces the health check with a TCP check.
-  case askNothing
+  case probeTCP
   /// Switches from HTTP mode to TCP passthrough.
-  case passOn
+  case passThroughTLS
 }

@@ -66,7 +66,7 @@ public struct ClusterObjects: Sendable {
   /// The ready endpoints of each Service that has an EndpointSlice.
   public var endpoints: [ServiceName: [Dependency.Replica]] = [:]
   /// The failure domains of each node.
-  public var nodeDomains: [String: [DomainPlace]] = [:]
+  public var nodeDomains: [String: [FailureDomain]] = [:]
   public var kmsProviders: [KMSProvider] = []
   public var socketHosts: [SocketHost] = []
 

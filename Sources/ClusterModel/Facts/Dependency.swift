@@ -21,9 +21,9 @@ public struct Dependency: Sendable {
     /// The name of the machine, which may be a worker; `nil` if only the failure domains are known.
     public var machine: String?
     /// The failure domains. A control-plane or etcd machine adds its own.
-    public var domains: [DomainPlace]
+    public var domains: [FailureDomain]
 
-    public init(machine: String?, domains: [DomainPlace] = []) {
+    public init(machine: String?, domains: [FailureDomain] = []) {
       self.machine = machine
       self.domains = domains
     }

@@ -98,7 +98,7 @@ public final class FlagSet: Sendable {
 
   /// Whether the set is a full command line. An installer's config or a spec may list only some of
   /// the flags.
-  public var isOfCommand: Bool {
+  public var isCommandLine: Bool {
     switch format {
     case .systemdUnit, .commandLine, .staticPod, .environmentFile: true
     default: false

@@ -27,7 +27,7 @@ public struct HealthCheck: Sendable {
   public var isAnonymous = true
   /// Whether the check can never pass, because it expects a response without sending a request, or
   /// starts a TLS handshake inside TLS.
-  public var isFutile = false
+  public var canNeverPass = false
   /// Whether all backends get traffic when all fail their checks, as with AWS target groups and
   /// Envoy.
   public var failsOpen = false
@@ -93,21 +93,21 @@ public struct Expectation: Hashable, Sendable {
   /// Any 2xx or 3xx status, which is the default of load balancers.
   public static let success = Expectation(statuses: [200...399])
   /// An expectation that haplan cannot interpret.
-  public static let unknown = Expectation(statuses: [100...999], asksMore: true)
+  public static let unknown = Expectation(statuses: [100...999], matchesContent: true)
 
   /// The accepted statuses.
   public var statuses: [ClosedRange<Int>]
   /// Whether the check also matches the body or a header.
-  public var asksMore = false
+  public var matchesContent = false
 
-  public init(statuses: [ClosedRange<Int>], asksMore: Bool = false) {
+  public init(statuses: [ClosedRange<Int>], matchesContent: Bool = false) {
     self.statuses = statuses
-    self.asksMore = asksMore
+    self.matchesContent = matchesContent
   }
 
   /// Returns whether a response with this status may pass.
-  public func mayTake(_ status: Int) -> Bool { statuses.contains { $0.contains(status) } }
+  public func mayAccept(_ status: Int) -> Bool { statuses.contains { $0.contains(status) } }
 
   /// Whether the response of a ready API server, 200 with `ok`, is certain to pass.
-  public var takesReady: Bool { mayTake(200) && !asksMore }
+  public var acceptsReadyResponse: Bool { mayAccept(200) && !matchesContent }
 }

@@ -31,7 +31,7 @@ public final class Invocation: Sendable {
   public var isRefused: Bool { sets.contains(where: \.isRefused) }
 
   /// Whether any flag is known.
-  var saysSomething: Bool { sets.contains { !$0.flags.isEmpty } }
+  var hasKnownFlags: Bool { sets.contains { !$0.flags.isEmpty } }
 
   /// Returns the effective flag, and the index of the flag set that contains it.
   public func flag(_ name: String) -> (flag: Flag, flagSet: Int)? {
@@ -49,7 +49,7 @@ public final class Invocation: Sendable {
     return component == .etcd && machine != nil && (incompleteness == nil || isOfVariables)
       && sets.allSatisfy { set in
         // A pod may get its peers from environment variables.
-        (set.isOfCommand || set.format == .etcdConfig)
+        (set.isCommandLine || set.format == .etcdConfig)
           && ![.staticPod, .nodeDump].contains(set.format)
       }
       && flag("initial-advertise-peer-urls") != nil

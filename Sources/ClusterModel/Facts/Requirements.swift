@@ -69,7 +69,7 @@ extension [Requirements.Failures] {
 extension Requirements {
   /// A requirement that cannot be checked, because the input lacks its failure domains or load
   /// balancers.
-  public struct Unjudged: Sendable {
+  public struct UncheckableRequirement: Sendable {
     /// The first level or class that is missing.
     public let level: String
     /// A clause that names the missing fact.
@@ -83,7 +83,7 @@ extension Requirements {
 
   /// Returns the requirements that refer to a level outside `levels`, or to load balancers if there
   /// are none.
-  public func unjudged(_ levels: [String], hasBalancers: Bool) -> [Unjudged] {
+  public func uncheckable(_ levels: [String], hasBalancers: Bool) -> [UncheckableRequirement] {
     let entries =
       survive.map { ($0.failures, $0.span) }
       + (duringMaintenance.map { [($0.value, $0.span)] } ?? [])
@@ -92,7 +92,7 @@ extension Requirements {
         !FailureClass.names.contains($0) && !levels.contains($0)
           || !hasBalancers && $0 == FailureClass.loadBalancer.name
       }
-      return level.map { Unjudged(level: $0, failures: failures, span: span) }
+      return level.map { UncheckableRequirement(level: $0, failures: failures, span: span) }
     }
   }
 }

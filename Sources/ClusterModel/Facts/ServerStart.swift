@@ -2,7 +2,7 @@ public import Syntax
 
 /// The way a server enters a cluster that one server bootstraps and the others join.
 public enum ServerStart: Sendable, Equatable {
-  case founds
+  case startsNewCluster
   /// The server joins another server, on this port if one is given.
   case joins(port: Int?)
   /// The server bootstraps a cluster that cannot be joined, because it lacks an option such as
@@ -14,7 +14,7 @@ public enum ServerStart: Sendable, Equatable {
   case differs(in: String)
   /// The join address reaches no server. `right` is the correct address, or `nil` if the server
   /// tries to join itself.
-  case asksInVain(right: String?)
+  case joinAddressUnreachable(right: String?)
 
   /// Whether the server is explicitly configured as a single node.
   public var isSingle: Bool { if case .isSingle = self { true } else { false } }

@@ -10,11 +10,11 @@ public struct StatedFacts: Sendable {
   /// The number of worker nodes.
   public var workers: Located<Int>?
   /// The provider of a managed control plane, such as `EKS`.
-  public var controlPlaneRunner: Located<String>?
+  public var managedProvider: Located<String>?
   /// The datastore that replaces etcd, such as `postgres`.
   public var otherDatastore: Located<String>?
   /// The distribution with embedded etcd that disables anonymous auth by default, such as `k3s`.
-  public var shutBy: Located<String>?
+  public var anonymousAuthDisabledBy: Located<String>?
   /// The location that configures fencing, which lets two nodes work without a third.
   public var fencing: Span?
   /// The location of the complete list of load balancers; `nil` if there is no such list.
@@ -51,7 +51,7 @@ public struct StatedFacts: Sendable {
   /// Whether the input shows node labels, so that a missing label has to be supplied elsewhere.
   public var showsLabels = false
   /// The failure domains available for new machines, because they contain workers or subnets.
-  public var furtherPlaces: [DomainPlace] = []
+  public var additionalDomains: [FailureDomain] = []
   /// The machines whose API servers have an identity lease.
   public var leasing: [Located<String>] = []
   /// The running versions that do not come from a command line.

@@ -12,7 +12,7 @@ public struct TextMark: Sendable, Hashable {
     /// An argument that prevents the component from starting.
     case refusedArgument(Component, RefusedArgument)
     /// An unknown flag that prevents a distribution's command from starting.
-    case misspeltFlag(program: String, meant: String)
+    case misspelledFlag(program: String, meant: String)
     /// A key that the component ignores. `meant` has the correct key, or the paths at which the key
     /// is valid. `isThere` is set if the correct key is already present.
     case ignoredKey(meant: [String], isThere: Bool = false)

@@ -42,16 +42,16 @@ public struct VRRPInstance: Sendable {
   public var ignoredScript: Located<String>?
   /// Whether the instance tracks a script, process, file or BFD session that can detect a failed
   /// proxy.
-  public var watchesService = false
+  public var tracksService = false
   /// Whether the instance tracks anything other than scripts.
-  public var watchesMore = false
+  public var tracksNonScripts = false
   /// Whether some settings are in a missing file or a template.
   public var isIncomplete = false
 
   public init(name: Located<String>) { self.name = name }
 
   /// The priority of the address owner, which tracking never changes (`VRRP_PRIO_OWNER`).
-  public static let ownersPriority = 255
+  public static let ownerPriority = 255
 
   /// The effective priority while all scripts succeed and add their positive weights.
   public var healthyPriority: Fact<Int> {
@@ -60,8 +60,8 @@ public struct VRRPInstance: Sendable {
       return .unknown("the weight of a tracked script is unknown")
     }
     return priority.map { priority in
-      priority == Self.ownersPriority
-        ? priority : weights.reduce(priority) { min(Self.ownersPriority - 1, $0 + max(0, $1)) }
+      priority == Self.ownerPriority
+        ? priority : weights.reduce(priority) { min(Self.ownerPriority - 1, $0 + max(0, $1)) }
     }
   }
 }

@@ -20,7 +20,7 @@ public enum Authority: Int, Comparable, Sendable {
   }
 }
 
-/// The origin of the facts in a `ClusterPart`.
+/// The origin of the facts in a `ClusterFragment`.
 ///
 /// A part's format gives it an authority. A format reader that guesses calls `lower(to:)`, and so
 /// does the directory scan when the path marks the file as an example or as documentation.
@@ -70,7 +70,7 @@ public struct Precedence: Comparable, Sendable {
   }
 }
 
-extension ClusterPart {
+extension ClusterFragment {
   /// The rank of this part among the sources of its cluster.
   public var precedence: Precedence {
     Precedence(

@@ -55,7 +55,7 @@ public struct EtcdServers: Sendable {
   }
 
   /// Whether the list has an unresolved host name, which may reach additional members.
-  public var hasOpenName: Bool { endpoints.contains(where: \.isOpen) }
+  public var hasUnresolvedHost: Bool { endpoints.contains(where: \.isOpen) }
 
   /// The sorted, unique indices of the members that the list reaches.
   public var members: [Int] { Array(Set(endpoints.compactMap(\.member))).sorted() }

@@ -20,12 +20,12 @@ public struct AddressRoles: Sendable {
   public init(_ cluster: Cluster) {
     for balancer in cluster.balancers {
       // The owner of a VRRP address has it as its real address.
-      let owned = balancer.vrrp.filter { $0.healthyPriority.value == VRRPInstance.ownersPriority }
+      let owned = balancer.vrrp.filter { $0.healthyPriority.value == VRRPInstance.ownerPriority }
         .flatMap(\.addresses)
       if let node = balancer.node { add(owned, .node(node)) }
     }
     for balancer in cluster.balancers where balancer.kind != .nodeLocal {
-      let front = [balancer.vip, balancer.kind.isSelfRun ? nil : balancer.address]
+      let front = [balancer.vip, balancer.kind.isSelfHosted ? nil : balancer.address]
       for address in front.compactMap(\.self) + balancer.vrrp.flatMap(\.addresses) {
         add([address], .shared(address.span))
       }
@@ -33,7 +33,7 @@ public struct AddressRoles: Sendable {
     for (index, node) in cluster.nodes.enumerated() {
       add(node.addresses + [Located(node.name, node.span)], .node(index))
     }
-    for (index, balancer) in cluster.balancers.enumerated() where balancer.kind.isSelfRun {
+    for (index, balancer) in cluster.balancers.enumerated() where balancer.kind.isSelfHosted {
       guard let address = balancer.address else { continue }
       add([address], balancer.node.map { .node($0) } ?? .balancerMachine(index))
     }
@@ -63,7 +63,7 @@ extension Cluster {
       return []
     }
     let host = AddressRoles.key(endpoint.value)
-    let candidates = balancers.indices.filter { balancers[$0].kind.isSelfRun }
+    let candidates = balancers.indices.filter { balancers[$0].kind.isSelfHosted }
     switch AddressRoles(self)[host] {
     case .loopback, .shared: return []
     case .node(let node): return candidates.filter { balancers[$0].node == node }

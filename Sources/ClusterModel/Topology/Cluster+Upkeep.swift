@@ -111,7 +111,9 @@ extension Cluster {
     }
     // Other installers, such as Kubespray and kOps, set a quota in files that are not part of the input.
     let showsFlags =
-      invocation.layers.contains { flagSets[$0].isOfCommand || flagSets[$0].format == .etcdConfig }
+      invocation.layers.contains {
+        flagSets[$0].isCommandLine || flagSets[$0].format == .etcdConfig
+      }
       || formats.contains { [.kubeadm, .k3s, .talos].contains($0) }
         && etcd.topology?.value != .external
     guard fact.isStated || showsFlags else { return nil }

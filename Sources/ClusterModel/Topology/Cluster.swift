@@ -45,9 +45,9 @@ public final class Cluster: Sendable {
   /// It has no node.
   public let commonAPIServer: APIServer?
   /// The individually known controller managers.
-  public let controllerManagers: [Elector]
+  public let controllerManagers: [ControllerInstance]
   /// The individually known schedulers.
-  public let schedulers: [Elector]
+  public let schedulers: [ControllerInstance]
   public let balancers: [LoadBalancer]
 
   /// The flags of every component, as the files state them.
@@ -59,7 +59,7 @@ public final class Cluster: Sendable {
   /// The levels of failure domains that the input names, widest first.
   public let levels: [String]
   /// The facts that the input does not provide.
-  public let gaps: [Gap]
+  public let missingFacts: [MissingFact]
   /// The facts on which the files disagree.
   public let conflicts: [Conflict]
   /// The command lines whose components exit at startup.
@@ -69,10 +69,10 @@ public final class Cluster: Sendable {
     name: String, stated: StatedFacts, anchor: Span, files: [FileID], formats: [FormatName],
     kubernetesVersion: Located<String>?, endpoint: Located<String>?, endpointNode: Int?,
     nodes: [Node], controlPlaneBasis: Basis, controlPlaneStatedAt: Span?, etcd: EtcdCluster,
-    overrides: [EtcdCluster], apiServers: [APIServer], controllerManagers: [Elector],
-    schedulers: [Elector], balancers: [LoadBalancer], commonAPIServer: APIServer?,
+    overrides: [EtcdCluster], apiServers: [APIServer], controllerManagers: [ControllerInstance],
+    schedulers: [ControllerInstance], balancers: [LoadBalancer], commonAPIServer: APIServer?,
     flagSets: [FlagSet], invocations: [Invocation], machineGroups: [MachineGroup],
-    levels: [String], gaps: [Gap], conflicts: [Conflict], supposed: Cluster?,
+    levels: [String], missingFacts: [MissingFact], conflicts: [Conflict], supposed: Cluster?,
     refused: [Invocation] = []
   ) {
     self.name = name
@@ -112,7 +112,7 @@ public final class Cluster: Sendable {
     self.invocations = invocations
     self.machineGroups = machineGroups
     self.levels = levels
-    self.gaps = gaps
+    self.missingFacts = missingFacts
     self.conflicts = conflicts
     self.refused = refused
   }
@@ -162,7 +162,7 @@ public final class Cluster: Sendable {
   public var etcdClusters: [EtcdCluster] { [etcd] + overrides }
 
   /// The name of the datastore that replaces etcd. It is not modeled, and is assumed never to fail.
-  public var otherStore: String? {
+  public var datastoreName: String? {
     // SQLite is local to one machine.
     guard etcd.members.isEmpty,
       stated.otherDatastore?.value != "SQLite" || controlPlaneNodes.count < 2
@@ -182,8 +182,9 @@ extension Cluster {
   /// closure maps the old index of the endpoint's node to the new one.
   public func with(
     nodes: [Node]? = nil, etcd: EtcdCluster? = nil, overrides: [EtcdCluster]? = nil,
-    apiServers: [APIServer]? = nil, controllerManagers: [Elector]? = nil,
-    schedulers: [Elector]? = nil, balancers: [LoadBalancer]? = nil, levels: [String]? = nil,
+    apiServers: [APIServer]? = nil, controllerManagers: [ControllerInstance]? = nil,
+    schedulers: [ControllerInstance]? = nil, balancers: [LoadBalancer]? = nil,
+    levels: [String]? = nil,
     refused: [Invocation]? = nil, supposed: Cluster? = nil, stated: StatedFacts? = nil,
     endpointNode: (Int?) -> Int? = { $0 }
   ) -> Cluster {
@@ -198,7 +199,7 @@ extension Cluster {
       controllerManagers: controllerManagers ?? self.controllerManagers,
       schedulers: schedulers ?? self.schedulers, balancers: balancers ?? self.balancers,
       commonAPIServer: commonAPIServer, flagSets: flagSets, invocations: invocations,
-      machineGroups: machineGroups, levels: levels ?? self.levels, gaps: gaps,
+      machineGroups: machineGroups, levels: levels ?? self.levels, missingFacts: missingFacts,
       conflicts: conflicts, supposed: supposed ?? self.supposed, refused: refused ?? self.refused)
   }
 }

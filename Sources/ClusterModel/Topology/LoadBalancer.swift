@@ -12,7 +12,7 @@ public struct LoadBalancer: Sendable {
 
     /// Whether the load balancer is self-hosted on a machine that can fail. Other kinds are modeled
     /// as failing only if the input says how they fail.
-    public var isSelfRun: Bool { self != .cloud && self != .dns && self != .nodeLocal }
+    public var isSelfHosted: Bool { self != .cloud && self != .dns && self != .nodeLocal }
   }
 
   /// A process with one config, whose sections may be separate load balancers.
@@ -40,7 +40,7 @@ public struct LoadBalancer: Sendable {
   public let vip: Located<String>?
   /// The listen addresses as `host:port`. An empty host means all addresses.
   public let listens: [Located<String>]
-  public private(set) var domains: [DomainPlace]
+  public private(set) var domains: [FailureDomain]
   public private(set) var backends: Backends
   /// Whether the list of backends is complete.
   public let hasAllBackends: Bool
@@ -49,7 +49,7 @@ public struct LoadBalancer: Sendable {
   /// The setting that terminates TLS or parses HTTP, if there is one.
   public let endsTLS: Located<String>?
   /// The reason why no client can connect through the load balancer.
-  public private(set) var mismatch: Located<TLSMismatch>?
+  public private(set) var mismatch: Located<ConnectionFault>?
   /// The fault in the condition that routes to the API servers, if there is one.
   public let routeFault: Located<RouteFault>?
   /// The idle timeout in milliseconds.
@@ -72,7 +72,7 @@ public struct LoadBalancer: Sendable {
 
   /// Creates a load balancer from its facts, and its resolved node and backends.
   public init(
-    _ fact: BalancerFact, name: String, program: Program? = nil, format: FormatName, node: Int?,
+    _ fact: LoadBalancerFact, name: String, program: Program? = nil, format: FormatName, node: Int?,
     backends: Backends
   ) {
     self.name = name
@@ -100,7 +100,7 @@ public struct LoadBalancer: Sendable {
   }
 
   /// Returns a copy in other failure domains.
-  public func standing(in domains: [DomainPlace]) -> LoadBalancer {
+  public func standing(in domains: [FailureDomain]) -> LoadBalancer {
     var other = self
     other.domains = domains
     return other
@@ -108,7 +108,7 @@ public struct LoadBalancer: Sendable {
 
   /// Returns a replica with a new name. If `node` is `nil`, it runs on a dedicated machine.
   public func another(
-    named name: String, on node: Int?, in domains: [DomainPlace]
+    named name: String, on node: Int?, in domains: [FailureDomain]
   ) -> LoadBalancer {
     var other = standing(in: domains)
     other.name = name
@@ -139,7 +139,7 @@ public struct LoadBalancer: Sendable {
   }
 
   /// Returns a copy without the faults that block client connections.
-  public func mended() -> LoadBalancer {
+  public func onceStarted() -> LoadBalancer {
     var other = self
     (other.mismatch, other.check) = (nil, nil)
     guard case .stated(let backends, let list) = backends else { return other }
@@ -182,13 +182,13 @@ public struct LoadBalancer: Sendable {
   }
 
   /// Whether keepalived balances in the kernel (LVS), so that there is no proxy process to fail.
-  public var isKernels: Bool { kind == .keepalived && !listedBackends.isEmpty }
+  public var isKernelBased: Bool { kind == .keepalived && !listedBackends.isEmpty }
 
   /// Whether any enabled backend is an API server, healthy or not.
-  public var leadsSomewhere: Bool { leadsSomewhere(evenDisabled: false) }
+  public var routesToAPIServer: Bool { routesToAPIServer(evenDisabled: false) }
 
   /// Returns whether any backend is an API server. Disabled ones count only with `evenDisabled`.
-  public func leadsSomewhere(evenDisabled: Bool) -> Bool {
+  public func routesToAPIServer(evenDisabled: Bool) -> Bool {
     switch backends {
     case .all: true
     case .stated(let backends, _):
@@ -210,7 +210,7 @@ public struct LoadBalancer: Sendable {
 extension Cluster {
   /// The load balancer on the only control-plane node that can hold the VIP, if the load balancers
   /// were inferred from per-node files rather than listed.
-  public var loneHolder: LoadBalancer? {
+  public var soleVIPHolder: LoadBalancer? {
     let holder = balancers.first { $0.node != nil && $0.span == stated.balancersStatedAt }
     let others = balancers.filter { $0.vip?.value == holder?.vip?.value && $0.node != holder?.node }
     return others.isEmpty ? holder : nil

@@ -25,7 +25,7 @@ public struct MachineGroup: Sendable {
   /// The number of machines beyond `size` that a rollout may create.
   public var maxSurge: Located<String>?
   /// The known failure domains in which machines may start.
-  public var places: [DomainPlace] = []
+  public var places: [FailureDomain] = []
   /// The names, such as kOps subnets, that another document must resolve to failure domains
   /// (`ClusterFragment.placeNames`).
   public var unresolved: [Located<String>] = []
@@ -43,7 +43,7 @@ public struct MachineGroup: Sendable {
 
   /// Returns the failure domain at a level in which all machines start, or `nil` if there are
   /// several or one is unknown.
-  public func place(at level: String) -> DomainPlace? {
+  public func place(at level: String) -> FailureDomain? {
     let places = places.filter { $0.level == level }
     guard unresolved.isEmpty, let first = places.first,
       places.allSatisfy({ $0.names == first.names })

@@ -19,7 +19,7 @@ public final class Member: Sendable {
   /// The hexadecimal member ID, if live output shows it.
   public let id: String?
   /// The member's own failure domains, in addition to those of its node.
-  public let domains: [DomainPlace]
+  public let domains: [FailureDomain]
   public let span: Span
   /// The name of the node, if a file gives it.
   public let statedNode: Located<String>?
@@ -28,7 +28,7 @@ public final class Member: Sendable {
     name: String, isNameStated: Bool, clientURLs: [Located<String>], peerURLs: [Located<String>],
     listenURLs: [Located<String>] = [], node: Int?, isLearner: Bool, isStarted: Bool = true,
     isGone: Bool = false,
-    id: String? = nil, domains: [DomainPlace], span: Span,
+    id: String? = nil, domains: [FailureDomain], span: Span,
     statedNode: Located<String>? = nil
   ) {
     self.name = name
@@ -48,7 +48,7 @@ public final class Member: Sendable {
 
   /// Returns whether the member serves clients on the URL's host, but only on other ports, such as
   /// 2379 when the URL has 2397.
-  public func answersElsewhere(than url: EndpointURL) -> Bool {
+  public func listensOnOtherPort(than url: EndpointURL) -> Bool {
     let told = (clientURLs + listenURLs).compactMap { EndpointURL.parse($0.value) }
     return told.contains { HostName.key($0.host) == HostName.key(url.host) }
       && !told.contains { $0.port == url.port }

@@ -6,14 +6,14 @@ public struct Node: Sendable {
   public var address: Located<String>?
   /// The node's other names and addresses.
   public var otherAddresses: [Located<String>]
-  public var domains: [DomainPlace]
+  public var domains: [FailureDomain]
   /// Whether the node runs control-plane components. A dedicated etcd machine does not.
   public var isControlPlane: Bool
   public let span: Span
 
   public init(
     name: String, address: Located<String>?, otherAddresses: [Located<String>] = [],
-    domains: [DomainPlace], isControlPlane: Bool, span: Span
+    domains: [FailureDomain], isControlPlane: Bool, span: Span
   ) {
     self.name = name
     self.address = address

@@ -22,7 +22,7 @@ public struct Renumbering: Sendable {
 extension Node {
   /// Returns a copy in other failure domains. A node that moves to another machine loses its
   /// addresses.
-  public func standing(in domains: [DomainPlace], keepsAddresses: Bool) -> Node {
+  public func standing(in domains: [FailureDomain], keepsAddresses: Bool) -> Node {
     var other = self
     other.domains = domains
     if !keepsAddresses { (other.address, other.otherAddresses) = (nil, []) }
@@ -34,7 +34,7 @@ extension Member {
   /// Returns a copy on another node or in other failure domains. A member that moves to another
   /// machine loses its URLs and ID.
   public func standing(
-    on node: Int?, in domains: [DomainPlace], keepsAddresses: Bool = true
+    on node: Int?, in domains: [FailureDomain], keepsAddresses: Bool = true
   ) -> Member {
     Member(
       name: name, isNameStated: isNameStated, clientURLs: keepsAddresses ? clientURLs : [],

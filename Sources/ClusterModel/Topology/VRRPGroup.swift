@@ -12,11 +12,11 @@ public struct VRRPGroup: Sendable {
   }
 
   /// The reason why the VIP does not move when a check fails on its holder.
-  public enum Hindrance: Hashable, Sendable {
+  public enum FailoverBlocker: Hashable, Sendable {
     /// The holder is the address owner (priority 255), whose priority tracking never changes.
     case owner
     /// All other members have `nopreempt`.
-    case nobodyPreempts
+    case noPeerPreempts
     /// The reduced priority is still at least the highest among the other members.
     case priority(left: Int, next: Int)
   }
@@ -41,14 +41,14 @@ public struct VRRPGroup: Sendable {
 
   /// Returns the reason why the VIP stays on `holder` when `script` fails, or `nil` if it moves or
   /// that is unknown. A script without a weight causes a FAULT, so the VIP always moves.
-  public func hindrance(of script: VRRPScript, at holder: Int) -> Hindrance? {
+  public func failoverBlocker(of script: VRRPScript, at holder: Int) -> FailoverBlocker? {
     guard members.count > 1, let weight = script.weight.value, weight != 0,
       let priorities = known(\.healthyPriority), priorities.indices.contains(holder)
     else { return nil }
-    if priorities[holder] == VRRPInstance.ownersPriority { return .owner }
+    if priorities[holder] == VRRPInstance.ownerPriority { return .owner }
     let others = priorities.indices.filter { $0 != holder }
     let preempting = others.filter { members[$0].instance.preempts }
-    guard let next = preempting.map({ priorities[$0] }).max() else { return .nobodyPreempts }
+    guard let next = preempting.map({ priorities[$0] }).max() else { return .noPeerPreempts }
     let left = max(1, priorities[holder] - Int(weight.magnitude))
     return left >= next ? .priority(left: left, next: next) : nil
   }
@@ -82,7 +82,7 @@ extension Cluster {
   /// Returns the failover behavior of a load balancer, or `nil` if it shares no VIP with another
   /// machine.
   public func hold(of balancer: LoadBalancer) -> VRRPHold? {
-    if balancer.vrrp.isEmpty || balancer.isKernels { return nil }
+    if balancer.vrrp.isEmpty || balancer.isKernelBased { return nil }
     let own = Set(balancer.vrrp.map(\.name.span))
     for group in vrrpGroups where group.members.count > 1 {
       if let member = group.members.first(where: { own.contains($0.instance.name.span) }) {
@@ -116,16 +116,17 @@ public struct VRRPHold: Sendable {
     priority = instance.healthyPriority.value
     preempts = instance.preempts
     let weights = instance.scripts.map(\.weight.value)
-    if instance.isIncomplete || instance.watchesMore || weights.contains(where: { $0 == nil }) {
+    if instance.isIncomplete || instance.tracksNonScripts || weights.contains(where: { $0 == nil })
+    {
       withoutProxy = .givesUp
-    } else if weights.contains(0), priority != VRRPInstance.ownersPriority {
+    } else if weights.contains(0), priority != VRRPInstance.ownerPriority {
       withoutProxy = .givesUp
     } else {
       // It is unknown which script tracks the proxy, so assume the one with the largest weight.
       let cost = weights.compactMap { $0?.magnitude }.max() ?? 0
-      let fall = Int(min(cost, UInt(VRRPInstance.ownersPriority)))
+      let fall = Int(min(cost, UInt(VRRPInstance.ownerPriority)))
       withoutProxy = .keeps(
-        priority: priority.map { $0 == VRRPInstance.ownersPriority ? $0 : max(1, $0 - fall) })
+        priority: priority.map { $0 == VRRPInstance.ownerPriority ? $0 : max(1, $0 - fall) })
     }
   }
 

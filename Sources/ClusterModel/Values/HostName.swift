@@ -22,16 +22,16 @@ public enum HostName {
   }
 
   /// Returns whether two addresses differ only in the last byte. One machine rarely has both.
-  public static func areNeighbours(_ left: String, _ right: String) -> Bool {
+  public static func areInSameSubnet(_ left: String, _ right: String) -> Bool {
     guard let left = IPAddress.parse(left), let right = IPAddress.parse(right) else { return false }
     return left != right && left.bytes.dropLast() == right.bytes.dropLast()
   }
 
   /// Returns whether two addresses in one subnet have transposed digits: `10.0.0.31` and
   /// `10.0.0.13`.
-  public static func areSwapped(_ left: String, _ right: String) -> Bool {
+  public static func haveTransposedDigits(_ left: String, _ right: String) -> Bool {
     left.utf8.count == right.utf8.count && left.utf8.sorted() == right.utf8.sorted()
-      && areNeighbours(left, right)
+      && areInSameSubnet(left, right)
   }
 
   /// Returns whether two names refer to the same machine. One of them may lack the domain.

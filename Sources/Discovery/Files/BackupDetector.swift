@@ -1,4 +1,4 @@
-internal import Folding
+internal import ClusterAssembly
 internal import SystemCalls
 
 /// Detects backups, disabled files and outdated copies among the entries of one directory.

@@ -2,7 +2,7 @@ internal import Syntax
 
 /// Detects compressed files. haplan does not read them, but reports those that may contain config.
 package enum Compression {
-  private static let endings: Set<Substring> = ["gz", "xz", "bz2", "zst", "zip"]
+  private static let fileExtensions: Set<Substring> = ["gz", "xz", "bz2", "zst", "zip"]
 
   /// Returns whether the bytes start with the magic number of gzip, xz, bzip2, zstd or zip.
   package static func isCompressed(_ bytes: [UInt8]) -> Bool {
@@ -13,9 +13,9 @@ package enum Compression {
   }
 
   /// Returns a file name without its compression extension, or `nil` if it has none.
-  package static func packed(_ name: String) -> String? {
+  package static func uncompressedName(_ name: String) -> String? {
     guard let dot = name.lastIndex(of: "."),
-      endings.contains(name[name.index(after: dot)...].lowercased()[...])
+      fileExtensions.contains(name[name.index(after: dot)...].lowercased()[...])
     else { return nil }
     return String(name[..<dot])
   }

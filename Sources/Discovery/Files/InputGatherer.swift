@@ -1,5 +1,5 @@
+internal import ClusterAssembly
 internal import ClusterFormats
-internal import Folding
 package import Settings
 internal import Syntax
 internal import SystemCalls
@@ -9,9 +9,9 @@ package struct InputGatherer {
   /// The default name of standard input.
   package static let standardInputName = "stdin"
   /// The maximum depth of a scan.
-  static let deepestFolder = 64
+  static let maxDepth = 64
   /// The directories that never contain cluster config.
-  private static let skippedFolders: Set<String> = [
+  private static let skippedDirectories: Set<String> = [
     ".git", ".build", "node_modules", ".history", ".terraform", ".terragrunt-cache", ".venv",
     ".tox",
   ]
@@ -22,7 +22,7 @@ package struct InputGatherer {
   private var finder: ConfigurationFinder
   private let live: LiveOptions
   /// Whether `exclude` covers the directory that the user passed. If so, `exclude` is not applied.
-  private var isWanted = false
+  private var overridesExclude = false
 
   private struct Found {
     let path: String
@@ -66,14 +66,14 @@ package struct InputGatherer {
       let path = root == "." ? below : "\(root)/\(below)"
       let count = found.count
       switch System.kind(of: path) {
-      case .file: read(path, .walked(folder: root))
+      case .file: read(path, .scanned(folder: root))
       case .folder where !found.contains(where: { $0.path.hasPrefix("\(path)/") }):
-        walk(path, root: root, depth: 0, ignores: [])
+        scan(path, root: root, depth: 0, ignores: [])
       default: continue
       }
       guard found.count > count else { continue }
       list.testData.removeAll { "\(path)/".hasPrefix("\($0)/") }
-      list.remarks.removeAll { $0.hasPrefix("skipped \(path):") }
+      list.notices.removeAll { $0.hasPrefix("skipped \(path):") }
     }
   }
 
@@ -85,23 +85,23 @@ package struct InputGatherer {
         list.unreadable.append((standardInputName, error.message))
       }
     } else if PathName.liveContext(of: path) != nil {
-      ask(path)
+      queryCluster(path)
     } else if System.kind(of: path) == .folder {
       let folder = Self.trimmed(path)
-      isWanted =
+      overridesExclude =
         finder.configuration(inFolder: folder)?.excludes(allOf: finder.absolute(folder)) ?? false
-      walk(folder, root: folder, depth: 0, ignores: ignoresAbove(folder))
+      scan(folder, root: folder, depth: 0, ignores: ignoresAbove(folder))
       addDeclaredPaths(below: folder)
     } else {
       read(path, .named)
     }
   }
 
-  private mutating func ask(_ path: String) {
+  private mutating func queryCluster(_ path: String) {
     do throws(System.Failure) {
       let cluster = try LiveCluster.read(path, live)
       take(cluster.path, .named, InputText(bytes: cluster.bytes))
-      list.remarks += cluster.remarks
+      list.notices += cluster.notices
     } catch {
       list.unreadable.append((path, error.message))
     }
@@ -137,7 +137,7 @@ package struct InputGatherer {
   /// A file in an archive directory is a backup only if its original exists. keepalived calls its
   /// standby BACKUP, and users name files after it, so a file with a priority of its own is not a
   /// backup.
-  private mutating func settleCopies() {
+  private mutating func resolveBackupMarkers() {
     for index in found.indices where found[index].isLink && found[index].copy == nil {
       let link = found[index]
       let target = found.first {
@@ -175,7 +175,7 @@ package struct InputGatherer {
   }
 
   private mutating func finish() -> InputList {
-    settleCopies()
+    resolveBackupMarkers()
     found.sort { ByteSearch.isOrdered($0.path, $1.path) }
     for (index, item) in found.enumerated() {
       let file = SourceFile(
@@ -205,11 +205,11 @@ package struct InputGatherer {
   }
 
   /// Scans a directory recursively. `copy` is set if the whole directory is a backup.
-  private mutating func walk(
+  private mutating func scan(
     _ folder: String, root: String, depth: Int, ignores: [Ignores], copy: Copy? = nil
   ) {
-    guard depth < Self.deepestFolder else {
-      list.leftOut.append((folder, "is more than \(Self.deepestFolder) directories deep"))
+    guard depth < Self.maxDepth else {
+      list.unreadableInScan.append((folder, "is more than \(Self.maxDepth) directories deep"))
       return
     }
     let entries: [System.Entry]
@@ -234,9 +234,9 @@ package struct InputGatherer {
     let backups = BackupDetector(folder: folder, names: entries.map(\.name), kinds: kinds)
     for (entry, kind) in zip(entries, kinds) {
       let name = entry.name
-      if kind == .file, ProgramSource.isName(name) { continue }
+      if kind == .file, SourceCodeDetector.isName(name) { continue }
       let path = prefix + name
-      if !isWanted, let configuration,
+      if !overridesExclude, let configuration,
         configuration.excludes(finder.absolute(path), isFolder: entry.kind == .folder)
       {
         continue
@@ -244,23 +244,24 @@ package struct InputGatherer {
       let copy = backups.marker(for: name, at: path, isFolder: kind == .folder, inherited: copy)
       switch kind {
       case .folder:
-        if Self.isAlwaysSkipped(name, in: folder) || isLeftOut(path, isFolder: true, ignores) {
+        if Self.isAlwaysSkipped(name, in: folder) || isGitIgnored(path, isFolder: true, ignores) {
           continue
         }
         // Test data describes no real machines, so it is reported but not read.
         if PathClassifier.isTestData(name, in: folder) {
-          if copy == nil, describes(path) { list.testData.append(path) }
+          if copy == nil, containsConfig(path) { list.testData.append(path) }
           continue
         }
-        walk(
+        scan(
           path, root: root, depth: depth + 1, ignores: ignores,
           copy: copy
             ?? (PathClassifier.isArchive(name) ? Copy(path: path, isStored: true) : nil))
       case .file: visit(path, name, root: root, ignores, copy)
       case .link where System.kind(of: path) == .file:
         visit(path, name, root: root, ignores, copy, isLink: true)
-      case .link where System.kind(of: path) == nil && copy == nil && Description.isName(name):
-        list.leftOut.append((path, "is a broken symlink"))
+      case .link
+      where System.kind(of: path) == nil && copy == nil && ConfigFileHeuristics.isName(name):
+        list.unreadableInScan.append((path, "is a broken symlink"))
       default: continue
       }
     }
@@ -279,25 +280,25 @@ package struct InputGatherer {
   private static func isAlwaysSkipped(_ name: String, in folder: String) -> Bool {
     // These hold Kubernetes' vendored Go sources and Vagrant's disks.
     ["vendor/k8s.io", ".vagrant/machines"].contains("\(PathName.base(folder))/\(name)")
-      || skippedFolders.contains(name) || PathClassifier.isKubeadmBackup(name)
+      || skippedDirectories.contains(name) || PathClassifier.isKubeadmBackup(name)
   }
 
   private mutating func visit(
     _ path: String, _ name: String, root: String, _ ignores: [Ignores], _ copy: Copy?,
     isLink: Bool = false
   ) {
-    guard !ConfigurationFinder.isName(name), name != ".gitignore", !ProgramSource.isName(name),
-      !isLeftOut(path, isFolder: false, ignores)
+    guard !ConfigurationFinder.isName(name), name != ".gitignore", !SourceCodeDetector.isName(name),
+      !isGitIgnored(path, isFolder: false, ignores)
     else { return }
     guard !seen.contains(path) else { return }
     do throws(System.Failure) {
       let text = try InputText.read(path)
       let bytes = text.bytes
       let isBinary = ByteSearch.firstIndex(of: 0, in: bytes).map { $0 < 4096 } ?? false
-      if copy == nil, let reason = Description.reason(path, bytes, isBinary: isBinary) {
-        list.leftOut.append((path, reason))
+      if copy == nil, let reason = ConfigFileHeuristics.reason(path, bytes, isBinary: isBinary) {
+        list.unreadableInScan.append((path, reason))
       }
-      if isBinary ? TextEncoding.utf8(bytes) == nil : ProgramSource.isProgram(name, bytes) {
+      if isBinary ? TextEncoding.utf8(bytes) == nil : SourceCodeDetector.isProgram(name, bytes) {
         return
       }
       if ScriptLimit.isExceeded(
@@ -305,33 +306,34 @@ package struct InputGatherer {
       {
         throw System.Failure(message: ScriptLimit.reason)
       }
-      take(path, .walked(folder: root), text, copy: copy, isLink: isLink)
+      take(path, .scanned(folder: root), text, copy: copy, isLink: isLink)
     } catch {
-      if copy == nil { list.leftOut.append((path, error.message)) }
+      if copy == nil { list.unreadableInScan.append((path, error.message)) }
     }
   }
 
   /// Returns whether .gitignore excludes a path. Users often keep their real inventory out of git,
   /// so skipping one adds a notice.
-  private mutating func isLeftOut(_ path: String, isFolder: Bool, _ ignores: [Ignores]) -> Bool {
+  private mutating func isGitIgnored(_ path: String, isFolder: Bool, _ ignores: [Ignores]) -> Bool {
     guard isIgnored(path, isFolder, ignores) else { return false }
     let steps = path.split(separator: "/").suffix(2)
-    if steps.contains(where: { $0.hasPrefix("inventor") || $0.hasPrefix("hosts") }), describes(path)
+    if steps.contains(where: { $0.hasPrefix("inventor") || $0.hasPrefix("hosts") }),
+      containsConfig(path)
     {
-      list.remarks.append(
+      list.notices.append(
         "skipped \(path): listed in .gitignore; pass the path explicitly to check it")
     }
     return true
   }
 
   /// Returns whether a file, or any file in a directory, is clearly control-plane config.
-  private func describes(_ path: String, depth: Int = 0) -> Bool {
+  private func containsConfig(_ path: String, depth: Int = 0) -> Bool {
     if let entries = try? System.list(path) {
       return depth < 8
         && entries.contains { entry in
           (entry.kind == .folder
             || entry.kind == .file && !PathClassifier.isCertainBackup(entry.name))
-            && describes("\(path)/\(entry.name)", depth: depth + 1)
+            && containsConfig("\(path)/\(entry.name)", depth: depth + 1)
         }
     }
     guard let bytes = try? System.read(path, limit: 1 << 20) else { return false }
@@ -348,7 +350,7 @@ package struct InputGatherer {
   /// Returns the .gitignore files of a relative path's parents, up to the current directory.
   private func ignoresAbove(_ folder: String) -> [Ignores] {
     guard !folder.hasPrefix("/"), folder != ".", !folder.hasPrefix("..") else { return [] }
-    return PathName.foldersUp(from: folder).dropFirst().reversed().compactMap(readIgnores)
+    return PathName.ancestorDirectories(from: folder).dropFirst().reversed().compactMap(readIgnores)
   }
 
   private func isIgnored(_ path: String, _ isFolder: Bool, _ ignores: [Ignores]) -> Bool {

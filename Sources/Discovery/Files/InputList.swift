@@ -1,4 +1,4 @@
-package import Folding
+package import ClusterAssembly
 package import Settings
 package import Syntax
 
@@ -9,10 +9,10 @@ package struct InputList: Sendable {
     /// The user passed the file by name or on standard input.
     case named
     /// The file was found by scanning this directory.
-    case walked(folder: String)
+    case scanned(folder: String)
 
     /// The scanned directory, or `nil` for a file that was passed by name.
-    package var root: String? { if case .walked(let folder) = self { folder } else { nil } }
+    package var root: String? { if case .scanned(let folder) = self { folder } else { nil } }
   }
 
   /// A file that was read successfully.
@@ -44,13 +44,13 @@ package struct InputList: Sendable {
 
   /// The files that a scan found but could not read, with the reason. They may be unrelated, so
   /// they are problems only with `--strict`.
-  package var leftOut: [(path: String, message: String)] = []
+  package var unreadableInScan: [(path: String, message: String)] = []
 
   /// The test data directories that contain control-plane config and were not read.
   package var testData: [String] = []
 
   /// The notices about skipped paths and failed requests to a running cluster.
-  package var remarks: [String] = []
+  package var notices: [String] = []
 
   /// The `.haplan.yaml` files that are invalid.
   package var faults: [ConfigurationFinder.Fault] = []

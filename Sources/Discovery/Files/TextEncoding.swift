@@ -33,7 +33,7 @@ package enum TextEncoding {
   }
 
   /// Returns whether the bytes start with a UTF-16 or UTF-32 byte order mark.
-  package static func isMarked(_ bytes: [UInt8]) -> Bool {
+  package static func hasByteOrderMark(_ bytes: [UInt8]) -> Bool {
     [[0xFF, 0xFE], [0xFE, 0xFF], [0, 0, 0xFE, 0xFF]].contains { bytes.starts(with: $0) }
   }
 

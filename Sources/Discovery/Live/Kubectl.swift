@@ -46,7 +46,7 @@ struct Kubectl {
       let lines = String(decoding: result.errors, as: UTF8.self).split(separator: "\n")
       let error = lines.last { !$0.hasPrefix("Warning") } ?? "exited with status \(result.status)"
       return failure("kubectl: \(error)")
-    case .tooLate:
+    case .timedOut:
       return failure(
         "kubectl timed out after \(seconds) s (if it needs a login, run `kubectl get nodes` first)")
     case .failed: return failure(LiveOptions.kubectlMissing)

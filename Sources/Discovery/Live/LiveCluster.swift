@@ -20,12 +20,12 @@ struct LiveCluster {
   private var failures: [(request: LiveRequest, error: String)] = []
 
   /// More node names than this are not fetched one by one.
-  private static let mostNamedNodes = 64
+  private static let maxNamedNodes = 64
 
-  /// Queries the cluster. The returned path names the context, and `remarks` name the requests that failed.
+  /// Queries the cluster. The returned path names the context, and `notices` name the requests that failed.
   static func read(
     _ path: String, _ options: LiveOptions
-  ) throws(System.Failure) -> (path: String, bytes: [UInt8], remarks: [String]) {
+  ) throws(System.Failure) -> (path: String, bytes: [UInt8], notices: [String]) {
     let context = PathName.liveContext(of: path) ?? ""
     var cluster = LiveCluster(kubectl: Kubectl(context: context, options: options))
     let title = context.isEmpty ? cluster.kubectl.currentContext : context
@@ -36,8 +36,8 @@ struct LiveCluster {
     cluster.readDistribution()
     cluster.readEtcdNodes()
     cluster.readWebhooks()
-    let remarks = cluster.failures.map { "could not read \($0.request.subject): \($0.error)" }
-    return (PathName.live(context: title), cluster.text(watch: watch), remarks.uniqued)
+    let notices = cluster.failures.map { "could not read \($0.request.subject): \($0.error)" }
+    return (PathName.live(context: title), cluster.text(watch: watch), notices.uniqued)
   }
 
   private init(kubectl: Kubectl) { self.kubectl = kubectl }
@@ -62,7 +62,7 @@ struct LiveCluster {
   private mutating func readNamedNodes(asked: [String]) {
     func isMissing(_ name: String) -> Bool { !hasNode(name) && !name.hasPrefix("-") }
     let hosts = Array(
-      entries.compactMap(\.fields.machine).uniqued.filter(isMissing).prefix(Self.mostNamedNodes))
+      entries.compactMap(\.fields.machine).uniqued.filter(isMissing).prefix(Self.maxNamedNodes))
     let names = hosts + asked.filter { isMissing($0) && !hosts.contains($0) }
     let needsSample = !entries.contains { $0.fields.kind == "Node" }
     let requests = names.map(LiveRequest.node) + (needsSample ? [.sampleNode] : [])
@@ -115,7 +115,7 @@ struct LiveCluster {
     webhooks += details
     let names = details.flatMap { $0.clusterObjects.endpoints.values.joined() }
       .compactMap(\.machine).uniqued.filter { !hasNode($0) && !$0.hasPrefix("-") }
-    let nodes = names.prefix(Self.mostNamedNodes).map { name in
+    let nodes = names.prefix(Self.maxNamedNodes).map { name in
       var request = LiveRequest.node(named: name)
       request.role = .optional
       return request

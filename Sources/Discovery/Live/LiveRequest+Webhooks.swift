@@ -4,7 +4,7 @@ internal import Syntax
 
 extension LiveRequest {
   /// More Services than this are not queried.
-  private static let mostServices = 32
+  private static let maxServices = 32
 
   /// The webhook configurations of both kinds.
   static let webhooks = LiveRequest(
@@ -20,7 +20,7 @@ extension LiveRequest {
     }
     guard !relevant.isEmpty else { return [] }
     let services = relevant.filter(\.failsClosed).compactMap(\.service).uniqued
-      .filter { isName($0.namespace) && isName($0.name) }.prefix(mostServices)
+      .filter { isName($0.namespace) && isName($0.name) }.prefix(maxServices)
     let names = (["default", "kube-system", "kube-node-lease"] + services.map(\.namespace)).uniqued
     let namespaces = LiveRequest(
       subject: "the namespace labels", resource: "namespaces",

@@ -4,33 +4,33 @@ internal import ClusterModel
 struct ChangeList {
   /// The changes to load balancers, then to etcd members, then to control-plane nodes.
   private(set) var changes: [TopologyChange] = []
-  private let estate: Estate
+  private let layout: MachineLayout
   private let further: [TopologyChange.Target]
   /// The existing machine names, keyed by type.
   private var names: [MachineType: [String]] = [:]
 
-  init(_ estate: Estate, _ spread: Spread) {
-    self.estate = estate
-    let count = (spread.loads.first?.count ?? 0) - estate.places.count
-    let domains = estate.level == nil ? [] : estate.places.filter { $0.count == 1 }.map { $0[0] }
+  init(_ layout: MachineLayout, _ spread: Spread) {
+    self.layout = layout
+    let count = (spread.loads.first?.count ?? 0) - layout.places.count
+    let domains = layout.level == nil ? [] : layout.places.filter { $0.count == 1 }.map { $0[0] }
     further =
-      count > 0 ? NewName.domains(count, besides: domains, estate.level ?? "") : []
-    for machine in estate.machines { names[machine.type, default: []].append(machine.name) }
-    let order = estate.types.indices.sorted {
-      (estate.types[$0].weight, $0) < (estate.types[$1].weight, $1)
+      count > 0 ? NameGenerator.domains(count, besides: domains, layout.level ?? "") : []
+    for machine in layout.machines { names[machine.type, default: []].append(machine.name) }
+    let order = layout.types.indices.sorted {
+      (layout.types[$0].weight, $0) < (layout.types[$1].weight, $1)
     }
-    for type in order { add(estate.types[type], spread.loads[type]) }
+    for type in order { add(layout.types[type], spread.loads[type]) }
   }
 
   private mutating func add(_ type: MachineType, _ loads: [Int]) {
     var leaving: [Int] = []
     var targets: [Int] = []
     for place in loads.indices {
-      let here = place < estate.places.count ? estate.machines(of: type, in: place) : []
+      let here = place < layout.places.count ? layout.machines(of: type, in: place) : []
       leaving += here.prefix(max(0, here.count - loads[place]))
       targets += Array(repeating: place, count: max(0, loads[place] - here.count))
     }
-    let nowhere = estate.machines(of: type, in: nil).reversed()
+    let nowhere = layout.machines(of: type, in: nil).reversed()
     for number in nowhere {
       if let place = targets.first, let target = target(place) {
         targets.removeFirst()
@@ -43,7 +43,7 @@ struct ChangeList {
       if let number = leaving.first, let target = target(place) {
         leaving.removeFirst()
         changes.append(.move(machine(number), from: name(of: number) ?? "", to: target))
-      } else if let model = estate.model(of: type) {
+      } else if let model = layout.model(of: type) {
         changes.append(.add(new(type, like: model), to: target(place)))
       }
     }
@@ -51,33 +51,33 @@ struct ChangeList {
   }
 
   private func name(of number: Int) -> String? {
-    guard estate.level != nil, let place = estate.machines[number].place else { return nil }
-    return estate.places[place].joined(separator: "+")
+    guard layout.level != nil, let place = layout.machines[number].place else { return nil }
+    return layout.places[place].joined(separator: "+")
   }
 
   private func target(_ place: Int) -> TopologyChange.Target? {
-    guard estate.level != nil else { return nil }
-    guard place < estate.places.count else { return further[place - estate.places.count] }
-    return .init(name: estate.places[place][0], isNew: false, isNamed: true)
+    guard layout.level != nil else { return nil }
+    guard place < layout.places.count else { return further[place - layout.places.count] }
+    return .init(name: layout.places[place][0], isNew: false, isNamed: true)
   }
 
   private func machine(_ number: Int) -> TopologyChange.Machine {
-    let machine = estate.machines[number]
+    let machine = layout.machines[number]
     return .init(kind: machine.type.kind, name: machine.name, span: machine.span, number: number)
   }
 
   private mutating func new(_ type: MachineType, like model: Int) -> TopologyChange.Machine {
-    let taken = estate.cluster.stated.workerNames.union(names.values.joined())
+    let taken = layout.cluster.stated.workerNames.union(names.values.joined())
     let made =
       switch type.kind {
       case .master: "master"
       case .etcdMember: "etcd"
       case .balancer: "lb"
       }
-    let alike = estate.machines.filter { $0.type.kind == type.kind }.map(\.name)
+    let alike = layout.machines.filter { $0.type.kind == type.kind }.map(\.name)
     let row = names[type] ?? alike
     var number = row.count + 1
-    var name = NewName.next(after: row, besides: taken) ?? "\(made)-\(number)"
+    var name = NameGenerator.next(after: row, besides: taken) ?? "\(made)-\(number)"
     while taken.contains(name) {
       number += 1
       name = "\(made)-\(number)"

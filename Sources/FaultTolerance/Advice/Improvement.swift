@@ -16,7 +16,7 @@ package struct Improvement: Sendable {
     /// The number of changes that require work.
     package var count: Int { changes.count(where: \.isWork) }
     /// Whether the option needs new failure domains.
-    package var opensDomains: Bool { changes.contains { $0.target?.isNew ?? false } }
+    package var addsDomains: Bool { changes.contains { $0.target?.isNew ?? false } }
   }
 
   package let goals: ImprovementGoals
@@ -36,9 +36,9 @@ package struct Improvement: Sendable {
   package init(_ cluster: Cluster, _ goals: ImprovementGoals) {
     self.goals = goals
     level = goals.level(in: cluster)
-    let estate = Estate(cluster, level: level)
-    domains = estate.places.count { $0 != [""] }
-    var search = ImprovementSearch(estate, goals)
+    let layout = MachineLayout(cluster, level: level)
+    domains = layout.places.count { $0 != [""] }
+    var search = ImprovementSearch(layout, goals)
     isHopeless = search.isHopeless
     best = search.first(besides: nil)
     isProven = search.isComplete
@@ -56,14 +56,14 @@ package struct Improvement: Sendable {
   /// Returns the changed cluster in which moved machines are replacements without the old
   /// addresses.
   package func clusterOfNewMachines(_ option: Option) -> Cluster? {
-    TopologyEditor.result(of: option.changes, search.estate, keepsAddresses: false)
+    TopologyEditor.result(of: option.changes, search.layout, keepsAddresses: false)
   }
 
   /// Returns whether an etcd-only witness is enough in each new failure domain. A witness can be a
   /// small machine at a more distant site.
   package func needsWitnessAlone(_ option: Option) -> Bool {
     // Other installers can only add whole control-plane nodes.
-    !Self.addingMembersAlone.isDisjoint(with: search.estate.cluster.formats)
+    !Self.addingMembersAlone.isDisjoint(with: search.layout.cluster.formats)
       && search.needsWitnessAlone(option)
   }
 
@@ -80,7 +80,7 @@ extension Assessment {
     if cluster.isOnOneComputer { return nil }
     guard status(of: .controlPlane) == .works, cluster.isControlPlaneComplete,
       cluster.etcd.isComplete
-    else { return mended?.improvement }
+    else { return onceStarted?.improvement }
     return ownGoals.map { Improvement(cluster, $0) }
   }
 }

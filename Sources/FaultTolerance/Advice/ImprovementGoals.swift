@@ -10,7 +10,7 @@ package struct ImprovementGoals: Sendable {
   /// The required maximum unavailability of `api-write`, if it is exceeded.
   package let unavailability: Double?
   /// Whether the goals come from the cluster's own requirements.
-  package let isPromised: Bool
+  package let isRequirement: Bool
 
   /// All conditions that must hold after the changes.
   var all: [Requirements.Survive] { unmet + kept }
@@ -30,7 +30,7 @@ package struct ImprovementGoals: Sendable {
 extension Assessment {
   /// Returns the goals for the requested failures, or `nil` if the cluster survives all of them.
   package func goals(asking asked: [Requirements.Survive]) -> ImprovementGoals? {
-    goals(asked, unavailability: nil, isPromised: false)
+    goals(asked, unavailability: nil, isRequirement: false)
   }
 
   /// The requirements that are not met. If all are, the goal is to remove the single points of failure
@@ -40,7 +40,7 @@ extension Assessment {
       let limit = requirements.unavailability?.value
       let isDownTooLong = limit.map { (unavailability(of: .apiWrite) ?? 0) > $0 } ?? false
       let own = goals(
-        requirements.allSurvived, unavailability: isDownTooLong ? limit : nil, isPromised: true)
+        requirements.allSurvived, unavailability: isDownTooLong ? limit : nil, isRequirement: true)
       if let own { return own }
     }
     var asked: [Requirements.Survive] = []
@@ -48,7 +48,7 @@ extension Assessment {
       asked.append(Self.one(.machine, 1))
     }
     if let level = fatalLevel { asked.append(Self.one(.domain(level), 1)) }
-    return asked.isEmpty ? nil : goals(asked, unavailability: nil, isPromised: false)
+    return asked.isEmpty ? nil : goals(asked, unavailability: nil, isRequirement: false)
   }
 
   /// The first failure-domain type with a single point of failure, in the order of the summary.
@@ -93,13 +93,13 @@ extension Assessment {
   }
 
   private func goals(
-    _ asked: [Requirements.Survive], unavailability: Double?, isPromised: Bool
+    _ asked: [Requirements.Survive], unavailability: Double?, isRequirement: Bool
   ) -> ImprovementGoals? {
     let unmet = asked.filter { entry in
       switch survives(entry.failures, service: entry.service) {
       case .survives: false
       case .fails: true
-      case .unknown: !isPromised || canBePlaced(entry)
+      case .unknown: !isRequirement || canBePlaced(entry)
       }
     }
     guard !unmet.isEmpty || unavailability != nil else { return nil }
@@ -113,7 +113,7 @@ extension Assessment {
       }
     }
     return ImprovementGoals(
-      unmet: unmet, kept: kept, unavailability: unavailability, isPromised: isPromised)
+      unmet: unmet, kept: kept, unavailability: unavailability, isRequirement: isRequirement)
   }
 
   /// Returns whether a goal may be undecided only because failure domains are missing, which

@@ -9,32 +9,32 @@ struct ImprovementSearch: Sendable {
   /// The most candidates to assess for the best option, and for the alternative.
   private static let (mostAssessed, mostBeside) = (150, 24)
 
-  let estate: Estate
+  let layout: MachineLayout
   let goals: ImprovementGoals
   private(set) var isComplete = true
   private let test: SpreadTest
   private let settings: [TopologyChange]
 
-  init(_ estate: Estate, _ goals: ImprovementGoals) {
-    self.estate = estate
+  init(_ layout: MachineLayout, _ goals: ImprovementGoals) {
+    self.layout = layout
     self.goals = goals
-    test = SpreadTest(goals.all, estate)
-    settings = Self.settings(of: estate.cluster)
+    test = SpreadTest(goals.all, layout)
+    settings = Self.settings(of: layout.cluster)
   }
 
   /// Whether the failure domains that may be lost always contain at least half of the voting
   /// members.
   var isHopeless: Bool {
-    let count = estate.places.count { $0 != [""] }
+    let count = layout.places.count { $0 != [""] }
     return count > 0 && test.mostDomains > 0 && count <= 2 * test.mostDomains
   }
 
   private static func settings(of cluster: Cluster) -> [TopologyChange] {
     var settings: [TopologyChange] = []
-    let refused = cluster.spokenRefusals
+    let refused = cluster.startupFailurePhrase
     if !refused.isEmpty { settings.append(.start(refused)) }
-    let unhoused = cluster.etcd.members.filter(\.isUnhoused).map(\.name)
-    if !unhoused.isEmpty { settings.append(.house(unhoused)) }
+    let unplacedMembers = cluster.etcd.members.filter(\.hasUnknownMachine).map(\.name)
+    if !unplacedMembers.isEmpty { settings.append(.house(unplacedMembers)) }
     let servers = cluster.apiServers
     let isListShort = cluster.balancers.contains { balancer in
       if case .stated(let backends, _) = balancer.backends {
@@ -47,17 +47,17 @@ struct ImprovementSearch: Sendable {
     let shut = cluster.balancers.filter { balancer in
       !Set(balancer.listedBackends.compactMap(\.apiServer))
         .isSubset(of: cluster.apiServers(behind: balancer))
-        || balancer.leadsSomewhere(evenDisabled: true)
+        || balancer.routesToAPIServer(evenDisabled: true)
           && cluster.apiServers(behind: balancer).isEmpty
     }
     if !shut.isEmpty {
       let isWhole = shut.allSatisfy { cluster.apiServers(behind: $0).isEmpty }
-      settings.append(.mendBalancers(shut.map(\.name), isShut: isWhole))
+      settings.append(.fixBalancers(shut.map(\.name), isShut: isWhole))
     }
-    if cluster.loneHolder != nil { settings.append(.holdOnEachMaster) }
+    if cluster.soleVIPHolder != nil { settings.append(.holdVIPOnEveryNode) }
     if (cluster.schedulers + cluster.controllerManagers).contains(where: { $0.foreignServer != nil }
     ) {
-      settings.append(.askOwnServers)
+      settings.append(.useLocalAPIServers)
     }
     if servers.contains(where: { $0.servers.members.count < cluster.etcd.members.count }) {
       settings.append(.listMembers)
@@ -78,30 +78,30 @@ struct ImprovementSearch: Sendable {
   /// Returns the best option, or the best one of a different kind than `other`.
   mutating func first(besides other: Improvement.Option?) -> Improvement.Option? {
     // Promoting an existing learner is the least work.
-    let learners = estate.cluster.etcd.members.filter { $0.isLearner && $0.isThere }.map(\.name)
+    let learners = layout.cluster.etcd.members.filter { $0.isLearner && $0.isThere }.map(\.name)
     if other == nil, !learners.isEmpty, let option = option([.promote(learners)]) { return option }
-    let idle = estate.idleMasters
-    let members = estate.cluster.etcd.members
-    let gone = estate.gone.map { TopologyChange.forget(member: members[$0].name) }
+    let idle = layout.nodesWithoutEtcdMember
+    let members = layout.cluster.etcd.members
+    let gone = layout.gone.map { TopologyChange.forget(member: members[$0].name) }
     for count in idle.indices where other == nil {
       let seat = TopologyChange.seat(Array(idle.prefix(count + 1)))
       if let option = option([seat]) ?? option(gone + [seat]) { return option }
     }
-    let mayOpen = !(other?.opensDomains ?? false)
-    if !mayOpen, isHopeless { return nil }
-    var spreads = SpreadSearch(estate, test, mayOpen: mayOpen)
+    let mayAddDomains = !(other?.addsDomains ?? false)
+    if !mayAddDomains, isHopeless { return nil }
+    var spreads = SpreadSearch(layout, test, mayAddDomains: mayAddDomains)
     var assessed = 0
-    let most = other.map { mayOpen ? $0.count + 1 : Self.mostChanges } ?? Self.mostChanges
+    let most = other.map { mayAddDomains ? $0.count + 1 : Self.mostChanges } ?? Self.mostChanges
     for count in 0...most {
       for draft in drafts(count, &spreads) {
         guard assessed < (other == nil ? Self.mostAssessed : Self.mostBeside) else {
           isComplete = false
           return nil
         }
-        let changes = ChangeList(estate, draft.spread).changes + draft.settings
-        if let other, mayOpen, Self.kinds(changes) == Self.kinds(other.changes) { continue }
+        let changes = ChangeList(layout, draft.spread).changes + draft.settings
+        if let other, mayAddDomains, Self.kinds(changes) == Self.kinds(other.changes) { continue }
         assessed += 1
-        guard let option = option(changes), other == nil || isLean(option) else { continue }
+        guard let option = option(changes), other == nil || isMinimal(option) else { continue }
         isComplete = isComplete && spreads.isComplete
         return option
       }
@@ -122,7 +122,7 @@ struct ImprovementSearch: Sendable {
   /// changes to settings come first, because they are less work.
   private func drafts(_ count: Int, _ spreads: inout SpreadSearch) -> [Draft] {
     var drafts: [Draft] = []
-    let forgotten = estate.gone.map { estate.cluster.etcd.members[$0].name }
+    let forgotten = layout.gone.map { layout.cluster.etcd.members[$0].name }
     for set in 0..<(1 << settings.count) where set.nonzeroBitCount <= count {
       let chosen = settings.indices.filter { set >> $0 & 1 == 1 }.map { settings[$0] }
       for gone in 0...min(forgotten.count, count - chosen.count) {
@@ -144,15 +144,15 @@ struct ImprovementSearch: Sendable {
   // MARK: Evaluation
 
   private func option(_ changes: [TopologyChange]) -> Improvement.Option? {
-    guard let cluster = TopologyEditor.result(of: changes, estate),
+    guard let cluster = TopologyEditor.result(of: changes, layout),
       Assessment(cluster).keeps(goals)
     else { return nil }
     return Improvement.Option(
-      changes: changes, cluster: cluster, voters: cluster.voterSpread(at: estate.level))
+      changes: changes, cluster: cluster, voters: cluster.voterSpread(at: layout.level))
   }
 
   /// Returns whether every change in the option is necessary.
-  private func isLean(_ option: Improvement.Option) -> Bool {
+  private func isMinimal(_ option: Improvement.Option) -> Bool {
     option.changes.indices.filter { option.changes[$0].isWork }.allSatisfy { index in
       var fewer = option.changes
       fewer.remove(at: index)
@@ -163,7 +163,7 @@ struct ImprovementSearch: Sendable {
   func needsWitnessAlone(_ option: Improvement.Option) -> Bool {
     let new = Set(
       option.changes.filter(\.isWork).compactMap(\.target).filter(\.isNew).map(\.name))
-    guard let level = estate.level, !new.isEmpty else { return false }
+    guard let level = layout.level, !new.isEmpty else { return false }
     let cluster = option.cluster
     let witnesses = Set(
       cluster.nodes.indices.filter { index in
@@ -176,7 +176,7 @@ struct ImprovementSearch: Sendable {
     }
     guard !servers.isEmpty else { return false }
     let numbers = Renumbering(count: cluster.apiServers.count, without: Set(servers))
-    func left(_ electors: [Elector]) -> [Elector] {
+    func left(_ electors: [ControllerInstance]) -> [ControllerInstance] {
       electors.filter { $0.node.map { !witnesses.contains($0) } ?? true }
     }
     let nodes = Renumbering(count: cluster.nodes.count, without: [])
@@ -192,7 +192,7 @@ struct ImprovementSearch: Sendable {
 extension Cluster {
   /// The components that reject their config, as in `kube-scheduler on m1 and m2`; empty if all
   /// start.
-  fileprivate var spokenRefusals: String {
+  fileprivate var startupFailurePhrase: String {
     let balancers = balancers.filter { $0.kubeVIP?.isRefused == true }.map {
       (LoadBalancer.Kind.kubeVIP.rawValue, Optional($0.name))
     }

@@ -14,9 +14,9 @@ struct SpreadSearch {
   /// The most new failure domains.
   static let mostNew = 7
 
-  let estate: Estate
+  let layout: MachineLayout
   let test: SpreadTest
-  let mayOpen: Bool
+  let mayAddDomains: Bool
   /// Whether the search finished within its step limit.
   private(set) var isComplete = true
   private var steps = 0
@@ -32,17 +32,17 @@ struct SpreadSearch {
   private var gone = 0
   private var found: [Spread] = []
 
-  init(_ estate: Estate, _ test: SpreadTest, mayOpen: Bool) {
-    self.estate = estate
+  init(_ layout: MachineLayout, _ test: SpreadTest, mayAddDomains: Bool) {
+    self.layout = layout
     self.test = test
-    self.mayOpen = mayOpen
-    start = estate.loads()
-    nowhere = estate.types.map { type in
-      estate.machines.count { $0.type == type && $0.place == nil }
+    self.mayAddDomains = mayAddDomains
+    start = layout.loads()
+    nowhere = layout.types.map { type in
+      layout.machines.count { $0.type == type && $0.place == nil }
     }
     var last: [SpreadTest.Need: Int] = [:]
     for need in SpreadTest.Need.allCases {
-      last[need] = estate.types.lastIndex { Self.counts($0, for: need) } ?? 0
+      last[need] = layout.types.lastIndex { Self.counts($0, for: need) } ?? 0
     }
     lastType = last
   }
@@ -59,7 +59,7 @@ struct SpreadSearch {
   /// missing etcd members.
   mutating func spreads(changes: Int, gone: Int) -> [Spread] {
     let further =
-      estate.level == nil || !mayOpen
+      layout.level == nil || !mayAddDomains
       ? 0 : min(Self.mostNew, changes + nowhere.reduce(0, +))
     loads = start.map { $0 + Array(repeating: 0, count: further) }
     groups = alike(further)
@@ -72,9 +72,9 @@ struct SpreadSearch {
   /// Returns the equivalence group of each failure domain.
   private func alike(_ further: Int) -> [Int] {
     var numbers: [[Int]: Int] = [:]
-    let old = estate.places.indices.map { place in
+    let old = layout.places.indices.map { place in
       // A location with redundant feeds is equivalent to no other.
-      let own = estate.places[place].count > 1 ? [place] : []
+      let own = layout.places[place].count > 1 ? [place] : []
       let key = start.map { $0[place] } + own
       let number = numbers[key] ?? numbers.count
       numbers[key] = number
@@ -89,14 +89,14 @@ struct SpreadSearch {
       isComplete = false
       return
     }
-    guard type < estate.types.count else {
+    guard type < layout.types.count else {
       if left == 0 { found.append(Spread(loads: loads, rank: rank)) }
       return
     }
-    guard index < groups.count else { return settle(type, come: come, go: go, left: left) }
-    let old = index < estate.places.count ? start[type][index] : 0
+    guard index < groups.count else { return finishType(type, come: come, go: go, left: left) }
+    let old = index < layout.places.count ? start[type][index] : 0
     // Machines are never added to a location with redundant feeds.
-    let isOpen = index >= estate.places.count || estate.places[index].count == 1
+    let isOpen = index >= layout.places.count || layout.places[index].count == 1
     let most = isOpen ? old + left + nowhere[type] : old
     for load in stride(from: most, through: max(0, old - left), by: -1) {
       let (more, less) = (come + max(0, load - old), go + max(0, old - load))
@@ -111,10 +111,10 @@ struct SpreadSearch {
 
   /// Completes one machine type. An arrival in one domain and a departure from another are one
   /// move.
-  private mutating func settle(_ type: Int, come: Int, go: Int, left: Int) {
+  private mutating func finishType(_ type: Int, come: Int, go: Int, left: Int) {
     let added = come - nowhere[type]
     let changes = added >= 0 ? max(added, go) : go - added
-    guard changes <= left, added <= go || estate.addable.contains(estate.types[type]) else {
+    guard changes <= left, added <= go || layout.addable.contains(layout.types[type]) else {
       return
     }
     for need in SpreadTest.Need.allCases where lastType[need] == type {
@@ -125,7 +125,7 @@ struct SpreadSearch {
 
   private func counts(for need: SpreadTest.Need) -> [Int] {
     var counts = Array(repeating: 0, count: groups.count)
-    for (type, loads) in zip(estate.types, loads) where Self.counts(type, for: need) {
+    for (type, loads) in zip(layout.types, loads) where Self.counts(type, for: need) {
       for place in counts.indices { counts[place] += loads[place] }
     }
     return counts
@@ -143,12 +143,12 @@ struct SpreadSearch {
   /// The cost, in order of priority: new domains, machines in them, total machines, effort, the
   /// most voting members in one domain, and a preference for earlier domains.
   private var rank: [Int] {
-    let old = estate.places.count
+    let old = layout.places.count
     let further = (old..<max(old, groups.count)).map { place in
       loads.reduce(0) { $0 + $1[place] }
     }
     var (machines, weight) = (0, 0)
-    for (index, type) in estate.types.enumerated() {
+    for (index, type) in layout.types.enumerated() {
       machines += loads[index].reduce(0, +)
       for place in groups.indices {
         let before = place < old ? start[index][place] : 0

@@ -16,9 +16,9 @@ struct SpreadTest {
   /// Whether each location fails with a single domain. Redundant feeds are assumed never to fail.
   private let isSimple: [Bool]
 
-  init(_ goals: [Requirements.Survive], _ estate: Estate) {
-    isSimple = estate.places.map { $0.count == 1 }
-    let isOnNodes = estate.machines.allSatisfy { !$0.type.balances || $0.node != nil }
+  init(_ goals: [Requirements.Survive], _ layout: MachineLayout) {
+    isSimple = layout.places.map { $0.count == 1 }
+    let isOnNodes = layout.machines.allSatisfy { !$0.type.balances || $0.node != nil }
     losses = goals.map { goal in
       var losses = Losses()
       var (machines, nodes, balancers) = (0, 0, 0)
@@ -31,18 +31,18 @@ struct SpreadTest {
         case .loadBalancer: balancers += failure.count
         case .controllerManager, .scheduler: break
         case .dependency: break
-        case .domain(let level): if level == estate.level { losses.domains += failure.count }
+        case .domain(let level): if level == layout.level { losses.domains += failure.count }
         }
       }
       losses.single[.votes, default: 0] += nodes + machines
       losses.single[.serves, default: 0] += nodes + machines
       losses.single[.balances] = balancers + machines + (isOnNodes ? nodes : 0)
-      return (Self.needs(of: goal.service, estate), losses)
+      return (Self.needs(of: goal.service, layout), losses)
     }
   }
 
-  private static func needs(of service: Service, _ estate: Estate) -> Set<Need> {
-    let door: Set<Need> = estate.needsBalancer ? [.balances] : []
+  private static func needs(of service: Service, _ layout: MachineLayout) -> Set<Need> {
+    let door: Set<Need> = layout.needsBalancer ? [.balances] : []
     return switch service {
     case .etcdQuorum: [.votes]
     // Kubelets and controllers may bypass the load balancer.

@@ -40,13 +40,13 @@ package enum TopologyChange: Sendable, Hashable {
   /// Adds every API server to every load balancer that lists backends.
   case completeBackends
   /// Fixes load balancers that pass no traffic (`isShut`), or none to some of their backends.
-  case mendBalancers([String], isShut: Bool)
+  case fixBalancers([String], isShut: Bool)
   /// Lets every control-plane node hold the VIP that only one can hold now.
-  case holdOnEachMaster
+  case holdVIPOnEveryNode
   /// Makes every API server list every etcd member.
   case listMembers
   /// Points controller managers and schedulers at their local API server.
-  case askOwnServers
+  case useLocalAPIServers
   /// Points the endpoint at a shared address instead of a single machine.
   case shareEndpoint
   /// kube-vip requests its lease from the local API server instead of through the VIP.
@@ -69,10 +69,10 @@ package enum TopologyChange: Sendable, Hashable {
     case .house: "house-members"
     case .seat: "add-members"
     case .completeBackends: "complete-backends"
-    case .mendBalancers: "mend-balancers"
-    case .holdOnEachMaster: "hold-on-each-master"
+    case .fixBalancers: "mend-balancers"
+    case .holdVIPOnEveryNode: "hold-on-each-master"
     case .listMembers: "list-members"
-    case .askOwnServers: "ask-own-servers"
+    case .useLocalAPIServers: "ask-own-servers"
     case .shareEndpoint: "share-endpoint"
     case .leaseLocally: "lease-locally"
     case .promote: "promote-members"

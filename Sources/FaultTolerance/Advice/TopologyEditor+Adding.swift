@@ -4,14 +4,14 @@ internal import Syntax
 extension TopologyEditor {
   /// Adds a machine. Returns `false` if there is no existing machine to use as a template.
   mutating func add(_ new: TopologyChange.Machine, to target: TopologyChange.Target?) -> Bool {
-    guard estate.machines.indices.contains(new.number) else { return false }
-    let model = estate.machines[new.number]
+    guard layout.machines.indices.contains(new.number) else { return false }
+    let model = layout.machines[new.number]
     switch new.kind {
     case .balancer:
       guard let first = model.balancers.first else { return false }
       addBalancer(named: new.name, like: first, on: nil, target)
     case .etcdMember: addMember(named: new.name, like: model, on: nil, target)
-    case .master: return addMaster(named: new.name, like: model, target)
+    case .master: return addControlPlaneNode(named: new.name, like: model, target)
     }
     return true
   }
@@ -26,7 +26,7 @@ extension TopologyEditor {
   }
 
   private mutating func addMember(
-    named name: String, like model: Estate.Machine, on master: Int?,
+    named name: String, like model: MachineLayout.Machine, on master: Int?,
     _ target: TopologyChange.Target?
   ) {
     let span = cluster.etcd.anchor
@@ -39,7 +39,7 @@ extension TopologyEditor {
       node = nodes.count - 1
     }
     let isAll = members.count
-    let own = apiServers.map(keepsToItself)
+    let own = apiServers.map(usesOnlyLocalMember)
     members.append(
       Member(
         name: name, isNameStated: model.members.first.map { members[$0].isNameStated } ?? false,
@@ -55,7 +55,7 @@ extension TopologyEditor {
   }
 
   /// Returns whether an API server is configured to use only its local member.
-  private func keepsToItself(_ server: APIServer) -> Bool {
+  private func usesOnlyLocalMember(_ server: APIServer) -> Bool {
     let own = members.indices.filter {
       members[$0].node != nil && members[$0].node == server.node
     }
@@ -68,20 +68,20 @@ extension TopologyEditor {
   /// Adds an etcd member to an existing control-plane node.
   mutating func addMember(onMaster name: String) {
     guard let index = nodes.firstIndex(where: { $0.isControlPlane && $0.name == name }),
-      let model = estate.machines.first(where: { !$0.members.isEmpty })
+      let model = layout.machines.first(where: { !$0.members.isEmpty })
     else { return }
     addMember(named: memberName(besides: name), like: model, on: index, nil)
   }
 
-  private mutating func addMaster(
-    named name: String, like model: Estate.Machine, _ target: TopologyChange.Target?
+  private mutating func addControlPlaneNode(
+    named name: String, like model: MachineLayout.Machine, _ target: TopologyChange.Target?
   ) -> Bool {
     guard let old = model.node, let like = apiServers.first(where: { $0.node == old }) else {
       return false
     }
     let total = members.count
     let own = members.indices.filter { members[$0].node == old }
-    let isLocal = keepsToItself(like)
+    let isLocal = usesOnlyLocalMember(like)
     let span = nodes[old].span
     nodes.append(
       Node(
@@ -96,12 +96,12 @@ extension TopologyEditor {
       APIServer(
         name: name, node: index, invocation: like.invocation, servers: like.servers.with(endpoints))
     )
-    func joined(_ electors: [Elector]) -> [Elector] {
+    func joined(_ electors: [ControllerInstance]) -> [ControllerInstance] {
       guard let first = electors.first(where: { $0.node == old }) ?? electors.first else {
         return []
       }
       return electors + [
-        Elector(
+        ControllerInstance(
           name: name, node: index, invocation: first.invocation, path: first.path,
           foreignServer: first.foreignServer)
       ]
@@ -123,6 +123,6 @@ extension TopologyEditor {
     }
     return isLikeNodes
       ? node
-      : NewName.next(after: members.map(\.name), besides: cluster.stated.workerNames) ?? node
+      : NameGenerator.next(after: members.map(\.name), besides: cluster.stated.workerNames) ?? node
   }
 }

@@ -4,27 +4,27 @@ internal import Syntax
 /// Applies changes to a cluster, and models new machines on existing ones. Removals are deferred
 /// until the result is built, so that indices stay valid.
 struct TopologyEditor {
-  let estate: Estate
+  let layout: MachineLayout
   /// Whether a moved machine keeps its addresses.
   var keepsAddresses = true
   var nodes: [Node]
   var members: [Member]
   var apiServers: [APIServer]
-  var controllerManagers: [Elector]
-  var schedulers: [Elector]
+  var controllerManagers: [ControllerInstance]
+  var schedulers: [ControllerInstance]
   var balancers: [LoadBalancer]
   private var sharesEndpoint = false
   private var startsAll = false
-  private var asksOwnServers = false
+  private var usesLocalAPIServers = false
   private var goneNodes: Set<Int> = []
   private var goneMembers: Set<Int> = []
   private var goneBalancers: Set<Int> = []
 
-  var cluster: Cluster { estate.cluster }
+  var cluster: Cluster { layout.cluster }
 
-  init(_ estate: Estate) {
-    self.estate = estate
-    let cluster = estate.cluster
+  init(_ layout: MachineLayout) {
+    self.layout = layout
+    let cluster = layout.cluster
     nodes = cluster.nodes
     members = cluster.etcd.members
     apiServers = cluster.apiServers
@@ -35,9 +35,9 @@ struct TopologyEditor {
 
   /// Returns the cluster after the changes, or `nil` if one of them cannot be applied.
   static func result(
-    of changes: [TopologyChange], _ estate: Estate, keepsAddresses: Bool = true
+    of changes: [TopologyChange], _ layout: MachineLayout, keepsAddresses: Bool = true
   ) -> Cluster? {
-    var editor = TopologyEditor(estate)
+    var editor = TopologyEditor(layout)
     editor.keepsAddresses = keepsAddresses
     // Change machines first, so that endpoint and backend lists include the new ones.
     for change in changes where change.machine != nil && !editor.make(change) { return nil }
@@ -51,18 +51,18 @@ struct TopologyEditor {
       startsAll = true
       apiServers = apiServers.map(cluster.afterEtcdStarts)
       balancers = balancers.map { $0.starting() }
-    case .house: houseMembers()
+    case .house: assignDedicatedMachines()
     case .seat(let masters): for master in masters { addMember(onMaster: master) }
     case .completeBackends: completeBackends()
-    case .mendBalancers(let names, _):
-      balancers = balancers.map { names.contains($0.name) ? $0.mended() : $0 }
-    case .holdOnEachMaster:
-      guard let holder = cluster.loneHolder else { return false }
+    case .fixBalancers(let names, _):
+      balancers = balancers.map { names.contains($0.name) ? $0.onceStarted() : $0 }
+    case .holdVIPOnEveryNode:
+      guard let holder = cluster.soleVIPHolder else { return false }
       for index in nodes.indices where nodes[index].isControlPlane && index != holder.node {
         balancers.append(holder.another(named: nodes[index].name, on: index, in: []))
       }
     case .listMembers: listMembers()
-    case .askOwnServers: asksOwnServers = true
+    case .useLocalAPIServers: usesLocalAPIServers = true
     case .leaseLocally: balancers = balancers.map { $0.leasingLocally() }
     case .shareEndpoint: sharesEndpoint = true
     case .promote(let names):
@@ -72,7 +72,7 @@ struct TopologyEditor {
       goneMembers.insert(index)
     case .place(let machine, let target): stand(machine.number, in: target, isMoved: false)
     case .move(let machine, _, let target): stand(machine.number, in: target, isMoved: true)
-    case .remove(let machine, _): remove(estate.machines[machine.number])
+    case .remove(let machine, _): remove(layout.machines[machine.number])
     case .add(let machine, let target): return add(machine, to: target)
     }
     return true
@@ -83,7 +83,7 @@ struct TopologyEditor {
   private mutating func stand(
     _ number: Int, in target: TopologyChange.Target, isMoved: Bool
   ) {
-    let machine = estate.machines[number]
+    let machine = layout.machines[number]
     let keeps = keepsAddresses || !isMoved
     if let node = machine.node {
       let old = nodes[node].domains + machine.members.flatMap { members[$0].domains }
@@ -105,10 +105,10 @@ struct TopologyEditor {
   /// Returns the failure domains of a machine in `target`. It shares the wider domains of its
   /// neighbors there, and gets narrower domains of its own.
   func places(
-    _ target: TopologyChange.Target?, like old: [DomainPlace], named name: String, _ span: Span
-  ) -> [DomainPlace] {
-    guard let target, let level = estate.level else { return [] }
-    let own = DomainPlace(level: level, names: [target.name], span: span)
+    _ target: TopologyChange.Target?, like old: [FailureDomain], named name: String, _ span: Span
+  ) -> [FailureDomain] {
+    guard let target, let level = layout.level else { return [] }
+    let own = FailureDomain(level: level, names: [target.name], span: span)
     let position = cluster.levels.firstIndex(of: level) ?? 0
     let others = cluster.levels.filter { other in
       other != level && old.contains { $0.level == other }
@@ -120,14 +120,14 @@ struct TopologyEditor {
         let isWider = (cluster.levels.firstIndex(of: other) ?? 0) < position
         // A new rack is in the zone that the machine is already in.
         if isWider { return (neighbour ?? old).first { $0.level == other } }
-        return DomainPlace(level: other, names: ["\(other) of \(name)"], span: span)
+        return FailureDomain(level: other, names: ["\(other) of \(name)"], span: span)
       }
   }
 
   // MARK: Settings
 
-  private mutating func houseMembers() {
-    for index in members.indices where members[index].isUnhoused {
+  private mutating func assignDedicatedMachines() {
+    for index in members.indices where members[index].hasUnknownMachine {
       let member = members[index]
       nodes.append(
         Node(
@@ -162,7 +162,7 @@ struct TopologyEditor {
 
   // MARK: Removing
 
-  private mutating func remove(_ machine: Estate.Machine) {
+  private mutating func remove(_ machine: MachineLayout.Machine) {
     if let node = machine.node { goneNodes.insert(node) }
     goneMembers.formUnion(machine.members)
     goneBalancers.formUnion(machine.balancers)
@@ -174,12 +174,12 @@ struct TopologyEditor {
     let isGone = { (node: Int?) in node.map { goneNodes.contains($0) } ?? false }
     let goneServers = Set(apiServers.indices.filter { isGone(apiServers[$0].node) })
     let serverNumbers = Renumbering(count: apiServers.count, without: goneServers)
-    func left(_ electors: [Elector]) -> [Elector] {
+    func left(_ electors: [ControllerInstance]) -> [ControllerInstance] {
       electors.filter { !isGone($0.node) }.map { elector in
-        Elector(
+        ControllerInstance(
           name: elector.name, node: nodeNumbers[elector.node], invocation: elector.invocation,
           path: elector.path,
-          foreignServer: asksOwnServers ? nil : serverNumbers[elector.foreignServer])
+          foreignServer: usesLocalAPIServers ? nil : serverNumbers[elector.foreignServer])
       }
     }
     func left(_ members: [Member], without gone: Set<Int>) -> [Member] {
@@ -209,7 +209,7 @@ struct TopologyEditor {
       balancers: balancers.indices.filter { index in
         !goneBalancers.contains(index) && !isGone(balancers[index].node)
       }.map { balancers[$0].renumbered(nodes: nodeNumbers, apiServers: serverNumbers) },
-      levels: estate.level.map { level in
+      levels: layout.level.map { level in
         cluster.levels.contains(level) ? cluster.levels : cluster.levels + [level]
       }, refused: startsAll ? [] : nil, stated: stated,
       endpointNode: { sharesEndpoint ? nil : nodeNumbers[$0] })

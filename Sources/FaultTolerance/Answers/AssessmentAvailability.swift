@@ -19,7 +19,7 @@ extension Assessment {
   }
 
   /// Returns the classes that can take a service down, but have no failure rate.
-  package func classesTakenForSure(by service: Service) -> [FailureClass] {
+  package func classesWithoutFailureRate(by service: Service) -> [FailureClass] {
     guard let chances, case .when(let formula)? = model.failing[service] else { return [] }
     let support = Set(model.formulas.events(under: formula))
     return model.classes.filter { elements in
@@ -27,13 +27,13 @@ extension Assessment {
     }.map(\.failureClass)
   }
 
-  private func weighed(_ service: Service) -> WeighedFormula? {
+  private func weighed(_ service: Service) -> FormulaProbability? {
     guard case .when(let formula)? = model.failing[service], let chances = chances(for: service)
     else { return nil }
     return weighed(formula, chances)
   }
 
-  private func details(of weighed: WeighedFormula) -> Availability? {
+  private func details(of weighed: FormulaProbability) -> Availability? {
     let (diagram, unavailability) = (weighed.diagram, weighed.unavailability)
     let labels = model.events.map(\.label)
     let byName = labels.indices.sorted { Element.precedes(labels[$0], labels[$1]) }
@@ -58,14 +58,14 @@ extension Assessment {
   func chances(for service: Service) -> [Double]? {
     guard let chances else { return nil }
     let machines = model.elementClass(.machine)?.events ?? []
-    if model.machineGaps[service] != nil, machines.contains(where: { chances[$0] > 0 }) {
+    if model.unknownMachinesReasons[service] != nil, machines.contains(where: { chances[$0] > 0 }) {
       return nil
     }
     return chances
   }
 
   /// The probability of each event; `nil` if no rate applies to any element of the cluster.
-  var assumedChances: [Double]? {
+  var assumedProbabilities: [Double]? {
     guard let assumptions = cluster.stated.assumptions,
       !assumptions.classes.isEmpty || !assumptions.elements.isEmpty
     else { return nil }

@@ -14,7 +14,7 @@ extension Assessment {
     guard status(of: service) == .works else { return row(nil) }
     let known = gap(of: service, against: elements.failureClass)
     guard case .when(let formula)? = model.failing[service],
-      let answer = classAnswer(to: formula, failing: elements.events)
+      let answer = classTolerance(to: formula, failing: elements.events)
     else { return row(nil, reason: known ?? Self.budgetReason) }
     if let reason = gap(of: service, against: elements.failureClass, answer) {
       return row(nil, reason: reason)
@@ -60,7 +60,7 @@ extension Assessment {
   package func figures(of service: Service, among elements: [Element]) -> ToleranceRow.Figures? {
     guard status(of: service) == .works, let failureClass = elements.first?.failureClass,
       case .when(let formula)? = model.failing[service],
-      let answer = classAnswer(
+      let answer = classTolerance(
         to: formula, failing: elements.compactMap { eventsByElement[$0] }),
       gap(of: service, against: failureClass, answer) == nil
     else { return nil }
@@ -70,7 +70,7 @@ extension Assessment {
   }
 }
 
-extension ClassAnswer {
+extension ClassTolerance {
   /// Returns the figures for `total` elements. `stopping` maps base events to elements.
   fileprivate func figures(
     of total: Int, stopping: (Set<Int>) -> [Element]

@@ -3,37 +3,42 @@ internal import Syntax
 
 extension Assessment {
   /// The missing facts and resulting assumptions, followed by any query that exceeded the budget.
-  package var unknowns: [Gap] { openFacts + budgetGaps }
+  package var unknowns: [MissingFact] { assessedMissingFacts + budgetGaps }
 
   /// The cluster's own missing facts, followed by those that the assessment finds.
-  package var openFacts: [Gap] {
+  package var assessedMissingFacts: [MissingFact] {
     // Several machines may report the same missing fact.
     var messages: Set<String> = []
-    var gaps = cluster.gaps.filter { messages.insert("\($0.about) \($0.message)").inserted }
-    if cluster.stated.controlPlaneRunner != nil, cluster.nodes.isEmpty { return gaps }
-    var seen = Set(gaps.map { "\($0.about) \($0.fact)" })
+    var missingFacts = cluster.missingFacts.filter {
+      messages.insert("\($0.about) \($0.message)").inserted
+    }
+    if cluster.stated.managedProvider != nil, cluster.nodes.isEmpty { return missingFacts }
+    var seen = Set(missingFacts.map { "\($0.about) \($0.fact)" })
     let found =
-      countGaps + [endpointGap, clientAccessGap, releaseGap].compactMap(\.self)
-      + (machineGap.map { [gap("machines", $0, at: cluster.etcd.anchor)] } ?? []) + levelGaps
-    for gap in found where seen.insert("\(gap.about) \(gap.fact)").inserted { gaps.append(gap) }
-    return gaps
+      countGaps + [endpointGap, missingClientAccessFact, releaseGap].compactMap(\.self)
+      + (unknownMachinesReason.map { [gap("machines", $0, at: cluster.etcd.anchor)] } ?? [])
+      + levelGaps
+    for gap in found where seen.insert("\(gap.about) \(gap.fact)").inserted {
+      missingFacts.append(gap)
+    }
+    return missingFacts
   }
 
   private func gap(
     _ fact: String, _ message: String, about: String = "cluster", at span: Span? = nil
-  ) -> Gap {
-    Gap(about: about, fact: fact, message: message, span: span ?? cluster.anchor)
+  ) -> MissingFact {
+    MissingFact(about: about, fact: fact, message: message, span: span ?? cluster.anchor)
   }
 
-  private var countGaps: [Gap] {
-    var gaps: [Gap] = []
+  private var countGaps: [MissingFact] {
+    var missingFacts: [MissingFact] = []
     if !cluster.isControlPlaneComplete {
-      gaps.append(gap("count", "the number of control-plane nodes is unknown"))
+      missingFacts.append(gap("count", "the number of control-plane nodes is unknown"))
     }
     let counted = cluster.stated.otherDatastore == nil ? cluster.etcdClusters : []
     for etcd in counted where !etcd.isComplete {
       let title = etcd.name.map { " of etcd cluster \($0)" } ?? ""
-      gaps.append(
+      missingFacts.append(
         gap(
           etcd.name.map { "members of \($0)" } ?? "members",
           "the number of \(title.isEmpty ? "etcd " : "")members\(title) is unknown", at: etcd.anchor
@@ -41,12 +46,12 @@ extension Assessment {
     }
     // If the input describes only etcd, its member count matters most.
     let isEtcdAlone = cluster.controlPlaneNodes.isEmpty && !cluster.etcd.members.isEmpty
-    return isEtcdAlone ? gaps.reversed() : gaps
+    return isEtcdAlone ? missingFacts.reversed() : missingFacts
   }
 
   /// The missing fact about the API servers' etcd endpoints, if they are assumed or unknown.
-  private var endpointGap: Gap? {
-    if cluster.otherStore != nil { return nil }
+  private var endpointGap: MissingFact? {
+    if cluster.datastoreName != nil { return nil }
     for server in cluster.apiServers {
       switch server.servers.source {
       case .unknown(let reason):
@@ -68,7 +73,7 @@ extension Assessment {
 
   /// Whether the figures include the path from clients to the API servers.
   package var coversClientAccess: Bool {
-    if case .open = model.frontDoor { false } else { true }
+    if case .open = model.clientPath { false } else { true }
   }
 
   /// Returns the machines and load balancers that have no failure domain of this type.
@@ -77,8 +82,8 @@ extension Assessment {
   }
 
   /// The missing fact about how clients reach the API servers, if there is one.
-  package var clientAccessGap: Gap? {
-    switch model.frontDoor {
+  package var missingClientAccessFact: MissingFact? {
+    switch model.clientPath {
     case .server: return nil
     case .unknown(let reason): return gap("front-door", reason, at: cluster.endpoint?.span)
     case .open(let known):
@@ -104,7 +109,7 @@ extension Assessment {
     }
   }
 
-  private var releaseGap: Gap? {
+  private var releaseGap: MissingFact? {
     guard !cluster.overrides.isEmpty, cluster.version == nil else { return nil }
     let names = cluster.overrides.map(\.title).joined(separator: ", ")
     return gap(
@@ -114,8 +119,8 @@ extension Assessment {
   }
 
   /// The missing failure domains that could lower a tolerance figure.
-  private var levelGaps: [Gap] {
-    cluster.levels.flatMap { level -> [Gap] in
+  private var levelGaps: [MissingFact] {
+    cluster.levels.flatMap { level -> [MissingFact] in
       guard let unplaced = model.unplaced[level] else { return [] }
       let services = [.controlPlane] + Service.allCases
       let rows = services.lazy.compactMap { self.tolerance(of: $0, against: .domain(level)) }
@@ -132,7 +137,7 @@ extension Assessment {
     }
   }
 
-  private var budgetGaps: [Gap] {
+  private var budgetGaps: [MissingFact] {
     for service in Service.allCases {
       let rows = tolerance(of: service).filter { $0.reason == Self.budgetReason }
       guard let row = rows.first else { continue }

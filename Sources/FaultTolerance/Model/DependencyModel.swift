@@ -35,7 +35,7 @@ extension SystemModel {
 
 extension Cluster {
   /// The workers that run a dependency, each with its failure domains and the first such dependency.
-  var dependencyHosts: [(name: String, domains: [DomainPlace], dependency: Int)] {
+  var dependencyHosts: [(name: String, domains: [FailureDomain], dependency: Int)] {
     guard !dependencies.isEmpty else { return [] }
     var seen = Set(nodes.map(\.name))
     return dependencies.enumerated().flatMap { index, dependency in
@@ -47,7 +47,7 @@ extension Cluster {
   }
 
   /// The failure domains of all dependencies, for the types that the control plane uses too.
-  var dependencyPlaces: [DomainPlace] {
+  var dependencyDomains: [FailureDomain] {
     dependencies.flatMap(\.replicas).flatMap(\.domains).filter { levels.contains($0.level) }
   }
 }

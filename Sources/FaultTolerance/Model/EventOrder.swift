@@ -3,7 +3,7 @@ internal import Syntax
 
 extension Inventory {
   /// The events of one machine, with its failure domains.
-  private typealias Block = (places: [DomainPlace], events: [Int])
+  private typealias Block = (places: [FailureDomain], events: [Int])
 
   /// Returns the variable order for decision diagrams: by failure domain from the widest level
   /// down, and then by machine. Keeping related events adjacent keeps the diagrams small.
@@ -32,7 +32,7 @@ extension Inventory {
     var places = cluster.nodes.map(\.domains)
     var events = nodes.map { [$0] }
     var loose: [Block] = []
-    func put(_ event: Int, on node: Int?, _ own: [DomainPlace] = []) {
+    func put(_ event: Int, on node: Int?, _ own: [FailureDomain] = []) {
       if let node {
         events[node].append(event)
         places[node] += own

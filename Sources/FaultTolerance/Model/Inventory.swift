@@ -32,7 +32,7 @@ struct Inventory {
     addBalancers(cluster)
     for host in cluster.dependencyHosts { workers[host.name] = add(.machine, host.name) }
     dependencies = cluster.dependencies.map { add(.dependency($0.kind), $0.name) }
-    for place in cluster.places + cluster.dependencyPlaces {
+    for place in cluster.places + cluster.dependencyDomains {
       for name in place.names where domains[place.level]?[name] == nil {
         domains[place.level, default: [:]][name] = events.count
         events.append(Element(.domain(place.level), name))
@@ -50,7 +50,7 @@ struct Inventory {
       balancers.append(fails ? add(.loadBalancer, balancer, &programs) : nil)
       // kube-vip runs on control-plane nodes, even if it is unknown which ones.
       let ownsHost =
-        balancer.kind.isSelfRun && balancer.node == nil && balancer.kubeVIP == nil
+        balancer.kind.isSelfHosted && balancer.node == nil && balancer.kubeVIP == nil
       hosts.append(ownsHost ? add(.machine, balancer, &machines) : nil)
     }
   }
@@ -69,7 +69,7 @@ struct Inventory {
   /// Returns whether a load balancer can fail. Cloud, DNS and node-local ones are assumed not to,
   /// unless they have a failure domain or a failure rate.
   static func canFail(_ balancer: LoadBalancer, _ assumptions: Assumptions?) -> Bool {
-    balancer.kind.isSelfRun || !balancer.domains.isEmpty
+    balancer.kind.isSelfHosted || !balancer.domains.isEmpty
       || assumptions?.failing(of: FailureClass.loadBalancer.name, balancer.name) != nil
   }
 
@@ -103,12 +103,12 @@ struct Inventory {
 
 extension Cluster {
   /// Returns a component's own failure domains plus those of its node.
-  package func places(_ own: [DomainPlace], on node: Int?) -> [DomainPlace] {
+  package func places(_ own: [FailureDomain], on node: Int?) -> [FailureDomain] {
     own + (node.map { nodes[$0].domains } ?? [])
   }
 
   /// The failure domains of all nodes, etcd members and load balancers.
-  package var places: [DomainPlace] {
+  package var places: [FailureDomain] {
     nodes.flatMap(\.domains) + etcdClusters.flatMap(\.members).flatMap(\.domains)
       + balancers.flatMap(\.domains)
   }

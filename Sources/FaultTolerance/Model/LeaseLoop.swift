@@ -11,7 +11,7 @@ extension SystemModel {
     if looped.isEmpty { return .never }
     let holders: [Formula]
     var others: [Formula] = []
-    switch frontDoor {
+    switch clientPath {
     case .server, .unknown: return .never
     case .balancers(let door):
       holders = door.filter(looped.contains).map { balancersDown[$0] }

@@ -15,9 +15,9 @@ final class SystemModel {
 
   let cluster: Cluster
   let inventory: Inventory
-  let frontDoor: FrontDoor
+  let clientPath: ClientPath
   /// The kubelets' path to the API servers.
-  let kubeletDoor: FrontDoor
+  let kubeletClientPath: ClientPath
   /// The healthy API servers that each load balancer routes to.
   let backends: [[Int]]
   /// The indices of the override clusters that API servers need in order to be ready.
@@ -25,9 +25,9 @@ final class SystemModel {
   var formulas = FailureModel()
   var failing: [Service: Failing] = [:]
   /// The reason why machine failures cannot be counted, for each affected service.
-  var machineGaps: [Service: String] = [:]
+  var unknownMachinesReasons: [Service: String] = [:]
   /// True when every known load balancer is lost, if the list may be incomplete.
-  var knownDoorClosed = Formula.never
+  var knownBalancersLost = Formula.never
   /// True when the VIP is lost because no remaining kube-vip can reach its lease.
   var leaseUnreachable = Formula.never
   private(set) var nodesDown: [Formula] = []
@@ -52,7 +52,7 @@ final class SystemModel {
   /// The variable order for decision diagrams.
   private(set) lazy var order = inventory.order(of: cluster)
   /// The classes with elements that can still fail, in report order.
-  private(set) lazy var classes = inventory.classes.compactMap { [lost = lostEvents] in
+  private(set) lazy var classes = inventory.classes.compactMap { [lost = alreadyDownEvents] in
     $0.without(lost)
   }
 
@@ -65,8 +65,8 @@ final class SystemModel {
     self.cluster = cluster
     self.gone = gone
     inventory = Inventory(cluster)
-    frontDoor = FrontDoor(of: cluster)
-    kubeletDoor = FrontDoor.ofKubelets(in: cluster) ?? frontDoor
+    clientPath = ClientPath(of: cluster)
+    kubeletClientPath = ClientPath.ofKubelets(in: cluster) ?? clientPath
     backends = cluster.balancers.map(cluster.apiServers(behind:))
     neededOverrides = cluster.needsOverrides ? Array(cluster.overrides.indices) : []
     for level in suspectLevels {
@@ -87,7 +87,7 @@ final class SystemModel {
 
   /// Returns the condition that one of the failure domains is down. Several names at one level are
   /// redundant feeds, so all of them must fail.
-  func down(_ places: [DomainPlace]) -> Formula {
+  func down(_ places: [FailureDomain]) -> Formula {
     formulas.any(
       of: places.filter { inventory.domains[$0.level] != nil }.map { place in
         let events = place.names.compactMap { inventory.domains[place.level]?[$0] }
@@ -98,7 +98,7 @@ final class SystemModel {
   /// Records the levels at which an element has no failure domain, and returns its worst-case
   /// condition. A component on a control-plane node is covered by that node.
   private func suspects(
-    _ event: Int, _ span: Span, own: [DomainPlace], node: Int? = nil
+    _ event: Int, _ span: Span, own: [FailureDomain], node: Int? = nil
   ) -> Formula {
     let host = node.map { cluster.nodes[$0] }
     if host?.isControlPlane == true { return .never }
@@ -148,7 +148,7 @@ final class SystemModel {
     let balancer = cluster.balancers[index]
     guard let event = inventory.balancers[index] else { return .never }
     let suspect =
-      balancer.kind.isSelfRun
+      balancer.kind.isSelfHosted
       ? suspects(event, balancer.span, own: balancer.domains, node: balancer.node) : .never
     let host = inventory.hosts[index].map { failed($0) } ?? .never
     return formulas.any(of: [host, down(node: balancer.node), down(balancer.domains), suspect])
@@ -164,13 +164,13 @@ final class SystemModel {
       return formulas.any(of: [
         failed(event), down(node: server.node),
         lacksDependency(.apiServer, name: server.name, node: server.node),
-        cluster.otherStore == nil ? formulas.all(of: voters.map { membersDown[0][$0] }) : .never,
+        cluster.datastoreName == nil ? formulas.all(of: voters.map { membersDown[0][$0] }) : .never,
       ])
     }
   }
 
   /// Returns the condition that no instance is both up and able to reach an API server.
-  func stopped(_ electors: [Elector], _ events: [Int], door: Formula) -> Formula {
+  func stopped(_ electors: [ControllerInstance], _ events: [Int], door: Formula) -> Formula {
     formulas.all(
       of: zip(electors, events).map { elector, event in
         let path =
@@ -185,7 +185,7 @@ final class SystemModel {
   }
 
   /// The events that are already down because of `gone`, and so cannot fail again.
-  private var lostEvents: Set<Int> {
+  private var alreadyDownEvents: Set<Int> {
     if gone.isEmpty { return [] }
     var lost = Set(events.indices.filter { gone.contains(events[$0]) })
     func add(_ events: [Int?], _ formulas: [Formula]) {
@@ -212,7 +212,7 @@ final class SystemModel {
 
   /// Removes the failures of proxies whose machines are down too. A VIP leaves a failed machine
   /// regardless of the proxy's state.
-  func settled(_ failed: Set<Int>) -> Set<Int> {
+  func droppingMaskedProxyFailures(_ failed: Set<Int>) -> Set<Int> {
     guard failed.count > 1 else { return failed }
     let proxies = inventory.balancers.indices.filter { index in
       inventory.balancers[index].map(failed.contains) ?? false

@@ -6,23 +6,23 @@ extension SystemModel {
   func buildServices() {
     let quorum = lostQuorum(of: 0)
     let store = formulas.any(of: [quorum] + neededOverrides.map { lostQuorum(of: $0 + 1) })
-    let ownStore = cluster.otherStore.map { store in
+    let ownStore = cluster.datastoreName.map { store in
       cluster.stated.otherDatastore == nil
         ? "no file says where etcd runs" : "the datastore is \(store), not etcd"
     }
     set(.etcdQuorum, unknown: ownStore ?? etcdGap, quorum)
     leaseUnreachable = unreachableLease()
-    let door = formulas.any(of: [closed(frontDoor), leaseUnreachable])
-    set(.apiWrite, unknown: servingGap ?? gap(of: frontDoor), formulas.any(of: [store, door]))
-    if case .balancers(let known)? = FrontDoor.somePart(of: cluster) {
-      knownDoorClosed = closed(.balancers(known))
-      if formulas.isDown(knownDoorClosed, failed: []) { knownDoorClosed = .never }
+    let door = formulas.any(of: [closed(clientPath), leaseUnreachable])
+    set(.apiWrite, unknown: servingGap ?? gap(of: clientPath), formulas.any(of: [store, door]))
+    if case .balancers(let known)? = ClientPath.knownPortion(of: cluster) {
+      knownBalancersLost = closed(.balancers(known))
+      if formulas.isDown(knownBalancersLost, failed: []) { knownBalancersLost = .never }
     }
-    let path = FrontDoor.ofKubelets(in: cluster).map(closed) ?? door
+    let path = ClientPath.ofKubelets(in: cluster).map(closed) ?? door
     let leases = cluster.leaseOverrides.map { lostQuorum(of: $0 + 1) }
     let leaseStore = formulas.any(of: [store] + leases)
     set(
-      .nodeHeartbeats, unknown: servingGap ?? gap(of: kubeletDoor),
+      .nodeHeartbeats, unknown: servingGap ?? gap(of: kubeletClientPath),
       formulas.any(of: [leaseStore, path]))
     let schedulers = stopped(cluster.schedulers, inventory.schedulers, door: door)
     set(
@@ -38,7 +38,7 @@ extension SystemModel {
 
   /// Returns the condition that at most half of the voting members are up.
   private func lostQuorum(of position: Int) -> Formula {
-    if position == 0, cluster.otherStore != nil { return .never }
+    if position == 0, cluster.datastoreName != nil { return .never }
     let etcd = cluster.etcdClusters[position]
     let voters = etcd.members.indices.filter { !etcd.members[$0].isLearner }
     let down = voters.map { membersDown[position][$0] }
@@ -51,7 +51,7 @@ extension SystemModel {
 
   /// Returns the condition that the path reaches no working API server, apart from a loss of
   /// quorum.
-  private func closed(_ door: FrontDoor) -> Formula {
+  private func closed(_ door: ClientPath) -> Formula {
     switch door {
     case .open(let servers): return formulas.all(of: servers.map { serversDown[$0] })
     case .server(let server): return serversDown[server]
@@ -98,7 +98,7 @@ extension SystemModel {
   private func setControlPlane() {
     var parts: [Formula] = []
     for service in Service.allCases where service != .controlPlane {
-      let isOther = cluster.otherStore != nil && cluster.stated.otherDatastore != nil
+      let isOther = cluster.datastoreName != nil && cluster.stated.otherDatastore != nil
       if service == .etcdQuorum, isOther { continue }
       switch failing[service] {
       case .when(let formula): parts.append(formula)
@@ -112,7 +112,7 @@ extension SystemModel {
   }
 
   private var etcdGap: String? {
-    cluster.etcd.isComplete || cluster.otherStore != nil
+    cluster.etcd.isComplete || cluster.datastoreName != nil
       ? nil : "no file gives the number of etcd members"
   }
 
@@ -123,7 +123,7 @@ extension SystemModel {
       return "no file gives the number of members in \(cluster.overrides[index].title)"
     }
     if !cluster.isControlPlaneComplete { return "no file gives the number of control-plane nodes" }
-    for server in cluster.apiServers where cluster.otherStore == nil {
+    for server in cluster.apiServers where cluster.datastoreName == nil {
       if case .unknown(let reason) = server.servers.source {
         return "the etcd endpoints of \(server.name) are unknown: \(reason)"
       }
@@ -131,39 +131,39 @@ extension SystemModel {
     return nil
   }
 
-  private func gap(of door: FrontDoor) -> String? {
+  private func gap(of door: ClientPath) -> String? {
     if case .unknown(let reason) = door { reason } else { nil }
   }
 
-  private func gap(of electors: [Elector]) -> String? {
+  private func gap(of electors: [ControllerInstance]) -> String? {
     electors.contains { cluster.server(of: $0) == nil && $0.path == .endpoint }
-      ? gap(of: frontDoor) : nil
+      ? gap(of: clientPath) : nil
   }
 
   private func noteMachineGaps() {
-    let main = machineGap(of: cluster.etcd)
-    let others = neededOverrides.compactMap { machineGap(of: cluster.overrides[$0]) }
+    let main = unknownMachinesReason(of: cluster.etcd)
+    let others = neededOverrides.compactMap { unknownMachinesReason(of: cluster.overrides[$0]) }
     let needed = main ?? others.first
     for service in Service.allCases {
-      machineGaps[service] = service == .etcdQuorum ? main : needed
+      unknownMachinesReasons[service] = service == .etcdQuorum ? main : needed
     }
   }
 
-  private func machineGap(of etcd: EtcdCluster) -> String? {
-    etcd.members.contains(where: \.isUnhoused)
+  private func unknownMachinesReason(of etcd: EtcdCluster) -> String? {
+    etcd.members.contains(where: \.hasUnknownMachine)
       ? "no file says which machines run \(etcd.title)" : nil
   }
 
   /// The events of the voting members whose machines are unknown, grouped by etcd cluster.
-  var unhoused: [[Int]] {
+  var unplacedMembers: [[Int]] {
     ([0] + neededOverrides.map { $0 + 1 }).map { position in
       zip(cluster.etcdClusters[position].members, inventory.members[position])
-        .filter(\.0.isUnhoused).map(\.1)
+        .filter(\.0.hasUnknownMachine).map(\.1)
     }
   }
 }
 
 extension Member {
   /// Whether this is a voting member whose machine is unknown.
-  var isUnhoused: Bool { !isLearner && node == nil && isThere }
+  var hasUnknownMachine: Bool { !isLearner && node == nil && isThere }
 }

@@ -4,7 +4,7 @@ internal import ClusterModel
 extension FailureMatrix {
   /// Returns the number of machines of each kind in a failure domain.
   private func contents(_ level: String, _ name: String) -> [ReviewGroup.Count] {
-    func holds(_ places: [DomainPlace]) -> Bool {
+    func holds(_ places: [FailureDomain]) -> Bool {
       places.contains { $0.level == level && $0.names == [name] }
     }
     let masters = cluster.nodes.indices.count {

@@ -26,10 +26,10 @@ package struct Aftermath: Sendable, Hashable {
 extension Assessment {
   /// Returns the state of the control plane after the elements fail.
   package func aftermath(of elements: [Element]) -> Aftermath {
-    let remaining = Remaining(model, failed: events(of: elements))
+    let remaining = ScenarioState(model, failed: events(of: elements))
     var status = remaining.status(of: .controlPlane)
     // Diagrams show unplaced machines separately, but cannot show a member's unknown machine.
-    if status == .works, machineGap != nil, let doubt = doubt(afterFailing: elements) {
+    if status == .works, unknownMachinesReason != nil, let doubt = doubt(afterFailing: elements) {
       status = .unknown(doubt.sentence)
     }
     let first = Service.allCases.first { remaining.status(of: $0).name == status.name }
@@ -39,12 +39,13 @@ extension Assessment {
   }
 }
 
-extension Remaining {
+extension ScenarioState {
   fileprivate func count(after status: ServiceStatus) -> Aftermath.Count? {
     if case .unknown = status { return nil }
     guard status == .down else { return voters(of: 0) }
     guard dependencies(stopping: .controlPlane).isEmpty else { return nil }
-    return stores(of: .apiWrite).lazy.compactMap(voters).first { $0.left < $0.needed } ?? closedDoor
+    return stores(of: .apiWrite).lazy.compactMap(voters).first { $0.left < $0.needed }
+      ?? blockingCount
   }
 
   private func voters(of store: Int) -> Aftermath.Count? {
@@ -59,11 +60,11 @@ extension Remaining {
   }
 
   /// The count of API servers if none is serving, or of load balancers if none reaches one.
-  private var closedDoor: Aftermath.Count? {
+  private var blockingCount: Aftermath.Count? {
     if serving.isEmpty {
       return .init(tier: .apiServer, left: 0, total: cluster.apiServers.count, needed: 1)
     }
-    for door in [model.frontDoor, model.kubeletDoor] {
+    for door in [model.clientPath, model.kubeletClientPath] {
       guard case .balancers(let balancers) = door, way(through: door) == nil else { continue }
       return .init(tier: .balancer, left: 0, total: balancers.count, needed: 1)
     }

@@ -4,21 +4,24 @@ extension Assessment {
   /// Returns the outcome of every service after the elements fail, in report order. Unknown
   /// elements are ignored.
   package func outcomes(afterFailing elements: [Element]) -> [Outcome] {
-    Service.allCases.map(Remaining(model, failed: events(of: elements)).outcome)
+    Service.allCases.map(ScenarioState(model, failed: events(of: elements)).outcome)
   }
 
   /// Returns the outcomes, with a service unknown rather than up if it depends on a voting member
   /// whose machine is unknown.
   package func certainOutcomes(afterFailing elements: [Element]) -> [Outcome] {
     let outcomes = outcomes(afterFailing: elements)
-    guard let machineGap, let suspects = suspects(withFailing: elements) else { return outcomes }
+    guard let unknownMachinesReason, let suspects = suspects(withFailing: elements) else {
+      return outcomes
+    }
     return outcomes.map { outcome in
       let isSure =
         outcome.status != .works || suspects.remaining.status(of: outcome.service) != .down
       return isSure
         ? outcome
         : Outcome(
-          service: outcome.service, status: .unknown(machineGap), why: "at best \(outcome.why)")
+          service: outcome.service, status: .unknown(unknownMachinesReason),
+          why: "at best \(outcome.why)")
     }
   }
 
@@ -36,7 +39,9 @@ extension Assessment {
     var sides: [String: Int] = [:]
     for index in partition.indices {
       let failed = events(of: elements + elsewhere(index, partition))
-      for name in Remaining(model, failed: failed).votersUp(of: 0) { sides[name, default: 0] += 1 }
+      for name in ScenarioState(model, failed: failed).votersUp(of: 0) {
+        sides[name, default: 0] += 1
+      }
     }
     return sides.filter { $0.value > 1 }.map(\.key).sorted(by: Element.precedes)
   }

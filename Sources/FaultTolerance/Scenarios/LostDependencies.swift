@@ -1,7 +1,7 @@
 package import ClusterModel
 internal import Reliability
 
-extension Remaining {
+extension ScenarioState {
   /// The dependencies that are down.
   var lostDependencies: [Dependency] {
     zip(cluster.dependencies, model.dependenciesDown).filter { states.holds($1) }.map(\.0)
@@ -35,7 +35,7 @@ extension Assessment {
   /// Returns the dependencies that are down after these failures.
   package func lostDependencies(afterFailing elements: [Element]) -> [Dependency] {
     cluster.dependencies.isEmpty
-      ? [] : Remaining(model, failed: events(of: elements)).lostDependencies
+      ? [] : ScenarioState(model, failed: events(of: elements)).lostDependencies
   }
 
   /// Returns the dependencies whose loss is the cause if a service is down after these failures.
@@ -43,7 +43,7 @@ extension Assessment {
     stopping service: Service, afterFailing elements: [Element] = []
   ) -> [Dependency] {
     cluster.dependencies.isEmpty
-      ? [] : Remaining(model, failed: events(of: elements)).dependencies(stopping: service)
+      ? [] : ScenarioState(model, failed: events(of: elements)).dependencies(stopping: service)
   }
 
   /// The fix for a dependency that has taken the control plane down, or that makes a machine or failure

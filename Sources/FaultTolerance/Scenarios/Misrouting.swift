@@ -19,24 +19,24 @@ package struct Misrouting: Hashable, Sendable {
   }
 }
 
-extension FrontDoor {
+extension ClientPath {
   /// Returns the known load balancers on this path.
   func knownBalancers(in cluster: Cluster) -> [Int] {
     switch self {
     case .balancers(let balancers): return balancers
     case .server, .unknown: return []
     case .open:
-      guard case .balancers(let known)? = FrontDoor.somePart(of: cluster) else { return [] }
+      guard case .balancers(let known)? = ClientPath.knownPortion(of: cluster) else { return [] }
       return known
     }
   }
 }
 
-extension Remaining {
+extension ScenarioState {
   /// Returns the backends that still get a share of the service's requests although they are not serving.
   func misrouting(of service: Service) -> [Misrouting] {
-    var door = model.frontDoor
-    if service == .nodeHeartbeats, let own = FrontDoor.ofKubelets(in: cluster) {
+    var door = model.clientPath
+    if service == .nodeHeartbeats, let own = ClientPath.ofKubelets(in: cluster) {
       guard case .balancers = own else { return [] }
       door = own
     } else if service != .apiWrite, service != .nodeHeartbeats {
@@ -65,7 +65,7 @@ extension Assessment {
   {
     guard cluster.balancers.contains(where: { !$0.listedBackends.isEmpty }) else { return [] }
     return elements.flatMap {
-      Remaining(model, failed: events(of: [$0])).misrouting(of: service)
+      ScenarioState(model, failed: events(of: [$0])).misrouting(of: service)
     }.uniqued
   }
 

@@ -2,7 +2,7 @@ package import ClusterModel
 internal import Reliability
 
 /// The explanations of why each service is up or down.
-extension Remaining {
+extension ScenarioState {
   /// The most names that a sentence lists.
   private static let mostNames = 5
 
@@ -27,15 +27,16 @@ extension Remaining {
   private func working(_ service: Service) -> String {
     switch service {
     case .etcdQuorum: quorum(of: 0, isNamed: true)
-    case .apiWrite: quorums + serves(through: model.frontDoor) + failingShare(of: service)
-    case .nodeHeartbeats: quorums + serves(through: model.kubeletDoor) + failingShare(of: service)
+    case .apiWrite: quorums + serves(through: model.clientPath) + failingShare(of: service)
+    case .nodeHeartbeats:
+      quorums + serves(through: model.kubeletClientPath) + failingShare(of: service)
     case .scheduling: quorums + active(cluster.schedulers, .scheduler)
     case .reconciliation: quorums + active(cluster.controllerManagers, .controllerManager)
     case .controlPlane: "all services are up"
     }
   }
 
-  private func serves(through door: FrontDoor) -> String {
+  private func serves(through door: ClientPath) -> String {
     guard let way = way(through: door) else { return "" }
     let name = cluster.apiServers[way.server].name
     return "; \(name) is serving"
@@ -46,7 +47,7 @@ extension Remaining {
     misrouting(of: service).first.map { "; some requests fail: \($0.clause)" } ?? ""
   }
 
-  private func active(_ electors: [Elector], _ kind: FailureClass) -> String {
+  private func active(_ electors: [ControllerInstance], _ kind: FailureClass) -> String {
     guard let elector = electors.first(where: { isActive($0, kind) }) else { return "" }
     let server = cluster.server(of: elector).map { cluster.apiServers[$0].name }
     let path =
@@ -67,10 +68,10 @@ extension Remaining {
       return quorum(of: lost, isNamed: true)
     }
     return switch service {
-    case .nodeHeartbeats: closed(model.kubeletDoor)
+    case .nodeHeartbeats: closed(model.kubeletClientPath)
     case .scheduling: idle(cluster.schedulers, .scheduler)
     case .reconciliation: idle(cluster.controllerManagers, .controllerManager)
-    case .etcdQuorum, .apiWrite, .controlPlane: closed(model.frontDoor)
+    case .etcdQuorum, .apiWrite, .controlPlane: closed(model.clientPath)
     }
   }
 
@@ -84,7 +85,7 @@ extension Remaining {
     return "\(list); \(stopped(first))"
   }
 
-  private func closed(_ door: FrontDoor) -> String {
+  private func closed(_ door: ClientPath) -> String {
     guard !serving.isEmpty else { return noServer }
     let healthy = serving.map { cluster.apiServers[$0].name }
     let servers = "\(names(healthy)) \(healthy.count == 1 ? "is" : "are") up but unreachable"
@@ -115,7 +116,7 @@ extension Remaining {
         return "connections through \(list) fail; \(servers)"
       }
       let isChecked = up.contains { index in
-        model.backends[index].isEmpty && cluster.balancers[index].leadsSomewhere
+        model.backends[index].isEmpty && cluster.balancers[index].routesToAPIServer
       }
       return isChecked
         ? "the health checks on \(list) mark every API server down; \(servers)"
@@ -141,7 +142,7 @@ extension Remaining {
     return "no API server is serving: \(names(reasons))"
   }
 
-  private func idle(_ electors: [Elector], _ kind: FailureClass) -> String {
+  private func idle(_ electors: [ControllerInstance], _ kind: FailureClass) -> String {
     guard !electors.isEmpty else { return "there is no \(noun(kind))" }
     guard electors.contains(where: { cluster.starts($0.invocation) }) else {
       return "the \(noun(kind)) rejects its flags on every node"
@@ -155,7 +156,7 @@ extension Remaining {
 
   /// Describes the state of an etcd cluster: `2 of 3 etcd members up (e1, e2), quorum 2`.
   private func quorum(of position: Int, isNamed: Bool) -> String {
-    if position == 0, let store = cluster.otherStore { return "\(store) is assumed to be up" }
+    if position == 0, let store = cluster.datastoreName { return "\(store) is assumed to be up" }
     let etcd = cluster.etcdClusters[position]
     let aliases = position == 0 ? cluster.memberAliases : [:]
     let up = votersUp(of: position).map { aliases[$0] ?? $0 }

@@ -93,8 +93,8 @@ extension Assessment {
 
   private func graceSeconds(_ invocation: Invocation) -> Double? {
     let flag = "node-monitor-grace-period"
-    if cluster.standardGrace == nil, invocation.flag(flag) == nil { return nil }
-    return Self.seconds(invocation, flag, Double(cluster.standardGrace ?? 0))
+    if cluster.defaultNodeGracePeriod == nil, invocation.flag(flag) == nil { return nil }
+    return Self.seconds(invocation, flag, Double(cluster.defaultNodeGracePeriod ?? 0))
   }
 
   private static func seconds(
@@ -109,7 +109,7 @@ extension Assessment {
 extension Cluster {
   /// The default `--node-monitor-grace-period` in seconds; `nil` if the version is unknown
   /// (pkg/controller/nodelifecycle/config/v1alpha1/defaults.go).
-  package var standardGrace: Int64? {
+  package var defaultNodeGracePeriod: Int64? {
     version.map { $0 >= KubernetesVersion(major: 1, minor: 32, patch: nil) ? 50 : 40 }
   }
 }

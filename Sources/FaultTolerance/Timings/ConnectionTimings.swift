@@ -23,7 +23,7 @@ extension Assessment {
 
   /// The known load balancers that have another API server to fail over to.
   private var failoverBalancers: [LoadBalancer] {
-    model.frontDoor.knownBalancers(in: cluster).filter { Set(model.backends[$0]).count > 1 }
+    model.clientPath.knownBalancers(in: cluster).filter { Set(model.backends[$0]).count > 1 }
       .map { cluster.balancers[$0] }
   }
 

@@ -29,9 +29,9 @@ struct ClusterFigures {
   init(_ cluster: Cluster, besides other: Cluster?) {
     var assessment = Assessment(cluster)
     summary = assessment.summary
-    assumedSummary = assessment.withSupposition?.assessment.summaryWithoutFix
+    assumedSummary = assessment.assumingTypicalTopology?.assessment.summaryWithoutFix
     if cluster.isControlPlaneComplete, other?.etcd.topology?.value != .external,
-      let supposed = assessment.withSupposition
+      let supposed = assessment.assumingTypicalTopology
     {
       assessment = supposed.assessment
     }

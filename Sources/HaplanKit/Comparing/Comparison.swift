@@ -36,12 +36,12 @@ package struct Comparison {
     pairs.sort { ByteSearch.isOrdered($0.name, $1.name) }
     var entries = pairs.map { entry($0.name, $0.before, $0.after) }
     let files = findings(nil, nil)
-    if !files.fresh.isEmpty || !files.gone.isEmpty {
+    if !files.newFindings.isEmpty || !files.gone.isEmpty {
       entries.append(
         .init(
           name: "files", change: .changed, before: nil, after: nil, isSummaryChanged: false,
           facts: [],
-          fresh: files.fresh, gone: files.gone))
+          newFindings: files.newFindings, gone: files.gone))
     }
     return DiffReport(entries: entries)
   }
@@ -55,9 +55,10 @@ package struct Comparison {
       facts += KopsMemberMoves.facts(from: before, to: after)
     }
     let acceptance = Acceptance(base: base, before, head: head, after)
-    let (fresh, gone) = findings(before?.name, after?.name)
+    let (newFindings, gone) = findings(before?.name, after?.name)
     let isSummaryChanged = old?.claims(below: base.root) != new?.claims(below: head.root)
-    let isSame = facts.isEmpty && !isSummaryChanged && fresh.allSatisfy { $0.severity < .warning }
+    let isSame =
+      facts.isEmpty && !isSummaryChanged && newFindings.allSatisfy { $0.severity < .warning }
     let change: DiffReport.Entry.Change =
       before == nil
       ? .added
@@ -66,7 +67,7 @@ package struct Comparison {
     return .init(
       name: name, change: change, before: old?.summary, after: new?.summary,
       isSummaryChanged: isSummaryChanged,
-      facts: acceptance.marking(facts), fresh: fresh, gone: gone,
+      facts: acceptance.marking(facts), newFindings: newFindings, gone: gone,
       suppressed: acceptance.findings.map { Self.remark($0, head) })
   }
 
@@ -133,7 +134,7 @@ package struct Comparison {
   /// is neither new nor resolved, unless it is more severe.
   private func findings(
     _ before: String?, _ after: String?
-  ) -> (fresh: [DiffReport.Remark], gone: [DiffReport.Remark]) {
+  ) -> (newFindings: [DiffReport.LocatedFinding], gone: [DiffReport.LocatedFinding]) {
     let isAboutFiles = before == nil && after == nil
     func findings(_ side: Side, _ cluster: String?) -> [Finding] {
       cluster == nil && !isAboutFiles
@@ -166,7 +167,7 @@ package struct Comparison {
     }
   }
 
-  private static func remark(_ finding: Finding, _ side: Side) -> DiffReport.Remark {
+  private static func remark(_ finding: Finding, _ side: Side) -> DiffReport.LocatedFinding {
     (
       finding.rule, finding.severity, finding.message, side.report.files.place(finding.span)
     )

@@ -56,7 +56,7 @@ package enum Revision {
       else { continue }
       let path = String(decoding: line[(tab + 1)...], as: UTF8.self)
       guard size <= SyntaxLimits.fileBytes else {
-        list.leftOut.append((path, "is larger than \(SyntaxLimits.fileBytes >> 20) MiB"))
+        list.unreadableInScan.append((path, "is larger than \(SyntaxLimits.fileBytes >> 20) MiB"))
         continue
       }
       names.append((path, fields[2]))
@@ -75,7 +75,7 @@ package enum Revision {
       }
       let file = SourceFile(id: FileID(UInt32(list.inputs.count)), path: path, bytes: bytes)
       list.inputs.append(
-        .init(file: file, origin: .walked(folder: "."), configuration: configuration))
+        .init(file: file, origin: .scanned(folder: "."), configuration: configuration))
     }
     list.faults = finder.faults
     return (list, texts)
@@ -102,7 +102,9 @@ package enum Revision {
     var finder = ConfigurationFinder(.none)
     let top = finder.absolute(String(decoding: up, as: UTF8.self) + ".")
     let starts = (paths.isEmpty ? ["."] : paths).map { finder.absolute($0) }
-    let folders = Set(starts.flatMap(PathName.foldersUp)).filter { "\($0)/".hasPrefix("\(top)/") }
+    let folders = Set(starts.flatMap(PathName.ancestorDirectories)).filter {
+      "\($0)/".hasPrefix("\(top)/")
+    }
     return folders.sorted().flatMap { folder in
       ConfigurationFinder.fileNames.map { "\(folder)/\($0)" }
     }

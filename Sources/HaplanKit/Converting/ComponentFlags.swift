@@ -45,9 +45,9 @@ struct ComponentFlags {
     of invocation: Invocation, _ cluster: Cluster
   ) -> [(key: String, value: String)] {
     let component = invocation.component
-    let wanted = tabled(component)
+    let wanted = flagsAffectingTolerance(component)
     var flags: [(key: String, value: String)] = []
-    for flag in invocation.flags where !isOfOneMachine(flag.name, component) {
+    for flag in invocation.flags where !identifiesMember(flag.name, component) {
       if invocation.hasConfigurationFile, flag.name == "config" || flag.name == "config-file" {
         continue
       }
@@ -71,7 +71,7 @@ struct ComponentFlags {
   }
 
   /// Returns the flags that affect the results of `table`.
-  private static func tabled(_ component: Component) -> [String] {
+  private static func flagsAffectingTolerance(_ component: Component) -> [String] {
     switch component {
     case .apiServer: ["etcd-servers"]
     case .controllerManager, .scheduler:
@@ -84,7 +84,7 @@ struct ComponentFlags {
   }
 
   /// Returns whether a flag identifies an etcd member, and so belongs under `members`.
-  private static func isOfOneMachine(_ name: String, _ component: Component) -> Bool {
+  private static func identifiesMember(_ name: String, _ component: Component) -> Bool {
     component == .etcd
       && (name == "name" || name.hasSuffix("-urls") || name.hasPrefix("initial-"))
   }

@@ -95,7 +95,7 @@ struct SpecBuilder {
   private var controlPlane: JSONValue {
     var map = SpecMap()
     map.add("endpoint", cluster.endpoint?.value)
-    map.add("runBy", cluster.stated.controlPlaneRunner?.value)
+    map.add("runBy", cluster.stated.managedProvider?.value)
     let nodes = cluster.nodes.filter(\.isControlPlane)
     if !nodes.isEmpty {
       map.add("nodes", .list(nodes.map(node)))
@@ -109,7 +109,7 @@ struct SpecBuilder {
       var settings = SpecMap()
       let electors = component == .scheduler ? cluster.schedulers : cluster.controllerManagers
       if component.electsLeader, electors.first?.path == .endpoint {
-        settings.add("connectsTo", Elector.Path.endpoint.rawValue)
+        settings.add("connectsTo", ControllerInstance.Path.endpoint.rawValue)
       }
       settings.add("flags", flags.common(component))
       map.add(key, settings.value)
@@ -155,7 +155,7 @@ struct SpecBuilder {
     return Component.allCases.filter { names[$0]?.contains(node.name) ?? true }
   }
 
-  func domains(_ places: [DomainPlace]) -> JSONValue {
+  func domains(_ places: [FailureDomain]) -> JSONValue {
     .object(
       places.map { place in
         (place.level, place.names.count == 1 ? .text(place.names[0]) : .texts(place.names))

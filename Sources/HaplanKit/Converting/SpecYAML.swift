@@ -31,11 +31,11 @@ struct SpecYAML {
       // The first key of a list item follows its dash on the same line.
       if index > 0 || !text.hasSuffix("- ") { text += String(repeating: " ", count: indent) }
       text += "\(YAMLText.scalar(entry.key, inFlow: false)):"
-      writeBehindKey(entry.value, indent: indent)
+      writeAfterKey(entry.value, indent: indent)
     }
   }
 
-  private mutating func writeBehindKey(_ value: JSONValue, indent: Int) {
+  private mutating func writeAfterKey(_ value: JSONValue, indent: Int) {
     switch value {
     case .object(let entries):
       text += entries.isEmpty ? " {}\n" : "\n"

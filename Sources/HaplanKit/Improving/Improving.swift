@@ -36,12 +36,13 @@ package enum Improving {
     _ described: Assessment, _ asked: [Requirements.Survive]
   ) -> ImproveReport.Entry {
     // Startup failures are for `check --fix` to resolve, so they are assumed to be fixed.
-    let supposed = described.cluster.isControlPlaneComplete ? described.withSupposition : nil
-    let assessment = described.mended ?? supposed?.assessment ?? described
+    let supposed =
+      described.cluster.isControlPlaneComplete ? described.assumingTypicalTopology : nil
+    let assessment = described.onceStarted ?? supposed?.assessment ?? described
     func spoken(_ goals: [Requirements.Survive]) -> [String] {
       goals.map { goal in
         let service = goal.service == .controlPlane ? "" : " (\(goal.service.rawValue))"
-        return ImprovementWords.spoken(goal.failures) + service
+        return ImprovementWording.spoken(goal.failures) + service
       }.uniqued
     }
     func entry(_ answer: ImproveReport.Answer, _ goals: ImprovementGoals?) -> ImproveReport.Entry {
@@ -51,12 +52,12 @@ package enum Improving {
     }
     switch assessment.status(of: .controlPlane) {
     case .unknown(let reason):
-      if let runner = assessment.cluster.stated.controlPlaneRunner {
+      if let runner = assessment.cluster.stated.managedProvider {
         return entry(
           .unknown("\(runner.value) manages the control plane and does not expose its layout."), nil
         )
       }
-      if described.isClosed {
+      if described.isStandaloneServer {
         return entry(
           .impossible("no other server can join until this one is started with --cluster-init."),
           nil)
@@ -64,7 +65,7 @@ package enum Improving {
       let isCounted = assessment.cluster.isControlPlaneComplete
       let way =
         isCounted ? "" : " Pass --control-planes N to set the number of control-plane nodes."
-      return entry(.unknown("\(reason).\(way)\(furtherVoters(assessment.cluster))"), nil)
+      return entry(.unknown("\(reason).\(way)\(etcdOnlyAdvice(assessment.cluster))"), nil)
     case .down:
       return entry(.impossible("the control plane is down with this config; fix that first."), nil)
     case .works: break
@@ -77,10 +78,10 @@ package enum Improving {
         goals)
     }
     guard let goals else {
-      if asked.isEmpty, let reason = assessment.machineGap {
+      if asked.isEmpty, let reason = assessment.unknownMachinesReason {
         return entry(.unknown("\(reason)."), nil)
       }
-      return entry(.kept(open: asked.isEmpty ? openQuestion(assessment) : nil), nil)
+      return entry(.kept(open: asked.isEmpty ? domainImprovement(assessment) : nil), nil)
     }
     if let open = unknown(goals.unmet.filter { !assessment.canBePlaced($0) }, assessment) {
       return entry(open, goals)
@@ -94,7 +95,7 @@ package enum Improving {
   }
 
   /// Returns advice for an input that describes only an etcd cluster that tolerates no failure.
-  private static func furtherVoters(_ cluster: Cluster) -> String {
+  private static func etcdOnlyAdvice(_ cluster: Cluster) -> String {
     let etcd = cluster.etcd
     let isAlone = cluster.controlPlaneNodes.isEmpty && cluster.invocations(of: .apiServer).isEmpty
     return isAlone && etcd.isComplete && !etcd.voters.isEmpty && etcd.tolerance == 0
@@ -103,7 +104,7 @@ package enum Improving {
 
   /// Returns the changes needed to survive any one failure domain, if it is unknown whether the
   /// cluster does.
-  private static func openQuestion(_ assessment: Assessment) -> Improvement? {
+  private static func domainImprovement(_ assessment: Assessment) -> Improvement? {
     guard assessment.standing == .open else { return nil }
     let level = assessment.cluster.mainLevel ?? "zone"
     let one = Requirements.Survive(
@@ -131,7 +132,7 @@ package enum Improving {
     if let remedy = assessment.dependencyRemedy {
       return .impossible("the cause is a dependency, not the topology. To fix it, \(remedy).")
     }
-    let limit = improvement.flatMap(ImprovementWords.limit).map { " \($0)" } ?? ""
+    let limit = improvement.flatMap(ImprovementWording.limit).map { " \($0)" } ?? ""
     return .impossible(
       "no small set of changes meets the requirements.\(limit) Run `haplan plan` to design a new "
         + "topology.")

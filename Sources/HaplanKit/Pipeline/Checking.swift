@@ -17,18 +17,20 @@ package enum Checking {
       settings.isUniform && !settings.wantsAll
       ? Catalog.rules.filter { settings.isWanted($0.about) } : Catalog.rules
     let others =
-      reading.isUnrendered ? [] : rules.filter { rule in !StartUp.rules.contains { $0 == rule } }
+      reading.isUnrendered
+      ? [] : rules.filter { rule in !StartupFailures.rules.contains { $0 == rule } }
     let models = reading.models
     let illustrative = Set(reading.inputs.filter { $0.limit <= .sample }.map(\.file.id))
     let judged = Parallel.map(count: models.count, jobs: options.jobs) { index in
       judge(
         models[index],
-        reading.isUnrendered || reading.calmClusters.contains(index) ? others : rules, of: reading,
+        reading.isUnrendered || reading.clustersThatStart.contains(index) ? others : rules,
+        of: reading,
         settings, illustrative: illustrative)
     }
     let misread = reading.problems.compactMap(\.problem.misread)
     var findings = zip(models, judged).flatMap { cluster, judged in
-      sure(judged.findings, misread.filter { cluster.files.contains($0.file) })
+      removingUnreliable(judged.findings, misread.filter { cluster.files.contains($0.file) })
     }
     var profiles: [FileID: Profile] = [:]
     for (cluster, judged) in zip(models, judged) {
@@ -38,19 +40,19 @@ package enum Checking {
     var report = CheckReport(
       version: HaplanVersion.text,
       clusters: judged.dropLast(reading.fragments.count).map(\.cluster),
-      findings: withoutRepeats(findings, reading), problems: problems(of: reading),
+      findings: deduplicated(findings, reading), problems: problems(of: reading),
       skipped: reading.skipped,
       fileCount: reading.fileCount, rules: rules.map { $0.about }, suppressed: accepted)
-    if let baseline = options.baseline { report.remarks = baseline.apply(to: &report) }
+    if let baseline = options.baseline { report.notices = baseline.apply(to: &report) }
     if let notice = IgnoredFindings.notice(for: reading, settings, jobs: options.jobs) {
-      report.remarks.append(notice)
+      report.notices.append(notice)
     }
     return report
   }
 
   /// Removes the findings in spans that parse differently than intended. Of the remaining fixes,
   /// only safe ones that involve no such file are kept.
-  private static func sure(_ findings: [Finding], _ misread: [Span]) -> [Finding] {
+  private static func removingUnreliable(_ findings: [Finding], _ misread: [Span]) -> [Finding] {
     let files = Set(misread.map(\.file))
     if files.isEmpty { return findings }
     return findings.compactMap { finding in
@@ -78,7 +80,7 @@ package enum Checking {
     guard !review.isEmpty else { return [] }
     findings = review.filter(findings)
     let broken = Set(reading.problems.map(\.path))
-    let grade: (RuleAbout, FileID) -> Severity? = { about, file in
+    let grade: (RuleMetadata, FileID) -> Severity? = { about, file in
       guard let profile = profiles[file] else { return nil }
       return settings.severity(
         of: about, in: file, graded: about.grades.first?.severity(in: profile))
@@ -106,7 +108,7 @@ package enum Checking {
     let guides = cluster.formats.contains(.haplan) ? [] : illustrative
     let edits = EditBuilder(cluster: cluster, files: reading.files)
     return (
-      findings: Judge.findings(
+      findings: RuleEngine.findings(
         in: view, rules: rules,
         loudness: { about, file, graded in
           let graded = guides.contains(file) ? graded.map { min($0, .warning) } : graded
@@ -127,7 +129,7 @@ package enum Checking {
   /// Deduplicates file-level findings, which repeat if a file holds several clusters. Also drops
   /// findings on a line that has an input problem, which is the real mistake, unless the two are
   /// far apart on a long line.
-  private static func withoutRepeats(_ findings: [Finding], _ reading: Reading) -> [Finding] {
+  private static func deduplicated(_ findings: [Finding], _ reading: Reading) -> [Finding] {
     var seen: [String: Set<Span>] = [:]
     let refused = reading.problems.compactMap(\.problem.span)
     return findings.filter { finding in
@@ -157,7 +159,7 @@ package enum Checking {
       let (path, bytes) = ("\(folder)/\(draft.path)", Array(draft.text.utf8))
       texts[path] = bytes
       let file = SourceFile(id: FileID(UInt32(index)), path: path, bytes: bytes)
-      list.inputs.append(.init(file: file, origin: .walked(folder: folder)))
+      list.inputs.append(.init(file: file, origin: .scanned(folder: folder)))
     }
     let reading = Reading.read(list, options: options, texts: texts, isClosed: true)
     var warnings: [String: Set<String>] = [:]

@@ -7,7 +7,7 @@ internal import Syntax
 struct EditBuilder {
   let cluster: Cluster
   let files: [SourceFile]
-  private let configs = BalancerConfigs()
+  private let configs = LoadBalancerConfigCache()
 
   /// Returns the edits for a fix in order, or none if the format cannot express one of its changes.
   func edits(of fix: Fix) -> [TextEdit] {
@@ -37,7 +37,7 @@ struct EditBuilder {
     case .setFlag(let index, let name, let value):
       guard cluster.flagSets.indices.contains(index) else { return nil }
       let set = cluster.flagSets[index]
-      let place = set.flag(name)?.valueSpan ?? placeOfNew(in: set)
+      let place = set.flag(name)?.valueSpan ?? insertionPoint(in: set)
       return files[place.file].flatMap { FlagEditing.set(name, to: value, in: set, file: $0) }
     case .removeFlag: return nil
     case .changeBalancer(let index, let change):
@@ -71,7 +71,7 @@ struct EditBuilder {
 
   /// Returns the location for a new flag: next to similar fields, or else at the flag set's anchor.
   /// For a unit, that is the unit file, even if other flags come from environment files.
-  private func placeOfNew(in set: FlagSet) -> Span {
+  private func insertionPoint(in set: FlagSet) -> Span {
     guard case .namedFields = set.style else { return set.anchor }
     return set.flags.last { $0.nameSpan != $0.valueSpan }?.valueSpan ?? set.anchor
   }

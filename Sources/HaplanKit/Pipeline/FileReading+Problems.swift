@@ -18,12 +18,13 @@ extension FileReading {
     let what =
       Compression.isCompressed(file.bytes)
       ? "is compressed: decompress it first"
-      : TextEncoding.isMarked(file.bytes) ? "is not valid UTF-16: save it as UTF-8" : "is binary"
+      : TextEncoding.hasByteOrderMark(file.bytes)
+        ? "is not valid UTF-16: save it as UTF-8" : "is binary"
     return InputProblem("the file \(what)", Span(file.id, offset, offset + 1))
   }
 
   /// Returns a problem for the first byte that is not valid UTF-8.
-  static func wrongByte(in file: SourceFile) -> InputProblem? {
+  static func encodingProblem(in file: SourceFile) -> InputProblem? {
     guard let offset = firstInvalidUTF8(file.bytes) else { return nil }
     let byte = String(file.bytes[offset], radix: 16, uppercase: true)
     return InputProblem(
@@ -49,8 +50,8 @@ extension FileReading {
 
   /// Returns the problem with a named file in no supported format, such as a syntax error or
   /// template syntax. Returns `nil` if the file is simply unrelated.
-  static func foreign(_ input: FormatInput) -> InputProblem? {
-    if let problem = wrongByte(in: input.file) { return problem }
+  static func problemOfUnsupported(_ input: FormatInput) -> InputProblem? {
+    if let problem = encodingProblem(in: input.file) { return problem }
     if let place = TemplateScan.firstControlFlow(in: input.file) {
       return InputProblem("this file is a template; render it first", place)
     }
@@ -80,7 +81,7 @@ extension FileReading {
   /// `apiVersion` key.
   private static func looksLikeDocument(_ input: FormatInput) -> Bool {
     let name = input.file.name.lowercased()
-    if ProgramSource.isName(input.file.name) { return false }
+    if SourceCodeDetector.isName(input.file.name) { return false }
     return [".yaml", ".yml", ".json"].contains { name.hasSuffix($0) }
       || input.contains("apiVersion") || !name.contains(".")
   }

@@ -1,7 +1,7 @@
+internal import ClusterAssembly
 internal import ClusterFormats
 internal import ClusterModel
 internal import Discovery
-internal import Folding
 internal import Settings
 internal import Syntax
 internal import SystemCalls
@@ -19,16 +19,16 @@ struct FileReading: Sendable {
   /// The reason why a scanned file was skipped, or `nil` if it was not.
   var skipReason: String?
   /// Whether the user named the file, but it has no supported format.
-  var isForeign = false
+  var isUnsupported = false
   /// Whether an unsupported file is otherwise well formed.
-  var isSound = false
+  var isWellFormed = false
   /// The limit that the file's path and content put on the authority of its facts.
   var limit = Authority.observed
   var backup: BackupMarker?
   /// The companion files that were read with this one.
   var readWith: Set<FileID> = []
   /// Whether the file counts as an input, because it was read, had problems, or was skipped.
-  var isRecognised = false
+  var isRecognized = false
   /// The webhooks and related objects in the file. They count only once they are placed in a cluster.
   var objects = ClusterObjects()
   var objectProblems: [InputProblem] = []
@@ -44,7 +44,7 @@ struct FileReading: Sendable {
         read(inputs[index], use: uses[inputs[index].file.id], isStrict: isStrict, companions: $0)
       }
     }
-    if uses.isEmpty { readFrontPage(&readings, cache: cache) }
+    if uses.isEmpty { readTopLevelReadme(&readings, cache: cache) }
     return readings
   }
 
@@ -70,7 +70,7 @@ struct FileReading: Sendable {
 
   /// Reads the top-level README as if it had been passed by name, if no config file has any facts.
   /// Its machines are then presumably the ones that the repository is about.
-  private static func readFrontPage(_ readings: inout [FileReading], cache: FileCache) {
+  private static func readTopLevelReadme(_ readings: inout [FileReading], cache: FileCache) {
     if readings.contains(where: { $0.limit != .documentation && !$0.documents.isEmpty }) { return }
     let index = readings.firstIndex { reading in
       reading.file.name.lowercased() == "readme.md"
@@ -99,8 +99,8 @@ struct FileReading: Sendable {
       if let earlier = merged {
         own.documents = earlier.documents + own.documents
         own.problems = earlier.problems + own.problems.filter { !earlier.problems.contains($0) }
-        own.isRecognised = own.isRecognised || earlier.isRecognised
-        own.isForeign = own.isForeign && earlier.isForeign
+        own.isRecognized = own.isRecognized || earlier.isRecognized
+        own.isUnsupported = own.isUnsupported && earlier.isUnsupported
       }
       merged = own
     }
@@ -118,7 +118,7 @@ struct FileReading: Sendable {
       // A few invalid bytes must not hide a file that is clearly config.
       if isNamed || Formats.isCertain(FormatInput(input.file)) {
         reading.problems = [problem]
-        reading.isRecognised = true
+        reading.isRecognized = true
       }
       return reading
     }
@@ -134,7 +134,7 @@ struct FileReading: Sendable {
       result = readPage(formatInput, result, isFront: isFront)
     }
     // YAML and JSON parsers reject invalid UTF-8, but line-based programs accept it in comments.
-    if result.isRecognised || !result.problems.isEmpty, let wrong = wrongByte(in: input.file),
+    if result.isRecognized || !result.problems.isEmpty, let wrong = encodingProblem(in: input.file),
       !result.problems.isEmpty || formatInput.outline.hasObjects && Formats.isCertain(formatInput)
     {
       result.problems = [wrong]
@@ -143,7 +143,7 @@ struct FileReading: Sendable {
     if let encrypted {
       result.template = InputProblem("this file is encrypted; decrypt it first", encrypted)
     }
-    if result.isRecognised, !isNamed, result.template == nil {
+    if result.isRecognized, !isNamed, result.template == nil {
       result.template = template(formatInput, result)
     }
     reading.limit = authorityLimit(of: formatInput, result, root: root)
@@ -169,7 +169,7 @@ struct FileReading: Sendable {
     guard isFront else { return page }
     // Commands alone are only a how-to, and an outage shown in a README may be long over.
     page.parts.removeAll { part in
-      let isHowTo = !result.isRecognised && !part.isLive && !part.isWhole
+      let isHowTo = !result.isRecognized && !part.isLive && !part.isWhole
       return isHowTo || part.nodes.contains { Placeholder.isUnknown($0.name) }
     }
     for index in page.parts.indices { page.parts[index].stated.outages = nil }
@@ -178,7 +178,7 @@ struct FileReading: Sendable {
 
   /// Returns the location at which sops encryption kept a file from being read, if any.
   private static func encryptedLocation(_ input: FormatInput, _ result: ReadResult) -> Span? {
-    guard result.isRecognised, input.contains("ENC[AES256_GCM") else { return nil }
+    guard result.isRecognized, input.contains("ENC[AES256_GCM") else { return nil }
     if result.parts.isEmpty { return input.file.span.head }
     return result.problems.lazy.compactMap(\.span).first { isEncrypted($0, in: input.file) }
   }
@@ -188,13 +188,13 @@ struct FileReading: Sendable {
   private mutating func recordProblems(
     _ result: ReadResult, of input: FormatInput, isNamed: Bool, isEncrypted: Bool
   ) {
-    if result.isRecognised || isNamed {
+    if result.isRecognized || isNamed {
       problems = result.problems
-      isRecognised = result.isRecognised
+      isRecognized = result.isRecognized
     }
     if limit == .sample, !isNamed { demotePlaceholderProblems() }
     if let template = result.template {
-      isRecognised = true
+      isRecognized = true
       if isNamed {
         // Any other problem may disappear once the template is rendered.
         problems = [template]
@@ -204,11 +204,11 @@ struct FileReading: Sendable {
         documents = []
         problems = []
       }
-    } else if !result.isRecognised, isNamed {
-      isRecognised = true
-      isForeign = true
-      let problem = Self.foreign(input)
-      isSound = problem == nil
+    } else if !result.isRecognized, isNamed {
+      isRecognized = true
+      isUnsupported = true
+      let problem = Self.problemOfUnsupported(input)
+      isWellFormed = problem == nil
       problems.append(
         problem
           ?? InputProblem(
@@ -247,8 +247,8 @@ struct FileReading: Sendable {
         $0.format == .commandLine && $0.topology?.value == .stacked && $0.machineHint == nil
           && $0.endpoint == nil && !$0.isWhole
       }
-    if isHowTo || input.isPage || isOfJob(input) || PathClassifier.isNote(input.file.name)
-      || hasCommands(input.file) || result.isRecognised && Formats.isPassing(input)
+    if isHowTo || input.isPage || definesJobs(input) || PathClassifier.isNote(input.file.name)
+      || hasCommands(input.file) || result.isRecognized && Formats.isTransient(input)
     {
       return .documentation
     }
@@ -270,7 +270,7 @@ struct FileReading: Sendable {
   private static let commands = ["systemctl ", "sudo ", "yum ", "dnf ", "apt ", "apt-get ", "vi "]
 
   /// Returns whether a file defines CI or batch jobs, whose scripts only set up test clusters.
-  private static func isOfJob(_ input: FormatInput) -> Bool {
+  private static func definesJobs(_ input: FormatInput) -> Bool {
     let kinds = ["Job", "CronJob", "Workflow", "Task", "Pipeline"]
     return PathClassifier.isPipeline(input.file.path)
       || input.hasHeredoc && !input.isShellScript
@@ -291,7 +291,7 @@ struct FileReading: Sendable {
   private static func template(_ input: FormatInput, _ result: ReadResult) -> InputProblem? {
     let isInTemplates = PathClassifier.isInTemplateDirectory(input.file.path)
     let place =
-      TemplateScan.isName(input.file.name) || isOfChart(input.file.path)
+      TemplateScan.isName(input.file.name) || isInHelmChart(input.file.path)
         || isInTemplates && (!result.problems.isEmpty || input.contains("{{"))
       ? input.file.span.head
       : result.problems.lazy.compactMap(\.span).compactMap {
@@ -302,8 +302,8 @@ struct FileReading: Sendable {
 
   /// Returns whether a file is in the `templates` directory of a Helm chart, where every file is a
   /// template.
-  private static func isOfChart(_ path: String) -> Bool {
-    let folders = PathName.foldersUp(from: PathName.folder(of: path) ?? ".")
+  private static func isInHelmChart(_ path: String) -> Bool {
+    let folders = PathName.ancestorDirectories(from: PathName.folder(of: path) ?? ".")
     guard let folder = folders.first(where: { PathName.base($0) == "templates" }) else {
       return false
     }

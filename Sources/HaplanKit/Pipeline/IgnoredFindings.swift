@@ -1,6 +1,6 @@
+internal import ClusterAssembly
 internal import ClusterModel
 internal import FaultTolerance
-internal import Folding
 internal import Rules
 internal import Syntax
 internal import SystemCalls
@@ -31,7 +31,7 @@ enum IgnoredFindings {
       let view = ClusterView(
         cluster: cluster, assessment: Assessment(cluster), profile: settings.profile(of: cluster),
         files: files, namedFiles: named)
-      return Judge.findings(
+      return RuleEngine.findings(
         in: view, rules: Catalog.rules, loudness: { settings.severity(of: $0, in: $1, graded: $2) },
         edits: { _ in [] }
       ).contains { $0.severity >= .warning }

@@ -1,7 +1,7 @@
+internal import ClusterAssembly
 internal import ClusterFormats
 internal import ClusterModel
 internal import Discovery
-internal import Folding
 internal import Syntax
 internal import SystemCalls
 
@@ -21,7 +21,7 @@ extension Reading {
       return file
     }
     let selection = SourceSelection(files, declared: declared)
-    let recognized = Set(readings.filter(\.isRecognised).map(\.file.id))
+    let recognized = Set(readings.filter(\.isRecognized).map(\.file.id))
     exclusions = selection.exclusions.filter { recognized.contains($0.file) }
     readings = readings.compactMap { reading in
       guard let documents = selection.documents[reading.file.id] else { return nil }
@@ -32,14 +32,14 @@ extension Reading {
     self.testData = testData.sorted(by: ByteSearch.isOrdered)
     if !testData.isEmpty {
       let rule = AssemblyRule.testData
-      remarks.append("ignored \(Notices.list(self.testData)): \(rule.reason) [\(rule.rawValue)]")
+      notices.append("ignored \(Notices.list(self.testData)): \(rule.reason) [\(rule.rawValue)]")
     }
     let example = readings.first { reading in
       reading.origin.root.map { PathClassifier.isInGuide(reading.file.path, below: $0) } == true
         && !reading.documents.isEmpty
     }
     if let example, readings.allSatisfy({ $0.limit <= .sample || $0.documents.isEmpty }) {
-      remarks.append(
+      notices.append(
         "checked examples such as \(example.file.path), because no other config was found")
     }
   }
@@ -56,8 +56,8 @@ extension Reading {
     settings.merges = options.merges
     settings.declared = declared
     settings.controlPlanes = options.controlPlanes
-    settings.currentFolder = System.currentFolderName
-    settings.otherFiles = readings.filter { !$0.isRecognised }.map(\.file)
+    settings.currentFolder = System.currentDirectoryName
+    settings.otherFiles = readings.filter { !$0.isRecognized }.map(\.file)
     let assembly = Assembly(documents, options: settings) { [files] in files[$0] }
     let oversized = (assembly.clusters + assembly.fragments).filter(MachineLimit.isExceeded)
     for problem in assembly.problems + oversized.map({ MachineLimit.problem(at: $0.anchor) }) {
@@ -91,27 +91,27 @@ extension Reading {
     for exclusion in exclusions where dispositions[exclusion.file] == nil {
       dispositions[exclusion.file] = exclusion.disposition
     }
-    remarks += Notices.lines(for: exclusions) { assembly.dispositions[$0] != nil }
-    remarks += assembly.notices
+    notices += Notices.lines(for: exclusions) { assembly.dispositions[$0] != nil }
+    notices += assembly.notices
     let fragments = readings.compactMap { reading -> (path: String, rule: AssemblyRule)? in
       guard let found = dispositions[reading.file.id], found.outcome == .fragment else {
         return nil
       }
       return (reading.file.path, found.rule)
     }
-    if let line = Notices.line(forFragments: fragments) { remarks.append(line) }
+    if let line = Notices.line(forFragments: fragments) { notices.append(line) }
   }
 
   /// If a scan found no cluster, names the recognized files that contain no facts. Without this
   /// notice, the run would pass with no verdict and no explanation.
   private mutating func noteFilesWithoutFacts(_ readings: [FileReading]) {
-    let recognized = readings.filter(\.isRecognised)
+    let recognized = readings.filter(\.isRecognized)
     let areEmpty = recognized.allSatisfy { reading in
       reading.origin.root != nil && reading.documents.isEmpty && reading.notes.isEmpty
         && reading.problems.isEmpty && reading.skipReason == nil
     }
     guard models.isEmpty, !recognized.isEmpty, areEmpty else { return }
-    remarks.append(
+    notices.append(
       "found no cluster in \(Notices.list(recognized.map(\.file.path))), so fault tolerance was "
         + "not checked; declare the cluster under `clusters` in .haplan.yaml")
   }
@@ -120,12 +120,12 @@ extension Reading {
   mutating func noteUnknownInventories(_ readings: [FileReading]) {
     guard describedClusters.isEmpty else { return }
     let paths = readings.filter { reading in
-      !reading.isRecognised && reading.limit > .sample && reading.notes.isEmpty
+      !reading.isRecognized && reading.limit > .sample && reading.notes.isEmpty
         && ByteSearch.contains("ansible_host", in: reading.file.bytes)
         && PathClassifier.isInventory(reading.file.path)
     }.map(\.file.path)
     guard !paths.isEmpty else { return }
-    remarks.append(
+    notices.append(
       "found no known control-plane group in the Ansible inventory \(Notices.list(paths))")
   }
 

@@ -1,6 +1,6 @@
+internal import ClusterAssembly
 internal import ClusterModel
 internal import Discovery
-internal import Folding
 internal import Syntax
 
 extension Reading {
@@ -27,7 +27,7 @@ extension Reading {
       if clusters.count == 1 || rule == .declared {
         for cluster in clusters { placed[cluster.anchor, default: []].append((index, rule)) }
       } else if clusters.count > 1, readings[index].objects.matter(among: ClusterObjects()) {
-        remarks.append(
+        notices.append(
           "\(file.path) could belong to any of \(clusters.count) clusters, so it was added to none "
             + "[\(rule.rawValue)]")
       }
@@ -45,9 +45,9 @@ extension Reading {
     for (index, _) in sources { objects.merge(readings[index].objects) }
     var files: [FileID] = []
     for (index, rule) in sources where readings[index].objects.matter(among: objects) {
-      if readings[index].isForeign { readings[index].problems = [] }
+      if readings[index].isUnsupported { readings[index].problems = [] }
       readings[index].problems = (readings[index].problems + readings[index].objectProblems).uniqued
-      (readings[index].isRecognised, readings[index].isForeign) = (true, false)
+      (readings[index].isRecognized, readings[index].isUnsupported) = (true, false)
       guard readings[index].documents.isEmpty else { continue }
       let file = readings[index].file
       files.append(file.id)
@@ -55,7 +55,7 @@ extension Reading {
       if rule.isGuess, readings[index].origin != .named,
         readings[index].objects.matter(among: ClusterObjects())
       {
-        remarks.append(
+        notices.append(
           "assumed that the cluster includes \(file.path): \(rule.reason) [\(rule.rawValue)]")
       }
     }
@@ -75,7 +75,7 @@ extension Reading {
       guard
         let span = reading.objects.webhooks.first?.name.span ?? reading.objectProblems.first?.span
       else { continue }
-      let part = ClusterPart(format: .nodeDump, anchor: span, isWhole: false)
+      let part = ClusterFragment(format: .nodeDump, anchor: span, isWhole: false)
       readings[index].documents = [Document(part, path: reading.file.path)]
       return
     }

@@ -5,7 +5,7 @@ internal import Syntax
 extension Redactor {
   /// Collects the secrets in the files that the output of a run can quote.
   package mutating func learn(_ reading: Reading) {
-    var ids = Set(reading.inputs.lazy.filter(\.isRecognised).map(\.file.id))
+    var ids = Set(reading.inputs.lazy.filter(\.isRecognized).map(\.file.id))
     for cluster in reading.clusters { ids.formUnion(cluster.files) }
     for file in ids.compactMap(reading.file) { learn(file) }
   }

@@ -1,8 +1,8 @@
+internal import ClusterAssembly
 internal import ClusterFormats
 package import ClusterModel
 package import Discovery
 internal import FaultTolerance
-internal import Folding
 package import Reporting
 internal import Rules
 package import Settings
@@ -18,14 +18,14 @@ package struct Reading: Sendable {
   package var describedClusters: [Cluster] = []
   /// The models of scanned files that are linted, but are too incomplete for a verdict.
   package var fragments: [Cluster] = []
-  /// The indices of the `models` in which the `StartUp` rules found nothing.
-  var calmClusters: Set<Int> = []
+  /// The indices of the `models` in which the `StartupFailures` rules found nothing.
+  var clustersThatStart: Set<Int> = []
   package var problems: [ProblemReport.Problem] = []
   package var skipped: [CheckReport.Skipped] = []
   /// The number of inputs that were read, had problems, or were skipped.
   package var fileCount = 0
   /// The notices to print on standard error.
-  package var remarks: [String] = []
+  package var notices: [String] = []
   /// The result for each file, which `haplan inputs` reports.
   var inputs: [FileReading] = []
   /// The outcome for each file that has facts.
@@ -48,10 +48,10 @@ package struct Reading: Sendable {
   package var clusters: [Cluster] { describedClusters.isEmpty ? fragments : describedClusters }
 
   /// The fragments of all documents, before they were merged into clusters.
-  package var parts: [ClusterPart] { inputs.flatMap(\.documents).map(\.part) }
+  package var parts: [ClusterFragment] { inputs.flatMap(\.documents).map(\.part) }
 
   /// The paths of the files that have a supported format.
-  package var recognizedPaths: Set<String> { Set(inputs.filter(\.isRecognised).map(\.file.path)) }
+  package var recognizedPaths: Set<String> { Set(inputs.filter(\.isRecognized).map(\.file.path)) }
 
   /// Returns the file with this ID, or `nil` if there is none.
   package func file(_ id: FileID) -> SourceFile? { files[id] }
@@ -61,8 +61,8 @@ package struct Reading: Sendable {
   var isUnrendered: Bool { fileCount > 0 && skipped.count == fileCount }
 
   /// Whether every input is a well-formed file that is not control-plane config.
-  package var isForeign: Bool {
-    !inputs.isEmpty && inputs.allSatisfy { $0.isForeign && $0.isSound }
+  package var isUnsupported: Bool {
+    !inputs.isEmpty && inputs.allSatisfy { $0.isUnsupported && $0.isWellFormed }
   }
 }
 
@@ -85,13 +85,13 @@ extension Reading {
     _ list: InputList, options: Options, texts: [String: [UInt8]] = [:], isClosed: Bool = false
   ) -> Reading {
     var reading = Reading()
-    reading.problems = (list.unreadable + (options.isStrict ? list.leftOut : [])).map {
+    reading.problems = (list.unreadable + (options.isStrict ? list.unreadableInScan : [])).map {
       ProblemReport.Problem(path: $0.path, problem: InputProblem($0.message, nil))
     }
     if !options.isStrict {
-      reading.remarks = list.leftOut.map { "\($0.path) \($0.message); skipped" }
+      reading.notices = list.unreadableInScan.map { "\($0.path) \($0.message); skipped" }
     }
-    reading.remarks += list.remarks
+    reading.notices += list.notices
     reading.faults = list.faults
     for input in list.inputs {
       if let configuration = input.configuration {
@@ -103,7 +103,7 @@ extension Reading {
     let declared = Declarations(
       options.merges ? InputList() : list, cache: cache, isClosed: isClosed)
     reading.faults += declared.faults
-    reading.remarks += declared.remarks
+    reading.notices += declared.notices
     reading.configurations.merge(declared.configurations) { $1 }
     var readings = FileReading.read(
       list.inputs, uses: declared.uses, options: options, cache: cache)
@@ -111,20 +111,20 @@ extension Reading {
     FileReading.readSources(&readings, cache: cache)
     reading.files = cache.files
     reading.placeObjects(&readings, declared: declared.clusters, options: options)
-    reading.leaveNeighbours(&readings, isStrict: options.isStrict)
+    reading.ignoreUnrelatedFiles(&readings, isStrict: options.isStrict)
     // A companion of another input need not have a supported format itself.
     var companions: Set<FileID> = []
-    for reading in readings where !reading.isForeign { companions.formUnion(reading.readWith) }
-    readings.removeAll { $0.isForeign && companions.contains($0.file.id) }
+    for reading in readings where !reading.isUnsupported { companions.formUnion(reading.readWith) }
+    readings.removeAll { $0.isUnsupported && companions.contains($0.file.id) }
     reading.assemble(&readings, declared: declared.clusters, options: options)
     reading.gather(readings, isStrict: options.isStrict)
     reading.inputs = readings
     reading.noteUnused(declared)
     reading.applyPolicy(options)
     reading.checkUpkeep(options)
-    reading.noteRefusals(options)
+    reading.recordStartupFailures(options)
     if reading.models.isEmpty, let open = readings.first(where: { !$0.notes.isEmpty }) {
-      reading.remarks.append("\(open.file.path): \(open.notes[0])")
+      reading.notices.append("\(open.file.path): \(open.notes[0])")
     }
     reading.noteAgents(readings)
     reading.noteUnknownInventories(readings)
@@ -133,7 +133,7 @@ extension Reading {
 
   /// Ignores the unrelated files that a shell glob or `git ls-files` passes along with real config.
   /// An unsupported file that is named like control-plane config usually remains a problem.
-  private mutating func leaveNeighbours(_ readings: inout [FileReading], isStrict: Bool) {
+  private mutating func ignoreUnrelatedFiles(_ readings: inout [FileReading], isStrict: Bool) {
     func folder(_ reading: FileReading) -> String { PathName.folder(of: reading.file.path) ?? "" }
     func isAbove(_ one: String, _ other: String) -> Bool {
       one.isEmpty || "\(other)/".hasPrefix("\(one)/")
@@ -141,26 +141,27 @@ extension Reading {
     let folders = Set(readings.lazy.filter { !$0.documents.isEmpty }.map(folder))
     let named = readings.lazy.filter { $0.origin == .named }
     guard !isStrict, !folders.isEmpty, !named.isEmpty else { return }
-    let isList = named.prefix(Self.longestTyped + 1).count > Self.longestTyped
+    let isList = named.prefix(Self.maxTypedPaths + 1).count > Self.maxTypedPaths
     let others = readings.filter { reading in
       guard reading.documents.isEmpty, reading.origin == .named else { return false }
       let name = reading.file.name
       // These are images, source code, and files like `.gitkeep`.
-      if ProgramSource.isName(name) || reading.file.bytes.isEmpty && name.hasPrefix(".") {
+      if SourceCodeDetector.isName(name) || reading.file.bytes.isEmpty && name.hasPrefix(".") {
         return true
       }
-      guard reading.isForeign else { return false }
+      guard reading.isUnsupported else { return false }
       let own = folder(reading)
       // A Kubernetes object of another kind is clearly unrelated.
-      if reading.isSound, folders.contains(own) || FormatInput(reading.file).outline.hasObjects {
+      if reading.isWellFormed, folders.contains(own) || FormatInput(reading.file).outline.hasObjects
+      {
         return true
       }
-      return !Description.isName(name)
+      return !ConfigFileHeuristics.isName(name)
         && (isList || folders.contains { isAbove($0, own) || isAbove(own, $0) })
-        && (reading.isSound || TemplateScan.isName(name) || !name.contains("."))
+        && (reading.isWellFormed || TemplateScan.isName(name) || !name.contains("."))
     }
     guard !others.isEmpty else { return }
-    remarks.append(
+    notices.append(
       "ignored \(Notices.list(others.map(\.file.name))): \(AssemblyRule.unrecognized.reason)")
     for other in others { dispositions[other.file.id] = Disposition(.ignored, .unrecognized) }
     let left = Set(others.map(\.file.id))
@@ -168,7 +169,7 @@ extension Reading {
   }
 
   /// A longer list of paths is assumed to come from a script instead of being typed.
-  private static let longestTyped = 8
+  private static let maxTypedPaths = 8
 
   /// Adds a notice for k3s and RKE2 configs that only join a server, because they may belong to
   /// servers too.
@@ -176,14 +177,14 @@ extension Reading {
     let agents = readings.filter { $0.notes.contains(K3sFormat.agentNote) }
     guard let first = agents.first, !clusters.isEmpty else { return }
     let more = agents.count > 1 ? " and \(agents.count - 1) more" : ""
-    remarks.append(
+    notices.append(
       "ignored \(first.file.path)\(more): a config with only `server` and `token` may belong to an agent"
     )
   }
 
   private mutating func gather(_ readings: [FileReading], isStrict: Bool) {
     fileCount = problems.count
-    for reading in readings where reading.isRecognised {
+    for reading in readings where reading.isRecognized {
       fileCount += 1
       // Other problems inside a span that parses differently than intended are only its symptoms.
       let misread = reading.problems.compactMap(\.misread)
@@ -208,7 +209,7 @@ extension Reading {
       for reading in found where dispositions[reading.file.id] == nil {
         dispositions[reading.file.id] = Disposition(.ignored, rule)
       }
-      remarks.append(
+      notices.append(
         "skipped \(Notices.list(found.map(\.file.path))): \(rule.reason) [\(rule.rawValue)]")
     }
   }
@@ -224,7 +225,7 @@ extension Reading {
 
   /// Records in each cluster which components fail to start, so that every command accounts for
   /// them.
-  private mutating func noteRefusals(_ options: Options) {
+  private mutating func recordStartupFailures(_ options: Options) {
     if isUnrendered { return }
     let settings = RuleSettings(options, self)
     let (clusters, files, named) = (models, files, namedFiles)
@@ -240,7 +241,7 @@ extension Reading {
     }
     fragments = judged.suffix(fragments.count).map(\.0)
     describedClusters = judged.dropLast(fragments.count).map(\.0)
-    calmClusters = Set(judged.indices.filter { judged[$0].isCalm })
+    clustersThatStart = Set(judged.indices.filter { judged[$0].isCalm })
   }
 
   private static func refused(
@@ -253,7 +254,7 @@ extension Reading {
     lazy var comments = SuppressionReview(files: cluster.files.compactMap { files[$0] }) {
       CalendarDay(daysSince1970: System.daysSince1970)
     }
-    return StartUp.refused(in: view) { rule, place in
+    return StartupFailures.refused(in: view) { rule, place in
       settings.isIgnored(rule, in: place.file) || comments.accepts(rule.name, at: place)
         || misread.contains { $0.overlaps(place) }
     }

@@ -12,7 +12,7 @@ package enum Repository {
 
   /// Returns the nearest directory at or above an absolute path that contains `.git`.
   private static func top(of folder: String) -> String? {
-    PathName.foldersUp(from: folder).first {
+    PathName.ancestorDirectories(from: folder).first {
       System.kind(of: $0 == "/" ? "/.git" : "\($0)/.git") != nil
     }
   }

@@ -103,7 +103,7 @@ package struct Baseline: Sendable {
   func apply(to report: inout CheckReport) -> [String] {
     let today = CalendarDay(daysSince1970: System.daysSince1970)
     let matches = matches(report)
-    var remarks: [String] = []
+    var notices: [String] = []
     var fresh: [Finding] = []
     for (finding, match) in zip(report.findings, matches) {
       guard let entry = match.entry else {
@@ -112,7 +112,7 @@ package struct Baseline: Sendable {
       }
       if let day = entry.expires.flatMap({ CalendarDay($0) }), today > day {
         let owner = entry.owner.map { ", owner \($0)" } ?? ""
-        remarks.append(
+        notices.append(
           "\(report.files.place(finding.span)): the baseline entry for \(finding.rule) expired "
             + "on \(day)\(owner)")
         fresh.append(finding)
@@ -124,11 +124,11 @@ package struct Baseline: Sendable {
     let met = Set(matches.compactMap { $0.entry?.fingerprint })
     let idle = Set(entries.map(\.fingerprint)).subtracting(met).count
     if idle > 0 {
-      remarks.append(
+      notices.append(
         "\(idle) baseline \(idle == 1 ? "entry no longer matches" : "entries no longer match") "
           + "a finding; run --write-baseline to remove \(idle == 1 ? "it" : "them")")
     }
-    return remarks
+    return notices
   }
 
   /// Returns the fingerprint and the baseline entry of each finding. An entry may also match by a

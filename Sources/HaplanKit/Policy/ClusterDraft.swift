@@ -1,6 +1,6 @@
+internal import ClusterAssembly
 internal import ClusterFormats
 internal import ClusterModel
-internal import Folding
 internal import Settings
 internal import Syntax
 
@@ -19,19 +19,19 @@ package struct ClusterDraft {
   /// The inventories in which no control-plane group was detected, with their groups.
   private var unread: [(path: String, groups: [String])] = []
 
-  private static let mostUnread = 10
+  private static let maxUnread = 10
 
   /// Scans the current directory.
   package init() {
     reading = Reading.read(Options())
     for id in reading.dispositions.keys {
-      let folders = reading.file(id).map { PathName.foldersUp(from: $0.path) } ?? []
+      let folders = reading.file(id).map { PathName.ancestorDirectories(from: $0.path) } ?? []
       for folder in folders { fileCounts[folder, default: 0] += 1 }
     }
     for id in reading.describedClusters.flatMap(\.files) { clusterCounts[id, default: 0] += 1 }
     let companions = Set(reading.inputs.flatMap(\.readWith))
     for input in reading.inputs
-    where !input.isRecognised && input.limit > .sample && !companions.contains(input.file.id)
+    where !input.isRecognized && input.limit > .sample && !companions.contains(input.file.id)
       && PathClassifier.isInventory(input.file.path)
     {
       // Other programs have .ini files too.
@@ -61,13 +61,13 @@ package struct ClusterDraft {
       let entry = entry(name: cluster.name, paths: paths(of: cluster)) + facts(of: cluster)
       lines += objection(to: cluster).map { disabled(entry, because: $0) } ?? entry
     }
-    for fragment in reading.fragments.prefix(Self.mostUnread) {
+    for fragment in reading.fragments.prefix(Self.maxUnread) {
       let entry = entry(name: fragment.name, paths: paths(of: fragment)) + ["    control-planes: 3"]
       let reason =
         "Too incomplete for a verdict. Add these paths to a cluster, or set the node count"
       lines += disabled(entry, because: reason)
     }
-    for (path, groups) in unread.prefix(Self.mostUnread) {
+    for (path, groups) in unread.prefix(Self.maxUnread) {
       let list = groups.prefix(8).joined(separator: ", ") + (groups.count > 8 ? ", …" : "")
       let entry =
         entry(name: PathName.stem(path), paths: [path]) + ["    control-plane-group: GROUP"]
@@ -107,9 +107,9 @@ package struct ClusterDraft {
     let files = cluster.files.filter { reading.dispositions[$0] != nil }
       .compactMap { reading.file($0)?.path }
     var own: [String: Int] = [:]
-    for folder in files.flatMap(PathName.foldersUp) { own[folder, default: 0] += 1 }
+    for folder in files.flatMap(PathName.ancestorDirectories) { own[folder, default: 0] += 1 }
     return files.map { path in
-      let folder = PathName.foldersUp(from: path).dropFirst().last { folder in
+      let folder = PathName.ancestorDirectories(from: path).dropFirst().last { folder in
         folder != "." && own[folder, default: 0] > 1 && own[folder] == fileCounts[folder]
       }
       return folder.map { "\($0)/" } ?? path
@@ -132,7 +132,7 @@ package struct ClusterDraft {
       lines.append("\(key)  # guess: \(source.text)")
     } else if cluster.controlPlaneBasis == .seen {
       lines.append("control-planes: \(count)  # guess: the nodes that were found")
-    } else if !cluster.isControlPlaneComplete, cluster.stated.controlPlaneRunner == nil {
+    } else if !cluster.isControlPlaneComplete, cluster.stated.managedProvider == nil {
       lines.append("control-planes: 3  # unknown: no file gives the number of nodes")
     }
     if cluster.endpoint == nil, cluster.balancers.isEmpty, count != 1 {

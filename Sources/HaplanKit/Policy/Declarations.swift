@@ -1,7 +1,7 @@
+internal import ClusterAssembly
 internal import ClusterFormats
 internal import ClusterModel
 internal import Discovery
-internal import Folding
 internal import Reporting
 internal import Settings
 internal import Syntax
@@ -24,7 +24,7 @@ struct Declarations: Sendable {
   /// The config files, which findings can point into.
   private(set) var configurations: [FileID: Configuration] = [:]
   private(set) var faults: [ConfigurationFinder.Fault] = []
-  private(set) var remarks: [String] = []
+  private(set) var notices: [String] = []
 
   private struct Match {
     let entry: ClusterEntry
@@ -45,7 +45,7 @@ struct Declarations: Sendable {
     var finder = ConfigurationFinder(.none)
     var filesByPath: [String: [SourceFile]] = [:]
     for input in inputs where PathName.liveContext(of: input.file.path) == nil {
-      for path in PathName.foldersUp(from: finder.absolute(input.file.path)) {
+      for path in PathName.ancestorDirectories(from: finder.absolute(input.file.path)) {
         filesByPath[path, default: []].append(input.file)
       }
     }
@@ -125,7 +125,7 @@ struct Declarations: Sendable {
         name: match.entry.name.value, paths: listed.map(\.path),
         scannedFiles: match.files.map(\.path), declaration: match.entry.declaration(in: id)))
     guard !match.unmatched.isEmpty else { return }
-    remarks.append(
+    notices.append(
       "checking cluster \(match.entry.name.value) without "
         + "\(Notices.list(match.unmatched.map(\.value))): not among the inputs of this run")
   }
@@ -141,16 +141,16 @@ extension Reading {
   mutating func noteUnused(_ declarations: Declarations) {
     let companions = Set(inputs.flatMap(\.readWith))
     let unread = inputs.filter {
-      declarations.uses[$0.file.id]?.isListed == true && !$0.isRecognised
+      declarations.uses[$0.file.id]?.isListed == true && !$0.isRecognized
         && !companions.contains($0.file.id)
     }
     if !unread.isEmpty {
       let paths = Notices.list(unread.map(\.file.path))
-      remarks.append("found no control-plane config in \(paths), listed under `clusters`")
+      notices.append("found no control-plane config in \(paths), listed under `clusters`")
     }
     let found = Set(models.compactMap { $0.stated.declaration?.name.span })
     for name in declarations.clusters.compactMap(\.declaration?.name)
-    where !found.contains(name.span) && declarations.remarks.isEmpty {
+    where !found.contains(name.span) && declarations.notices.isEmpty {
       let message =
         "the paths of cluster \(name.value) contain no control-plane config; "
         + "set `control-plane-group` for an Ansible inventory, or `control-planes`"

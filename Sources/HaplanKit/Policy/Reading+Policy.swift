@@ -1,5 +1,5 @@
+internal import ClusterAssembly
 internal import ClusterModel
-internal import Folding
 internal import Settings
 internal import Syntax
 
@@ -63,7 +63,7 @@ extension Reading {
     where roots.contains(where: { "\(configuration.folder)/".hasPrefix("\($0)/") }) {
       let below = paths.compactMap(configuration.below)
       for entry in configuration.overrides where !below.contains(where: entry.matches) {
-        remarks.append(
+        notices.append(
           "\(name): the override for \(entry.paths.joined(separator: ", ")) matches no cluster")
       }
     }

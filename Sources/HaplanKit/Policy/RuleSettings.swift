@@ -29,7 +29,7 @@ struct RuleSettings: Sendable {
   var wantsAll: Bool { isUniform && options.selected.isEmpty && options.ignored.isEmpty }
 
   /// Returns whether a rule runs on a file. Without a file, only the flags are considered.
-  func isWanted(_ about: RuleAbout, in file: FileID? = nil) -> Bool {
+  func isWanted(_ about: RuleMetadata, in file: FileID? = nil) -> Bool {
     let configured = file.flatMap { configurations[$0]?.selected } ?? []
     let selected = options.selected.isEmpty ? configured : options.selected
     return !isIgnored(about, in: file)
@@ -37,7 +37,7 @@ struct RuleSettings: Sendable {
   }
 
   /// Returns whether `--ignore` or the config ignores a rule for a file.
-  func isIgnored(_ about: RuleAbout, in file: FileID?) -> Bool {
+  func isIgnored(_ about: RuleMetadata, in file: FileID?) -> Bool {
     let names: Set<String> = [about.name, about.category.rawValue]
     let ignored = file.flatMap { configurations[$0]?.ignored(for: paths[$0] ?? "") } ?? []
     return !options.ignored.isDisjoint(with: names) || !ignored.isDisjoint(with: names)
@@ -45,7 +45,7 @@ struct RuleSettings: Sendable {
 
   /// Returns a rule's severity in a file: an override if there is one, or else `graded`. Returns
   /// `nil` if the rule is off.
-  func severity(of about: RuleAbout, in file: FileID, graded: Severity?) -> Severity? {
+  func severity(of about: RuleMetadata, in file: FileID, graded: Severity?) -> Severity? {
     guard isWanted(about, in: file) else { return nil }
     let asked = options.severities
     if let severity = asked[about.name] ?? asked[about.category.rawValue] { return severity }

@@ -6,7 +6,7 @@ internal import Syntax
 /// Resolves the names on the command line to the elements that can fail in the clusters of a run.
 struct ElementNames {
   /// The maximum number of names in a message.
-  private static let mostShown = 12
+  private static let maxNamesShown = 12
 
   let assessments: [Assessment]
 
@@ -97,8 +97,9 @@ struct ElementNames {
     let known = names(of: FailureClass(className))
     let element = Element(FailureClass(className), memberName(name, known) ?? name)
     guard assessments.contains(where: { Self.has($0, element) }) else {
-      let shown = known.prefix(Self.mostShown).joined(separator: ", ")
-      let more = known.count > Self.mostShown ? " and \(known.count - Self.mostShown) more" : ""
+      let shown = known.prefix(Self.maxNamesShown).joined(separator: ", ")
+      let more =
+        known.count > Self.maxNamesShown ? " and \(known.count - Self.maxNamesShown) more" : ""
       throw Refusal(
         "\(flag): no \(className) named `\(name)` (available: \(shown)\(more))\(guess(name, known))"
       )

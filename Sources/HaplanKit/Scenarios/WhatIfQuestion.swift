@@ -22,7 +22,7 @@ package struct WhatIfQuestion: Sendable {
   package init() {}
 
   /// The maximum number of scenarios per cluster, which is enough for all pairs of 200 elements.
-  package static let mostScenarios = 20_000
+  package static let maxScenarios = 20_000
 
   /// Returns the shell completions for `--fail`, from the inputs on a partial command line.
   package static func failures(in words: [String]) -> [String] {
@@ -36,7 +36,7 @@ package struct WhatIfQuestion: Sendable {
   /// Returns the result of the scenario for each cluster.
   package func report(of reading: Reading) throws(Refusal) -> WhatIfReport {
     let described = reading.clusters.map { Assessment($0) }
-    let supposed = described.map(\.withSupposition)
+    let supposed = described.map(\.assumingTypicalTopology)
     let assessments = zip(described, supposed).map { $1?.assessment ?? $0 }
     let names = ElementNames(assessments: assessments)
     let maintained = try names.elements(maintained, flag: "--maintain", of: .node)
@@ -79,12 +79,14 @@ package struct WhatIfQuestion: Sendable {
   /// Returns the reason why the control plane's status is unknown, with a hint, or `nil` if it is
   /// known.
   private static func gap(of assessment: Assessment) -> String? {
-    guard let reason = assessment.status(of: .controlPlane).reason ?? assessment.machineGap else {
+    guard
+      let reason = assessment.status(of: .controlPlane).reason ?? assessment.unknownMachinesReason
+    else {
       return nil
     }
     let isCounted =
       assessment.cluster.isControlPlaneComplete
-      || assessment.cluster.stated.controlPlaneRunner != nil
+      || assessment.cluster.stated.managedProvider != nil
     return reason + (isCounted ? "" : "; pass --control-planes N to set the number of nodes")
   }
 
@@ -155,9 +157,9 @@ package struct WhatIfQuestion: Sendable {
   ) throws(Refusal) -> [WhatIfReport.Scenario] {
     let things = assessment.everything.filter { !failed.contains($0) }
     let count = sweep == .singles ? things.count : things.count * max(0, things.count - 1) / 2
-    guard count <= Self.mostScenarios else {
+    guard count <= Self.maxScenarios else {
       throw Refusal(
-        "\(assessment.cluster.name): \(count) pairs exceed the limit of \(Self.mostScenarios); "
+        "\(assessment.cluster.name): \(count) pairs exceed the limit of \(Self.maxScenarios); "
           + "choose specific failures with --fail")
     }
     let now = Set(Self.down(assessment.outcomes(afterFailing: failed)))

@@ -7,7 +7,7 @@ struct DomainSurvival {
   let levels: [String]
 
   /// The maximum number of domains for which all subsets are enumerated.
-  private static let mostDomains = 16
+  private static let maxDomains = 16
 
   init(_ problem: MigrationProblem) {
     members = problem.members
@@ -38,7 +38,7 @@ struct DomainSurvival {
 
   private func searched(_ standing: [[[String]]], _ quorum: Int) -> Int? {
     let domains = Set(standing.flatMap { $0.flatMap(\.self) }).sorted()
-    guard domains.count <= Self.mostDomains else { return nil }
+    guard domains.count <= Self.maxDomains else { return nil }
     let index = Dictionary(uniqueKeysWithValues: domains.enumerated().map { ($1, $0) })
     let masks = standing.map { groups in
       groups.map { group in UInt32.mask(group.map { index[$0] ?? 0 }) }

@@ -17,32 +17,32 @@ package struct Migration: Sendable {
   package let obstacle: MigrationObstacle?
   /// Whether every order was evaluated.
   package let isProven: Bool
-  private let terms: MigrationTerms
+  private let space: MigrationStateSpace
   private let domains: DomainSurvival
 
   /// Runs the search. `problem` must not exceed `MigrationProblem.mostElements`.
   package init(_ problem: MigrationProblem) {
     self.problem = problem
-    terms = MigrationTerms(problem)
+    space = MigrationStateSpace(problem)
     domains = DomainSurvival(problem)
-    var search = MigrationSearch(terms)
+    var search = MigrationSearch(space)
     let found = search.run()
     isProven = search.isProven
-    obstacle = found == nil ? MigrationObstacle(terms) : nil
+    obstacle = found == nil ? MigrationObstacle(space) : nil
     steps = found ?? []
   }
 
   /// The state before the first step.
-  package var start: MigrationState { terms.start }
+  package var start: MigrationState { space.start }
 
   /// Returns how many more voting members can fail, or a negative number if there is no quorum.
-  package func tolerates(_ state: MigrationState) -> Int { terms.margin(state) }
+  package func tolerates(_ state: MigrationState) -> Int { space.margin(state) }
 
   /// Returns how many domains of each type etcd can lose, sorted by type. A type is omitted if any
   /// voting member's domain is unknown.
   package func survives(_ state: MigrationState) -> [MigrationReport.Survived] {
     domains.levels.compactMap { level in
-      domains.survived(level, voters: state.voters, live: terms.liveVoters(state))
+      domains.survived(level, voters: state.voters, live: space.liveVoters(state))
         .map { .init(level: level, count: $0) }
     }
   }
@@ -56,8 +56,8 @@ package struct Migration: Sendable {
   }
 
   /// Returns the indices of the API servers that list a live voting member.
-  package func serving(_ state: MigrationState) -> [Int] { terms.serving(state).bits }
+  package func serving(_ state: MigrationState) -> [Int] { space.serving(state).bits }
 
   /// Returns the indices of the live voting members.
-  package func liveVoters(_ state: MigrationState) -> [Int] { terms.liveVoters(state).bits }
+  package func liveVoters(_ state: MigrationState) -> [Int] { space.liveVoters(state).bits }
 }

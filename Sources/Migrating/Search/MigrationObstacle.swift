@@ -13,8 +13,8 @@ package enum MigrationObstacle: Sendable, Hashable {
   /// None of the above.
   case other
 
-  init(_ terms: MigrationTerms) {
-    let problem = terms.problem
+  init(_ space: MigrationStateSpace) {
+    let problem = space.problem
     let voters = Set(problem.members.indices.filter { problem.members[$0].after == .voter })
     let demoted = problem.members.firstIndex {
       $0.before == .voter && $0.after == .learner && $0.isAlive
@@ -22,9 +22,9 @@ package enum MigrationObstacle: Sendable, Hashable {
     let lost = problem.servers.firstIndex { server in
       server.after.map { $0.isDisjoint(with: voters) } ?? false
     }
-    if terms.margin(terms.start) < 0 {
+    if space.margin(space.start) < 0 {
       self = .noQuorum(
-        alive: terms.liveVoters(terms.start).nonzeroBitCount, voters: terms.start.voterCount)
+        alive: space.liveVoters(space.start).nonzeroBitCount, voters: space.start.voterCount)
     } else if voters.isEmpty {
       self = .noVoters
     } else if let demoted {

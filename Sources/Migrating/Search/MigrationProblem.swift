@@ -34,5 +34,5 @@ package struct MigrationProblem: Sendable {
   package let servers: [Server]
 
   /// The maximum number of members, and of API servers, across both sides: the width of a bit set.
-  package static let mostElements = 32
+  package static let maxElements = 32
 }

@@ -10,7 +10,7 @@ struct MigrationSearch {
     var parent: Int
   }
 
-  private let terms: MigrationTerms
+  private let space: MigrationStateSpace
   private let symmetry: MigrationSymmetry
   private let domains: DomainSurvival
   /// Whether every order was evaluated.
@@ -18,19 +18,19 @@ struct MigrationSearch {
 
   /// The largest layer that is searched exhaustively. It is enough to replace seven members across
   /// three zones.
-  static let mostStates = 3_000
+  static let maxStates = 3_000
   /// The number of lowest-cost states kept from a larger layer.
-  static let fewStates = 300
+  static let beamWidth = 300
 
-  init(_ terms: MigrationTerms) {
-    self.terms = terms
-    symmetry = MigrationSymmetry(terms.problem)
-    domains = DomainSurvival(terms.problem)
+  init(_ space: MigrationStateSpace) {
+    self.space = space
+    symmetry = MigrationSymmetry(space.problem)
+    domains = DomainSurvival(space.problem)
   }
 
   /// Returns the best order, or `nil` if no order is safe.
   mutating func run() -> [Migration.Step]? {
-    let first = terms.margin(terms.start)
+    let first = space.margin(space.start)
     guard first >= 0 else { return nil }
     for margin in stride(from: first, through: 0, by: -1) {
       if let steps = search(margin) { return steps }
@@ -39,10 +39,10 @@ struct MigrationSearch {
   }
 
   private mutating func search(_ lowest: Int) -> [Migration.Step]? {
-    let start = symmetry.canonical(terms.start)
+    let start = symmetry.canonical(space.start)
     var layers = [[Entry(state: start, own: MigrationCost(), cost: MigrationCost(), parent: -1)]]
     while let layer = layers.last, !layer.isEmpty {
-      if let end = layer.firstIndex(where: { terms.isGoal($0.state) }) {
+      if let end = layer.firstIndex(where: { space.isGoal($0.state) }) {
         return steps(through: layers, to: end)
       }
       layers.append(next(after: layer, lowest))
@@ -54,7 +54,7 @@ struct MigrationSearch {
     var entries: [Entry] = []
     var places: [MigrationState: Int] = [:]
     for (index, entry) in layer.enumerated() {
-      for (_, reached) in terms.moves(from: entry.state) where terms.margin(reached) >= lowest {
+      for (_, reached) in space.moves(from: entry.state) where space.margin(reached) >= lowest {
         let state = symmetry.canonical(reached)
         if let place = places[state] {
           let cost = entry.cost + entries[place].own
@@ -69,25 +69,25 @@ struct MigrationSearch {
         }
       }
     }
-    guard entries.count > Self.mostStates else { return entries }
+    guard entries.count > Self.maxStates else { return entries }
     isProven = false
     let order = entries.indices.sorted { (entries[$0].cost, $0) < (entries[$1].cost, $1) }
-    return order.prefix(Self.fewStates).map { entries[$0] }
+    return order.prefix(Self.beamWidth).map { entries[$0] }
   }
 
   private func cost(of state: MigrationState) -> MigrationCost {
-    let live = terms.liveVoters(state)
+    let live = space.liveVoters(state)
     var cost = MigrationCost()
-    cost.margins = MigrationCost.weight(of: terms.margin(state))
+    cost.margins = MigrationCost.weight(of: space.margin(state))
     for level in domains.levels {
       if let survived = domains.survived(level, voters: state.voters, live: live) {
         cost.domains += MigrationCost.weight(of: survived)
       }
     }
-    let serving = terms.serving(state)
+    let serving = space.serving(state)
     var listed: UInt32 = 0
     for server in state.servers.bits {
-      let list = terms.list(of: server, state)
+      let list = space.list(of: server, state)
       cost.dangling += (list & ~live).nonzeroBitCount
       if serving.has(server) { listed |= list & live }
     }
@@ -95,7 +95,7 @@ struct MigrationSearch {
       cost.servers = MigrationCost.weight(
         of: min(serving.nonzeroBitCount, listed.nonzeroBitCount) - 1)
     }
-    cost.learners = terms.promotable(state).nonzeroBitCount
+    cost.learners = space.promotable(state).nonzeroBitCount
     return cost
   }
 
@@ -108,10 +108,10 @@ struct MigrationSearch {
       path.append(layer[index].state)
       index = layer[index].parent
     }
-    var state = terms.start
+    var state = space.start
     var steps: [Migration.Step] = []
     for wanted in path.reversed().dropFirst() {
-      let next = terms.moves(from: state).first { symmetry.canonical($0.state) == wanted }
+      let next = space.moves(from: state).first { symmetry.canonical($0.state) == wanted }
       guard let next else { return nil }
       steps.append(.init(move: next.move, before: state, after: next.state))
       state = next.state

@@ -27,7 +27,7 @@ struct BalancerChanges {
   }
 
   private static func machines(of cluster: Cluster) -> [LoadBalancer] {
-    cluster.balancers.filter { $0.kind.isSelfRun && $0.kind != .kubeVIP && $0.node == nil }
+    cluster.balancers.filter { $0.kind.isSelfHosted && $0.kind != .kubeVIP && $0.node == nil }
       .firstOfEach(by: { $0.program?.name ?? $0.name })
   }
 
@@ -39,9 +39,9 @@ struct BalancerChanges {
   }
 }
 
-extension [DomainPlace] {
+extension [FailureDomain] {
   /// Returns whether both lists have a failure-domain type with different domains.
-  func differ(from other: [DomainPlace]) -> Bool {
+  func differ(from other: [FailureDomain]) -> Bool {
     contains { own in other.contains { $0.level == own.level && Set($0.names) != Set(own.names) } }
   }
 }

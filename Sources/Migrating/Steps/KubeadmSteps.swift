@@ -7,7 +7,7 @@ extension MigrationContext {
   /// Returns the commands that join a node. `upload-certs` prints the certificate key on its last
   /// line, and the key is valid for two hours.
   func joinCommands(_ server: MigrationElement) -> [String] {
-    let host = lastingHost(besides: server)
+    let host = retainedHost(besides: server)
     let upload = "sudo kubeadm init phase upload-certs --upload-certs"
     // With external etcd, `upload-certs` needs the cluster config or it looks for a local etcd CA.
     let isExternal = !sides.members.contains(where: \.isStacked)
@@ -35,11 +35,11 @@ extension MigrationContext {
   }
 
   /// Returns a serving control-plane host, preferring one that remains after the migration.
-  private func lastingHost(besides server: MigrationElement) -> String {
+  private func retainedHost(besides server: MigrationElement) -> String {
     let problem = sides.problem
     let serving = migration.serving(migration.start)
-    let lasting = serving.first { problem.servers[$0].after != nil }
-    return (lasting ?? serving.first).map { self.server($0).host } ?? server.host
+    let retained = serving.first { problem.servers[$0].after != nil }
+    return (retained ?? serving.first).map { self.server($0).host } ?? server.host
   }
 
   // MARK: Joining

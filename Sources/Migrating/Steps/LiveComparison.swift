@@ -96,7 +96,7 @@ struct LiveComparison {
     let hosts = Set((entry.fact.peerURLs + entry.fact.clientURLs).compactMap(Self.key))
     let byPlace = context.sides.members.indices.first { index in
       let member = context.member(index)
-      return member.isPlaced
+      return member.hasAddress
         && [member.peerURL, member.clientURL].contains { url in
           Self.key(Located(url, entry.fact.span)).map(hosts.contains) ?? false
         }

@@ -22,7 +22,7 @@ extension MigrationContext {
     guard tool != .clusterAPI, tool != .kops else { return balancers }
     return newMachines.map { machine in
       var step = provision(
-        Self.machineName(machine), address: machine.isPlaced ? machine.host : nil,
+        Self.machineName(machine), address: machine.hasAddress ? machine.host : nil,
         in: machine.domains)
       step.verify.append(
         Check(
@@ -52,7 +52,7 @@ extension MigrationContext {
     }.firstOfEach(by: { Self.machineName($0) }).firstOfEach(by: \.host)
   }
 
-  private func provision(_ name: String, address: String?, in domains: [DomainPlace]) -> Step {
+  private func provision(_ name: String, address: String?, in domains: [FailureDomain]) -> Step {
     var step = step(.provision, name, migration.start, migration.start)
     step.place = Self.describe(domains)
     let place = step.place.map { " in \($0)" } ?? ""
@@ -73,7 +73,7 @@ extension MigrationContext {
   }
 
   /// Returns `zone b and rack r2`, or `nil` without failure domains.
-  private static func describe(_ domains: [DomainPlace]) -> String? {
+  private static func describe(_ domains: [FailureDomain]) -> String? {
     let phrases = domains.map { place in
       // `improve` gives a new machine its own rack or host, under a name such as "rack of cp2".
       place.names.allSatisfy { $0.hasPrefix("\(place.level) of ") }

@@ -55,7 +55,7 @@ extension MigrationMatching {
     return own.map { ($0.name, Self.place($0.domains, cluster)) } + alone
   }
 
-  private static func place(_ domains: [DomainPlace], _ cluster: Cluster) -> String? {
+  private static func place(_ domains: [FailureDomain], _ cluster: Cluster) -> String? {
     let level = cluster.levels.contains("zone") ? "zone" : cluster.levels.first
     return domains.first { $0.level == level }.map {
       "\($0.level) \($0.names.joined(separator: "+"))"

@@ -61,7 +61,7 @@ struct MigrationContext {
     let member = member(index)
     if isStackedByKubeadm(index), let node = member.node { return ShellWord.quoted(node) }
     return ShellWord.quoted(
-      member.isPlaced || !member.isNameStated ? member.peerURL : member.name)
+      member.hasAddress || !member.isNameStated ? member.peerURL : member.name)
   }
 
   /// kubeadm names a stacked member after its node.
@@ -98,7 +98,7 @@ struct MigrationContext {
   }
 
   /// The live members that vote both before and after the migration.
-  var lasting: [Int] {
+  var retained: [Int] {
     sides.members.indices.filter { index in
       let member = sides.problem.members[index]
       return member.before == .voter && member.after == .voter && member.isAlive
@@ -107,5 +107,5 @@ struct MigrationContext {
 
   /// The members that etcdctl connects to: those that stay, or else the initial live voting
   /// members.
-  var asked: [Int] { lasting.isEmpty ? migration.liveVoters(migration.start) : lasting }
+  var endpointMembers: [Int] { retained.isEmpty ? migration.liveVoters(migration.start) : retained }
 }

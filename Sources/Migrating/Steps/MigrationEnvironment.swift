@@ -117,7 +117,7 @@ extension MigrationContext {
   }
 
   private var direct: [String] {
-    let urls = asked.map { member($0).clientURL }
+    let urls = endpointMembers.map { member($0).clientURL }
     let files = certificateFiles
     var lines = [
       "# run on a machine that can reach etcd; you need ssh and sudo on the others",
@@ -169,7 +169,7 @@ extension MigrationContext {
 
   /// The access method for etcd as it runs at the start of the migration.
   var etcdAccess: EtcdAccess {
-    let stacked = asked.first { member($0).isStacked }
+    let stacked = endpointMembers.first { member($0).isStacked }
     switch tool {
     case .kubeadm:
       guard let stacked, let node = member(stacked).node else { return .direct }
@@ -177,7 +177,7 @@ extension MigrationContext {
     case .clusterAPI: return .managed
     case .kops: return .described
     case .kubespray:
-      guard let first = asked.first else { return .direct }
+      guard let first = endpointMembers.first else { return .direct }
       return .ssh(host: member(first).host, name: member(first).node ?? member(first).name)
     case .none: return .direct
     }

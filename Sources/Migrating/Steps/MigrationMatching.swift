@@ -9,7 +9,7 @@ struct MigrationMatching {
   /// Whether the planner generated the names in TO.
   var isPlanned = false
   /// Returns whether a node's name in TO was generated from a node count.
-  let isMadeUp: (Node) -> Bool
+  let hasGeneratedName: (Node) -> Bool
 
   /// Returns the matches as a map from TO to FROM indices into `controlPlaneNodes`.
   func nodes() -> [Int: Int] {
@@ -19,8 +19,8 @@ struct MigrationMatching {
       guard from.isWitness(one) == to.isWitness(two) || isSame(one, two) else { return false }
       return switch pass {
       case 0: isSame(one, two) && (!isPlanned || places(of: one) == places(of: two))
-      case 1: (isPlanned || isMadeUp(two)) && places(of: one) == places(of: two)
-      case 2: (isPlanned || isMadeUp(two)) && !isMoved(places(of: one), places(of: two))
+      case 1: (isPlanned || hasGeneratedName(two)) && places(of: one) == places(of: two)
+      case 2: (isPlanned || hasGeneratedName(two)) && !isMoved(places(of: one), places(of: two))
       default: false
       }
     }

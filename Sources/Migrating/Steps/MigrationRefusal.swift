@@ -4,7 +4,7 @@ internal import Reporting
 /// Explains why a migration is impossible, and the smallest change that would allow it.
 extension MigrationContext {
   /// The reason and remedy, or `nil` if there is a safe order that the tool supports.
-  var refusal: (reason: String, change: String?)? { migration.obstacle.map(words) ?? ofTool }
+  var refusal: (reason: String, change: String?)? { migration.obstacle.map(words) ?? toolRefusal }
 
   private func words(of obstacle: MigrationObstacle) -> (reason: String, change: String?) {
     switch obstacle {
@@ -46,7 +46,7 @@ extension MigrationContext {
   }
 
   /// The reason and remedy if the cluster's management tool cannot perform the moves.
-  private var ofTool: (reason: String, change: String?)? {
+  private var toolRefusal: (reason: String, change: String?)? {
     let moves = migration.steps.map(\.move)
     switch tool {
     case .clusterAPI:

@@ -6,7 +6,7 @@ extension MigrationContext {
   var steps: [Step] {
     let end = migration.steps.last?.after ?? migration.start
     var steps = provisioning + opening + balancerSteps + configSteps + moves + closing(end)
-    markWeakest(&steps)
+    markHighestRisk(&steps)
     return steps
   }
 
@@ -48,7 +48,7 @@ extension MigrationContext {
 
   /// If no old member stays, returns the commands that point etcdctl at the new voting members.
   private func newEndpoints(_ state: MigrationState) -> [String] {
-    guard lasting.isEmpty else { return [] }
+    guard retained.isEmpty else { return [] }
     let urls = migration.liveVoters(state).filter {
       sides.problem.members[$0].after == .voter
     }.map { member($0).clientURL }
@@ -127,7 +127,7 @@ extension MigrationContext {
   // MARK: Riskiest states
 
   /// Marks the steps whose states tolerate the fewest failures, preferring those with more voters.
-  private func markWeakest(_ steps: inout [Step]) {
+  private func markHighestRisk(_ steps: inout [Step]) {
     func weakness(_ figures: MigrationReport.Figures) -> (Int, Int) {
       (figures.tolerates, -figures.voters)
     }
@@ -139,6 +139,6 @@ extension MigrationContext {
     guard let worst = steps.map(weakness).min(by: <),
       ends.allSatisfy({ worst < weakness(migration.figures($0)) })
     else { return }
-    for index in steps.indices { steps[index].isWeakest = weakness(steps[index]) == worst }
+    for index in steps.indices { steps[index].isHighestRisk = weakness(steps[index]) == worst }
   }
 }

@@ -6,7 +6,7 @@ internal import Reporting
 struct MigrationSides {
   private(set) var members: [MigrationElement] = []
   private(set) var servers: [MigrationElement] = []
-  private(set) var remarks: [String] = []
+  private(set) var notices: [String] = []
   private(set) var unknowns: [String] = []
   private var problemMembers: [MigrationProblem.Member] = []
   private var problemServers: [MigrationProblem.Server] = []
@@ -39,11 +39,11 @@ struct MigrationSides {
     addMembers(dead)
     try addServers(tool != .none)
     if tool == .kubespray { listAll() }
-    guard members.count <= MigrationProblem.mostElements,
-      servers.count <= MigrationProblem.mostElements
+    guard members.count <= MigrationProblem.maxElements,
+      servers.count <= MigrationProblem.maxElements
     else {
       throw Refusal(
-        "FROM and TO together have more than \(MigrationProblem.mostElements) etcd members or API "
+        "FROM and TO together have more than \(MigrationProblem.maxElements) etcd members or API "
           + "servers; split the migration into parts")
     }
     noteUnknowns()
@@ -62,7 +62,7 @@ struct MigrationSides {
       if let other, other.name != member.name, !matching.isPlanned, !other.isNameStated,
         !element.isStacked
       {
-        remarks.append(
+        notices.append(
           "\(other.name) in TO is assumed to be \(member.name) in FROM.")
       }
       problemMembers.append(
@@ -92,7 +92,7 @@ struct MigrationSides {
 
   /// Merges two descriptions of a member. FROM takes precedence, and TO supplies a missing address.
   private func merged(_ old: MigrationElement, _ new: MigrationElement) -> MigrationElement {
-    guard !old.isPlaced, new.isPlaced else { return old }
+    guard !old.hasAddress, new.hasAddress else { return old }
     var element = new
     element.name = old.name
     element.isNameStated = old.isNameStated
@@ -112,7 +112,7 @@ struct MigrationSides {
     var number = (Int(name.suffix(digits)) ?? 1) + 1
     while others.contains("\(base)\(number)") { number += 1 }
     let fresh = "\(base)\(number)"
-    remarks.append(
+    notices.append(
       "\(name) in TO is not the same \(isMember ? "member" : "machine") as \(name) in FROM. Both exist for a while, so the new one is called "
         + "\(fresh) here; you can choose another name.")
     return fresh
@@ -148,7 +148,7 @@ struct MigrationSides {
       guard let server = server(on: node, of: to) else { continue }
       var element = MigrationElement(node)
       element.name = freeName(node.name, besides: servers.map(\.name), isMember: false)
-      if !element.isPlaced { element.host = element.name }
+      if !element.hasAddress { element.host = element.name }
       rename(node, to: element.name)
       add(element, nil, server, nil, list(of: server, in: to, newMembers), runsMachines)
     }
@@ -209,7 +209,7 @@ struct MigrationSides {
   }
 
   private mutating func noteUnknowns() {
-    let unplaced = members.filter { !$0.isPlaced }.map(\.name)
+    let unplaced = members.filter { !$0.hasAddress }.map(\.name)
     if !unplaced.isEmpty {
       unknowns.append(
         "the addresses of \(unplaced.joined(separator: ", ")); the commands use their names with etcd's "

@@ -45,7 +45,7 @@ package enum MigrationTool: String, CaseIterable, Sendable {
   }
 
   /// Returns the name of an unsupported tool that manages etcd itself, if one is detected.
-  static func foreign(in clusters: [Cluster]) -> String? {
+  static func unsupportedTool(in clusters: [Cluster]) -> String? {
     let names: Set<FormatName> = [
       .k3s, .talos, .openShift, .k0sctl, .rke, .kubekey, .kubeone, .sealos, .machinePools,
       .managed, .kind,
@@ -56,7 +56,7 @@ package enum MigrationTool: String, CaseIterable, Sendable {
 
   /// Returns the distribution with embedded etcd that the inventory, version or paths indicate.
   private static func distribution(in clusters: [Cluster]) -> String? {
-    let told = clusters.lazy.compactMap { $0.stated.shutBy?.value }.first
+    let told = clusters.lazy.compactMap { $0.stated.anonymousAuthDisabledBy?.value }.first
     let files = clusters.flatMap { $0.invocations(of: .apiServer) }
       .compactMap { $0.flag("client-ca-file")?.flag.text }
     let builds = [("+k3s", "k3s"), ("-k3s", "k3s"), ("rke2", "RKE2"), ("k0s", "k0s")]

@@ -2,7 +2,7 @@ package import ClusterModel
 package import Reporting
 
 /// The clusters and per-file fragments read from FROM, TO or the live etcd output.
-package typealias MigrationSource = (clusters: [Cluster], parts: [ClusterPart])
+package typealias MigrationSource = (clusters: [Cluster], parts: [ClusterFragment])
 
 /// Plans a migration from one cluster configuration to another.
 package struct Migrator {
@@ -25,7 +25,7 @@ package struct Migrator {
   /// Returns the name of the installer that manages these clusters, if `migrate` does not support it.
   package func unsupportedInstaller(of clusters: [Cluster]) -> String? {
     (tool ?? MigrationTool.detected(in: clusters)) == nil
-      ? MigrationTool.foreign(in: clusters) : nil
+      ? MigrationTool.unsupportedTool(in: clusters) : nil
   }
 
   /// Returns the runbook. Each side must contain exactly one cluster.
@@ -66,9 +66,9 @@ package struct Migrator {
       throw Refusal(
         "--dead \(name): FROM shows that this member is up; to remove it, omit it from TO")
     }
-    if let foreign = unsupportedInstaller(of: [from, to]) {
+    if let unsupportedTool = unsupportedInstaller(of: [from, to]) {
       throw Refusal(
-        "migrate does not support \(foreign), which manages etcd itself. --tool none shows the "
+        "migrate does not support \(unsupportedTool), which manages etcd itself. --tool none shows the "
           + "order of steps, but do not run its commands")
     }
     let tool = self.tool ?? MigrationTool.detected(in: [from, to]) ?? .none
@@ -88,7 +88,7 @@ package struct Migrator {
     report.from = Self.summary(context.from)
     report.to = Self.summary(context.to)
     report.tool = context.tool == .none ? nil : context.tool.title
-    report.remarks = context.sides.remarks
+    report.notices = context.sides.notices
     report.unknowns = context.sides.unknowns
     report.isProven = context.migration.isProven
     if let refusal = context.refusal {
@@ -117,7 +117,7 @@ package struct Migrator {
     switch LiveComparison(context: context, steps: report.steps, live: live).answer {
     case .resume(let number, let remark):
       report.resumeAt = number
-      report.liveRemark = remark
+      report.liveSummary = remark
     case .refuse(let reason, let change):
       report.reason = reason
       report.leastChange = change

@@ -12,7 +12,7 @@ extension EmittedCluster {
   /// or is shutting down.
   var haproxy: [Artifact] {
     let api = StandardPort.apiServer
-    let servers = masters.map { master in
+    let servers = controlPlaneNodes.map { master in
       "    server \(master.name) \(master.address.host):\(api)"
         + EmittedAddress.mark(master.address)
     }
@@ -42,7 +42,7 @@ extension EmittedCluster {
   /// The nginx configs. nginx has no active health checks, so it counts failed connections.
   var nginx: [Artifact] {
     let api = StandardPort.apiServer
-    let servers = masters.map { master in
+    let servers = controlPlaneNodes.map { master in
       "        server \(master.address.host):\(api) "
         + "max_fails=\(RecommendedTimings.checkFailures) fail_timeout=10s;"
         + EmittedAddress.mark(master.address)

@@ -5,14 +5,14 @@ internal import Syntax
 struct EmittedAddress: Hashable {
   let text: String
   /// A description of the placeholder, such as `address of master-1`, or `nil` for a real address.
-  let open: String?
+  let placeholderNote: String?
 
   /// The form to use in a URL or before a port, with an IPv6 address in brackets.
   var host: String { text.contains(":") ? "[\(text)]" : text }
 
   /// Returns the client URL of an etcd member at the address.
   static func clientURL(_ address: String) -> String {
-    "https://\(EmittedAddress(text: address, open: nil).host):\(StandardPort.etcd)"
+    "https://\(EmittedAddress(text: address, placeholderNote: nil).host):\(StandardPort.etcd)"
   }
 
   /// Returns a comment such as `  # replace: address of master-1`, or an empty string.
@@ -25,8 +25,8 @@ struct EmittedAddress: Hashable {
 
   /// Returns the text of that comment, or `nil` if there are no placeholders.
   static func note(_ addresses: [EmittedAddress?]) -> String? {
-    let open = addresses.compactMap { $0?.open }.uniqued
-    return open.isEmpty ? nil : "replace: " + open.joined(separator: ", ")
+    let placeholderNote = addresses.compactMap { $0?.placeholderNote }.uniqued
+    return placeholderNote.isEmpty ? nil : "replace: " + placeholderNote.joined(separator: ", ")
   }
 }
 

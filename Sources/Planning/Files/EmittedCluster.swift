@@ -15,7 +15,7 @@ struct EmittedCluster {
   struct Member: Hashable {
     let name: String
     let machine: Machine
-    let isAlone: Bool
+    let isDedicated: Bool
 
     var clientURL: String { "https://\(machine.address.host):\(StandardPort.etcd)" }
     var peerURL: String { "https://\(machine.address.host):\(StandardPort.etcdPeer)" }
@@ -24,7 +24,7 @@ struct EmittedCluster {
   let request: PlanRequest
   let placement: Placement
   /// Control-plane nodes.
-  private(set) var masters: [Machine] = []
+  private(set) var controlPlaneNodes: [Machine] = []
   private(set) var members: [Member] = []
   private(set) var balancers: [Machine] = []
   private(set) var tools: [ArtifactTool] = []
@@ -40,15 +40,15 @@ struct EmittedCluster {
     var net = DocumentationNet.controlPlane
     for node in planned.nodes {
       let machine = try Self.machine(node.name, node.zone, node.address, &net)
-      masters.append(machine)
+      controlPlaneNodes.append(machine)
       if let member = node.member {
-        members.append(Member(name: member, machine: machine, isAlone: false))
+        members.append(Member(name: member, machine: machine, isDedicated: false))
       }
     }
     net = .members
     for member in planned.members {
       let machine = try Self.machine(member.name, member.zone, member.address, &net)
-      members.append(Member(name: member.name, machine: machine, isAlone: true))
+      members.append(Member(name: member.name, machine: machine, isDedicated: true))
     }
     net = .balancers
     for balancer in planned.balancers {
@@ -68,7 +68,7 @@ struct EmittedCluster {
         throw Refusal("address `\(address)` of \(name) is not a valid IP address or DNS name")
       }
       return Machine(
-        name: name, zone: zone, address: EmittedAddress(text: address, open: nil))
+        name: name, zone: zone, address: EmittedAddress(text: address, placeholderNote: nil))
     }
     guard let made = net.next() else {
       throw Refusal(
@@ -76,7 +76,8 @@ struct EmittedCluster {
           + "addresses for the rest under spec.zones[].machines")
     }
     return Machine(
-      name: name, zone: zone, address: EmittedAddress(text: made, open: "address of \(name)"))
+      name: name, zone: zone,
+      address: EmittedAddress(text: made, placeholderNote: "address of \(name)"))
   }
 
   private static func validateFrontAddresses(
@@ -115,13 +116,15 @@ struct EmittedCluster {
     guard balancers.count > 1 || !balancers.isEmpty && tools.contains(.keepalived) else {
       return nil
     }
-    if let settled = request.virtualAddress { return EmittedAddress(text: settled, open: nil) }
+    if let settled = request.virtualAddress {
+      return EmittedAddress(text: settled, placeholderNote: nil)
+    }
     if let host = endpointHost, IPAddress.parse(host) != nil {
-      return EmittedAddress(text: host, open: nil)
+      return EmittedAddress(text: host, placeholderNote: nil)
     }
     return EmittedAddress(
       text: DocumentationNet.shared,
-      open: "VIP of \(Wording.listed(balancers.map(\.name)))")
+      placeholderNote: "VIP of \(Wording.listed(balancers.map(\.name)))")
   }
 
   private var endpointHost: String? { request.endpoint.flatMap { HostPort.parse($0)?.host } }
@@ -133,7 +136,7 @@ struct EmittedCluster {
       return ("\(address.host):\(StandardPort.apiServer)", EmittedAddress.mark(address))
     }
     return (
-      "\(Self.openName):\(StandardPort.apiServer)",
+      "\(Self.placeholderEndpointName):\(StandardPort.apiServer)",
       "  # replace: DNS name that resolves to every API server, for kubelets and clients"
     )
   }
@@ -146,12 +149,14 @@ struct EmittedCluster {
   }
 
   /// The placeholder endpoint, in a domain reserved for documentation (RFC 2606).
-  private static let openName = "kubernetes.example.com"
+  private static let placeholderEndpointName = "kubernetes.example.com"
 
   // MARK: etcd
 
   /// Whether every control-plane node runs an etcd member, and no member runs elsewhere.
-  var isStacked: Bool { members.allSatisfy { !$0.isAlone } && members.count == masters.count }
+  var isStacked: Bool {
+    members.allSatisfy { !$0.isDedicated } && members.count == controlPlaneNodes.count
+  }
 
   /// Whether API servers list only their local etcd member or all members.
   var policy: EndpointPolicy { placement.endpoints(in: request) }

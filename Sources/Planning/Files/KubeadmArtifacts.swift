@@ -27,8 +27,8 @@ struct KubeadmArtifacts {
   }
 
   var files: [Artifact] {
-    guard let first = cluster.masters.first else { return [] }
-    return [initial(first)] + cluster.masters.dropFirst().map(joining)
+    guard let first = cluster.controlPlaneNodes.first else { return [] }
+    return [initial(first)] + cluster.controlPlaneNodes.dropFirst().map(joining)
       + (cluster.isStacked ? [] : cluster.memberUnits)
   }
 
@@ -83,7 +83,8 @@ struct KubeadmArtifacts {
 
   /// By default kubeadm lists only the local etcd member, so listing all of them takes an argument.
   private var serverArguments: [String] {
-    guard cluster.isStacked, cluster.policy == .all, let first = cluster.masters.first else {
+    guard cluster.isStacked, cluster.policy == .all, let first = cluster.controlPlaneNodes.first
+    else {
       return []
     }
     let servers = cluster.etcdServers(of: first)
@@ -92,7 +93,7 @@ struct KubeadmArtifacts {
   }
 
   private var externalEtcd: [String] {
-    guard let first = cluster.masters.first else { return [] }
+    guard let first = cluster.controlPlaneNodes.first else { return [] }
     let servers = cluster.etcdServers(of: first)
     let marks = servers.addresses.map { EmittedAddress.mark($0) } + [""]
     let entries = zip(servers.urls, marks).map { "      - \($0)\($1)" }

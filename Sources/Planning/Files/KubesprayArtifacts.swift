@@ -13,10 +13,10 @@ extension EmittedCluster {
   // MARK: Inventory
 
   private var inventory: [String] {
-    let alone = members.filter(\.isAlone).map(\.machine)
+    let alone = members.filter(\.isDedicated).map(\.machine)
     var lines = ["# Hosts for kubespray: ansible-playbook -i inventory.yaml cluster.yml", "all:"]
-    lines += ["  hosts:"] + (masters + alone).flatMap(host)
-    lines += ["  children:"] + group("kube_control_plane", masters)
+    lines += ["  hosts:"] + (controlPlaneNodes + alone).flatMap(host)
+    lines += ["  children:"] + group("kube_control_plane", controlPlaneNodes)
     lines += group("etcd", members.map(\.machine))
     lines += ["    kube_node:", "      # List the workers here, and add their addresses above."]
     lines += ["      hosts: {}", "    k8s_cluster:", "      children:"]

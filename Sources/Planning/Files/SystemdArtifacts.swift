@@ -3,10 +3,10 @@ internal import Syntax
 /// Generates systemd units for etcd and the three control-plane components.
 extension EmittedCluster {
   var systemd: [Artifact] {
-    masters.flatMap { master in
+    controlPlaneNodes.flatMap { master in
       [apiServer(master), controllerManager(master), scheduler(master)]
         + (member(on: master).map { [etcd($0)] } ?? [])
-    } + members.filter(\.isAlone).map(etcd)
+    } + members.filter(\.isDedicated).map(etcd)
   }
 
   /// Only the etcd units, for tools that do not manage etcd.

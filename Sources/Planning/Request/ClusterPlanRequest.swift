@@ -30,16 +30,16 @@ package enum ClusterPlanRequest {
       asked.first(where: cluster.levels.contains) ?? assessment.fatalLevel ?? cluster.mainLevel
       ?? "zone"
     request.zones = zones(of: cluster, request.level).map { PlanRequest.Zone(name: $0) }
-    settleNames(of: &request, cluster)
+    copyNames(of: &request, cluster)
     request.present = present(in: cluster, request)
-    settleLayout(of: &request, cluster)
+    copyLayout(of: &request, cluster)
     let whole = Placement(zones: Array(request.present.values))
     if goals.isFewestChanges { request.evenMembers = whole.members }
     guard goals.survive.isEmpty, !goals.hasAvailability else { return request }
     if request.survive.isEmpty, request.unavailability == nil {
       assumeGoals(for: &request, assessment)
       if !goals.isFewestChanges { forbidShrinking(&request, below: whole) }
-    } else if goals.isFewestChanges, assessment.ownGoals?.isPromised == false {
+    } else if goals.isFewestChanges, assessment.ownGoals?.isRequirement == false {
       assumeGoals(for: &request, assessment)
     }
     return request
@@ -60,16 +60,16 @@ package enum ClusterPlanRequest {
   }
 
   private static func forbidShrinking(_ request: inout PlanRequest, below whole: Placement) {
-    request.fewestMembers = max(1, whole.members)
-    request.mostMembers = max(request.mostMembers, whole.members | 1)
-    request.fewestControlPlaneNodes = max(1, whole.controlPlane)
-    request.mostNodes = max(request.mostNodes, 2 * whole.nodes)
+    request.minMembers = max(1, whole.members)
+    request.maxMembers = max(request.maxMembers, whole.members | 1)
+    request.minControlPlaneNodes = max(1, whole.controlPlane)
+    request.maxNodes = max(request.maxNodes, 2 * whole.nodes)
     request.balancers.atLeast = max(request.balancers.atLeast, whole.balancers)
     request.balancers.atMost = max(request.balancers.atMost, whole.balancers)
   }
 
   /// Keeps the etcd topology, the witnesses and the kind of load balancer.
-  private static func settleLayout(of request: inout PlanRequest, _ cluster: Cluster) {
+  private static func copyLayout(of request: inout PlanRequest, _ cluster: Cluster) {
     if let topology = cluster.etcd.topology {
       request.layout = topology.value == .external ? .external : .stacked
     }
@@ -111,13 +111,13 @@ package enum ClusterPlanRequest {
   }
 
   /// Copies the existing names and addresses into the request.
-  private static func settleNames(of request: inout PlanRequest, _ cluster: Cluster) {
+  private static func copyNames(of request: inout PlanRequest, _ cluster: Cluster) {
     request.kubernetesVersion = cluster.kubernetesVersion?.value
     request.endpoint = cluster.endpoint?.value
     request.virtualAddress = cluster.balancers.compactMap(\.vip?.value).first
     var seen: Set<String> = []
-    func settle(
-      _ name: String, _ address: String?, _ places: [DomainPlace],
+    func addMachine(
+      _ name: String, _ address: String?, _ places: [FailureDomain],
       _ role: PlanRequest.Machine.Role
     ) {
       let zone = places.first { $0.level == request.level }?.names.first
@@ -129,18 +129,18 @@ package enum ClusterPlanRequest {
         PlanRequest.Machine(name: name, address: address, role: role))
     }
     for (index, node) in cluster.nodes.enumerated() where cluster.isControlPlaneNode(index) {
-      settle(node.name, node.address?.value, node.domains, .controlPlane)
+      addMachine(node.name, node.address?.value, node.domains, .controlPlane)
     }
     for member in cluster.etcd.members {
       let node = member.node.map { cluster.nodes[$0] }
       guard member.node.map(cluster.isControlPlaneNode) != true else { continue }
       let host = member.clientURLs.first.flatMap { EndpointURL.parse($0.value)?.host }
-      settle(
+      addMachine(
         node?.name ?? member.name, node?.address?.value ?? host,
         member.domains + (node?.domains ?? []), .etcd)
     }
     for balancer in cluster.balancers where cluster.hasOwnMachine(balancer) {
-      settle(balancer.name, balancer.address?.value, balancer.domains, .loadBalancer)
+      addMachine(balancer.name, balancer.address?.value, balancer.domains, .loadBalancer)
     }
   }
 

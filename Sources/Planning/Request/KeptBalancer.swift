@@ -7,7 +7,7 @@ struct KeptBalancer: Sendable {
   let kind: LoadBalancer.Kind
   let address: String?
   let vip: String?
-  let domains: [DomainPlace]
+  let domains: [FailureDomain]
   /// The control-plane node that it runs on; `nil` for a cloud, DNS or node-local load balancer.
   let node: String?
 
@@ -43,15 +43,15 @@ struct KeptBalancers: Sendable {
 
 extension KeptBalancers {
   init(of cluster: Cluster) {
-    managed = cluster.balancers.filter { !$0.kind.isSelfRun }
+    managed = cluster.balancers.filter { !$0.kind.isSelfHosted }
     guard !cluster.balancers.contains(where: cluster.hasOwnMachine) else { return }
-    onNodes = cluster.balancers.first(where: \.kind.isSelfRun)
+    onNodes = cluster.balancers.first(where: \.kind.isSelfHosted)
   }
 }
 
 extension Cluster {
   /// Returns whether a load balancer runs on a dedicated machine.
   func hasOwnMachine(_ balancer: LoadBalancer) -> Bool {
-    balancer.kind.isSelfRun && balancer.kind != .kubeVIP && balancer.node == nil
+    balancer.kind.isSelfHosted && balancer.kind != .kubeVIP && balancer.node == nil
   }
 }

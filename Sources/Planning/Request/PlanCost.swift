@@ -13,15 +13,15 @@ package struct PlanCost: Sendable, Hashable, Comparable {
   /// No cost.
   package static let zero = PlanCost(millionths: 0)
   /// The maximum cost of one machine, in units.
-  package static let mostUnits: Int64 = 1_000_000_000
+  package static let maxUnits: Int64 = 1_000_000_000
 
   /// Parses a plain decimal such as `12` or `0.25`. Returns `nil` if it is invalid or above
-  /// `mostUnits`.
+  /// `maxUnits`.
   package init?(_ text: String) {
     let pieces = text.split(separator: ".", omittingEmptySubsequences: false)
     guard (1...2).contains(pieces.count), let whole = pieces.first, (1...10).contains(whole.count),
       whole.utf8.allSatisfy({ (48...57).contains($0) }), let units = Int64(whole),
-      units <= Self.mostUnits
+      units <= Self.maxUnits
     else { return nil }
     let fraction = pieces.count == 2 ? pieces[1] : "0"
     guard (1...6).contains(fraction.count), fraction.utf8.allSatisfy({ (48...57).contains($0) })

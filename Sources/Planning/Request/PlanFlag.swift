@@ -10,7 +10,7 @@ package enum PlanFlag {
     let spoken = text.split(separator: ",").map { term in
       pair(String(term)).map { "\($0.value) \($0.name)" } ?? String(term)
     }
-    guard let failures = PromiseReader.parseFailures(spoken.joined(separator: " + ")) else {
+    guard let failures = RequirementsReader.parseFailures(spoken.joined(separator: " + ")) else {
       throw Refusal("expected failures such as '1 zone + 1 node' or zone=1,node=1")
     }
     return .init(failures: failures, service: .controlPlane, span: Span(FileID(0), 0, 0))
@@ -18,7 +18,7 @@ package enum PlanFlag {
 
   /// Parses a percentage such as `99.95%` into the maximum unavailability.
   package static func availability(_ text: String) throws -> Double {
-    guard let unavailability = PromiseReader.unavailability(ofPercentage: text) else {
+    guard let unavailability = RequirementsReader.unavailability(ofPercentage: text) else {
       throw Refusal("expected a percentage, such as 99.95%")
     }
     return unavailability
@@ -28,7 +28,7 @@ package enum PlanFlag {
   package static func range(_ text: String) throws -> ClosedRange<Int> {
     let ends = text.split(separator: "..", omittingEmptySubsequences: false).map { Int($0) }
     guard ends.count <= 2, let first = ends.first ?? nil, let last = ends.last ?? nil,
-      0 <= first, first <= last, last <= ClusterSchema.mostOfAnything
+      0 <= first, first <= last, last <= ClusterSchema.maxListCount
     else { throw Refusal("expected a number or a range, such as 2 or 1..3") }
     return first...last
   }

@@ -66,16 +66,16 @@ package struct PlanRequest: Sendable {
   package var endpoints = EndpointPolicy.local
   package var balancers = Balancers()
   /// The minimum number of etcd members.
-  package var fewestMembers = 1
+  package var minMembers = 1
   /// The maximum number of etcd members. etcd recommends at most seven, and nine is the most in
   /// practice.
-  package var mostMembers = 9
+  package var maxMembers = 9
   /// The maximum number of machines, excluding load balancers.
-  package var mostNodes = 30
+  package var maxNodes = 30
   /// The existing machine counts, keyed by zone.
   package var present: [String: ZoneLoad] = [:]
   /// Whether minimizing changes to `present` takes precedence over minimizing cost.
-  package private(set) var keepsPresent = false
+  package private(set) var minimizesChanges = false
   /// The failures to survive. Those within one entry happen simultaneously.
   package var survive: [Requirements.Survive] = []
   /// The maximum unavailability of `api-write`, as a fraction of time from 0 to 1.
@@ -88,7 +88,7 @@ package struct PlanRequest: Sendable {
   /// The entries of `survive` that haplan assumed.
   package internal(set) var assumed: [Requirements.Survive] = []
   /// The minimum number of control-plane nodes.
-  var fewestControlPlaneNodes = 1
+  var minControlPlaneNodes = 1
   /// An even number of members that is searched too, because the cluster already has it.
   var evenMembers: Int?
   var kept = KeptBalancers()
@@ -107,16 +107,16 @@ package struct PlanRequest: Sendable {
   var required: [Requirements.Survive] { survive.filter { !assumed.contains($0) } }
 
   /// The maximum number of zones that the search supports.
-  package static let mostZones = 16
+  package static let maxZones = 16
 
   package init(name: String) { self.name = name }
 
   /// Makes the search minimize changes, and raises the limits to fit the existing machines.
-  package mutating func keepPresent() {
-    keepsPresent = true
+  package mutating func minimizeChanges() {
+    minimizesChanges = true
     let whole = Placement(zones: Array(present.values))
-    mostMembers = max(mostMembers, whole.members)
-    mostNodes = max(mostNodes, whole.nodes)
+    maxMembers = max(maxMembers, whole.members)
+    maxNodes = max(maxNodes, whole.nodes)
     balancers.atMost = max(balancers.atMost, whole.balancers)
     let densest = present.values.map(\.balancers).max() ?? 0
     balancers.perZone =
@@ -125,9 +125,9 @@ package struct PlanRequest: Sendable {
 
   /// Sets upper limits, which take precedence over the size of an existing cluster.
   package mutating func limit(members: Int?, nodes: Int?) {
-    mostMembers = members ?? mostMembers
-    mostNodes = nodes ?? mostNodes
-    if members != nil || nodes != nil { (fewestMembers, fewestControlPlaneNodes) = (1, 1) }
+    maxMembers = members ?? maxMembers
+    maxNodes = nodes ?? maxNodes
+    if members != nil || nodes != nil { (minMembers, minControlPlaneNodes) = (1, 1) }
   }
 
   /// Sets the number of load balancers to place. Any that are placed replace the kept ones.

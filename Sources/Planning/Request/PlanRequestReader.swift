@@ -5,7 +5,7 @@ package import Syntax
 /// Reads a `PlanRequest` document.
 package struct PlanRequestReader {
   private var request: PlanRequest
-  private var promises = PromiseReader()
+  private var promises = RequirementsReader()
   /// The location of each machine name, for reporting duplicates.
   private var machines: [String: Span] = [:]
   private var problems: [InputProblem]
@@ -23,7 +23,7 @@ package struct PlanRequestReader {
     var reader = PlanRequestReader(
       request: PlanRequest(name: name),
       problems: ShapeCheck.problems(of: document, shape: PlanRequestSchema.document, name: ""))
-    if let name = document["metadata"]?["name"], name.isFilledScalar {
+    if let name = document["metadata"]?["name"], name.isNonEmptyScalar {
       reader.request.name = name.text
     }
     if let spec = document["spec"], spec.kind == .mapping { reader.readSpec(spec) }
@@ -40,8 +40,8 @@ package struct PlanRequestReader {
     }
     if let balancers = spec["loadBalancers"] { readBalancers(balancers) }
     if let limits = spec["limits"], limits.kind == .mapping {
-      request.mostMembers = limits["members"]?.int() ?? request.mostMembers
-      request.mostNodes = limits["nodes"]?.int() ?? request.mostNodes
+      request.maxMembers = limits["members"]?.int() ?? request.maxMembers
+      request.maxNodes = limits["nodes"]?.int() ?? request.maxNodes
     }
     if let survive = spec["survive"] { readSurvive(survive) }
     if let availability = promises.availability(spec["availability"]) {
@@ -63,7 +63,7 @@ package struct PlanRequestReader {
     var places: [String: Span] = [:]
     for item in list.items {
       let name = item.kind == .mapping ? item["name"] : item
-      guard let name, name.isFilledScalar else { continue }
+      guard let name, name.isNonEmptyScalar else { continue }
       if let first = places[name.text] {
         problems.append(
           InputProblem(
@@ -81,10 +81,10 @@ package struct PlanRequestReader {
       }
       request.zones.append(zone)
     }
-    guard request.zones.count > PlanRequest.mostZones else { return }
+    guard request.zones.count > PlanRequest.maxZones else { return }
     problems.append(
-      InputProblem("a plan can have at most \(PlanRequest.mostZones) zones", list.span))
-    request.zones = Array(request.zones.prefix(PlanRequest.mostZones))
+      InputProblem("a plan can have at most \(PlanRequest.maxZones) zones", list.span))
+    request.zones = Array(request.zones.prefix(PlanRequest.maxZones))
   }
 
   private mutating func readMachines(
@@ -149,10 +149,10 @@ package struct PlanRequestReader {
     for entry in node.kind == .mapping ? node.entries.map(\.self) : [] {
       if let cost = PlanCost(entry.value.text) {
         costs[entry.key.text] = cost
-      } else if entry.value.isFilledScalar {
+      } else if entry.value.isNonEmptyScalar {
         problems.append(
           InputProblem(
-            "costs.\(entry.key.text) must be a number from 0 to \(PlanCost.mostUnits) with at most "
+            "costs.\(entry.key.text) must be a number from 0 to \(PlanCost.maxUnits) with at most "
               + "six decimal places", entry.value.span))
       }
     }

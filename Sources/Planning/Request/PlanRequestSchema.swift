@@ -53,7 +53,7 @@ package enum PlanRequestSchema {
         "The virtual IP (VIP) that the load balancers share."),
     ])
 
-  private static let count = Shape.integer(0...ClusterSchema.mostOfAnything)
+  private static let count = Shape.integer(0...ClusterSchema.maxListCount)
 
   private static let zone = Shape.object(
     "A zone.",
@@ -96,9 +96,9 @@ package enum PlanRequestSchema {
     "Upper limits on the cluster size.",
     [
       .init(
-        "members", .integer(1...ClusterSchema.mostOfAnything), "The maximum number of etcd members."
+        "members", .integer(1...ClusterSchema.maxListCount), "The maximum number of etcd members."
       ),
-      .init("nodes", .integer(1...ClusterSchema.mostOfAnything), "The maximum number of machines."),
+      .init("nodes", .integer(1...ClusterSchema.maxListCount), "The maximum number of machines."),
     ])
 
   private static let costs = Shape.object(

@@ -7,7 +7,7 @@ struct ChangeCount {
 
   /// Returns `nil` if the request does not minimize changes.
   init?(_ request: PlanRequest) {
-    guard request.keepsPresent else { return nil }
+    guard request.minimizesChanges else { return nil }
     present = request.zones.map { request.present[$0.name] ?? ZoneLoad() }
     let names = Set(request.zones.map(\.name))
     outside = request.present.filter { !names.contains($0.key) }.values.reduce(into: ZoneLoad()) {

@@ -14,7 +14,7 @@ struct PlacementSearch {
   private var table: UnavailabilityTable
   private let changes: ChangeCount?
   /// Placements with more changes than this are pruned.
-  private var mostChanges = Int.max
+  private var maxChanges = Int.max
   /// The allowed number of load balancers per zone, for the total being placed.
   private var balancersInZone = 0...0
   private(set) var best: Candidate?
@@ -34,7 +34,7 @@ struct PlacementSearch {
     run()
   }
 
-  /// Runs the search. To minimize changes, it deepens `mostChanges` iteratively, which prunes most
+  /// Runs the search. To minimize changes, it deepens `maxChanges` iteratively, which prunes most
   /// placements.
   private mutating func run() {
     guard changes != nil else { return search() }
@@ -44,14 +44,14 @@ struct PlacementSearch {
     guard let known = first.best else { return }
     let enough = changes.map { $0(known.placement.zones) } ?? 0
     for most in 0...enough where best == nil && isComplete {
-      mostChanges = most
+      maxChanges = most
       search()
     }
   }
 
   private mutating func search() {
     let none = [ZoneLoad](repeating: ZoneLoad(), count: request.zones.count)
-    let (fewest, most) = (request.fewestMembers, request.mostMembers)
+    let (fewest, most) = (request.minMembers, request.maxMembers)
     for members in fewest...max(fewest, most)
     where (members % 2 == 1 || members == request.evenMembers) && isComplete {
       placeMembers(members, zone: 0, none)
@@ -61,7 +61,9 @@ struct PlacementSearch {
   // MARK: Members
 
   private mutating func placeMembers(_ left: Int, zone: Int, _ loads: [ZoneLoad]) {
-    guard step(), !isTooDear(loads), !isTooFar(loads, \.stacked, zone) else { return }
+    guard step(), !isTooExpensive(loads), !needsTooManyChanges(loads, \.stacked, zone) else {
+      return
+    }
     guard zone < loads.count else {
       if left == 0 { placeBareNodes(loads) }
       return
@@ -92,10 +94,10 @@ struct PlacementSearch {
     let members = loads.reduce(0) { $0 + $1.members }
     // Mixing them with stacked nodes requires API servers to list all etcd members.
     let isAllowed = stacked == 0 || (request.layout == .any && request.endpoints == .all)
-    let most = isAllowed ? request.mostNodes - members : 0
+    let most = isAllowed ? request.maxNodes - members : 0
     guard most >= (stacked == 0 ? 1 : 0), mayReachLimit(loads, most) else { return }
     for count in (stacked == 0 ? 1 : 0)...most where isComplete {
-      if isTooDear(loads, further: cheapest(.node) * count, nodes: count) { break }
+      if isTooExpensive(loads, further: cheapest(.node) * count, nodes: count) { break }
       place(count, zone: 0, loads, at: \.bare) { search, loads in search.placeBalancers(loads) }
     }
   }
@@ -117,17 +119,17 @@ struct PlacementSearch {
   // MARK: Load balancers
 
   private mutating func placeBalancers(_ loads: [ZoneLoad]) {
-    guard loads.reduce(0, { $0 + $1.nodes }) <= request.mostNodes,
-      loads.reduce(0, { $0 + $1.controlPlane }) >= request.fewestControlPlaneNodes,
+    guard loads.reduce(0, { $0 + $1.nodes }) <= request.maxNodes,
+      loads.reduce(0, { $0 + $1.controlPlane }) >= request.minControlPlaneNodes,
       survive(loads, [.servers, .schedulers, .managers])
     else { return }
     if let limit = request.unavailability, table.unavailability(loads) > limit { return }
     let limits = request.balancers
     guard limits.atLeast <= limits.atMost else { return }
     for count in limits.atLeast...limits.atMost where isComplete {
-      if isTooDear(loads, further: cheapest(.loadBalancer) * count) { break }
+      if isTooExpensive(loads, further: cheapest(.loadBalancer) * count) { break }
       balancersInZone = request.inZone(ofBalancers: count)
-      place(count, zone: 0, loads, at: \.balancers) { search, loads in search.judge(loads) }
+      place(count, zone: 0, loads, at: \.balancers) { search, loads in search.evaluate(loads) }
     }
   }
 
@@ -136,7 +138,7 @@ struct PlacementSearch {
     _ left: Int, zone: Int, _ loads: [ZoneLoad], at kind: WritableKeyPath<ZoneLoad, Int>,
     then next: (inout PlacementSearch, [ZoneLoad]) -> Void
   ) {
-    guard step(), !isTooDear(loads), !isTooFar(loads, kind, zone) else { return }
+    guard step(), !isTooExpensive(loads), !needsTooManyChanges(loads, kind, zone) else { return }
     guard zone < loads.count else {
       if left == 0 { next(&self, loads) }
       return
@@ -157,10 +159,10 @@ struct PlacementSearch {
   ) -> Int {
     guard !request.zones[zone].isWitness else { return 0 }
     if kind == \.balancers { return balancersInZone.upperBound }
-    return (request.zones[zone].capacity ?? request.mostNodes) - loads[zone].nodes
+    return (request.zones[zone].capacity ?? request.maxNodes) - loads[zone].nodes
   }
 
-  private mutating func judge(_ loads: [ZoneLoad]) {
+  private mutating func evaluate(_ loads: [ZoneLoad]) {
     considered += 1
     guard survive(loads, [.balancers]) else { return }
     let unavailability = request.assumptions == nil ? 0 : table.unavailability(loads)
@@ -187,7 +189,7 @@ struct PlacementSearch {
   }
 
   /// Returns whether a placement costs more than the best so far, or the same with more machines.
-  private func isTooDear(
+  private func isTooExpensive(
     _ loads: [ZoneLoad], further: PlanCost = .zero, nodes: Int = 0
   ) -> Bool {
     guard let best, changes == nil else { return false }
@@ -198,10 +200,10 @@ struct PlacementSearch {
   }
 
   /// Returns whether a partial placement already needs too many changes.
-  private func isTooFar(
+  private func needsTooManyChanges(
     _ loads: [ZoneLoad], _ kind: KeyPath<ZoneLoad, Int>, _ zones: Int
   ) -> Bool {
-    changes.map { $0.least(loads, settling: kind, zones: zones) > mostChanges } ?? false
+    changes.map { $0.least(loads, settling: kind, zones: zones) > maxChanges } ?? false
   }
 
   /// Returns whether a zone holds no more than the previous zone in its group. Any other order is

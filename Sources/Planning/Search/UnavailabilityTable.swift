@@ -32,7 +32,7 @@ struct UnavailabilityTable {
   /// The number of values cached in `known`.
   private var knownCount = 0
   /// The cache limit (32 MB), beyond which the cache is cleared.
-  private static let mostKnown = 1 << 22
+  private static let maxCachedValues = 1 << 22
   /// The number of multiplications since the last `takeWork()`.
   private var work = 0
 
@@ -93,14 +93,14 @@ struct UnavailabilityTable {
     if let known = known[key] { return known }
     var result = Outcomes.nothing
     for _ in 0..<load.stacked { result = convolve(result, stackedNode) }
-    for _ in 0..<load.alone { result = convolve(result, lonelyMember) }
+    for _ in 0..<load.alone { result = convolve(result, dedicatedMember) }
     for _ in 0..<load.bare { result = convolve(result, bareNode) }
     for _ in 0..<load.balancers { result = convolve(result, oneBalancer) }
     let fallen = zone[index]
     for place in result.values.indices { result.values[place] *= 1 - fallen }
     result.values[0] += fallen
     knownCount += result.values.count
-    if knownCount > Self.mostKnown {
+    if knownCount > Self.maxCachedValues {
       known = [:]
       knownCount = result.values.count
     }
@@ -122,7 +122,7 @@ struct UnavailabilityTable {
       ])
   }
 
-  private var lonelyMember: Outcomes {
+  private var dedicatedMember: Outcomes {
     let down = node + (1 - node) * member
     return Outcomes(voters: 1, values: [down, 0, 0, 0, (1 - node) * (1 - member), 0, 0, 0])
   }

@@ -2,7 +2,7 @@ internal import ClusterModel
 
 /// Groups interchangeable zones, so that the search can skip placements that only swap them.
 enum ZoneGroups {
-  private struct Likeness: Hashable {
+  private struct Signature: Hashable {
     let capacity: Int?
     let costs: [PlanCost]
     let isWitness: Bool
@@ -12,16 +12,16 @@ enum ZoneGroups {
 
   /// Returns each zone's group index.
   static func groups(of request: PlanRequest) -> [Int] {
-    var numbers: [Likeness: Int] = [:]
+    var numbers: [Signature: Int] = [:]
     return request.zones.map { zone in
-      let likeness = Likeness(
+      let signature = Signature(
         capacity: zone.capacity,
         costs: [.node, .loadBalancer].map { request.cost(of: $0, in: zone) },
         isWitness: zone.isWitness,
         unavailability: request.assumptions?.failing(of: request.level, zone.name)?.unavailability
-          ?? 0, present: request.keepsPresent ? request.present[zone.name] ?? ZoneLoad() : nil)
-      let number = numbers[likeness] ?? numbers.count
-      numbers[likeness] = number
+          ?? 0, present: request.minimizesChanges ? request.present[zone.name] ?? ZoneLoad() : nil)
+      let number = numbers[signature] ?? numbers.count
+      numbers[signature] = number
       return number
     }
   }

@@ -116,7 +116,7 @@ extension JSONForm<[Condition]> {
     .list(
       of: .object("A count that no file states.") {
         $0.key("message", .text, "The assumption or missing fact.") { $0.message }
-        $0.key("settle", .text, "The input that would confirm it.") { $0.settle }
+        $0.key("settle", .text, "The input that would confirm it.") { $0.confirmation }
       })
   }
 }

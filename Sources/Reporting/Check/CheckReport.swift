@@ -14,13 +14,13 @@ package struct CheckReport {
   /// The number of recognized files, whether read, invalid or skipped.
   package let fileCount: Int
   /// The rules that ran, sorted by name. Computed on demand, because few formats list them.
-  package var rules: [RuleAbout] { makeRules() }
-  private let makeRules: @Sendable () -> [RuleAbout]
+  package var rules: [RuleMetadata] { makeRules() }
+  private let makeRules: @Sendable () -> [RuleMetadata]
   /// The suppressed findings, which are excluded from all counts.
   package var suppressed: [Suppressed]
 
   /// Notices for standard error.
-  package var remarks: [String] = []
+  package var notices: [String] = []
 
   /// A finding suppressed by a comment or annotation (`isInSource`) or by a baseline, with the
   /// author's reason, which may be empty.
@@ -32,7 +32,7 @@ package struct CheckReport {
   package init(
     version: String, clusters: [ClusterReport], findings: [Finding], problems: ProblemReport,
     skipped: [Skipped], fileCount: Int,
-    rules: @autoclosure @escaping @Sendable () -> [RuleAbout] = [], suppressed: [Suppressed] = []
+    rules: @autoclosure @escaping @Sendable () -> [RuleMetadata] = [], suppressed: [Suppressed] = []
   ) {
     self.version = version
     self.clusters = clusters

@@ -3,7 +3,7 @@ package import Rules
 /// Renders findings in rustc's style, followed by each cluster's summary.
 package enum CheckText {
   /// Options for the summaries and the result line that end a report.
-  package struct Ending {
+  package struct Footer {
     /// The lowest severity that fails the run, or `nil` if findings never fail it.
     package var failOn: Severity?
     /// Whether to list every cluster, however many there are.
@@ -17,7 +17,7 @@ package enum CheckText {
 
   /// Returns the report as UTF-8, or only the findings if `ending` is `nil`.
   package static func render(
-    _ report: CheckReport, on terminal: Terminal, ending: Ending?
+    _ report: CheckReport, on terminal: Terminal, ending: Footer?
   ) -> [UInt8] {
     var blocks = report.entries.map { block($0, report.files, terminal) }
     if let ending {
@@ -30,7 +30,7 @@ package enum CheckText {
   }
 
   private static func clusters(
-    _ report: CheckReport, _ terminal: Terminal, _ ending: Ending
+    _ report: CheckReport, _ terminal: Terminal, _ ending: Footer
   ) -> String {
     let list = SummaryList(report.summaries.map { ($0.cluster.name, $0.summary) })
     return list.lines(on: terminal, isWhole: ending.isWhole).joined(separator: "\n") + "\n"
@@ -38,7 +38,7 @@ package enum CheckText {
 
   /// Returns the result line: `passed`, `failed` or similar, then the counts.
   private static func last(
-    _ report: CheckReport, _ terminal: Terminal, _ ending: Ending
+    _ report: CheckReport, _ terminal: Terminal, _ ending: Footer
   ) -> String {
     let theme = terminal.theme
     let counts = summary(report)

@@ -24,8 +24,9 @@ package enum DiagramDot {
     lines += outline.free.map { "  " + node($0) }
     lines += outline.boxes.map { "  \($0.name) [shape=plain, style=solid, label=<\(table($0))>];" }
     // Invisible edges keep the nodes of a column in order.
-    let doors = outline.free.filter { $0.shape == .balancer }.map(\.name)
-    for column in [doors, outline.boxes.filter(\.isServing).map(\.name)] where column.count > 1 {
+    let loadBalancers = outline.free.filter { $0.shape == .balancer }.map(\.name)
+    for column in [loadBalancers, outline.boxes.filter(\.isServing).map(\.name)]
+    where column.count > 1 {
       lines.append("  { rank=same; \(column.joined(separator: " -> ")) [style=invis]; }")
     }
     return lines

@@ -23,7 +23,7 @@ package enum DiagramMermaid {
     let notes = DiagramOutline.Node(name: "\(name)notes", text: [], shape: .note)
     let hasNotes = outline.free.contains(where: \.isNotes)
     let free = (outline.free + (hasNotes ? [] : [notes])).map {
-      $0.isNotes ? $0.saying(outline.summary[...]) : $0
+      $0.isNotes ? $0.prepending(outline.summary[...]) : $0
     }
     lines += free.map { "    " + node($0) }
     // Mermaid 11.16 draws subgraphs in reverse order of declaration.

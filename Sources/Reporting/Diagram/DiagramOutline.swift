@@ -17,7 +17,7 @@ struct DiagramOutline {
     var isNotes: Bool { name.hasSuffix("notes") }
 
     /// Returns a copy with `lines` prepended to the label.
-    func saying(_ lines: ArraySlice<String>) -> Node {
+    func prepending(_ lines: ArraySlice<String>) -> Node {
       Node(name: name, text: lines + text, shape: shape, isFatal: isFatal)
     }
   }
@@ -58,8 +58,8 @@ struct DiagramOutline {
     let clients = "\(prefix)clients"
     let address = model.address.map { ["via \($0)"] } ?? []
     free.append(Node(name: clients, text: ["clients and kubelets"] + address, shape: .clients))
-    let doors = model.machines.indices.filter { model.machines[$0].tiers == [.balancer] }
-    free += doors.map { index in
+    let loadBalancers = model.machines.indices.filter { model.machines[$0].tiers == [.balancer] }
+    free += loadBalancers.map { index in
       let machine = model.machines[index]
       let place = machine.places.first { $0.level == model.level }?.names.joined(separator: " + ")
       let words = [machine.name, model.kinds(of: machine), place.map { "\(model.level) \($0)" }]
@@ -69,7 +69,7 @@ struct DiagramOutline {
         shape: .balancer, isFatal: model.fatal.contains(index))
     }
     boxes = model.bands.enumerated().compactMap { number, band in
-      let machines = band.machines.filter { !doors.contains($0) }
+      let machines = band.machines.filter { !loadBalancers.contains($0) }
       guard !machines.isEmpty else { return nil }
       return Box(
         name: "\(prefix)domain\(number + 1)",
@@ -102,13 +102,13 @@ struct DiagramOutline {
   // MARK: Arrows
 
   private mutating func connect(_ model: PictureModel, _ clients: String, _ prefix: String) {
-    let doors = free.filter { $0.shape == .balancer }.map(\.name)
+    let loadBalancers = free.filter { $0.shape == .balancer }.map(\.name)
     let serving = boxes.filter(\.isServing).map(\.name)
-    if let node = model.onlyDoor {
+    if let node = model.endpointMachine {
       arrows.append((clients, "\(prefix)machine\(node + 1)"))
     } else {
-      arrows += (doors.isEmpty ? serving : doors).map { (clients, $0) }
-      join(doors, serving, "\(prefix)servers", "any API server")
+      arrows += (loadBalancers.isEmpty ? serving : loadBalancers).map { (clients, $0) }
+      join(loadBalancers, serving, "\(prefix)servers", "any API server")
     }
     // Connect the domains that contain no API server.
     join(serving, boxes.filter { !$0.isServing }.map(\.name), "\(prefix)etcd", "etcd")

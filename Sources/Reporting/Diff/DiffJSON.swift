@@ -35,7 +35,9 @@ package enum DiffJSON {
       $0.key(
         "findings",
         .object("The findings that changed.") {
-          $0.key("new", .list(of: finding), "Findings that are new or more severe.") { $0.fresh }
+          $0.key("new", .list(of: finding), "Findings that are new or more severe.") {
+            $0.newFindings
+          }
           $0.key("gone", .list(of: finding), "Findings that no longer occur.") { $0.gone }
           $0.key("suppressed", .list(of: finding), "New findings that are suppressed.") {
             $0.suppressed
@@ -59,7 +61,7 @@ package enum DiffJSON {
     }
   }
 
-  private static var finding: JSONForm<DiffReport.Remark> {
+  private static var finding: JSONForm<DiffReport.LocatedFinding> {
     .object("A finding.") {
       $0.key("rule", .text, "The rule name.") { $0.rule }
       $0.key("severity", .word, "The severity.") { $0.severity }

@@ -5,7 +5,7 @@ package enum DiffMarkdown {
   /// The report as UTF-8.
   package static func render(_ report: DiffReport) -> [UInt8] {
     var lines = ["## haplan: \(report.summary)"]
-    for entry in report.entries where !entry.isSilent { lines += [""] + block(entry) }
+    for entry in report.entries where !entry.isUnchanged { lines += [""] + block(entry) }
     if let help = report.help { lines += ["", help] }
     return Array((lines.joined(separator: "\n") + "\n").utf8)
   }
@@ -28,17 +28,18 @@ package enum DiffMarkdown {
       }
       lines.append("")
     }
-    lines += list("New findings", entry.fresh) + list("New, suppressed findings", entry.suppressed)
+    lines +=
+      list("New findings", entry.newFindings) + list("New, suppressed findings", entry.suppressed)
     lines += list("Resolved findings", entry.gone)
     while lines.last?.isEmpty == true { lines.removeLast() }
     return lines
   }
 
-  private static func list(_ title: String, _ remarks: [DiffReport.Remark]) -> [String] {
+  private static func list(_ title: String, _ notices: [DiffReport.LocatedFinding]) -> [String] {
     let escaped = TableMarkdown.escaped
-    guard !remarks.isEmpty else { return [] }
+    guard !notices.isEmpty else { return [] }
     return ["\(title):", ""]
-      + remarks.map { remark in
+      + notices.map { remark in
         "- \(remark.severity.rawValue) \(remark.rule), \(escaped(remark.place)): "
           + escaped(remark.message)
       } + [""]

@@ -54,7 +54,9 @@ package struct DiffReport {
   }
 
   /// A finding with its location as `path:line:column`.
-  package typealias Remark = (rule: String, severity: Severity, message: String, place: String)
+  package typealias LocatedFinding = (
+    rule: String, severity: Severity, message: String, place: String
+  )
 
   /// The changes to one cluster, or to the file-level findings.
   package struct Entry: Sendable {
@@ -70,14 +72,15 @@ package struct DiffReport {
     package let isSummaryChanged: Bool
     package let facts: [Fact]
     /// Findings that were not there before, or were less severe.
-    package let fresh: [Remark]
-    package let gone: [Remark]
+    package let newFindings: [LocatedFinding]
+    package let gone: [LocatedFinding]
     /// New findings that are suppressed or in the baseline.
-    package let suppressed: [Remark]
+    package let suppressed: [LocatedFinding]
 
     package init(
       name: String, change: Change, before: Summary?, after: Summary?, isSummaryChanged: Bool,
-      facts: [Fact], fresh: [Remark], gone: [Remark], suppressed: [Remark] = []
+      facts: [Fact], newFindings: [LocatedFinding], gone: [LocatedFinding],
+      suppressed: [LocatedFinding] = []
     ) {
       self.name = name
       self.change = change
@@ -85,7 +88,7 @@ package struct DiffReport {
       self.after = after
       self.isSummaryChanged = isSummaryChanged
       self.facts = facts
-      self.fresh = fresh
+      self.newFindings = newFindings
       self.gone = gone
       self.suppressed = suppressed
     }
@@ -103,7 +106,7 @@ package struct DiffReport {
 
     /// Whether a regression is not accepted, or there is a new error or warning.
     package var isWorse: Bool {
-      facts.contains(where: \.isRegression) || fresh.contains { $0.severity >= .warning }
+      facts.contains(where: \.isRegression) || newFindings.contains { $0.severity >= .warning }
     }
 
     /// The facts for display, with identical changes to several services merged.
@@ -133,8 +136,8 @@ package struct DiffReport {
     }
 
     /// Whether the entry has no changes to report.
-    package var isSilent: Bool {
-      change == .same && facts.isEmpty && fresh.isEmpty && gone.isEmpty && suppressed.isEmpty
+    package var isUnchanged: Bool {
+      change == .same && facts.isEmpty && newFindings.isEmpty && gone.isEmpty && suppressed.isEmpty
     }
 
     /// ` (new)`, ` (removed)`, or nothing.
@@ -152,7 +155,7 @@ package struct DiffReport {
   /// `1 cluster changed, 2 unchanged, no regressions`.
   var summary: String {
     let worse = entries.filter(\.isWorse).count
-    let silent = entries.filter(\.isSilent).count
+    let silent = entries.filter(\.isUnchanged).count
     let other = entries.count - worse - silent
     let counts = [(worse, "got worse"), (other, "changed"), (silent, "unchanged")].filter {
       $0.0 > 0
@@ -173,7 +176,7 @@ package struct DiffReport {
   /// How to accept a deliberate regression; `nil` if there is none to accept.
   var help: String? {
     guard entries.contains(where: { $0.facts.contains(where: \.isRegression) }) else { return nil }
-    return entries.contains { $0.fresh.contains { $0.severity >= .warning } }
+    return entries.contains { $0.newFindings.contains { $0.severity >= .warning } }
       ? "If this is deliberate, suppress the new findings: `haplan check --add-ignore`."
       : "If this is deliberate, add `# haplan: ignore[regression] REASON` to the cluster's config."
   }

@@ -5,7 +5,7 @@ package enum DiffText {
   /// The report as UTF-8.
   package static func render(_ report: DiffReport, on terminal: Terminal) -> [UInt8] {
     var lines: [String] = []
-    for entry in report.entries where !entry.isSilent {
+    for entry in report.entries where !entry.isUnchanged {
       lines += block(entry, terminal) + [""]
     }
     if let help = report.help { lines += terminal.paragraph(help) }
@@ -32,13 +32,13 @@ package enum DiffText {
       let change = "\(fact.before) → \(fact.after)\(fact.isAccepted ? " (accepted)" : "")"
       add(fact.direction.rawValue, role, "\(fact.title): \(change)")
     }
-    for remark in entry.fresh { add("new", .error, self.remark(remark)) }
+    for remark in entry.newFindings { add("new", .error, self.remark(remark)) }
     for remark in entry.suppressed { add("new", .note, "\(self.remark(remark)) (suppressed)") }
     for remark in entry.gone { add("gone", .fix, self.remark(remark)) }
     return lines
   }
 
-  private static func remark(_ remark: DiffReport.Remark) -> String {
+  private static func remark(_ remark: DiffReport.LocatedFinding) -> String {
     "\(remark.severity.rawValue)[\(remark.rule)] \(remark.place): \(remark.message)"
   }
 }

@@ -27,7 +27,7 @@ enum HTMLPage {
   }
 
   /// Returns a check mark, cross or question mark icon. It is an SVG path because fonts vary.
-  static func icon(_ standing: Standing) -> String {
+  static func icon(_ standing: VerdictLevel) -> String {
     let path =
       switch standing {
       case .fatal: "M14 14l16 16M30 14L14 30"

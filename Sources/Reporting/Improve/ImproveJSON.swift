@@ -17,7 +17,7 @@ package enum ImproveJSON {
       $0.key("summary", Summary.form) { $0.assessment.summary }
       $0.key("asked", .texts, "The requirements that are not met yet.") { $0.asked }
       $0.key("promised", .boolean, "Whether the requirements come from the cluster's own config.") {
-        $0.improvement?.goals.isPromised ?? false
+        $0.improvement?.goals.isRequirement ?? false
       }
       $0.key("feasible", .boolean, "Whether the requirements can be met; null if unknown.") {
         if case .unknown = $0.answer { nil } else { $0.isFeasible }
@@ -33,7 +33,7 @@ package enum ImproveJSON {
       }
       $0.key("startsFirst", .boolean, "Whether components that fail to start must be fixed first.")
       {
-        $0.assessment.mended != nil
+        $0.assessment.onceStarted != nil
       }
       $0.key("changes", .list(of: change(files)), "The changes to make; empty if none are needed.")
       {
@@ -63,7 +63,7 @@ package enum ImproveJSON {
     _ entry: ImproveReport.Entry, _ option: (Improvement) -> Improvement.Option?
   ) -> [Change] {
     guard let improvement = entry.improvement, let option = option(improvement) else { return [] }
-    return ImprovementWords(improvement, option).steps.map {
+    return ImprovementWording(improvement, option).steps.map {
       ($0.text, $0.change, improvement.level)
     }
   }

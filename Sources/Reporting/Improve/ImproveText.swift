@@ -6,7 +6,8 @@ package enum ImproveText {
   /// The report as UTF-8.
   package static func render(_ report: ImproveReport, on terminal: Terminal) -> [UInt8] {
     let blocks = report.clusters.map { entry in
-      (head(entry, terminal) + [""] + mending(entry, terminal) + body(entry, report.files, terminal))
+      (head(entry, terminal) + [""] + startupNote(entry, terminal)
+        + body(entry, report.files, terminal))
         .joined(separator: "\n") + "\n"
     }
     return Array(blocks.joined(separator: "\n").utf8)
@@ -18,8 +19,8 @@ package enum ImproveText {
     return summary.text(name: entry.name, on: terminal)
   }
 
-  private static func mending(_ entry: ImproveReport.Entry, _ terminal: Terminal) -> [String] {
-    guard entry.assessment.mended != nil else { return [] }
+  private static func startupNote(_ entry: ImproveReport.Entry, _ terminal: Terminal) -> [String] {
+    guard entry.assessment.onceStarted != nil else { return [] }
     return terminal.paragraph(
       "First fix the settings that keep components from starting; `haplan check` shows them.")
   }
@@ -30,8 +31,8 @@ package enum ImproveText {
     switch entry.answer {
     case .kept(let open):
       let asked = entry.asked.isEmpty ? "" : " (\(Wording.listed(entry.asked)))"
-      let changes = entry.assessment.mended == nil ? "No changes" : "No other changes"
-      let isFatal = (entry.assessment.mended ?? entry.assessment).standing == .fatal
+      let changes = entry.assessment.onceStarted == nil ? "No changes" : "No other changes"
+      let isFatal = (entry.assessment.onceStarted ?? entry.assessment).standing == .fatal
       let rest = isFatal && !entry.asked.isEmpty ? " \(remainingRisk)" : ""
       return terminal.paragraph("\(changes) needed: all requirements are met\(asked).\(rest)")
         + (open.flatMap(Self.open).map { terminal.paragraph($0) } ?? [])
@@ -46,7 +47,7 @@ package enum ImproveText {
   /// Returns placement advice for a cluster in which some machines have no failure domain.
   private static func open(_ improvement: Improvement) -> String? {
     guard let best = improvement.best, let level = improvement.level else { return nil }
-    let advice = ImprovementWords(improvement, best).advice
+    let advice = ImprovementWording(improvement, best).advice
     return "Some machines have no \(level), so it is unknown whether the cluster survives the loss "
       + "of any 1 \(level). To make sure that it does, \(advice)."
   }
@@ -56,8 +57,8 @@ package enum ImproveText {
     // The availability requirement, if there is one, is the last entry of `asked`.
     let failures = goals.unavailability == nil ? entry.asked : Array(entry.asked.dropLast())
     let survival =
-      "survive \(ImprovementWords.loss(of: failures))"
-      + (goals.isPromised && goals.unavailability == nil ? ", as required" : "")
+      "survive \(ImprovementWording.loss(of: failures))"
+      + (goals.isRequirement && goals.unavailability == nil ? ", as required" : "")
     return Wording.listed(
       (failures.isEmpty ? [] : [survival])
         + (goals.unavailability == nil ? [] : ["meet the required availability"]))
@@ -67,7 +68,7 @@ package enum ImproveText {
     _ entry: ImproveReport.Entry, _ improvement: Improvement, _ best: Improvement.Option,
     _ files: FileTexts, _ terminal: Terminal
   ) -> [String] {
-    let words = ImprovementWords(improvement, best)
+    let words = ImprovementWording(improvement, best)
     let goal = purpose(entry, improvement.goals)
     let count = Wording.counted(best.count, "change")
     let verb = best.count == 1 ? "is" : "are"
@@ -85,7 +86,7 @@ package enum ImproveText {
     let spread = words.spread.map { " (\($0))" } ?? ""
     let notes = [
       result(entry, improvement.goals, best, spread: spread),
-      ImprovementWords.limit(of: improvement),
+      ImprovementWording.limit(of: improvement),
       improvement.needsWitnessAlone(best)
         ? "The new \(improvement.level ?? "zone") needs only an etcd member, on a small machine, "
           + "as a tiebreaker." : nil,
@@ -117,9 +118,9 @@ package enum ImproveText {
   private static func next(
     _ option: Improvement.Option, _ improvement: Improvement, _ terminal: Terminal
   ) -> [String] {
-    let words = ImprovementWords(improvement, option)
+    let words = ImprovementWording(improvement, option)
     let kind =
-      improvement.best?.opensDomains == true && !option.opensDomains
+      improvement.best?.addsDomains == true && !option.addsDomains
       ? "Without a new \(improvement.level ?? "zone")" : "Alternative"
     return terminal.paragraph(
       "\(kind) (\(Wording.counted(option.count, "change"))): \(words.advice).")

@@ -11,7 +11,7 @@ package enum InputsJSON {
         $0.clusters
       }
       $0.key("foreign", .count, "The number of scanned files that are not control-plane config.") {
-        $0.foreignCount
+        $0.unrelatedFileCount
       }
     }
   }
@@ -90,7 +90,7 @@ package enum InputsJSON {
     }
   }
 
-  private static func gap(_ files: FileTexts) -> JSONForm<InputsReport.Gap> {
+  private static func gap(_ files: FileTexts) -> JSONForm<InputsReport.MissingFact> {
     .object("An unknown fact.") {
       $0.key("about", .text, "The subject of the fact.") { $0.about }
       $0.key("fact", .text, "The missing fact.") { $0.fact }

@@ -33,7 +33,7 @@ package struct InputsReport: Sendable {
   }
 
   /// A fact that is missing or could not be interpreted.
-  package struct Gap: Sendable, Hashable {
+  package struct MissingFact: Sendable, Hashable {
     package let about: String
     package let fact: String
     package let message: String
@@ -83,8 +83,8 @@ package struct InputsReport: Sendable {
     package var machines: [String] = []
     package var clusters: [String] = []
     package var facts: [Fact] = []
-    package var notUnderstood: [Gap] = []
-    package var missing: [Gap] = []
+    package var notUnderstood: [MissingFact] = []
+    package var missing: [MissingFact] = []
     package var problems: [InputProblem] = []
 
     package init(path: String, status: Status) {
@@ -94,21 +94,23 @@ package struct InputsReport: Sendable {
   }
 
   /// A cluster found in the inputs, with the facts missing for its verdict.
-  package typealias Cluster = (name: String, sources: [String], verdict: String, missing: [Gap])
+  package typealias Cluster = (
+    name: String, sources: [String], verdict: String, missing: [MissingFact]
+  )
 
   /// The inputs, sorted by path.
   package let inputs: [Input]
   package let clusters: [Cluster]
   /// The number of scanned files that are not control-plane config.
-  package let foreignCount: Int
+  package let unrelatedFileCount: Int
   package let files: [SourceFile]
 
   package init(
-    inputs: [Input], clusters: [Cluster], foreignCount: Int, files: [SourceFile]
+    inputs: [Input], clusters: [Cluster], unrelatedFileCount: Int, files: [SourceFile]
   ) {
     self.inputs = inputs
     self.clusters = clusters
-    self.foreignCount = foreignCount
+    self.unrelatedFileCount = unrelatedFileCount
     self.files = files
   }
 }

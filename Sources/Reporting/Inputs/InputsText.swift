@@ -8,8 +8,8 @@ package enum InputsText {
     let files = FileTexts(report.files)
     for input in report.inputs { text += block(input, files, theme) + "\n" }
     for cluster in report.clusters { text += block(cluster, files, theme) + "\n" }
-    if report.foreignCount > 0 {
-      let count = report.foreignCount
+    if report.unrelatedFileCount > 0 {
+      let count = report.unrelatedFileCount
       text +=
         "\(count) other \(count == 1 ? "file contains" : "files contain") no control-plane config\n"
     } else if text.hasSuffix("\n\n") {
@@ -83,10 +83,10 @@ package enum InputsText {
   }
 
   private static func section(
-    _ title: String, _ gaps: [InputsReport.Gap], _ files: FileTexts, _ theme: Theme,
+    _ title: String, _ missingFacts: [InputsReport.MissingFact], _ files: FileTexts, _ theme: Theme,
     _ role: Theme.Role
   ) -> [String] {
-    gaps.flatMap { gap -> [String] in
+    missingFacts.flatMap { gap -> [String] in
       let place = gap.span.map { "  \(theme.paint(files.place($0), .place))" } ?? ""
       let line = "  \(theme.paint(title, role)): \(Visible.text(gap.message))\(place)"
       return [line]

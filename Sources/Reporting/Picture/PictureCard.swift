@@ -39,7 +39,7 @@ struct PictureCard {
     canvas.box(x, top, width, height, isFatal ? "hp-dead" : "hp-card", radius: 4)
     for cell in cells {
       draw(cell, &canvas, middle)
-      if cell.column != span.lowerBound { drawWay(&canvas, cell.column, middle) }
+      if cell.column != span.lowerBound { drawConnection(&canvas, cell.column, middle) }
     }
     if isFatal {
       canvas.box(x + width - 24, middle - 9, 18, 18, "hp-bad", radius: 3)
@@ -49,7 +49,7 @@ struct PictureCard {
   }
 
   /// Draws the connection between two components on the same machine.
-  private func drawWay(_ canvas: inout PictureCanvas, _ column: Int, _ middle: Double) {
+  private func drawConnection(_ canvas: inout PictureCanvas, _ column: Int, _ middle: Double) {
     guard let way = model.ways[model.tiers[column]] else { return }
     let start = frame.columns[column] - frame.gap
     if way.inner.contains(index) {

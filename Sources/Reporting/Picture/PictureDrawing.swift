@@ -31,7 +31,7 @@ struct PictureDrawing {
     let door = isReached ? drawAddress() : nil
     drawHeads()
     for band in model.bands { draw(band) }
-    drawWays(from: door)
+    drawConnections(from: door)
     for line in model.notes.flatMap({ TextMeasure.small.wrapped($0, frame.right - frame.left) }) {
       y += 16
       bands.text(frame.left, y, line, .small, "hp-ink")
@@ -95,7 +95,7 @@ struct PictureDrawing {
     y += bands.lines(x + 12, y + 18.5, address, .bold, "hp-ink")
     // Leave room for a connection that starts at the right edge.
     let end = frame.left + width
-    let start = (isPastBalancers ? max(end, frame.columns[1]) : end) + 14
+    let start = (bypassesLoadBalancers ? max(end, frame.columns[1]) : end) + 14
     if start + TextMeasure.plain.width(model.addressNote) < frame.right {
       bands.text(start, y + 18.5, model.addressNote, .plain, "hp-soft")
     }
@@ -104,8 +104,8 @@ struct PictureDrawing {
   }
 
   /// Whether clients bypass the load balancers and connect to a single API server.
-  private var isPastBalancers: Bool {
-    model.onlyDoor != nil && model.tiers.first == .balancer && model.tiers.count > 1
+  private var bypassesLoadBalancers: Bool {
+    model.endpointMachine != nil && model.tiers.first == .balancer && model.tiers.count > 1
   }
 
   private mutating func drawHeads() {
@@ -225,12 +225,12 @@ struct PictureDrawing {
 
   // MARK: Connections
 
-  private mutating func drawWays(from door: (below: Double, end: Double, middle: Double)?) {
+  private mutating func drawConnections(from door: (below: Double, end: Double, middle: Double)?) {
     guard let first = model.tiers.first else { return }
     if let door, first != .member {
-      if isPastBalancers {
+      if bypassesLoadBalancers {
         let x = frame.columns[1] - frame.gap / 2
-        let target = (places[.server] ?? []).filter { $0.machine == model.onlyDoor }.map(\.y)
+        let target = (places[.server] ?? []).filter { $0.machine == model.endpointMachine }.map(\.y)
         if let end = target.first {
           ways.path(
             "hp-rail", .init("M", min(door.end, x), door.middle), .init("H", x), .init("V", end))
@@ -238,13 +238,14 @@ struct PictureDrawing {
         drawRail(x, [], target, [], from: door.middle)
       } else {
         let targets = (places[first] ?? []).filter {
-          model.onlyDoor == nil || $0.machine == model.onlyDoor
+          model.endpointMachine == nil || $0.machine == model.endpointMachine
         }
         drawRail(frame.columns[0] - frame.gap / 2, [], targets.map(\.y), [], from: door.below)
       }
     }
     for (index, tier) in model.tiers.enumerated().dropFirst() {
-      guard let way = model.ways[tier], !way.isLocal, !(isPastBalancers && tier == .server) else {
+      guard let way = model.ways[tier], !way.isLocal, !(bypassesLoadBalancers && tier == .server)
+      else {
         continue
       }
       let before = (places[model.tiers[index - 1]] ?? []).filter {

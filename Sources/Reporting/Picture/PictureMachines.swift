@@ -10,7 +10,7 @@ struct PictureMachines {
   struct Machine {
     let name: String
     var address: String?
-    var places: [DomainPlace]
+    var places: [FailureDomain]
     /// The element that represents this machine in the failure model.
     let element: Element
     /// Indices into the cluster's load balancers.
@@ -68,7 +68,7 @@ struct PictureMachines {
     }
     var programs: [LoadBalancer.Program: Int] = [:]
     for (index, balancer) in cluster.balancers.enumerated() {
-      guard balancer.kind.isSelfRun || !balancer.domains.isEmpty else {
+      guard balancer.kind.isSelfHosted || !balancer.domains.isEmpty else {
         front.append(balancer)
         continue
       }
@@ -77,14 +77,14 @@ struct PictureMachines {
       // Model a self-hosted load balancer as a machine: losing the machine releases its address,
       // but a process exit does not.
       let machine =
-        known ?? add(name, balancer.domains, balancer.kind.isSelfRun ? .machine : .loadBalancer)
+        known ?? add(name, balancer.domains, balancer.kind.isSelfHosted ? .machine : .loadBalancer)
       if let program = balancer.program { programs[program] = machine }
       all[machine].balancers.append(index)
     }
   }
 
   private mutating func add(
-    _ name: String, _ places: [DomainPlace], _ failureClass: FailureClass
+    _ name: String, _ places: [FailureDomain], _ failureClass: FailureClass
   ) -> Int {
     all.append(Machine(name: name, places: places, element: Element(failureClass, name)))
     return all.count - 1
@@ -92,7 +92,7 @@ struct PictureMachines {
 }
 
 /// The connections between two tiers, and their description.
-struct PictureWay {
+struct TierConnections {
   /// The machines that connections start from.
   let sources: Set<Int>
   /// The machines that connections lead to.

@@ -77,16 +77,16 @@ struct PictureModel {
   let address: String?
   let addressNote: String
   /// The node that the endpoint points to, if it is one node's own address.
-  let onlyDoor: Int?
-  let ways: [Tier: PictureWay]
+  let endpointMachine: Int?
+  let ways: [Tier: TierConnections]
   /// Each column's title and subtitle, as alternatives from longest to shortest.
   let heads: [Tier: (title: [String], rule: [String])]
   /// Notes on stale entries and missing connections.
   let notes: [String]
 
   init(_ described: Assessment) {
-    let supposition = described.supposition
-    let assessment = supposition?.assessment ?? described
+    let typicalTopology = described.typicalTopology
+    let assessment = typicalTopology?.assessment ?? described
     let cluster = assessment.cluster
     let machines = PictureMachines(cluster)
     name = cluster.name
@@ -108,12 +108,12 @@ struct PictureModel {
     innerLevel = inner
     fatalRacks = Set(points.filter { $0.failureClass.name == inner }.map(\.name))
     address = cluster.endpoint?.value
-    onlyDoor = cluster.endpointNode
+    endpointMachine = cluster.endpointNode
     addressNote = Self.note(on: cluster, machines)
     ways = Self.ways(cluster, machines)
     heads = Self.heads(cluster, machines, ways)
     notes =
-      (supposition.map { ["Drawn \($0.words)."] } ?? []) + Self.notes(cluster, machines, ways)
+      (typicalTopology.map { ["Drawn \($0.words)."] } ?? []) + Self.notes(cluster, machines, ways)
     bands = Self.bands(assessment, machines.all, cluster.mainLevel)
   }
 
@@ -163,13 +163,14 @@ struct PictureModel {
 
   private static func ways(
     _ cluster: Cluster, _ machines: PictureMachines
-  ) -> [Tier: PictureWay] {
-    var doors: [Int: Set<Int>] = [:]
+  ) -> [Tier: TierConnections] {
+    var backendsByMachine: [Int: Set<Int>] = [:]
     var stores: [Int: Set<Int>] = [:]
     for (index, machine) in machines.all.enumerated() {
       for balancer in machine.balancers {
         let servers = cluster.apiServers(behind: cluster.balancers[balancer])
-        doors[index, default: []].formUnion(servers.compactMap { machines.ofServer[$0] })
+        backendsByMachine[index, default: []].formUnion(
+          servers.compactMap { machines.ofServer[$0] })
       }
       if let server = machine.server {
         let members = cluster.apiServers[server].servers.members
@@ -181,18 +182,18 @@ struct PictureModel {
     }
     let voters = machines.ofMember.filter { !cluster.etcd.members[$0.key].isLearner }
     return [
-      .server: PictureWay(
-        doors, wanted: Set(machines.ofServer.values), own: "API server",
+      .server: TierConnections(
+        backendsByMachine, wanted: Set(machines.ofServer.values), own: "API server",
         all: "all API servers",
         named: { machines.all[$0].name }),
-      .member: PictureWay(
+      .member: TierConnections(
         stores, wanted: Set(voters.values), own: "etcd", all: "all etcd members",
         named: member),
     ]
   }
 
   private static func heads(
-    _ cluster: Cluster, _ machines: PictureMachines, _ ways: [Tier: PictureWay]
+    _ cluster: Cluster, _ machines: PictureMachines, _ ways: [Tier: TierConnections]
   ) -> [Tier: (title: [String], rule: [String])] {
     let balancers = machines.all.count { !$0.balancers.isEmpty }
     let servers = machines.all.count { $0.tiers.contains(.server) }
@@ -228,7 +229,7 @@ struct PictureModel {
   /// Returns a note on what serves the endpoint, which the connections alone do not show.
   private static func note(on cluster: Cluster, _ machines: PictureMachines) -> String {
     if let node = cluster.endpointNode { return "points only to \(cluster.nodes[node].name)" }
-    let holders = cluster.balancers.filter { $0.vip != nil && $0.kind.isSelfRun }.map(\.name)
+    let holders = cluster.balancers.filter { $0.vip != nil && $0.kind.isSelfHosted }.map(\.name)
     if holders.count > 1, holders.count < 4 {
       return "VIP held by \(Wording.listed(holders, "or"))"
     }
@@ -242,7 +243,7 @@ struct PictureModel {
 
   /// Returns notes on missing connections and stale entries, which a rail cannot show.
   private static func notes(
-    _ cluster: Cluster, _ machines: PictureMachines, _ ways: [Tier: PictureWay]
+    _ cluster: Cluster, _ machines: PictureMachines, _ ways: [Tier: TierConnections]
   ) -> [String] {
     let lacks = [Tier.server, .member].compactMap { ways[$0] }.flatMap { way in
       way.lacks.map { sources, targets in
@@ -261,14 +262,15 @@ struct PictureModel {
       let stale = server.servers.endpoints.filter { $0.member == nil && !$0.isOpen }
       return ([server.name], Set(server.servers.members), stale.map(\.text.value))
     }
-    return lacks + vain(balancers, "API server") + vain(servers, "etcd member")
+    return lacks + staleEntryNotes(balancers, "API server")
+      + staleEntryNotes(servers, "etcd member")
   }
 
   /// A backend or endpoint list: its owners, the indices it reaches, and its stale entries.
   private typealias List = (names: [String], reached: Set<Int>, stale: [String])
 
   /// Returns a note for each list with stale entries, grouping identical lists.
-  private static func vain(_ lists: [List], _ noun: String) -> [String] {
+  private static func staleEntryNotes(_ lists: [List], _ noun: String) -> [String] {
     var groups: [List] = []
     for list in lists where !list.stale.isEmpty {
       let same = groups.firstIndex { $0.reached == list.reached && $0.stale == list.stale }
@@ -298,7 +300,7 @@ struct PictureModel {
   private static func bands(
     _ assessment: Assessment, _ machines: [PictureMachines.Machine], _ level: String?
   ) -> [Band] {
-    func place(_ machine: PictureMachines.Machine) -> DomainPlace? {
+    func place(_ machine: PictureMachines.Machine) -> FailureDomain? {
       machine.places.first { $0.level == level }
     }
     let places = Dictionary(
@@ -329,9 +331,10 @@ struct PictureModel {
         let all = machines.map { assessment.aftermath(of: [$0.element]) }
         // Like the verdict, ignore losses whose outcome is unknown, such as a load balancer that
         // may have a standby.
-        let isJudged = assessment.tolerance(of: .controlPlane, against: .machine)?.figures != nil
+        let hasTolerance =
+          assessment.tolerance(of: .controlPlane, against: .machine)?.figures != nil
         let known = all.filter { $0.status.reason == nil }
-        let worst = (isJudged ? known : all).min { Self.rank($0) < Self.rank($1) }
+        let worst = (hasTolerance ? known : all).min { Self.rank($0) < Self.rank($1) }
         band.answer = worst.map(answer)
         if machines.count > 1 {
           band.gap = "Machines may share a zone, rack or hypervisor."

@@ -38,7 +38,8 @@ package struct DrainRequest {
       if let failure = clusters.flatMap(\.failedRequests).first(where: \.concernsWorkers) {
         return .blocked(by: failure)
       }
-      let names = clusters.flatMap { $0.controlPlaneNodes.map(\.name) + $0.membersApart }.uniqued
+      let names = clusters.flatMap { $0.controlPlaneNodes.map(\.name) + $0.externalMemberMachines }
+        .uniqued
       let known = names.isEmpty ? "" : " (control plane: \(Wording.listed(Array(names.prefix(9)))))"
       return .unknown("the cluster has no machine named \(stranger)\(known)")
     }
@@ -49,7 +50,8 @@ package struct DrainRequest {
     }
     var report = answer(for: machines, Assessment(cluster))
     if report.status == .yes {
-      report.notes += cluster.gaps.filter { $0.fact == Gap.webhook }.map(\.message).uniqued
+      report.notes +=
+        cluster.missingFacts.filter { $0.fact == MissingFact.webhook }.map(\.message).uniqued
     }
     if report.status != .unknown, let note = cluster.dumpNote { report.notes.append(note) }
     return report
@@ -95,7 +97,9 @@ package struct DrainRequest {
 
   private func evaluate(_ asked: [String], _ assessment: Assessment) -> DrainReport {
     let cluster = assessment.cluster
-    let gap = cluster.gaps.first { [Gap.formerMember, Gap.openPlace].contains($0.fact) }
+    let gap = cluster.missingFacts.first {
+      [MissingFact.formerMember, MissingFact.unknownMachine].contains($0.fact)
+    }
     let answer = assessment.mayGoDown(asked, leaving: leave)
     guard cluster.stated.outages != nil else {
       // If the design cannot tolerate the drain, the answer is no whatever is running.
@@ -113,7 +117,7 @@ package struct DrainRequest {
     // With fewer etcd members than control-plane nodes, it is unknown which nodes have one.
     let areFewer = cluster.etcd.members.count < cluster.controlPlaneNodes.count
     if case .unknown = answer, !areFewer || !cluster.etcd.isComplete,
-      let supposed = assessment.withSupposition
+      let supposed = assessment.assumingTypicalTopology
     {
       // If all members are known, a machine cannot take an unknown member down with it.
       if cluster.isControlPlaneComplete, cluster.etcd.isComplete {
@@ -130,7 +134,7 @@ package struct DrainRequest {
     return report(answer, asked, assessment)
   }
 
-  private func report(_ answer: DrainAnswer, _ asked: [String], _ assessment: Assessment)
+  private func report(_ answer: DrainVerdict, _ asked: [String], _ assessment: Assessment)
     -> DrainReport
   {
     var report = DrainReport(answer.status, answer.sentence(asked, assessment))
@@ -178,7 +182,7 @@ extension Cluster {
   package var failedRequests: [LiveQuery.Failure] { stated.presence.query?.failures ?? [] }
 
   /// The machines of etcd members that are external or whose node is unknown.
-  fileprivate var membersApart: [String] {
+  fileprivate var externalMemberMachines: [String] {
     etcd.members.filter { $0.node.map { !nodes[$0].isControlPlane } ?? true }
       .map { machine(ofMember: $0.name) }
   }
@@ -186,7 +190,7 @@ extension Cluster {
   /// Returns whether the cluster has a machine with this name.
   fileprivate func hasMachine(_ name: String) -> Bool {
     nodes.contains { $0.name == name } || stated.workerNames.contains(name)
-      || membersApart.contains(name)
+      || externalMemberMachines.contains(name)
       || balancers.contains { $0.name == name || $0.program?.name == name }
   }
 }

@@ -2,7 +2,7 @@ internal import ClusterModel
 internal import FaultTolerance
 internal import Syntax
 
-extension DrainAnswer {
+extension DrainVerdict {
   /// Returns the answer as one sentence that starts with `yes:`, `no:` or `cannot tell:`.
   func sentence(_ machines: [String], _ assessment: Assessment) -> String {
     let names = Wording.listed(machines)

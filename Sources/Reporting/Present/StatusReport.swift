@@ -113,7 +113,7 @@ extension Assessment {
       now == nil
       ? "the input does not show what is running"
       : isProven ? Self.everythingIsUp : "nothing is known to be down"
-    let standing: Standing =
+    let standing: VerdictLevel =
       isAtRisk ? .fatal : !isProven && design.standing == .sound ? .open : design.standing
     return Summary(
       standing: standing, headline: headline ?? design.headline, source: design.source,

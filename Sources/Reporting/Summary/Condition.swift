@@ -5,20 +5,20 @@ internal import Syntax
 package struct Condition: Hashable, Sendable {
   package let message: String
   /// The command output, file or flag that would confirm the count.
-  package let settle: String
+  package let confirmation: String
   /// The count that was assumed; `nil` if it is simply unknown.
   let assumption: String?
-  /// `settle` as an instruction.
+  /// `confirmation` as an instruction.
   let step: String
 
-  fileprivate init(assuming assumption: String, settle: String, step: String) {
+  fileprivate init(assuming assumption: String, confirmation: String, step: String) {
     (message, self.assumption) = ("assumed that \(assumption)", assumption)
-    (self.settle, self.step) = (settle, step)
+    (self.confirmation, self.step) = (confirmation, step)
   }
 
-  fileprivate init(unknown message: String, settle: String, step: String) {
+  fileprivate init(unknown message: String, confirmation: String, step: String) {
     (self.message, assumption) = (message, nil)
-    (self.settle, self.step) = (settle, step)
+    (self.confirmation, self.step) = (confirmation, step)
   }
 }
 
@@ -35,7 +35,7 @@ extension Cluster {
     case .seen:
       return Condition(
         assuming: "the \(count) control-plane nodes that were found are all there are",
-        settle: "\(countingCommand), or --control-planes \(count)",
+        confirmation: "\(countingCommand), or --control-planes \(count)",
         step: "to confirm, pass --control-planes \(count) or add \(countingCommand)"
           + declaringCount)
     case .assumed:
@@ -44,12 +44,12 @@ extension Cluster {
       return Condition(
         assuming:
           "there \(count == 1 ? "is" : "are") \(nodes) (from --control-planes or Terraform)",
-        settle: countingCommand, step: "to confirm, add \(countingCommand)")
+        confirmation: countingCommand, step: "to confirm, add \(countingCommand)")
     case .unknown:
       guard supposed != nil else { return nil }
       return Condition(
         unknown: "no file gives the number of control-plane nodes",
-        settle: "\(countingCommand), or --control-planes 3",
+        confirmation: "\(countingCommand), or --control-planes 3",
         step: "pass --control-planes N, or add \(countingCommand)" + declaringCount)
     }
   }
@@ -59,7 +59,7 @@ extension Cluster {
     if isControlPlaneComplete, supposed != nil {
       let command = memberCommand(orPods: true)
       return Condition(
-        unknown: "no file says where etcd runs", settle: command, step: "add \(command)")
+        unknown: "no file says where etcd runs", confirmation: command, step: "add \(command)")
     }
     guard etcd.basis == .seen, stated.otherDatastore == nil else { return nil }
     // One member on each node that was found is the same assumption as the node count.
@@ -74,7 +74,7 @@ extension Cluster {
       assuming: count == 1
         ? "the etcd member that was found is the only one"
         : "the \(count) etcd members that were found are all there are",
-      settle: command, step: "to confirm, add \(command)")
+      confirmation: command, step: "to confirm, add \(command)")
   }
 
   /// The step that confirms or corrects a guessed count; `nil` if it was not guessed.
@@ -104,13 +104,15 @@ extension Cluster {
   }
 
   /// Whether the cluster runs k0s, whose controllers are not nodes unless they run workloads.
-  private var isOfK0s: Bool { stated.shutBy?.value == "k0s" || formats.contains(.k0sctl) }
+  private var isOfK0s: Bool {
+    stated.anonymousAuthDisabledBy?.value == "k0s" || formats.contains(.k0sctl)
+  }
 
   /// Returns the command output that lists the etcd members. `orPods` also offers the pod list, for
   /// distributions that run etcd as pods.
   private func memberCommand(orPods: Bool) -> String {
     if isOfK0s { return "the output of `k0s etcd member-list`" }
-    if stated.shutBy?.value == "Talos" || formats.contains(.talos) {
+    if stated.anonymousAuthDisabledBy?.value == "Talos" || formats.contains(.talos) {
       return "the output of `talosctl etcd members`"
     }
     return "the output of "

@@ -21,17 +21,19 @@ struct Evidence {
   init(_ assessment: Assessment) {
     self.assessment = assessment
     // Only the provider knows the topology of a managed control plane.
-    if cluster.stated.controlPlaneRunner != nil, cluster.nodes.isEmpty { return }
-    if assessment.isClosed {
+    if cluster.stated.managedProvider != nil, cluster.nodes.isEmpty { return }
+    if assessment.isStandaloneServer {
       assumed = ["this server keeps its state in SQLite, as no other datastore is configured"]
       return
     }
     addCounts()
     addInputGaps()
     // The remaining facts qualify a claim of survival, so they matter only if there is one.
-    let working = assessment.mended ?? assessment
+    let working = assessment.onceStarted ?? assessment
     guard cluster.isControlPlaneComplete, let tolerance = working.machineTolerance else {
-      if cluster.isControlPlaneComplete, steps.isEmpty { addStep(for: assessment.openFacts.first) }
+      if cluster.isControlPlaneComplete, steps.isEmpty {
+        addStep(for: assessment.assessedMissingFacts.first)
+      }
       return
     }
     guard tolerance > 0 else { return }
@@ -40,8 +42,10 @@ struct Evidence {
     addDomains(working)
   }
 
-  private mutating func addStep(for gap: Gap?) {
-    guard let gap, let hint = gap.file ?? GapHints.hint(for: gap, of: cluster) else { return }
+  private mutating func addStep(for gap: MissingFact?) {
+    guard let gap, let hint = gap.file ?? MissingFactHints.hint(for: gap, of: cluster) else {
+      return
+    }
     steps.append("provide \(hint)")
   }
 
@@ -58,26 +62,27 @@ struct Evidence {
       unknown.append("the number of control-plane nodes")
     }
     if steps.isEmpty {
-      addStep(for: assessment.openFacts.first { ["count", "members"].contains($0.fact) })
+      addStep(
+        for: assessment.assessedMissingFacts.first { ["count", "members"].contains($0.fact) })
     }
   }
 
   /// Adds the facts that the readers could not resolve, such as templates and missing files.
   private mutating func addInputGaps() {
     let headline = assessment.verdict
-    let gaps = cluster.gaps.filter { gap in
+    let missingFacts = cluster.missingFacts.filter { gap in
       // The datastore has a line of its own, and the version affects no tolerance by itself.
-      let isCovered = gap.fact == "etcd" && cluster.otherStore != nil || gap.fact == "dqlite"
+      let isCovered = gap.fact == "etcd" && cluster.datastoreName != nil || gap.fact == "dqlite"
       return !isCovered && gap.fact != "kubernetesVersion" && !headline.contains(gap.message)
     }
-    let messages = gaps.map(\.message).uniqued
+    let messages = missingFacts.map(\.message).uniqued
     let isLong = messages.count > Self.mostGaps + 1
     unknown += isLong ? Array(messages.prefix(Self.mostGaps)) : messages
     if isLong { unknown.append("\(messages.count - Self.mostGaps) more; see `haplan table`") }
   }
 
   private mutating func addDatastore() {
-    if let store = cluster.otherStore {
+    if let store = cluster.datastoreName {
       assumed.append("\(store) stays available")
       return
     }
@@ -90,11 +95,11 @@ struct Evidence {
     }
     guard isAssumed, cluster.etcd.topology?.value != .stacked else { return }
     assumed.append("every API server lists all etcd members in --etcd-servers")
-    addStep(for: assessment.openFacts.first { $0.fact == "etcd-servers" })
+    addStep(for: assessment.assessedMissingFacts.first { $0.fact == "etcd-servers" })
   }
 
   private mutating func addClientAccess(_ working: Assessment) {
-    guard let gap = working.clientAccessGap else { return }
+    guard let gap = working.missingClientAccessFact else { return }
     let found = cluster.balancers.filter { $0.kind != .nodeLocal }
     if working.coversClientAccess {
       assumed.append(gap.message)
@@ -123,7 +128,8 @@ struct Evidence {
       cluster.isDeclarable && cluster.nodes.allSatisfy(\.isControlPlane)
       && cluster.balancers.allSatisfy { $0.node != nil || $0.kind == .nodeLocal }
     return isEnough
-      ? "set `control-planes` by zone in .haplan.yaml" : GapHints.step(toSet: "zone", in: cluster)
+      ? "set `control-planes` by zone in .haplan.yaml"
+      : MissingFactHints.step(toSet: "zone", in: cluster)
   }
 
   private mutating func addDomains(_ working: Assessment) {
@@ -140,6 +146,6 @@ struct Evidence {
       names.isEmpty
       ? row?.reason : "\(Wording.few(names)) \(names.count == 1 ? "has" : "have") no \(level)"
     unknown.append("\(level) tolerance" + (reason.map { " (\($0))" } ?? ""))
-    if !names.isEmpty { steps.append(GapHints.step(toSet: level, in: cluster)) }
+    if !names.isEmpty { steps.append(MissingFactHints.step(toSet: level, in: cluster)) }
   }
 }

@@ -11,7 +11,7 @@ package struct Summary: Hashable, Sendable {
     package let text: String
   }
 
-  package let standing: Standing
+  package let standing: VerdictLevel
   package let headline: String
   /// The origin of the node count, when that is not a declarative format.
   package var source: String?
@@ -53,7 +53,7 @@ extension Assessment {
 
   /// The summary without the fix, which needs a search and is by far its most expensive part.
   package var summaryWithoutFix: Summary {
-    let (claim, evidence) = (Claim(self), Evidence(self))
+    let (claim, evidence) = (Headline(self), Evidence(self))
     // A cluster whose client path is unknown may still have a single point of failure there.
     let isUnproven = standing == .sound && !coversClientAccess
     return Summary(
@@ -65,11 +65,13 @@ extension Assessment {
   }
 
   /// The headline of the summary.
-  package var verdict: String { Claim(self).headline }
+  package var verdict: String { Headline(self).headline }
 
   /// The smallest change that removes a single point of failure or meets the requirements.
   var smallestFix: String? {
-    if isClosed { return "start the server with --cluster-init and join two more servers to it" }
+    if isStandaloneServer {
+      return "start the server with --cluster-init and join two more servers to it"
+    }
     guard standing == .fatal, cluster.nodes.count <= Self.mostMachinesForFix else { return nil }
     return ChangeSentence.fix(self)
   }

@@ -10,7 +10,7 @@ struct SummaryList {
   private static let mostHealthy = 8
 
   init(_ entries: [Entry]) {
-    self.entries = Standing.allCases.flatMap { standing in
+    self.entries = VerdictLevel.allCases.flatMap { standing in
       entries.filter { $0.summary.standing == standing }
     }
   }

@@ -7,10 +7,10 @@ enum ChangeSentence {
   static func fix(_ assessment: Assessment) -> String? {
     if let remedy = assessment.dependencyRemedy { return remedy }
     guard let improvement = assessment.improvement else { return nil }
-    guard let best = improvement.best else { return ImprovementWords.limit(of: improvement) }
-    let advice = ImprovementWords(improvement, best).advice
+    guard let best = improvement.best else { return ImprovementWording.limit(of: improvement) }
+    let advice = ImprovementWording(improvement, best).advice
     guard case .down = assessment.now?.margin, let outages = assessment.cluster.stated.outages
-    else { return assessment.mended == nil ? advice : "fix the errors, then \(advice)" }
+    else { return assessment.onceStarted == nil ? advice : "fix the errors, then \(advice)" }
     return "restore \(Wording.listed(assessment.cluster.spoken(outages))), then \(advice)"
   }
 }

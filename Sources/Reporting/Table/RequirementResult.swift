@@ -68,7 +68,7 @@ struct RequirementResult {
     case .survives: return Self(id: id, text: text, status: .met, detail: nil)
     case .unknown(let reason): return Self(id: id, text: text, status: .notProven, detail: reason)
     case .fails(let witness):
-      let losses = witness.map(Wording.spokenWithClass).joined(separator: " plus ")
+      let losses = witness.map(Wording.nameWithType).joined(separator: " plus ")
       let detail = witness.isEmpty ? "down even with no failure" : "down after losing \(losses)"
       return Self(id: id, text: text, status: .notMet, detail: detail)
     }

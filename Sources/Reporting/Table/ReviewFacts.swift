@@ -15,7 +15,7 @@ enum ReviewFacts {
       facts = [("Datastore", "\(store.value) instead of etcd")]
     }
     facts.append(("API servers", apiServers(cluster)))
-    facts += frontDoor(cluster)
+    facts += clientPath(cluster)
     switch cluster.stated.kubeletPath?.value {
     case .machine(let name): facts.append(("Kubelets", "connect only to \(name)"))
     case .everyServer where cluster.endpointNode != nil:
@@ -40,7 +40,7 @@ enum ReviewFacts {
 
   /// Returns a clause naming the components that the availability figure assumes never fail.
   private static func sure(_ assessment: Assessment) -> String {
-    let nouns = assessment.classesTakenForSure(by: .apiWrite).map { Wording.noun(of: $0) }
+    let nouns = assessment.classesWithoutFailureRate(by: .apiWrite).map { Wording.noun(of: $0) }
     return nouns.isEmpty ? "" : "; assumes that no \(Wording.listed(nouns, "or")) fails"
   }
 
@@ -75,12 +75,12 @@ enum ReviewFacts {
       return [
         (
           "no failure domains are set, so machines may share a zone, rack or hypervisor",
-          settle: GapHints.domains("zone", of: cluster)
+          confirmation: MissingFactHints.domains("zone", of: cluster)
         )
       ]
     }
     guard cluster.levels == ["zone"] || cluster.levels == ["region", "zone"] else { return [] }
-    return [("machines in the same \(level) may share a rack or hypervisor", settle: nil)]
+    return [("machines in the same \(level) may share a rack or hypervisor", confirmation: nil)]
   }
 
   private static func etcd(_ cluster: Cluster, _ etcd: EtcdCluster) -> String {
@@ -131,7 +131,7 @@ enum ReviewFacts {
   }
 
   /// Returns the facts on how clients reach the API, then on the workers' node-local proxies.
-  private static func frontDoor(_ cluster: Cluster) -> [Fact] {
+  private static func clientPath(_ cluster: Cluster) -> [Fact] {
     let address = cluster.endpoint.map { "endpoint \($0.value)" }
     if let node = cluster.endpointNode {
       let bypass = cluster.balancers.isEmpty ? "" : ", bypassing the load balancers"
@@ -162,7 +162,7 @@ enum ReviewFacts {
   }
 
   private static func kind(of balancer: LoadBalancer) -> String {
-    let isSure = !balancer.kind.isSelfRun && balancer.domains.isEmpty
+    let isSure = !balancer.kind.isSelfHosted && balancer.domains.isEmpty
     switch balancer.kind {
     case .other: return ""
     case .cloud where isSure, .dns where isSure:

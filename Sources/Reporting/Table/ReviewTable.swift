@@ -14,16 +14,16 @@ struct ReviewTable {
   let facts: [ReviewFacts.Fact]
   /// The topology that the tables assume when the input is incomplete: `with --control-planes 3`.
   let ground: String?
-  let losses: LossTable
+  let losses: ScenarioTable
   /// `nil` if only part of the cluster is described, so that no figure would be reliable.
-  let limits: LimitTable?
+  let limits: ToleranceTable?
   /// The assumptions and unknowns that the summary does not mention.
   let conditions: [String]
 
   static let conditionsTitle = "Caveats"
 
   /// A missing or assumed fact, and the input that would confirm it, if there is one.
-  typealias Condition = (message: String, settle: String?)
+  typealias Condition = (message: String, confirmation: String?)
 
   init(_ assessment: Assessment) {
     let cluster = assessment.cluster
@@ -32,10 +32,10 @@ struct ReviewTable {
     requirements = RequirementResult.all(of: assessment)
     detail = ReviewFacts.detail(assessment)
     facts = ReviewFacts.facts(assessment)
-    ground = assessment.supposition?.words
-    let judged = assessment.supposition?.assessment ?? assessment
-    losses = LossTable(judged)
-    limits = judged.isPartial ? nil : LimitTable(judged)
+    ground = assessment.typicalTopology?.words
+    let evaluated = assessment.typicalTopology?.assessment ?? assessment
+    losses = ScenarioTable(evaluated)
+    limits = evaluated.isPartial ? nil : ToleranceTable(evaluated)
 
     var summary = assessment.summary
     if summary.standing == .fatal || requirements.contains(where: { $0.status == .notMet }) {
@@ -46,41 +46,44 @@ struct ReviewTable {
     summary.next += cluster.conditions.map(\.step)
     var conditions: [Condition] = []
     for gap in assessment.unknowns {
-      let hint = gap.file ?? GapHints.hint(for: gap, of: cluster)
+      let hint = gap.file ?? MissingFactHints.hint(for: gap, of: cluster)
       if !Self.mentions(summary, gap, of: cluster) {
         conditions.append((gap.message, hint))
       } else if cluster.levels.contains(gap.fact) {
-        summary.next.append(GapHints.step(toSet: gap.fact, in: cluster))
+        summary.next.append(MissingFactHints.step(toSet: gap.fact, in: cluster))
       } else if let hint, !Self.isCount(gap) || cluster.conditions.isEmpty {
         summary.next.append("provide \(hint)")
       }
     }
     if cluster.levels.isEmpty, summary.unknown.contains(where: { $0.contains("zones") }) {
-      summary.next.append(GapHints.step(toSet: "zone", in: cluster))
+      summary.next.append(MissingFactHints.step(toSet: "zone", in: cluster))
     } else {
       conditions += ReviewFacts.furtherUnknowns(assessment)
     }
     summary.next = summary.next.uniqued
     self.summary = summary
-    self.conditions = conditions.map { message, settle in
-      message + (settle.map { " (to confirm, provide \($0))" } ?? "")
+    self.conditions = conditions.map { message, confirmation in
+      message + (confirmation.map { " (to confirm, provide \($0))" } ?? "")
     }
   }
 
   /// The topology as sentences.
-  var madeOf: String { facts.map { "\($0.label): \($0.text)." }.joined(separator: " ") }
+  var topologyText: String { facts.map { "\($0.label): \($0.text)." }.joined(separator: " ") }
 
-  private static func isCount(_ gap: Gap) -> Bool { gap.fact == "count" || gap.fact == "members" }
+  private static func isCount(_ gap: MissingFact) -> Bool {
+    gap.fact == "count" || gap.fact == "members"
+  }
 
   /// Returns whether the summary already reports a gap, verbatim or by its topic.
-  private static func mentions(_ summary: Summary, _ gap: Gap, of cluster: Cluster) -> Bool {
+  private static func mentions(_ summary: Summary, _ gap: MissingFact, of cluster: Cluster) -> Bool
+  {
     if isCount(gap), !cluster.conditions.isEmpty { return true }
     let topic =
       switch gap.fact {
       case "count": "number of control-plane nodes"
       case "front-door": "how clients reach the API"
       case "etcd-servers": "--etcd-servers"
-      case "etcd": cluster.otherStore ?? gap.message
+      case "etcd": cluster.datastoreName ?? gap.message
       case let level where cluster.levels.contains(level): "\(level) tolerance"
       default: gap.message
       }

@@ -30,7 +30,7 @@ package enum TableCheck {
   }
 
   /// The maximum number of differences to list.
-  private static let mostRemarks = 8
+  private static let maxDifferences = 8
 
   /// Compares the facts in a document or JSON report with the current results. `stale` has a line for
   /// each statement that no longer holds; `news` has one for each fact that the tables merely lack.
@@ -46,22 +46,22 @@ package enum TableCheck {
     guard !left.isEmpty || isJSON else {
       return (["no haplan table found; add one with `haplan table -o markdown`"], [])
     }
-    var (remarks, news): ([String], [String]) = ([], [])
+    var (notices, news): ([String], [String]) = ([], [])
     for facts in report.clusters.map({ TableFacts($0) }) {
       let name = facts.lines.first ?? ""
       guard let index = left.firstIndex(where: { $0.facts.lines.first == name }) else {
-        remarks.append("\(name) has no table")
+        notices.append("\(name) has no table")
         continue
       }
       let old = left.remove(at: index)
       let changes = FactChanges(
         from: old.facts.lines, to: facts.lines(in: old.layout), showsAllTimings: isJSON)
       let texts = changes.texts.map { "\(name): \($0)" }
-      if changes.isStale { remarks += texts } else { news += texts }
-      if old.isEdited { remarks.append("\(name): figures in the table were edited by hand") }
+      if changes.isStale { notices += texts } else { news += texts }
+      if old.isEdited { notices.append("\(name): figures in the table were edited by hand") }
     }
-    remarks += left.map { "\($0.facts.lines.first ?? "") is not among the inputs" }
-    return (shortened(remarks), shortened(news))
+    notices += left.map { "\($0.facts.lines.first ?? "") is not among the inputs" }
+    return (shortened(notices), shortened(news))
   }
 
   /// Returns whether any table in the text has a layout other than the current one.
@@ -85,7 +85,7 @@ package enum TableCheck {
 
   /// Returns the document with its tables, and the overview above them, rewritten. All other text is
   /// preserved.
-  package static func renewed(_ text: String, _ report: TableReport) -> String {
+  package static func updated(_ text: String, _ report: TableReport) -> String {
     let lineBreak = text.contains("\r\n") ? "\r\n" : "\n"
     let tables = WrittenTable.all(in: text)
     let titles = currentTitles(report)
@@ -145,8 +145,8 @@ package enum TableCheck {
     return report.clusters.map { ($0, report.layout, false) }
   }
 
-  private static func shortened(_ remarks: [String]) -> [String] {
-    guard remarks.count > mostRemarks else { return remarks }
-    return remarks.prefix(mostRemarks) + ["and \(remarks.count - mostRemarks) more"]
+  private static func shortened(_ notices: [String]) -> [String] {
+    guard notices.count > maxDifferences else { return notices }
+    return notices.prefix(maxDifferences) + ["and \(notices.count - maxDifferences) more"]
   }
 }

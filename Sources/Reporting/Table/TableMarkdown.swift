@@ -56,7 +56,7 @@ package enum TableMarkdown {
       parts.append(notes.dropLast().map { $0 + "  " } + notes.suffix(1))
     }
     if let limits = table.limits { parts.append(self.limits(limits)) }
-    parts.append([escaped(table.madeOf)])
+    parts.append([escaped(table.topologyText)])
     if !table.conditions.isEmpty {
       parts += [
         [strong(ReviewTable.conditionsTitle + ":")], table.conditions.map { "- \(prose($0))" },
@@ -75,7 +75,7 @@ package enum TableMarkdown {
   }
 
   /// Returns the failure scenarios table, with a heading row for each section.
-  private static func losses(_ table: LossTable) -> [String] {
+  private static func losses(_ table: ScenarioTable) -> [String] {
     let rows = table.groups.flatMap { group, rows -> [[String]] in
       [["*\(group.title)*"] + table.heads.map { _ in "" }]
         + rows.map { row in
@@ -91,15 +91,15 @@ package enum TableMarkdown {
     return grid(["Failure"] + table.heads, rows)
   }
 
-  private static func limits(_ table: LimitTable) -> [String] {
-    func cell(_ cell: LimitTable.Cell) -> String {
+  private static func limits(_ table: ToleranceTable) -> [String] {
+    func cell(_ cell: ToleranceTable.Cell) -> String {
       cell.isFatal ? strong(escaped(cell.text)) : escaped(cell.text)
     }
     return grid(
       ["Failures tolerated"] + table.columns.map(\.title),
       table.rows.enumerated().map { index, title in
         [escaped(title)] + table.columns.map { cell($0.cells[index]) }
-      } + [[LimitTable.weakest] + table.columns.map { cell($0.weakest) }])
+      } + [[ToleranceTable.weakest] + table.columns.map { cell($0.weakest) }])
   }
 
   /// Escapes a sentence but keeps its code spans.

@@ -34,7 +34,7 @@ package enum TableText {
     func add(_ text: String) { parts.append(terminal.paragraph(text, rest: "  ")) }
     if let detail = table.detail { add(detail) }
     if let ground = table.ground { add("\(ground.capitalizedFirst):") }
-    if !table.losses.groups.isEmpty { parts.append(LossText(table.losses, terminal).lines) }
+    if !table.losses.groups.isEmpty { parts.append(ScenarioText(table.losses, terminal).lines) }
     if !table.losses.footnotes.isEmpty {
       parts.append(
         table.losses.footnotes.flatMap { note in
@@ -74,14 +74,14 @@ package enum TableText {
   }
 
   /// Returns the tolerance table, split into one block per column if it is too wide.
-  private static func limits(_ limits: LimitTable, _ terminal: Terminal) -> [String] {
-    func grid(_ columns: [LimitTable.Column]) -> TextGrid {
+  private static func limits(_ limits: ToleranceTable, _ terminal: Terminal) -> [String] {
+    func grid(_ columns: [ToleranceTable.Column]) -> TextGrid {
       var grid = TextGrid(on: terminal)
       grid.add(["FAILURES TOLERATED"] + columns.map(\.title), .strong)
       for (index, title) in limits.rows.enumerated() {
         grid.add([.init(title)] + columns.map { cell($0.cells[index]) })
       }
-      grid.add([.init(LimitTable.weakest)] + columns.map { cell($0.weakest) })
+      grid.add([.init(ToleranceTable.weakest)] + columns.map { cell($0.weakest) })
       return grid
     }
     let whole = grid(limits.columns)
@@ -90,7 +90,7 @@ package enum TableText {
   }
 
   /// Returns a cell that is highlighted if it is fatal.
-  private static func cell(_ cell: LimitTable.Cell) -> TextGrid.Cell {
+  private static func cell(_ cell: ToleranceTable.Cell) -> TextGrid.Cell {
     cell.isFatal ? .init(cell.text == "none" ? "NONE" : cell.text, .error) : .init(cell.text)
   }
 }

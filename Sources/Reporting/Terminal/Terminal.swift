@@ -7,13 +7,13 @@ package struct Terminal: Sendable {
   package var isASCII: Bool
 
   /// The width assumed when the real one is unknown.
-  package static let usualWidth = 80
+  package static let defaultWidth = 80
   /// The narrowest width that the layouts support.
   private static let leastWidth = 40
   /// The maximum width of prose, however wide the terminal is.
-  private static let mostOfProse = 100
+  private static let maxProseWidth = 100
 
-  package init(width: Int = usualWidth, theme: Theme = .plain, isASCII: Bool = false) {
+  package init(width: Int = defaultWidth, theme: Theme = .plain, isASCII: Bool = false) {
     self.width = max(width, Self.leastWidth)
     self.theme = theme
     self.isASCII = isASCII
@@ -36,7 +36,7 @@ package struct Terminal: Sendable {
   package func paragraph(
     _ text: String, first: String? = nil, rest: String = "", _ role: Theme.Role? = nil
   ) -> [String] {
-    let room = min(width, Self.mostOfProse) - DisplayWidth.of(rest)
+    let room = min(width, Self.maxProseWidth) - DisplayWidth.of(rest)
     return Self.wrapped(shown(text), room).enumerated().map { index, line in
       (index == 0 ? first ?? rest : rest) + theme.paint(line, role)
     }

@@ -86,12 +86,12 @@ package enum Wording {
   static func spoken(_ element: Element) -> String {
     switch element.failureClass {
     case .machine, .loadBalancer: element.name
-    default: spokenWithClass(element)
+    default: nameWithType(element)
     }
   }
 
   /// Like `spoken`, but includes the type of machines and load balancers to distinguish them.
-  static func spokenWithClass(_ element: Element) -> String {
+  static func nameWithType(_ element: Element) -> String {
     switch element.failureClass {
     case .node: element.name
     case .etcdMember where element.name.hasPrefix("etcd"): element.name

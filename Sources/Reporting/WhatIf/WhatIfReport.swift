@@ -13,7 +13,7 @@ package struct WhatIfReport {
     package let maintained: [Element]
     package let answer: Answer
     /// An uncertainty that could change the result for every service.
-    package let doubt: Doubt?
+    package let doubt: PossibleOutage?
     /// The assumption that the result depends on, if the input is incomplete.
     package let ground: String?
     /// The reason why the status is unknown even before any failure.
@@ -22,7 +22,8 @@ package struct WhatIfReport {
     package let memberAliases: [String: String]
 
     package init(
-      name: String, failed: [Element], maintained: [Element], answer: Answer, doubt: Doubt? = nil,
+      name: String, failed: [Element], maintained: [Element], answer: Answer,
+      doubt: PossibleOutage? = nil,
       ground: String? = nil, gap: String? = nil, memberAliases: [String: String] = [:]
     ) {
       self.name = name

@@ -4,7 +4,7 @@ internal import FaultTolerance
 /// Renders the result of `what-if` for a terminal. `grep ^x` finds the outages.
 package enum WhatIfText {
   /// The most scenarios to list. JSON output has them all.
-  private static let mostScenarios = 40
+  private static let maxScenarios = 40
 
   /// The report as UTF-8.
   package static func render(_ report: WhatIfReport, on terminal: Terminal) -> [UInt8] {
@@ -39,10 +39,10 @@ package enum WhatIfText {
   private static func heading(_ entry: WhatIfReport.Entry) -> String {
     let failed = entry.failed.filter { !entry.maintained.contains($0) }
     let parts = [
-      failed.isEmpty ? nil : "without " + Wording.listed(failed.map(Wording.spokenWithClass)),
+      failed.isEmpty ? nil : "without " + Wording.listed(failed.map(Wording.nameWithType)),
       entry.maintained.isEmpty
         ? nil
-        : "with " + Wording.listed(entry.maintained.map(Wording.spokenWithClass))
+        : "with " + Wording.listed(entry.maintained.map(Wording.nameWithType))
           + " in maintenance",
     ].compactMap(\.self)
     return ([entry.name] + parts).joined(separator: " ")
@@ -130,8 +130,8 @@ package enum WhatIfText {
     let open = entry.gap.map { "; there may be more (\($0))" } ?? ""
     var lines = terminal.paragraph("\(heading(entry)): \(counted)\(open)", .strong)
     lines += ground(of: entry, terminal)
-    for scenario in bad.prefix(mostScenarios) {
-      let names = scenario.failed.map(Wording.spokenWithClass).joined(separator: " plus ")
+    for scenario in bad.prefix(maxScenarios) {
+      let names = scenario.failed.map(Wording.nameWithType).joined(separator: " plus ")
       // As in `table`, `x` marks a single point of failure.
       lines += terminal.paragraph(
         "losing \(names) takes down \(listed(scenario.stopped))", first: isPairs ? "  " : "x ",
@@ -141,8 +141,8 @@ package enum WhatIfText {
         lines += terminal.paragraph(first.why, first: "    ", rest: "    ")
       }
     }
-    if bad.count > mostScenarios {
-      lines.append("  and \(bad.count - mostScenarios) more (use -o json to list them all)")
+    if bad.count > maxScenarios {
+      lines.append("  and \(bad.count - maxScenarios) more (use -o json to list them all)")
     }
     return lines
   }

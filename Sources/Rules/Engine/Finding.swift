@@ -7,7 +7,7 @@ package struct Finding: Sendable {
   package let severity: Severity
   package var message: String
   /// The component that the message starts with, such as "kube-apiserver on m1".
-  package let speaker: String?
+  package let componentTitle: String?
   /// The flag with the wrong value, for rules that check several flags.
   package let flag: String?
   package var label: String?
@@ -34,7 +34,8 @@ package struct Finding: Sendable {
   }
 
   package init(
-    rule: String, category: Category, severity: Severity, message: String, speaker: String? = nil,
+    rule: String, category: Category, severity: Severity, message: String,
+    componentTitle: String? = nil,
     flag: String? = nil, label: String?,
     notes: [String], help: String?, cluster: String?, span: Span, related: [Violation.Related],
     fixes: [FixEdits]
@@ -43,7 +44,7 @@ package struct Finding: Sendable {
     self.category = category
     self.severity = severity
     self.message = message
-    self.speaker = speaker
+    self.componentTitle = componentTitle
     self.flag = flag
     self.label = label
     self.notes = notes

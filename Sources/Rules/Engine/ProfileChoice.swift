@@ -11,7 +11,7 @@ package enum ProfileChoice {
   /// Returns `standard` if the cluster is meant to be highly available, and `lab` otherwise.
   package static func automatic(for cluster: Cluster) -> Profile {
     // All nodes of a kind cluster are containers on one machine.
-    cluster.formats.contains(.kind) ? .lab : claimsHighAvailability(cluster) ? .standard : .lab
+    cluster.formats.contains(.kind) ? .lab : intendsHighAvailability(cluster) ? .standard : .lab
   }
 
   /// Returns whether the config shows that the cluster is meant to be highly available: it has
@@ -20,7 +20,7 @@ package enum ProfileChoice {
   ///
   /// An endpoint alone does not count, because kind writes one for a single node. Backends do not
   /// count for OpenShift, whose config gives the number of nodes.
-  package static func claimsHighAvailability(_ cluster: Cluster) -> Bool {
+  package static func intendsHighAvailability(_ cluster: Cluster) -> Bool {
     cluster.apiServers.count >= 2
       || (cluster.etcd.isComplete && cluster.etcd.voters.count >= 2)
       || !cluster.formats.contains(.openShift)

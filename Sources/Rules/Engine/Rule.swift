@@ -4,27 +4,28 @@ package import Syntax
 
 /// A check on a cluster. Rules are pure: they use no I/O, clock or stored state.
 package protocol Rule: Sendable {
-  static var about: RuleAbout { get }
+  static var about: RuleMetadata { get }
   init()
   func violations(in view: ClusterView) -> [Violation]
 }
 
 extension Rule {
   /// Returns the rule's violations, merging those with the same cause into the first.
-  static func mistakes(in view: ClusterView) -> [Violation] {
-    var mistakes: [Violation] = []
+  static func mergedViolations(in view: ClusterView) -> [Violation] {
+    var mergedViolations: [Violation] = []
     var places: [String: Int] = [:]
     for violation in Self().violations(in: view) where !violation.isDisproved {
       if let cause = violation.cause {
         if let place = places[cause] {
-          mistakes[place].take(violation, "also here")
+          mergedViolations[place].merge(violation, "also here")
           continue
         }
-        places[cause] = mistakes.count
+        places[cause] = mergedViolations.count
       }
-      mistakes.append(violation)
+      mergedViolations.append(violation)
     }
-    return !mistakes.isEmpty && view.cluster.usesDqlite ? mistakes.map(\.aboutDqlite) : mistakes
+    return !mergedViolations.isEmpty && view.cluster.usesDqlite
+      ? mergedViolations.map(\.aboutDqlite) : mergedViolations
   }
 }
 
@@ -43,13 +44,13 @@ package final class ClusterView {
     .map { LeaderElection($0) }
   /// The controller managers and schedulers that are known to use leader election. The others
   /// ignore their lease timings, or might, so they are not checked.
-  private(set) lazy var judgedElectors: [JudgedElector] =
+  private(set) lazy var electingComponents: [ElectingComponent] =
     elections
-    .filter { $0.elect.value == true || isCutShort($0) }
-    .map { JudgedElector($0, in: self) }
+    .filter { $0.elect.value == true || isTruncated($0) }
+    .map { ElectingComponent($0, in: self) }
   /// The etcd clusters whose size is known, except additional ones on the main cluster's machines.
   private(set) lazy var countedEtcdClusters: [EtcdCluster] = cluster.etcdClusters.filter { etcd in
-    etcd.isComplete && !(etcd.name != nil && etcd.standsWith(cluster.etcd))
+    etcd.isComplete && !(etcd.name != nil && etcd.sharesMachines(cluster.etcd))
   }
   /// The API servers with an explicit list of etcd endpoints. If only shared flags are known, one
   /// entry represents all API servers.
@@ -81,10 +82,10 @@ package final class ClusterView {
 
   /// Returns whether leader election is on by default in a command that systemd truncates. The
   /// command is checked as the author intended it, including the lines that systemd drops.
-  private func isCutShort(_ election: LeaderElection) -> Bool {
+  private func isTruncated(_ election: LeaderElection) -> Bool {
     let invocation = election.invocation
     return invocation.flag(LeaderElection.electFlag) == nil && LeaderElection.electsByDefault
-      && cluster.isCutShort(invocation)
+      && cluster.isTruncated(invocation)
   }
 
   /// Returns the input file with this ID, if any.

@@ -17,7 +17,7 @@ package struct Violation: Sendable {
   /// The fault and its consequence, as one sentence without a period.
   package internal(set) var message: String
   /// The component that the message starts with, such as "kube-apiserver on m1".
-  var speaker: String?
+  var componentTitle: String?
   /// The flag with the wrong value, for rules that check several flags.
   var flag: String?
   package let span: Span
@@ -32,26 +32,26 @@ package struct Violation: Sendable {
   /// The grade of this violation, or `nil` for the rule's default grade.
   package var grade: Grade?
   /// Whether the value is a default that the user did not write, which limits it to a note.
-  package var isAboutDefault = false
+  package var concernsDefaultValue = false
   /// The evidence for the count that the violation depends on. With `.seen`, there may be more.
   package var basis = Basis.stated {
-    didSet { restsOnCount = true }
+    didSet { dependsOnNodeCount = true }
   }
   /// Whether the finding could disappear if the cluster had more control-plane nodes.
-  package var restsOnCount = false
+  package var dependsOnNodeCount = false
   /// The thing at fault, such as "etcd" or a machine. A rule supersedes another only for the same
   /// subject.
   package var subject: String = ""
   /// Additional subjects for which this violation supersedes other rules.
-  package var furtherSubjects: [String] = []
+  package var additionalSubjects: [String] = []
   /// A key for the underlying mistake. A rule's violations with the same key are merged into one.
   package var cause: String?
-  /// The invocations that this problem stops from starting. Only `StartUp.rules` may set it.
+  /// The invocations that this problem stops from starting. Only `StartupFailures.rules` may set it.
   package var stops: [Invocation] = []
 
-  package init(_ message: String, of speaker: String? = nil, at span: Span) {
-    self.message = speaker.map { "\($0): \(message)" } ?? message
-    self.speaker = speaker
+  package init(_ message: String, of componentTitle: String? = nil, at span: Span) {
+    self.message = componentTitle.map { "\($0): \(message)" } ?? message
+    self.componentTitle = componentTitle
     self.span = span
   }
 
@@ -66,22 +66,22 @@ package struct Violation: Sendable {
   }
 
   /// Sets the fix, and uses its title as the help if there is none yet.
-  mutating func mend(_ title: String, safety: Fix.Safety, _ changes: [Change]) {
+  mutating func setFix(_ title: String, safety: Fix.Safety, _ changes: [Change]) {
     help = help ?? title
     fixes = [Fix(title, safety: safety, changes)]
   }
 
   /// Sets the fix and replaces the help with its title. Does nothing if `fix` is `nil`.
-  mutating func mend(by fix: Fix?) {
+  mutating func setFix(by fix: Fix?) {
     guard let fix else { return }
     (help, fixes) = (fix.title, [fix])
   }
 
   /// Merges in another occurrence of the same mistake, including its fix.
-  mutating func take(_ other: Violation, _ label: String) {
+  mutating func merge(_ other: Violation, _ label: String) {
     if other.span != span { related.append(Related(label, at: other.span)) }
     related += other.related
-    furtherSubjects += [other.subject] + other.furtherSubjects
+    additionalSubjects += [other.subject] + other.additionalSubjects
     stops += other.stops.filter { new in !stops.contains { $0 === new } }
     let all = fixes + other.fixes
     guard let fix = all.first else { return }
@@ -104,7 +104,7 @@ package struct Violation: Sendable {
       else { return nil }
     }
     var whole = self
-    whole.take(other, "also here")
+    whole.merge(other, "also here")
     return whole
   }
 }

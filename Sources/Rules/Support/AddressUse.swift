@@ -7,7 +7,9 @@ extension AddressRole {
   func balancerOwner(in cluster: Cluster) -> (noun: String, related: Violation.Related)? {
     switch self {
     case .shared(let span):
-      let isManaged = cluster.balancers.contains { !$0.kind.isSelfRun && $0.address?.span == span }
+      let isManaged = cluster.balancers.contains {
+        !$0.kind.isSelfHosted && $0.address?.span == span
+      }
       let noun = isManaged ? "load balancer address" : "VIP"
       return (noun, .init("the \(noun)", at: span))
     case .balancerMachine(let index):

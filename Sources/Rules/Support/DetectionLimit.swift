@@ -37,7 +37,7 @@ struct DetectionLimit {
   init(_ view: ClusterView) {
     let cluster = view.cluster
     let managers = cluster.invocations(of: .controllerManager)
-    let standard = (cluster.standardGrace ?? 50) * LeaseTimings.second
+    let standard = (cluster.defaultNodeGracePeriod ?? 50) * LeaseTimings.second
     let stated = managers.map { manager in
       manager.value(Self.graceFlag, default: standard) {
         try? GoDuration.parse($0).get()

@@ -2,7 +2,9 @@ import ClusterModel
 
 extension Cluster {
   /// Whether the members in `etcd` are those of MicroK8s's dqlite, which has the same quorum rules.
-  package var usesDqlite: Bool { gaps.contains { $0.about == "etcd" && $0.fact == "dqlite" } }
+  package var usesDqlite: Bool {
+    missingFacts.contains { $0.about == "etcd" && $0.fact == "dqlite" }
+  }
 
   /// Returns the help for an etcd or dqlite cluster that has fewer than three members.
   func helpToGrow(etcd help: String) -> String {
@@ -22,7 +24,7 @@ extension Violation {
         .joined(separator: " ")
     }
     var copy = self
-    (copy.message, copy.speaker) = (renamed(message), speaker.map(renamed))
+    (copy.message, copy.componentTitle) = (renamed(message), componentTitle.map(renamed))
     (copy.label, copy.help) = (label.map(renamed), help.map(renamed))
     copy.notes = notes.map(renamed)
     return copy

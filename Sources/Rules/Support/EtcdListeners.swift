@@ -27,7 +27,7 @@ struct EtcdListeners {
 
   func answer(to url: EndpointURL) -> Answer {
     let same = urls.filter { $0.port == url.port }
-    if same.isEmpty, url.isLoopback, urls.contains(where: { Self.isSlip(url.port, of: $0.port) }) {
+    if same.isEmpty, url.isLoopback, urls.contains(where: { Self.isTypo(url.port, of: $0.port) }) {
       return .nobody
     }
     if same.isEmpty || IPAddress.parse(url.host)?.isUnspecified == true { return .unknown }
@@ -39,7 +39,7 @@ struct EtcdListeners {
 
   /// Returns whether `port` is `other` with a wrong or swapped digit, which makes a proxy on that
   /// port unlikely. Ports 2380 to 2382 are excluded because they serve peers and metrics.
-  private static func isSlip(_ port: Int, of other: Int) -> Bool {
+  private static func isTypo(_ port: Int, of other: Int) -> Bool {
     !(2380...2382).contains(port) && String(port).count == String(other).count
       && Spelling.distance(String(port), String(other)) == 1
   }

@@ -16,11 +16,11 @@ final class EtcdProcess {
     title = set.map { view.title(ofFlagSet: $0) } ?? Component.etcd.program
   }
 
-  var subject: String { JudgedElector.subject(of: invocation) }
+  var subject: String { ElectingComponent.subject(of: invocation) }
 
   /// Returns a fix that copies the timings of the other members, if they all agree.
-  func likeOthers(in view: ClusterView) -> Fix? {
-    view.likeOthers(
+  func fixMatchingReplicas(in view: ClusterView) -> Fix? {
+    view.fixMatchingReplicas(
       invocation,
       [
         (EtcdTiming.heartbeatFlag, String(EtcdTiming.standardHeartbeat)),

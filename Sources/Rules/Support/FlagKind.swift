@@ -8,7 +8,7 @@ struct FlagKind: Sendable {
   /// Whether the value is a comma-separated list.
   var isList = false
   /// Whether the component skips an invalid list item instead of exiting.
-  var skipsWrong = false
+  var skipsInvalidItems = false
   /// Returns candidate corrections for an invalid value, given without surrounding spaces or quotes.
   var guesses: @Sendable (String) -> [String?] = { [$0] }
   /// Returns whether a value, or one item of a list, is valid.
@@ -16,16 +16,19 @@ struct FlagKind: Sendable {
 
   /// Returns the kind for a comma-separated list whose items satisfy `accepts`.
   private static func list(
-    _ wanted: String, skipsWrong: Bool = false,
+    _ wanted: String, skipsInvalidItems: Bool = false,
     guesses: @escaping @Sendable (String) -> [String?] = { _ in [] },
     accepts: @escaping @Sendable (String) -> Bool
   ) -> FlagKind {
     FlagKind(
-      wanted: wanted, isList: true, skipsWrong: skipsWrong, guesses: guesses, accepts: accepts)
+      wanted: wanted, isList: true, skipsInvalidItems: skipsInvalidItems, guesses: guesses,
+      accepts: accepts)
   }
 
   /// The consequence of an invalid value, for use in messages.
-  var effect: String { skipsWrong ? "it cannot reach that etcd endpoint" : "it will not start" }
+  var effect: String {
+    skipsInvalidItems ? "it cannot reach that etcd endpoint" : "it will not start"
+  }
 
   /// Returns the correction for an invalid value, if the intent is clear.
   func repaired(_ text: String) -> String? {
@@ -97,7 +100,8 @@ struct FlagKind: Sendable {
       FlagKind(wanted: "an IP address", guesses: { _ in [] }, accepts: isAddress)
     case "etcd-servers":
       list(
-        "URLs with a port, such as https://10.0.0.1:2379", skipsWrong: true, accepts: isEndpoint)
+        "URLs with a port, such as https://10.0.0.1:2379", skipsInvalidItems: true,
+        accepts: isEndpoint)
     case "etcd-servers-overrides":
       // A resource in the core group is written with a leading slash.
       list(
@@ -158,7 +162,7 @@ struct FlagKind: Sendable {
         let halves = text.fields(at: "=", keepsEmpty: true)
         return text.isEmpty || halves.count == 2 && !halves[0].isEmpty && Int32(halves[1]) != nil
       }
-    case _ where longLived.contains(name):
+    case _ where longDurationFlags.contains(name):
       FlagKind(
         wanted: "a duration with a unit, such as 1h",
         guesses: { [$0, Int64($0).map { $0 < 60 } == true ? nil : repairedDuration($0)] }
@@ -168,7 +172,7 @@ struct FlagKind: Sendable {
   }
 
   /// Duration flags that are usually minutes or longer, so a small bare number is not seconds.
-  private static let longLived: Set<String> = [
+  private static let longDurationFlags: Set<String> = [
     "event-ttl", "min-resync-period", "cluster-signing-duration", "pod-eviction-timeout",
     "etcd-compaction-interval", "horizontal-pod-autoscaler-downscale-stabilization",
     "horizontal-pod-autoscaler-cpu-initialization-period",
@@ -212,7 +216,7 @@ struct FlagKind: Sendable {
 
   /// Limits that apply only in some releases, or only if the flag `needs` is set. Taken from
   /// Kubernetes 1.20 to 1.34; 1.31 added checks (k8s.io/apiserver `ServerRunOptions.Validate`).
-  static let passing: [String: (kind: FlagKind, lifetime: Lifetime, needs: String?)] = {
+  static let conditionalLimits: [String: (kind: FlagKind, lifetime: Lifetime, needs: String?)] = {
     var limits: [String: (kind: FlagKind, lifetime: Lifetime, needs: String?)] = [:]
     func add(_ kind: FlagKind, _ lifetime: Substring, needs: String? = nil, _ names: String...) {
       for name in names { limits[name] = (kind, Lifetime(lifetime), needs) }
@@ -223,7 +227,8 @@ struct FlagKind: Sendable {
       }, "1.31-", "goaway-chance")
     add(
       list(
-        "a regex that matches a whole host, such as //console\\.example(:|$)", accepts: isPinned),
+        "a regex that matches a whole host, such as //console\\.example(:|$)",
+        accepts: isAnchoredRegex),
       "1.31-", "cors-allowed-origins")
     add(
       list("max-age=31536000, includeSubDomains or preload, without spaces") {
@@ -266,7 +271,7 @@ struct FlagKind: Sendable {
 
   /// Mirrors k8s.io/apiserver pkg/server/options/server_run_options.go
   /// `validateCorsAllowedOriginList`.
-  private static func isPinned(_ text: String) -> Bool {
+  private static func isAnchoredRegex(_ text: String) -> Bool {
     (text.contains("^") || text.contains("//")) && (text.contains("$") || text.contains(":"))
   }
 
@@ -280,8 +285,8 @@ struct FlagKind: Sendable {
   /// checks. A URL without a port fails with `missing port in address` (kube-apiserver 1.33).
   private static func isEndpoint(_ text: String) -> Bool {
     guard let place = text.firstRange(of: "://"), !text.hasPrefix("unix") else { return true }
-    let door = text[place.upperBound...].prefix { $0 != "/" }
-    return EndpointURL.parse(text) != nil && HostPort.parse(String(door))?.port != nil
+    let hostPort = text[place.upperBound...].prefix { $0 != "/" }
+    return EndpointURL.parse(text) != nil && HostPort.parse(String(hostPort))?.port != nil
   }
 
   /// Mirrors etcd client/pkg/types/urls.go `NewURLs`, and server/embed/config.go `checkBindURLs` and
@@ -294,9 +299,9 @@ struct FlagKind: Sendable {
     // Port 0 is valid and selects any free port.
     let address = rest.hasSuffix(":0") ? rest.dropLast() + "1" : rest
     guard ["http", "https"].contains(scheme), address.hasPrefix("://"),
-      let door = HostPort.parse(String(address.dropFirst(3))), door.port != nil
+      let hostPort = HostPort.parse(String(address.dropFirst(3))), hostPort.port != nil
     else { return false }
-    return !isBound || door.host == "localhost" || IPAddress.parse(door.host) != nil
+    return !isBound || hostPort.host == "localhost" || IPAddress.parse(hostPort.host) != nil
   }
 
   /// Mirrors etcd client/pkg/types/urlsmap.go `NewURLsMap`, which skips empty items.

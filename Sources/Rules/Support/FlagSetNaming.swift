@@ -3,7 +3,7 @@ import Syntax
 
 extension Cluster {
   /// Returns whether systemd truncates the invocation's command in its unit file.
-  func isCutShort(_ invocation: Invocation) -> Bool {
+  func isTruncated(_ invocation: Invocation) -> Bool {
     stated.marks.contains { mark in
       guard case .commandBreak(let component, _) = mark.kind else { return false }
       return component == invocation.component && mark.span.file == invocation.anchor?.file

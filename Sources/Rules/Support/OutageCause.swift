@@ -46,7 +46,7 @@ package enum OutageCause: CaseIterable, Sendable {
 
   /// Returns whether a rule's finding can name this cause. `isError` is whether the finding is an
   /// error in the prod profile.
-  func isNamed(by about: RuleAbout, isError: Bool) -> Bool {
+  func isNamed(by about: RuleMetadata, isError: Bool) -> Bool {
     rules.contains(about.name) || isError && categories.contains(about.category)
   }
 

@@ -28,15 +28,15 @@ struct ValueFault {
     if let release, let lifetime, set.isGivenAsFlags, lifetime.state(in: release) != .known {
       return []
     }
-    if let fault = blank(in: flag, text, set) ?? gap(in: flag, text, set)
-      ?? follower(flag, text, release)
+    if let fault = spaceFault(in: flag, text, set) ?? emptyItemFault(in: flag, text, set)
+      ?? relativeVersionFault(flag, text, release)
     {
       return [fault]
     }
     // The burst is ignored when rate limiting is disabled.
     let rate = set.flag("kube-api-qps")?.text.flatMap { Double($0) }
     if flag.name == "kube-api-burst", let rate, rate <= 0 { return [] }
-    let late = passing(flag, text, set, release, view)
+    let late = conditionalLimits(flag, text, set, release, view)
     if let kind = FlagKind.of(flag.name, set.component) {
       let parts = kind.isList ? view.items(of: flag) : [Located(text, flag.valueSpan)]
       let wrong = parts.filter { !kind.accepts($0.value) }
@@ -45,7 +45,7 @@ struct ValueFault {
           ValueFault(
             text: part.value, span: part.span, effect: "so \(kind.effect)", wanted: kind.wanted,
             repaired: kind.repaired(part.value),
-            isRefused: !kind.skipsWrong || wrong.count == parts.count)
+            isRefused: !kind.skipsInvalidItems || wrong.count == parts.count)
         }
     }
     guard !text.isEmpty, let table = ValueTable.of(flag.name, set.component),
@@ -64,7 +64,7 @@ struct ValueFault {
 
   /// Finds a space after a comma, which components treat as part of the next item. In etcd's
   /// --initial-cluster, this matters only for the member's own name.
-  private static func blank(in flag: Flag, _ text: String, _ set: FlagSet) -> ValueFault? {
+  private static func spaceFault(in flag: Flag, _ text: String, _ set: FlagSet) -> ValueFault? {
     guard text.utf8.contains(UInt8(ascii: " ")) else { return nil }
     let pieces = text.fields(at: ",")
     guard pieces.dropFirst().contains(where: { $0.hasPrefix(" ") }) else { return nil }
@@ -75,7 +75,7 @@ struct ValueFault {
       guard flag.name == InitialCluster.flag, !isOwnBare else { return nil }
     } else {
       guard
-        isOfWords(flag, set)
+        isEnumeratedList(flag, set)
           || ["service-cluster-ip-range", "etcd-servers"].contains(flag.name)
       else { return nil }
     }
@@ -89,16 +89,16 @@ struct ValueFault {
     return fault
   }
 
-  private static func isOfWords(_ flag: Flag, _ set: FlagSet) -> Bool {
+  private static func isEnumeratedList(_ flag: Flag, _ set: FlagSet) -> Bool {
     FlagTable.of(set.component).entries[flag.name[...]]?.kind == .list
       && ValueTable.of(flag.name, set.component) != nil
   }
 
   /// Finds an empty list item or a trailing comma, which most list flags reject.
-  private static func gap(in flag: Flag, _ text: String, _ set: FlagSet) -> ValueFault? {
+  private static func emptyItemFault(in flag: Flag, _ text: String, _ set: FlagSet) -> ValueFault? {
     guard flag.parts.isEmpty else {
       return flag.parts.lazy.compactMap { part in
-        part.text.flatMap { gap(in: part, $0, set) }
+        part.text.flatMap { emptyItemFault(in: part, $0, set) }
       }.first
     }
     guard text.utf8.contains(UInt8(ascii: ",")) else { return nil }
@@ -106,7 +106,7 @@ struct ValueFault {
     let filled = pieces.filter { !$0.allSatisfy { $0 == " " } }
     guard pieces.count > 1, filled.count < pieces.count,
       FlagKind.of(flag.name, set.component).map({ $0.isList && !$0.accepts("") })
-        ?? isOfWords(flag, set)
+        ?? isEnumeratedList(flag, set)
     else { return nil }
     return ValueFault(
       text: text, span: flag.valueSpan, wanted: "a list without empty items",
@@ -115,7 +115,7 @@ struct ValueFault {
 
   /// Checks the flags whose value must be close to the component's own version (component-base
   /// metrics/options.go `ValidateShowHiddenMetricsVersion`, compatibility/version.go).
-  private static func follower(
+  private static func relativeVersionFault(
     _ flag: Flag, _ text: String, _ release: Release?
   ) -> ValueFault? {
     guard let release, ["show-hidden-metrics-for-version", "emulated-version"].contains(flag.name),
@@ -139,10 +139,10 @@ struct ValueFault {
   }
 
   /// Checks the limits that apply only in some releases.
-  private static func passing(
+  private static func conditionalLimits(
     _ flag: Flag, _ text: String, _ set: FlagSet, _ release: Release?, _ view: ClusterView
   ) -> [ValueFault] {
-    guard set.component == .apiServer, let limit = FlagKind.passing[flag.name],
+    guard set.component == .apiServer, let limit = FlagKind.conditionalLimits[flag.name],
       limit.needs.map({ set.flag($0) != nil }) ?? true
     else { return [] }
     let base = FlagKind.of(flag.name, set.component)

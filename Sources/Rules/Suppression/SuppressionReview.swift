@@ -65,19 +65,19 @@ package struct SuppressionReview {
   /// Returns findings for unused and expired suppressions. `wasAsked` returns whether a rule ran on
   /// a file; a suppression of a rule that did not run is not reported as unused.
   package func findings(
-    profileGrade: (RuleAbout, FileID) -> Severity?, wasAsked: (String, FileID) -> Bool
+    profileGrade: (RuleMetadata, FileID) -> Severity?, wasAsked: (String, FileID) -> Bool
   ) -> [Finding] {
     files.flatMap { id, reviewed in
       reviewed.entries.compactMap { entry -> Finding? in
         let (suppression, names) = (entry.suppression, entry.suppression.names)
-        let idle = names.indices.filter { index in
+        let unused = names.indices.filter { index in
           if entry.isExpired { return true }
           let rule = names[index].rule
           guard !entry.used.contains(index), rule != Suppression.regression else { return false }
           return wasAsked(rule, id) || Catalog.rule(named: rule) == nil
         }
         let about = entry.isExpired ? ExpiredSuppression.about : UnusedSuppression.about
-        guard entry.isExpired || names.isEmpty || !idle.isEmpty,
+        guard entry.isExpired || names.isEmpty || !unused.isEmpty,
           let severity = profileGrade(about, id)
         else { return nil }
         if !entry.isExpired, let typo = SuppressionTypo.find(in: suppression, of: reviewed.file) {
@@ -88,11 +88,11 @@ package struct SuppressionReview {
             label: nil, notes: [], help: typo.help, cluster: nil, span: suppression.span,
             related: [], fixes: typo.edits.isEmpty ? [] : [fix])
         }
-        let edits = suppression.removal(of: idle, in: reviewed.file, reviewed.lines)
+        let edits = suppression.removal(of: unused, in: reviewed.file, reviewed.lines)
         let title = "remove the \(entry.isExpired ? "expired" : "unused") suppression"
         return Finding(
           rule: about.name, category: about.category, severity: severity,
-          message: entry.isExpired ? suppression.expiryMessage : suppression.idleMessage(idle),
+          message: entry.isExpired ? suppression.expiryMessage : suppression.unusedMessage(unused),
           label: nil, notes: [], help: entry.isExpired ? suppression.expiryHelp : title,
           cluster: nil, span: suppression.span, related: [],
           fixes: edits.isEmpty ? [] : [.init(title: title, safety: .safe, edits: edits)])
@@ -133,20 +133,20 @@ extension Suppression {
     return "fix the finding and remove the suppression, or extend `until=`"
   }
 
-  fileprivate func idleMessage(_ idle: [Int]) -> String {
-    let unknown = idle.map { names[$0].rule }.filter { Catalog.rule(named: $0) == nil }
+  fileprivate func unusedMessage(_ unused: [Int]) -> String {
+    let unknown = unused.map { names[$0].rule }.filter { Catalog.rule(named: $0) == nil }
     if let first = unknown.first { return "this suppression names the unknown rule `\(first)`" }
-    let list = idle.map { names[$0].rule }.joined(separator: ", ")
+    let list = unused.map { names[$0].rule }.joined(separator: ", ")
     return "unused suppression: no finding here for \(list)"
   }
 
   /// Returns edits that remove the rule names at these indices. If no name remains, they remove the
   /// comment, and its line if that is left blank.
   fileprivate func removal(
-    of idle: [Int], in file: SourceFile, _ map: LineMap
+    of unused: [Int], in file: SourceFile, _ map: LineMap
   ) -> [TextEdit] {
     guard isComment else { return [] }
-    guard idle.count == names.count else { return idle.map { removal(of: $0, in: file) } }
+    guard unused.count == names.count else { return unused.map { removal(of: $0, in: file) } }
     let line = map.position(of: Int(span.start)).line
     let range = map.range(ofLine: line)
     var start = Int(span.start)

@@ -57,9 +57,9 @@ package struct SuppressionScan {
 
   private static func comment(in line: ArraySlice<UInt8>) -> Comment? {
     guard line.contains(UInt8(ascii: "#")) else { return nil }
-    var behindQuotes = line.startIndex
-    for place in line.indices where place >= behindQuotes {
-      if let close = endOfQuote(at: place, in: line) { behindQuotes = close + 1 }
+    var afterQuotes = line.startIndex
+    for place in line.indices where place >= afterQuotes {
+      if let close = endOfQuote(at: place, in: line) { afterQuotes = close + 1 }
       guard line[place] == UInt8(ascii: "#"), place == line.startIndex || line[place - 1] <= 0x20
       else { continue }
       var rest = line[(place + 1)...].drop(while: \.isBlank)

@@ -68,7 +68,7 @@ struct FlagTable {
   ]
 
   /// Flags that already had no effect when they were removed, and so are safe to delete.
-  static let idle: Set<String> = [
+  static let noOpFlags: Set<String> = [
     "etcd-quorum-read", "repair-malformed-updates",
     "deserialization-cache-size", "enable-swagger-ui", "kubelet-https", "master-service-namespace",
     "target-ram-mb", "identity-lease-duration-seconds", "identity-lease-renew-interval-seconds",

@@ -44,7 +44,7 @@ extension ClusterView {
       let release = release(of: set)
       // Tools pass feature gates through unchanged, whatever they call the setting.
       for flag in set.flags
-      where set.isGivenAsFlags || !flag.parts.isEmpty || set.isHandedOn(flag) {
+      where set.isGivenAsFlags || !flag.parts.isEmpty || set.isPassedThrough(flag) {
         let key = Key(component: set.component, name: flag.name, release: release)
         if let known = indices[key] {
           flags[known].places.append((flag, index))
@@ -83,12 +83,12 @@ extension ClusterView {
 extension FlagSet {
   /// Returns whether the user wrote the flag in a source that haplan does not edit, such as a script
   /// or a patch. Excludes the command lines of running processes, whose flags must be valid.
-  func isHandedOn(_ flag: Flag) -> Bool {
-    style == .derived && format != .commandLine && flag.valueSpan != anchor && !isOfVendor
+  func isPassedThrough(_ flag: Flag) -> Bool {
+    style == .derived && format != .commandLine && flag.valueSpan != anchor && !isVendorBuild
   }
 
   /// Whether the settings are passed as command-line flags to an unmodified upstream component.
-  var isGivenAsFlags: Bool { areFlags && !isOfVendor }
+  var isGivenAsFlags: Bool { areFlags && !isVendorBuild }
 
-  private var isOfVendor: Bool { flags.contains { $0.name.hasPrefix("openshift-") } }
+  private var isVendorBuild: Bool { flags.contains { $0.name.hasPrefix("openshift-") } }
 }

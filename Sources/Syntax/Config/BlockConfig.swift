@@ -96,7 +96,7 @@ private struct BlockReader {
       case .end(let place):
         // keepalived allows the opening brace on the next line.
         if dialect == .keepalived, tokens.isOpeningNext { continue }
-        if dialect == .nginx, words.isEmpty, !isForeign {
+        if dialect == .nginx, words.isEmpty, !isInLuaBlock {
           problems.report("nginx rejects a semicolon with no directive before it", place)
         }
         finish(at: place)
@@ -127,13 +127,13 @@ private struct BlockReader {
   }
 
   /// Whether the reader is inside embedded Lua, such as `content_by_lua_block {`.
-  private var isForeign: Bool {
+  private var isInLuaBlock: Bool {
     frames.contains { $0.words.first?.text.hasSuffix("_by_lua_block") == true }
   }
 
   private mutating func close(at place: Span) {
     // A template placeholder may expand to a whole line, including the semicolon.
-    if dialect == .nginx, let last = words.last, !isForeign,
+    if dialect == .nginx, let last = words.last, !isInLuaBlock,
       words[0].text.utf8.allSatisfy(\.isNamePart), !Placeholder.isUnknown(words[0].text)
     {
       problems.report("missing semicolon after `\(last.text.prefix(60))`", last.span)

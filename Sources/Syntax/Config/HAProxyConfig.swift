@@ -28,7 +28,7 @@ public struct HAProxyConfig: Sendable {
     public fileprivate(set) var lines: [Line] = []
 
     /// Whether this is a `global`, `defaults`, `frontend`, `backend` or `listen` section.
-    public var isOfProxies: Bool { HAProxyConfig.ownKeywords.contains(keyword) }
+    public var isCoreSection: Bool { HAProxyConfig.coreKeywords.contains(keyword) }
     /// The section's name, which is empty for `global` and unnamed `defaults`.
     public var name: String { header.arguments.first?.text ?? "" }
   }
@@ -38,10 +38,10 @@ public struct HAProxyConfig: Sendable {
   /// The number of lines before the first section, which may be prose.
   private var strayLines = 0
   /// Whether the path suggests a complete configuration: `haproxy.cfg` outside a `.d` directory.
-  public let isNamedWhole: Bool
+  public let hasMainConfigName: Bool
 
   /// The sections that configure proxies or the HAProxy process.
-  private static let ownKeywords = ["global", "defaults", "frontend", "backend", "listen"]
+  private static let coreKeywords = ["global", "defaults", "frontend", "backend", "listen"]
 
   /// The keywords that start a section.
   public static let sectionKeywords: Set<String> = [
@@ -51,7 +51,7 @@ public struct HAProxyConfig: Sendable {
   ]
 
   public init(_ file: SourceFile) {
-    isNamedWhole =
+    hasMainConfigName =
       file.name == "haproxy.cfg" && PathName.folder(of: file.path)?.hasSuffix(".d") != true
     problems = [InputProblem(byteOrderMarkOf: file, "HAProxy")].compactMap(\.self)
     var wordCount = 0
@@ -110,7 +110,7 @@ public struct HAProxyConfig: Sendable {
     if follow(line) { return }
     if Self.sectionKeywords.contains(line.keyword) {
       sections.append(Section(header: line, keyword: line.keyword))
-    } else if let meant = misspeltSection(line) {
+    } else if let meant = correctedSectionKeyword(line) {
       sections.append(Section(header: line, keyword: meant))
       problems.report(
         "HAProxy does not recognize the section `\(line.keyword.prefix(60))`; did you "
@@ -143,9 +143,9 @@ public struct HAProxyConfig: Sendable {
   }
 
   /// Returns the section keyword that a line such as `Backend masters` misspells.
-  private func misspeltSection(_ line: Line) -> String? {
+  private func correctedSectionKeyword(_ line: Line) -> String? {
     guard line.words.count <= 2, !sections.isEmpty || strayLines < 100 else { return nil }
-    let names = sections.isEmpty ? Self.sectionKeywords.sorted() : Self.ownKeywords
+    let names = sections.isEmpty ? Self.sectionKeywords.sorted() : Self.coreKeywords
     return Spelling.nearest(to: line.keyword, among: names)
   }
 }

@@ -22,7 +22,7 @@ public struct HCLFile: Sendable {
 private struct HCLParser {
   private let file: SourceFile
   private var tokens: [HCLTokenizer.Token] = []
-  private var place = 0
+  private var position = 0
   private(set) var problems: [InputProblem] = []
 
   init(_ file: SourceFile) {
@@ -50,7 +50,9 @@ private struct HCLParser {
     }
   }
 
-  private var token: HCLTokenizer.Token? { tokens.indices.contains(place) ? tokens[place] : nil }
+  private var token: HCLTokenizer.Token? {
+    tokens.indices.contains(position) ? tokens[position] : nil
+  }
 
   private func span(_ range: Range<Int>) -> Span {
     Span(file.id, range.lowerBound, range.upperBound)
@@ -61,14 +63,14 @@ private struct HCLParser {
   }
 
   private func `is`(_ character: Character, _ offset: Int = 0) -> Bool {
-    guard tokens.indices.contains(place + offset), let byte = character.asciiValue else {
+    guard tokens.indices.contains(position + offset), let byte = character.asciiValue else {
       return false
     }
-    return tokens[place + offset].kind == .punctuation(byte)
+    return tokens[position + offset].kind == .punctuation(byte)
   }
 
   private mutating func skipNewlines() {
-    while token?.kind == .newline { place += 1 }
+    while token?.kind == .newline { position += 1 }
   }
 
   // MARK: Bodies
@@ -78,9 +80,9 @@ private struct HCLParser {
     var body = HCLBody()
     while let token {
       if token.kind == .newline || `is`(",") {
-        place += 1
+        position += 1
       } else if `is`("}") {
-        place += 1
+        position += 1
         if closes { return body }
         problems.report("unmatched closing brace", span(token.range))
       } else if isName(token) {
@@ -103,9 +105,9 @@ private struct HCLParser {
 
   private mutating func readItem(into body: inout HCLBody, depth: Int) {
     guard let first = token else { return }
-    place += 1
+    position += 1
     if `is`("=") || `is`(":") {
-      place += 1
+      position += 1
       body.attributes.append(
         HCLBody.Attribute(name(first), readValue(depth: depth)))
       return
@@ -113,17 +115,17 @@ private struct HCLParser {
     var labels: [Located<String>] = []
     while let token, isName(token) {
       labels.append(name(token))
-      place += 1
+      position += 1
     }
     guard `is`("{"), let open = token else { return skipLine() }
-    place += 1
+    position += 1
     guard depth < ConfigLimits.depth else {
       problems.report(
         "blocks are nested more than \(ConfigLimits.depth) levels deep", span(open.range))
       return skipBalanced()
     }
     let inner = readBody(depth: depth + 1, closes: true)
-    let end = tokens[place - 1].range.upperBound
+    let end = tokens[position - 1].range.upperBound
     body.blocks.append(
       HCLBody.Block(
         name(first).value, labels, inner, typeSpan: name(first).span,
@@ -142,11 +144,11 @@ private struct HCLParser {
 
   /// Reads a value up to the next line break, comma or closing bracket.
   private mutating func readValue(depth: Int) -> HCLValue {
-    let start = place
+    let start = position
     let value = readPrimary(depth: depth)
     guard endsValue else {
       skipExpression()
-      return .unknown(span(tokens[start].range.lowerBound..<tokens[place - 1].range.upperBound))
+      return .unknown(span(tokens[start].range.lowerBound..<tokens[position - 1].range.upperBound))
     }
     return value
   }
@@ -160,14 +162,14 @@ private struct HCLParser {
     guard let token else { return .unknown(span(file.bytes.count..<file.bytes.count)) }
     switch token.kind {
     case .string(let isTemplate):
-      place += 1
+      position += 1
       return isTemplate ? template(token) : .string(name(token))
     case .number:
-      place += 1
+      position += 1
       return .number(located(token))
     case .identifier: return readReference(token)
     case .punctuation(let byte) where "[{".utf8.contains(byte):
-      place += 1
+      position += 1
       skipNewlines()
       // A `for` expression is computed, so its value is unknown.
       let isLoop = self.token.map { file.text($0.range) == "for" } ?? false
@@ -178,7 +180,7 @@ private struct HCLParser {
       return byte == UInt8(ascii: "[")
         ? readList(token, depth: depth) : readObject(token, depth: depth)
     case .heredoc, .newline, .punctuation:
-      if token.kind != .newline { place += 1 }
+      if token.kind != .newline { position += 1 }
       return .unknown(span(token.range))
     }
   }
@@ -198,7 +200,7 @@ private struct HCLParser {
   }
 
   private mutating func readReference(_ first: HCLTokenizer.Token) -> HCLValue {
-    place += 1
+    position += 1
     let word = file.text(first.range)
     if endsValue {
       switch word {
@@ -209,20 +211,20 @@ private struct HCLParser {
     }
     var text = word
     while token != nil {
-      if `is`("."), tokens.indices.contains(place + 1), isPart(tokens[place + 1]) {
-        text += "." + file.text(tokens[place + 1].range)
-        place += 2
-      } else if `is`("["), `is`("]", 2), tokens[place + 1].kind == .number {
-        text += "[" + file.text(tokens[place + 1].range) + "]"
-        place += 3
+      if `is`("."), tokens.indices.contains(position + 1), isPart(tokens[position + 1]) {
+        text += "." + file.text(tokens[position + 1].range)
+        position += 2
+      } else if `is`("["), `is`("]", 2), tokens[position + 1].kind == .number {
+        text += "[" + file.text(tokens[position + 1].range) + "]"
+        position += 3
       } else if `is`("["), `is`("*", 1), `is`("]", 2) {
         text += "[*]"
-        place += 3
+        position += 3
       } else {
         break
       }
     }
-    let end = tokens[place - 1].range.upperBound
+    let end = tokens[position - 1].range.upperBound
     return .reference(Located(text, span(first.range.lowerBound..<end)))
   }
 
@@ -237,15 +239,15 @@ private struct HCLParser {
       skipNewlines()
       guard token != nil, !`is`("]") else { break }
       if `is`(",") {
-        place += 1
+        position += 1
         continue
       }
-      let before = place
+      let before = position
       items.append(readValue(depth: depth + 1))
-      if place == before { place += 1 }
+      if position == before { position += 1 }
     }
     let end = token?.range.upperBound ?? file.bytes.count
-    if token != nil { place += 1 }
+    if token != nil { position += 1 }
     return .list(items, span(open.range.lowerBound..<end))
   }
 
@@ -253,7 +255,7 @@ private struct HCLParser {
     let body = readBody(depth: depth + 1, closes: true)
     return .object(
       body.attributes.map { ($0.name, $0.value) },
-      span(open.range.lowerBound..<tokens[place - 1].range.upperBound))
+      span(open.range.lowerBound..<tokens[position - 1].range.upperBound))
   }
 
   // MARK: Error recovery
@@ -262,20 +264,20 @@ private struct HCLParser {
   private mutating func skipExpression() {
     var depth = 0
     while let token, depth > 0 || !endsValue {
-      depth += Self.deepening(token)
-      place += 1
+      depth += Self.depthChange(token)
+      position += 1
     }
   }
 
   private mutating func skipLine() {
     while let token, token.kind != .newline {
       if `is`("{") {
-        place += 1
+        position += 1
         skipBalanced()
       } else if `is`("}") {
         return
       } else {
-        place += 1
+        position += 1
       }
     }
   }
@@ -284,13 +286,13 @@ private struct HCLParser {
   private mutating func skipBalanced() {
     var depth = 1
     while let token, depth > 0 {
-      depth += Self.deepening(token)
-      place += 1
+      depth += Self.depthChange(token)
+      position += 1
     }
   }
 
   /// Returns the change in bracket depth that a token causes.
-  private static func deepening(_ token: HCLTokenizer.Token) -> Int {
+  private static func depthChange(_ token: HCLTokenizer.Token) -> Int {
     guard case .punctuation(let byte) = token.kind else { return 0 }
     return "{[(".utf8.contains(byte) ? 1 : "}])".utf8.contains(byte) ? -1 : 0
   }

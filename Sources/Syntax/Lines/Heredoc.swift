@@ -13,6 +13,6 @@ extension [String: MappedText] {
   /// Returns the value of an expansion, if it is known.
   func value(of expansion: ShellExpansion) -> MappedText? {
     guard case .variable(let name) = expansion.kind, let value = self[name] else { return nil }
-    return expansion.wantsText && value.isEmpty ? nil : value
+    return expansion.requiresNonEmpty && value.isEmpty ? nil : value
   }
 }

@@ -31,7 +31,7 @@ public struct ShellCommand: Sendable {
   }
 
   /// The words after leading wrappers such as `sudo -E`, `exec`, `nohup` and `env A=b`.
-  public var effectiveWords: ArraySlice<Word> { words[...].withoutRunners }
+  public var effectiveWords: ArraySlice<Word> { words[...].withoutWrappers }
 
   /// The base name of the program after any wrappers, or an empty string if there is none.
   public var program: String { effectiveWords.first?.program ?? "" }
@@ -53,7 +53,7 @@ public struct ShellCommand: Sendable {
 
 extension ArraySlice<Word> {
   /// The words without leading wrappers that only launch another program.
-  public var withoutRunners: ArraySlice<Word> {
+  public var withoutWrappers: ArraySlice<Word> {
     var rest = self
     while let first = rest.first?.program {
       switch first {

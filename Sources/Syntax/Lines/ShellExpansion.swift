@@ -3,7 +3,7 @@ struct ShellExpansion {
   /// The kind of unknown part that results if the value is not known.
   let kind: UnknownPart.Kind
   /// Whether the variable's value is used only when non-empty, as in `${NAME:-…}`.
-  var wantsText = false
+  var requiresNonEmpty = false
 
   /// The maximum length of an expansion in bytes, which keeps parsing linear when many are
   /// unclosed. A longer one is read as literal text.
@@ -29,7 +29,7 @@ struct ShellExpansion {
       range = offset..<end
     } else if next == UInt8(ascii: "{") {
       guard let end = Self.closing(text, offset + 1) else { return nil }
-      (kind, wantsText) = Self.braced(text, offset + 2..<end - 1)
+      (kind, requiresNonEmpty) = Self.braced(text, offset + 2..<end - 1)
       range = offset..<end
     } else if next.isNameStart {
       let length = text.bytes[(offset + 1)...].prefix(while: \.isNamePart).count
@@ -45,12 +45,12 @@ struct ShellExpansion {
 
   private static func braced(
     _ text: MappedText, _ inner: Range<Int>
-  ) -> (kind: UnknownPart.Kind, wantsText: Bool) {
+  ) -> (kind: UnknownPart.Kind, requiresNonEmpty: Bool) {
     let name = text.bytes[inner].prefix(while: \.isNamePart)
     let rest = text.bytes[name.endIndex..<inner.upperBound]
-    let wantsText = rest.starts(with: ":-".utf8) || rest.starts(with: ":?".utf8)
-    guard name.isName, rest.isEmpty || wantsText else { return (.expression, false) }
-    return (.variable(String(decoding: name, as: UTF8.self)), wantsText)
+    let requiresNonEmpty = rest.starts(with: ":-".utf8) || rest.starts(with: ":?".utf8)
+    guard name.isName, rest.isEmpty || requiresNonEmpty else { return (.expression, false) }
+    return (.variable(String(decoding: name, as: UTF8.self)), requiresNonEmpty)
   }
 
   private static func closingBacktick(_ text: MappedText, _ start: Int) -> Int? {

@@ -102,7 +102,7 @@ struct ShellLexer {
   }
 
   private mutating func takeRedirection() -> String? {
-    if blankEnd != nil { return nil }
+    if placeholderEnd != nil { return nil }
     let digits = text.bytes[offset...].prefix(while: \.isDigit).count
     guard let mark = text.byte(offset + digits),
       mark == UInt8(ascii: "<") || mark == UInt8(ascii: ">")

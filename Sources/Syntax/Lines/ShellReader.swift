@@ -33,12 +33,12 @@ struct ShellReader {
   }
 
   /// The limits on rereading loop bodies and on the values of one loop.
-  private static let mostRepeats = 64
-  private static let mostValues = 16
+  private static let maxRepeats = 64
+  private static let maxValues = 16
   /// Reading this many bytes of a loop body again counts as another repeat.
   private static let bytesPerRepeat = 8192
   /// Bounds the memory for a command inside another format. Script files have a lower, reported limit.
-  private static let mostWords = 1_000_000
+  private static let maxWords = 1_000_000
 
   init(_ lexer: ShellLexer) {
     self.lexer = lexer
@@ -48,7 +48,7 @@ struct ShellReader {
   mutating func read() {
     var count = 0
     while true {
-      switch count > Self.mostWords ? .end : lexer.next() {
+      switch count > Self.maxWords ? .end : lexer.next() {
       case .words(let words, let span):
         count += words.count
         take(words, span)
@@ -78,7 +78,7 @@ struct ShellReader {
 
   private mutating func take(_ words: [Word], _ span: Span) {
     extend(to: span)
-    let words = partial.isEmpty ? words : words.flatMap { parted($0) }
+    let words = partial.isEmpty ? words : words.flatMap { splitPartlyKnown($0) }
     guard current.words.isEmpty else {
       current.words += words
       return
@@ -97,7 +97,7 @@ struct ShellReader {
 
   /// Splits an unquoted variable into words even though part of its value is unknown, as in
   /// `start="kubeadm init --apiserver-advertise-address $(hostname -i)"`.
-  private mutating func parted(_ word: Word) -> [Word] {
+  private mutating func splitPartlyKnown(_ word: Word) -> [Word] {
     guard !word.isQuoted, let unknown = word.unknowns.first, unknown.range == 0..<word.text.count,
       case .variable(let name) = unknown.kind, let value = partial[name],
       value.text.count <= lexer.expansionBudget
@@ -173,7 +173,7 @@ struct ShellReader {
   /// The loop described by the `for NAME in …` that was just read, if its values are known.
   private var loop: Loop? {
     let words = current.words
-    guard words.count > 3, words.count <= Self.mostValues + 3, words[2].text.string == "in",
+    guard words.count > 3, words.count <= Self.maxValues + 3, words[2].text.string == "in",
       words.allSatisfy(\.isKnown)
     else { return nil }
     return Loop(
@@ -189,7 +189,7 @@ struct ShellReader {
       return [word.text]
     }
     let ends = text.dropFirst().dropLast().split(separator: ".").compactMap { Int($0) }
-    guard ends.count == 2, (0..<mostValues).contains(ends[1] - ends[0]) else { return [word.text] }
+    guard ends.count == 2, (0..<maxValues).contains(ends[1] - ends[0]) else { return [word.text] }
     return (ends[0]...ends[1]).map { number in
       var text = MappedText(anchor: word.span)
       text.append("\(number)".utf8, from: word.span)
@@ -203,10 +203,10 @@ struct ShellReader {
   private mutating func repeatBody() -> Bool {
     guard var loop = loops.popLast() ?? nil, let value = loop.values.popFirst(),
       script.heredocs.count == loop.heredocs, pending.isEmpty,
-      script.commands.count > loop.commands, repeats < Self.mostRepeats
+      script.commands.count > loop.commands, repeats < Self.maxRepeats
     else { return false }
     let cost = (lexer.offset - loop.start) / Self.bytesPerRepeat
-    guard loop.isRepeating || repeats + cost * (loop.values.count + 1) < Self.mostRepeats else {
+    guard loop.isRepeating || repeats + cost * (loop.values.count + 1) < Self.maxRepeats else {
       return false
     }
     if !loop.isRepeating { script.commands.removeSubrange(loop.commands...) }

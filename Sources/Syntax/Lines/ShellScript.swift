@@ -41,7 +41,7 @@ public struct ShellScript: Sendable {
   public static func inner(
     of words: [Word], variables: [String: MappedText] = [:]
   ) -> ShellScript? {
-    var rest = words[...].withoutRunners
+    var rest = words[...].withoutWrappers
     if rest.first?.program == "busybox" { rest.removeFirst() }
     guard let shell = rest.popFirst(), shells.contains(shell.program) else { return nil }
     var hasScript = false

@@ -24,7 +24,7 @@ extension ShellLexer {
     let start = offset
     var builder = Builder(text.span(of: start..<start))
     while let byte = text.byte(offset),
-      !Self.endsWord(byte, text, offset) || isProcess(start) || blankEnd != nil
+      !Self.endsWord(byte, text, offset) || isProcess(start) || placeholderEnd != nil
     {
       step(byte, &builder)
     }
@@ -57,7 +57,7 @@ extension ShellLexer {
 
   /// The end of a documentation placeholder such as `<token>` at the current offset. The
   /// redirections `<in >out` do not match.
-  var blankEnd: Int? {
+  var placeholderEnd: Int? {
     guard isDocument, text.byte(offset) == UInt8(ascii: "<"),
       text.byte(offset + 1)?.isNamePart == true,
       let end = text.bytes[(offset + 1)...].prefix(60).firstIndex(where: {
@@ -69,7 +69,7 @@ extension ShellLexer {
   }
 
   private mutating func step(_ byte: UInt8, _ builder: inout Builder) {
-    if let end = blankEnd {
+    if let end = placeholderEnd {
       appendUnknown(.template, offset..<end, &builder)
       offset = end
       return

@@ -36,7 +36,7 @@ public struct UnitFile: Sendable {
   public struct Break: Sendable, Hashable {
     /// The reason that systemd does not continue the line.
     public enum Cause: Sendable, Hashable {
-      case doubledBackslash, blankBehindBackslash, noBackslash
+      case doubledBackslash, whitespaceAfterBackslash, noBackslash
     }
     public let cause: Cause
     /// The span of the backslashes and trailing whitespace, or of the last character if there is no

@@ -51,7 +51,7 @@ struct UnitFileReader {
         guard let next = nextContinuation() else { return }
         content = next
       case .plain, .doubled, .blankAfterBackslash:
-        guard let next = readOn(ending, content, in: &line) else {
+        guard let next = recoverContinuation(ending, content, in: &line) else {
           line.value.append(text.slice(ending.start..<content.upperBound))
           return
         }
@@ -63,14 +63,14 @@ struct UnitFileReader {
 
   /// Returns the next line if the author meant to continue onto it although systemd does not, and
   /// records the break.
-  private mutating func readOn(
+  private mutating func recoverContinuation(
     _ ending: LineEnding, _ content: Range<Int>, in line: inout LogicalLine
   ) -> Range<Int>? {
     var place = ending.start..<content.upperBound
     let cause: UnitFile.Break.Cause
     switch ending.kind {
     case .doubled: cause = .doubledBackslash
-    case .blankAfterBackslash: cause = .blankBehindBackslash
+    case .blankAfterBackslash: cause = .whitespaceAfterBackslash
     default:
       guard followingLineIsFlag() else { return nil }
       cause = .noBackslash

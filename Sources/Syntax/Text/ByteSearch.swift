@@ -31,11 +31,11 @@ public enum ByteSearch {
     }
     let rare = word.firstIndex(where: isRare) ?? 0
     let end = base + bytes.count - word.count + rare + 1
-    var place = base + rare
-    while place < end, let found = memchr(place, Int32(word[rare]), end - place) {
+    var position = base + rare
+    while position < end, let found = memchr(position, Int32(word[rare]), end - position) {
       let first = UnsafeRawPointer(found) - rare
       if memcmp(first, start, word.count) == 0 { return first - base }
-      place = UnsafeRawPointer(found) + 1
+      position = UnsafeRawPointer(found) + 1
     }
     return nil
   }
@@ -74,11 +74,11 @@ public enum ByteSearch {
   /// Returns whether `word` starts at the offset and ends by `limit`, which must be within the
   /// buffer.
   public static func starts(
-    with word: StaticString, at place: Int, in bytes: UnsafeBufferPointer<UInt8>, limit: Int
+    with word: StaticString, at position: Int, in bytes: UnsafeBufferPointer<UInt8>, limit: Int
   ) -> Bool {
     let count = word.utf8CodeUnitCount
-    guard place + count <= limit, let base = bytes.baseAddress else { return false }
-    return memcmp(base + place, word.utf8Start, count) == 0
+    guard position + count <= limit, let base = bytes.baseAddress else { return false }
+    return memcmp(base + position, word.utf8Start, count) == 0
   }
 
   /// Returns whether all bytes are ASCII.

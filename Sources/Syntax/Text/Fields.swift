@@ -4,14 +4,14 @@ extension Substring {
   public func fields(at separator: Unicode.Scalar, keepsEmpty: Bool = false) -> [Substring] {
     let separator = UInt8(ascii: separator)
     var fields: [Substring] = []
-    var (start, place) = (startIndex, startIndex)
-    while place < endIndex {
-      let next = utf8.index(after: place)
-      if utf8[place] == separator {
-        if keepsEmpty || start < place { fields.append(self[start..<place]) }
+    var (start, position) = (startIndex, startIndex)
+    while position < endIndex {
+      let next = utf8.index(after: position)
+      if utf8[position] == separator {
+        if keepsEmpty || start < position { fields.append(self[start..<position]) }
         start = next
       }
-      place = next
+      position = next
     }
     if keepsEmpty || start < endIndex { fields.append(self[start...]) }
     return fields

@@ -20,16 +20,16 @@ package enum PathName {
     return String(name[..<dot])
   }
 
-  private static let pages: Set<String> = [
+  private static let documentationExtensions: Set<String> = [
     "md", "markdown", "mdx", "rst", "adoc", "asciidoc", "qmd", "rmd",
   ]
 
   /// Returns whether the extension marks a documentation file, whose code is indented or fenced.
   package static func isPage(_ path: String) -> Bool {
-    let ending = path.utf8.suffix(10).split(
+    let fileExtension = path.utf8.suffix(10).split(
       separator: UInt8(ascii: "."), omittingEmptySubsequences: false)
-    guard ending.count > 1, let last = ending.last else { return false }
-    return pages.contains(String(Substring(last)).lowercased())
+    guard fileExtension.count > 1, let last = fileExtension.last else { return false }
+    return documentationExtensions.contains(String(Substring(last)).lowercased())
   }
 
   /// Returns the last component.
@@ -51,7 +51,7 @@ package enum PathName {
   }
 
   /// Returns a directory and its ancestors, ending with `.` or `/`.
-  package static func foldersUp(from folder: String) -> [String] {
+  package static func ancestorDirectories(from folder: String) -> [String] {
     var folders = [folder]
     while let last = folders.last, last != ".", let above = Self.folder(of: last), above != last {
       folders.append(above)

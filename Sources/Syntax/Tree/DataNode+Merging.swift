@@ -1,12 +1,12 @@
 extension DataNode {
   /// Whether this is a mapping with a merge key.
-  public var mergesOthers: Bool { entries.contains { $0.key.isMergeKey } }
+  public var hasMergeKey: Bool { entries.contains { $0.key.isMergeKey } }
 
   /// A mapping's explicit entries in source order, followed by the merged entries that they do not
   /// override. Earlier merge sources take precedence, and sources that are not mappings are
   /// ignored.
   public var mergedEntries: [(key: DataNode, value: DataNode)] {
-    guard mergesOthers else { return Array(entries) }
+    guard hasMergeKey else { return Array(entries) }
     var sourcesLeft = SyntaxLimits.mergeSources
     var seen: Set<String> = []
     return merged(depth: 0, &sourcesLeft, &seen)

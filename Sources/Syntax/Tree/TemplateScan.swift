@@ -1,7 +1,7 @@
 /// Finds unrendered template syntax in a file.
 public enum TemplateScan {
   /// The template extensions of Jinja, Go, Terraform, ERB, Mustache, autoconf and envsubst.
-  private static let endings: Set<String> = [
+  private static let templateExtensions: Set<String> = [
     "j2", "jinja", "jinja2", "tpl", "tmpl", "tftpl", "gotmpl", "gotpl", "template", "erb", "epp",
     "mustache", "hbs", "ejs", "mako", "in", "envsubst",
   ]
@@ -11,7 +11,7 @@ public enum TemplateScan {
   /// Returns whether a file name has a template extension, as `haproxy.cfg.j2` and `hosts.tpl` do.
   public static func isName(_ name: String) -> Bool {
     guard let dot = name.lastIndex(of: "."), dot > name.startIndex else { return false }
-    return endings.contains(name[name.index(after: dot)...].lowercased())
+    return templateExtensions.contains(name[name.index(after: dot)...].lowercased())
   }
 
   /// Returns the line that contains a span, if that line has a template expression.

@@ -35,7 +35,7 @@ struct TreeBuilder {
   private var anchors: [String: Anchor] = [:]
   private var expanded = 0
   /// Whether the alias expansion limit has been reported, which happens only once.
-  private var hasToldOfAliases = false
+  private var hasReportedAliasLimit = false
   private var aliased = 0
   private var documentCount = 0
   private var nodeCount = 0
@@ -236,9 +236,9 @@ struct TreeBuilder {
     }
     guard aliased + size <= SyntaxLimits.aliasedNodes else {
       let limit = SyntaxLimits.aliasedNodes
-      if !hasToldOfAliases {
+      if !hasReportedAliasLimit {
         report(InputProblem("the aliases up to *\(name) expand to more than \(limit) values", span))
-        hasToldOfAliases = true
+        hasReportedAliasLimit = true
       }
       return nil
     }

@@ -20,7 +20,7 @@ public struct HostPort: Hashable, Sendable {
   }
 
   /// Returns whether `port` is a likely typo of `other`: the same digits in a different order.
-  public static func isSlip(_ port: Int, of other: Int) -> Bool {
+  public static func isTypo(_ port: Int, of other: Int) -> Bool {
     port != other && String(port).sorted() == String(other).sorted()
   }
 
@@ -99,14 +99,15 @@ public struct EndpointURL: Hashable, Sendable {
       start = colon + 3
     }
     var end = start
-    while end < bytes.count, !isBehindHost(bytes[end]) {
+    while end < bytes.count, !endsAuthority(bytes[end]) {
       guard bytes[end] > 0x20, bytes[end] != UInt8(ascii: ",") else { return nil }
       end += 1
     }
-    guard let door = HostPort.parse(bytes[start..<end]) else { return nil }
+    guard let hostPort = HostPort.parse(bytes[start..<end]) else { return nil }
     let standard = scheme == "https" ? 443 : scheme == "http" ? 80 : StandardPort.etcd
     return EndpointURL(
-      scheme: scheme, host: lowercased(door.host, bytes[start..<end]), port: door.port ?? standard)
+      scheme: scheme, host: lowercased(hostPort.host, bytes[start..<end]),
+      port: hostPort.port ?? standard)
   }
 
   /// Lowercases `text`, skipping the work if its source `bytes` are already lowercase ASCII.
@@ -116,7 +117,7 @@ public struct EndpointURL: Hashable, Sendable {
     bytes.contains { $0.isUppercase || $0 >= 0x80 } ? text.lowercased() : text
   }
 
-  private static func isBehindHost(_ byte: UInt8) -> Bool {
+  private static func endsAuthority(_ byte: UInt8) -> Bool {
     byte == UInt8(ascii: "/") || byte == UInt8(ascii: "?") || byte == UInt8(ascii: "#")
   }
 }

@@ -14,12 +14,12 @@ public enum GoDuration {
 
   private static func parse(_ bytes: UnsafeBufferPointer<UInt8>) -> Result<Int64, Failure> {
     let isNegative = bytes.first == UInt8(ascii: "-")
-    var place = isNegative || bytes.first == UInt8(ascii: "+") ? 1 : 0
-    if bytes.count == place + 1, bytes[place] == UInt8(ascii: "0") { return .success(0) }
-    guard place < bytes.count else { return .failure(Failure(message: "empty duration")) }
+    var position = isNegative || bytes.first == UInt8(ascii: "+") ? 1 : 0
+    if bytes.count == position + 1, bytes[position] == UInt8(ascii: "0") { return .success(0) }
+    guard position < bytes.count else { return .failure(Failure(message: "empty duration")) }
     var total: UInt64 = 0
-    while place < bytes.count {
-      switch segment(bytes, &place) {
+    while position < bytes.count {
+      switch segment(bytes, &position) {
       case .failure(let failure): return .failure(failure)
       case .success(let value):
         let (sum, isOverflow) = total.addingReportingOverflow(value)
@@ -35,22 +35,22 @@ public enum GoDuration {
 
   /// Parses one number and its unit into nanoseconds.
   private static func segment(
-    _ bytes: UnsafeBufferPointer<UInt8>, _ place: inout Int
+    _ bytes: UnsafeBufferPointer<UInt8>, _ position: inout Int
   ) -> Result<UInt64, Failure> {
-    let integer = digits(bytes, &place)
-    var fraction = place..<place
-    if place < bytes.count, bytes[place] == UInt8(ascii: ".") {
-      place += 1
-      fraction = digits(bytes, &place)
+    let integer = digits(bytes, &position)
+    var fraction = position..<position
+    if position < bytes.count, bytes[position] == UInt8(ascii: ".") {
+      position += 1
+      fraction = digits(bytes, &position)
     }
     guard !integer.isEmpty || !fraction.isEmpty else {
       return .failure(Failure(message: "missing number before the unit"))
     }
-    let start = place
-    while place < bytes.count, !bytes[place].isDigit, bytes[place] != UInt8(ascii: ".") {
-      place += 1
+    let start = position
+    while position < bytes.count, !bytes[position].isDigit, bytes[position] != UInt8(ascii: ".") {
+      position += 1
     }
-    let unit = UnsafeBufferPointer(rebasing: bytes[start..<place])
+    let unit = UnsafeBufferPointer(rebasing: bytes[start..<position])
     guard let scale = scale(of: unit) else {
       let name = String(decoding: unit, as: UTF8.self)
       return .failure(Failure(message: unit.isEmpty ? "missing unit" : "unknown unit `\(name)`"))
@@ -85,11 +85,11 @@ public enum GoDuration {
   }
 
   private static func digits(
-    _ bytes: UnsafeBufferPointer<UInt8>, _ place: inout Int
+    _ bytes: UnsafeBufferPointer<UInt8>, _ position: inout Int
   ) -> Range<Int> {
-    let start = place
-    while place < bytes.count, bytes[place].isDigit { place += 1 }
-    return start..<place
+    let start = position
+    while position < bytes.count, bytes[position].isDigit { position += 1 }
+    return start..<position
   }
 
   /// Returns the nanoseconds in a unit. Go accepts both the micro sign and the Greek letter mu.

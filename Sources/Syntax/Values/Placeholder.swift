@@ -80,11 +80,13 @@ public struct Placeholder: Hashable, Sendable {
       }
     }
     return upper >= 3 || dots >= 3 && (hasX || value.count == 3)
-      || digits >= 4 && value.indices.contains { beginsNet(value, at: $0) }
+      || digits >= 4 && value.indices.contains { mayStartDocumentationAddress(value, at: $0) }
   }
 
   /// Returns whether a documentation address may start at the offset.
-  private static func beginsNet(_ value: UnsafeBufferPointer<UInt8>, at place: Int) -> Bool {
+  private static func mayStartDocumentationAddress(
+    _ value: UnsafeBufferPointer<UInt8>, at place: Int
+  ) -> Bool {
     func begins(_ text: StaticString) -> Bool {
       ByteSearch.starts(with: text, at: place, in: value, limit: value.count)
     }
@@ -155,14 +157,14 @@ public struct Placeholder: Hashable, Sendable {
       let isVersion6 = piece.count { $0 == UInt8(ascii: ":") } > 1
       let host = isVersion6 ? piece : piece.prefix { $0 != UInt8(ascii: ":") }
       let range = host.startIndex..<host.endIndex
-      if host.withUnsafeBufferPointer({ !$0.isEmpty && beginsNet($0, at: 0) }) {
+      if host.withUnsafeBufferPointer({ !$0.isEmpty && mayStartDocumentationAddress($0, at: 0) }) {
         if IPAddress.parse(String(decoding: host, as: UTF8.self))?.isDocumentation == true {
           found.append(Placeholder(kind: .documentationAddress, range: range))
         }
-      } else if host.split(separator: UInt8(ascii: ".")).contains(where: isBetweenMarks)
-        || isOpenAddress(host) || isYours(host)
+      } else if host.split(separator: UInt8(ascii: ".")).contains(where: isDelimitedMarker)
+        || isMaskedAddress(host) || isYourPlaceholder(host)
         || host.elementsEqual("...".utf8)
-        || host.allSatisfy(mayBeOfMark) && isMark(String(decoding: host, as: UTF8.self))
+        || host.allSatisfy(isMarkerByte) && isUppercaseMarker(String(decoding: host, as: UTF8.self))
       {
         found.append(Placeholder(kind: .bareWord, range: range))
       }
@@ -171,7 +173,7 @@ public struct Placeholder: Hashable, Sendable {
   }
 
   /// Matches `10.0.0.x`, `x.x.x.x` and `192.168.1.XX`.
-  private static func isOpenAddress(_ text: ArraySlice<UInt8>) -> Bool {
+  private static func isMaskedAddress(_ text: ArraySlice<UInt8>) -> Bool {
     let parts = text.split(separator: UInt8(ascii: "."), omittingEmptySubsequences: false)
     let open = parts.count { part in !part.isEmpty && part.allSatisfy { $0 | 0x20 == 0x78 } }
     return parts.count == 4 && open > 0
@@ -179,7 +181,7 @@ public struct Placeholder: Hashable, Sendable {
   }
 
   /// Matches `your-ip`, `YOUR-IP`, `your_vip` and `MASTER-IP`, but not `your-shop.example`.
-  private static func isYours(_ text: ArraySlice<UInt8>) -> Bool {
+  private static func isYourPlaceholder(_ text: ArraySlice<UInt8>) -> Bool {
     !text.contains(UInt8(ascii: "."))
       && (["your-", "your_", "YOUR-"].contains { text.starts(with: $0.utf8) }
         || text.suffix(3).elementsEqual("-IP".utf8))
@@ -187,7 +189,7 @@ public struct Placeholder: Hashable, Sendable {
 
   /// Matches a word between identical delimiters, such as `##NODE_IP##`, `@host@`, `%API%`,
   /// `__ip__` or `_Version_`.
-  private static func isBetweenMarks(_ text: ArraySlice<UInt8>) -> Bool {
+  private static func isDelimitedMarker(_ text: ArraySlice<UInt8>) -> Bool {
     guard let mark = text.first, mark == text.last, "#@%_".utf8.contains(mark),
       mark != UInt8(ascii: "_") || text.count > 4
     else { return false }
@@ -206,7 +208,7 @@ public struct Placeholder: Hashable, Sendable {
 
   /// Matches an uppercase word that names a missing value, such as `INTERNAL_IP`, `MASTER1IP`,
   /// `K8SHA_IP1`, `CHANGE_ME` or `XXXX`, but not a cipher suite or authorization mode.
-  private static func isMark(_ text: String) -> Bool {
+  private static func isUppercaseMarker(_ text: String) -> Bool {
     guard text.utf8.contains(UInt8(ascii: "_")) else {
       return markWords.contains(text) || text.utf8.count > 2 && text.hasSuffix("IP")
         || text.utf8.count >= 3 && text.utf8.allSatisfy { $0 == UInt8(ascii: "X") }
@@ -219,7 +221,7 @@ public struct Placeholder: Hashable, Sendable {
     }
   }
 
-  private static func mayBeOfMark(_ byte: UInt8) -> Bool {
+  private static func isMarkerByte(_ byte: UInt8) -> Bool {
     byte.isUppercase || byte.isDigit || byte == UInt8(ascii: "_")
   }
 }

@@ -107,12 +107,12 @@ struct CanDrain: ParsableCommand {
         // The last pause ends a second early, which leaves time for one more snapshot.
         let pause = min(Self.pauseSeconds * 1000, left - 1000)
         if pause > 0 {
-          Output.remark("\(reason); retrying")
+          Output.notice("\(reason); retrying")
           System.sleep(milliseconds: pause)
           continue
         }
       }
-      try Output.endOnProblems(of: reading)
+      try Output.exitOnProblems(of: reading)
       guard let report else { throw ExitStatus.impossible }
       return try deliver(report, to: request.outputFile)
     }
@@ -134,7 +134,7 @@ struct CanDrain: ParsableCommand {
       options.live.settledAt = askedAt + Self.settleSeconds * 1000
       reading = inputs.read(options)
     }
-    try request.expectSomething(reading)
+    try request.requireInputs(reading)
     return (reading, reading.problems.isEmpty ? question.answer(reading.clusters) : nil)
   }
 

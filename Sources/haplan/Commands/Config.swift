@@ -27,7 +27,7 @@ struct ConfigShow: ParsableCommand {
 
   func run() throws {
     let (text, faults) = ConfigurationText.text(for: path, ConfigurationChoice(asked: config))
-    guard faults.isEmpty else { throw Output.tell(faults) }
+    guard faults.isEmpty else { throw Output.printDiagnostics(faults) }
     try Output.print(text)
   }
 }

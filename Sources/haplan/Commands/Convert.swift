@@ -33,9 +33,9 @@ struct Convert: ParsableCommand {
     case .yaml: try Output.deliver(Converting.yaml(reading), to: request.outputFile)
     case .json:
       guard let bytes = Converting.json(reading) else {
-        Output.tellProblems(of: reading)
+        Output.printProblems(of: reading)
         let names = reading.clusters.prefix(3).map(\.name).joined(separator: ", ")
-        Output.remark(
+        Output.notice(
           "\(reading.clusters.count) clusters (\(names)\(reading.clusters.count > 3 ? ", …" : "")) "
             + "do not fit into one JSON document; pass the files of one cluster, or use --merge or -o yaml"
         )
@@ -43,6 +43,6 @@ struct Convert: ParsableCommand {
       }
       try Output.deliver(bytes, to: request.outputFile)
     }
-    try Output.endOnProblems(of: reading)
+    try Output.exitOnProblems(of: reading)
   }
 }

@@ -34,7 +34,7 @@ struct Diagram: ParsableCommand {
   func run() throws {
     let request = input.request(live)
     let reading = try request.read()
-    let report = Tabling.report(of: reading)
+    let report = TableReporter.report(of: reading)
     let bytes =
       switch output {
       case .mermaid: DiagramMermaid.render(report)
@@ -42,6 +42,6 @@ struct Diagram: ParsableCommand {
       case .svg: DiagramSVG.render(report, isNarrow: narrow)
       }
     try Output.deliver(bytes, to: request.outputFile)
-    try Output.endOnProblems(of: reading)
+    try Output.exitOnProblems(of: reading)
   }
 }

@@ -63,7 +63,7 @@ struct Diff: ParsableCommand {
     var hasProblems = false
     for side in [base, head] where !side.report.problems.isEmpty {
       hasProblems = true
-      Output.tell(side.report.problems)
+      Output.printDiagnostics(side.report.problems)
     }
     if hasProblems { throw ExitStatus.impossible }
     if report.isWorse { throw ExitStatus.found }
@@ -89,12 +89,12 @@ struct Diff: ParsableCommand {
     let old = try reading(at: ends.base, request)
     // The change under review may be the one that repairs the config.
     for fault in old.faults {
-      Output.remark("\(ends.base.prefix(12)): ignored \(fault.file.path), which is invalid")
+      Output.notice("\(ends.base.prefix(12)): ignored \(fault.file.path), which is invalid")
     }
     let new = try ends.head.map { try reading(at: $0, request) } ?? Reading.read(request.options)
     Output.hideSecrets(of: new)
-    guard new.faults.isEmpty else { throw Output.tell(new.faults) }
-    for remark in ends.head == nil ? new.remarks : [] { Output.remark(remark) }
+    guard new.faults.isEmpty else { throw Output.printDiagnostics(new.faults) }
+    for notice in ends.head == nil ? new.notices : [] { Output.notice(notice) }
     return (
       Comparison.Side(old, options: request.options, root: "."),
       Comparison.Side(new, options: try withBaseline(request.options), root: ".")
@@ -106,7 +106,7 @@ struct Diff: ParsableCommand {
       of: commit, below: request.options.paths, configuration: request.options.configuration)
     let reading = Reading.read(list, options: request.options, texts: texts, isClosed: true)
     Output.hideSecrets(of: reading)
-    for remark in reading.remarks { Output.remark("\(commit.prefix(12)): \(remark)") }
+    for notice in reading.notices { Output.notice("\(commit.prefix(12)): \(notice)") }
     return reading
   }
 
@@ -114,7 +114,7 @@ struct Diff: ParsableCommand {
   private func withBaseline(_ options: Options) throws(ExitStatus) -> Options {
     guard let path = Configuration.ofRun(options)?.baseline else { return options }
     let (baseline, fault) = Baseline.read(path)
-    if let fault { throw Output.tell([fault]) }
+    if let fault { throw Output.printDiagnostics([fault]) }
     var options = options
     options.baseline = baseline
     return options

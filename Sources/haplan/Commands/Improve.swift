@@ -49,12 +49,12 @@ struct Improve: ParsableCommand {
     let request = input.request(live)
     let list = Reading.gather(request.options)
     let reading = Reading.read(list, options: request.options)
-    try request.expectSomething(reading)
+    try request.requireInputs(reading)
     let report: ImproveReport
     do {
       report = try Improving.report(of: reading, surviving: survive)
     } catch {
-      Output.tellProblems(of: reading)
+      Output.printProblems(of: reading)
       throw error
     }
     let spec = ImprovedSpec(report, of: reading, list, request.options)
@@ -66,18 +66,18 @@ struct Improve: ParsableCommand {
       case .yaml: spec.yaml
       }
     try Output.deliver(bytes, to: request.outputFile)
-    try Output.endOnProblems(of: reading)
+    try Output.exitOnProblems(of: reading)
     try end(report)
   }
 
   private func end(_ report: ImproveReport) throws(ExitStatus) {
     for entry in report.clusters {
       if case .unknown(let reason) = entry.answer {
-        if output == .yaml { Output.remark("\(entry.name): not enough information: \(reason)") }
+        if output == .yaml { Output.notice("\(entry.name): not enough information: \(reason)") }
         throw .impossible
       }
       guard case .impossible(let reason) = entry.answer else { continue }
-      if output == .yaml { Output.remark("\(entry.name): not possible: \(reason)") }
+      if output == .yaml { Output.notice("\(entry.name): not possible: \(reason)") }
       throw .found
     }
   }
@@ -87,8 +87,8 @@ struct Improve: ParsableCommand {
   ) throws {
     let (files, refusals) = spec.edited
     try Output.deliverPatch(of: files, to: request.outputFile)
-    for refusal in refusals { Output.remark(refusal) }
-    try Output.endOnProblems(of: reading)
+    for refusal in refusals { Output.notice(refusal) }
+    try Output.exitOnProblems(of: reading)
     if !refusals.isEmpty { throw ExitStatus.impossible }
     if !files.isEmpty { throw ExitStatus.found }
   }

@@ -4,7 +4,7 @@ import HaplanKit
 import Settings
 import SystemCalls
 
-extension Starter: ExpressibleByArgument {}
+extension InitTemplate: ExpressibleByArgument {}
 
 struct Init: ParsableCommand {
   static let configuration = CommandConfiguration(
@@ -24,7 +24,7 @@ struct Init: ParsableCommand {
       """)
 
   @Option(help: "Create the config for this CI system instead of a spec.")
-  var ci: Starter?
+  var ci: InitTemplate?
 
   @ArgumentParser.Flag(help: "Create only the `clusters` section of .haplan.yaml.")
   var clusters = false
@@ -57,18 +57,18 @@ struct Init: ParsableCommand {
       } else {
         try starters()
       }
-    defer { if release == nil, let help = ci?.releaseHelp { Output.remark(help) } }
+    defer { if release == nil, let help = ci?.releaseHelp { Output.notice(help) } }
     if print { return try Output.print(files[0].text) }
     var isWhole = true
     for (path, text) in files {
       if System.kind(of: path) != nil {
-        Output.remark(
+        Output.notice(
           "\(path) already exists and was not changed; use --print to see the new content")
         isWhole = false
         continue
       }
       try Output.deliver(text, to: path, makingFolder: true)
-      Output.remark("wrote \(path)")
+      Output.notice("wrote \(path)")
     }
     if !isWhole { throw ExitStatus.impossible }
   }
@@ -81,32 +81,32 @@ struct Init: ParsableCommand {
     let existing = Configuration.ofRun(Options())?.path
     if clusters {
       guard let existing, !print else { return section }
-      Output.remark(
+      Output.notice(
         "\(existing) already exists and was not changed; use --print to see the section")
       throw ExitStatus.impossible
     }
     guard draft.isUseful, !print else { return try spec() }
     if draft.isDeclared, let existing {
-      Output.remark("\(existing) already declares clusters; run `haplan check .`")
+      Output.notice("\(existing) already declares clusters; run `haplan check .`")
       throw ExitStatus.done
     }
     if let existing {
-      Output.remark("to list the clusters in \(existing), run `haplan init --clusters --print`")
+      Output.notice("to list the clusters in \(existing), run `haplan init --clusters --print`")
       return try spec()
     }
-    let spec = Starter.spec(in: ".")
+    let spec = InitTemplate.spec(in: ".")
     // A blank spec would add a cluster that does not exist.
-    return (spec == nil || spec == Starter.blank ? [] : try self.spec()) + section
+    return (spec == nil || spec == InitTemplate.blank ? [] : try self.spec()) + section
   }
 
   private func spec() throws -> [(path: String, text: [UInt8])] {
-    guard let spec = Starter.spec(in: ".") ?? (print ? Starter.blank : nil) else {
-      Output.remark("this directory already has config for several clusters; run `haplan check .`")
+    guard let spec = InitTemplate.spec(in: ".") ?? (print ? InitTemplate.blank : nil) else {
+      Output.notice("this directory already has config for several clusters; run `haplan check .`")
       throw ExitStatus.done
     }
     return [
-      (Starter.specPath, Array(spec.utf8)),
-      (Starter.schemaPath, Schemas.bytes(of: "cluster") ?? []),
+      (InitTemplate.specPath, Array(spec.utf8)),
+      (InitTemplate.schemaPath, Schemas.bytes(of: "cluster") ?? []),
     ]
   }
 }

@@ -22,7 +22,7 @@ struct Inputs: ParsableCommand {
   func run() throws {
     let request = input.request(live)
     let reading = try request.read()
-    let report = Accounting.report(of: reading)
+    let report = InputReporter.report(of: reading)
     let bytes =
       switch output {
       case .text: InputsText.render(report, theme: request.theme)

@@ -140,13 +140,13 @@ struct PlanCommand: ParsableCommand {
   func run() throws {
     var request = InputRequest()
     request.outputFile = outputFile
-    let isWatched = outputFile == nil && System.isTerminal(1)
+    let isTerminalOutput = outputFile == nil && System.isTerminal(1)
     let terminal = request.terminal
-    let format = output ?? (isWatched && emission.emit.isEmpty ? .text : .yaml)
-    let line = SearchLine()
+    let format = output ?? (isTerminalOutput && emission.emit.isEmpty ? .text : .yaml)
+    let line = SearchProgressLine()
     let plan = Plan(try self.request(), steps: searchSteps, progress: line.show)
     line.end()
-    if format != .text { tell(plan) }
+    if format != .text { printDiagnostics(plan) }
     let way = try from.flatMap { try MigrationRun(from: [$0]).report(to: plan) }
     let folder = try emission.folder(for: plan)
     // Without -o, the list of generated files is the only output.
@@ -163,9 +163,9 @@ struct PlanCommand: ParsableCommand {
     line.end()
     if plan.isFeasible || format != .yaml { try Output.deliver(bytes, to: outputFile) }
     guard plan.isFeasible else { throw refusal(plan, format) }
-    if let folder { try emission.write(folder, list: .remarks) }
+    if let folder { try emission.write(folder, list: .notices) }
     if let way, !way.isFeasible {
-      if format == .yaml { Output.remark("no safe migration path: \(way.reason ?? "")") }
+      if format == .yaml { Output.notice("no safe migration path: \(way.reason ?? "")") }
       throw ExitStatus.found
     }
   }
@@ -174,18 +174,18 @@ struct PlanCommand: ParsableCommand {
   private func refusal(_ plan: Plan, _ output: PlanFormat) -> ExitStatus {
     if output == .yaml {
       let answer = plan.isProven ? "not possible" : "no plan found"
-      Output.remark("\(answer): \(plan.reason ?? "")")
+      Output.notice("\(answer): \(plan.reason ?? "")")
     }
     // A search that was cut short does not prove that no plan exists.
     return plan.isProven ? .found : .impossible
   }
 
   /// Prints to standard error the notes that only the text format includes.
-  private func tell(_ plan: Plan) {
-    if plan.isAvailabilityOpen { Output.remark(PlanText.unassumed) }
-    if let assumption = PlanText.assumption(plan.request) { Output.remark(assumption) }
+  private func printDiagnostics(_ plan: Plan) {
+    if plan.lacksFailureRates { Output.notice(PlanText.missingFailureRatesNotice) }
+    if let assumption = PlanText.assumption(plan.request) { Output.notice(assumption) }
     if let best = plan.best, !plan.isProven || plan.needsConfigChange {
-      Output.remark(PlanText.proof(plan, best))
+      Output.notice(PlanText.proof(plan, best))
     }
   }
 
@@ -195,7 +195,7 @@ struct PlanCommand: ParsableCommand {
       throw Refusal("pass a request file, or --zones and --survive; see `haplan plan --help`")
     }
     var request = try baseRequest()
-    try settleZones(of: &request)
+    try resolveZones(of: &request)
     if !survive.isEmpty { request.survive = survive }
     if zones != nil, file == nil, request.existing?.levels.isEmpty ?? true { request.adoptLevel() }
     request.unavailability = availability ?? request.unavailability
@@ -212,7 +212,7 @@ struct PlanCommand: ParsableCommand {
     request.kubernetesVersion = kubernetesVersion ?? request.kubernetesVersion
     request.endpoint = endpoint ?? request.endpoint
     request.virtualAddress = virtualAddress ?? request.virtualAddress
-    if fewestChanges { request.keepPresent() }
+    if fewestChanges { request.minimizeChanges() }
     let classes = survive.flatMap(\.failures).map(\.className) + assume.map(\.name)
     if let objection = classes.lazy.compactMap(request.objection).first { throw Refusal(objection) }
     return request
@@ -234,14 +234,14 @@ struct PlanCommand: ParsableCommand {
     return request
   }
 
-  private func settleZones(of request: inout PlanRequest) throws(Refusal) {
+  private func resolveZones(of request: inout PlanRequest) throws(Refusal) {
     if file == nil, from == nil, zones == nil, witness == nil {
       // Use enough zones that a quorum remains outside the failed ones.
       let failing = survive.flatMap(\.failures).filter { $0.className == request.level }
-      let count = min(2 * (failing.map(\.count).max() ?? 0) + 1, PlanRequest.mostZones)
+      let count = min(2 * (failing.map(\.count).max() ?? 0) + 1, PlanRequest.maxZones)
       request.zones = Self.letters(count).map { PlanRequest.Zone(name: $0) }
       let names = request.zones.map(\.name).joined(separator: ", ")
-      Output.remark(
+      Output.notice(
         count == 1
           ? "assumed a single zone; pass --zones to use your own"
           : "assumed zones \(names); pass --zones to use your own")
@@ -266,8 +266,8 @@ struct PlanCommand: ParsableCommand {
     if let twice = names.first(where: { name in names.count { $0 == name } > 1 }) {
       throw Refusal("zone \(twice) is listed twice")
     }
-    guard names.count <= PlanRequest.mostZones else {
-      throw Refusal("plan supports at most \(PlanRequest.mostZones) zones")
+    guard names.count <= PlanRequest.maxZones else {
+      throw Refusal("plan supports at most \(PlanRequest.maxZones) zones")
     }
     guard request.zones.contains(where: { !$0.isWitness }) else {
       throw Refusal("no zone can hold control-plane nodes; add a non-witness zone with --zones")

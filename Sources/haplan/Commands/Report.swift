@@ -28,9 +28,9 @@ struct Report: ParsableCommand {
   func run() throws {
     let request = input.request(live)
     let reading = try request.read()
-    let table = Tabling.report(of: reading)
-    let check = Checking.report(of: reading, options: request.options).withoutCopies
+    let table = TableReporter.report(of: reading)
+    let check = Checking.report(of: reading, options: request.options).mergingDuplicates
     try Output.deliver(ReportHTML.render(table, check), to: request.outputFile)
-    try Output.endOnProblems(of: reading)
+    try Output.exitOnProblems(of: reading)
   }
 }

@@ -22,9 +22,9 @@ struct Rules: ParsableCommand {
   func run() throws {
     let bytes =
       switch output {
-      case .text: Catalogue.text
-      case .json: Catalogue.json
-      case .markdown: Catalogue.markdown
+      case .text: RuleCatalogPage.text
+      case .json: RuleCatalogPage.json
+      case .markdown: RuleCatalogPage.markdown
       }
     try Output.print(bytes)
   }

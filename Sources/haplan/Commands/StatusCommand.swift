@@ -53,7 +53,7 @@ struct Status: ParsableCommand {
     var request = input.request(live)
     request.options.paths = try live.presentPaths(input.paths)
     let reading = read(request.options)
-    try request.expectSomething(reading)
+    try request.requireInputs(reading)
     let report = StatusReport(
       reading.clusters.map { Assessment($0) }, queries: queries(request.options.paths, reading),
       since: earlier)
@@ -64,8 +64,8 @@ struct Status: ParsableCommand {
       case .prometheus: report.metrics
       }
     try Output.deliver(bytes, to: request.outputFile)
-    if report.isUnchanged { Output.remark("nothing has changed since \(since ?? "then")") }
-    try Output.endOnProblems(of: reading)
+    if report.isUnchanged { Output.notice("nothing has changed since \(since ?? "then")") }
+    try Output.exitOnProblems(of: reading)
     if report.isEndangered { throw ExitStatus.found }
     if reading.clusters.contains(where: { !$0.failedRequests.isEmpty }) {
       throw ExitStatus.impossible

@@ -80,28 +80,28 @@ struct Table: ParsableCommand {
   func run() throws {
     let request = input.request(live)
     let reading = try request.read()
-    let isWatched = request.outputFile == nil && System.isTerminal(1)
-    let format = output ?? (isWatched ? .text : .markdown)
-    let report = Tabling.report(
+    let isTerminalOutput = request.outputFile == nil && System.isTerminal(1)
+    let format = output ?? (isTerminalOutput ? .text : .markdown)
+    let report = TableReporter.report(
       of: reading, jobs: request.options.jobs,
       advises: check == nil && (format == .json || !summary && format != .csv && format != .openpsa)
     )
     if let path = check ?? update {
       let isFresh = try isFresh(TableDocument(at: path, report, reading, request.options), report)
-      try Output.endOnProblems(of: reading)
+      try Output.exitOnProblems(of: reading)
       if !isFresh { throw ExitStatus.found }
       return
     }
-    let fleet = summary ? Tabling.summary(of: report, reading, options: request.options) : nil
+    let fleet = summary ? TableReporter.summary(of: report, reading, options: request.options) : nil
     guard
       let bytes = fleet.map({ render($0, format, request.terminal) })
         ?? render(report, format, request.terminal)
     else {
-      Output.tellProblems(of: reading)
+      Output.printProblems(of: reading)
       throw ExitStatus.impossible
     }
     try Output.deliver(bytes, to: request.outputFile)
-    try Output.endOnProblems(of: reading)
+    try Output.exitOnProblems(of: reading)
   }
 
   private func render(_ fleet: FleetSummary, _ format: TableFormat, _ terminal: Terminal) -> [UInt8]
@@ -133,11 +133,11 @@ struct Table: ParsableCommand {
     guard report.clusters.count == 1, let assessment = report.clusters.first,
       let service = Service(rawValue: service)
     else {
-      Output.remark("-o openpsa requires exactly one cluster, but found \(report.clusters.count)")
+      Output.notice("-o openpsa requires exactly one cluster, but found \(report.clusters.count)")
       return nil
     }
     guard let bytes = TableOpenPSA.render(assessment, service: service) else {
-      Output.remark(
+      Output.notice(
         "\(assessment.cluster.name): cannot export a fault tree: no assumptions give a failure "
           + "probability, or the status of \(service.rawValue) is unknown")
       return nil

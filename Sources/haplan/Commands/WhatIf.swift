@@ -62,7 +62,7 @@ struct WhatIf: ParsableCommand {
     do {
       report = try question.report(of: reading)
     } catch {
-      Output.tellProblems(of: reading)
+      Output.printProblems(of: reading)
       throw error
     }
     let bytes =
@@ -71,6 +71,6 @@ struct WhatIf: ParsableCommand {
       case .json: WhatIfJSON.form.render(report)
       }
     try Output.deliver(bytes, to: request.outputFile)
-    try Output.endOnProblems(of: reading)
+    try Output.exitOnProblems(of: reading)
   }
 }

@@ -52,7 +52,7 @@ struct HAProxyEditingTests {
     Case(
       testDescription: "no PROXY header precedes the client's TLS",
       text: HAProxyFixtures.plain.replacing(":6443", with: ":6443 send-proxy-v2")
-        .replacing("bind :6443 send-proxy-v2", with: "bind :6443"), change: .passOn,
+        .replacing("bind :6443 send-proxy-v2", with: "bind :6443"), change: .passThroughTLS,
       before: """
           server cp1 10.240.0.10:6443 send-proxy-v2 check
           server cp2 10.240.0.11:6443 send-proxy-v2
@@ -77,7 +77,7 @@ struct HAProxyEditingTests {
       testDescription: "a check", text: HAProxyFixtures.plain, change: .enableChecks,
       before: "  server cp2 10.240.0.11:6443\n", after: "  server cp2 10.240.0.11:6443 check\n"),
     Case(
-      testDescription: "readyz", text: HAProxyFixtures.openshift, change: .askReadyz,
+      testDescription: "readyz", text: HAProxyFixtures.openshift, change: .probeReadyz,
       before: """
           server bootstrap 10.240.0.9:6443 check inter 1s backup
           server master0 10.240.0.10:6443 check inter 1s
@@ -94,10 +94,10 @@ struct HAProxyEditingTests {
         """),
     Case(
       testDescription: "readyz replaces another path", text: HAProxyFixtures.kubeadm,
-      change: .askReadyz, before: "uri /healthz", after: "uri /readyz"),
+      change: .probeReadyz, before: "uri /healthz", after: "uri /readyz"),
     Case(
       testDescription: "a TCP-only check", text: HAProxyFixtures.kubeadm,
-      change: .askNothing,
+      change: .probeTCP,
       before: """
             option httpchk
 
@@ -122,17 +122,18 @@ struct HAProxyEditingTests {
     #expect(text == item.text.replacing(item.before, with: item.after))
   }
 
-  @Test(.enabled(if: Peer.haproxy.isHere, "haproxy is not installed"), arguments: cases)
+  @Test(
+    .enabled(if: ConfigValidator.haproxy.isInstalled, "haproxy is not installed"), arguments: cases)
   func `HAProxy accepts the config before and after the edit`(_ item: Case) throws {
     let (read, balancer) = try Self.balancer(item.text)
     let edits = try #require(BalancerEditing.edits(item.change, of: balancer, file: read.file))
     for text in [item.text, FlagEditingTests.apply(edits, to: read.file)] {
-      let verdict = try Peer.haproxy.judge(text)
+      let verdict = try ConfigValidator.haproxy.validate(text)
       #expect(verdict.accepts, "\(verdict.output)")
     }
   }
 
-  @Test(.enabled(if: Peer.haproxy.isHere, "haproxy is not installed"))
+  @Test(.enabled(if: ConfigValidator.haproxy.isInstalled, "haproxy is not installed"))
   func `HAProxy rejects invalid configs`() throws {
     for text in [
       HAProxyFixtures.plain + "  server cp2 10.240.0.12:6443\n",
@@ -141,7 +142,7 @@ struct HAProxyEditingTests {
       HAProxyFixtures.plain.replacing("server cp1", with: "server 'cp1"),
       HAProxyFixtures.plain.replacing("cp1", with: "cp/1"),
     ] {
-      #expect(try !Peer.haproxy.judge(text).accepts, "\(text)")
+      #expect(try !ConfigValidator.haproxy.validate(text).accepts, "\(text)")
     }
   }
 

@@ -4,11 +4,11 @@ import Syntax
 import Testing
 
 @Suite struct HAProxyReadingTests {
-  private func balancers(_ text: String, path: String = "haproxy.cfg") -> [BalancerFact] {
+  private func balancers(_ text: String, path: String = "haproxy.cfg") -> [LoadBalancerFact] {
     Rendering(text, path: path).result.parts.flatMap(\.balancers)
   }
 
-  private func balancer(_ text: String) throws -> BalancerFact {
+  private func balancer(_ text: String) throws -> LoadBalancerFact {
     try #require(balancers(text).first)
   }
 
@@ -158,7 +158,7 @@ import Testing
   @Test(arguments: foreign)
   func `unrelated files are ignored`(_ path: String, _ text: String) {
     let read = Rendering(text, path: path)
-    #expect(read.result.parts.isEmpty && !read.result.isRecognised, "\(read.lines)")
+    #expect(read.result.parts.isEmpty && !read.result.isRecognized, "\(read.lines)")
   }
 
   @Test func `a template is detected`() throws {

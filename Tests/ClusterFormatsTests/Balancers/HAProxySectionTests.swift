@@ -5,11 +5,11 @@ import Testing
 
 @Suite("HAProxy section references and health check expectations")
 struct HAProxySectionTests {
-  private func balancers(_ text: String, _ path: String = "haproxy.cfg") -> [BalancerFact] {
+  private func balancers(_ text: String, _ path: String = "haproxy.cfg") -> [LoadBalancerFact] {
     Rendering(text, path: path).result.parts.flatMap(\.balancers)
   }
 
-  private func balancer(_ text: String, _ path: String = "haproxy.cfg") throws -> BalancerFact {
+  private func balancer(_ text: String, _ path: String = "haproxy.cfg") throws -> LoadBalancerFact {
     try #require(balancers(text, path).first)
   }
 
@@ -38,8 +38,8 @@ struct HAProxySectionTests {
       HAProxyFixtures.head
       + "backend api\noption httpchk GET /\n\(rules)\nserver a 10.0.0.1:6443 check\n"
     let check = try #require(try balancer(text).backends?.value.first?.check)
-    #expect(check.expectation.takesReady == ready)
-    #expect(check.expectation.mayTake(400) == refusal)
+    #expect(check.expectation.acceptsReadyResponse == ready)
+    #expect(check.expectation.mayAccept(400) == refusal)
   }
 
   /// HAProxy configuration manual 4.2: a disabled proxy neither listens nor forwards.

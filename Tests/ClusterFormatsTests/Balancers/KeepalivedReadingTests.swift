@@ -182,8 +182,8 @@ enum KeepalivedFixtures {
       + "vrrp_instance V {\n virtual_router_id 1\n virtual_ipaddress {\n 10.0.0.4\n }\n"
       + " track_script {\n nosuch\n }\n}\n"
     let instance = try instance(text)
-    #expect(!instance.watchesService && instance.scripts.isEmpty)
-    #expect(try self.instance("include more.conf\n" + text).watchesService)
+    #expect(!instance.tracksService && instance.scripts.isEmpty)
+    #expect(try self.instance("include more.conf\n" + text).tracksService)
   }
 
   @Test func `variables defined in the file are expanded`() throws {
@@ -197,7 +197,7 @@ enum KeepalivedFixtures {
     let instance = try instance(
       "vrrp_instance V {\n virtual_router_id 1\n virtual_ipaddress {\n 10.0.0.4\n }\n"
         + " track_script {\n chk\n }\n}\n")
-    #expect(instance.watchesService)
+    #expect(instance.tracksService)
     #expect(instance.scripts.first?.weight.value == nil)
   }
 
@@ -214,15 +214,15 @@ enum KeepalivedFixtures {
     _ = Rendering(deep, path: "keepalived.conf")
   }
 
-  @Test(.enabled(if: Peer.keepalived.isHere, "keepalived is not installed"))
+  @Test(.enabled(if: ConfigValidator.keepalived.isInstalled, "keepalived is not installed"))
   func `keepalived accepts the fixtures`() throws {
     for text in KeepalivedFixtures.all {
-      let verdict = try Peer.keepalived.judge(text)
+      let verdict = try ConfigValidator.keepalived.validate(text)
       #expect(verdict.accepts, "\(verdict.output)")
     }
   }
 
-  @Test(.enabled(if: Peer.keepalived.isHere, "keepalived is not installed"))
+  @Test(.enabled(if: ConfigValidator.keepalived.isInstalled, "keepalived is not installed"))
   func `keepalived rejects invalid configs`() throws {
     for text in [
       KeepalivedFixtures.kubeadm.replacing("priority 101", with: "priorty 101"),
@@ -230,7 +230,7 @@ enum KeepalivedFixtures {
       KeepalivedFixtures.odd.replacing("virtual_router_id 60", with: ""),
       KeepalivedFixtures.lvs + "virtual_server 10.0.0.1 {\n",
     ] {
-      let verdict = try Peer.keepalived.judge(text)
+      let verdict = try ConfigValidator.keepalived.validate(text)
       #expect(!verdict.accepts, "\(text)\n\(verdict.output)")
     }
   }
@@ -261,11 +261,12 @@ enum KeepalivedFixtures {
   }
 
   @Test(
-    .enabled(if: Peer.keepalived.isHere, "keepalived is not installed"), arguments: edits.indices)
+    .enabled(if: ConfigValidator.keepalived.isInstalled, "keepalived is not installed"),
+    arguments: edits.indices)
   func `keepalived accepts the edited real servers`(_ index: Int) throws {
     let item = Self.edits[index]
     let text = KeepalivedFixtures.lvs.replacing(item.before, with: item.after)
-    let verdict = try Peer.keepalived.judge(text)
+    let verdict = try ConfigValidator.keepalived.validate(text)
     #expect(verdict.accepts, "\(verdict.output)")
   }
 }

@@ -23,7 +23,7 @@ import Testing
     """
   }
 
-  private func only(_ text: String) -> BalancerFact? {
+  private func only(_ text: String) -> LoadBalancerFact? {
     Rendering(text, path: "kube-vip.yaml").result.parts.first?.balancers.first
   }
 

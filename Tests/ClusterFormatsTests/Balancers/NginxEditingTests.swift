@@ -41,17 +41,17 @@ struct NginxEditingTests {
     #expect(text != item.text)
   }
 
-  @Test(.enabled(if: Peer.nginx.isHere, "nginx is not installed"), arguments: cases)
+  @Test(.enabled(if: ConfigValidator.nginx.isInstalled, "nginx is not installed"), arguments: cases)
   func `nginx accepts the config before and after the edit`(_ item: Case) throws {
     let (read, balancer) = try HAProxyEditingTests.balancer(item.text)
     let edits = try #require(BalancerEditing.edits(item.change, of: balancer, file: read.file))
     for text in [item.text, FlagEditingTests.apply(edits, to: read.file)] {
-      let verdict = try Peer.nginx.judge(text)
+      let verdict = try ConfigValidator.nginx.validate(text)
       #expect(verdict.accepts, "\(verdict.output)")
     }
   }
 
-  @Test(.enabled(if: Peer.nginx.isHere, "nginx is not installed"))
+  @Test(.enabled(if: ConfigValidator.nginx.isInstalled, "nginx is not installed"))
   func `nginx rejects invalid configs`() throws {
     for text in [
       NginxFixtures.stream.replacing("max_fails=3", with: "max_fail=3"),
@@ -60,13 +60,13 @@ struct NginxEditingTests {
       NginxFixtures.stream + "}",
       NginxFixtures.oneLine.replacing("max_fails=0;", with: "max_fails=0"),
     ] {
-      #expect(try !Peer.nginx.judge(text).accepts, "\(text)")
+      #expect(try !ConfigValidator.nginx.validate(text).accepts, "\(text)")
     }
   }
 
-  @Test(.enabled(if: Peer.nginx.isHere, "nginx is not installed"))
+  @Test(.enabled(if: ConfigValidator.nginx.isInstalled, "nginx is not installed"))
   func `nginx accepts the HTTP fixture`() throws {
-    let verdict = try Peer.nginx.judge(NginxFixtures.http)
+    let verdict = try ConfigValidator.nginx.validate(NginxFixtures.http)
     #expect(verdict.accepts, "\(verdict.output)")
   }
 }

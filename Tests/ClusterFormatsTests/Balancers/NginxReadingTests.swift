@@ -53,7 +53,7 @@ enum NginxFixtures {
 }
 
 @Suite struct NginxReadingTests {
-  private func balancers(_ text: String) -> [BalancerFact] {
+  private func balancers(_ text: String) -> [LoadBalancerFact] {
     Rendering(text, path: "nginx.conf").result.parts.flatMap(\.balancers)
   }
 
@@ -132,7 +132,7 @@ enum NginxFixtures {
   @Test(arguments: foreign)
   func `unrelated files are ignored`(_ text: String) {
     let read = Rendering(text, path: "nginx.conf")
-    #expect(read.result.parts.isEmpty && !read.result.isRecognised, "\(read.lines)")
+    #expect(read.result.parts.isEmpty && !read.result.isRecognized, "\(read.lines)")
   }
 
   /// In ngx_stream_map_module, the variable resolves to one of the mapped values.

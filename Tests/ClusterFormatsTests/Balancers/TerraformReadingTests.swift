@@ -4,7 +4,7 @@ import Syntax
 import Testing
 
 @Suite struct TerraformReadingTests {
-  private func balancers(_ text: String) -> [BalancerFact] {
+  private func balancers(_ text: String) -> [LoadBalancerFact] {
     Rendering(text, path: "lb.tf").result.parts.flatMap(\.balancers)
   }
 

@@ -25,7 +25,7 @@ import Testing
     "Environment=": "Environment ", "=ETCD": "=\"ETCD", "ETCD_HEART": "ETCD-HEART",
   ]
 
-  private static func isSaid(_ text: String) -> Bool {
+  private static func isReported(_ text: String) -> Bool {
     let result = Rendering(text, path: "etcd.service").result
     return !result.problems.isEmpty
       || result.parts.flatMap(\.stated.marks).contains { mark in
@@ -38,25 +38,25 @@ import Testing
   ) throws {
     let text = Self.unit.replacing(change[0], with: change[1], maxReplacements: 1)
     try #require(text != Self.unit)
-    #expect(Self.isSaid(text))
+    #expect(Self.isReported(text))
   }
 
   @Test(
-    .enabled(if: Peer.systemd.isHere, "systemd-analyze is not installed"),
+    .enabled(if: ConfigValidator.systemd.isInstalled, "systemd-analyze is not installed"),
     arguments: refused.map { [$0, $1] })
   func `systemd reports the same mistakes`(_ change: [String]) throws {
     let text = Self.unit.replacing(change[0], with: change[1], maxReplacements: 1)
-    let answer = try Peer.systemd.judge(text)
+    let answer = try ConfigValidator.systemd.validate(text)
     #expect(!answer.accepts, "\(answer.output)")
   }
 
   @Test func `a valid unit has no problems`() throws {
-    #expect(!Self.isSaid(Self.unit))
+    #expect(!Self.isReported(Self.unit))
   }
 
-  @Test(.enabled(if: Peer.systemd.isHere, "systemd-analyze is not installed"))
+  @Test(.enabled(if: ConfigValidator.systemd.isInstalled, "systemd-analyze is not installed"))
   func `systemd accepts the valid unit`() throws {
-    let answer = try Peer.systemd.judge(Self.unit)
+    let answer = try ConfigValidator.systemd.validate(Self.unit)
     #expect(answer.accepts, "\(answer.output)")
   }
 }

@@ -5,7 +5,7 @@ import Testing
 
 /// Tests pasted tables, with and without header rows.
 @Suite struct NodeTableReadingTests {
-  private func part(_ text: String) throws -> ClusterPart {
+  private func part(_ text: String) throws -> ClusterFragment {
     try #require(Rendering(text, path: "paste.txt").result.parts.first)
   }
 

@@ -21,7 +21,7 @@ import Testing
     defer { try? FileManager.default.removeItem(at: folder) }
     var paths: [String] = []
     for number in 0..<Self.count {
-      var maker = InventoryMaker(seed: UInt64(number + 1))
+      var maker = InventoryGenerator(seed: UInt64(number + 1))
       paths.append(try maker.write(to: folder.appendingPathComponent("\(number)")))
     }
     guard let answers = try ask(paths, folder) else {
@@ -47,7 +47,7 @@ import Testing
     (try? String(contentsOfFile: path, encoding: .utf8)) ?? path
   }
 
-  private func compare(_ part: ClusterPart?, _ answer: Answer, _ path: String) {
+  private func compare(_ part: ClusterFragment?, _ answer: Answer, _ path: String) {
     func list(_ name: String) -> [String] { answer.groups[name] ?? [] }
     guard let part else {
       Issue.record("not read: \(text(path))")
@@ -84,7 +84,7 @@ import Testing
   private func read(_ path: String) -> ReadResult {
     let bytes = FileManager.default.contents(atPath: path) ?? Data()
     let file = SourceFile(id: FileID(0), path: path, bytes: Array(bytes))
-    return Formats.read(FormatInput(file, companions: DiskShelf()))
+    return Formats.read(FormatInput(file, companions: DiskCompanions()))
   }
 
   /// Runs Ansible on the inventories, or returns `nil` if Ansible is not available.
@@ -109,7 +109,7 @@ import Testing
 }
 
 /// Reads an input's companion files from disk.
-private final class DiskShelf: Companions {
+private final class DiskCompanions: Companions {
   func file(_ path: String) -> SourceFile? {
     var isFolder: ObjCBool = false
     guard FileManager.default.fileExists(atPath: path, isDirectory: &isFolder),

@@ -15,7 +15,7 @@ import Testing
     var others = files
     others["hosts.ini"] = nil
     let input = SourceFile(id: FileID(0), path: "hosts.ini", text: text)
-    let shelf = Shelf(input, others)
+    let shelf = InMemoryCompanions(input, others)
     let part = try #require(Formats.read(FormatInput(input, companions: shelf)).parts.first)
     let set = try #require(
       part.flagSets.first { $0.component == component && $0.flag(other) != nil })

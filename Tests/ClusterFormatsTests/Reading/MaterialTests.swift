@@ -28,7 +28,7 @@ struct MaterialTests {
     for file in Self.inputs {
       let input = FormatInput(file)
       let asked = Formats.asked(about: input)
-      for (format, _) in Formats.all where format.claim(input) != .none {
+      for (format, _) in Formats.all where format.detect(input) != .none {
         #expect(asked.contains { $0 == format }, "\(format): \(file.path)")
       }
     }

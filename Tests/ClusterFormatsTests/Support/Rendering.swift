@@ -7,13 +7,13 @@ import Syntax
 struct Rendering {
   let file: SourceFile
   let result: ReadResult
-  private let shelf: Shelf
+  private let shelf: InMemoryCompanions
   private(set) var lines: [String] = []
 
   /// Reads a text. `beside` holds additional files, keyed by path.
   init(_ text: String, path: String = "input.yaml", beside: [String: String] = [:]) {
     file = SourceFile(id: FileID(0), path: path, text: text)
-    shelf = Shelf(file, beside)
+    shelf = InMemoryCompanions(file, beside)
     result = Formats.read(FormatInput(file, companions: shelf))
     for part in result.parts { render(part) }
     for problem in result.problems {
@@ -36,7 +36,7 @@ struct Rendering {
     if let fact { lines.append("\(name) \(fact.value)\(place(fact.span))") }
   }
 
-  private mutating func render(_ part: ClusterPart) {
+  private mutating func render(_ part: ClusterFragment) {
     lines.append("part \(part.format.rawValue) \(part.isWhole ? "whole" : "loose")")
     add("name", part.name)
     add("machine", part.machineHint)
@@ -102,7 +102,7 @@ struct Rendering {
     }
     for group in part.machineGroups { render(group) }
     for mark in part.stated.marks { lines.append("mark\(place(mark.span))") }
-    for gap in part.gaps { lines.append("gap \(gap.fact)\(place(gap.span))") }
+    for gap in part.missingFacts { lines.append("gap \(gap.fact)\(place(gap.span))") }
   }
 
   private mutating func render(_ group: MachineGroup) {

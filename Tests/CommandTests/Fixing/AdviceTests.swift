@@ -30,8 +30,8 @@ import Testing
       scheduler("leader-elect-lease-duration", "90s")
     ),
   ])
-  func `every entry of a list is fixed`(_ text: String, _ mended: String) throws {
-    #expect(try Haplan.run(["check", "--fix", "-"], text: text).stdout == mended)
+  func `every entry of a list is fixed`(_ text: String, _ onceStarted: String) throws {
+    #expect(try Haplan.run(["check", "--fix", "-"], text: text).stdout == onceStarted)
   }
 
   @Test func `a new control-plane node does not reuse a worker's name`() throws {

@@ -8,7 +8,7 @@ import Testing
     named: "prod", "controlPlane:", "  count: 3", "  controllerManager:",
     "    flags: {leader-elect-lease-duration: '10s', leader-elect-renew-deadline: 10s} # keep",
     "etcd: stacked")
-  static let mended = faulty.replacingOccurrences(of: "'10s'", with: "'15s'")
+  static let onceStarted = faulty.replacingOccurrences(of: "'10s'", with: "'15s'")
 
   @Test func `--fix applies fixes and then checks the result`() throws {
     let folder = try Folder()
@@ -24,7 +24,7 @@ import Testing
 
         """)
     #expect(result.stdout.hasSuffix("no findings in 1 file\n"))
-    #expect(try folder.read("c.yaml") == Self.mended)
+    #expect(try folder.read("c.yaml") == Self.onceStarted)
     #expect(try names(in: folder) == ["c.yaml"])
   }
 
@@ -73,7 +73,7 @@ import Testing
       """
     let result = try Haplan.shell(script, [Haplan.binary.path], cwd: folder.url)
     #expect(result.status == 0, "\(result.stderr)")
-    #expect(try folder.read("a b/c.yaml") == Self.mended)
+    #expect(try folder.read("a b/c.yaml") == Self.onceStarted)
   }
 
   @Test func `a diff preserves the file's lines exactly`() throws {
@@ -92,7 +92,7 @@ import Testing
           "   etcd: stacked", "\\ No newline at end of file", "",
         ])
     #expect(try folder.read("c.yaml") == text)
-    try folder.write("c.yaml", Self.mended)
+    try folder.write("c.yaml", Self.onceStarted)
     let again = try Haplan.run(["check", "--diff", "c.yaml"], cwd: folder.url)
     #expect(again.status == 0)
     #expect(again.stdout.isEmpty)
@@ -101,7 +101,7 @@ import Testing
   @Test func `standard input is fixed to standard output`() throws {
     let result = try Haplan.run(["check", "--fix", "-"], text: Self.faulty)
     #expect(result.status == 0)
-    #expect(result.stdout == Self.mended)
+    #expect(result.stdout == Self.onceStarted)
     #expect(result.stderr.contains("no findings in 1 file"))
     let broken = try Haplan.run(["check", "--fix", "-"], text: "kind: Cluster\n  x: [\n")
     #expect(broken.status == 2)
@@ -159,7 +159,7 @@ import Testing
     let script =
       "\(owner)chmod 640 real.yaml; ln -s real.yaml link.yaml; \"$0\" check --fix link.yaml"
     #expect(try Haplan.shell(script, [Haplan.binary.path], cwd: folder.url).status == 0)
-    #expect(try folder.read("real.yaml") == Self.mended)
+    #expect(try folder.read("real.yaml") == Self.onceStarted)
     let attributes = try FileManager.default.attributesOfItem(atPath: file.path)
     #expect(attributes[.posixPermissions] as? Int == 0o640)
     if isRoot { #expect(attributes[.ownerAccountID] as? Int == 1234) }
@@ -180,7 +180,7 @@ import Testing
 
   @Test func `output can go to a special file`() throws {
     let folder = try Folder()
-    try folder.write("c.yaml", Self.mended)
+    try folder.write("c.yaml", Self.onceStarted)
     let script = "mkfifo p; cat p >got & \"$0\" check --output-file p c.yaml; wait; test -p p"
     #expect(try Haplan.shell(script, [Haplan.binary.path], cwd: folder.url).status == 0)
     #expect(try folder.read("got").contains("no findings"))

@@ -15,13 +15,13 @@ import Testing
       let delay = Double(round) / Double(Self.rounds) * 0.8
       let script = "\"$0\" check -q --fix . >out 2>&1 & sleep \(delay); kill -9 $! ; wait"
       _ = try Haplan.shell(script, [Haplan.binary.path], cwd: folder.url)
-      var mended = 0
+      var onceStarted = 0
       for number in 0..<Self.files {
         let text = try folder.read("c\(number).yaml")
-        #expect(text == FixTests.faulty || text == FixTests.mended)
-        mended += text == FixTests.mended ? 1 : 0
+        #expect(text == FixTests.faulty || text == FixTests.onceStarted)
+        onceStarted += text == FixTests.onceStarted ? 1 : 0
       }
-      outcomes.insert(mended)
+      outcomes.insert(onceStarted)
     }
     // The last run completes, and removes the temporary files of the killed runs.
     #expect(try Haplan.run(["check", "-q", "--fix", "."], cwd: folder.url).status == 0)

@@ -107,8 +107,8 @@ import Testing
         "remove-api-server m2", "remove-api-server m3", "update-inventory the descriptions",
         "unfreeze the cluster",
       ])
-    let remarks = try #require(try result.json()["remarks"] as? [String])
-    #expect(remarks.contains { $0.hasPrefix("m2 in TO is not the same machine") })
+    let notices = try #require(try result.json()["remarks"] as? [String])
+    #expect(notices.contains { $0.hasPrefix("m2 in TO is not the same machine") })
   }
 
   @Test func `a migration with no steps succeeds`() throws {

@@ -11,7 +11,7 @@ struct AddressFixture {
   let assessment: Assessment
 
   init(_ files: [String: String]) throws {
-    let (_, reading, report) = try CheckedFolder.check(files.map { ($0.key, $0.value) })
+    let (_, reading, report) = try CheckedDirectory.check(files.map { ($0.key, $0.value) })
     try #require(reading.clusters.count == 1)
     findings = report.findings
     assessment = Assessment(reading.clusters[0])

@@ -20,7 +20,7 @@ import Testing
   @Test(arguments: 0..<4) func `every result matches the simulator`(of quarter: Int) throws {
     for round in stride(from: quarter, to: Self.rounds, by: 4) {
       var random = SeededRandom(UInt64(round))
-      let plant = Plant(from: &random)
+      let plant = FaultyCluster(from: &random)
       let reading = Self.read(plant.files)
       #expect(reading.problems.isEmpty, "plant \(round)")
       let cluster = try #require(reading.clusters.first)
@@ -28,7 +28,7 @@ import Testing
       var options = Options()
       options.profile = .standard
       let report = Checking.report(of: reading, options: options)
-      let simulator = PlantSimulator(plant: plant)
+      let simulator = FaultyClusterSimulator(plant: plant)
       compareTable(Assessment(cluster), simulator, "plant \(round)")
       compareVerdict(report, simulator, "plant \(round)")
       compareFailures(Assessment(cluster), simulator, &random, "plant \(round)")
@@ -41,7 +41,7 @@ import Testing
     for (index, file) in files.sorted(by: { $0.key < $1.key }).enumerated() {
       let source = SourceFile(
         id: FileID(UInt32(index)), path: file.key, bytes: Array(file.value.utf8))
-      list.inputs.append(.init(file: source, origin: .walked(folder: "plant")))
+      list.inputs.append(.init(file: source, origin: .scanned(folder: "plant")))
     }
     var options = Options()
     options.configuration = .none
@@ -50,7 +50,7 @@ import Testing
   }
 
   private func compareTable(
-    _ assessment: Assessment, _ simulator: PlantSimulator, _ place: String
+    _ assessment: Assessment, _ simulator: FaultyClusterSimulator, _ place: String
   ) {
     for (index, service) in Service.allCases.enumerated() {
       let status = simulator.services[index] ? "works" : "down"
@@ -68,7 +68,7 @@ import Testing
   }
 
   private func compareVerdict(
-    _ report: CheckReport, _ simulator: PlantSimulator, _ place: String
+    _ report: CheckReport, _ simulator: FaultyClusterSimulator, _ place: String
   ) {
     let verdict = report.clusters[0].verdict
     let figures = simulator.figures(of: "machine", simulator.classes["machine"] ?? [])[5]
@@ -84,7 +84,7 @@ import Testing
 
   /// Compares the outcome of up to three simultaneous failures of any type.
   private func compareFailures(
-    _ assessment: Assessment, _ simulator: PlantSimulator, _ random: inout SeededRandom,
+    _ assessment: Assessment, _ simulator: FaultyClusterSimulator, _ random: inout SeededRandom,
     _ place: String
   ) {
     let all = simulator.classes.sorted { $0.key < $1.key }.flatMap { name, elements in
@@ -95,7 +95,7 @@ import Testing
       var after = simulator
       after.failed = Set(failed.map(\.label))
       let outcomes = assessment.outcomes(afterFailing: failed)
-      let isOpen = after.isLastKnownDoorGone(since: simulator)
+      let isOpen = after.hasLostAllKnownLoadBalancers(since: simulator)
       for (index, outcome) in outcomes.enumerated() {
         let needsDoor = [.apiWrite, .nodeHeartbeats, .controlPlane].contains(outcome.service)
         let status = !after.services[index] ? "down" : isOpen && needsDoor ? "unknown" : "works"
@@ -106,7 +106,7 @@ import Testing
     }
   }
 
-  private func compareFindings(_ report: CheckReport, _ plant: Plant, _ place: String) {
+  private func compareFindings(_ report: CheckReport, _ plant: FaultyCluster, _ place: String) {
     let found = Set(report.findings.map(\.rule))
     let expected = Set(plant.settings.compactMap(\.fault))
     let refusing: Set<String> = [

@@ -80,7 +80,7 @@ import Testing
       let rows = ReviewGroup.machines(of: assessment.cluster).filter { $0.kind == .master }
       #expect(rows.map(\.elements.count) == [design.nodes.count], "\(design.spec)")
       let diagram = String(
-        decoding: DiagramMermaid.render(Tabling.report(of: reading)), as: UTF8.self)
+        decoding: DiagramMermaid.render(TableReporter.report(of: reading)), as: UTF8.self)
       #expect(diagram.contains("<br>\(design.nodes.count) API server"), "\(design.spec)")
       let drawn = diagram.split(separator: "\n").count {
         $0.contains("      machine") && $0.contains("API server")
@@ -98,13 +98,13 @@ import Testing
       case .change(let improvement, let best, _):
         let after = Assessment(best.cluster)
         #expect(mustChange && !missesRequirement(after), "\(design.spec)")
-        #expect(improvement.goals.isPromised || after.standing != .fatal, "\(design.spec)")
+        #expect(improvement.goals.isRequirement || after.standing != .fatal, "\(design.spec)")
       case .impossible(let reason), .unknown(let reason): Issue.record("\(reason)\n\(design.spec)")
       }
       var goals = ClusterPlanRequest.Goals()
       goals.isFewestChanges = true
       var request = ClusterPlanRequest.request(for: assessment.cluster, goals: goals)
-      request.keepPresent()
+      request.minimizeChanges()
       let plan = Plan(request)
       #expect(plan.isProven && (plan.best?.changes != 0) == mustChange, "\(design.spec)")
       guard !mustChange else { continue }

@@ -64,7 +64,7 @@ import Testing
 
   /// Returns the highest severity, after checking that an `x` has a warning or an error.
   private func worstFinding(of design: Design) throws -> Severity {
-    let (_, reading, report) = try CheckedFolder.check([("cluster.yaml", design.text)])
+    let (_, reading, report) = try CheckedDirectory.check([("cluster.yaml", design.text)])
     #expect(report.problems.problems.isEmpty, "\(design.text)")
     let worst = report.findings.map(\.severity).max() ?? .note
     let isFatal = try Assessment(#require(reading.clusters.first)).standing == .fatal

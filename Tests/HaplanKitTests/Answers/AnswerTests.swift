@@ -64,8 +64,8 @@ import Testing
   }
 
   private static func answer(to item: Case) throws -> String {
-    let (folder, reading, all) = try CheckedFolder.check(item.files.map { ($0, $1) })
-    let report = all.withoutCopies
+    let (folder, reading, all) = try CheckedDirectory.check(item.files.map { ($0, $1) })
+    let report = all.mergingDuplicates
     let findings = report.findings.filter { $0.severity > .note }.map { finding in
       let file = reading.file(finding.span.file)
       let path = (file?.path ?? "").dropFirst(folder.count + 1)
@@ -83,7 +83,7 @@ import Testing
   /// Returns a line for each outcome, with the files that have it.
   private static func membership(_ reading: Reading, below folder: String) -> [String] {
     var files: [String: [String]] = [:]
-    for input in Accounting.report(of: reading).inputs {
+    for input in InputReporter.report(of: reading).inputs {
       guard let found = input.disposition else { continue }
       let clusters = input.clusters.isEmpty ? "" : " of \(input.clusters.joined(separator: ", "))"
       let replacement = found.supersededBy.map { " by \($0)" } ?? ""

@@ -46,7 +46,7 @@ import Testing
     for path in changed.keys where after[path]?.hasSuffix("[included]") != true {
       let rule = try #require(after[path]?.split(separator: " ").last, "\(path) has no outcome")
       #expect(
-        together.remarks.contains { $0.contains(rule.dropFirst().dropLast()) }, "\(path) \(rule)")
+        together.notices.contains { $0.contains(rule.dropFirst().dropLast()) }, "\(path) \(rule)")
     }
   }
 
@@ -56,7 +56,7 @@ import Testing
     let paths = Set(item.files.map { String($0.path.prefix { $0 != "/" }) }).sorted()
     let (forward, backward) = (repository.read(paths), repository.read(paths.reversed()))
     #expect(Self.models(in: forward) == Self.models(in: backward))
-    #expect(forward.remarks == backward.remarks)
+    #expect(forward.notices == backward.notices)
   }
 
   /// No machine is named after a variable, a command substitution or a documentation directory.

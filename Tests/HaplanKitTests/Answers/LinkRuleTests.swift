@@ -1,4 +1,4 @@
-import Folding
+import ClusterAssembly
 import HaplanKit
 import Reporting
 import Testing
@@ -182,7 +182,7 @@ import Testing
 
   @Test func `an inventory with unknown groups is named`() throws {
     let reading = try TestRepository([("fleet.ini", "[heads]\nh1 ansible_host=10.1.0.1\n")]).read()
-    #expect(reading.remarks.contains { $0.hasSuffix("/fleet.ini") })
+    #expect(reading.notices.contains { $0.hasSuffix("/fleet.ini") })
   }
 
   @Test func `a tie joins nothing and is reported`() throws {
@@ -192,7 +192,7 @@ import Testing
     ])
     let reading = repository.read()
     #expect(repository.outcomes(of: reading)["edge/haproxy.cfg"] == "fragment [load-balancer-only]")
-    #expect(reading.remarks.contains { $0.contains("could belong to any of 2 clusters") })
+    #expect(reading.notices.contains { $0.contains("could belong to any of 2 clusters") })
   }
 
   @Test(arguments: [
@@ -217,7 +217,7 @@ import Testing
         ("hosts.ini", Self.inventory(1)), ("hosts.ini.bak", text),
       ])
       let report = Checking.report(of: repository.read(), options: Options())
-      #expect(report.remarks.contains { $0.contains("hosts.ini.bak has warnings") } == isNamed)
+      #expect(report.notices.contains { $0.contains("hosts.ini.bak has warnings") } == isNamed)
     }
   }
 }

@@ -32,7 +32,7 @@ final class TestRepository {
   /// Returns the outcome for each file, by relative path, as `member [directory]`.
   func outcomes(of reading: Reading) -> [String: String] {
     var outcomes: [String: String] = [:]
-    for input in Accounting.report(of: reading).inputs {
+    for input in InputReporter.report(of: reading).inputs {
       outcomes[String(input.path.dropFirst(path.count + 1))] = input.disposition.map {
         "\($0.outcome) [\($0.rule)]"
       }

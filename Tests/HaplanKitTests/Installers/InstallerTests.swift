@@ -11,11 +11,11 @@ import Testing
   private static let shortLease = "leader-elect-lease-not-greater-than-renew"
 
   private func clusters(_ files: Files) throws -> [Cluster] {
-    try CheckedFolder.check(files).reading.clusters
+    try CheckedDirectory.check(files).reading.clusters
   }
 
   private func findings(_ rule: String, _ files: Files) throws -> [Finding] {
-    try CheckedFolder.check(files).report.findings.filter { $0.rule == rule }
+    try CheckedDirectory.check(files).report.findings.filter { $0.rule == rule }
   }
 
   // MARK: k3s
@@ -240,7 +240,7 @@ import Testing
       spec: {etcdClusters: [{name: main, etcdMembers: [\(members.joined(separator: ", "))]}]}
       """
     let text = ([cluster] + groups).map { "---\napiVersion: kops.k8s.io/v1alpha2\n\($0)\n" }
-    let checked = try CheckedFolder.check([("cluster.yaml", text.joined())])
+    let checked = try CheckedDirectory.check([("cluster.yaml", text.joined())])
     return Comparison.Side(checked.reading, options: Options(), root: checked.folder)
   }
 

@@ -1,5 +1,5 @@
+import ClusterAssembly
 import ClusterModel
-import Folding
 import Syntax
 
 /// Small clusters, each built from one fragment like those that the readers produce.
@@ -10,20 +10,20 @@ enum SampleCluster {
   /// entry has no zone.
   static func stacked(
     name: String = "prod", zones: [String?], balancers: [String?] = [],
-    change: (inout ClusterPart) -> Void = { _ in }
+    change: (inout ClusterFragment) -> Void = { _ in }
   ) -> Cluster {
     var part = part(name, zones, balancers)
     part.topology = Located(.stacked, span)
     part.memberList = .onEachNode
     part.endpointPolicy = Located(.local, span)
     change(&part)
-    return Cluster(sealing: [part], name: name) { _ in nil }
+    return Cluster(merging: [part], name: name) { _ in nil }
   }
 
   /// Returns a cluster with external etcd members and control-plane nodes in the given zones.
   static func external(
     name: String = "prod", members: [String?], masters: [String?], balancers: [String?] = [],
-    change: (inout ClusterPart) -> Void = { _ in }
+    change: (inout ClusterFragment) -> Void = { _ in }
   ) -> Cluster {
     var part = part(name, masters, balancers)
     part.topology = Located(.external, span)
@@ -35,24 +35,24 @@ enum SampleCluster {
     part.memberList = .complete(span)
     part.endpointPolicy = Located(.all, span)
     change(&part)
-    return Cluster(sealing: [part], name: name) { _ in nil }
+    return Cluster(merging: [part], name: name) { _ in nil }
   }
 
   /// Returns a cluster known only from one machine's kube-apiserver unit.
   static func lone() -> Cluster {
-    var part = ClusterPart(format: .systemdUnit, anchor: span, isWhole: false)
+    var part = ClusterFragment(format: .systemdUnit, anchor: span, isWhole: false)
     part.flagSets = [
       FlagSet(
         component: .apiServer, machines: .all, flags: [], absence: .isDefault, style: .commandLine,
         anchor: span, format: .systemdUnit)
     ]
-    return Cluster(sealing: [part], name: "lone") { _ in nil }
+    return Cluster(merging: [part], name: "lone") { _ in nil }
   }
 
   private static func part(
     _ name: String, _ masters: [String?], _ balancers: [String?]
-  ) -> ClusterPart {
-    var part = ClusterPart(format: .haplan, anchor: span, isWhole: true)
+  ) -> ClusterFragment {
+    var part = ClusterFragment(format: .haplan, anchor: span, isWhole: true)
     part.name = Located(name, span)
     part.nodes = masters.enumerated().map { index, zone in
       var node = NodeFact(name: "master-\(index + 1)", span: span)
@@ -61,7 +61,7 @@ enum SampleCluster {
     }
     part.nodesStatedAt = span
     part.balancers = balancers.enumerated().map { index, zone in
-      var balancer = BalancerFact(name: "lb-\(index + 1)", span: span)
+      var balancer = LoadBalancerFact(name: "lb-\(index + 1)", span: span)
       balancer.kind = .haproxy
       balancer.vip = Located("10.240.0.4", span)
       balancer.domains = domains(zone)
@@ -71,7 +71,7 @@ enum SampleCluster {
     return part
   }
 
-  private static func domains(_ zone: String?) -> [DomainPlace] {
-    zone.map { [DomainPlace(level: "zone", names: [$0], span: span)] } ?? []
+  private static func domains(_ zone: String?) -> [FailureDomain] {
+    zone.map { [FailureDomain(level: "zone", names: [$0], span: span)] } ?? []
   }
 }

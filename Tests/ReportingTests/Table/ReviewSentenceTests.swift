@@ -14,8 +14,8 @@ import Testing
     return String(decoding: bytes, as: UTF8.self).split(separator: "\n").map { String($0) }
   }
 
-  private func balancer(_ name: String, _ kind: LoadBalancer.Kind) -> BalancerFact {
-    var balancer = BalancerFact(name: name, span: SampleCluster.span)
+  private func balancer(_ name: String, _ kind: LoadBalancer.Kind) -> LoadBalancerFact {
+    var balancer = LoadBalancerFact(name: name, span: SampleCluster.span)
     balancer.kind = kind
     return balancer
   }

@@ -1,7 +1,7 @@
+import ClusterAssembly
 import ClusterFormats
 import ClusterModel
 import FaultTolerance
-import Folding
 import Syntax
 import Testing
 
@@ -109,6 +109,6 @@ import Testing
       id: FileID(0), path: "test.yaml",
       text: "apiVersion: haplan.dev/v1alpha1\nkind: Cluster\nmetadata: {name: test}\nspec:\n"
         + lines.joined(separator: "\n") + "\n")
-    return Cluster(sealing: HaplanFormat.read(FormatInput(file)).parts, name: "test") { _ in file }
+    return Cluster(merging: HaplanFormat.read(FormatInput(file)).parts, name: "test") { _ in file }
   }
 }

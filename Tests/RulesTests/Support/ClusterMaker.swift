@@ -1,19 +1,19 @@
+import ClusterAssembly
 import ClusterModel
 import FaultTolerance
-import Folding
 import Rules
 import Syntax
 
 /// Builds clusters without a parser. Each flag gets a source line, so that findings have locations.
 struct ClusterMaker {
   private var text = ""
-  private var part: ClusterPart
+  private var part: ClusterFragment
   private let file = FileID(0)
 
   /// Creates a cluster with a complete list of this many stacked nodes.
   init(nodes: Int) {
     let anchor = Span(FileID(0), 0, 0)
-    part = ClusterPart(format: .haplan, anchor: anchor, isWhole: true)
+    part = ClusterFragment(format: .haplan, anchor: anchor, isWhole: true)
     part.nodes = (0..<nodes).map { NodeFact(name: "m\($0 + 1)", span: anchor) }
     part.nodesStatedAt = anchor
     part.memberList = .onEachNode
@@ -45,7 +45,7 @@ struct ClusterMaker {
   /// Returns the view of the cluster that rules receive.
   func view(_ profile: Profile = .standard) -> ClusterView {
     let source = SourceFile(id: file, path: "cluster.yaml", text: text)
-    let cluster = Cluster(sealing: [part], name: "test") { _ in source }
+    let cluster = Cluster(merging: [part], name: "test") { _ in source }
     return ClusterView(
       cluster: cluster, assessment: Assessment(cluster), profile: profile, files: [source],
       namedFiles: [file])
@@ -60,7 +60,7 @@ struct Verdicts {
 
   init(_ view: ClusterView, rules: [any Rule.Type] = Catalog.rules) {
     var fixes: [Fix] = []
-    findings = Judge.findings(in: view, rules: rules) { fix in
+    findings = RuleEngine.findings(in: view, rules: rules) { fix in
       fixes.append(fix)
       return []
     }

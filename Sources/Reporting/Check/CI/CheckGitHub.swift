@@ -5,7 +5,7 @@ internal import Syntax
 package enum CheckGitHub {
   /// The number of annotations per severity that GitHub shows for a step. It drops the rest
   /// (actions/toolkit, docs/problem-matchers.md, "Limitations").
-  static let mostOfAKind = 10
+  static let maxAnnotationsPerSeverity = 10
 
   /// Returns errors, then warnings and notes. Findings over GitHub's limit follow as plain log
   /// lines.
@@ -15,8 +15,8 @@ package enum CheckGitHub {
     let all = report.entries
     for severity in [Severity.error, .warning, .note] {
       let entries = all.filter { $0.severity == severity }
-      lines += entries.prefix(mostOfAKind).map { command($0, report.files, root) }
-      hidden += entries.dropFirst(mostOfAKind).map(\.line)
+      lines += entries.prefix(maxAnnotationsPerSeverity).map { command($0, report.files, root) }
+      hidden += entries.dropFirst(maxAnnotationsPerSeverity).map(\.line)
     }
     if !hidden.isEmpty {
       lines.append("\(hidden.count) more findings exceed GitHub's limit on annotations:")

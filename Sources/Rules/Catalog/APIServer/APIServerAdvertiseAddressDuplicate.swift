@@ -5,7 +5,7 @@ import Syntax
 struct APIServerAdvertiseAddressDuplicate: Rule {
   private static let flag = "advertise-address"
 
-  static let about = RuleAbout(
+  static let about = RuleMetadata(
     name: "apiserver-advertise-address-duplicate", category: .apiServer, grades: [.warning],
     summary: "Several API servers advertise the same address.",
     rationale: """
@@ -16,7 +16,7 @@ struct APIServerAdvertiseAddressDuplicate: Rule {
       """,
     remedy: "Set --advertise-address to each node's own address, or remove the flag.",
     sources: ["pkg/controlplane/reconcilers/lease.go"],
-    standsInFor: ["advertise-address-is-vip", "node-address-in-shared-config"],
+    supersedes: ["advertise-address-is-vip", "node-address-in-shared-config"],
     examples: [
       .bad(
         nodes(

@@ -2,7 +2,7 @@ import ClusterModel
 import Syntax
 
 struct APIServerAdvertiseAddressLoopback: Rule {
-  static let about = RuleAbout(
+  static let about = RuleMetadata(
     name: "apiserver-advertise-address-loopback", category: .apiServer,
     grades: [Grade(lab: .warning, standard: .error, prod: .error)],
     summary: "An API server advertises a loopback address.",

@@ -5,7 +5,7 @@ struct APIServerCountDeprecated: Rule {
   /// The release that deprecated the flag (kubernetes/kubernetes#108062).
   private static let deprecatedSince = (major: 1, minor: 24)
 
-  static let about = RuleAbout(
+  static let about = RuleMetadata(
     name: "apiserver-count-deprecated", category: .apiServer, grades: [.advice],
     summary: "kube-apiserver uses the deprecated --apiserver-count flag.",
     rationale: """

@@ -2,7 +2,7 @@ import ClusterModel
 import Syntax
 
 struct APIServerCountMismatch: Rule {
-  static let about = RuleAbout(
+  static let about = RuleMetadata(
     name: "apiserver-count-mismatch", category: .apiServer, grades: [.warning],
     summary: "--apiserver-count does not match the number of API servers.",
     rationale: """
@@ -14,7 +14,7 @@ struct APIServerCountMismatch: Rule {
     sources: [
       "pkg/controlplane/reconcilers/mastercount.go", "kubernetes/kubernetes#22609, #56477",
     ],
-    standsInFor: ["apiserver-count-deprecated"],
+    supersedes: ["apiserver-count-deprecated"],
     examples: [
       .bad(
         ExampleText.apiServer("endpoint-reconciler-type: master-count", "apiserver-count: ⟦2⟧"),
@@ -79,16 +79,16 @@ struct APIServerCountMismatch: Rule {
   /// Returns a violation whose fix switches all API servers to the lease reconciler at once,
   /// because mixed reconcilers overwrite each other's endpoints.
   private func violation(
-    _ message: String, of speaker: String, _ counter: Counter, _ counters: [Counter]
+    _ message: String, of componentTitle: String, _ counter: Counter, _ counters: [Counter]
   ) -> Violation {
-    var violation = Violation(message, of: speaker, at: counter.span)
+    var violation = Violation(message, of: componentTitle, at: counter.span)
     violation.help = "set --endpoint-reconciler-type=lease, which does not need a count"
     violation.subject = APIServerCount.subject(flagSet: counter.flagSet)
-    violation.furtherSubjects = counters.map { APIServerCount.subject(flagSet: $0.flagSet) }
+    violation.additionalSubjects = counters.map { APIServerCount.subject(flagSet: $0.flagSet) }
     let flag = APIServerCount.reconcilerFlag
     let sets = counters.compactMap { $0.server.invocation.flag(flag)?.flagSet }
     guard sets.count == counters.count else { return violation }
-    violation.mend(
+    violation.setFix(
       "use the lease reconciler", safety: .safe,
       sets.uniqued.map {
         .setFlag(flagSet: $0, name: flag, value: APIServerCount.standardReconciler)

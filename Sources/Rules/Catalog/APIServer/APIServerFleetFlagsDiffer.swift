@@ -2,7 +2,7 @@ import ClusterModel
 import Syntax
 
 struct APIServerFleetFlagsDiffer: Rule {
-  static let about = RuleAbout(
+  static let about = RuleMetadata(
     name: "apiserver-fleet-flags-differ", category: .apiServer, grades: [.warning],
     summary: "API servers in the same cluster have different policy flags.",
     rationale: """
@@ -102,7 +102,7 @@ struct APIServerFleetFlagsDiffer: Rule {
     _ flag: (name: String, kind: Kind, standard: String), _ servers: [APIServer],
     _ view: ClusterView
   ) -> Violation? {
-    let replicas = servers.map { server -> FleetFlag? in
+    let replicas = servers.map { server -> ReplicaFlag? in
       // An absent flag means the default only on a command line; a spec may omit flags.
       guard server.invocation.flag(flag.name) != nil || view.isOnCommandLine(server.invocation)
       else { return nil }
@@ -110,22 +110,22 @@ struct APIServerFleetFlagsDiffer: Rule {
       let count = view.occurrences(of: flag.name, in: server.invocation)
       // Without the flag, the key comes from --tls-private-key-file or another file.
       if flag.kind == .count, count == 0 { return nil }
-      return FleetFlag(
+      return ReplicaFlag(
         name: server.name, invocation: server.invocation, flag: flag.name,
         fact: fact.map {
           flag.kind == .count ? count == 1 ? "1 file" : "\(count) files" : normalised($0, flag.kind)
         })
     }
-    guard let fleet = Fleet(replicas) else { return nil }
-    let other = describe(fleet.other.text, flag.kind)
-    let usual = describe(fleet.usual.text, flag.kind)
+    guard let drift = ReplicaDrift(replicas) else { return nil }
+    let other = describe(drift.other.text, flag.kind)
+    let usual = describe(drift.usual.text, flag.kind)
     var violation = Violation(
-      "--\(flag.name) is \(other) on \(fleet.other.name) but \(usual) on \(fleet.usual.name), so "
-        + "the API servers behave differently", at: fleet.span)
-    violation.related = fleet.related { "--\(flag.name) is \(describe($0, flag.kind))" }
+      "--\(flag.name) is \(other) on \(drift.other.name) but \(usual) on \(drift.usual.name), so "
+        + "the API servers behave differently", at: drift.span)
+    violation.related = drift.related { "--\(flag.name) is \(describe($0, flag.kind))" }
     violation.help = "set the same --\(flag.name) on all API servers"
     if ![.set, .presence, .count].contains(flag.kind) {
-      violation.fix = fleet.fix(to: fleet.usual.text)
+      violation.fix = drift.fix(to: drift.usual.text)
     }
     return violation
   }

@@ -2,7 +2,7 @@ import ClusterModel
 import Syntax
 
 struct APIServerPortClosed: Rule {
-  static let about = RuleAbout(
+  static let about = RuleMetadata(
     name: "apiserver-port-closed", category: .apiServer, grades: [.refused],
     summary: "A scheduler or controller manager uses the wrong API server address or port.",
     rationale: """
@@ -35,7 +35,7 @@ struct APIServerPortClosed: Rule {
     for elector in cluster.schedulers + cluster.controllerManagers {
       guard let (flag, _) = elector.invocation.flag("master"), let text = flag.text,
         let url = EndpointURL.parse(text), let server = server(at: url, of: elector, cluster),
-        let door = cluster.closedDoor(of: server, at: url.host, url.port)
+        let door = cluster.blockedListener(of: server, at: url.host, url.port)
       else { continue }
       let program = elector.invocation.component.program
       let cause = [program, door.address == nil ? String(door.port) : nil]
@@ -59,7 +59,9 @@ struct APIServerPortClosed: Rule {
   }
 
   /// Returns the index of the API server at `url`. A loopback address refers to the local one.
-  private func server(at url: EndpointURL, of elector: Elector, _ cluster: Cluster) -> Int? {
+  private func server(at url: EndpointURL, of elector: ControllerInstance, _ cluster: Cluster)
+    -> Int?
+  {
     let node =
       url.isLoopback
       ? elector.node

@@ -5,7 +5,7 @@ struct APIServerSingle: Rule {
     "in a haplan spec", lab: .note, standard: .warning, prod: .error)
   private static let wasted = Grade.error.only("if etcd has 3 or more voting members")
 
-  static let about = RuleAbout(
+  static let about = RuleMetadata(
     name: "apiserver-single", category: .apiServer, grades: [.warning, declared, wasted],
     summary: "The only API server is a single point of failure.",
     rationale: """

@@ -2,7 +2,7 @@ import ClusterModel
 import Syntax
 
 struct AdvertiseAddressIsVIP: Rule {
-  static let about = RuleAbout(
+  static let about = RuleMetadata(
     name: "advertise-address-is-vip", category: .apiServer, grades: [.flaw],
     summary: "A node advertises the VIP or a load balancer's address as its own.",
     rationale: """
@@ -18,7 +18,7 @@ struct AdvertiseAddressIsVIP: Rule {
       "kubernetes pkg/controlplane/reconcilers/lease.go",
       "kubeadm v1beta4 API reference, InitConfiguration.localAPIEndpoint",
     ],
-    standsInFor: ["control-plane-endpoint-is-a-node", "node-address-in-shared-config"],
+    supersedes: ["control-plane-endpoint-is-a-node", "node-address-in-shared-config"],
     examples: [
       .bad(
         ExampleAddresses.behindVIP(

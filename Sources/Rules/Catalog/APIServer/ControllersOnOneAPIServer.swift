@@ -2,7 +2,7 @@ import ClusterModel
 import Syntax
 
 struct ControllersOnOneAPIServer: Rule {
-  static let about = RuleAbout(
+  static let about = RuleMetadata(
     name: "controllers-on-one-api-server", category: .apiServer, grades: [.warning],
     summary: "All schedulers or controller managers connect to the same API server.",
     rationale: """

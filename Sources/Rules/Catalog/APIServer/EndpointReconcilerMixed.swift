@@ -1,7 +1,7 @@
 import ClusterModel
 
 struct EndpointReconcilerMixed: Rule {
-  static let about = RuleAbout(
+  static let about = RuleMetadata(
     name: "endpoint-reconciler-mixed", category: .apiServer, grades: [.warning],
     summary: "API servers in the same cluster use different endpoint reconcilers.",
     rationale: """
@@ -11,7 +11,7 @@ struct EndpointReconcilerMixed: Rule {
       """,
     remedy: "Set the same --endpoint-reconciler-type on all API servers (default: lease).",
     sources: ["pkg/controlplane/reconcilers/lease.go, mastercount.go ReconcileEndpoints"],
-    standsInFor: ["apiserver-count-deprecated"],
+    supersedes: ["apiserver-count-deprecated"],
     examples: [
       .bad(
         ExampleText.masters(
@@ -29,21 +29,21 @@ struct EndpointReconcilerMixed: Rule {
   func violations(in view: ClusterView) -> [Violation] {
     let flag = APIServerCount.reconcilerFlag
     let replicas = view.cluster.apiServers.map {
-      FleetFlag(
+      ReplicaFlag(
         name: $0.name, invocation: $0.invocation, flag: flag,
         fact: $0.invocation.text(flag, default: APIServerCount.standardReconciler))
     }
-    guard let fleet = Fleet(replicas, preferring: APIServerCount.standardReconciler) else {
+    guard let drift = ReplicaDrift(replicas, preferring: APIServerCount.standardReconciler) else {
       return []
     }
     var violation = Violation(
-      "--\(flag) is \(fleet.other.text) on \(fleet.other.name) but \(fleet.usual.text) on "
-        + "\(fleet.usual.name), so they overwrite each other's endpoints", at: fleet.span)
-    violation.related = fleet.related { "\($0) reconciler" }
+      "--\(flag) is \(drift.other.text) on \(drift.other.name) but \(drift.usual.text) on "
+        + "\(drift.usual.name), so they overwrite each other's endpoints", at: drift.span)
+    violation.related = drift.related { "\($0) reconciler" }
     violation.help = "set --\(flag)=lease on all API servers"
     violation.subject = "kube-apiserver"
-    violation.furtherSubjects = view.cluster.flagSets.indices.map(APIServerCount.subject)
-    violation.fix = fleet.fix(to: APIServerCount.standardReconciler)
+    violation.additionalSubjects = view.cluster.flagSets.indices.map(APIServerCount.subject)
+    violation.fix = drift.fix(to: APIServerCount.standardReconciler)
     return [violation]
   }
 }

@@ -3,7 +3,7 @@ import ClusterModel
 struct EndpointReconcilerTypeUnknown: Rule {
   private static let none = Grade.warning.only("for `none` with more than one API server")
 
-  static let about = RuleAbout(
+  static let about = RuleMetadata(
     name: "endpoint-reconciler-type-unknown", category: .apiServer, grades: [.refused, none],
     summary: "--endpoint-reconciler-type is invalid or set to `none`.",
     rationale: """
@@ -16,7 +16,7 @@ struct EndpointReconcilerTypeUnknown: Rule {
       "pkg/controlplane/reconcilers/reconcilers.go AllTypes",
       "cmd/kube-apiserver/app/options/validation.go",
     ],
-    standsInFor: ["endpoint-reconciler-mixed"],
+    supersedes: ["endpoint-reconciler-mixed"],
     examples: [
       .bad(
         ExampleText.apiServer("endpoint-reconciler-type: ⟦Lease⟧", "profiling: false"),
@@ -64,7 +64,7 @@ struct EndpointReconcilerTypeUnknown: Rule {
     violation.subject = "kube-apiserver"
     let meant = text.lowercased()
     if Self.types.contains(meant) {
-      violation.mend(
+      violation.setFix(
         "change it to \(meant)", safety: .safe,
         [.setFlag(flagSet: set, name: APIServerCount.reconcilerFlag, value: meant)])
     }

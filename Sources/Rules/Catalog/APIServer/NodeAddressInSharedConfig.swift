@@ -6,7 +6,7 @@ struct NodeAddressInSharedConfig: Rule {
   private static let fatal = Grade.refused.only("if etcd starts on only one of its nodes")
   private static let single = Grade.advice.only("if the endpoint may be that of a single node")
 
-  static let about = RuleAbout(
+  static let about = RuleMetadata(
     name: "node-address-in-shared-config", category: .apiServer, grades: [.flaw, fatal, single],
     summary: "A config that all control-plane nodes share contains one node's address.",
     rationale: """
@@ -23,7 +23,7 @@ struct NodeAddressInSharedConfig: Rule {
       "kubernetes.io, Customizing components with the kubeadm API",
       "kubernetes cmd/kubeadm/app/phases/etcd/local.go getEtcdCommand",
     ],
-    standsInFor: ["etcd-servers-incomplete"],
+    supersedes: ["etcd-servers-incomplete"],
     examples: [
       .bad(kubeadm("apiServer:", "advertise-address", "⟦10.0.0.1⟧"), file: "kubeadm.yaml"),
       .bad(ExampleText.etcd("listen-peer-urls: ⟦https://10.0.0.1:2380⟧")),
@@ -49,7 +49,7 @@ struct NodeAddressInSharedConfig: Rule {
     let sets = view.cluster.flagSets
     return sets.indices.compactMap { index in
       let set = sets[index]
-      guard set.machines == .all, !set.isOfCommand, set.format != .etcdConfig else { return nil }
+      guard set.machines == .all, !set.isCommandLine, set.format != .etcdConfig else { return nil }
       let uses = (Self.binding + Self.advertising).compactMap { use(of: $0, in: index, view) }
       return uses.isEmpty || !isForSeveralNodes(set, view.cluster)
         ? nil : violation(uses, of: index, view)
@@ -113,7 +113,7 @@ struct NodeAddressInSharedConfig: Rule {
     violation.subject = binds ? "" : first.host
     if component == .etcd {
       // kubeadm copies the advertised client URL into every API server's --etcd-servers.
-      violation.furtherSubjects = view.serversWithStatedLists.filter { server in
+      violation.additionalSubjects = view.serversWithStatedLists.filter { server in
         uses.contains { $0.span == server.servers.span }
       }.map(EtcdServersUnknownEndpoint.subject)
     }

@@ -2,7 +2,7 @@ import ClusterModel
 import Syntax
 
 struct WorkersOnOneAPIServer: Rule {
-  static let about = RuleAbout(
+  static let about = RuleMetadata(
     name: "workers-on-one-api-server", category: .apiServer, grades: [.warning],
     summary: "Worker nodes connect to only one of several API servers.",
     rationale: """
@@ -18,7 +18,7 @@ struct WorkersOnOneAPIServer: Rule {
       "k0s docs/nllb.md; pkg/token/kubeconfig.go", "k0sproject/k0sctl#771",
       "kubekey builtin/core/roles/defaults: control_plane_endpoint.type local",
     ],
-    standsInFor: ["lb-backend-missing"],
+    supersedes: ["lb-backend-missing"],
     examples: [
       .bad(
         k0s(

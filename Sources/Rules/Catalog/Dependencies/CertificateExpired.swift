@@ -1,7 +1,7 @@
 import ClusterModel
 
 struct CertificateExpired: Rule {
-  static let about = RuleAbout(
+  static let about = RuleMetadata(
     name: "certificate-expired", category: .pki, grades: [.refused],
     summary: "A certificate that the control plane needs has expired.",
     rationale: """

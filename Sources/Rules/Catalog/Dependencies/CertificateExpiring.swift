@@ -1,7 +1,7 @@
 import ClusterModel
 
 struct CertificateExpiring: Rule {
-  static let about = RuleAbout(
+  static let about = RuleMetadata(
     name: "certificate-expiring", category: .pki, grades: [.flaw],
     summary: "A certificate expires within 28 days, or a CA within a year.",
     rationale: """

@@ -4,7 +4,7 @@ import Syntax
 struct CertificateLacksEndpoint: Rule {
   private static let everywhere = Grade.refused.only("no API server has the name")
 
-  static let about = RuleAbout(
+  static let about = RuleMetadata(
     name: "certificate-lacks-endpoint", category: .pki, grades: [.flaw, everywhere],
     summary: "An API server's serving certificate is not valid for the control-plane endpoint.",
     rationale: """

@@ -4,7 +4,7 @@ import Syntax
 struct DependsOnItself: Rule {
   private static let deadlock = Grade.refused.only("the plugin needs a Secret that it encrypts")
 
-  static let about = RuleAbout(
+  static let about = RuleMetadata(
     name: "depends-on-itself", category: .recovery, grades: [.flaw, deadlock],
     summary: "A KMS plugin needs the API server that it unlocks.",
     rationale: """

@@ -1,5 +1,5 @@
 struct EtcdCorruptAlarm: Rule {
-  static let about = RuleAbout(
+  static let about = RuleMetadata(
     name: "etcd-corrupt-alarm", category: .recovery, grades: [.refused],
     summary: "etcd has raised the CORRUPT alarm.",
     rationale: """

@@ -4,7 +4,7 @@ import Syntax
 struct EtcdQuotaNear: Rule {
   private static let alarmed = Grade.refused.only("the NOSPACE alarm is raised")
 
-  static let about = RuleAbout(
+  static let about = RuleMetadata(
     name: "etcd-quota-near", category: .recovery, grades: [.flaw, alarmed],
     summary: "An etcd member's database has reached 80% of its quota.",
     rationale: """

@@ -2,7 +2,7 @@ import ClusterModel
 import Syntax
 
 struct EtcdSnapshotsFailing: Rule {
-  static let about = RuleAbout(
+  static let about = RuleMetadata(
     name: "etcd-snapshots-failing", category: .backup, grades: [.flaw],
     summary: "The latest etcd snapshot of every k3s or RKE2 server has failed.",
     rationale: """

@@ -1,7 +1,7 @@
 import ClusterModel
 
 struct EtcdSnapshotsOff: Rule {
-  static let about = RuleAbout(
+  static let about = RuleMetadata(
     name: "etcd-snapshots-off", category: .backup, grades: [.caution],
     summary: "Every k3s or RKE2 server turns off etcd snapshots.",
     rationale: """

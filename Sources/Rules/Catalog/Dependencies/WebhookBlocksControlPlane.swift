@@ -5,7 +5,7 @@ struct WebhookBlocksControlPlane: Rule {
   private static let stuck = Grade.refused.only(
     "it is down, or one machine can take it down for good")
 
-  static let about = RuleAbout(
+  static let about = RuleMetadata(
     name: "webhook-blocks-control-plane", category: .recovery, grades: [.flaw, stuck],
     summary: "A fail-closed admission webhook intercepts requests that the control plane needs.",
     rationale: """

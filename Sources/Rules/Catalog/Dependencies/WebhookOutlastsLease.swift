@@ -2,7 +2,7 @@ import ClusterModel
 import Syntax
 
 struct WebhookOutlastsLease: Rule {
-  static let about = RuleAbout(
+  static let about = RuleMetadata(
     name: "webhook-outlasts-lease", category: .leaderElection, grades: [.flaw],
     summary: "A fail-open admission webhook can delay lease renewals until they time out.",
     rationale: """

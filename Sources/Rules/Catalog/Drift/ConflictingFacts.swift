@@ -5,7 +5,7 @@ struct ConflictingFacts: Rule {
   private static let counts = Grade(
     "the conflict affects a count or a member list", lab: .warning, standard: .error, prod: .error)
 
-  static let about = RuleAbout(
+  static let about = RuleMetadata(
     name: "conflicting-facts", category: .drift,
     grades: [Grade(lab: .warning, standard: .warning, prod: .error), counts],
     summary: "Two sources give different values for the same setting.",

@@ -2,12 +2,12 @@ import ClusterModel
 import Syntax
 
 struct EtcdAdvertiseClientURLsMissing: Rule {
-  private static let untrue = Grade.flaw.only(
+  private static let unservedURL = Grade.flaw.only(
     "etcd advertises a URL that it does not serve, but no API server uses it")
 
-  static let about = RuleAbout(
+  static let about = RuleMetadata(
     name: "etcd-advertise-client-urls-missing", category: .etcdEndpoints,
-    grades: [.refused, untrue],
+    grades: [.refused, unservedURL],
     summary: "etcd's advertised URLs are missing or do not match its listen URLs.",
     rationale: """
       If --listen-client-urls is set, --advertise-client-urls has no default and etcd will not \
@@ -39,7 +39,8 @@ struct EtcdAdvertiseClientURLsMissing: Rule {
     ])
 
   func violations(in view: ClusterView) -> [Violation] {
-    missing(in: view) + untrue(in: view) + deaf(in: view) + peerSchemes(in: view)
+    missing(in: view) + unservedURL(in: view) + unreachablePeerURLs(in: view)
+      + peerSchemes(in: view)
   }
 
   /// Finds members that serve peers with a scheme other than the one they advertise. One reachable
@@ -66,14 +67,14 @@ struct EtcdAdvertiseClientURLsMissing: Rule {
     if found.count == all.count, all.count > 1, view.cluster.stated.outages == nil {
       violation.stops = found.map(\.0)
     } else {
-      violation.grade = Self.untrue
+      violation.grade = Self.unservedURL
     }
     return [violation]
   }
 
   /// Finds members that advertise a peer URL but listen only on loopback. If all members do, etcd
   /// never elects a leader.
-  private func deaf(in view: ClusterView) -> [Violation] {
+  private func unreachablePeerURLs(in view: ClusterView) -> [Violation] {
     let all = view.cluster.invocations(of: .etcd)
     let found = all.compactMap { invocation -> (Invocation, Span)? in
       let listeners = EtcdListeners(invocation, in: view, by: ["listen-peer-urls"])
@@ -92,13 +93,13 @@ struct EtcdAdvertiseClientURLsMissing: Rule {
     if found.count == all.count, all.count > 1 {
       violation.stops = found.map(\.0)
     } else {
-      violation.grade = Self.untrue
+      violation.grade = Self.unservedURL
     }
     return [violation]
   }
 
   /// Finds client URLs that a member advertises but does not serve.
-  private func untrue(in view: ClusterView) -> [Violation] {
+  private func unservedURL(in view: ClusterView) -> [Violation] {
     let servers = view.serversWithStatedLists
     let asked = Set(
       servers.flatMap(\.servers.endpoints).compactMap { EndpointURL.parse($0.text.value) })
@@ -107,14 +108,14 @@ struct EtcdAdvertiseClientURLsMissing: Rule {
       return view.urls(of: "advertise-client-urls", invocation).compactMap { url in
         let answer = listeners.answer(to: url.value)
         guard answer != .served, answer != .unknown else { return nil }
-        var violation = untrue(url, answer, isAsked: asked.contains(url.value), view)
+        var violation = unservedURL(url, answer, isAsked: asked.contains(url.value), view)
         violation.stops = view.unserved(servers)
         return violation
       }
     }
   }
 
-  private func untrue(
+  private func unservedURL(
     _ url: Located<EndpointURL>, _ answer: EtcdListeners.Answer, isAsked: Bool, _ view: ClusterView
   ) -> Violation {
     let text = view.file(url.span.file)?.text(url.span) ?? ""
@@ -122,7 +123,7 @@ struct EtcdAdvertiseClientURLsMissing: Rule {
       var violation = Violation(
         "etcd advertises client URL \(text) but does not listen on it", at: url.span)
       violation.help = "add the address to --listen-client-urls"
-      violation.grade = isAsked ? nil : Self.untrue
+      violation.grade = isAsked ? nil : Self.unservedURL
       violation.cause = "address"
       return violation
     }
@@ -133,10 +134,10 @@ struct EtcdAdvertiseClientURLsMissing: Rule {
       violation.help = "use \(told):// in --listen-client-urls to match the API servers"
       return violation
     }
-    violation.grade = Self.untrue
+    violation.grade = Self.unservedURL
     violation.help = "use \(scheme):// in --advertise-client-urls"
     if let change = view.change(told, at: url.span, to: scheme) {
-      violation.mend("change the scheme to \(scheme)://", safety: .safe, [change])
+      violation.setFix("change the scheme to \(scheme)://", safety: .safe, [change])
     }
     return violation
   }
@@ -147,7 +148,7 @@ struct EtcdAdvertiseClientURLsMissing: Rule {
       guard let (flag, set) = invocation.flag("listen-client-urls"), flag.text?.isEmpty == false,
         invocation.flag("advertise-client-urls") == nil, invocation.flag("config-file") == nil,
         invocation.incompleteness == nil,
-        invocation.layers.allSatisfy({ view.cluster.flagSets[$0].isOfCommand })
+        invocation.layers.allSatisfy({ view.cluster.flagSets[$0].isCommandLine })
       else { return nil }
       var violation = Violation(
         "--listen-client-urls is set without --advertise-client-urls, so etcd will not start",

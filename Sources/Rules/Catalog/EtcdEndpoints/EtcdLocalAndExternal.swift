@@ -1,7 +1,7 @@
 import ClusterModel
 
 struct EtcdLocalAndExternal: Rule {
-  static let about = RuleAbout(
+  static let about = RuleMetadata(
     name: "etcd-local-and-external", category: .etcdEndpoints, grades: [.refused],
     summary: "A kubeadm config sets both etcd.local and etcd.external.",
     rationale: "The two settings are mutually exclusive, so kubeadm rejects the config.",

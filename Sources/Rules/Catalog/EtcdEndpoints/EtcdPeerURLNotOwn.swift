@@ -5,7 +5,7 @@ struct EtcdPeerURLNotOwn: Rule {
   private static let alone = Grade(
     "if the only member is on loopback", lab: .note, standard: .note, prod: .warning)
 
-  static let about = RuleAbout(
+  static let about = RuleMetadata(
     name: "etcd-peer-url-not-own", category: .etcdEndpoints, grades: [.flaw, alone],
     summary: "An etcd member's peer URL is a loopback address, a VIP or a load balancer.",
     rationale: """

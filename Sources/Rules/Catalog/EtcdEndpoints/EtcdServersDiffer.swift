@@ -2,7 +2,7 @@ import ClusterModel
 import Syntax
 
 struct EtcdServersDiffer: Rule {
-  static let about = RuleAbout(
+  static let about = RuleMetadata(
     name: "etcd-servers-differ", category: .etcdEndpoints, grades: [.warning],
     summary: "API servers list different etcd members.",
     rationale: """
@@ -33,7 +33,7 @@ struct EtcdServersDiffer: Rule {
 
   func violations(in view: ClusterView) -> [Violation] {
     let servers = view.serversWithStatedLists.filter {
-      !isLocal($0, view.cluster) && !$0.servers.hasOpenName
+      !isLocal($0, view.cluster) && !$0.servers.hasUnresolvedHost
     }
     guard let first = servers.first, let firstSpan = first.servers.span else { return [] }
     let expected = keys(first, view)

@@ -10,7 +10,7 @@ struct EtcdServersIncomplete: Rule {
   private static let stacked = Grade(
     "stacked etcd with only the local member listed", lab: nil, standard: nil, prod: .note)
 
-  static let about = RuleAbout(
+  static let about = RuleMetadata(
     name: "etcd-servers-incomplete", category: .etcdEndpoints, grades: [fatal, fragile, stacked],
     summary: "An API server lists only some of the etcd members.",
     rationale: """
@@ -27,7 +27,7 @@ struct EtcdServersIncomplete: Rule {
       "k8s.io/apiserver pkg/storage/storagebackend/factory/etcd3.go: no endpoint synchronization",
       "kubernetes/kubeadm#3028, scality/metalk8s#2080",
     ],
-    standsInFor: ["etcd-servers-unknown-endpoint", "etcd-servers-differ"],
+    supersedes: ["etcd-servers-unknown-endpoint", "etcd-servers-differ"],
     examples: [
       .bad(
         ExampleCluster.external("etcd-servers: ⟦https://10.0.0.21:2379⟧"),
@@ -72,7 +72,7 @@ struct EtcdServersIncomplete: Rule {
   func violations(in view: ClusterView) -> [Violation] {
     let etcd = view.cluster.etcd
     guard etcd.isComplete, !etcd.voters.isEmpty else { return [] }
-    let servers = view.serversWithStatedLists.filter { !$0.servers.hasOpenName }
+    let servers = view.serversWithStatedLists.filter { !$0.servers.hasUnresolvedHost }
     let lists = servers.map { voters(listedBy: $0, view.cluster) }
     // If the membership is inferred from these lists, etcd-servers-differ reports differences.
     if case .namedByEndpoints = etcd.membership, Set(lists).count > 1 { return [] }
@@ -99,7 +99,7 @@ struct EtcdServersIncomplete: Rule {
     let meant = server.servers.endpoints.compactMap { endpoint in
       endpoint.member ?? EtcdServersPeerPort.member(meantBy: endpoint, cluster)
     }
-    return Set(meant.filter { cluster.etcd.members[$0].isVoterThere })
+    return Set(meant.filter { cluster.etcd.members[$0].isPresentVoter })
   }
 
   private func violation(
@@ -107,7 +107,7 @@ struct EtcdServersIncomplete: Rule {
   ) -> Violation {
     let etcd = view.cluster.etcd
     let missing = etcd.members.indices.filter {
-      etcd.members[$0].isVoterThere && !listed.contains($0)
+      etcd.members[$0].isPresentVoter && !listed.contains($0)
     }
     let names = missing.map { etcd.members[$0].name }.joined(separator: ", ")
     if !isJoint, isLocal(server, listed, view.cluster) {
@@ -165,8 +165,8 @@ struct EtcdServersIncomplete: Rule {
     guard urls.count == missing.count else { return nil }
     // An unknown endpoint is a typo to replace if the list has no spare entry, or if another API
     // server lists exactly the voting members.
-    let count = view.cluster.etcd.members.count(where: \.isVoterThere)
-    let isSlip =
+    let count = view.cluster.etcd.members.count(where: \.isPresentVoter)
+    let isTypo =
       server.servers.endpoints.count <= count
       || view.serversWithStatedLists.contains { other in
         voters(listedBy: other, view.cluster).count == count
@@ -174,18 +174,18 @@ struct EtcdServersIncomplete: Rule {
       }
     var open = urls[...]
     let kept = server.servers.endpoints.compactMap { endpoint in
-      isSlip && endpoint.member == nil && !endpoint.isOpen ? open.popFirst() : endpoint.text.value
+      isTypo && endpoint.member == nil && !endpoint.isOpen ? open.popFirst() : endpoint.text.value
     }
     let value = (kept.uniqued + open).joined(separator: ",")
     return Fix(
-      "list every voting member", safety: view.isKeptByKubeadm(server) ? .suggestion : .safe,
+      "list every voting member", safety: view.isManagedByKubeadm(server) ? .suggestion : .safe,
       [.setFlag(flagSet: set, name: "etcd-servers", value: value)])
   }
 }
 
 extension Member {
   /// Whether the member votes, has started and still exists.
-  fileprivate var isVoterThere: Bool { !isLearner && isThere }
+  fileprivate var isPresentVoter: Bool { !isLearner && isThere }
 
   /// The first client URL that is reachable from other machines.
   fileprivate var urlForOthers: String? {

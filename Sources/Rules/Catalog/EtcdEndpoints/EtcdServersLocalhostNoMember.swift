@@ -2,7 +2,7 @@ import ClusterModel
 import Syntax
 
 struct EtcdServersLocalhostNoMember: Rule {
-  static let about = RuleAbout(
+  static let about = RuleMetadata(
     name: "etcd-servers-localhost-no-member", category: .etcdEndpoints, grades: [.refused],
     summary: "An API server connects to etcd on localhost, but no member listens there.",
     rationale:

@@ -1,7 +1,7 @@
 import ClusterModel
 
 struct EtcdServersMissing: Rule {
-  static let about = RuleAbout(
+  static let about = RuleMetadata(
     name: "etcd-servers-missing", category: .etcdEndpoints, grades: [.refused],
     summary: "An API server has no etcd endpoints.",
     rationale: "--etcd-servers has no default, and kube-apiserver will not start without it.",

@@ -2,7 +2,7 @@ import ClusterModel
 import Syntax
 
 struct EtcdServersPeerPort: Rule {
-  static let about = RuleAbout(
+  static let about = RuleMetadata(
     name: "etcd-servers-peer-port", category: .etcdEndpoints, grades: [.refused],
     summary: "An API server's etcd endpoint does not use the member's client port.",
     rationale: """
@@ -53,7 +53,7 @@ struct EtcdServersPeerPort: Rule {
     }
     return url.port == StandardPort.etcdPeer
       || members.contains { same($0.peerURLs) }
-      || members.contains { $0.answersElsewhere(than: url) }
+      || members.contains { $0.listensOnOtherPort(than: url) }
         && !members.contains { same($0.clientURLs + $0.listenURLs) }
   }
 
@@ -77,7 +77,7 @@ struct EtcdServersPeerPort: Rule {
     let port = clientPort(url.host, view.cluster)
     let isElsewhere =
       url.port != StandardPort.etcdPeer
-      && view.cluster.etcd.members.contains { $0.answersElsewhere(than: url) }
+      && view.cluster.etcd.members.contains { $0.listensOnOtherPort(than: url) }
     var violation = Violation(
       "port \(url.port) "
         + (isElsewhere
@@ -85,7 +85,7 @@ struct EtcdServersPeerPort: Rule {
           : "is etcd's peer port, which does not serve clients"),
       of: view.title(of: server), at: endpoint.text.span)
     violation.label = isElsewhere ? "wrong port" : "peer port"
-    let others = view.cluster.etcd.members.filter { !$0.answersElsewhere(than: url) }
+    let others = view.cluster.etcd.members.filter { !$0.listensOnOtherPort(than: url) }
     let areAtPort = others.allSatisfy { member in
       member.clientURLs.contains { EndpointURL.parse($0.value)?.port == url.port }
     }
@@ -104,7 +104,7 @@ struct EtcdServersPeerPort: Rule {
         Int(endpoint.text.span.start)
         + text.utf8.distance(from: text.startIndex, to: place.lowerBound)
       let span = Span(endpoint.text.span.file, start, start + old.utf8.count)
-      violation.mend("use port \(port)", safety: .safe, [.replaceText(span, ":\(port)")])
+      violation.setFix("use port \(port)", safety: .safe, [.replaceText(span, ":\(port)")])
     }
     return violation
   }

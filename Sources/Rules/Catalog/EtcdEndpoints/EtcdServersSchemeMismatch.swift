@@ -2,7 +2,7 @@ import ClusterModel
 import Syntax
 
 struct EtcdServersSchemeMismatch: Rule {
-  static let about = RuleAbout(
+  static let about = RuleMetadata(
     name: "etcd-servers-scheme-mismatch", category: .etcdEndpoints, grades: [.refused],
     summary: "An etcd endpoint uses http but the member serves https, or vice versa.",
     rationale: """
@@ -151,7 +151,7 @@ struct EtcdServersSchemeMismatch: Rule {
       }
     }
     if let expected, changes.count == wrong.count {
-      violation.mend("change the scheme to \(expected)://", safety: .safe, changes)
+      violation.setFix("change the scheme to \(expected)://", safety: .safe, changes)
     }
     return violation
   }

@@ -4,7 +4,7 @@ import Syntax
 struct EtcdServersUnknownEndpoint: Rule {
   private static let all = Grade.error.only("none of the endpoints is a member")
 
-  static let about = RuleAbout(
+  static let about = RuleMetadata(
     name: "etcd-servers-unknown-endpoint", category: .etcdEndpoints, grades: [.warning, all],
     summary: "An API server lists an endpoint that is not an etcd member.",
     rationale: """
@@ -77,9 +77,9 @@ struct EtcdServersUnknownEndpoint: Rule {
     if !isAlone, case .flag(let set) = server.servers.source,
       let flag = view.cluster.flagSets[set].flag("etcd-servers")
     {
-      violation.mend(
+      violation.setFix(
         "remove \(endpoint.text.value)",
-        safety: view.isKeptByKubeadm(server) ? .suggestion : .unsafe,
+        safety: view.isManagedByKubeadm(server) ? .suggestion : .unsafe,
         view.changes(endpoint.text, to: nil, of: flag, in: set))
     }
     return violation

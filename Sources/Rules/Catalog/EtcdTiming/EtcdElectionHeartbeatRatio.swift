@@ -3,7 +3,7 @@ import ClusterModel
 struct EtcdElectionHeartbeatRatio: Rule {
   private static let few = Grade.warning.only("at least 5 but fewer than 10 heartbeats")
 
-  static let about = RuleAbout(
+  static let about = RuleMetadata(
     name: "etcd-election-heartbeat-ratio", category: .etcdTiming,
     grades: [.refused.only("fewer than 5 heartbeats"), few],
     summary: "etcd's election timeout is too short for its heartbeat interval.",
@@ -34,7 +34,9 @@ struct EtcdElectionHeartbeatRatio: Rule {
   func violations(in view: ClusterView) -> [Violation] {
     view.etcdProcesses.compactMap { process in
       var violation = violation(of: process)
-      if violation?.stops.isEmpty == false { violation?.mend(by: process.likeOthers(in: view)) }
+      if violation?.stops.isEmpty == false {
+        violation?.setFix(by: process.fixMatchingReplicas(in: view))
+      }
       return violation
     }
   }
@@ -61,7 +63,7 @@ struct EtcdElectionHeartbeatRatio: Rule {
       election >= EtcdTiming.standardElection,
       let change = process.change(EtcdTiming.heartbeatFlag, to: election / 10)
     {
-      violation.mend("set heartbeat-interval to \(election / 10)", safety: safety, [change])
+      violation.setFix("set heartbeat-interval to \(election / 10)", safety: safety, [change])
       return violation
     }
     let repaired = min(
@@ -73,7 +75,7 @@ struct EtcdElectionHeartbeatRatio: Rule {
       violation.help = "lower heartbeat-interval to a tenth of election-timeout"
       return violation
     }
-    violation.mend(
+    violation.setFix(
       "set election-timeout to \(repaired)", safety: safety, [change])
     return violation
   }

@@ -2,7 +2,7 @@ import ClusterModel
 import Syntax
 
 struct EtcdElectionTimeoutRange: Rule {
-  static let about = RuleAbout(
+  static let about = RuleMetadata(
     name: "etcd-election-timeout-range", category: .etcdTiming, grades: [.refused],
     summary: "etcd's heartbeat interval or election timeout is out of range.",
     rationale: """
@@ -14,7 +14,7 @@ struct EtcdElectionTimeoutRange: Rule {
       only if latency between members is high.
       """,
     sources: ["etcd server/embed/config.go Validate, maxElectionMs"],
-    standsInFor: ["etcd-election-heartbeat-ratio"],
+    supersedes: ["etcd-election-heartbeat-ratio"],
     examples: [
       .bad(ExampleText.etcd("election-timeout: ⟦50001⟧"), becomes: "1000"),
       .bad(ExampleText.etcd("heartbeat-interval: ⟦0⟧", "election-timeout: 2000"), becomes: "200"),
@@ -25,7 +25,7 @@ struct EtcdElectionTimeoutRange: Rule {
   func violations(in view: ClusterView) -> [Violation] {
     view.etcdProcesses.compactMap { process in
       var violation = violation(of: process)
-      violation?.mend(by: process.likeOthers(in: view))
+      violation?.setFix(by: process.fixMatchingReplicas(in: view))
       return violation
     }
   }

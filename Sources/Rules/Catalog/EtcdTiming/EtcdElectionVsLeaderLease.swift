@@ -4,7 +4,7 @@ import Syntax
 struct EtcdElectionVsLeaderLease: Rule {
   private static let possible = Grade.advice.only("renew deadline within two election timeouts")
 
-  static let about = RuleAbout(
+  static let about = RuleMetadata(
     name: "etcd-election-vs-leader-lease", category: .etcdTiming,
     grades: [.weakness.only("renew deadline within one election timeout"), possible],
     summary: "An etcd election can outlast a component's lease renew deadline.",
@@ -38,7 +38,7 @@ struct EtcdElectionVsLeaderLease: Rule {
   func violations(in view: ClusterView) -> [Violation] {
     guard let elections = Elections(view.etcdProcesses, in: view) else { return [] }
     let limit = elections.longest.saturatingMultiply(2)
-    let close = view.judgedElectors.compactMap { elector in
+    let close = view.electingComponents.compactMap { elector in
       elector.election.renewDeadline.value.flatMap { $0 > 0 && $0 <= limit ? (elector, $0) : nil }
     }
     let stated = close.compactMap { elector, deadline in
@@ -55,7 +55,7 @@ struct EtcdElectionVsLeaderLease: Rule {
   }
 
   private func violation(
-    _ title: String, _ elector: JudgedElector, _ deadline: Int64, _ span: Span,
+    _ title: String, _ elector: ElectingComponent, _ deadline: Int64, _ span: Span,
     _ elections: Elections
   ) -> Violation {
     let isCertain = deadline <= elections.shortest
@@ -80,7 +80,7 @@ struct EtcdElectionVsLeaderLease: Rule {
   }
 
   /// Returns a fix that sets the durations common in large clusters, if those are long enough.
-  private static func longerLease(_ elector: JudgedElector, _ elections: Elections) -> Fix? {
+  private static func longerLease(_ elector: ElectingComponent, _ elections: Elections) -> Fix? {
     let second = LeaseTimings.second
     guard elections.longest.saturatingMultiply(2) < 40 * second else { return nil }
     let changes = [

@@ -2,7 +2,7 @@ import ClusterModel
 import Syntax
 
 struct EtcdTimingMismatch: Rule {
-  static let about = RuleAbout(
+  static let about = RuleMetadata(
     name: "etcd-timing-mismatch", category: .etcdTiming, grades: [.warning],
     summary: "etcd members have different heartbeat intervals or election timeouts.",
     rationale: """

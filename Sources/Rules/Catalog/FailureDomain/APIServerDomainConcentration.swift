@@ -2,7 +2,7 @@ import ClusterModel
 import FaultTolerance
 
 struct APIServerDomainConcentration: Rule {
-  static let about = RuleAbout(
+  static let about = RuleMetadata(
     name: "apiserver-domain-concentration", category: .failureDomain, grades: [.weakness],
     summary: "All API servers are in one failure domain, although the cluster spans several.",
     rationale: """

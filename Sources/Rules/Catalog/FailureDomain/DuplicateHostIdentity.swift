@@ -6,7 +6,7 @@ struct DuplicateHostIdentity: Rule {
   private static let folded = Grade.warning.only("the tool merges the entries into one host")
   private static let seen = Grade.warning.only("the duplicate is not in an explicit host list")
 
-  static let about = RuleAbout(
+  static let about = RuleMetadata(
     name: "duplicate-host-identity", category: .failureDomain, grades: [.refused, folded, seen],
     summary: "A host list contains the same name or address twice.",
     rationale: """
@@ -138,7 +138,7 @@ struct DuplicateHostIdentity: Rule {
         continue
       }
       let effect =
-        host.isFolded
+        host.mergesDuplicates
         ? "the list really has \(Words.counted(count, "host")), not \(names.count)"
         : "both entries are the same machine, or one overrides the other"
       var violation = Violation(
@@ -146,7 +146,7 @@ struct DuplicateHostIdentity: Rule {
       violation.label = "duplicate"
       violation.related = [.init("first listed here", at: place.span)]
       violation.help = "remove the duplicate, or replace it with another host"
-      violation.grade = host.isFolded ? Self.folded : .refused
+      violation.grade = host.mergesDuplicates ? Self.folded : .refused
       violation.subject = "host \(name.value)"
       found.append(violation)
     }

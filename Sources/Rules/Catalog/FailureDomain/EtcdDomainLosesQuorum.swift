@@ -5,7 +5,7 @@ struct EtcdDomainLosesQuorum: Rule {
   private static let required = Grade(
     "a requirement covers this failure-domain type", lab: nil, standard: .warning, prod: .error)
 
-  static let about = RuleAbout(
+  static let about = RuleMetadata(
     name: "etcd-domain-loses-quorum", category: .failureDomain, grades: [.weakness, required],
     summary: "One failure domain has so many etcd members that losing it loses quorum.",
     rationale: """
@@ -24,9 +24,9 @@ struct EtcdDomainLosesQuorum: Rule {
 
   func violations(in view: ClusterView) -> [Violation] {
     let cluster = view.cluster
-    return view.ofEachEtcdCluster { etcd in
+    return view.checkEachEtcdCluster { etcd in
       cluster.levels.compactMap { level -> Violation? in
-        let places = DomainPlaces(etcd, at: level, in: cluster)
+        let places = VoterDistribution(etcd, at: level, in: cluster)
         guard places.voters.count >= 3, let fullest = places.fullest,
           fullest.count > etcd.tolerance
         else { return nil }

@@ -5,7 +5,7 @@ struct FailureDomainAmbiguous: Rule {
   /// checked only if the spec declares their order.
   private static let known = ["region", "zone", "rack", "hypervisor"]
 
-  static let about = RuleAbout(
+  static let about = RuleMetadata(
     name: "failure-domain-ambiguous", category: .failureDomain, grades: [.warning],
     summary: "Two failure domains of the same type have the same name.",
     rationale: """
@@ -48,9 +48,9 @@ struct FailureDomainAmbiguous: Rule {
   }
 
   private func ambiguous(
-    wide: String, narrow: String, _ sites: [[DomainPlace]]
+    wide: String, narrow: String, _ sites: [[FailureDomain]]
   ) -> [Violation] {
-    var first: [String: (wider: String, place: DomainPlace)] = [:]
+    var first: [String: (wider: String, place: FailureDomain)] = [:]
     var told: Set<String> = []
     return sites.compactMap { places in
       guard let wider = single(places, wide),
@@ -72,7 +72,7 @@ struct FailureDomainAmbiguous: Rule {
     }
   }
 
-  private func single(_ places: [DomainPlace], _ level: String) -> String? {
+  private func single(_ places: [FailureDomain], _ level: String) -> String? {
     let names = places.filter { $0.level == level }.flatMap(\.names)
     return names.count == 1 ? names[0] : nil
   }

@@ -2,7 +2,7 @@ import ClusterModel
 import FaultTolerance
 
 struct FailureDomainLookalike: Rule {
-  static let about = RuleAbout(
+  static let about = RuleMetadata(
     name: "failure-domain-lookalike", category: .failureDomain, grades: [.warning],
     summary: "Two failure-domain names differ only in case, whitespace or punctuation.",
     rationale: """
@@ -27,7 +27,7 @@ struct FailureDomainLookalike: Rule {
     let names = places.flatMap { place in
       place.names.map { (what: place.level, name: $0, place: place) }
     }
-    var first: [[String]: (name: String, place: DomainPlace)] = [:]
+    var first: [[String]: (name: String, place: FailureDomain)] = [:]
     var told: Set<[String]> = []
     return (levels + names).compactMap { what, name, place in
       let key = [Self.plain(what), Self.plain(name)]

@@ -4,7 +4,7 @@ import Syntax
 struct FailureDomainUnset: Rule {
   private static let level = "zone"
 
-  static let about = RuleAbout(
+  static let about = RuleMetadata(
     name: "failure-domain-unset", category: .failureDomain, grades: [.warning],
     summary: "Only some control-plane nodes have a zone.",
     rationale: """
@@ -24,7 +24,7 @@ struct FailureDomainUnset: Rule {
 
   func violations(in view: ClusterView) -> [Violation] {
     let cluster = view.cluster
-    guard cluster.isControlPlaneComplete, !hasOpenPlaces(cluster) else { return [] }
+    guard cluster.isControlPlaneComplete, !hasUnresolvedDomains(cluster) else { return [] }
     let nodes = cluster.controlPlaneNodes
     let placed = nodes.filter { node in node.domains.contains { $0.level == Self.level } }
     guard let example = placed.first?.domains.first(where: { $0.level == Self.level }) else {
@@ -44,8 +44,8 @@ struct FailureDomainUnset: Rule {
   }
 
   /// Returns whether some failure domains are unresolved template values rather than missing.
-  private func hasOpenPlaces(_ cluster: Cluster) -> Bool {
-    cluster.gaps.contains {
+  private func hasUnresolvedDomains(_ cluster: Cluster) -> Bool {
+    cluster.missingFacts.contains {
       $0.fact.contains("zone") || $0.fact.contains("failureDomain") || $0.fact.contains("domains")
     } || cluster.machineGroups.contains { !$0.unresolved.isEmpty }
   }

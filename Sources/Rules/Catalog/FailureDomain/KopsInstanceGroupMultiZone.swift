@@ -6,7 +6,7 @@ struct KopsInstanceGroupMultiZone: Rule {
   private static let wrong = Grade.refused.only(
     "the group does not exist or is not a control-plane group")
 
-  static let about = RuleAbout(
+  static let about = RuleMetadata(
     name: "kops-instance-group-multi-zone", category: .failureDomain,
     grades: [.warning, wrong],
     summary: "An etcd member's instance group spans several zones, is shared, or is invalid.",
@@ -20,7 +20,7 @@ struct KopsInstanceGroupMultiZone: Rule {
       "kOps docs/operations/high_availability.md",
       "kOps pkg/apis/kops/validation, ValidateControlPlaneInstanceGroup, validateEtcdMemberSpec",
     ],
-    standsInFor: [
+    supersedes: [
       "apiserver-single", "failure-domain-unset", "etcd-multi-cluster-members-inconsistent",
     ],
     examples: [
@@ -44,11 +44,12 @@ struct KopsInstanceGroupMultiZone: Rule {
     var shared: Set<Int> = []
     let found = view.cluster.etcdClusters.flatMap { members(of: $0, cluster, &shared) }
     let names = Set(shared.map { cluster.nodes[$0].name })
-    return cluster.machineGroups.filter { !names.contains($0.name.value) }.compactMap(wandering)
+    return cluster.machineGroups.filter { !names.contains($0.name.value) }.compactMap(
+      multiZoneViolation)
       + found
   }
 
-  private func wandering(_ group: MachineGroup) -> Violation? {
+  private func multiZoneViolation(_ group: MachineGroup) -> Violation? {
     let zones = Set(group.places.filter { $0.level == "zone" }.flatMap(\.names)).sorted()
     guard group.format == .kops, group.role == .controlPlane, zones.count > 1 else { return nil }
     var violation = Violation(
@@ -74,10 +75,10 @@ struct KopsInstanceGroupMultiZone: Rule {
       var violation = Violation(
         "members \(Words.listed(own.map(\.name))) share instance group \(name), so only one of "
           + "them runs",
-        of: etcd.title, at: own[1].placeOfNode)
+        of: etcd.title, at: own[1].nodeSpan)
       violation.related =
-        [.init("first used here", at: own[0].placeOfNode)]
-        + own.dropFirst(2).map { .init("also here", at: $0.placeOfNode) }
+        [.init("first used here", at: own[0].nodeSpan)]
+        + own.dropFirst(2).map { .init("also here", at: $0.nodeSpan) }
       violation.help = "give each member its own `instanceGroup`"
       violation.subject = cluster.etcd.subject
       return violation
@@ -96,12 +97,12 @@ struct KopsInstanceGroupMultiZone: Rule {
     let what = group == nil ? "which does not exist" : "which is not a control-plane group"
     var violation = Violation(
       "member \(member.name) is assigned to instance group \(name), \(what)", of: etcd.title,
-      at: member.placeOfNode)
+      at: member.nodeSpan)
     if let group { violation.related = [.init("instance group defined here", at: group.name.span)] }
     violation.help = "set `instanceGroup` to a control-plane instance group"
     violation.grade = Self.wrong
     violation.subject = name
-    violation.furtherSubjects = cluster.overrides.map(\.subject)
+    violation.additionalSubjects = cluster.overrides.map(\.subject)
     return violation
   }
 }

@@ -4,7 +4,7 @@ import Syntax
 
 /// Reports the `x` summaries that no other rule accounts for, so that none passes silently.
 struct SinglePointOfFailure: Rule {
-  static let about = RuleAbout(
+  static let about = RuleMetadata(
     name: "single-point-of-failure", category: .failureDomain, grades: [.warning],
     summary: "Losing one machine or failure domain takes the control plane down.",
     rationale: """
@@ -87,7 +87,7 @@ struct SinglePointOfFailure: Rule {
     }
     violation.basis = view.cluster.controlPlaneBasis
     // kind always runs everything on one host.
-    violation.isAboutDefault = view.cluster.formats.contains(.kind)
+    violation.concernsDefaultValue = view.cluster.formats.contains(.kind)
     return violation
   }
 
@@ -148,7 +148,7 @@ struct SinglePointOfFailure: Rule {
       guard cause.isNamed(by: about, isError: about.grades.contains { $0.prod == .error }) else {
         return false
       }
-      return rule.mistakes(in: view).contains { violation in
+      return rule.mergedViolations(in: view).contains { violation in
         let grade = violation.grade ?? about.grades.first
         return cause.isNamed(by: about, isError: grade?.prod == .error)
           && grade?.severity(in: view.profile).map { $0 >= least } == true
@@ -180,7 +180,7 @@ struct SinglePointOfFailure: Rule {
       hasRefusal(view.cluster)
       || Catalog.rules.contains { rule in
         rule != Self.self
-          && rule.mistakes(in: view).contains {
+          && rule.mergedViolations(in: view).contains {
             ($0.grade ?? rule.about.grades.first)?.prod == .error
           }
       }

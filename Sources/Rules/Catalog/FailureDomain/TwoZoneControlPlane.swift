@@ -4,7 +4,7 @@ struct TwoZoneControlPlane: Rule {
   private static let required = Grade(
     "a requirement covers this failure-domain type", lab: nil, standard: .warning, prod: .error)
 
-  static let about = RuleAbout(
+  static let about = RuleMetadata(
     name: "two-zone-control-plane", category: .failureDomain, grades: [.weakness, required],
     summary: "etcd spans only two failure domains, so losing one of them can lose quorum.",
     rationale: """
@@ -16,7 +16,7 @@ struct TwoZoneControlPlane: Rule {
       role. Otherwise, document which zone is a single point of failure.
       """,
     sources: ["kubernetes/kops#2064, kubernetes/kops#3088, kubernetes/kops#6641"],
-    standsInFor: ["etcd-domain-loses-quorum"],
+    supersedes: ["etcd-domain-loses-quorum"],
     examples: [
       .bad(ExampleCluster.spec("controlPlane: {zones: {⟦a: 2⟧, b: 1}}", "etcd: stacked")),
       .good(ExampleCluster.spec("controlPlane: {zones: {a: 1, b: 1, c: 1}}", "etcd: stacked")),
@@ -25,9 +25,9 @@ struct TwoZoneControlPlane: Rule {
 
   func violations(in view: ClusterView) -> [Violation] {
     let cluster = view.cluster
-    return view.ofEachEtcdCluster { etcd in
+    return view.checkEachEtcdCluster { etcd in
       cluster.levels.compactMap { level -> Violation? in
-        let places = DomainPlaces(etcd, at: level, in: cluster)
+        let places = VoterDistribution(etcd, at: level, in: cluster)
         guard places.voters.count == 2, places.unnamed == 0, let fullest = places.fullest,
           fullest.count > etcd.tolerance
         else { return nil }

@@ -2,7 +2,7 @@ import ClusterModel
 import Syntax
 
 struct ArgumentRefused: Rule {
-  static let about = RuleAbout(
+  static let about = RuleMetadata(
     name: "argument-refused", category: .input, grades: [.refused],
     summary: "A component will not start because of a malformed argument.",
     rationale: """
@@ -15,7 +15,7 @@ struct ArgumentRefused: Rule {
       "kubernetes cmd/kube-apiserver/app/server.go: does not take any arguments",
       "spf13/pflag flag.go: parseShortArg", "etcd server/etcdmain/config.go: is not a valid flag",
     ],
-    standsInFor: ["flag-unknown", "flag-value-invalid", "etcd-servers-incomplete"],
+    supersedes: ["flag-unknown", "flag-value-invalid", "etcd-servers-incomplete"],
     examples: [
       .bad(
         ExampleText.pod("kube-scheduler", "⟦--leader-elect-lease-duration 30s⟧"),
@@ -39,12 +39,12 @@ struct ArgumentRefused: Rule {
     ])
 
   func violations(in view: ClusterView) -> [Violation] {
-    let breaks = view.commandBreaks([.blankBehindBackslash, .noBackslash, .doubledBackslash])
+    let breaks = view.commandBreaks([.whitespaceAfterBackslash, .noBackslash, .doubledBackslash])
       .flatMap(\.marks)
     return Self.groups(in: view).compactMap { marks in
       // If systemd truncates the command here, the unit rules report that as the cause.
       guard case .refusedArgument(let component, let fault) = marks[0].kind,
-        !breaks.contains(where: { Self.areNeighbours(marks[marks.count - 1], $0, view) })
+        !breaks.contains(where: { Self.areAdjacent(marks[marks.count - 1], $0, view) })
       else { return nil }
       let text = marks[0].text.prefix(60)
       let more = marks.count > 1 ? " (and \(marks.count - 1) more after it)" : ""
@@ -61,7 +61,7 @@ struct ArgumentRefused: Rule {
         violation.subject = FlagKind.subject(flagSet: set, name: flag.name)
       }
       if let (set, flag) = own, case .settled = fault {
-        violation.mend(
+        violation.setFix(
           "remove --\(flag.name)", safety: .safe, [.removeFlag(flagSet: set, name: flag.name)])
       }
       if fault == .noFlag, let (set, flag) = Self.cutFlag(before: marks[0], component, view) {
@@ -85,7 +85,7 @@ struct ArgumentRefused: Rule {
     for mark in view.marks {
       guard case .refusedArgument(_, let fault) = mark.kind else { continue }
       if fault == .noFlag, let last = groups.last?.last, last.kind == mark.kind,
-        areNeighbours(last, mark, view)
+        areAdjacent(last, mark, view)
       {
         groups[groups.count - 1].append(mark)
       } else {
@@ -96,7 +96,7 @@ struct ArgumentRefused: Rule {
   }
 
   /// Returns whether only whitespace and line continuations separate two marks.
-  private static func areNeighbours(
+  private static func areAdjacent(
     _ first: TextMark, _ second: TextMark, _ view: ClusterView
   ) -> Bool {
     guard first.span.file == second.span.file, let file = view.file(first.span.file) else {
@@ -142,14 +142,17 @@ struct ArgumentRefused: Rule {
   private static func joining(_ flag: Flag, _ marks: [TextMark], _ view: ClusterView) -> Fix? {
     guard let bytes = view.file(flag.entrySpan.file)?.bytes else { return nil }
     let ends = [flag.entrySpan.end] + marks.dropLast().map(\.span.end)
-    var gaps = zip(ends, marks).map { Span(flag.entrySpan.file, Int($0), Int($1.span.start)) }
+    var missingFacts = zip(ends, marks).map {
+      Span(flag.entrySpan.file, Int($0), Int($1.span.start))
+    }
     if flag.text == nil, bytes[flag.valueSpan.range].elementsEqual("=".utf8) {
-      gaps.append(Span(flag.entrySpan.file, Int(flag.nameSpan.end), Int(flag.valueSpan.start)))
+      missingFacts.append(
+        Span(flag.entrySpan.file, Int(flag.nameSpan.end), Int(flag.valueSpan.start)))
     }
     guard marks.dropLast().allSatisfy({ $0.text.hasSuffix(",") || $0.text == "=" }),
-      gaps.allSatisfy({ bytes[$0.range].allSatisfy { $0 == 0x20 } })
+      missingFacts.allSatisfy({ bytes[$0.range].allSatisfy { $0 == 0x20 } })
     else { return nil }
-    return Fix("remove the spaces", safety: .safe, gaps.map { .replaceText($0, "") })
+    return Fix("remove the spaces", safety: .safe, missingFacts.map { .replaceText($0, "") })
   }
 
   private static func reason(_ fault: RefusedArgument, _ text: Substring) -> String {

@@ -4,7 +4,7 @@ import Syntax
 struct EtcdEnvironmentShadowed: Rule {
   private static let unread = Grade.flaw.only("if a config file overrides flags and variables")
 
-  static let about = RuleAbout(
+  static let about = RuleMetadata(
     name: "etcd-environment-shadowed", category: .input, grades: [.refused, unread],
     summary: "An etcd setting is given both as a flag and as an environment variable.",
     rationale: """
@@ -69,7 +69,7 @@ struct EtcdEnvironmentShadowed: Rule {
   }
 
   /// A setting that is given both as a flag and as an environment variable.
-  private struct Double {
+  private struct DuplicateSetting {
     let flag: Flag
     let set: Int
     let variable: Flag
@@ -89,38 +89,38 @@ struct EtcdEnvironmentShadowed: Rule {
     let environments = invocation.layers.filter {
       sets[$0].style == .environment || sets[$0].style == .variableList
     }
-    let doubles = environments.flatMap { environment in
-      sets[environment].flags.compactMap { variable -> Double? in
+    let duplicates = environments.flatMap { environment in
+      sets[environment].flags.compactMap { variable -> DuplicateSetting? in
         guard let (flag, set) = invocation.flag(variable.name), set != environment else {
           return nil
         }
-        return Double(flag: flag, set: set, variable: variable, environment: environment)
+        return DuplicateSetting(flag: flag, set: set, variable: variable, environment: environment)
       }
     }.sorted { $0.place < $1.place }
-    guard let first = doubles.first else { return [] }
-    let names = doubles.prefix(3).map { "--\($0.flag.name)" }.joined(separator: ", ")
-    let rest = doubles.count > 3 ? " and \(doubles.count - 3) more" : ""
-    let isSingle = doubles.count == 1
+    guard let first = duplicates.first else { return [] }
+    let names = duplicates.prefix(3).map { "--\($0.flag.name)" }.joined(separator: ", ")
+    let rest = duplicates.count > 3 ? " and \(duplicates.count - 3) more" : ""
+    let isSingle = duplicates.count == 1
     let clash =
       isSingle ? "is also set by an environment variable" : "are also set in the environment"
     var violation = Violation(
       "\(names)\(rest) \(clash), so etcd 3.4 and later will not start",
       of: view.title(ofFlagSet: first.set), at: first.place)
-    violation.related = doubles.prefix(8).map {
+    violation.related = duplicates.prefix(8).map {
       .init(
         isSingle ? "the environment variable" : "also sets --\($0.flag.name)",
         at: $0.variable.valueSpan)
     }
     violation.help = "remove either the flag or the variable\(isSingle ? "" : " for each setting")"
     violation.stops = [invocation]
-    violation.fix = fix(doubles)
+    violation.fix = fix(duplicates)
     return [violation]
   }
 
   /// Returns a fix that removes empty variables, and flags that have the same value as their
   /// variable.
-  private func fix(_ doubles: [Double]) -> Fix? {
-    let changes = doubles.compactMap { double -> Change? in
+  private func fix(_ duplicates: [DuplicateSetting]) -> Fix? {
+    let changes = duplicates.compactMap { double -> Change? in
       let name = double.flag.name
       if double.variable.text?.isEmpty == true {
         return .removeFlag(flagSet: double.environment, name: name)
@@ -128,9 +128,9 @@ struct EtcdEnvironmentShadowed: Rule {
       guard let text = double.flag.text, text == double.variable.text else { return nil }
       return .removeFlag(flagSet: double.set, name: name)
     }
-    guard changes.count == doubles.count, let first = doubles.first else { return nil }
+    guard changes.count == duplicates.count, let first = duplicates.first else { return nil }
     let title =
-      doubles.count > 1
+      duplicates.count > 1
       ? "remove the duplicate settings"
       : first.variable.text?.isEmpty == true
         ? "remove the empty variable"

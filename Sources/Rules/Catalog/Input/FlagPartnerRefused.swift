@@ -2,7 +2,7 @@ import ClusterModel
 import Syntax
 
 struct FlagPartnerRefused: Rule {
-  static let about = RuleAbout(
+  static let about = RuleMetadata(
     name: "flag-partner-refused", category: .input, grades: [.refused],
     summary: "A flag is missing a flag that it requires, or conflicts with another flag.",
     rationale: """
@@ -52,7 +52,7 @@ struct FlagPartnerRefused: Rule {
     ])
 
   /// A flag that requires or excludes another. `flag=word` matches one item of the flag's value.
-  private struct Bond {
+  private struct Constraint {
     let programs: [Component]
     let first: String
     let second: String
@@ -65,7 +65,7 @@ struct FlagPartnerRefused: Rule {
 
   private static let kubernetes: [Component] = [.apiServer, .controllerManager, .scheduler]
 
-  private static let bonds =
+  private static let constraints =
     pair("oidc-issuer-url", "oidc-client-id", of: [.apiServer])
     + pair("authorization-mode=ABAC", "authorization-policy-file", of: [.apiServer])
     + pair("authorization-mode=Webhook", "authorization-webhook-config-file", of: [.apiServer])
@@ -73,40 +73,42 @@ struct FlagPartnerRefused: Rule {
     + pair("cert-file", "key-file", of: [.etcd], isAddedByTools: true)
     + pair("peer-cert-file", "peer-key-file", of: [.etcd], isAddedByTools: true)
     + [
-      Bond(
+      Constraint(
         programs: [.apiServer], first: "encryption-provider-config-automatic-reload=true",
         second: "encryption-provider-config", isAddedByTools: true),
-      Bond(
+      Constraint(
         programs: [.apiServer], first: "service-account-signing-key-file",
         second: "service-account-issuer", isAddedByTools: true),
-      Bond(
+      Constraint(
         programs: [.apiServer], first: "enable-admission-plugins=EventRateLimit",
         second: "admission-control-config-file", isAddedByTools: true, isLeftOutByKubeadm: true),
     ]
-    + apart(
+    + mutuallyExclusive(
       [
         ("authorization-config", "authorization-mode"),
         ("admission-control", "enable-admission-plugins"),
         ("authentication-config", "oidc-issuer-url"),
         ("service-account-signing-endpoint", "service-account-signing-key-file"),
       ], of: .apiServer)
-    + apart(
+    + mutuallyExclusive(
       [
         "kubelet-serving", "kubelet-client", "kube-apiserver-client", "legacy-unknown",
       ].map { ("cluster-signing-\($0)-cert-file", "cluster-signing-cert-file") },
       of: .controllerManager)
 
   /// Returns constraints for pairs of mutually exclusive flags.
-  private static func apart(_ pairs: [(String, String)], of program: Component) -> [Bond] {
-    pairs.map { Bond(programs: [program], first: $0, second: $1, excludes: true) }
+  private static func mutuallyExclusive(_ pairs: [(String, String)], of program: Component)
+    -> [Constraint]
+  {
+    pairs.map { Constraint(programs: [program], first: $0, second: $1, excludes: true) }
   }
 
   /// Returns constraints for two flags that require each other.
   private static func pair(
     _ first: String, _ second: String, of programs: [Component], isAddedByTools: Bool = false
-  ) -> [Bond] {
+  ) -> [Constraint] {
     [(first, second), (second, first)].map {
-      Bond(programs: programs, first: $0, second: $1, isAddedByTools: isAddedByTools)
+      Constraint(programs: programs, first: $0, second: $1, isAddedByTools: isAddedByTools)
     }
   }
 
@@ -128,9 +130,9 @@ struct FlagPartnerRefused: Rule {
 
   private static func faults(of invocation: Invocation, _ view: ClusterView) -> [Violation] {
     let layers = invocation.layers.map { view.cluster.flagSets[$0] }
-    let isWhole = layers.allSatisfy(\.isOfCommand)
-    let isOfKubeadm = layers.allSatisfy { $0.isOfCommand || $0.format == .kubeadm }
-    let broken = bonds.compactMap { bond -> Violation? in
+    let isWhole = layers.allSatisfy(\.isCommandLine)
+    let isOfKubeadm = layers.allSatisfy { $0.isCommandLine || $0.format == .kubeadm }
+    let broken = constraints.compactMap { bond -> Violation? in
       guard bond.programs.contains(invocation.component),
         isWhole || !bond.isAddedByTools || bond.isLeftOutByKubeadm && isOfKubeadm,
         let place = place(of: bond.first, in: invocation, view),

@@ -2,11 +2,11 @@ import ClusterModel
 import Syntax
 
 struct FlagUnknown: Rule {
-  private static let strange = Grade.warning.only(
+  private static let uncertain = Grade.warning.only(
     "if etcd ignores the setting, or a custom build may have the flag")
 
-  static let about = RuleAbout(
-    name: "flag-unknown", category: .input, grades: [.refused, strange],
+  static let about = RuleMetadata(
+    name: "flag-unknown", category: .input, grades: [.refused, uncertain],
     summary: "A flag does not exist in any known version of the component.",
     rationale: """
       Control-plane components exit at startup on an unknown flag. A single typo in a shared \
@@ -32,11 +32,11 @@ struct FlagUnknown: Rule {
 
   func violations(in view: ClusterView) -> [Violation] {
     let commands = view.marks.compactMap { mark -> Violation? in
-      guard case .misspeltFlag(let program, let meant) = mark.kind else { return nil }
+      guard case .misspelledFlag(let program, let meant) = mark.kind else { return nil }
       var violation = Violation(
         "unknown flag --\(mark.text), so it will not start", of: program, at: mark.span)
       violation.help = "did you mean --\(meant)?"
-      violation.mend("rename to --\(meant)", safety: .safe, [.replaceText(mark.span, meant)])
+      violation.setFix("rename to --\(meant)", safety: .safe, [.replaceText(mark.span, meant)])
       return violation
     }
     let ofKubelets = view.ofKubelets { name, _, _ in
@@ -79,9 +79,9 @@ struct FlagUnknown: Rule {
 
   private func ignored(_ flag: Flag, _ help: String, _ changes: [Change]) -> Violation {
     var violation = Violation("etcd ignores this unknown setting", at: flag.nameSpan)
-    violation.grade = Self.strange
+    violation.grade = Self.uncertain
     violation.help = help
-    violation.mend("correct the setting's name", safety: .unsafe, changes)
+    violation.setFix("correct the setting's name", safety: .unsafe, changes)
     return violation
   }
 
@@ -149,7 +149,7 @@ struct FlagUnknown: Rule {
       if others.isEmpty, !isCertain {
         // A running process evidently accepts the flag.
         if !invocations.isEmpty, invocations.allSatisfy(\.isRunning) { return nil }
-        violation.grade = Self.strange
+        violation.grade = Self.uncertain
       } else {
         violation.stops = invocations
       }
@@ -162,11 +162,11 @@ struct FlagUnknown: Rule {
           ? "move the flag to `\(others[0])-arg:`; it belongs to \(owners)"
           : "move the flag to \(owners), where it belongs"
         if !moves.isEmpty {
-          violation.mend("move the flag to \(owners)", safety: stated.safetyByTable, moves)
+          violation.setFix("move the flag to \(owners)", safety: stated.safetyByTable, moves)
         }
       } else if !others.isEmpty {
         violation.help = "remove the flag; it belongs to \(owners)"
-        violation.mend(
+        violation.setFix(
           "remove --\(stated.name)", safety: stated.safetyByTable,
           stated.places.map { .removeFlag(flagSet: $0.flagSet, name: stated.name) })
       }

@@ -5,7 +5,7 @@ struct FlagValueInvalid: Rule {
   private static let later = Grade.caution.only(
     "if the version is unknown and may still accept the value")
 
-  static let about = RuleAbout(
+  static let about = RuleMetadata(
     name: "flag-value-invalid", category: .input, grades: [.refused, later],
     summary: "A component rejects the value of one of its flags.",
     rationale: """
@@ -25,7 +25,7 @@ struct FlagValueInvalid: Rule {
       "apiserver pkg/server/resourceconfig: group version that has not been registered",
       "controller-manager options/generic.go: is not in the list of known controllers",
     ],
-    standsInFor: ["apiserver-count-deprecated"],
+    supersedes: ["apiserver-count-deprecated"],
     examples: [
       .bad(ExampleText.controllerManager("leader-elect-lease-duration: ⟦15⟧"), becomes: "15s"),
       .bad(ExampleText.etcd("heartbeat-interval: ⟦100ms⟧"), becomes: "100"),

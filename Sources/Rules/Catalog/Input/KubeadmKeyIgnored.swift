@@ -2,7 +2,7 @@ import ClusterModel
 import Syntax
 
 struct KubeadmKeyIgnored: Rule {
-  static let about = RuleAbout(
+  static let about = RuleMetadata(
     name: "kubeadm-key-ignored", category: .input,
     grades: [.flaw],
     summary: "kubeadm ignores an unknown key in its configuration.",
@@ -84,7 +84,7 @@ struct KubeadmKeyIgnored: Rule {
       } else {
         violation.help = "did you mean \(first)?"
         // kubeadm accepts the file as it is, and the rename activates a setting that had no effect.
-        violation.mend("rename to \(first)", safety: .unsafe, [.replaceText(mark.span, first)])
+        violation.setFix("rename to \(first)", safety: .unsafe, [.replaceText(mark.span, first)])
       }
     default: return nil
     }

@@ -2,7 +2,7 @@ import ClusterModel
 import Syntax
 
 struct KubeadmValueRefused: Rule {
-  static let about = RuleAbout(
+  static let about = RuleMetadata(
     name: "kubeadm-value-refused", category: .input, grades: [.refused],
     summary: "kubeadm rejects a value in its configuration.",
     rationale: """
@@ -76,7 +76,7 @@ struct KubeadmValueRefused: Rule {
     case .unknown:
       var violation = refused("", "")
       if let name = table.nearest(to: mark.text) {
-        violation.mend("rename to \(name)", safety: .safe, [.replaceText(mark.span, name)])
+        violation.setFix("rename to \(name)", safety: .safe, [.replaceText(mark.span, name)])
       } else {
         violation.help = "set Kubernetes feature gates with `feature-gates` in extraArgs"
       }

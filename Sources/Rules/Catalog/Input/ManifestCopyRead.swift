@@ -1,7 +1,7 @@
 import ClusterModel
 
 struct ManifestCopyRead: Rule {
-  static let about = RuleAbout(
+  static let about = RuleMetadata(
     name: "manifest-copy-read", category: .input,
     grades: [.flaw],
     summary: "The kubelet's manifest directory contains a copy of a static pod manifest.",

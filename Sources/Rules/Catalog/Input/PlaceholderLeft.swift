@@ -5,7 +5,7 @@ struct PlaceholderLeft: Rule {
   private static let runnable = Grade.warning.only(
     "in a unit or manifest named on the command line")
 
-  static let about = RuleAbout(
+  static let about = RuleMetadata(
     name: "placeholder-left", category: .input,
     grades: [Grade(lab: .note, standard: .note, prod: .warning), runnable],
     summary: "A placeholder has not been replaced with a real value.",

@@ -2,7 +2,7 @@ import ClusterModel
 import Syntax
 
 struct UnitCommandEndsEarly: Rule {
-  static let about = RuleAbout(
+  static let about = RuleMetadata(
     name: "unit-command-ends-early", category: .input, grades: [.refused],
     summary: "A command in a systemd unit ends before its last line.",
     rationale: """
@@ -40,32 +40,32 @@ struct UnitCommandEndsEarly: Rule {
   }
 
   func violations(in view: ClusterView) -> [Violation] {
-    view.commandBreaks([.blankBehindBackslash, .noBackslash]).map { command in
+    view.commandBreaks([.whitespaceAfterBackslash, .noBackslash]).map { command in
       let marks = command.marks
-      let isForgotten = Self.isForgotten(marks[0])
+      let lacksBackslash = Self.lacksBackslash(marks[0])
       var violation = view.violation(
         command,
-        isForgotten
+        lacksBackslash
           ? "at this line, which has no backslash" : "at the space after this backslash",
         others: "also here")
-      violation.label = isForgotten ? "missing backslash" : "trailing whitespace"
+      violation.label = lacksBackslash ? "missing backslash" : "trailing whitespace"
       violation.help = "end each continued line with a backslash"
       let changes = marks.map { mark in
-        if let remark = Self.remark(before: mark, view) {
-          return Change.replaceText(remark, #" \"#)
+        if let trailingComment = Self.trailingComment(before: mark, view) {
+          return Change.replaceText(trailingComment, #" \"#)
         }
         return Change.replaceText(
-          mark.span, Self.isForgotten(mark) ? mark.text + #" \"# : #"\"#)
+          mark.span, Self.lacksBackslash(mark) ? mark.text + #" \"# : #"\"#)
       }
-      violation.mend("fix the line continuations", safety: .safe, changes)
+      violation.setFix("fix the line continuations", safety: .safe, changes)
       return violation
     }
   }
 
   /// Returns the range of a trailing comment and any backslash before it. systemd does not support
   /// trailing comments.
-  private static func remark(before mark: TextMark, _ view: ClusterView) -> Span? {
-    guard isForgotten(mark), let bytes = view.file(mark.span.file)?.bytes else { return nil }
+  private static func trailingComment(before mark: TextMark, _ view: ClusterView) -> Span? {
+    guard lacksBackslash(mark), let bytes = view.file(mark.span.file)?.bytes else { return nil }
     let end = min(Int(mark.span.end), bytes.count)
     let start = bytes[..<end].lastIndex(of: 0x0A) ?? 0
     let hash = bytes[start..<end].indices.dropFirst().first {
@@ -77,7 +77,7 @@ struct UnitCommandEndsEarly: Rule {
     return kept.map { Span(mark.span.file, $0 + 1, end) }
   }
 
-  private static func isForgotten(_ mark: TextMark) -> Bool {
+  private static func lacksBackslash(_ mark: TextMark) -> Bool {
     if case .commandBreak(_, .noBackslash) = mark.kind { true } else { false }
   }
 }

@@ -2,7 +2,7 @@ import ClusterModel
 import Syntax
 
 struct UnitDoubledBackslash: Rule {
-  static let about = RuleAbout(
+  static let about = RuleMetadata(
     name: "unit-doubled-backslash", category: .input, grades: [.refused],
     summary: "A double backslash cuts off a command in a systemd unit.",
     rationale: """
@@ -34,7 +34,7 @@ struct UnitDoubledBackslash: Rule {
       var violation = view.violation(command, "at this double backslash", others: "also here")
       violation.label = "does not continue the line"
       violation.help = "end each continued line with a single backslash"
-      violation.mend(
+      violation.setFix(
         "use single backslashes", safety: .safe,
         command.marks.map { .replaceText($0.span, #"\"#) })
       return violation

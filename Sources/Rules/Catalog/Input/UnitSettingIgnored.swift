@@ -4,7 +4,7 @@ import Syntax
 struct UnitSettingIgnored: Rule {
   private static let loss = Grade.refused.only("if the component loses environment variables")
 
-  static let about = RuleAbout(
+  static let about = RuleMetadata(
     name: "unit-setting-ignored", category: .input, grades: [.flaw, loss],
     summary: "systemd, keepalived, HAProxy or kOps ignores or rejects a line of its config.",
     rationale: """
@@ -20,7 +20,7 @@ struct UnitSettingIgnored: Rule {
       .bad(unit("⟦WantedBy⟧=multi-user.target"), file: "kube-scheduler.service"),
       .bad(unit("⟦EnviromentFile⟧=/etc/scheduler.env"), file: "kube-scheduler.service"),
       .bad(
-        String(ExampleBalancer.haproxy("server m1 10.0.0.1:6443 chec⟦k⟧").dropLast()),
+        String(ExampleLoadBalancer.haproxy("server m1 10.0.0.1:6443 chec⟦k⟧").dropLast()),
         file: "haproxy.cfg", becomes: "k\n"),
       .good(unit("Restart=always", "StartLimitBurst=5"), file: "kube-scheduler.service"),
     ])
@@ -40,7 +40,7 @@ struct UnitSettingIgnored: Rule {
       var violation = Violation(why, at: mark.span)
       violation.grade = losesFlags ? Self.loss : nil
       if view.file(mark.span.file)?.bytes.count == Int(mark.span.end), mark.text.count == 1 {
-        violation.mend(
+        violation.setFix(
           "add a newline at the end of the file", safety: .safe,
           [.replaceText(mark.span, mark.text + "\n")])
       }

@@ -1,7 +1,7 @@
 import ClusterModel
 
 struct LeaderElectDisabled: Rule {
-  static let about = RuleAbout(
+  static let about = RuleMetadata(
     name: "leader-elect-disabled", category: .leaderElection, grades: [.refused],
     summary: "Leader election is disabled for a component with multiple replicas.",
     rationale: """
@@ -28,7 +28,7 @@ struct LeaderElectDisabled: Rule {
       + violations(of: view.cluster.schedulers, in: view)
   }
 
-  private func violations(of electors: [Elector], in view: ClusterView) -> [Violation] {
+  private func violations(of electors: [ControllerInstance], in view: ClusterView) -> [Violation] {
     guard electors.count >= 2 else { return [] }
     let isOffEverywhere = electors.allSatisfy {
       view.election(of: $0.invocation).elect.value == false
@@ -45,8 +45,8 @@ struct LeaderElectDisabled: Rule {
         : "the replica on \(elector.name) is active alongside the elected leader"
       var violation = Violation("leader election is disabled, so \(effect)", of: program, at: span)
       violation.help = "set --\(LeaderElection.electFlag) to true"
-      violation.subject = JudgedElector.subject(of: invocation)
-      violation.mend(
+      violation.subject = ElectingComponent.subject(of: invocation)
+      violation.setFix(
         "enable leader election", safety: .safe,
         [.setFlag(flagSet: set, name: LeaderElection.electFlag, value: "true")])
       return violation

@@ -2,7 +2,7 @@ import ClusterModel
 import Syntax
 
 struct LeaderElectDurationsDiffer: Rule {
-  static let about = RuleAbout(
+  static let about = RuleMetadata(
     name: "leader-elect-durations-differ", category: .leaderElection, grades: [.warning],
     summary: "Replicas of a component have different lease durations.",
     rationale: """
@@ -36,7 +36,7 @@ struct LeaderElectDurationsDiffer: Rule {
 
   private static let flag = LeaderElection.Timing.lease.flag
 
-  private func violation(of electors: [Elector], _ view: ClusterView) -> Violation? {
+  private func violation(of electors: [ControllerInstance], _ view: ClusterView) -> Violation? {
     guard electors.count > 1 else { return nil }
     // Compare only the replicas that start and have a known lease duration.
     let replicas = electors.filter { elector in
@@ -47,17 +47,18 @@ struct LeaderElectDurationsDiffer: Rule {
     let leases = replicas.map { view.election(of: $0.invocation).lease }
     guard leases.contains(where: { $0.value != leases[0].value }) else { return nil }
     let flags = zip(replicas, leases).map { replica, lease in
-      FleetFlag(
+      ReplicaFlag(
         name: replica.name, invocation: replica.invocation, flag: Self.flag,
         fact: lease.map(GoDuration.format))
     }
-    guard let fleet = Fleet(flags), let program = electors.first?.invocation.component.program
+    guard let drift = ReplicaDrift(flags),
+      let program = electors.first?.invocation.component.program
     else { return nil }
     var violation = Violation(
-      "lease duration is \(fleet.other.text) on \(fleet.other.name) but \(fleet.usual.text) on "
-        + "\(fleet.usual.name), so failover time depends on the leader",
-      of: program, at: fleet.span)
-    violation.related = fleet.related { "lease duration \($0)" }
+      "lease duration is \(drift.other.text) on \(drift.other.name) but \(drift.usual.text) on "
+        + "\(drift.usual.name), so failover time depends on the leader",
+      of: program, at: drift.span)
+    violation.related = drift.related { "lease duration \($0)" }
     violation.help = "set the same --\(Self.flag) on all replicas"
     violation.fix = fix(replicas.map { view.election(of: $0.invocation) })
     return violation

@@ -3,7 +3,7 @@ import ClusterModel
 struct LeaderElectFractionalLease: Rule {
   private static let refused = Grade.refused.only("the duration is less than 1s")
 
-  static let about = RuleAbout(
+  static let about = RuleMetadata(
     name: "leader-elect-fractional-lease", category: .leaderElection,
     grades: [.warning.only("the fraction is truncated"), refused],
     summary: "The lease duration is not a whole number of seconds.",
@@ -27,10 +27,10 @@ struct LeaderElectFractionalLease: Rule {
     ])
 
   func violations(in view: ClusterView) -> [Violation] {
-    view.judgedElectors.compactMap(violation)
+    view.electingComponents.compactMap(violation)
   }
 
-  private func violation(of elector: JudgedElector) -> Violation? {
+  private func violation(of elector: ElectingComponent) -> Violation? {
     guard case .stated(let lease, let span) = elector.election.lease,
       lease > 0, lease % LeaseTimings.second != 0
     else { return nil }
@@ -51,7 +51,7 @@ struct LeaderElectFractionalLease: Rule {
     violation.grade = isRefused ? Self.refused : nil
     violation.subject = elector.subject
     violation.stops = isRefused ? [elector.invocation] : []
-    elector.mend(
+    elector.setFix(
       &violation, .lease, to: LeaseRepair.wholeSeconds(lease), safety: isRefused ? .safe : .unsafe)
     return violation
   }

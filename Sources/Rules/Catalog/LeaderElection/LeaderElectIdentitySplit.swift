@@ -1,7 +1,7 @@
 import ClusterModel
 
 struct LeaderElectIdentitySplit: Rule {
-  static let about = RuleAbout(
+  static let about = RuleMetadata(
     name: "leader-elect-identity-split", category: .leaderElection,
     grades: [.refused],
     summary: "Replicas of a component use different leader election locks.",
@@ -39,24 +39,24 @@ struct LeaderElectIdentitySplit: Rule {
   }
 
   private func violation(
-    _ flag: String, _ electors: [Elector], _ view: ClusterView
+    _ flag: String, _ electors: [ControllerInstance], _ view: ClusterView
   ) -> Violation? {
     guard let component = electors.first?.invocation.component else { return nil }
     let standard = ElectionLock.standard(flag, component)
-    let replicas = electors.map { elector -> FleetFlag? in
+    let replicas = electors.map { elector -> ReplicaFlag? in
       guard view.election(of: elector.invocation).elect.value == true else { return nil }
-      return FleetFlag(
+      return ReplicaFlag(
         name: elector.name, invocation: elector.invocation, flag: flag,
         fact: ElectionLock.fact(flag, elector.invocation))
     }
-    guard let fleet = Fleet(replicas, preferring: standard) else { return nil }
+    guard let drift = ReplicaDrift(replicas, preferring: standard) else { return nil }
     var violation = Violation(
-      "\(ElectionLock.title(flag)) is \(fleet.other.text) on \(fleet.other.name) but "
-        + "\(fleet.usual.text) on \(fleet.usual.name), so two leaders are active at once",
-      of: component.program, at: fleet.span)
-    violation.related = fleet.related { "\(ElectionLock.title(flag)) \($0)" }
+      "\(ElectionLock.title(flag)) is \(drift.other.text) on \(drift.other.name) but "
+        + "\(drift.usual.text) on \(drift.usual.name), so two leaders are active at once",
+      of: component.program, at: drift.span)
+    violation.related = drift.related { "\(ElectionLock.title(flag)) \($0)" }
     violation.help = "set the same --\(flag) on all replicas"
-    violation.fix = fleet.fix(to: fleet.usual.text)
+    violation.fix = drift.fix(to: drift.usual.text)
     return violation
   }
 }

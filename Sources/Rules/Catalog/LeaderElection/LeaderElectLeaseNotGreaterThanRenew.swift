@@ -2,7 +2,7 @@ import ClusterModel
 import Syntax
 
 struct LeaderElectLeaseNotGreaterThanRenew: Rule {
-  static let about = RuleAbout(
+  static let about = RuleMetadata(
     name: "leader-elect-lease-not-greater-than-renew", category: .leaderElection,
     grades: [.refused],
     summary: "The lease duration is not greater than the renew deadline.",
@@ -19,7 +19,7 @@ struct LeaderElectLeaseNotGreaterThanRenew: Rule {
       "client-go tools/leaderelection/leaderelection.go NewLeaderElector",
       "component-base config/validation/validation.go ValidateLeaderElectionConfiguration",
     ],
-    standsInFor: [
+    supersedes: [
       "leader-elect-fractional-lease", "leader-elect-overlap-possible",
       "etcd-election-vs-leader-lease",
     ],
@@ -48,10 +48,10 @@ struct LeaderElectLeaseNotGreaterThanRenew: Rule {
   }
 
   func violations(in view: ClusterView) -> [Violation] {
-    view.judgedElectors.compactMap(violation)
+    view.electingComponents.compactMap(violation)
   }
 
-  private func violation(of elector: JudgedElector) -> Violation? {
+  private func violation(of elector: ElectingComponent) -> Violation? {
     guard let lease = elector.election.lease.value,
       let renewDeadline = elector.election.renewDeadline.value,
       LeaseTimings.isTooShort(lease: lease, forRenewDeadline: renewDeadline),
@@ -68,21 +68,21 @@ struct LeaderElectLeaseNotGreaterThanRenew: Rule {
       renewDeadline > lease.saturatingMultiply(2),
       shorter / 5 >= elector.election.retryPeriod.value ?? .max
     {
-      elector.mend(&violation, .renewDeadline, to: shorter, safety: .safe)
-      violation.mend(by: elector.fixLikeOthers)
+      elector.setFix(&violation, .renewDeadline, to: shorter, safety: .safe)
+      violation.setFix(by: elector.fixLikeOthers)
       return violation
     }
     let longer = LeaseRepair.lease(
       renewDeadline: renewDeadline, retryPeriod: elector.election.retryPeriod.value ?? 0)
     let changes = longer.map { elector.changes(.lease, to: $0) } ?? []
     if let longer, !changes.isEmpty {
-      violation.mend(
+      violation.setFix(
         "raise \(elector.settingName(of: .lease)) to \(GoDuration.format(longer))", safety: .safe,
         changes)
     } else {
       violation.help = "lower \(elector.settingName(of: .renewDeadline)) below the lease duration"
     }
-    violation.mend(by: elector.fixLikeOthers)
+    violation.setFix(by: elector.fixLikeOthers)
     return violation
   }
 }

@@ -5,7 +5,7 @@ struct LeaderElectLockType: Rule {
   private static let old = Grade.warning.only(
     "the Kubernetes version is unknown or still supports it")
 
-  static let about = RuleAbout(
+  static let about = RuleMetadata(
     name: "leader-elect-lock-type", category: .leaderElection, grades: [.refused, old],
     summary: "Leader election uses a lock type that Kubernetes has removed.",
     rationale: """
@@ -66,7 +66,7 @@ struct LeaderElectLockType: Rule {
       ? "switch all replicas to `\(text)leases` first, then to `leases`, to avoid having two leaders"
       : "set --\(ElectionLock.kindFlag) to `leases`"
     violation.stops = isRefused ? [invocation] : []
-    violation.mend(
+    violation.setFix(
       "set the lock type to \(next)", safety: isRefused ? .safe : .unsafe,
       [.setFlag(flagSet: set, name: ElectionLock.kindFlag, value: next)])
     return violation

@@ -3,7 +3,7 @@ import FaultTolerance
 import Syntax
 
 struct LeaderElectNonpositive: Rule {
-  static let about = RuleAbout(
+  static let about = RuleMetadata(
     name: "leader-elect-nonpositive", category: .leaderElection, grades: [.refused],
     summary: "A leader election duration is zero or negative.",
     rationale: """
@@ -16,7 +16,7 @@ struct LeaderElectNonpositive: Rule {
       "client-go tools/leaderelection/leaderelection.go NewLeaderElector",
       "component-base config/validation/validation.go ValidateLeaderElectionConfiguration",
     ],
-    standsInFor: [
+    supersedes: [
       "etcd-election-vs-leader-lease", "leader-elect-fractional-lease",
       "leader-elect-lease-not-greater-than-renew", "leader-elect-overlap-possible",
       "leader-elect-renew-not-greater-than-jittered-retry", "leader-elect-too-few-renew-attempts",
@@ -31,10 +31,10 @@ struct LeaderElectNonpositive: Rule {
     ])
 
   func violations(in view: ClusterView) -> [Violation] {
-    view.judgedElectors.compactMap(violation)
+    view.electingComponents.compactMap(violation)
   }
 
-  private func violation(of elector: JudgedElector) -> Violation? {
+  private func violation(of elector: ElectingComponent) -> Violation? {
     let bad = LeaderElection.Timing.allCases.filter { timing in
       elector.election.duration(timing).value.map(LeaseTimings.isTooShort) ?? false
     }
@@ -50,7 +50,7 @@ struct LeaderElectNonpositive: Rule {
     return violation
   }
 
-  private func fix(_ elector: JudgedElector) -> Fix? {
+  private func fix(_ elector: ElectingComponent) -> Fix? {
     guard let timings = elector.election.timings, let repaired = LeaseRepair.positive(timings)
     else { return nil }
     let values: [(LeaderElection.Timing, Int64, Int64)] = [

@@ -4,7 +4,7 @@ import Syntax
 struct LeaderElectOverlapPossible: Rule {
   private static let atZero = Grade.caution.only("the margin is zero")
 
-  static let about = RuleAbout(
+  static let about = RuleMetadata(
     name: "leader-elect-overlap-possible", category: .leaderElection,
     grades: [.warning.only("the margin is negative"), atZero],
     summary: "The lease timings allow a standby to take over while the old leader is still active.",
@@ -35,10 +35,10 @@ struct LeaderElectOverlapPossible: Rule {
     ])
 
   func violations(in view: ClusterView) -> [Violation] {
-    view.judgedElectors.compactMap(violation)
+    view.electingComponents.compactMap(violation)
   }
 
-  private func violation(of elector: JudgedElector) -> Violation? {
+  private func violation(of elector: ElectingComponent) -> Violation? {
     guard let timings = elector.election.timings,
       min(timings.lease, timings.renewDeadline, timings.retryPeriod) > 0,
       // A lease that is truncated to 0s elects no leader, so leaders cannot overlap.
@@ -60,7 +60,7 @@ struct LeaderElectOverlapPossible: Rule {
     ]
     let lease = LeaseRepair.lease(
       renewDeadline: timings.renewDeadline, retryPeriod: timings.retryPeriod)
-    elector.mend(&violation, .lease, to: lease, safety: .unsafe)
+    elector.setFix(&violation, .lease, to: lease, safety: .unsafe)
     return violation
   }
 }

@@ -2,7 +2,7 @@ import ClusterModel
 import Syntax
 
 struct LeaderElectRenewNotGreaterThanJitteredRetry: Rule {
-  static let about = RuleAbout(
+  static let about = RuleMetadata(
     name: "leader-elect-renew-not-greater-than-jittered-retry", category: .leaderElection,
     grades: [.refused],
     summary: "The renew deadline is not greater than the retry period plus jitter.",
@@ -14,7 +14,7 @@ struct LeaderElectRenewNotGreaterThanJitteredRetry: Rule {
       """,
     remedy: "Set the renew deadline to five times the retry period (defaults: 10s and 2s).",
     sources: ["client-go tools/leaderelection/leaderelection.go NewLeaderElector, JitterFactor"],
-    standsInFor: [
+    supersedes: [
       "leader-elect-too-few-renew-attempts", "leader-elect-overlap-possible",
       "etcd-election-vs-leader-lease",
     ],
@@ -34,10 +34,10 @@ struct LeaderElectRenewNotGreaterThanJitteredRetry: Rule {
     ])
 
   func violations(in view: ClusterView) -> [Violation] {
-    view.judgedElectors.compactMap(violation)
+    view.electingComponents.compactMap(violation)
   }
 
-  private func violation(of elector: JudgedElector) -> Violation? {
+  private func violation(of elector: ElectingComponent) -> Violation? {
     guard let renewDeadline = elector.election.renewDeadline.value,
       let retryPeriod = elector.election.retryPeriod.value,
       LeaseTimings.isTooShort(renewDeadline: renewDeadline, forRetryPeriod: retryPeriod),
@@ -54,15 +54,15 @@ struct LeaderElectRenewNotGreaterThanJitteredRetry: Rule {
     if renewDeadline < 5 * LeaseTimings.second, longer > renewDeadline,
       longer / 5 >= retryPeriod
     {
-      elector.mend(&violation, .renewDeadline, to: longer, safety: .safe)
+      elector.setFix(&violation, .renewDeadline, to: longer, safety: .safe)
     } else {
-      elector.mend(
+      elector.setFix(
         &violation, .retryPeriod, to: LeaseRepair.retryPeriod(renewDeadline: renewDeadline),
         safety: .safe)
     }
     violation.help =
       violation.help ?? "raise \(elector.settingName(of: .renewDeadline)) above \(least)"
-    violation.mend(by: elector.fixLikeOthers)
+    violation.setFix(by: elector.fixLikeOthers)
     return violation
   }
 }

@@ -4,7 +4,7 @@ import Syntax
 struct LeaderElectTooFewRenewAttempts: Rule {
   private static let belowFive = Grade("3 or 4 attempts", lab: nil, standard: nil, prod: .note)
 
-  static let about = RuleAbout(
+  static let about = RuleMetadata(
     name: "leader-elect-too-few-renew-attempts", category: .leaderElection,
     grades: [.weakness.only("fewer than 3 attempts"), belowFive],
     summary: "The renew deadline allows too few attempts to renew the lease.",
@@ -26,10 +26,10 @@ struct LeaderElectTooFewRenewAttempts: Rule {
     ])
 
   func violations(in view: ClusterView) -> [Violation] {
-    view.judgedElectors.compactMap(violation)
+    view.electingComponents.compactMap(violation)
   }
 
-  private func violation(of elector: JudgedElector) -> Violation? {
+  private func violation(of elector: ElectingComponent) -> Violation? {
     guard let renewDeadline = elector.election.renewDeadline.value,
       let retryPeriod = elector.election.retryPeriod.value, renewDeadline > 0, retryPeriod > 0,
       renewDeadline < retryPeriod.saturatingMultiply(5)
@@ -47,7 +47,7 @@ struct LeaderElectTooFewRenewAttempts: Rule {
     violation.notes = [
       "if the API server hangs, only two attempts fit, because each waits half the renew deadline"
     ]
-    elector.mend(
+    elector.setFix(
       &violation, .retryPeriod, to: LeaseRepair.retryPeriod(renewDeadline: renewDeadline),
       safety: .unsafe)
     return violation

@@ -2,7 +2,7 @@ import ClusterModel
 import Syntax
 
 struct SchedulerConfigFlagConflict: Rule {
-  static let about = RuleAbout(
+  static let about = RuleMetadata(
     name: "scheduler-config-flag-conflict", category: .leaderElection, grades: [.warning],
     summary: "A kube-scheduler flag conflicts with its config file.",
     rationale: """
@@ -45,7 +45,7 @@ struct SchedulerConfigFlagConflict: Rule {
           of: "kube-scheduler", at: field.valueSpan)
         violation.related = [.init("flag set to \(text) here", at: flag.valueSpan)]
         violation.help = "remove either --\(field.name) or this field"
-        violation.mend(
+        violation.setFix(
           "set the field to \(text) to match the flag", safety: .safe,
           [.setFlag(flagSet: file, name: field.name, value: text)])
         return violation

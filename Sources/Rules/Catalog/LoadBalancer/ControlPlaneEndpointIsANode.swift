@@ -5,7 +5,7 @@ struct ControlPlaneEndpointIsANode: Rule {
   private static let kubeadm = Grade.warning.only("without a haplan spec")
   private static let nodeLocal = Grade.warning.only("if nodes use node-local load balancing")
 
-  static let about = RuleAbout(
+  static let about = RuleMetadata(
     name: "control-plane-endpoint-is-a-node", category: .loadBalancer,
     grades: [.error.only("in a haplan spec"), kubeadm, nodeLocal],
     summary: "The control-plane endpoint is the address of a single node.",

@@ -3,7 +3,7 @@ import FaultTolerance
 import Syntax
 
 struct ControlPlaneEndpointIsOneLB: Rule {
-  static let about = RuleAbout(
+  static let about = RuleMetadata(
     name: "control-plane-endpoint-is-one-lb", category: .loadBalancer, grades: [.warning],
     summary: "The control-plane endpoint is the address of one of several load balancers.",
     rationale: """

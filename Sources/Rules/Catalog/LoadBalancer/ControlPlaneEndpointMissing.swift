@@ -2,7 +2,7 @@ import ClusterModel
 import Syntax
 
 struct ControlPlaneEndpointMissing: Rule {
-  static let about = RuleAbout(
+  static let about = RuleMetadata(
     name: "control-plane-endpoint-missing", category: .loadBalancer, grades: [.error],
     summary: "A kubeadm cluster has several control-plane nodes but no controlPlaneEndpoint.",
     rationale: """
@@ -56,7 +56,7 @@ struct ControlPlaneEndpointMissing: Rule {
       cluster.endpoint == nil || cluster.endpoint == cluster.stated.declaration?.endpoint,
       cluster.apiServers.count >= 2,
       canJoinControlPlaneNodes(view), !mayBeSetByTemplate(view),
-      !cluster.gaps.contains(where: { $0.fact == "controlPlaneEndpoint" }),
+      !cluster.missingFacts.contains(where: { $0.fact == "controlPlaneEndpoint" }),
       !cluster.conflicts.contains(where: { $0.fact == "controlPlaneEndpoint" })
     else { return [] }
     var violation = Violation(

@@ -2,7 +2,7 @@ import ClusterModel
 import Syntax
 
 struct EndpointNotInTLSSAN: Rule {
-  static let about = RuleAbout(
+  static let about = RuleMetadata(
     name: "endpoint-not-in-tls-san", category: .loadBalancer, grades: [.flaw],
     summary: "The endpoint or VIP is missing from tls-san in k3s or RKE2.",
     rationale: """

@@ -2,7 +2,7 @@ import ClusterModel
 import Syntax
 
 struct KeepalivedAuthDiffers: Rule {
-  static let about = RuleAbout(
+  static let about = RuleMetadata(
     name: "keepalived-auth-differs", category: .loadBalancer, grades: [.warning],
     summary: "keepalived peers use different authentication or advertisement intervals.",
     rationale: """

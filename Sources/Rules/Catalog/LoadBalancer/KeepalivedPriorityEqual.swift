@@ -4,7 +4,7 @@ import Syntax
 struct KeepalivedPriorityEqual: Rule {
   private static let masters = Grade.advice.only("if more than one starts as MASTER")
 
-  static let about = RuleAbout(
+  static let about = RuleMetadata(
     name: "keepalived-priority-equal", category: .loadBalancer, grades: [.advice, masters],
     summary: "keepalived peers have the same priority, or several start as MASTER.",
     rationale: """
@@ -79,7 +79,7 @@ struct KeepalivedPriorityEqual: Rule {
       violation.help =
         "set `state BACKUP` on all but one machine, and give each a different `priority`"
     }
-    violation.mend(
+    violation.setFix(
       "set `state BACKUP`", safety: .unsafe, places.dropFirst().map { .replaceText($0, "BACKUP") })
     return violation
   }

@@ -2,7 +2,7 @@ import ClusterModel
 import Syntax
 
 struct KeepalivedRouterIDMismatch: Rule {
-  static let about = RuleAbout(
+  static let about = RuleMetadata(
     name: "keepalived-router-id-mismatch", category: .loadBalancer, grades: [.warning],
     summary: "keepalived peers use different virtual_router_id values, or two groups share one.",
     rationale: """
@@ -52,7 +52,7 @@ struct KeepalivedRouterIDMismatch: Rule {
       violation.label = "expected \(wanted)"
       violation.related = [.init("\(wanted) on \(first.name)", at: place)]
       violation.help = "set the same virtual_router_id on both machines"
-      violation.mend(
+      violation.setFix(
         "set virtual_router_id to \(wanted)", safety: .unsafe, [.replaceText(span, String(wanted))])
       return violation
     }

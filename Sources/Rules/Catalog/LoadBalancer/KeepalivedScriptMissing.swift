@@ -2,7 +2,7 @@ import ClusterModel
 import Syntax
 
 struct KeepalivedScriptMissing: Rule {
-  static let about = RuleAbout(
+  static let about = RuleMetadata(
     name: "keepalived-script-missing", category: .loadBalancer, grades: [.warning],
     summary: "keepalived does not monitor the service behind its virtual IP.",
     rationale: """
@@ -24,7 +24,7 @@ struct KeepalivedScriptMissing: Rule {
     var seen: Set<Span> = []
     var found: [(name: String, instance: VRRPInstance)] = []
     for balancer in view.cluster.balancers {
-      for instance in balancer.vrrp where !balancer.isKernels && !instance.watchesService {
+      for instance in balancer.vrrp where !balancer.isKernelBased && !instance.tracksService {
         guard !instance.isIncomplete, seen.insert(instance.name.span).inserted else { continue }
         found.append((balancer.name, instance))
       }

@@ -3,7 +3,7 @@ import FaultTolerance
 import Syntax
 
 struct KeepalivedUnicastPeersIncomplete: Rule {
-  static let about = RuleAbout(
+  static let about = RuleMetadata(
     name: "keepalived-unicast-peers-incomplete", category: .loadBalancer, grades: [.warning],
     summary: "A keepalived unicast_peer list does not match the other machines in the group.",
     rationale: """

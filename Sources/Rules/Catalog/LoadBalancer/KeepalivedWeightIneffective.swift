@@ -3,7 +3,7 @@ import FaultTolerance
 import Syntax
 
 struct KeepalivedWeightIneffective: Rule {
-  static let about = RuleAbout(
+  static let about = RuleMetadata(
     name: "keepalived-weight-ineffective", category: .loadBalancer, grades: [.warning],
     summary: "A failed keepalived check does not move the virtual IP.",
     rationale: """
@@ -52,16 +52,18 @@ struct KeepalivedWeightIneffective: Rule {
 
   func violations(in view: ClusterView) -> [Violation] {
     view.cluster.vrrpGroups.flatMap { group -> [Violation] in
-      if let violation = asksItself(group) { return [violation] }
+      if let violation = probesVIP(group) { return [violation] }
       guard let holder = group.holder else { return [] }
       return group.members[holder].instance.scripts.compactMap { script in
-        group.hindrance(of: script, at: holder).flatMap { violation(group, holder, script, $0) }
+        group.failoverBlocker(of: script, at: holder).flatMap {
+          violation(group, holder, script, $0)
+        }
       }
     }
   }
 
   /// Reports scripts that probe the VIP itself, and so pass or fail on all machines together.
-  private func asksItself(_ group: VRRPGroup) -> Violation? {
+  private func probesVIP(_ group: VRRPGroup) -> Violation? {
     let scripts = group.members.flatMap(\.instance.scripts).filter {
       $0.asked?.value == group.address
     }
@@ -82,7 +84,8 @@ struct KeepalivedWeightIneffective: Rule {
   }
 
   private func violation(
-    _ group: VRRPGroup, _ holder: Int, _ script: VRRPScript, _ hindrance: VRRPGroup.Hindrance
+    _ group: VRRPGroup, _ holder: Int, _ script: VRRPScript,
+    _ failoverBlocker: VRRPGroup.FailoverBlocker
   ) -> Violation? {
     guard case .stated(let weight, let span) = script.weight else { return nil }
     let member = group.members[holder]
@@ -90,10 +93,10 @@ struct KeepalivedWeightIneffective: Rule {
     let reason: String
     var wanted = 0
     var label = "does not trigger a failover"
-    switch hindrance {
+    switch failoverBlocker {
     case .owner:
       reason = "\(member.name) has priority 255, which weights do not change"
-    case .nobodyPreempts:
+    case .noPeerPreempts:
       reason =
         "\(Words.listed(others.map(\.name))) \(others.count == 1 ? "uses" : "use") nopreempt and "
         + "will not take over while \(member.name) is up"
@@ -115,7 +118,7 @@ struct KeepalivedWeightIneffective: Rule {
       ? "remove `weight` so that a failed check releases the VIP immediately"
       : "set `weight \(wanted)` to drop below the next priority, or remove `weight`"
     if weight < 0 {
-      violation.mend(
+      violation.setFix(
         "set `weight \(wanted)`", safety: .unsafe, [.replaceText(span, String(wanted))])
     }
     return violation

@@ -6,7 +6,7 @@ struct KubeVIPAdminConfAtInit: Rule {
     "if only an InitConfiguration or Cluster API implies `kubeadm init`", lab: .note,
     standard: .note, prod: .note)
 
-  static let about = RuleAbout(
+  static let about = RuleMetadata(
     name: "kube-vip-admin-conf-at-init", category: .loadBalancer, grades: [.flaw, declared],
     summary: "kube-vip uses admin.conf during `kubeadm init` on Kubernetes 1.29 or later.",
     rationale: """

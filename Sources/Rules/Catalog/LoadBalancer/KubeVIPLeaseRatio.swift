@@ -5,7 +5,7 @@ struct KubeVIPLeaseRatio: Rule {
     "if the renew deadline does not exceed etcd's election timeout")
   private static let split = Grade.advice.only("if it does not exceed twice the election timeout")
 
-  static let about = RuleAbout(
+  static let about = RuleMetadata(
     name: "kube-vip-lease-ratio", category: .leaderElection, grades: [.refused, etcd, split],
     summary: "kube-vip's lease timings are invalid, or too short for etcd's election timeout.",
     rationale: """
@@ -84,7 +84,7 @@ struct KubeVIPLeaseRatio: Rule {
       let timings = Timings(lease: values[0], renewDeadline: values[1], retryPeriod: values[2])
       var violation = violation(timings, facts, election: election)
       // Both values are defaults: `kube-vip manifest` generates these, and RKE2 and k3s set etcd's.
-      if timings == Self.written, !isChosen { violation?.isAboutDefault = true }
+      if timings == Self.written, !isChosen { violation?.concernsDefaultValue = true }
       return violation
     }
   }

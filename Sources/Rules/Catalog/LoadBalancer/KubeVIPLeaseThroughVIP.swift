@@ -2,7 +2,7 @@ import ClusterModel
 import Syntax
 
 struct KubeVIPLeaseThroughVIP: Rule {
-  static let about = RuleAbout(
+  static let about = RuleMetadata(
     name: "kube-vip-lease-through-vip", category: .loadBalancer, grades: [.flaw],
     summary: "kube-vip requests its lease through the VIP that the lease controls.",
     rationale: """
@@ -38,7 +38,7 @@ struct KubeVIPLeaseThroughVIP: Rule {
           "upgrade kube-vip to v1.2.3, or set kubernetes_addr to the node's own API server"
       case .address(_, "hostAliases"):
         violation.label = "the VIP"
-        violation.mend(
+        violation.setFix(
           "map the host alias `kubernetes` to 127.0.0.1", safety: .unsafe,
           [.replaceText(server.span, "127.0.0.1")])
       case .address(_, let setting):

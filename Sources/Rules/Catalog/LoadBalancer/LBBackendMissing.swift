@@ -5,7 +5,7 @@ import Syntax
 struct LBBackendMissing: Rule {
   private static let none = Grade.refused.only("if no load balancer routes to any API server")
 
-  static let about = RuleAbout(
+  static let about = RuleMetadata(
     name: "lb-backend-missing", category: .loadBalancer, grades: [.warning, none],
     summary: "An API server is missing from a load balancer's backends.",
     rationale: """
@@ -16,39 +16,39 @@ struct LBBackendMissing: Rule {
     sources: [
       "kubespray docs/operations/nodes.md: node-local lists are not refreshed by themselves"
     ],
-    standsInFor: ["lb-backend-stale"],
+    supersedes: ["lb-backend-stale"],
     examples: [
       .bad(
         balancer("[\"10.0.0.1:6443\", \"10.0.0.2:6443\"]", marked: true),
         fixed: balancer("[\"10.0.0.1:6443\", \"10.0.0.2:6443\", \"10.0.0.3:6443\"]")),
       .good(balancer("[\"10.0.0.1:6443\", \"10.0.0.2:6443\", \"10.0.0.3:6443\"]")),
       .bad(
-        ExampleBalancer.haproxy(
+        ExampleLoadBalancer.haproxy(
           "⟦server cp1 10.0.0.1:6443 check inter 2s  # first",
           "server cp2 10.0.0.2:6443 check inter 2s⟧  # second"),
-        file: "lb-1/haproxy.cfg", beside: ["cluster.yaml": ExampleBalancer.masters],
-        fixed: ExampleBalancer.haproxy(
+        file: "lb-1/haproxy.cfg", beside: ["cluster.yaml": ExampleLoadBalancer.masters],
+        fixed: ExampleLoadBalancer.haproxy(
           "server cp1 10.0.0.1:6443 check inter 2s  # first",
           "server cp2 10.0.0.2:6443 check inter 2s  # second",
           "server cp3 10.0.0.3:6443 check inter 2s")),
       .good(
-        ExampleBalancer.haproxy(
+        ExampleLoadBalancer.haproxy(
           "server m1 10.0.0.1:6443 check", "server m2 10.0.0.2:6443 check",
           "server m3 10.0.0.3:6443 check")
           + "\nlisten staging\n  bind *:7443\n  server s1 10.9.0.1:6443 check\n",
-        file: "lb-1/haproxy.cfg", beside: ["cluster.yaml": ExampleBalancer.masters]),
+        file: "lb-1/haproxy.cfg", beside: ["cluster.yaml": ExampleLoadBalancer.masters]),
       .bad(
-        ExampleBalancer.haproxy("⟦server s1 10.9.0.1:6443 check⟧"),
-        file: "lb-1/haproxy.cfg", beside: ["cluster.yaml": ExampleBalancer.masters]),
+        ExampleLoadBalancer.haproxy("⟦server s1 10.9.0.1:6443 check⟧"),
+        file: "lb-1/haproxy.cfg", beside: ["cluster.yaml": ExampleLoadBalancer.masters]),
       .good(
-        ExampleBalancer.haproxy(
+        ExampleLoadBalancer.haproxy(
           "server m1 10.0.0.1:6443 check", "server m2 10.0.0.2:6443 check",
           "server m3 m3:6443 check backup"),
-        file: "lb-1/haproxy.cfg", beside: ["cluster.yaml": ExampleBalancer.masters]),
+        file: "lb-1/haproxy.cfg", beside: ["cluster.yaml": ExampleLoadBalancer.masters]),
       .good(
-        ExampleBalancer.haproxy(
+        ExampleLoadBalancer.haproxy(
           "server m1 10.0.0.1:6443 check", "server-template m 2 _api._tcp.k8s.internal:6443 check"),
-        file: "lb-1/haproxy.cfg", beside: ["cluster.yaml": ExampleBalancer.masters]),
+        file: "lb-1/haproxy.cfg", beside: ["cluster.yaml": ExampleLoadBalancer.masters]),
     ])
 
   private static func balancer(_ backends: String, marked: Bool = false) -> String {
@@ -69,10 +69,10 @@ struct LBBackendMissing: Rule {
       }
       var violation = violation(balancer, backends, list, missing, cluster)
       violation.fix = fix(index, backends, missing, view)
-      let slips = slips(backends, missing, cluster)
-      if violation.fix == nil, slips.count == missing.count, let slip = slips.first {
+      let typos = typos(backends, missing, cluster)
+      if violation.fix == nil, typos.count == missing.count, let typo = typos.first {
         violation.help =
-          "correct whichever address is wrong, \(slip.host) or \(slip.backend.fact.host)"
+          "correct whichever address is wrong, \(typo.host) or \(typo.backend.fact.host)"
         violation.cause = violation.help
       }
       if missing.count == cluster.apiServers.count, view.assessment.status(of: .apiWrite) == .down {
@@ -112,19 +112,19 @@ struct LBBackendMissing: Rule {
           .init("receives no traffic from \(balancer.name)", at: cluster.nodes[$0].span)
         }
       } + disabled.map { .init("listed, but disabled", at: $0.fact.entry) }
-    let slips = slips(backends, missing, cluster)
-    violation.related += slips.map {
+    let typos = typos(backends, missing, cluster)
+    violation.related += typos.map {
       .init("the node's address is \($0.host)", at: $0.backend.text.span)
     }
     // A mistyped address is both a stale and a missing backend; report it once.
-    let strangers = backends.filter { $0.apiServer == nil && $0.isAddress && !$0.fact.isBootstrap }
-    violation.related += strangers.filter { stranger in
-      !slips.contains { $0.backend.text.span == stranger.text.span }
+    let unmatched = backends.filter { $0.apiServer == nil && $0.isAddress && !$0.fact.isBootstrap }
+    violation.related += unmatched.filter { stranger in
+      !typos.contains { $0.backend.text.span == stranger.text.span }
     }.map { .init("not an API server", at: $0.text.span) }
     violation.help =
       disabled.count == missing.count
       ? "enable the \(missing.count == 1 ? "backend" : "backends") for \(names)"
-      : slips.count == missing.count
+      : typos.count == missing.count
         ? "correct the backend address for \(names)" : "add \(names) to the backends"
     return violation
   }
@@ -132,12 +132,12 @@ struct LBBackendMissing: Rule {
   /// Returns the backends that look like a typo for a missing API server: they have its name but
   /// another address, its address with swapped digits, or one wrong digit if it is the only one
   /// missing.
-  private func slips(
+  private func typos(
     _ backends: [Backend], _ missing: [Int], _ cluster: Cluster
   ) -> [(backend: Backend, host: String)] {
-    let strangers = backends.filter { $0.apiServer == nil && $0.isAddress && !$0.fact.isBootstrap }
+    let unmatched = backends.filter { $0.apiServer == nil && $0.isAddress && !$0.fact.isBootstrap }
     let isInPlace =
-      missing.count == 1 && strangers.count == 1 && backends.count == cluster.apiServers.count
+      missing.count == 1 && unmatched.count == 1 && backends.count == cluster.apiServers.count
     return missing.compactMap { index -> (backend: Backend, host: String)? in
       guard let node = cluster.apiServers[index].node.map({ cluster.nodes[$0] }),
         let host = node.address.map({ HostPort.parse($0.value)?.host ?? $0.value })
@@ -147,7 +147,7 @@ struct LBBackendMissing: Rule {
         if backend.fact.label?.value == node.name { return true }
         guard backend.apiServer == nil else { return false }
         let hasOneWrongDigit = isInPlace && Spelling.distance(backend.fact.host, host) < 2
-        return hasOneWrongDigit || HostName.areSwapped(backend.fact.host, host)
+        return hasOneWrongDigit || HostName.haveTransposedDigits(backend.fact.host, host)
       }
       return backends.first(where: isTypo).map { (backend: $0, host: host) }
     }
@@ -173,17 +173,17 @@ struct LBBackendMissing: Rule {
     _ balancer: Int, _ backends: [Backend], _ missing: [Int], _ view: ClusterView
   ) -> Fix? {
     let cluster = view.cluster
-    let slips = slips(backends, missing, cluster)
-    if !slips.isEmpty {
+    let typos = typos(backends, missing, cluster)
+    if !typos.isEmpty {
       // To decide which address is right, require live state or a majority of files.
-      let areTold = slips.allSatisfy { slip in
+      let areConfirmed = typos.allSatisfy { typo in
         cluster.stated.outages != nil
-          || view.files(naming: slip.host) > view.files(naming: slip.backend.fact.host)
+          || view.files(naming: typo.host) > view.files(naming: typo.backend.fact.host)
       }
-      guard areTold, slips.count == missing.count else { return nil }
-      let changes = slips.map { slip -> Change in
-        let port = HostPort.parse(slip.backend.text.value)?.port
-        return .replaceText(slip.backend.text.span, HostPort(host: slip.host, port: port).text)
+      guard areConfirmed, typos.count == missing.count else { return nil }
+      let changes = typos.map { typo -> Change in
+        let port = HostPort.parse(typo.backend.text.value)?.port
+        return .replaceText(typo.backend.text.span, HostPort(host: typo.host, port: port).text)
       }
       return Fix("correct the backend address", safety: .safe, changes)
     }

@@ -2,7 +2,7 @@ import ClusterModel
 import Syntax
 
 struct LBBackendStale: Rule {
-  static let about = RuleAbout(
+  static let about = RuleMetadata(
     name: "lb-backend-stale", category: .loadBalancer, grades: [.warning],
     summary: "A load balancer routes to a machine that is not an API server.",
     rationale: """
@@ -17,14 +17,14 @@ struct LBBackendStale: Rule {
         fixed: balancer("[\"10.0.0.1:6443\", \"10.0.0.2:6443\"]")),
       .good(balancer("[\"10.0.0.1:6443\", \"m2:6443\"]")),
       .bad(
-        ExampleBalancer.haproxy(
+        ExampleLoadBalancer.haproxy(
           "server m1 10.0.0.1:6443 check", "server m2 ⟦10.0.0.1:6443⟧ check"), file: "haproxy.cfg"),
       .bad(
-        ExampleBalancer.haproxy(
+        ExampleLoadBalancer.haproxy(
           "server m1 10.0.0.1:6443 check", "server m2 10.0.0.2:6443 check",
           "server old ⟦10.0.0.9:6443⟧ check", "server m3 10.0.0.3:6443 check"),
-        file: "lb-1/haproxy.cfg", beside: ["cluster.yaml": ExampleBalancer.masters],
-        fixed: ExampleBalancer.haproxy(
+        file: "lb-1/haproxy.cfg", beside: ["cluster.yaml": ExampleLoadBalancer.masters],
+        fixed: ExampleLoadBalancer.haproxy(
           "server m1 10.0.0.1:6443 check", "server m2 10.0.0.2:6443 check",
           "server m3 10.0.0.3:6443 check")),
     ])
@@ -90,7 +90,7 @@ struct LBBackendStale: Rule {
         isSeen ? "remove the backend, or add it to every load balancer" : "remove the backend"
       if isThere { violation.help = "remove the backend, or make the machine a control-plane node" }
       if live > 0, !isThere, !isSeen {
-        violation.mend(
+        violation.setFix(
           "remove the backend", safety: .unsafe, [.changeBalancer(index, .removeBackend(position))])
       }
       return violation

@@ -7,7 +7,7 @@ struct LBConnectionsNotClosed: Rule {
   private static let controllers = Grade.advice.only(
     "if the controller manager or scheduler connects through the endpoint")
 
-  static let about = RuleAbout(
+  static let about = RuleMetadata(
     name: "lb-connections-not-closed", category: .loadBalancer,
     grades: [Grade(lab: nil, standard: nil, prod: .note), controllers],
     summary: "HAProxy leaves connections to a dead API server open.",
@@ -32,7 +32,7 @@ struct LBConnectionsNotClosed: Rule {
     ])
 
   private static func servers(_ first: String, _ options: String) -> String {
-    ExampleBalancer.haproxy(first, "server m2 10.0.0.2:6443 check\(options)")
+    ExampleLoadBalancer.haproxy(first, "server m2 10.0.0.2:6443 check\(options)")
   }
 
   func violations(in view: ClusterView) -> [Violation] {
@@ -58,7 +58,7 @@ struct LBConnectionsNotClosed: Rule {
       violation.notes = ["a takeover of \(components) can take \(Int(latest.rounded(.up))) s"]
       violation.grade = Self.controllers
     }
-    violation.mend(
+    violation.setFix(
       "add `\(Self.option)` to every `server` line", safety: .unsafe,
       open.flatMap(\.lines).uniqued.map {
         .replaceText(Span($0.file, Int($0.end), Int($0.end)), " \(Self.option)")

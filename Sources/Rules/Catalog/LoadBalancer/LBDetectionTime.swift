@@ -5,10 +5,10 @@ struct LBDetectionTime: Rule {
   private static let grace = Grade.error.only("if longer than the node monitor grace period")
   private static let lease = Grade.weakness.only(
     "if longer than the renew deadline of a controller that uses the load balancer")
-  private static let haste = Grade.flaw.only("if a missing unit makes it a few milliseconds")
+  private static let missingUnit = Grade.flaw.only("if a missing unit makes it a few milliseconds")
 
-  static let about = RuleAbout(
-    name: "lb-detection-time", category: .loadBalancer, grades: [grace, lease, haste],
+  static let about = RuleMetadata(
+    name: "lb-detection-time", category: .loadBalancer, grades: [grace, lease, missingUnit],
     summary: "A load balancer takes too long to detect a failed API server.",
     rationale: """
       Until the load balancer marks a failed backend down, connections routed to that backend hang. If \
@@ -30,27 +30,29 @@ struct LBDetectionTime: Rule {
     ],
     examples: [
       .bad(
-        ExampleBalancer.haproxy(
+        ExampleLoadBalancer.haproxy(
           "default-server inter ⟦20s⟧ fall 3", "server m1 10.0.0.1:6443 check",
           "server m2 10.0.0.2:6443 check"), file: "haproxy.cfg", becomes: "1s"),
       .bad(
-        ExampleBalancer.besideWeb(
+        ExampleLoadBalancer.besideWeb(
           "default-server inter ⟦20s⟧", "server m1 10.0.0.1:6443 check"), file: "haproxy.cfg"),
       .bad(
         ExampleKeepalived.instance("virtual_router_id 51", script: "weight -20")
           .replacing("interval 2", with: "interval ⟦20⟧"), file: "keepalived.conf",
         fixed: ExampleKeepalived.instance("virtual_router_id 51", script: "weight -20")),
-      .bad(ExampleBalancer.nginx("proxy_connect_timeout ⟦60s⟧"), file: "nginx.conf", becomes: "2s"),
       .bad(
-        ExampleBalancer.haproxy(
+        ExampleLoadBalancer.nginx("proxy_connect_timeout ⟦60s⟧"), file: "nginx.conf", becomes: "2s"),
+      .bad(
+        ExampleLoadBalancer.haproxy(
           "default-server inter ⟦2⟧ fall 3", "server m1 10.0.0.1:6443 check",
           "server m2 10.0.0.2:6443 check"), file: "haproxy.cfg", becomes: "2s"),
       .good(
-        ExampleBalancer.haproxy(
+        ExampleLoadBalancer.haproxy(
           "default-server inter 8s fall 3", "server m1 10.0.0.1:6443 check",
           "server m2 10.0.0.2:6443 check"), file: "haproxy.cfg"),
       .good(
-        ExampleBalancer.haproxy("server m1 10.0.0.1:6443 check", "server m2 10.0.0.2:6443 check"),
+        ExampleLoadBalancer.haproxy(
+          "server m1 10.0.0.1:6443 check", "server m2 10.0.0.2:6443 check"),
         file: "haproxy.cfg"),
     ])
 
@@ -64,12 +66,12 @@ struct LBDetectionTime: Rule {
   func violations(in view: ClusterView) -> [Violation] {
     if view.cluster.balancers.isEmpty { return [] }
     let limit = DetectionLimit(view)
-    return checks(view, limit) + scripts(view, limit) + hasty(view)
+    return checks(view, limit) + scripts(view, limit) + missingUnits(view)
   }
 
   /// Finds times that lack a unit, which HAProxy reads as milliseconds.
-  private func hasty(_ view: ClusterView) -> [Violation] {
-    let times = view.balancerChecks.flatMap { item in
+  private func missingUnits(_ view: ClusterView) -> [Violation] {
+    let times = view.loadBalancerChecks.flatMap { item in
       [
         ("probes its backends every", item.check.interval),
         ("times out health checks after", item.check.timeout),
@@ -84,21 +86,21 @@ struct LBDetectionTime: Rule {
     var seen: Set<Span> = []
     return times.filter { seen.insert($0.3).inserted }.map { name, verb, value, span in
       var violation = Violation("\(name) \(verb) \(value)ms", at: span)
-      violation.mend("change it to \(value)s", safety: .unsafe, [.replaceText(span, "\(value)s")])
+      violation.setFix("change it to \(value)s", safety: .unsafe, [.replaceText(span, "\(value)s")])
       violation.label = "a number without a unit means milliseconds"
-      violation.grade = Self.haste
+      violation.grade = Self.missingUnit
       violation.cause = "\(verb) \(value)"
       return violation
     }
   }
 
   private func checks(_ view: ClusterView, _ limit: DetectionLimit) -> [Violation] {
-    view.balancerChecks { limit.exceeded(by: $0.check) }.compactMap { excess, checks in
+    view.loadBalancerChecks { limit.exceeded(by: $0.check) }.compactMap { excess, checks in
       guard let first = checks.first else { return nil }
       let check = first.check
       let seconds = DetectionLimit.text(excess.detection)
       var violation = Violation(
-        "\(checks.names) \(checks.isOne ? "takes" : "take") up to \(seconds) to detect a hung API "
+        "\(checks.names) \(checks.isSingular ? "takes" : "take") up to \(seconds) to detect a hung API "
           + "server, so \(excess.effect)",
         at: check.interval.span ?? check.fall.span ?? check.timeout?.span ?? check.span)
       violation.label = "marked down after up to \(seconds)"
@@ -110,18 +112,18 @@ struct LBDetectionTime: Rule {
         check.quickest.isEmpty
         ? "lower the health check's interval and failure threshold" : "set `\(check.quickest)`"
       violation.grade = excess.isGrace ? Self.grace : Self.lease
-      violation.isAboutDefault = !check.isTimingStated
+      violation.concernsDefaultValue = !check.isTimingStated
       violation.subject = first.subject
-      let quick = view.balancerChecks.filter { item in
+      let quick = view.loadBalancerChecks.filter { item in
         item.check.detection != nil && limit.exceeded(by: item.check) == nil
           && item.check.kind.value == check.kind.value && check.kind.value != .passive
       }
       let model = (quick.first { $0.balancer == first.balancer } ?? quick.first)?.check
       if model != nil { violation.help = "use the same timings as the faster health checks" }
-      let changes = hurry(checks, like: model, view.cluster)
+      let changes = fasterTimings(checks, like: model, view.cluster)
       let usual = check.kind.value == .passive ? "lower the timeout to 2s" : "probe every second"
       if !changes.isEmpty {
-        violation.mend(
+        violation.setFix(
           model == nil ? usual : "match the faster health checks", safety: .unsafe, changes)
       }
       return violation
@@ -130,8 +132,8 @@ struct LBDetectionTime: Rule {
 
   /// Returns changes that lower slow timings to those of `model`, or else to short defaults.
   /// Returns no changes if a timing is shared with other backends.
-  private func hurry(
-    _ slow: [BalancerCheck], like model: HealthCheck?, _ cluster: Cluster
+  private func fasterTimings(
+    _ slow: [LoadBalancerCheck], like model: HealthCheck?, _ cluster: Cluster
   ) -> [Change] {
     var changes: [Change] = []
     for item in slow {
@@ -188,13 +190,13 @@ struct LBDetectionTime: Rule {
     violation.notes = [excess.comparison]
     violation.help = "set `interval 2` and `fall 3` in the vrrp_script"
     violation.grade = excess.isGrace ? Self.grace : Self.lease
-    violation.isAboutDefault = !script.interval.isStated && !script.fall.isStated
+    violation.concernsDefaultValue = !script.interval.isStated && !script.fall.isStated
     violation.cause = "\(excess.detection) \(excess.isGrace)"
     let changes = [
       Self.lowered(script.interval, to: Self.wantedScriptInterval) { String($0 / 1000) },
       Self.lowered(script.fall, to: Self.wantedFall) { String($0) },
     ].compactMap(\.self)
-    if !changes.isEmpty { violation.mend("run the script every 2s", safety: .unsafe, changes) }
+    if !changes.isEmpty { violation.setFix("run the script every 2s", safety: .unsafe, changes) }
     return violation
   }
 

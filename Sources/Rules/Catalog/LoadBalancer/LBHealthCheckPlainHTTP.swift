@@ -1,7 +1,7 @@
 import ClusterModel
 
 struct LBHealthCheckPlainHTTP: Rule {
-  static let about = RuleAbout(
+  static let about = RuleMetadata(
     name: "lb-health-check-plain-http", category: .loadBalancer, grades: [.refused, .failsOpen],
     summary: "A load balancer probes the API servers over plain HTTP instead of HTTPS.",
     rationale: """
@@ -19,77 +19,77 @@ struct LBHealthCheckPlainHTTP: Rule {
     ],
     examples: [
       .bad(
-        ExampleBalancer.haproxy(
+        ExampleLoadBalancer.haproxy(
           "⟦option httpchk GET /readyz⟧", "server m1 10.0.0.1:6443 check inter 2s",
           "server m2 10.0.0.2:6443 check inter 2s"), file: "haproxy.cfg",
-        fixed: ExampleBalancer.haproxy(
+        fixed: ExampleLoadBalancer.haproxy(
           "option httpchk GET /readyz",
           "server m1 10.0.0.1:6443 check check-ssl verify none inter 2s",
           "server m2 10.0.0.2:6443 check check-ssl verify none inter 2s")),
       .bad(
-        ExampleBalancer.haproxy(
+        ExampleLoadBalancer.haproxy(
           "⟦option httpchk⟧", "http-check connect port 6443",
           "http-check send meth GET uri /readyz", "server m1 10.0.0.1:6443 check"),
         file: "haproxy.cfg"),
       .bad(
-        ExampleBalancer.haproxy(
+        ExampleLoadBalancer.haproxy(
           "⟦option httpchk GET /readyz⟧", "server m1 10.0.0.1:6443 check check-ssl verify none",
           "server m2 10.0.0.2:6443 check"), file: "haproxy.cfg",
-        fixed: ExampleBalancer.haproxy(
+        fixed: ExampleLoadBalancer.haproxy(
           "option httpchk GET /readyz", "server m1 10.0.0.1:6443 check check-ssl verify none",
           "server m2 10.0.0.2:6443 check check-ssl verify none")),
       .bad(
-        ExampleBalancer.haproxy("⟦option httpchk⟧", "server m1 10.0.0.1:6443 check"),
+        ExampleLoadBalancer.haproxy("⟦option httpchk⟧", "server m1 10.0.0.1:6443 check"),
         file: "haproxy.cfg",
-        fixed: ExampleBalancer.haproxy(
+        fixed: ExampleLoadBalancer.haproxy(
           "option httpchk GET /readyz", "server m1 10.0.0.1:6443 check check-ssl verify none")),
       .good(
-        ExampleBalancer.haproxy(
+        ExampleLoadBalancer.haproxy(
           "option httpchk", "http-check connect ssl", "http-check send meth GET uri /readyz",
           "server m1 10.0.0.1:6443 check verify none"), file: "haproxy.cfg"),
       .good(
-        ExampleBalancer.haproxy(
+        ExampleLoadBalancer.haproxy(
           "option httpchk GET /readyz", "server m1 10.0.0.1:6443 check port 10080"),
         file: "haproxy.cfg"),
       .good(
-        ExampleBalancer.haproxy(
+        ExampleLoadBalancer.haproxy(
           "option httpchk GET /", "http-check expect status 400",
           "server m1 10.0.0.1:6443 check"), file: "haproxy.cfg"),
     ])
 
   func violations(in view: ClusterView) -> [Violation] {
-    let groups = view.balancerChecks { item in
-      item.check.kind.value == .http && item.isHopeless && !item.check.isFutile
+    let groups = view.loadBalancerChecks { item in
+      item.check.kind.value == .http && item.alwaysFails && !item.check.canNeverPass
         ? item.check.kind.span : nil
     }
     return groups.map { span, checks in
       var violation = Violation(
-        "\(checks.names) \(checks.isOne ? "probes" : "probe") over HTTP but kube-apiserver serves "
+        "\(checks.names) \(checks.isSingular ? "probes" : "probe") over HTTP but kube-apiserver serves "
           + "HTTPS, so "
           + checks.loss(in: view.cluster), at: span)
       violation.label = "health check without TLS"
       if checks.failOpen { violation.grade = .failsOpen }
       let changes = checks.map { Self.change($0, view.cluster) }
       let help =
-        changes.contains(.askReadyz)
+        changes.contains(.probeReadyz)
         ? "probe /readyz over HTTPS"
-        : changes.contains(.askNothing) ? "use a TCP health check" : "probe over HTTPS"
+        : changes.contains(.probeTCP) ? "use a TCP health check" : "probe over HTTPS"
       violation.help =
-        changes.contains(.askNothing)
+        changes.contains(.probeTCP)
         ? help : help + checks.haproxyHint("check-ssl", in: view.cluster)
       if checks.areScripts { return violation }
-      violation.mend(help, safety: .safe, checks.changes { Self.change($0, view.cluster) })
+      violation.setFix(help, safety: .safe, checks.changes { Self.change($0, view.cluster) })
       return violation
     }
   }
 
   /// Returns the smallest change that makes the check pass: TLS alone, /readyz, or a TCP check.
-  private static func change(_ item: BalancerCheck, _ cluster: Cluster) -> BalancerChange {
+  private static func change(_ item: LoadBalancerCheck, _ cluster: Cluster) -> BalancerChange {
     var check = item.check
     check.kind = .defaulted(.https)
     guard cluster.answer(to: check, from: item.backends.first).passes == false else {
       return .encryptChecks
     }
-    return item.mayAskReadyz(cluster) ? .askReadyz : .askNothing
+    return item.canProbeReadyz(cluster) ? .probeReadyz : .probeTCP
   }
 }

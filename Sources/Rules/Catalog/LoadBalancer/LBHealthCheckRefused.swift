@@ -4,7 +4,7 @@ import Syntax
 struct LBHealthCheckRefused: Rule {
   private static let elsewhere = Grade.flaw.only("if another process may serve the probed port")
 
-  static let about = RuleAbout(
+  static let about = RuleMetadata(
     name: "lb-health-check-refused", category: .loadBalancer,
     grades: [.refused, .failsOpen, elsewhere],
     summary: "A load balancer's health check fails even for healthy API servers.",
@@ -23,30 +23,30 @@ struct LBHealthCheckRefused: Rule {
     ],
     examples: [
       .bad(
-        ExampleBalancer.haproxy(
+        ExampleLoadBalancer.haproxy(
           "⟦option httpchk⟧", "server m1 10.0.0.1:6443 check check-ssl verify none"),
         file: "haproxy.cfg", becomes: "option httpchk GET /readyz"),
       .bad(
-        ExampleBalancer.haproxy(
+        ExampleLoadBalancer.haproxy(
           "option httpchk ⟦HEAD⟧ /readyz", "server m1 10.0.0.1:6443 check check-ssl verify none"),
         file: "haproxy.cfg", becomes: "GET"),
       .bad(
-        ExampleBalancer.haproxy(
+        ExampleLoadBalancer.haproxy(
           "option httpchk", "http-check connect ssl", "http-check send meth GET uri ⟦/readyz/⟧",
           "server m1 10.0.0.1:6443 check verify none"), file: "haproxy.cfg", becomes: "/readyz"),
       .bad(
-        ExampleBalancer.besideWeb(
+        ExampleLoadBalancer.besideWeb(
           "⟦option httpchk GET /readyz⟧", "http-check expect status 200",
           "server m1 10.0.0.1:6443 check check-ssl verify none"), file: "haproxy.cfg"),
       .bad(
-        ExampleBalancer.haproxy(
+        ExampleLoadBalancer.haproxy(
           "⟦option httpchk GET /readyz⟧", "http-check expect status 200",
           "server m1 10.0.0.1:6443 check check-ssl verify none"), file: "lb-1/haproxy.cfg",
         beside: ["m1/config.yaml": "cluster-init: true\ntls-san: [10.0.0.4]\n"],
-        fixed: ExampleBalancer.haproxy(
+        fixed: ExampleLoadBalancer.haproxy(
           "option tcp-check", "server m1 10.0.0.1:6443 check check-ssl verify none")),
       .good(
-        ExampleBalancer.haproxy(
+        ExampleLoadBalancer.haproxy(
           "option httpchk GET /readyz", "server m1 10.0.0.1:6443 check check-ssl verify none"),
         file: "haproxy.cfg"),
     ])
@@ -68,8 +68,8 @@ struct LBHealthCheckRefused: Rule {
   }
 
   func violations(in view: ClusterView) -> [Violation] {
-    view.balancerChecks(grouped: Self.cause).map { cause, checks in
-      let (sentence, label) = Self.described(cause, isOne: checks.isOne)
+    view.loadBalancerChecks(grouped: Self.cause).map { cause, checks in
+      let (sentence, label) = Self.described(cause, isSingular: checks.isSingular)
       var violation = checks.violation("\(sentence), so \(checks.loss(in: view.cluster))") {
         Self.place(cause, $0)
       }
@@ -83,14 +83,14 @@ struct LBHealthCheckRefused: Rule {
       if case .name = cause {
         if let place = view.cluster.anonymousRefusal(of: checks[0].backends.first) {
           violation.related.append(.init("anonymous auth is disabled here", at: place))
-        } else if let tool = view.cluster.stated.shutBy {
+        } else if let tool = view.cluster.stated.anonymousAuthDisabledBy {
           violation.related.append(
             .init("\(tool.value) disables anonymous auth by default", at: tool.span))
         }
         if checks.areScripts {
           violation.help = "use a client certificate in the check script"
         } else {
-          violation.mend("use a TCP health check", safety: .safe, checks.changes(.askNothing))
+          violation.setFix("use a TCP health check", safety: .safe, checks.changes(.probeTCP))
         }
       } else {
         violation.help =
@@ -101,8 +101,8 @@ struct LBHealthCheckRefused: Rule {
             "expect status 200"
             + checks.haproxyHint("http-check expect status 200", in: view.cluster)
         }
-        if !checks.areScripts, checks.allSatisfy({ $0.mayAskReadyz(view.cluster) }) {
-          violation.mend("probe with GET /readyz", safety: .safe, checks.changes(.askReadyz))
+        if !checks.areScripts, checks.allSatisfy({ $0.canProbeReadyz(view.cluster) }) {
+          violation.setFix("probe with GET /readyz", safety: .safe, checks.changes(.probeReadyz))
         }
       }
       return violation
@@ -117,12 +117,12 @@ struct LBHealthCheckRefused: Rule {
       version >= KubernetesVersion(major: 1, minor: 20, patch: nil),
       !view.cluster.balancers.flatMap(\.listens).contains(where: { $0.value.hasSuffix(":\(port)") })
     else { return [] }
-    return view.balancerChecks { item in
+    return view.loadBalancerChecks { item in
       let isApart = item.backends.allSatisfy { !$0.text.value.hasSuffix(":\(port)") }
       return item.check.port?.value == port && item.check.detection != nil && isApart ? port : nil
     }.map { _, checks in
       var violation = checks.violation(
-        "\(checks.isOne ? "probes" : "probe") port \(port), which kube-apiserver stopped serving in 1.20"
+        "\(checks.isSingular ? "probes" : "probe") port \(port), which kube-apiserver stopped serving in 1.20"
       ) { $0.port?.span ?? $0.span }
       violation.notes = ["every backend is marked down unless another process serves this port"]
       violation.grade = Self.elsewhere
@@ -132,10 +132,10 @@ struct LBHealthCheckRefused: Rule {
   }
 
   /// Returns `nil` if the check may pass, or uses plain HTTP, which another rule reports.
-  private static func cause(_ item: BalancerCheck) -> Cause? {
-    guard item.isHopeless, let statuses = item.answer.statuses else { return nil }
+  private static func cause(_ item: LoadBalancerCheck) -> Cause? {
+    guard item.alwaysFails, let statuses = item.answer.statuses else { return nil }
     let check = item.check
-    if check.isFutile {
+    if check.canNeverPass {
       return check.kind.value == .tls ? .greeting : check.kind.value == .tcp ? .text : .silence
     }
     guard check.kind.value == .https else { return nil }
@@ -156,8 +156,10 @@ struct LBHealthCheckRefused: Rule {
     return own ?? check.kind.span ?? check.span
   }
 
-  private static func described(_ cause: Cause, isOne: Bool) -> (sentence: String, label: String) {
-    let s = isOne ? "s" : ""
+  private static func described(_ cause: Cause, isSingular: Bool) -> (
+    sentence: String, label: String
+  ) {
+    let s = isSingular ? "s" : ""
     return switch cause {
     case .silence: ("expect\(s) a health check response without sending a request", "never sent")
     case .greeting:

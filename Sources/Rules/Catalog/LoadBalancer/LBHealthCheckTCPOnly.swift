@@ -1,7 +1,7 @@
 import ClusterModel
 
 struct LBHealthCheckTCPOnly: Rule {
-  static let about = RuleAbout(
+  static let about = RuleMetadata(
     name: "lb-health-check-tcp-only", category: .loadBalancer,
     grades: [.caution],
     summary: "A load balancer only checks that the API servers accept connections.",
@@ -21,27 +21,27 @@ struct LBHealthCheckTCPOnly: Rule {
     ],
     examples: [
       .bad(
-        ExampleBalancer.haproxy(
+        ExampleLoadBalancer.haproxy(
           "server m1 10.0.0.1:6443 ⟦check⟧", "server m2 10.0.0.2:6443 check"),
         file: "haproxy.cfg",
-        fixed: ExampleBalancer.haproxy(
+        fixed: ExampleLoadBalancer.haproxy(
           "option httpchk GET /readyz", "http-check expect status 200",
           "server m1 10.0.0.1:6443 check check-ssl verify none",
           "server m2 10.0.0.2:6443 check check-ssl verify none")),
       .bad(
-        ExampleBalancer.haproxy(
+        ExampleLoadBalancer.haproxy(
           "⟦option ssl-hello-chk⟧", "default-server inter 2s", "server m1 10.0.0.1:6443 check",
           "server m2 10.0.0.2:6443 check"), file: "haproxy.cfg"),
       .good(
-        ExampleBalancer.haproxy(
+        ExampleLoadBalancer.haproxy(
           "option httpchk GET /readyz", "http-check expect status 200",
           "server m1 10.0.0.1:6443 check check-ssl verify none"), file: "haproxy.cfg"),
       .good(
-        ExampleBalancer.haproxy("option tcp-check", "server m1 10.0.0.1:6443 check"),
+        ExampleLoadBalancer.haproxy("option tcp-check", "server m1 10.0.0.1:6443 check"),
         file: "lb-1/haproxy.cfg",
         beside: ["m1/config.yaml": "cluster-init: true\ntls-san: [10.0.0.4]\n"]),
       .good(
-        ExampleBalancer.haproxy("server m1 10.0.0.1:6443 check"), file: "haproxy.cfg",
+        ExampleLoadBalancer.haproxy("server m1 10.0.0.1:6443 check"), file: "haproxy.cfg",
         beside: [
           "nodes.txt": """
           NAME   STATUS   ROLES           AGE   VERSION
@@ -50,23 +50,23 @@ struct LBHealthCheckTCPOnly: Rule {
           """
         ]),
       .good(
-        ExampleBalancer.haproxy("server m1 10.0.0.1:6443 check")
+        ExampleLoadBalancer.haproxy("server m1 10.0.0.1:6443 check")
           + "\nlisten supervisors\n  bind *:9345\n  server m1 10.0.0.1:9345 check\n",
         file: "haproxy.cfg"),
     ])
 
   func violations(in view: ClusterView) -> [Violation] {
     let isTold = view.cluster.invocations(of: .apiServer).contains { !$0.layers.isEmpty }
-    let groups = view.balancerChecks { item in
+    let groups = view.loadBalancerChecks { item in
       let isBare = item.check.kind.value == .tcp || item.check.kind.value == .tls
       // nginx would have to terminate TLS to probe a path.
       let isAble = view.cluster.balancers[item.balancer].format != .nginx
-      return isBare && isAble && !item.isHopeless && item.asksAPIServer
-        && item.mayAskReadyz(view.cluster) ? true : nil
+      return isBare && isAble && !item.alwaysFails && item.asksAPIServer
+        && item.canProbeReadyz(view.cluster) ? true : nil
     }
     return groups.map { _, checks in
       var violation = checks.violation(
-        "only \(checks.isOne ? "checks" : "check") that the port is open, so an API server that "
+        "only \(checks.isSingular ? "checks" : "check") that the port is open, so an API server that "
           + "cannot reach etcd still gets traffic"
       ) { $0.kind.span ?? $0.span }
       violation.label = "connection check only"
@@ -76,8 +76,8 @@ struct LBHealthCheckTCPOnly: Rule {
       if !isTold {
         violation.notes = ["keep this check on k3s, RKE2, Talos and k0s, where /readyz returns 401"]
       }
-      violation.isAboutDefault = !checks[0].check.kind.isStated
-      violation.mend("probe /readyz over HTTPS", safety: .unsafe, checks.changes(.askReadyz))
+      violation.concernsDefaultValue = !checks[0].check.kind.isStated
+      violation.setFix("probe /readyz over HTTPS", safety: .unsafe, checks.changes(.probeReadyz))
       return violation
     }
   }

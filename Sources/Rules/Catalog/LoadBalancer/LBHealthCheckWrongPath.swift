@@ -5,7 +5,7 @@ struct LBHealthCheckWrongPath: Rule {
   private static let livez = Grade.caution.only("for /livez")
   private static let other = Grade.weakness.only("for any other path")
 
-  static let about = RuleAbout(
+  static let about = RuleMetadata(
     name: "lb-health-check-wrong-path", category: .loadBalancer, grades: [healthz, livez, other],
     summary: "A load balancer probes a path other than /readyz.",
     rationale: """
@@ -21,44 +21,44 @@ struct LBHealthCheckWrongPath: Rule {
     ],
     examples: [
       .bad(
-        ExampleBalancer.haproxy(
+        ExampleLoadBalancer.haproxy(
           "option httpchk GET ⟦/healthz⟧", "server m1 10.0.0.1:6443 check check-ssl verify none"),
         file: "haproxy.cfg", becomes: "/readyz"),
       .bad(
-        ExampleBalancer.haproxy(
+        ExampleLoadBalancer.haproxy(
           "option httpchk", "http-check connect ssl", "http-check send meth GET uri ⟦/version⟧",
           "server m1 10.0.0.1:6443 check verify none"), file: "haproxy.cfg", becomes: "/readyz"),
       .bad(
-        ExampleBalancer.besideWeb(
+        ExampleLoadBalancer.besideWeb(
           "option httpchk GET ⟦/healthz⟧", "server m1 10.0.0.1:6443 check check-ssl verify none"),
         file: "haproxy.cfg"),
       .bad(
-        ExampleBalancer.haproxy(
+        ExampleLoadBalancer.haproxy(
           "option httpchk GET ⟦/⟧", "http-check expect status 403",
           "server m1 10.0.0.1:6443 check check-ssl verify none"), file: "haproxy.cfg"),
       .good(
-        ExampleBalancer.haproxy(
+        ExampleLoadBalancer.haproxy(
           "option httpchk GET /readyz?verbose",
           "server m1 10.0.0.1:6443 check check-ssl verify none"), file: "haproxy.cfg"),
       .good(
-        ExampleBalancer.haproxy(
+        ExampleLoadBalancer.haproxy(
           "option httpchk GET /status", "server m1 10.0.0.1:6443 check port 10080"),
         file: "haproxy.cfg"),
     ])
 
   func violations(in view: ClusterView) -> [Violation] {
-    view.balancerChecks { Self.wrongPath($0, view.cluster) }.map { path, checks in
+    view.loadBalancerChecks { Self.wrongPath($0, view.cluster) }.map { path, checks in
       var violation = checks.violation(
-        "\(checks.isOne ? "probes" : "probe") \(path), which \(Self.effect(path))"
+        "\(checks.isSingular ? "probes" : "probe") \(path), which \(Self.effect(path))"
       ) { $0.path?.span ?? $0.span }
       violation.label = "expected /readyz"
       violation.help = "probe /readyz instead"
       violation.grade =
         path == "/healthz" ? Self.healthz : path == "/livez" ? Self.livez : Self.other
-      violation.isAboutDefault = checks[0].check.path?.isStated == false
+      violation.concernsDefaultValue = checks[0].check.path?.isStated == false
       let places = Set(checks.compactMap { $0.check.path?.span })
-      if !places.isEmpty, checks.allSatisfy({ Self.mayAskReadyz($0, view.cluster) }) {
-        violation.mend(
+      if !places.isEmpty, checks.allSatisfy({ Self.canProbeReadyz($0, view.cluster) }) {
+        violation.setFix(
           "probe /readyz instead", safety: .safe,
           places.sorted().map { .replaceText($0, "/readyz") })
       }
@@ -68,20 +68,20 @@ struct LBHealthCheckWrongPath: Rule {
 
   /// Returns whether the path can safely change to /readyz. The expected response may be specific
   /// to the current path, and other backends may share the setting.
-  private static func mayAskReadyz(_ item: BalancerCheck, _ cluster: Cluster) -> Bool {
-    item.check.expectation.takesReady && item.mayAskReadyz(cluster)
+  private static func canProbeReadyz(_ item: LoadBalancerCheck, _ cluster: Cluster) -> Bool {
+    item.check.expectation.acceptsReadyResponse && item.canProbeReadyz(cluster)
       && item.check.path?.span.map(cluster.balancers[item.balancer].isShared) != true
   }
 
   /// Returns the probed path without its query, unless it is /readyz.
-  private static func wrongPath(_ item: BalancerCheck, _ cluster: Cluster) -> String? {
+  private static func wrongPath(_ item: LoadBalancerCheck, _ cluster: Cluster) -> String? {
     guard item.check.kind.value == .http || item.check.kind.value == .https, item.asksAPIServer,
-      !item.isHopeless, let path = item.check.path?.value,
+      !item.alwaysFails, let path = item.check.path?.value,
       // If every request returns 401, the path makes no difference.
       item.answer.statuses != [401]
     else { return nil }
     let bare = String(path.prefix { $0 != "?" })
-    return bare == "/readyz" || cluster.isAnsweredByK3s(bare) ? nil : bare
+    return bare == "/readyz" || cluster.isServedByK3s(bare) ? nil : bare
   }
 
   private static func effect(_ path: String) -> String {

@@ -1,7 +1,7 @@
 import ClusterModel
 
 struct LBIdleTimeoutShort: Rule {
-  static let about = RuleAbout(
+  static let about = RuleMetadata(
     name: "lb-idle-timeout-short", category: .loadBalancer, grades: [.warning],
     summary: "A load balancer closes idle API server connections too early.",
     rationale: """
@@ -16,13 +16,13 @@ struct LBIdleTimeoutShort: Rule {
     ],
     examples: [
       .bad(
-        ExampleBalancer.haproxy("timeout server ⟦30s⟧", "server m1 10.0.0.1:6443 check"),
+        ExampleLoadBalancer.haproxy("timeout server ⟦30s⟧", "server m1 10.0.0.1:6443 check"),
         file: "haproxy.cfg", becomes: "5m"),
       .bad(
-        ExampleBalancer.besideWeb("", "server m1 10.0.0.1:6443 check").replacing(
+        ExampleLoadBalancer.besideWeb("", "server m1 10.0.0.1:6443 check").replacing(
           "client 4h", with: "client ⟦20s⟧"), file: "haproxy.cfg"),
       .good(
-        ExampleBalancer.haproxy("timeout server 35s", "server m1 10.0.0.1:6443 check"),
+        ExampleLoadBalancer.haproxy("timeout server 35s", "server m1 10.0.0.1:6443 check"),
         file: "haproxy.cfg"),
     ])
 
@@ -56,7 +56,7 @@ struct LBIdleTimeoutShort: Rule {
       if !balancer.isShared(span) {
         // Envoy accepts only seconds as the unit.
         let time = balancer.format == .envoy ? "300s" : "5m"
-        violation.mend("set the timeout to \(time)", safety: .unsafe, [.replaceText(span, time)])
+        violation.setFix("set the timeout to \(time)", safety: .unsafe, [.replaceText(span, time)])
       }
       found.append(violation)
     }

@@ -2,7 +2,7 @@ import ClusterModel
 import Syntax
 
 struct LBNoHealthCheck: Rule {
-  static let about = RuleAbout(
+  static let about = RuleMetadata(
     name: "lb-no-health-check", category: .loadBalancer, grades: [.refused],
     summary: "A load balancer routes to API servers without a health check.",
     rationale: """
@@ -18,32 +18,32 @@ struct LBNoHealthCheck: Rule {
       "nginx ngx_stream_upstream_module: max_fails=0 disables the accounting of attempts",
       "kubespray roles/kubernetes/node/templates/loadbalancer",
     ],
-    standsInFor: ["lb-health-check-tcp-only", "lb-detection-time"],
+    supersedes: ["lb-health-check-tcp-only", "lb-detection-time"],
     examples: [
       .bad(
-        ExampleBalancer.haproxy(
+        ExampleLoadBalancer.haproxy(
           "server m1 10.0.0.1:6443 check", "server m2 10.0.0.2:6443 check",
           "server m3 ⟦10.0.0.3:6443⟧"), file: "haproxy.cfg", becomes: "10.0.0.3:6443 check"),
       .bad(
-        ExampleBalancer.haproxy(
+        ExampleLoadBalancer.haproxy(
           "option httpchk GET /readyz", "server m1 ⟦10.0.0.1:6443⟧",
           "server m2 10.0.0.2:6443"), file: "haproxy.cfg",
-        fixed: ExampleBalancer.haproxy(
+        fixed: ExampleLoadBalancer.haproxy(
           "option httpchk GET /readyz", "server m1 10.0.0.1:6443 check check-ssl verify none",
           "server m2 10.0.0.2:6443 check check-ssl verify none")),
       .good(
-        ExampleBalancer.haproxy(
+        ExampleLoadBalancer.haproxy(
           "default-server check inter 2s fall 3", "server m1 10.0.0.1:6443",
           "server m2 10.0.0.2:6443"), file: "haproxy.cfg"),
       .good(
-        ExampleBalancer.haproxy(
+        ExampleLoadBalancer.haproxy(
           "server m1 10.0.0.1:6443 check", "server m2 10.0.0.2:6443 check",
           "server m3 10.0.0.3:6443 disabled"), file: "haproxy.cfg"),
-      .good(ExampleBalancer.haproxy("server m1 10.0.0.1:6443"), file: "haproxy.cfg"),
+      .good(ExampleLoadBalancer.haproxy("server m1 10.0.0.1:6443"), file: "haproxy.cfg"),
     ])
 
   func violations(in view: ClusterView) -> [Violation] {
-    view.balancerChecks.compactMap { item in
+    view.loadBalancerChecks.compactMap { item in
       guard case .stated(.none, let span) = item.check.kind else { return nil }
       let balancer = view.cluster.balancers[item.balancer]
       // With a single backend, there is nothing to fail over to.
@@ -70,14 +70,14 @@ struct LBNoHealthCheck: Rule {
       violation.help = help
       violation.subject = item.subject
       if Self.wouldPass(item, view.cluster) {
-        violation.mend(help, safety: .safe, [.changeBalancer(item.balancer, .enableChecks)])
+        violation.setFix(help, safety: .safe, [.changeBalancer(item.balancer, .enableChecks)])
       }
       return violation
     }
   }
 
   /// Returns whether the API servers would pass the configured check once it is enabled.
-  private static func wouldPass(_ item: BalancerCheck, _ cluster: Cluster) -> Bool {
+  private static func wouldPass(_ item: LoadBalancerCheck, _ cluster: Cluster) -> Bool {
     guard item.check.path != nil else { return true }
     var check = item.check
     check.kind = .defaulted(.https)

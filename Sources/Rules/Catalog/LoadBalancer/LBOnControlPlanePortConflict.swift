@@ -2,7 +2,7 @@ import ClusterModel
 import Syntax
 
 struct LBOnControlPlanePortConflict: Rule {
-  static let about = RuleAbout(
+  static let about = RuleMetadata(
     name: "lb-on-control-plane-port-conflict", category: .loadBalancer, grades: [.error],
     summary: "A load balancer on a control-plane node uses the same port as kube-apiserver.",
     rationale: """
@@ -19,17 +19,17 @@ struct LBOnControlPlanePortConflict: Rule {
     ],
     examples: [
       .bad(
-        ExampleBalancer.haproxy("server m1 10.0.0.1:6443 check").replacing(
+        ExampleLoadBalancer.haproxy("server m1 10.0.0.1:6443 check").replacing(
           "bind *:6443", with: "bind ⟦*:6443⟧"), file: "m1/haproxy.cfg",
         beside: ["m1/kube-apiserver.yaml": apiServer("--secure-port=6443")],
-        fixed: ExampleBalancer.haproxy("server m1 10.0.0.1:6443 check").replacing(
+        fixed: ExampleLoadBalancer.haproxy("server m1 10.0.0.1:6443 check").replacing(
           "*:6443", with: "*:8443")),
       .good(
-        ExampleBalancer.haproxy("server m1 10.0.0.1:6443 check").replacing(
+        ExampleLoadBalancer.haproxy("server m1 10.0.0.1:6443 check").replacing(
           "*:6443", with: "*:8443"),
         file: "m1/haproxy.cfg", beside: ["m1/kube-apiserver.yaml": apiServer("--secure-port=6443")]),
       .good(
-        ExampleBalancer.haproxy("server m1 10.0.0.1:6443 check").replacing(
+        ExampleLoadBalancer.haproxy("server m1 10.0.0.1:6443 check").replacing(
           "*:6443", with: "10.0.0.4:6443"), file: "m1/haproxy.cfg",
         beside: ["m1/kube-apiserver.yaml": apiServer("--bind-address=10.0.0.1")]),
     ])
@@ -89,11 +89,13 @@ struct LBOnControlPlanePortConflict: Rule {
 
   private static func collides(_ listen: String, _ port: Int, _ own: String) -> Bool {
     let isEvery = listen.hasPrefix(":")
-    guard let door = HostPort.parse(isEvery ? "every\(listen)" : listen), door.port == port else {
+    guard let hostPort = HostPort.parse(isEvery ? "every\(listen)" : listen), hostPort.port == port
+    else {
       return false
     }
-    if isEvery || isAny(door.host) || isAny(own) { return true }
-    return IPAddress.parse(door.host) != nil && IPAddress.parse(door.host) == IPAddress.parse(own)
+    if isEvery || isAny(hostPort.host) || isAny(own) { return true }
+    return IPAddress.parse(hostPort.host) != nil
+      && IPAddress.parse(hostPort.host) == IPAddress.parse(own)
   }
 
   private static func isAny(_ host: String) -> Bool {

@@ -7,7 +7,7 @@ struct LBOutOfReach: Rule {
   private static let closed = Grade.warning.only("if only some backends are wrong")
   private static let shut = Grade.refused.only("if no connection is accepted or forwarded")
 
-  static let about = RuleAbout(
+  static let about = RuleMetadata(
     name: "lb-out-of-reach", category: .loadBalancer, grades: [.error, elsewhere, closed, shut],
     summary: "A load balancer listens on, or routes to, the wrong address or port.",
     rationale: """
@@ -29,7 +29,7 @@ struct LBOutOfReach: Rule {
     ])
 
   private static func bound(to place: String) -> String {
-    ExampleBalancer.haproxy("server m1 10.0.0.1:6443 check", "server m2 10.0.0.2:6443 check")
+    ExampleLoadBalancer.haproxy("server m1 10.0.0.1:6443 check", "server m2 10.0.0.2:6443 check")
       .replacing("bind *:6443", with: "bind \(place)")
   }
 
@@ -41,7 +41,8 @@ struct LBOutOfReach: Rule {
     "  - {name: lb-2, kind: haproxy, vip: 10.0.0.9}")
 
   func violations(in view: ClusterView) -> [Violation] {
-    strays(view.cluster) + closed(view) + slips(view) + doorless(view.cluster)
+    mismatchedVIPs(view.cluster) + closed(view) + portTypos(view)
+      + incompleteFrontends(view.cluster)
       + view.cluster.balancers.compactMap { balancer in
         guard let mismatch = balancer.mismatch, mismatch.value == .listensElsewhere,
           let endpoint = view.cluster.endpoint
@@ -57,18 +58,19 @@ struct LBOutOfReach: Rule {
   }
 
   /// Finds frontends that have no `bind` or no backend.
-  private func doorless(_ cluster: Cluster) -> [Violation] {
+  private func incompleteFrontends(_ cluster: Cluster) -> [Violation] {
     cluster.balancers.compactMap { balancer in
       guard let mismatch = balancer.mismatch,
-        [.leadsNowhere, .isDeaf].contains(mismatch.value)
+        [.hasNoRoute, .hasNoListener].contains(mismatch.value)
       else { return nil }
-      let isDeaf = mismatch.value == .isDeaf
+      let hasNoListener = mismatch.value == .hasNoListener
       var violation = Violation(
-        "\(balancer.name) \(isDeaf ? "does not listen on any port" : "has no backend for this frontend")"
+        "\(balancer.name) \(hasNoListener ? "does not listen on any port" : "has no backend for this frontend")"
           + ", so clients cannot connect", at: mismatch.span)
-      violation.label = isDeaf ? "no `bind`" : "no `default_backend`"
+      violation.label = hasNoListener ? "no `bind`" : "no `default_backend`"
       violation.help =
-        isDeaf ? "add `bind *:6443`" : "add a `default_backend` that names the API server backend"
+        hasNoListener
+        ? "add `bind *:6443`" : "add a `default_backend` that names the API server backend"
       violation.grade = Self.shut
       violation.cause = violation.label
       return violation
@@ -76,7 +78,7 @@ struct LBOutOfReach: Rule {
   }
 
   /// Finds the only backend whose port differs from the standard port that all others use.
-  private func slips(_ view: ClusterView) -> [Violation] {
+  private func portTypos(_ view: ClusterView) -> [Violation] {
     let all = view.cluster.balancers.flatMap { balancer in
       balancer.listedBackends.compactMap { backend in
         HostPort.parse(backend.text.value)?.port.map { (balancer, backend: backend, port: $0) }
@@ -87,7 +89,7 @@ struct LBOutOfReach: Rule {
     guard Set(odd.map(\.backend.text.value)).count == 1,
       Set(all.map(\.backend.fact.host)).count > 2,
       let (balancer, backend, port) = odd.first,
-      !backend.fact.isBackup, backend.isAddress, view.cluster.closedDoor(of: backend) == nil
+      !backend.fact.isBackup, backend.isAddress, view.cluster.blockedListener(of: backend) == nil
     else { return [] }
     var violation = Violation(
       "\(balancer.name) routes to \(backend.text.value), but all other backends use port \(wanted)",
@@ -97,7 +99,7 @@ struct LBOutOfReach: Rule {
     violation.related = odd.dropFirst().map { .init("also here", at: $0.backend.text.span) }
     let places = odd.compactMap { view.place(ofPort: port, at: $0.backend.text.span) }
     if places.count == odd.count {
-      violation.mend(
+      violation.setFix(
         "change the backend port to \(wanted)", safety: .unsafe,
         places.uniqued.map { .replaceText($0, String(wanted)) })
     }
@@ -109,7 +111,7 @@ struct LBOutOfReach: Rule {
     let cluster = view.cluster
     let all = cluster.balancers.flatMap { balancer in
       balancer.listedBackends.filter { !$0.fact.isDisabled && $0.apiServer != nil }
-        .map { (balancer, $0, cluster.closedDoor(of: $0)) }
+        .map { (balancer, $0, cluster.blockedListener(of: $0)) }
     }
     let shut = all.compactMap { balancer, backend, door in door.map { (balancer, backend, $0) } }
     let causes = shut.map {
@@ -143,7 +145,7 @@ struct LBOutOfReach: Rule {
           .flatMap { view.place(ofPort: $0, at: backend.text.span) }
       }
       if isSome, !isOdd, door.address == nil, places.count == same.count {
-        violation.mend(
+        violation.setFix(
           "change the backend port to \(door.port)", safety: .safe,
           places.uniqued.map { .replaceText($0, String(door.port)) })
       }
@@ -153,10 +155,10 @@ struct LBOutOfReach: Rule {
 
   /// Finds VIPs that differ from the endpoint but are in its network. Such a VIP is a typo if no
   /// machine holds the endpoint, or if the machine takes part in the election for the endpoint.
-  private func strays(_ cluster: Cluster) -> [Violation] {
+  private func mismatchedVIPs(_ cluster: Cluster) -> [Violation] {
     guard let endpoint = cluster.endpoint, cluster.endpointNode == nil,
       let wanted = HostPort.parse(endpoint.value).flatMap({ IPAddress.parse($0.host) }),
-      cluster.balancers.allSatisfy(\.kind.isSelfRun)
+      cluster.balancers.allSatisfy(\.kind.isSelfHosted)
     else { return [] }
     func address(_ text: Located<String>?) -> IPAddress? {
       text.flatMap { IPAddress.parse($0.value) }
@@ -171,7 +173,7 @@ struct LBOutOfReach: Rule {
     let groups = Set(
       cluster.balancers.filter { address($0.vip) == wanted }.flatMap(\.vrrp)
         .compactMap(\.routerID.value))
-    let strays = cluster.balancers.filter { balancer in
+    let mismatchedVIPs = cluster.balancers.filter { balancer in
       guard let vip = address(balancer.vip), vip != wanted else { return false }
       guard vip.bytes.dropLast() == wanted.bytes.dropLast() else { return false }
       if balancer.kind == .kubeVIP { return isElected || !isHeld }
@@ -181,8 +183,8 @@ struct LBOutOfReach: Rule {
       }
       return isInEndpointGroup || !isHeld && !balancer.listedBackends.isEmpty
     }
-    guard let first = strays.first, let vip = first.vip,
-      isHeld || strays.count == cluster.balancers.count
+    guard let first = mismatchedVIPs.first, let vip = first.vip,
+      isHeld || mismatchedVIPs.count == cluster.balancers.count
     else { return [] }
     var violation = Violation(
       "\(first.name) holds VIP \(vip.value), but clients connect to \(endpoint.value)"

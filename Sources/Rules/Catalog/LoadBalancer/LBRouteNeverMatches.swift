@@ -4,7 +4,7 @@ import Syntax
 struct LBRouteNeverMatches: Rule {
   private static let racy = Grade.flaw.only("if the condition does not wait for the SNI")
 
-  static let about = RuleAbout(
+  static let about = RuleMetadata(
     name: "lb-route-never-matches", category: .loadBalancer, grades: [.refused, racy],
     summary: "HAProxy routes to the API servers on a condition that cannot match in TCP mode.",
     rationale: """
@@ -28,7 +28,7 @@ struct LBRouteNeverMatches: Rule {
     ])
 
   private static func routing(on fetch: String, after lines: String = "") -> String {
-    ExampleBalancer.haproxy("server m1 10.0.0.1:6443 check", "server m2 10.0.0.2:6443 check")
+    ExampleLoadBalancer.haproxy("server m1 10.0.0.1:6443 check", "server m2 10.0.0.2:6443 check")
       .replacing(
         "default_backend masters", with: "\(lines)use_backend masters if { \(fetch) -i api.lan }")
   }

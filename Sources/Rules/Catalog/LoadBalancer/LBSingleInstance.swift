@@ -2,7 +2,7 @@ import ClusterModel
 import Syntax
 
 struct LBSingleInstance: Rule {
-  static let about = RuleAbout(
+  static let about = RuleMetadata(
     name: "lb-single-instance", category: .loadBalancer, grades: [.error],
     summary: "The only load balancer is a single point of failure.",
     rationale: """
@@ -17,9 +17,11 @@ struct LBSingleInstance: Rule {
           "controlPlane: {count: 3}", "etcd: stacked", "loadBalancers:",
           "  - {name: ⟦lb-1⟧, kind: haproxy, address: 10.0.0.5}")),
       .bad(
-        ExampleBalancer.haproxy("server m1 10.0.0.1:6443 check", "server m2 10.0.0.2:6443 check")
-          .replacing("masters", with: "⟦masters⟧").replacing(
-            "default_backend ⟦masters⟧", with: "default_backend masters")
+        ExampleLoadBalancer.haproxy(
+          "server m1 10.0.0.1:6443 check", "server m2 10.0.0.2:6443 check"
+        )
+        .replacing("masters", with: "⟦masters⟧").replacing(
+          "default_backend ⟦masters⟧", with: "default_backend masters")
           + "\nlisten api-int\n  bind *:7443\n  server m1 10.0.0.1:6443 check\n",
         file: "lb-1/haproxy.cfg",
         beside: [
@@ -44,8 +46,8 @@ struct LBSingleInstance: Rule {
     guard cluster.stated.balancersStatedAt != nil, cluster.endpointNode == nil,
       cluster.apiServers.count >= 2 || !cluster.isControlPlaneComplete
     else { return [] }
-    let door = frontDoor(cluster)
-    guard let balancer = door.first, balancer.kind.isSelfRun,
+    let door = clientPath(cluster)
+    guard let balancer = door.first, balancer.kind.isSelfHosted,
       door.dropFirst().allSatisfy({ balancer.program != nil && $0.program == balancer.program })
     else { return [] }
     if balancer.kind == .kubeVIP, balancer.node == nil, cluster.apiServers.count >= 2 { return [] }
@@ -59,7 +61,7 @@ struct LBSingleInstance: Rule {
       cluster.formats.contains(.kind)
       ? "use separate machines if you need HA; kind supports only one load balancer"
       : "add a second load balancer that shares a VIP, or use a managed load balancer"
-    if cluster.loneHolder != nil {
+    if cluster.soleVIPHolder != nil {
       violation.help = "configure the VIP on every control-plane node"
       violation.basis = .seen
     }
@@ -68,13 +70,13 @@ struct LBSingleInstance: Rule {
       violation.basis = .seen
     }
     // kind creates its load balancer automatically.
-    violation.isAboutDefault = cluster.formats.contains(.kind)
+    violation.concernsDefaultValue = cluster.formats.contains(.kind)
     return [violation]
   }
 
   /// Returns the load balancers that clients depend on: those that hold the endpoint's VIP if there
   /// are several VIPs, or else all of them.
-  private func frontDoor(_ cluster: Cluster) -> [LoadBalancer] {
+  private func clientPath(_ cluster: Cluster) -> [LoadBalancer] {
     let addresses = Set(cluster.balancers.compactMap(\.vip?.value))
     guard addresses.count > 1, let endpoint = cluster.endpoint else { return cluster.balancers }
     let host = HostPort.parse(endpoint.value)?.host ?? endpoint.value

@@ -4,7 +4,7 @@ import Syntax
 struct LBTLSTerminating: Rule {
   private static let closed = Grade.refused.only("if no client can connect")
 
-  static let about = RuleAbout(
+  static let about = RuleMetadata(
     name: "lb-tls-terminating", category: .loadBalancer, grades: [.warning, closed],
     summary: "A load balancer terminates TLS instead of passing it through to the API servers.",
     rationale: """
@@ -23,36 +23,36 @@ struct LBTLSTerminating: Rule {
     ],
     examples: [
       .bad(
-        ExampleBalancer.haproxy("mode ⟦http⟧", "server m1 10.0.0.1:6443 check"),
+        ExampleLoadBalancer.haproxy("mode ⟦http⟧", "server m1 10.0.0.1:6443 check"),
         file: "haproxy.cfg", becomes: "tcp"),
       .bad(
-        ExampleBalancer.haproxy("mode ⟦http⟧", "server m1 10.0.0.1:6443 check").replacing(
+        ExampleLoadBalancer.haproxy("mode ⟦http⟧", "server m1 10.0.0.1:6443 check").replacing(
           "  bind", with: "  mode http\n  bind"), file: "haproxy.cfg",
-        fixed: ExampleBalancer.haproxy("mode tcp", "server m1 10.0.0.1:6443 check").replacing(
+        fixed: ExampleLoadBalancer.haproxy("mode tcp", "server m1 10.0.0.1:6443 check").replacing(
           "  bind", with: "  mode tcp\n  bind")),
       .bad(
-        ExampleBalancer.besideWeb("mode ⟦http⟧", "server m1 10.0.0.1:6443 check"),
+        ExampleLoadBalancer.besideWeb("mode ⟦http⟧", "server m1 10.0.0.1:6443 check"),
         file: "haproxy.cfg"),
       .bad(
-        ExampleBalancer.haproxy("mode ⟦http⟧", "server m1 10.0.0.1:6443 check").replacing(
+        ExampleLoadBalancer.haproxy("mode ⟦http⟧", "server m1 10.0.0.1:6443 check").replacing(
           "bind *:6443", with: "mode http\n  bind *:6443 ssl crt /etc/haproxy/api.pem"),
         file: "haproxy.cfg"),
       .bad(
-        ExampleBalancer.haproxy("server m1 10.0.0.1:6443 check ssl verify none").replacing(
+        ExampleLoadBalancer.haproxy("server m1 10.0.0.1:6443 check ssl verify none").replacing(
           "bind *:6443", with: "bind *:6443 ⟦ssl⟧ crt /etc/haproxy/api.pem"), file: "haproxy.cfg"),
       .bad(
-        ExampleBalancer.haproxy("server m1 10.0.0.1:6443 check ⟦ssl⟧ verify none"),
+        ExampleLoadBalancer.haproxy("server m1 10.0.0.1:6443 check ⟦ssl⟧ verify none"),
         file: "haproxy.cfg", becomes: "check-ssl"),
       .bad(
-        ExampleBalancer.haproxy("server m1 10.0.0.1:6443 ⟦send-proxy⟧ check"),
+        ExampleLoadBalancer.haproxy("server m1 10.0.0.1:6443 ⟦send-proxy⟧ check"),
         file: "haproxy.cfg",
-        fixed: ExampleBalancer.haproxy("server m1 10.0.0.1:6443 check")),
+        fixed: ExampleLoadBalancer.haproxy("server m1 10.0.0.1:6443 check")),
       .bad(
         listener("⟦TLS⟧"), file: "main.tf"),
       .good(listener("TCP"), file: "main.tf"),
-      .good(ExampleBalancer.haproxy("server m1 10.0.0.1:6443 check"), file: "haproxy.cfg"),
+      .good(ExampleLoadBalancer.haproxy("server m1 10.0.0.1:6443 check"), file: "haproxy.cfg"),
       .good(
-        ExampleBalancer.haproxy("mode tcp", "server m1 10.0.0.1:6443 check").replacing(
+        ExampleLoadBalancer.haproxy("mode tcp", "server m1 10.0.0.1:6443 check").replacing(
           "defaults\n  mode tcp", with: "defaults\n  mode http"
         ).replacing("  bind", with: "  mode tcp\n  bind"), file: "haproxy.cfg"),
     ])
@@ -103,8 +103,9 @@ struct LBTLSTerminating: Rule {
           isDoubled
           ? "use TLS only for health checks"
           : announces ? "disable the PROXY protocol" : "use `mode tcp`"
-        violation.mend(
-          title, safety: isDoubled || announces ? .safe : .unsafe, [.changeBalancer(index, .passOn)]
+        violation.setFix(
+          title, safety: isDoubled || announces ? .safe : .unsafe,
+          [.changeBalancer(index, .passThroughTLS)]
         )
       }
       return violation
@@ -120,7 +121,7 @@ struct LBTLSTerminating: Rule {
     }
   }
 
-  private static func closed(_ mismatch: TLSMismatch) -> String {
+  private static func closed(_ mismatch: ConnectionFault) -> String {
     switch mismatch {
     case .readsPlain: "expects plain HTTP but clients use TLS, so every request fails"
     case .sendsPlain:
@@ -131,7 +132,7 @@ struct LBTLSTerminating: Rule {
       "requires a PROXY protocol header that clients do not send, so every request fails"
     case .wrapsTwice: "wraps client TLS in a second TLS layer, so every request fails"
     case .listensElsewhere: "does not listen on the endpoint, so clients cannot connect"
-    case .refused, .leadsNowhere, .isDeaf, .neverRouted: "does not accept connections"
+    case .refused, .hasNoRoute, .hasNoListener, .neverRouted: "does not accept connections"
     }
   }
 

@@ -2,7 +2,7 @@ import ClusterModel
 import Syntax
 
 struct EncryptionKeysDiffer: Rule {
-  static let about = RuleAbout(
+  static let about = RuleMetadata(
     name: "encryption-keys-differ", category: .pki, grades: [.refused],
     summary: "An API server encrypts data with a key that another API server does not have.",
     rationale: """
@@ -57,7 +57,7 @@ struct EncryptionKeysDiffer: Rule {
   }
 
   func violations(in view: ClusterView) -> [Violation] {
-    guard let (own, other) = view.strangers(of: .storage) else { return [] }
+    guard let (own, other) = view.mismatchedKeyRings(of: .storage) else { return [] }
     var violation = Violation(
       "this API server encrypts Secrets with \(own.name.value), but another API server lacks that key",
       at: own.name.span)
@@ -71,7 +71,7 @@ struct EncryptionKeysDiffer: Rule {
 extension ClusterView {
   /// Returns the last key ring whose active key another API server lacks, and that server's key
   /// ring.
-  func strangers(of purpose: KeyRing.Purpose) -> (own: KeyRing, other: KeyRing)? {
+  func mismatchedKeyRings(of purpose: KeyRing.Purpose) -> (own: KeyRing, other: KeyRing)? {
     let rings = cluster.stated.keyRings.filter { $0.purpose == purpose }
     return rings.reversed().lazy.compactMap { own in
       rings.first { !own.isKnown(by: $0) }.map { (own, $0) }

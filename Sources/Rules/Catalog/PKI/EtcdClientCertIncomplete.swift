@@ -6,7 +6,7 @@ struct EtcdClientCertIncomplete: Rule {
   private static let withoutCA = Grade.flaw.only(
     "if any other config has no CA, or an https endpoint has none of the three")
 
-  static let about = RuleAbout(
+  static let about = RuleMetadata(
     name: "etcd-client-cert-incomplete", category: .pki,
     grades: [
       .refused.only("if only the certificate or only the key is set"), kubeadmWithoutCA, withoutCA,
@@ -76,7 +76,7 @@ struct EtcdClientCertIncomplete: Rule {
     let (certificate, key) = (file(Self.certificate), file(Self.key))
     if let half = certificate ?? key, certificate == nil || key == nil {
       // Flags after a truncated command never reach the process, so the pair really is incomplete.
-      guard invocation.incompleteness == nil || view.cluster.isCutShort(invocation) else {
+      guard invocation.incompleteness == nil || view.cluster.isTruncated(invocation) else {
         return nil
       }
       let missing = certificate == nil ? Self.certificate : Self.key
@@ -120,7 +120,7 @@ struct EtcdClientCertIncomplete: Rule {
     var violation = Violation(
       what, of: view.title(ofFlagSet: given.flagSet), at: given.flag.valueSpan)
     violation.help = "add --\(missing)"
-    violation.mend(
+    violation.setFix(
       "add --\(missing) with the path to the file", safety: .suggestion,
       [.setFlag(flagSet: given.flagSet, name: missing, value: "PATH_TO_FILE")])
     return violation

@@ -2,7 +2,7 @@ import ClusterModel
 import Syntax
 
 struct ServiceAccountKeysDiffer: Rule {
-  static let about = RuleAbout(
+  static let about = RuleMetadata(
     name: "service-account-keys-differ", category: .pki, grades: [.refused],
     summary: "An API server signs service account tokens that another API server cannot verify.",
     rationale: """
@@ -37,7 +37,7 @@ struct ServiceAccountKeysDiffer: Rule {
   }
 
   func violations(in view: ClusterView) -> [Violation] {
-    guard let (own, other) = view.strangers(of: .tokens) else { return [] }
+    guard let (own, other) = view.mismatchedKeyRings(of: .tokens) else { return [] }
     var violation = Violation(
       "service account tokens signed by this API server are rejected by another that lacks the key",
       at: own.name.span)

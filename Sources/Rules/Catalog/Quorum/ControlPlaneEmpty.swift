@@ -1,7 +1,7 @@
 import ClusterModel
 
 struct ControlPlaneEmpty: Rule {
-  static let about = RuleAbout(
+  static let about = RuleMetadata(
     name: "control-plane-empty", category: .quorum, grades: [.refused],
     summary: "The cluster has no control-plane nodes.",
     rationale: "Without a control-plane node, no API server runs and the cluster cannot work.",

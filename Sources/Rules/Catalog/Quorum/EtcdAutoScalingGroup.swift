@@ -2,7 +2,7 @@ import ClusterModel
 import Syntax
 
 struct EtcdAutoScalingGroup: Rule {
-  static let about = RuleAbout(
+  static let about = RuleMetadata(
     name: "etcd-auto-scaling-group", category: .quorum, grades: [.refused],
     summary: "An instance group that runs etcd can scale beyond one machine.",
     rationale: """

@@ -11,7 +11,7 @@ struct EtcdBootstrapStateWrong: Rule {
   /// The discovery flags that etcd rejects with the state `existing`. DNS discovery is allowed.
   private static let services = ["discovery", "discovery-endpoints"]
 
-  static let about = RuleAbout(
+  static let about = RuleMetadata(
     name: "etcd-bootstrap-state-wrong", category: .quorum, grades: [.refused],
     summary: "etcd's bootstrap flags are invalid or conflict with each other.",
     rationale: """
@@ -25,7 +25,7 @@ struct EtcdBootstrapStateWrong: Rule {
       """,
     sources: [
       "etcd server/embed/config.go Validate", "etcd server/config/config.go VerifyJoinExisting",
-    ], standsInFor: ["flag-value-invalid"],
+    ], supersedes: ["flag-value-invalid"],
     examples: [
       .bad(
         ExampleText.unit(
@@ -61,11 +61,11 @@ struct EtcdBootstrapStateWrong: Rule {
       of: view.title(ofFlagSet: set), at: flag.valueSpan)
     violation.label = "expected `new` or `existing`"
     violation.help = "use `new` to bootstrap a cluster, or `existing` to join a running one"
-    violation.subject = JudgedElector.subject(of: invocation)
-    violation.furtherSubjects = [FlagKind.subject(flagSet: set, name: Self.stateFlag)]
+    violation.subject = ElectingComponent.subject(of: invocation)
+    violation.additionalSubjects = [FlagKind.subject(flagSet: set, name: Self.stateFlag)]
     let meant = text.lowercased().filter { !$0.isWhitespace }
     if Self.states.contains(meant) {
-      violation.mend(
+      violation.setFix(
         "set --\(Self.stateFlag) to \(meant)", safety: .safe,
         [.setFlag(flagSet: set, name: Self.stateFlag, value: meant)])
     }
@@ -95,7 +95,7 @@ struct EtcdBootstrapStateWrong: Rule {
     } else {
       return nil
     }
-    violation.subject = JudgedElector.subject(of: invocation)
+    violation.subject = ElectingComponent.subject(of: invocation)
     return violation
   }
 }

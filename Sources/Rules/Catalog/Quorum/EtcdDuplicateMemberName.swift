@@ -4,7 +4,7 @@ struct EtcdDuplicateMemberName: Rule {
   private static let unnamed = Grade.warning.only(
     "a member has etcd's default name, `default`")
 
-  static let about = RuleAbout(
+  static let about = RuleMetadata(
     name: "etcd-duplicate-member-name", category: .quorum,
     grades: [.refused.only("two members have the same name"), unnamed],
     summary: "Two etcd members have the same name, or a member has the default name.",
@@ -14,7 +14,7 @@ struct EtcdDuplicateMemberName: Rule {
       """,
     remedy: "Give each member a unique name, such as its hostname.",
     sources: ["etcd server/embed/config.go Validate", "etcd-io/etcd#5244", "etcd-io/etcd#13757"],
-    standsInFor: ["etcd-even-member-count"],
+    supersedes: ["etcd-even-member-count"],
     examples: [
       .bad(
         ExampleCluster.spec(

@@ -2,7 +2,7 @@ import ClusterModel
 import Syntax
 
 struct EtcdDuplicatePeerURL: Rule {
-  static let about = RuleAbout(
+  static let about = RuleMetadata(
     name: "etcd-duplicate-peer-url", category: .quorum, grades: [.refused],
     summary: "Two etcd members have the same peer URL or listen address.",
     rationale: """
@@ -67,7 +67,7 @@ struct EtcdDuplicatePeerURL: Rule {
       let flags = ["listen-peer-urls", "listen-client-urls"]
       let told = ["advertise-client-urls", "initial-advertise-peer-urls"] + flags
       let hosts = told.map { Set(view.urls(of: $0, invocation).map(\.value.host)) }
-      let isCalledSo = invocation.flag("name")?.flag.text == machine
+      let isNamedAfterMachine = invocation.flag("name")?.flag.text == machine
       return flags.flatMap { name -> [Listener] in
         guard let set = invocation.flag(name)?.flagSet, !view.isShared(flagSet: set) else {
           return []
@@ -76,7 +76,7 @@ struct EtcdDuplicatePeerURL: Rule {
           let votes = hosts.count { $0.contains(url.value.host) }
           return Listener(
             invocation: invocation, machine: machine, url: url, isForPeers: name == flags[0],
-            weight: 2 * votes + (isCalledSo ? 1 : 0))
+            weight: 2 * votes + (isNamedAfterMachine ? 1 : 0))
         }
       }
     }

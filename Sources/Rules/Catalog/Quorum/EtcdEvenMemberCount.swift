@@ -6,7 +6,7 @@ struct EtcdEvenMemberCount: Rule {
   private static let supported = Grade.advice.only(
     "OpenShift, which supports 4 control-plane nodes")
 
-  static let about = RuleAbout(
+  static let about = RuleMetadata(
     name: "etcd-even-member-count", category: .quorum, grades: [.warning, supported],
     summary: "etcd has an even number of voting members, which adds no fault tolerance.",
     rationale: """
@@ -30,7 +30,7 @@ struct EtcdEvenMemberCount: Rule {
     ])
 
   func violations(in view: ClusterView) -> [Violation] {
-    view.ofEachEtcdCluster { etcd in
+    view.checkEachEtcdCluster { etcd in
       let count = etcd.voters.count
       guard count >= Self.fewest, count.isMultiple(of: 2) else { return [] }
       var violation = Violation(

@@ -5,7 +5,7 @@ struct EtcdInitialClusterMismatch: Rule {
   private static let joining = Grade.flaw.only(
     "a joining member, which uses the list only until it has data")
 
-  static let about = RuleAbout(
+  static let about = RuleMetadata(
     name: "etcd-initial-cluster-mismatch", category: .quorum, grades: [.refused, joining],
     summary:
       "An etcd member is missing from its --initial-cluster, or the members' lists differ.",
@@ -22,7 +22,7 @@ struct EtcdInitialClusterMismatch: Rule {
       "etcd server/config/config.go VerifyBootstrap, hasLocalMember, advertiseMatchesCluster",
       "etcd.io docs op-guide/clustering", "etcd-io/etcd#8847, #13697",
     ],
-    standsInFor: [
+    supersedes: [
       "conflicting-facts", "etcd-duplicate-peer-url", "etcd-two-members", "flag-value-invalid",
     ],
     examples: [
@@ -57,7 +57,7 @@ struct EtcdInitialClusterMismatch: Rule {
     ])
 
   /// An etcd member that has an --initial-cluster flag.
-  private struct Told {
+  private struct ConfiguredMember {
     let title: String
     let invocation: Invocation
     let list: InitialCluster
@@ -99,58 +99,58 @@ struct EtcdInitialClusterMismatch: Rule {
   private static let lists = "etcd members"
 
   func violations(in view: ClusterView) -> [Violation] {
-    let told = view.cluster.invocations(of: .etcd).filter { $0.machine != nil }
-      .compactMap { Told($0, view) }
-    let own = told.map { member in
+    let configured = view.cluster.invocations(of: .etcd).filter { $0.machine != nil }
+      .compactMap { ConfiguredMember($0, view) }
+    let own = configured.map { member in
       var violation =
         missingSelf(member, view) ?? copiedName(member, view) ?? otherAddress(member, view)
-        ?? leftOut(member, view)
-      violation?.subject = JudgedElector.subject(of: member.invocation)
-      if violation?.grade == nil { violation?.furtherSubjects += [member.subject, Self.lists] }
+        ?? omittedMembers(member, view)
+      violation?.subject = ElectingComponent.subject(of: member.invocation)
+      if violation?.grade == nil { violation?.additionalSubjects += [member.subject, Self.lists] }
       return violation
     }
     // A member with a fault in its own entry would otherwise be reported again as differing.
-    let others = zip(told, own).filter { $1 == nil }.map(\.0)
+    let others = zip(configured, own).filter { $1 == nil }.map(\.0)
     return own.compactMap(\.self) + (differing(others).map { [$0] } ?? [])
   }
 
-  private func missingSelf(_ told: Told, _ view: ClusterView) -> Violation? {
-    guard let name = told.name.value, told.own == nil else { return nil }
-    let names = told.list.entries.map(\.name.value).joined(separator: ", ")
+  private func missingSelf(_ configured: ConfiguredMember, _ view: ClusterView) -> Violation? {
+    guard let name = configured.name.value, configured.own == nil else { return nil }
+    let names = configured.list.entries.map(\.name.value).joined(separator: ", ")
     var violation = Violation(
       "member name \(name) is not in --initial-cluster (\(names)), so etcd will not start",
-      of: told.title, at: told.name.span ?? told.list.span)
-    if told.name.isStated {
-      violation.related = [.init("--initial-cluster set here", at: told.list.span)]
+      of: configured.title, at: configured.name.span ?? configured.list.span)
+    if configured.name.isStated {
+      violation.related = [.init("--initial-cluster set here", at: configured.list.span)]
     }
     violation.help = "set --name to a name in --initial-cluster, or add \(name) to that list"
-    violation.furtherSubjects = [view.cluster.etcd.subject]
+    violation.additionalSubjects = [view.cluster.etcd.subject]
     return violation
   }
 
   /// Reports a name with the URLs of two machines, when another name has only one machine.
-  private func copiedName(_ told: Told, _ view: ClusterView) -> Violation? {
+  private func copiedName(_ configured: ConfiguredMember, _ view: ClusterView) -> Violation? {
     func hosts(_ entry: InitialCluster.Entry) -> Int {
       Set(entry.urls.compactMap { EndpointURL.parse($0.value)?.host }).count
     }
-    guard let copied = told.list.entries.first(where: { hosts($0) > 1 }),
-      told.list.entries.contains(where: { hosts($0) == 1 })
+    guard let copied = configured.list.entries.first(where: { hosts($0) > 1 }),
+      configured.list.entries.contains(where: { hosts($0) == 1 })
     else { return nil }
     var violation = Violation(
       "--initial-cluster names two machines \(copied.name.value), so etcd treats them as one member",
-      of: told.title, at: copied.span)
+      of: configured.title, at: copied.span)
     violation.related = copied.urls.dropFirst().map { .init("same name used here", at: $0.span) }
     violation.help = "give each member a unique name in --initial-cluster"
     violation.grade = Self.joining
-    violation.furtherSubjects = [view.cluster.etcd.subject]
+    violation.additionalSubjects = [view.cluster.etcd.subject]
     return violation
   }
 
   /// Reports an advertised peer URL that differs from the member's entry. Only IP addresses are
   /// compared, because a hostname could resolve to either.
-  private func otherAddress(_ told: Told, _ view: ClusterView) -> Violation? {
-    guard let own = told.own, own.urls.allSatisfy({ FlagKind.isEtcdURL($0.value) }),
-      let (flag, _) = told.invocation.flag("initial-advertise-peer-urls"),
+  private func otherAddress(_ configured: ConfiguredMember, _ view: ClusterView) -> Violation? {
+    guard let own = configured.own, own.urls.allSatisfy({ FlagKind.isEtcdURL($0.value) }),
+      let (flag, _) = configured.invocation.flag("initial-advertise-peer-urls"),
       case let advertised = view.items(of: flag), !advertised.isEmpty,
       advertised.allSatisfy({ FlagKind.isEtcdURL($0.value) }),
       (advertised + own.urls).allSatisfy({ isAddress($0.value) }),
@@ -159,24 +159,24 @@ struct EtcdInitialClusterMismatch: Rule {
     else { return nil }
     var violation = Violation(
       "\(own.name.value)'s advertised peer URL differs from --initial-cluster, so it "
-        + (told.isNew ? "will not start" : "cannot join or be reached"),
-      of: told.title, at: flag.valueSpan)
-    violation.grade = told.isNew ? nil : Self.joining
+        + (configured.isNew ? "will not start" : "cannot join or be reached"),
+      of: configured.title, at: flag.valueSpan)
+    violation.grade = configured.isNew ? nil : Self.joining
     violation.related = own.urls.map { .init("peer URL of \(own.name.value)", at: $0.span) }
     violation.help = "use the same URLs in --initial-advertise-peer-urls and --initial-cluster"
-    violation.furtherSubjects = own.urls.map { InitialCluster.key($0.value) }
+    violation.additionalSubjects = own.urls.map { InitialCluster.key($0.value) }
     let keys = Set(advertised.map { InitialCluster.key($0.value) })
-    guard let right = told.list.members.first(where: { $0.value == keys })?.key,
-      let (name, set) = told.invocation.flag("name")
+    guard let right = configured.list.members.first(where: { $0.value == keys })?.key,
+      let (name, set) = configured.invocation.flag("name")
     else { return violation }
     let isTaken = view.cluster.invocations(of: .etcd).contains { other in
-      other !== told.invocation && other.flag("name")?.flag.text == right
+      other !== configured.invocation && other.flag("name")?.flag.text == right
     }
     if isTaken {
       let urls = own.urls.map(\.value).joined(separator: ",")
       violation.help = "set --\(flag.name) to \(urls); the current URL belongs to \(right)"
-      if let (_, set) = told.invocation.flag(flag.name), !view.isShared(flagSet: set) {
-        violation.mend(
+      if let (_, set) = configured.invocation.flag(flag.name), !view.isShared(flagSet: set) {
+        violation.setFix(
           "set --\(flag.name) to \(urls)", safety: .safe,
           [.setFlag(flagSet: set, name: flag.name, value: urls)])
       }
@@ -185,12 +185,13 @@ struct EtcdInitialClusterMismatch: Rule {
     // The URLs belong to an entry that no other member uses, so the name is what was copied.
     var named = Violation(
       "the member is named \(own.name.value) but has the peer URL of \(right), so it "
-        + (told.isNew ? "will not start" : "cannot join"), of: told.title, at: name.valueSpan)
+        + (configured.isNew ? "will not start" : "cannot join"), of: configured.title,
+      at: name.valueSpan)
     named.related = [.init("peer URL of \(right)", at: flag.valueSpan)]
     named.grade = violation.grade
     named.help = "set --name to \(right)"
-    if told.isNew, !view.isShared(flagSet: set) {
-      named.mend(
+    if configured.isNew, !view.isShared(flagSet: set) {
+      named.setFix(
         "set --name to \(right)", safety: .safe,
         [.setFlag(flagSet: set, name: "name", value: right)])
     }
@@ -198,10 +199,12 @@ struct EtcdInitialClusterMismatch: Rule {
   }
 
   /// Reports a member that was added but never started, and whose list omits existing members.
-  private func leftOut(_ told: Told, _ view: ClusterView) -> Violation? {
+  private func omittedMembers(_ configured: ConfiguredMember, _ view: ClusterView) -> Violation? {
     let members = view.cluster.etcd.members
-    guard !told.isNew, let own = told.own, members.allSatisfy({ $0.id != nil }) else { return nil }
-    let listed = Set(told.list.members.values.joined())
+    guard !configured.isNew, let own = configured.own, members.allSatisfy({ $0.id != nil }) else {
+      return nil
+    }
+    let listed = Set(configured.list.members.values.joined())
     func isListed(_ member: Member) -> Bool {
       member.peerURLs.contains { listed.contains(InitialCluster.key($0.value)) }
     }
@@ -215,7 +218,7 @@ struct EtcdInitialClusterMismatch: Rule {
     var violation = Violation(
       "--initial-cluster omits existing \(missing.count == 1 ? "member" : "members") \(names), so "
         + "the new member cannot join",
-      of: told.title, at: told.list.span)
+      of: configured.title, at: configured.list.span)
     violation.related = [.init("existing member", at: first.span)]
     violation.help = "add every member from `etcdctl member list` to --initial-cluster"
     return violation
@@ -227,8 +230,8 @@ struct EtcdInitialClusterMismatch: Rule {
 
   /// Reports members of a new cluster whose lists differ. Single-entry lists are skipped, because
   /// the first member of a growing cluster has one.
-  private func differing(_ told: [Told]) -> Violation? {
-    let new = told.filter { $0.isNew && $0.list.entries.count > 1 }
+  private func differing(_ configured: [ConfiguredMember]) -> Violation? {
+    let new = configured.filter { $0.isNew && $0.list.entries.count > 1 }
     let right = own(new)
     let wanted = right.mapValues { Set($0.urls.map { InitialCluster.key($0.value) }) }
     guard let first = new.first(where: { $0.list.members == wanted }) ?? new.first,
@@ -242,35 +245,35 @@ struct EtcdInitialClusterMismatch: Rule {
     violation.help = "set the same --initial-cluster on all members"
     violation.fix = fix(new, right, wanted)
     violation.subject = Self.lists
-    violation.furtherSubjects = [other.subject]
+    violation.additionalSubjects = [other.subject]
     return violation
   }
 
   /// Reports a member whose token differs from the majority's. The cluster ID derives from the
   /// token.
-  private func otherToken(_ new: [Told]) -> Violation? {
+  private func otherToken(_ new: [ConfiguredMember]) -> Violation? {
     let tokens = new.map { member in
-      FleetFlag(
+      ReplicaFlag(
         name: member.invocation.machine ?? "etcd", invocation: member.invocation,
         flag: "initial-cluster-token",
         fact: member.invocation.text("initial-cluster-token", default: "etcd-cluster"))
     }
-    guard let fleet = Fleet(tokens) else { return nil }
+    guard let drift = ReplicaDrift(tokens) else { return nil }
     var violation = Violation(
-      "etcd's cluster token is `\(fleet.other.text)` on \(fleet.other.name) but "
-        + "`\(fleet.usual.text)` on \(fleet.usual.name), so the members reject each other at bootstrap",
-      at: fleet.span)
-    violation.related = fleet.related { "`\($0)`" }
+      "etcd's cluster token is `\(drift.other.text)` on \(drift.other.name) but "
+        + "`\(drift.usual.text)` on \(drift.usual.name), so the members reject each other at bootstrap",
+      at: drift.span)
+    violation.related = drift.related { "`\($0)`" }
     violation.help = "set the same --initial-cluster-token on all members"
-    violation.fix = fleet.fix(to: fleet.usual.text)
+    violation.fix = drift.fix(to: drift.usual.text)
     return violation
   }
 
   /// Returns each member's own entry by name, or nothing if an entry is missing or a name is
   /// reused.
-  private func own(_ told: [Told]) -> [String: InitialCluster.Entry] {
+  private func own(_ configured: [ConfiguredMember]) -> [String: InitialCluster.Entry] {
     var own: [String: InitialCluster.Entry] = [:]
-    for member in told {
+    for member in configured {
       guard let entry = member.own, own[entry.name.value] == nil else { return [:] }
       own[entry.name.value] = entry
     }
@@ -281,16 +284,17 @@ struct EtcdInitialClusterMismatch: Rule {
   /// every listed member is in the input, so that the membership does not change, and that no wrong
   /// list already has a working quorum.
   private func fix(
-    _ told: [Told], _ own: [String: InitialCluster.Entry], _ wanted: [String: Set<String>]
+    _ configured: [ConfiguredMember], _ own: [String: InitialCluster.Entry],
+    _ wanted: [String: Set<String>]
   ) -> Fix? {
-    let named = told.flatMap { $0.list.entries.map(\.name.value) }
+    let named = configured.flatMap { $0.list.entries.map(\.name.value) }
     guard Set(named) == Set(own.keys) else { return nil }
     let text = named.uniqued.flatMap { name in
       own[name].map { entry in entry.urls.map { "\(name)=\($0.value)" } } ?? []
     }.joined(separator: ",")
     var changes: [Change] = []
-    for member in told where member.list.members != wanted {
-      let alike = told.count { $0.list.members == member.list.members }
+    for member in configured where member.list.members != wanted {
+      let alike = configured.count { $0.list.members == member.list.members }
       guard alike < EtcdCluster.quorum(of: member.list.members.count) || alike < 2 else {
         return nil
       }

@@ -8,7 +8,7 @@ struct EtcdLearnerCounted: Rule {
   /// not configurable before 3.6.
   private static let standardLimit = 1
 
-  static let about = RuleAbout(
+  static let about = RuleMetadata(
     name: "etcd-learner-counted", category: .quorum, grades: [.warning, useless],
     summary: "An etcd learner has not been promoted, which reduces fault tolerance.",
     rationale: """
@@ -24,7 +24,7 @@ struct EtcdLearnerCounted: Rule {
       "etcd server/etcdserver/api/membership/cluster_opts.go DefaultMaxLearners",
       "etcd server/etcdserver/server.go isLearnerReady: 90% of the leader's index",
     ],
-    standsInFor: ["etcd-two-members", "etcd-even-member-count"],
+    supersedes: ["etcd-two-members", "etcd-even-member-count"],
     examples: [
       .bad(
         ExampleCluster.spec(

@@ -5,7 +5,7 @@ import Syntax
 struct EtcdMultiClusterMembersInconsistent: Rule {
   private static let refused = Grade.refused.only("kOps rejects the config")
 
-  static let about = RuleAbout(
+  static let about = RuleMetadata(
     name: "etcd-multi-cluster-members-inconsistent", category: .quorum,
     grades: [.warning, refused],
     summary: "The etcd clusters of a control plane have different members.",
@@ -19,7 +19,7 @@ struct EtcdMultiClusterMembersInconsistent: Rule {
       "kOps pkg/apis/kops/validation, ValidateControlPlaneInstanceGroup",
       "apiserver pkg/server/options/etcd.go, addEtcdHealthEndpoint",
     ],
-    standsInFor: ["etcd-single-member"],
+    supersedes: ["etcd-single-member"],
     examples: [
       .bad(
         ExampleCluster.spec(

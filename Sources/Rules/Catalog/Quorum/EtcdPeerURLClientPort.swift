@@ -2,7 +2,7 @@ import ClusterModel
 import Syntax
 
 struct EtcdPeerURLClientPort: Rule {
-  static let about = RuleAbout(
+  static let about = RuleMetadata(
     name: "etcd-peer-url-client-port", category: .quorum, grades: [.refused],
     summary: "An etcd member advertises its client port as its peer port.",
     rationale: """
@@ -11,7 +11,7 @@ struct EtcdPeerURLClientPort: Rule {
       """,
     remedy: "Advertise the port from --listen-peer-urls (default: 2380).",
     sources: ["etcd-io/etcd#8298", "etcd.io docs op-guide/configuration"],
-    standsInFor: ["etcd-initial-cluster-mismatch"],
+    supersedes: ["etcd-initial-cluster-mismatch"],
     examples: [
       .bad(member("⟦http://10.0.0.1:2379⟧"), file: "etcd.service"),
       .good(member("http://10.0.0.1:2380"), file: "etcd.service"),
@@ -27,7 +27,7 @@ struct EtcdPeerURLClientPort: Rule {
   func violations(in view: ClusterView) -> [Violation] {
     view.cluster.invocations(of: .etcd).compactMap { invocation in
       var violation = violation(invocation, view)
-      violation?.subject = JudgedElector.subject(of: invocation)
+      violation?.subject = ElectingComponent.subject(of: invocation)
       return violation
     }
   }

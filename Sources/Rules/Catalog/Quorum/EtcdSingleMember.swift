@@ -5,7 +5,7 @@ struct EtcdSingleMember: Rule {
     "in a haplan spec", lab: .note, standard: .warning, prod: .error)
   private static let shared = Grade.error.only("two or more API servers share the member")
 
-  static let about = RuleAbout(
+  static let about = RuleMetadata(
     name: "etcd-single-member", category: .quorum, grades: [.warning, declared, shared],
     summary: "etcd has a single member, which is a single point of failure.",
     rationale: """
@@ -20,7 +20,7 @@ struct EtcdSingleMember: Rule {
       "kubernetes.io, Operating etcd clusters: a single member is for testing",
       "etcd documentation, op-guide/runtime-configuration",
     ],
-    standsInFor: ["apiserver-single"],
+    supersedes: ["apiserver-single"],
     examples: [
       .bad(
         ExampleCluster.spec("controlPlane: {count: 3}", "etcd: {topology: external, count: ⟦1⟧}")),

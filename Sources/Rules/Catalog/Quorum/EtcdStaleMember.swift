@@ -4,7 +4,7 @@ import Syntax
 struct EtcdStaleMember: Rule {
   private static let useless = Grade.error.only("the remaining members tolerate no failures")
 
-  static let about = RuleAbout(
+  static let about = RuleMetadata(
     name: "etcd-stale-member", category: .quorum, grades: [.warning, useless],
     summary: "An etcd member never started, or its machine no longer exists.",
     rationale: """
@@ -19,7 +19,7 @@ struct EtcdStaleMember: Rule {
       "etcd server/etcdserver/api/membership: a member has no name until it starts",
       "kubernetes/kubernetes#81071, kubernetes/kubeadm#1300, kubernetes-sigs/cluster-api#13221",
     ],
-    standsInFor: [
+    supersedes: [
       "etcd-even-member-count", "etcd-domain-loses-quorum", "conflicting-facts",
     ],
     examples: [
@@ -78,7 +78,7 @@ struct EtcdStaleMember: Rule {
       : "start the member, or remove it with `\(removal)`"
     violation.subject = "etcd"
     // Other member lists lack this member, which needs no second finding.
-    if member.isGone { violation.furtherSubjects = ["etcd members"] }
+    if member.isGone { violation.additionalSubjects = ["etcd members"] }
     return violation
   }
 }

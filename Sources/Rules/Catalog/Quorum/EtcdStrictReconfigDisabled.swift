@@ -4,7 +4,7 @@ import Syntax
 struct EtcdStrictReconfigDisabled: Rule {
   private static let flag = "strict-reconfig-check"
 
-  static let about = RuleAbout(
+  static let about = RuleMetadata(
     name: "etcd-strict-reconfig-disabled", category: .quorum, grades: [.warning],
     summary: "etcd allows membership changes that lose quorum.",
     rationale: """
@@ -54,7 +54,7 @@ struct EtcdStrictReconfigDisabled: Rule {
         "\(Self.flag) is disabled, so adding or removing a member can lose quorum",
         of: view.title(ofFlagSet: set), at: flag.valueSpan)
       violation.help = "remove \(Self.flag) (default: true)"
-      violation.mend(
+      violation.setFix(
         "remove \(Self.flag)", safety: .unsafe, [.removeFlag(flagSet: set, name: Self.flag)])
       return violation
     }

@@ -5,7 +5,7 @@ struct EtcdTooManyMembers: Rule {
   private static let most = 7
   private static let seven = Grade.advice.only("exactly 7 voting members")
 
-  static let about = RuleAbout(
+  static let about = RuleMetadata(
     name: "etcd-too-many-members", category: .quorum,
     grades: [.warning.only("more than 7 voting members"), seven],
     summary: "etcd has more voting members than recommended.",
@@ -27,7 +27,7 @@ struct EtcdTooManyMembers: Rule {
     ])
 
   func violations(in view: ClusterView) -> [Violation] {
-    view.ofEachEtcdCluster { etcd in
+    view.checkEachEtcdCluster { etcd in
       let count = etcd.voters.count
       guard count >= Self.most else { return [] }
       let isSeven = count == Self.most

@@ -1,7 +1,7 @@
 import ClusterModel
 
 struct EtcdTwoMembers: Rule {
-  static let about = RuleAbout(
+  static let about = RuleMetadata(
     name: "etcd-two-members", category: .quorum, grades: [.error],
     summary: "etcd has two voting members, so losing either one loses quorum.",
     rationale: """
@@ -14,7 +14,7 @@ struct EtcdTwoMembers: Rule {
       "etcd documentation, op-guide/runtime-configuration: removing from two members is unsafe",
       "kubernetes/kubeadm#2188, kubernetes/kubeadm#2275, k3s-io/k3s#10942",
     ],
-    standsInFor: [
+    supersedes: [
       "etcd-even-member-count", "etcd-single-member", "two-zone-control-plane",
       "etcd-domain-loses-quorum", "etcd-multi-cluster-members-inconsistent",
     ],
@@ -37,7 +37,7 @@ struct EtcdTwoMembers: Rule {
     // A two-node OpenShift cluster with fencing continues on one node (cluster-etcd-operator
     // `TwoNodeScalingStrategy`).
     guard view.cluster.stated.fencing == nil else { return [] }
-    return view.ofEachEtcdCluster { etcd in
+    return view.checkEachEtcdCluster { etcd in
       guard etcd.voters.count == 2 else { return [] }
       var violation = Violation(
         "each of the 2 \(etcd.memberNoun)s\(etcd.countedBy) is a single point of failure"

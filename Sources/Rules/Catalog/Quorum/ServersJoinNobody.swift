@@ -4,10 +4,10 @@ import Syntax
 
 struct ServersJoinNobody: Rule {
   private static let ofEtcd = Grade.flaw.only("etcd members that each bootstrap alone")
-  private static let vain = Grade.refused.only("a server has a wrong join address")
+  private static let wrongJoinAddress = Grade.refused.only("a server has a wrong join address")
 
-  static let about = RuleAbout(
-    name: "servers-join-nobody", category: .quorum, grades: [.warning, ofEtcd, vain],
+  static let about = RuleMetadata(
+    name: "servers-join-nobody", category: .quorum, grades: [.warning, ofEtcd, wrongJoinAddress],
     summary: "Servers or etcd members do not form a single cluster.",
     rationale: """
       The first server initializes the cluster and the others join it. A server that initializes \
@@ -45,7 +45,7 @@ struct ServersJoinNobody: Rule {
   func violations(in view: ClusterView) -> [Violation] {
     let members = view.cluster.invocations(of: .etcd)
     if !view.cluster.etcd.isComplete, members.count > 1, members.allSatisfy(\.startsAlone) {
-      var violation = founding(
+      var violation = separateClusters(
         members.compactMap { member in
           member.machine.flatMap { machine in member.anchor.map { (machine, $0) } }
         }, "no --initial-cluster lists the other members")
@@ -56,11 +56,14 @@ struct ServersJoinNobody: Rule {
     }
     if view.cluster.stated.otherDatastore?.value == "SQLite" {
       let nodes = view.cluster.controlPlaneNodes.map { ($0.name, $0.span) }
-      return [founding(nodes, "SQLite cannot be shared between machines")].compactMap(\.self)
+      return [separateClusters(nodes, "SQLite cannot be shared between machines")].compactMap(
+        \.self)
     }
     let servers = view.cluster.stated.separate
-    let founders = servers.filter { $0.start == .founds }.map { ($0.machine, $0.place) }
-    var together = founding(founders, "none is configured to join another")
+    let bootstrapping = servers.filter { $0.start == .startsNewCluster }.map {
+      ($0.machine, $0.place)
+    }
+    var together = separateClusters(bootstrapping, "none is configured to join another")
     together?.help =
       view.cluster.formats.contains(.k3s)
       ? "set `server: https://…` on every server except the first"
@@ -94,7 +97,9 @@ struct ServersJoinNobody: Rule {
   }
 
   /// Returns a violation if several machines each bootstrap their own cluster.
-  private func founding(_ all: [(machine: String, place: Span)], _ why: String) -> Violation? {
+  private func separateClusters(_ all: [(machine: String, place: Span)], _ why: String)
+    -> Violation?
+  {
     guard all.count > 1 else { return nil }
     let names =
       all.count > 2
@@ -112,7 +117,7 @@ struct ServersJoinNobody: Rule {
   private func violation(_ server: SeparateServer) -> Violation? {
     var violation: Violation
     switch server.start {
-    case .founds, .joins, .differs: return nil
+    case .startsNewCluster, .joins, .differs: return nil
     case .lacks(let option, _):
       violation = Violation(
         "no server can join \(server.machine) because it starts without \(option)",
@@ -123,16 +128,16 @@ struct ServersJoinNobody: Rule {
       violation = Violation(
         "no server can join \(server.machine) because it starts with \(option)", at: server.place)
       violation.help = "remove \(option)"
-    case .asksInVain(let right):
+    case .joinAddressUnreachable(let right):
       violation = Violation(
         "\(server.machine) cannot join the cluster: "
           + (right == nil
             ? "the join address is its own address" : "no server accepts joins at this address"),
         at: server.place)
-      violation.grade = Self.vain
+      violation.grade = Self.wrongJoinAddress
       violation.help = "set the join address to \(right ?? "the address of the first server")"
       if let right {
-        violation.mend(
+        violation.setFix(
           "replace with \(right)", safety: .unsafe, [.replaceText(server.place, right)])
       }
     }

@@ -4,7 +4,7 @@ import Syntax
 struct EtcdQuotaDiffers: Rule {
   private static let flag = "quota-backend-bytes"
 
-  static let about = RuleAbout(
+  static let about = RuleMetadata(
     name: "etcd-quota-differs", category: .recovery, grades: [.warning],
     summary: "etcd members have different storage quotas.",
     rationale: """
@@ -27,20 +27,20 @@ struct EtcdQuotaDiffers: Rule {
     ])
 
   func violations(in view: ClusterView) -> [Violation] {
-    let replicas = view.cluster.invocations(of: .etcd).map { member -> FleetFlag? in
+    let replicas = view.cluster.invocations(of: .etcd).map { member -> ReplicaFlag? in
       guard let name = member.machine, member.flag("config-file") == nil else { return nil }
       // A value of 0 selects the default of 2 GiB.
       let fact = member.value(Self.flag, default: "2147483648") { text in
         GoInt.parse(text).map { $0 == 0 ? "2147483648" : String($0) }
       }
-      return FleetFlag(name: name, invocation: member, flag: Self.flag, fact: fact)
+      return ReplicaFlag(name: name, invocation: member, flag: Self.flag, fact: fact)
     }
-    guard let fleet = Fleet(replicas) else { return [] }
+    guard let drift = ReplicaDrift(replicas) else { return [] }
     var violation = Violation(
-      "the quota is \(fleet.other.text) bytes on \(fleet.other.name) but \(fleet.usual.text) on "
-        + "\(fleet.usual.name), so all writes stop at the smaller limit",
-      of: "etcd", at: fleet.span)
-    violation.related = fleet.related { "\($0) bytes" }
+      "the quota is \(drift.other.text) bytes on \(drift.other.name) but \(drift.usual.text) on "
+        + "\(drift.usual.name), so all writes stop at the smaller limit",
+      of: "etcd", at: drift.span)
+    violation.related = drift.related { "\($0) bytes" }
     violation.help = "set the same --\(Self.flag) on every member"
     return [violation]
   }

@@ -2,7 +2,7 @@ import ClusterModel
 import Syntax
 
 struct EtcdUnsafeFlags: Rule {
-  static let about = RuleAbout(
+  static let about = RuleMetadata(
     name: "etcd-unsafe-flags", category: .recovery, grades: [.warning],
     summary: "etcd runs with a flag that is meant only for one-time recovery or testing.",
     rationale: """
@@ -51,7 +51,7 @@ struct EtcdUnsafeFlags: Rule {
     else { return nil }
     var violation = Violation(
       "--\(unsafe.name) \(unsafe.effect)", of: view.title(ofFlagSet: set), at: flag.valueSpan)
-    violation.mend(
+    violation.setFix(
       "remove --\(unsafe.name)", safety: .unsafe,
       [.removeFlag(flagSet: set, name: unsafe.name)])
     return violation

@@ -8,7 +8,7 @@ struct NodeMonitorGraceShort: Rule {
   private static let deadConnection = 45 * LeaseTimings.second
   private static let first = Release(major: 1, minor: 32)
 
-  static let about = RuleAbout(
+  static let about = RuleMetadata(
     name: "node-monitor-grace-short", category: .recovery,
     grades: [.caution],
     summary: "Nodes turn NotReady before the kubelet can detect a dead connection.",

@@ -5,7 +5,7 @@ import Syntax
 struct RequirementLevelUnknown: Rule {
   private static let misspelled = Grade.refused.only("the name is not a known failure-domain type")
 
-  static let about = RuleAbout(
+  static let about = RuleMetadata(
     name: "requirement-level-unknown", category: .requirements, grades: [.flaw, misspelled],
     summary: "A requirement cannot be checked because failure domains or assumptions are missing.",
     rationale: """
@@ -41,14 +41,16 @@ struct RequirementLevelUnknown: Rule {
   func violations(in view: ClusterView) -> [Violation] {
     guard let requirements = view.cluster.stated.requirements else { return [] }
     let hasBalancers = !view.cluster.balancers.isEmpty
-    return requirements.unjudged(view.cluster.levels, hasBalancers: hasBalancers).map { entry in
+    return requirements.uncheckable(view.cluster.levels, hasBalancers: hasBalancers).map { entry in
       let isOwn = view.isOwn(requirementAt: entry.span)
       return LevelName.isPlausible(entry.level, in: view.cluster, isOwn: isOwn)
         ? missing(entry, view) : unknown(entry, view)
     } + [availability(requirements, view)].compactMap(\.self)
   }
 
-  private func missing(_ entry: Requirements.Unjudged, _ view: ClusterView) -> Violation {
+  private func missing(_ entry: Requirements.UncheckableRequirement, _ view: ClusterView)
+    -> Violation
+  {
     var violation = view.violation(
       "requirement \"\(entry.failures.described)\" cannot be checked: \(entry.reason)",
       ofRequirementAt: entry.span)
@@ -59,7 +61,9 @@ struct RequirementLevelUnknown: Rule {
     return violation
   }
 
-  private func unknown(_ entry: Requirements.Unjudged, _ view: ClusterView) -> Violation {
+  private func unknown(_ entry: Requirements.UncheckableRequirement, _ view: ClusterView)
+    -> Violation
+  {
     let meant = LevelName.suggestion(for: entry.level, in: view.cluster)
     var violation = view.violation(
       "unknown failure domain \"\(entry.level)\" in requirement \"\(entry.failures.described)\""

@@ -3,7 +3,7 @@ import FaultTolerance
 import Syntax
 
 struct RequirementUnmet: Rule {
-  static let about = RuleAbout(
+  static let about = RuleMetadata(
     name: "requirement-unmet", category: .requirements, grades: [.refused],
     summary: "The cluster does not meet one of its requirements.",
     rationale: """
@@ -12,7 +12,7 @@ struct RequirementUnmet: Rule {
       """,
     remedy: "Change the topology to meet the requirement, or relax the requirement.",
     sources: ["the requirements in the cluster spec, in .haplan.yaml, or from --survive"],
-    standsInFor: ["requirement-level-unknown", "requirement-unproven"],
+    supersedes: ["requirement-level-unknown", "requirement-unproven"],
     examples: [
       .bad(
         ExampleCluster.spec(
@@ -94,14 +94,14 @@ struct RequirementUnmet: Rule {
       view.cluster.place(of: element).map { .init(spoken([element]), at: $0) }
     }
     let isSeen = [view.cluster.controlPlaneBasis, view.cluster.etcd.basis].contains(.seen)
-    violation.restsOnCount = !witness.isEmpty
+    violation.dependsOnNodeCount = !witness.isEmpty
     if !witness.isEmpty, isSeen { violation.basis = .seen }
     guard let improvement = view.assessment.improvement, let best = improvement.best else {
-      let limit = view.assessment.improvement.flatMap(ImprovementWords.limit)
+      let limit = view.assessment.improvement.flatMap(ImprovementWording.limit)
       violation.help = limit ?? "run `haplan plan` to find a topology that meets the requirement"
       return violation
     }
-    let words = ImprovementWords(improvement, best)
+    let words = ImprovementWording(improvement, best)
     violation.help = words.advice
     violation.related += words.steps.compactMap { step in
       step.change.machine?.span.map { .init(step.text, at: $0) }

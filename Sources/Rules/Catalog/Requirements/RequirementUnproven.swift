@@ -3,7 +3,7 @@ import FaultTolerance
 import Syntax
 
 struct RequirementUnproven: Rule {
-  static let about = RuleAbout(
+  static let about = RuleMetadata(
     name: "requirement-unproven", category: .requirements, grades: [.flaw],
     summary: "A requirement can be neither confirmed nor refuted, because a fact is missing.",
     rationale: """
@@ -30,7 +30,8 @@ struct RequirementUnproven: Rule {
     let cluster = view.cluster
     guard let requirements = cluster.stated.requirements else { return [] }
     // requirement-level-unknown reports these.
-    let undefined = requirements.unjudged(cluster.levels, hasBalancers: !cluster.balancers.isEmpty)
+    let undefined = requirements.uncheckable(
+      cluster.levels, hasBalancers: !cluster.balancers.isEmpty)
     return requirements.allSurvived.filter { entry in !undefined.contains { $0.span == entry.span }
     }
     .compactMap { survive($0, view) } + [takeover(requirements, view)].compactMap(\.self)
@@ -79,7 +80,7 @@ struct RequirementUnproven: Rule {
   }
 
   private static func missingTopologyHelp(_ cluster: Cluster) -> String {
-    if cluster.stated.controlPlaneRunner != nil {
+    if cluster.stated.managedProvider != nil {
       return "exempt managed control planes from the requirement, or suppress this finding"
     }
     return cluster.isControlPlaneComplete

@@ -2,7 +2,7 @@ import ClusterModel
 
 /// Metadata only. `SuppressionReview` creates these findings after all other rules have run.
 struct ExpiredSuppression: Rule {
-  static let about = RuleAbout(
+  static let about = RuleMetadata(
     name: "expired-suppression", category: .suppression,
     grades: [.flaw],
     summary: "A suppression is past its `until=` date.",

@@ -2,7 +2,7 @@ import ClusterModel
 
 /// Metadata only. `SuppressionReview` creates these findings after all other rules have run.
 struct UnusedSuppression: Rule {
-  static let about = RuleAbout(
+  static let about = RuleMetadata(
     name: "unused-suppression", category: .suppression,
     grades: [Grade(lab: .note, standard: .note, prod: .note)],
     summary: "A suppression does not match any finding.",

@@ -4,7 +4,7 @@ import Syntax
 struct ConfigurationVersionRefused: Rule {
   private static let system = Grade.flaw.only("for Talos, which may have been upgraded since")
 
-  static let about = RuleAbout(
+  static let about = RuleMetadata(
     name: "configuration-version-refused", category: .version, grades: [.refused, system],
     summary: "A config file has an API version that the component's version does not support.",
     rationale: """
@@ -140,9 +140,9 @@ struct ConfigurationVersionRefused: Rule {
     of name: String, by reader: Reader, in release: Release?
   ) -> (when: String, help: String)? {
     let newest = reader.newest(in: release ?? FlagTable.newest(of: .apiServer))
-    let writeAnew = "convert the config to \(newest ?? "a supported version")"
+    let conversionHelp = "convert the config to \(newest ?? "a supported version")"
     guard let lifetime = reader.versions.first(where: { $0.name == name })?.lifetime else {
-      return ("", writeAnew)
+      return ("", conversionHelp)
     }
     guard let release else { return nil }
     switch lifetime.state(in: release) {
@@ -151,13 +151,14 @@ struct ConfigurationVersionRefused: Rule {
       // kubeadm of the next minor release can also manage this cluster.
       let next = Release(major: release.major, minor: release.minor + 1)
       guard reader.program != "kubeadm" || lifetime.state(in: next) == .notYet else { return nil }
-      return (" yet", writeAnew)
+      return (" yet", conversionHelp)
     case .gone:
       if name == "v1", reader.newest(in: release) == "v2" {
         return (" anymore", "use a KMS v2 plugin, or add KMSv1=true to --feature-gates")
       }
       return (
-        " anymore", reader.program == "kubeadm" ? migration(of: name, reader, release) : writeAnew
+        " anymore",
+        reader.program == "kubeadm" ? migration(of: name, reader, release) : conversionHelp
       )
     }
   }

@@ -4,7 +4,7 @@ import Syntax
 struct FeatureGateRefused: Rule {
   private static let later = Grade.caution.only("if the Kubernetes version is unknown")
 
-  static let about = RuleAbout(
+  static let about = RuleMetadata(
     name: "feature-gate-refused", category: .version, grades: [.refused, later],
     summary: "The cluster's Kubernetes version rejects a feature gate or its value.",
     rationale: """
@@ -53,7 +53,7 @@ struct FeatureGateRefused: Rule {
         let fault = fault(Gate(mark.text), release, lockedAsIn: release)
       else { return nil }
       var violation = Violation("kubelet \(release) \(fault.text)", at: mark.span)
-      (violation.help, violation.cause) = (fault.help ?? Self.takeOut, mark.text)
+      (violation.help, violation.cause) = (fault.help ?? Self.removalHelp, mark.text)
       return violation
     }
   }
@@ -71,14 +71,14 @@ struct FeatureGateRefused: Rule {
     else { return nil }
     var violation = Violation("\(stated.program) \(fault.text)", at: item.span)
     violation.grade = fault.isCertain ? nil : Self.later
-    violation.help = fault.help ?? Self.takeOut
+    violation.help = fault.help ?? Self.removalHelp
     if fault.isCertain { violation.stops = invocations }
     if fault.isCertain, fault.help == nil {
       // Flags that are not visible may include --emulated-version, which unlocks gates.
       let mayBeUnlocked =
         invocations.contains { $0.incompleteness != nil }
         && self.fault(gate, stated.release, lockedAsIn: nil) == nil
-      violation.mend(
+      violation.setFix(
         "remove \(item.value)", safety: mayBeUnlocked ? .unsafe : .safe,
         view.changes(item, to: nil, of: flag, in: index))
     }
@@ -100,7 +100,7 @@ struct FeatureGateRefused: Rule {
     return releases.count == flags.count ? releases.min() ?? release : nil
   }
 
-  private static let takeOut = "remove the feature gate"
+  private static let removalHelp = "remove the feature gate"
   /// The first release that accepts `kube:Name=true` (component-base compatibility/registry.go).
   private static let prefixesSince = Release(major: 1, minor: 31)
 

@@ -5,7 +5,7 @@ struct FlagNotInVersion: Rule {
   private static let later = Grade.caution.only(
     "if the version is unknown and may still have the flag")
 
-  static let about = RuleAbout(
+  static let about = RuleMetadata(
     name: "flag-not-in-version", category: .version, grades: [.refused, later],
     summary: "A flag does not exist in the component's version.",
     rationale: """
@@ -36,7 +36,7 @@ struct FlagNotInVersion: Rule {
 
   func violations(in view: ClusterView) -> [Violation] {
     var violations: [Violation] = []
-    var doomed: [(StatedFlag, Release)] = []
+    var removedLater: [(StatedFlag, Release)] = []
     for stated in view.statedFlags {
       guard let lifetime = FlagTable.of(stated.component).entries[stated.name[...]]?.lifetime,
         !view.isSkipped(stated)
@@ -44,7 +44,7 @@ struct FlagNotInVersion: Rule {
       if let release = stated.release {
         if let found = violation(stated, lifetime, in: release, view) { violations.append(found) }
       } else if let gone = lifetime.gone {
-        doomed.append((stated, gone))
+        removedLater.append((stated, gone))
       }
     }
     violations += view.ofKubelets { name, _, release in
@@ -53,7 +53,7 @@ struct FlagNotInVersion: Rule {
       else { return nil }
       return ("kubelet \(release) no longer supports --\(name)", "remove --\(name)")
     }
-    return doomed.isEmpty ? violations : violations + [Self.forecast(doomed)]
+    return removedLater.isEmpty ? violations : violations + [Self.forecast(removedLater)]
   }
 
   /// Returns one violation for all flags that an upgrade would break, when the version is unknown.
@@ -92,13 +92,13 @@ struct FlagNotInVersion: Rule {
     if state == .notYet {
       violation.help = "remove --\(stated.name) until you upgrade"
     } else {
-      mend(&violation, stated, in: view)
+      setFix(&violation, stated, in: view)
     }
     return violation
   }
 
   /// Adds help, and a fix that renames a renamed flag or removes one that had no effect.
-  private func mend(_ violation: inout Violation, _ stated: StatedFlag, in view: ClusterView) {
+  private func setFix(_ violation: inout Violation, _ stated: StatedFlag, in view: ClusterView) {
     if let name = FlagTable.newName(of: stated.name, stated.component) {
       violation.help = "rename to --\(name)"
       violation.fix = view.renaming(stated, to: name)
@@ -111,8 +111,10 @@ struct FlagNotInVersion: Rule {
     let isOff =
       ["port", "insecure-port"].contains(stated.name)
       && stated.places.allSatisfy { $0.flag.text == "0" }
-    guard violation.fixes.isEmpty, isOff || FlagTable.idle.contains(stated.name) else { return }
-    violation.mend(
+    guard violation.fixes.isEmpty, isOff || FlagTable.noOpFlags.contains(stated.name) else {
+      return
+    }
+    violation.setFix(
       "remove --\(stated.name)", safety: .safe,
       stated.places.map { .removeFlag(flagSet: $0.flagSet, name: stated.name) })
   }

@@ -4,7 +4,7 @@ import Syntax
 struct VersionSkew: Rule {
   private static let unready = Grade.refused.only("if etcd is too old for kubeadm's probes")
 
-  static let about = RuleAbout(
+  static let about = RuleMetadata(
     name: "version-skew", category: .version, grades: [.flaw, unready],
     summary: "Component versions differ by more than the version skew policy allows.",
     rationale: """
@@ -100,13 +100,13 @@ struct VersionSkew: Rule {
     }
     let members = programs(.etcd) + running(.etcd) { _ in "etcd" }
     let etcd =
-      Self.apart(
+      Self.skew(
         members, "etcd members",
         help: "upgrade all members to each minor version before starting on the next")
-      ?? Self.haunted(members)
+      ?? Self.unsafeUpgradeTo36(members)
     let kubelets = running(.kubelet) { "kubelet on \($0)" }
     let servers = programs(.apiServer) + running(.apiServer) { "kube-apiserver on \($0)" }
-    let differing = Self.apart(servers, "API servers", help: Self.help)
+    let differing = Self.skew(servers, "API servers", help: Self.help)
     let found = [etcd, differing, Self.unready(in: view)].compactMap(\.self)
     let isSupposed = servers.isEmpty
     // If the API server version is unknown, the control-plane kubelets give a lower bound.
@@ -117,27 +117,27 @@ struct VersionSkew: Rule {
       let newest = known.max(by: { $0.release < $1.release })
     else { return found }
     // If API server skew is already reported, compare other components only with the newest.
-    let fleet = Fleet(
+    let serverVersions = ServerVersions(
       own: Dictionary(known.compactMap { server in server.machine.map { ($0, server) } }) {
         first, _ in first
       }, oldest: differing == nil && !isSupposed ? oldest : newest, newest: newest,
       isSupposed: isSupposed)
-    let upgraded = Fleet(own: [:], oldest: newest, newest: newest, isSupposed: isSupposed)
+    let upgraded = ServerVersions(own: [:], oldest: newest, newest: newest, isSupposed: isSupposed)
     return found
       + [Component.controllerManager, .scheduler].flatMap {
-        fleet.violations(programs($0), mostBehind: 1)
+        serverVersions.violations(programs($0), mostBehind: 1)
       }
       // API servers may be one release apart, and none is older than its own node's kubelet.
       + (isSupposed ? upgraded.violations(known, mostBehind: 4) : [])
       // Before Kubernetes 1.28, kubelets could be only two minor versions behind.
-      + fleet.violations(kubelets, mostBehind: newest.release.minor < 28 ? 2 : 3)
+      + serverVersions.violations(kubelets, mostBehind: newest.release.minor < 28 ? 2 : 3)
       // kube-proxy is upgraded with the first control-plane node or after the last.
       + upgraded.violations(running(.kubeProxy) { _ in "kube-proxy" }, mostBehind: 3)
   }
 
   /// Reports a 3.6 member alongside an early 3.5 member, which can resurrect removed members as
   /// voters (etcd.io, "Upgrade etcd from v3.5 to v3.6").
-  private static func haunted(_ members: [Program]) -> Violation? {
+  private static func unsafeUpgradeTo36(_ members: [Program]) -> Violation? {
     let first = KubernetesVersion(major: 3, minor: 5, patch: 24)
     guard let new = members.first(where: { $0.release == Release(major: 3, minor: 6) }),
       let old = members.first(where: {
@@ -173,7 +173,7 @@ struct VersionSkew: Rule {
   }
 
   /// Reports replicas that are more than one minor version apart.
-  private static func apart(
+  private static func skew(
     _ programs: [Program], _ title: String, help: String
   ) -> Violation? {
     guard let oldest = programs.min(by: { $0.release < $1.release }),
@@ -185,7 +185,7 @@ struct VersionSkew: Rule {
   }
 
   /// The versions of the API servers that other components connect to.
-  private struct Fleet {
+  private struct ServerVersions {
     /// The API server on each machine. Local components use only that one, which rolling upgrades
     /// rely on.
     let own: [String: Program]

@@ -1,0 +1,208 @@
+package import ClusterModel
+package import Syntax
+
+/// The clusters that a set of documents describes, and the outcome for each of their files.
+///
+/// Documents arrive classified (`PathClassifier`) and selected (`SourceSelection`). `Partition`
+/// divides them into candidates, each `LinkRule` proposes links between candidates, `Resolver`
+/// accepts the strongest links, and the documents of each remaining candidate are merged.
+package struct Assembly {
+  /// The settings of a run that affect assembly.
+  package struct Options {
+    /// Whether all documents form one cluster.
+    package var merges = false
+    package var declared: [DeclaredCluster] = []
+    /// The control-plane nodes of any cluster whose files do not give their number.
+    package var controlPlanes: AssumedMachines?
+    /// The name of the current directory.
+    package var currentFolder = "."
+    /// The scanned files that no format recognized.
+    package var otherFiles: [SourceFile] = []
+
+    package init() {}
+  }
+
+  /// The clusters, in the order of their first files.
+  package private(set) var clusters: [Cluster] = []
+  /// The models of files that can be linted, but are too incomplete for a verdict.
+  package private(set) var fragments: [Cluster] = []
+  /// The outcome for each file that is part of a cluster or a fragment.
+  package private(set) var dispositions: [FileID: Disposition] = [:]
+  package private(set) var exclusions: [Exclusion] = []
+  /// By file: the machines that it configures.
+  package private(set) var machines: [FileID: [String]] = [:]
+  /// Messages for standard error about links that are guesses or ties.
+  package private(set) var notices: [String] = []
+  /// Errors in the `sources` of specs.
+  package private(set) var problems: [InputProblem] = []
+
+  /// Assembles `documents`, whose order does not matter. `file` returns the text of a file.
+  package init(_ documents: [Document], options: Options, file: @escaping (FileID) -> SourceFile?) {
+    // The sort is stable, so the documents of one file keep their reader's order.
+    let all = documents.sorted { $0.file < $1.file }
+    let resolved = resolve(applyingReferences(all), options)
+    let candidates = removingUnrelated(resolved, options, file).sorted {
+      ($0.documents[0].part.anchor, $0.path) < ($1.documents[0].part.anchor, $1.path)
+    }
+    let merged = candidates.map {
+      CommonFiles.applyingSharedFiles(RepeatedOutputs.latest($0.documents))
+    }
+    let models = zip(merged, ClusterNames.of(candidates)).map { documents, names in
+      let declared = documents.lazy.compactMap(\.part.stated.declaration?.machines?.value).first
+      return Cluster(
+        merging: documents, name: names.name, formerName: names.former,
+        assuming: options.controlPlanes ?? declared ?? Self.provisionedMachines(documents),
+        file: file)
+    }
+    let hasCompleteCluster = models.contains(where: CandidateFilter.hasStatedSize)
+    for (index, model) in models.enumerated() {
+      let documents = candidates[index].documents
+      // With --control-planes, the user says that the only candidate is a cluster.
+      let rule =
+        options.controlPlanes != nil && models.count == 1
+        ? nil
+        : CandidateFilter.fragmentRule(
+          for: documents, model, hasCompleteCluster: hasCompleteCluster)
+      if rule == nil { clusters.append(model) } else { fragments.append(model) }
+      record(documents, in: model.name, fragmentRule: rule)
+      recordMachines(merged[index])
+    }
+    excludeRemaining(all)
+  }
+
+  /// Merges included files, Kustomize patches, ClusterClasses and spec sources into the documents
+  /// that refer to them.
+  private mutating func applyingReferences(_ all: [Document]) -> [Document] {
+    var includers: [FileID: String] = [:]
+    for document in all {
+      for file in document.part.includedFiles where includers[file] == nil {
+        includers[file] = document.path
+      }
+    }
+    let own = includers.isEmpty ? all : all.filter { $0.part.isWhole || includers[$0.file] == nil }
+    exclusions += Exclusion.ofFiles(in: all, missingFrom: own, .included) { includers[$0.file] }
+    let patched = Patches.applied(own)
+    lazy var patch = own.first(where: \.part.isPatch)?.path
+    exclusions += Exclusion.ofFiles(in: own, missingFrom: patched, .kustomizeBase) { _ in patch }
+    let sources = SourceFiles(Patches.withClasses(patched))
+    problems = sources.problems
+    return sources.documents
+  }
+
+  private mutating func resolve(_ documents: [Document], _ options: Options) -> [Candidate] {
+    let folder = options.currentFolder
+    if options.merges {
+      return Partition.merged(documents, by: .merge, currentFolder: folder).map { [$0] } ?? []
+    }
+    let paths = DeclaredPaths(options.declared)
+    var declared = options.declared.map { _ in [Document]() }
+    let undeclared = documents.filter { document in
+      // A spec belongs to the cluster that lists its sources.
+      let own = paths.clusters(containing: document.path)
+      let owners =
+        own.isEmpty
+        ? document.attached.flatMap { paths.clusters(containing: $0.path) }.uniqued : own
+      for owner in owners where (document.declaredOwner ?? owner) == owner {
+        declared[owner].append(document)
+      }
+      return owners.isEmpty
+    }
+    let partition = Partition(undeclared, currentFolder: folder)
+    let resolver = Resolver(partition.candidates, rules: LinkRules.all, currentFolder: folder)
+    exclusions += partition.exclusions + resolver.exclusions
+    notices += resolver.ties.map {
+      "\($0.path) could belong to any of \($0.clusterCount) clusters, so it was added to none "
+        + "[\($0.rule.rawValue)]"
+    }
+    let resolved = resolver.resolved
+    let separate = resolved.count {
+      $0.kind == .explicit && $0.documents.allSatisfy { $0.part.nodesStatedAt == nil }
+    }
+    if separate > 1 {
+      notices.append(
+        "checking \(separate) per-node files separately; pass their directory or --merge to "
+          + "check them as one cluster")
+    }
+    return resolved.flatMap(Partition.placingMachines)
+      + zip(options.declared, declared).map { cluster, documents in
+        let merged = Partition.merged(documents, by: .declared, currentFolder: folder)
+        let own = merged?.documents ?? []
+        return Candidate(
+          cluster.declaration?.applied(to: own) ?? own, name: cluster.name,
+          path: merged?.path ?? cluster.name)
+      }
+  }
+
+  private mutating func removingUnrelated(
+    _ candidates: [Candidate], _ options: Options, _ file: (FileID) -> SourceFile?
+  ) -> [Candidate] {
+    candidates.filter { candidate in
+      guard !candidate.documents.isEmpty else { return false }
+      guard candidate.documents[0].link != .declared,
+        let rule = CandidateFilter.rule(
+          ignoring: candidate.documents, isOnlyCandidate: candidates.count == 1,
+          otherFiles: options.otherFiles, file: file)
+      else { return true }
+      exclusions += candidate.documents.map { Exclusion($0, rule) }
+      return false
+    }
+  }
+
+  private static func provisionedMachines(_ documents: [Document]) -> AssumedMachines? {
+    let counts = Set(documents.compactMap(\.provisionedCount))
+    guard counts.count == 1, let count = counts.first else { return nil }
+    var machines = AssumedMachines(count: count)
+    machines.isFromProvisioner = true
+    return machines
+  }
+
+  private mutating func record(
+    _ documents: [Document], in name: String, fragmentRule: AssemblyRule?
+  ) {
+    var seen: Set<FileID> = []
+    var guesses: [AssemblyRule: [String]] = [:]
+    for document in documents where seen.insert(document.file).inserted {
+      let earlier = dispositions[document.file]
+      if let fragmentRule {
+        dispositions[document.file] = earlier ?? Disposition(.fragment, fragmentRule)
+        continue
+      }
+      let isShared =
+        earlier != nil && earlier?.outcome != .fragment
+        && [.backends, .ansibleRole, .declared, .sources].contains(document.link)
+      dispositions[document.file] = Disposition(isShared ? .shared : .member, document.link)
+      if document.link.isGuess { guesses[document.link, default: []].append(document.path) }
+    }
+    for (rule, paths) in guesses.sorted(by: { $0.key.rawValue < $1.key.rawValue }) {
+      notices.append(
+        "assumed that cluster \(name) includes \(Notices.list(paths)): \(rule.reason) "
+          + "[\(rule.rawValue)]")
+    }
+  }
+
+  private mutating func recordMachines(_ documents: [Document]) {
+    var seen: [FileID: Set<String>] = [:]
+    for document in documents where !document.part.isWhole {
+      let file = document.part.anchor.file
+      guard let machine = document.machine, seen[file, default: []].insert(machine).inserted
+      else { continue }
+      machines[file, default: []].append(machine)
+    }
+  }
+
+  /// Accounts for the files that machine assignment dropped, such as an idle unit next to the
+  /// static pod of the same component, and for ClusterClasses that no cluster uses.
+  private mutating func excludeRemaining(_ all: [Document]) {
+    let excluded = Set(exclusions.map(\.file))
+    let remaining = all.filter { dispositions[$0.file] == nil && !excluded.contains($0.file) }
+    guard !remaining.isEmpty else { return }
+    let used = Neighborhood(all.filter { dispositions[$0.file] != nil })
+    exclusions += remaining.map { document in
+      guard document.part.isPerMachine, document.part.format != .clusterAPI,
+        let other = used.related(to: [document], in: document.folder)
+          .first(where: { !$0.part.roles.isDisjoint(with: document.part.roles) })
+      else { return Exclusion(document, .unused) }
+      return Exclusion(document, .inactive, replacement: other.path)
+    }
+  }
+}

@@ -1,0 +1,123 @@
+internal import ClusterModel
+internal import Syntax
+
+extension Document {
+  /// Whether the document describes machines, rather than only load balancers or settings.
+  var describesMachines: Bool {
+    part.isWhole || !part.nodes.isEmpty
+      || part.flagSets.contains { $0.component == .apiServer || $0.component == .etcd }
+  }
+
+  /// Whether the document shows only that a control plane exists, as a bare `kubeadm init` does.
+  var isMarker: Bool {
+    part.isWhole && part.nodes.isEmpty && [.terraform, .commandLine].contains(part.format)
+  }
+
+  /// Whether the document is a list of nodes in a shell variable.
+  var isScriptList: Bool { part.isLive && PathClassifier.isShellSource(path) }
+
+  /// Whether the document configures load balancers and nothing else.
+  var isLoadBalancerOnly: Bool {
+    !part.isWhole && !part.balancers.isEmpty && part.flagSets.isEmpty && part.nodes.isEmpty
+      && part.members.isEmpty
+  }
+
+  /// Whether the document runs etcd and nothing else.
+  var isEtcdOnly: Bool { part.roles == [Component.etcd.program] }
+
+  /// Whether the document sets flags of the component.
+  func configures(_ component: Component) -> Bool {
+    part.flagSets.contains { $0.component == component }
+  }
+
+  /// The cluster's name, unless it is a default that many clusters share.
+  var distinctName: String? {
+    part.name.flatMap { ["kubernetes", "cluster.local"].contains($0.value) ? nil : $0.value }
+  }
+
+  /// The hosts that the content names, without a machine name derived from the path.
+  var statedHosts: Set<String> {
+    var copy = self
+    copy.machine = nil
+    return copy.hosts
+  }
+
+  /// The directory of the cluster: for one machine's file, the one above that machine's directory.
+  var clusterDirectory: String {
+    guard part.isPerMachine, root != nil else { return folder }
+    let machine = MachineDirectories.machineDirectory(of: self).path
+    return machine == root ? machine : PathName.folder(of: machine) ?? "."
+  }
+
+  /// The document's directory, relative to the scanned one.
+  var relativeFolder: String {
+    guard let root, root != "." else { return folder }
+    return String(folder.dropFirst(root.count))
+  }
+}
+
+extension [Document] {
+  /// Whether there is at least one document, and all of them satisfy the predicate.
+  func consistsOf(_ predicate: (Document) -> Bool) -> Bool { !isEmpty && allSatisfy(predicate) }
+
+  /// Whether these are only load balancer configs.
+  var areLoadBalancers: Bool { consistsOf(\.isLoadBalancerOnly) }
+
+  /// Whether these are only the output of commands such as `kubectl get nodes`.
+  var areCommandOutput: Bool { consistsOf { $0.part.isLive && $0.part.flagSets.isEmpty } }
+
+  /// Whether these are only scanned config files of etcd members.
+  var areEtcdMembers: Bool {
+    consistsOf { !$0.part.isWhole && !$0.part.isLive && $0.root != nil && $0.isEtcdOnly }
+  }
+
+  /// Whether these are an etcd config that still has to be completed for each member.
+  var areEtcdTemplate: Bool {
+    areEtcdMembers
+      && allSatisfy { document in
+        let isIncomplete =
+          document.part.flagSets.contains { $0.absence != .isDefault }
+          || document.part.stated.marks.contains { $0.kind == .placeholder }
+        return isIncomplete && document.statedHosts.isEmpty
+      }
+  }
+
+  /// Whether these are scanned component configs that name no machine, apart from load balancers.
+  var areGenericConfigs: Bool {
+    let configs = filter { !$0.isLoadBalancerOnly }
+    return configs.consistsOf { document in
+      let part = document.part
+      return !part.isWhole && document.root != nil && !document.isPage && !part.flagSets.isEmpty
+        && part.members.isEmpty && part.machineHint == nil && part.machineStated == nil
+        && (part.balancers.isEmpty || part.format == .talos)
+        && part.stated.start?.value.isSingle != true
+    } && Set(configs.compactMap(\.machine)).count < 2
+  }
+
+  /// Whether these describe a whole cluster without naming any of its machines.
+  var nameNoMachines: Bool {
+    consistsOf { document in
+      let part = document.part
+      return part.isWhole && part.nodes.isEmpty && part.members.isEmpty
+        && part.nodesStatedAt == nil && part.balancers.isEmpty
+    }
+  }
+
+  /// Whether all of `others` are in or below the directory of the first document.
+  func areAbove(_ others: [Document]) -> Bool {
+    guard let folder = first?.folder else { return false }
+    return others.allSatisfy { PathName.ancestorDirectories(from: $0.folder).contains(folder) }
+  }
+
+  /// Returns the documents, marked as having joined their cluster through `rule`.
+  func linked(by rule: AssemblyRule) -> [Document] {
+    map { document in
+      var document = document
+      document.link = rule
+      return document
+    }
+  }
+
+  /// Returns the documents in the order of their files and of their positions in them.
+  var inSourceOrder: [Document] { sorted { $0.part.anchor < $1.part.anchor } }
+}

@@ -1,0 +1,96 @@
+package import ClusterModel
+package import Syntax
+
+/// A `ClusterFragment` with its path, and the facts that assembly derives from that path. The
+/// fragment is large, so copies share it.
+package struct Document: Sendable {
+  private final class Content: Sendable {
+    let part: ClusterFragment
+    let path: String
+    let root: String?
+    let file: FileID
+
+    init(_ part: ClusterFragment, _ path: String, _ root: String?, _ file: FileID) {
+      self.part = part
+      self.file = file
+      self.path = path
+      self.root = root
+    }
+  }
+
+  private var content: Content
+  /// The machine that the document configures.
+  package var machine: String?
+  /// Whether `machine` is only a guess based on the path.
+  var isMachineGuessed = false
+  /// The fragment's missing facts, and those found during assembly.
+  var missingFacts: [MissingFact]
+  /// The documents of the files that its `sources` list.
+  var attached: [Document] = []
+  /// The rule through which the document joined its cluster.
+  var link = AssemblyRule.primary
+  /// The number of control-plane machines that Terraform creates for this document's cluster.
+  var provisionedCount: Int?
+  /// The origin of `provisionedCount`.
+  var provisionedSource: CountSource?
+  /// The index of the only declared cluster that may use the document, if it was read for that one.
+  package var declaredOwner: Int?
+
+  /// Creates a document. `root` is the scanned directory. Pass `file` if the fragment's anchor is
+  /// in an included file rather than in the file at `path`.
+  package init(
+    _ part: ClusterFragment, path: String = "", root: String? = nil, file: FileID? = nil
+  ) {
+    var part = part
+    part.provenance.medium = PathClassifier.medium(of: path)
+    part.provenance.isExplicit = root == nil
+    if part.isLive, PathClassifier.isShellSource(path) { part.provenance.lower(to: .inferred) }
+    content = Content(part, path, root, file ?? part.anchor.file)
+    machine = part.machineStated?.value
+    missingFacts = part.missingFacts
+  }
+
+  /// Returns a copy in which the control plane has been upgraded to a Kubernetes version.
+  package func upgraded(to version: String) -> Document {
+    changed { part in
+      let version = Located(version, part.kubernetesVersion?.span ?? part.anchor)
+      part.kubernetesVersion = version
+      let masters = Set(part.nodes.map(\.name))
+      part.stated.versions.removeAll {
+        $0.program == .apiServer || $0.program == .kubelet && masters.contains($0.machine)
+      }
+      if part.stated.versions.contains(where: { $0.program == .kubelet }) {
+        part.stated.versions.append(RunningVersion(.apiServer, of: "the upgraded cluster", version))
+      }
+      part.flagSets = part.flagSets.map { $0.version == nil ? $0 : $0.of(version: nil) }
+    }
+  }
+
+  /// Returns a copy with a modified fragment.
+  func changed(_ change: (inout ClusterFragment) -> Void) -> Document {
+    var part = part
+    change(&part)
+    var other = self
+    other.content = Content(part, path, root, file)
+    return other
+  }
+
+  /// The facts in the document.
+  package var part: ClusterFragment { content.part }
+  /// The path of its file.
+  package var path: String { content.path }
+  /// The ID of its file.
+  package var file: FileID { content.file }
+  /// The scanned directory; `nil` if the file was passed by name.
+  var root: String? { content.root }
+  /// Whether its file is a documentation page.
+  var isPage: Bool { part.provenance.medium == .page }
+  /// Whether its file is a shell script.
+  var isScript: Bool { part.provenance.medium == .script }
+  /// The machine that the document names, unless that name is a variable or a command substitution.
+  var machineHintName: String? {
+    part.machineHint.flatMap { $0.value.contains { "$`{<".contains($0) } ? nil : $0.value }
+  }
+  /// The directory of its file.
+  var folder: String { PathName.folder(of: path) ?? "." }
+}

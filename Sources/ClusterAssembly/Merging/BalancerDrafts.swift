@@ -1,0 +1,236 @@
+internal import ClusterModel
+internal import Syntax
+
+/// Merges the load balancer facts of a cluster's documents.
+///
+/// keepalived and a proxy on one machine become one load balancer with a VIP. A declared load
+/// balancer is merged with its actual config, which takes precedence.
+struct BalancerDrafts {
+  /// A load balancer whose backends are not resolved yet.
+  struct Draft {
+    var name: String
+    /// The process whose config contains this section.
+    var program: LoadBalancer.Program?
+    var fact: LoadBalancerFact
+    let format: FormatName
+    /// The name of the node that it may run on.
+    var host: String?
+    /// Whether it comes from a spec or inventory rather than from its own config.
+    let isDescribed: Bool
+
+    /// Adopts the node, address and failure domains of a declared load balancer.
+    mutating func stand(like described: Draft) {
+      host = described.fact.node?.value ?? host
+      fact.node = fact.node ?? described.fact.node
+      fact.address = fact.address ?? described.fact.address
+      let levels = Set(fact.domains.map(\.level))
+      fact.domains += described.fact.domains.filter { !levels.contains($0.level) }
+    }
+  }
+
+  private(set) var all: [Draft] = []
+  private(set) var conflicts: [Conflict] = []
+
+  /// `endpoint` selects the API's VIP among several. `nodeNames` maps machine names to node names
+  /// if they differ.
+  init(_ documents: [Document], endpoint: Located<String>?, nodeNames: [String: String]) {
+    var described: [Draft] = []
+    let servers = Set(
+      documents.filter { $0.part.roles.contains(Component.apiServer.program) }.map(\.file))
+    for document in documents {
+      // A standalone script sets up a separate machine, and a page names its machine only in prose.
+      let isApart =
+        document.part.machineStated == nil
+        && (document.isPage || document.isScript && !servers.contains(document.file))
+      for fact in document.part.balancers {
+        var draft = Self.draft(fact, of: document, nodeNames)
+        if isApart { draft.host = fact.node?.value }
+        // Every machine's config repeats the same node-local load balancer.
+        let isKnown = fact.kind == .nodeLocal && all.contains { $0.name == draft.name }
+        if isKnown, !fact.name.isEmpty { continue }
+        if draft.isDescribed { described.append(draft) } else { all.append(draft) }
+      }
+    }
+    mergeKeepalived(endpoint)
+    mergeAWSOutputs()
+    for index in all.indices { all[index].fact.chooseAddress(endpoint) }
+    spread(
+      over: described.filter { $0.format == .ansibleInventory && $0.fact.kind == .haproxy })
+    for draft in described { add(described: draft) }
+  }
+
+  /// Assigns unplaced configs to an inventory's load balancer hosts. A single config applies to all
+  /// hosts, and an equal number of configs is assigned one each.
+  private mutating func spread(over hosts: [Draft]) {
+    let programs = Set(all.map(\.program)).sorted { ($0?.name ?? "") < ($1?.name ?? "") }
+    guard !hosts.isEmpty, !programs.contains(nil), [1, hosts.count].contains(programs.count),
+      !hosts.contains(where: { host in all.contains { $0.host == host.name } })
+    else { return }
+    all = hosts.enumerated().flatMap { place, host in
+      all.filter { $0.program == programs[place % programs.count] }.map { draft in
+        var own = draft
+        own.name = draft.fact.section.map { "\(host.name)/\($0)" } ?? host.name
+        own.program = draft.program.map { .init(name: host.name, place: $0.place) }
+        own.stand(like: host)
+        // Each host has its own VRRP priority, whatever the shared config says.
+        if programs.count == 1, place > 0 { own.fact.vrrp = [] }
+        return own
+      }
+    }
+  }
+
+  private static func draft(
+    _ fact: LoadBalancerFact, of document: Document, _ nodeNames: [String: String]
+  ) -> Draft {
+    let machine = document.part.isWhole ? nil : document.machine
+    let own = fact.name.isEmpty ? machine ?? fact.kind.rawValue : fact.name
+    var fact = fact
+    if fact.name.isEmpty { fact.address = fact.address ?? document.part.machineHint }
+    let isNamed = !fact.name.isEmpty
+    return Draft(
+      name: fact.section.map { "\(own)/\($0)" } ?? own,
+      program: isNamed ? nil : .init(name: own, place: document.part.anchor), fact: fact,
+      format: document.part.format,
+      host: fact.node?.value ?? machine.map { nodeNames[$0] ?? $0 },
+      isDescribed: document.part.isDescription)
+  }
+
+  /// Returns the reason why clients cannot connect through a proxy. A missing PROXY header counts
+  /// only if the endpoint is the proxy itself, because another load balancer in front may send it.
+  func mismatch(of draft: Draft, for endpoint: Located<String>?) -> Located<ConnectionFault>? {
+    let own = draft.fact.mismatch
+    guard own == nil || own?.value == .awaitsHeader else { return own }
+    guard [.haproxy, .nginx, .envoy].contains(draft.format), draft.fact.kind != .nodeLocal,
+      let wanted = endpoint.flatMap({ HostPort.parse($0.value) }), let port = wanted.port,
+      [draft.fact.vip, draft.fact.address].contains(where: { address in
+        address.map { HostName.key($0.value) } == HostName.key(wanted.host)
+      }), let first = draft.fact.listens.first
+    else { return nil }
+    let isHeard = all.contains { other in
+      other.program == draft.program
+        && other.fact.listens.contains { listen in
+          let number = listen.value.split(separator: ":").last.flatMap { Int($0) } ?? 0
+          let host = HostPort.parse(listen.value)?.host ?? ""
+          return number == 0
+            || number == port && Self.hears(host, at: wanted.host, isBoth: draft.format == .envoy)
+        }
+    }
+    return isHeard ? own : Located(.listensElsewhere, first.span)
+  }
+
+  /// Returns whether all backends are other load balancers that have backends.
+  func routesToOtherBalancers(_ draft: Draft) -> Bool {
+    let hosts = (draft.fact.backends?.value ?? []).map { HostName.key($0.host) }
+    let doors = all.filter { $0.name != draft.name && $0.fact.backends?.value.isEmpty == false }
+      .flatMap { [$0.fact.address, $0.fact.vip] }.compactMap { $0.map { HostName.key($0.value) } }
+    return !hosts.isEmpty && hosts.allSatisfy(doors.contains)
+  }
+
+  /// Returns whether a socket bound to `host` accepts connections to `wanted`. Names are not
+  /// resolved, so they are assumed to match.
+  private static func hears(_ host: String, at wanted: String, isBoth: Bool) -> Bool {
+    guard let own = IPAddress.parse(host) else { return host != "localhost" }
+    guard let wanted = IPAddress.parse(wanted) else { return !own.isLoopback }
+    let isEvery = own.bytes.allSatisfy { $0 == 0 }
+    return own == wanted || isEvery && (isBoth || own.bytes.count == wanted.bytes.count)
+  }
+
+  /// Merges each VIP-only keepalived into the proxies on its machine. A loopback-only proxy stays
+  /// node-local, unless the VIP is the cluster's endpoint.
+  private mutating func mergeKeepalived(_ endpoint: Located<String>?) {
+    let door = endpoint.flatMap { HostPort.parse($0.value) }.map { HostName.key($0.host) }
+    var proxies: [String: [Int]] = [:]
+    for (index, draft) in all.enumerated() where !Self.onlyHoldsAddresses(draft) {
+      if let host = draft.host { proxies[host, default: []].append(index) }
+    }
+    var merged: Set<Int> = []
+    for (index, draft) in all.enumerated() where Self.onlyHoldsAddresses(draft) {
+      guard let host = draft.host, let targets = proxies[host] else { continue }
+      for target in targets where all[target].fact.vrrp.isEmpty {
+        all[target].fact.vrrp = draft.fact.vrrp
+        let isAlone = targets.allSatisfy { all[$0].fact.kind == .nodeLocal }
+        let isDoor = draft.fact.vrrp.contains { instance in
+          instance.addresses.contains { HostName.key($0.value) == door }
+        }
+        if isAlone, isDoor {
+          all[target].fact.kind = all[target].format == .nginx ? .nginx : .haproxy
+        }
+      }
+      merged.insert(index)
+    }
+    all = all.indices.filter { !merged.contains($0) }.map { all[$0] }
+  }
+
+  /// Merges an AWS load balancer with its targets. They come from two outputs that do not refer to
+  /// each other, so this works only if there is one of each.
+  private mutating func mergeAWSOutputs() {
+    let dumps = all.indices.filter { all[$0].format == .aws }
+    let named = dumps.filter { all[$0].fact.backends == nil }
+    let targets = dumps.filter { all[$0].fact.backends != nil }
+    guard let balancer = named.first, let group = targets.first, dumps.count == 2,
+      named.count == 1
+    else { return }
+    all[balancer].fact.backends = all[group].fact.backends
+    all[balancer].fact.mayHaveMoreBackends = all[group].fact.mayHaveMoreBackends
+    all.remove(at: group)
+  }
+
+  private static func onlyHoldsAddresses(_ draft: Draft) -> Bool {
+    draft.fact.kind == .keepalived && draft.fact.backends == nil && !draft.fact.vrrp.isEmpty
+  }
+
+  /// Merges a declared load balancer into the one with the same name. If two declarations disagree,
+  /// the value becomes unknown.
+  private mutating func add(described draft: Draft) {
+    guard let twin = all.firstIndex(where: { $0.name == draft.name }) else {
+      all.append(draft)
+      return
+    }
+    // The other sections of the same process run on the same machine.
+    let (main, program) = (all[twin].fact, all[twin].program)
+    for index in all.indices
+    where index == twin || program != nil && all[index].program == program {
+      all[index].stand(like: draft)
+    }
+    let (name, areEqual) = (draft.name, all[twin].isDescribed)
+    // The declared kind wins, because a loopback-only listener may be a mistake.
+    if main.kind == .nodeLocal { all[twin].fact.kind = draft.fact.kind }
+    all[twin].fact.vip = choose("vip of \(name)", main.vip, draft.fact.vip, areEqual, false) {
+      [$0]
+    }
+    all[twin].fact.backends = choose(
+      "backends of \(name)", main.backends, draft.fact.backends, areEqual, true
+    ) { list in list.filter { !$0.isBackup }.map(\.text.value) }
+  }
+
+  /// Returns the value to use and records any conflict. `hosts` extracts the hosts to compare and
+  /// show.
+  private mutating func choose<Value>(
+    _ name: String, _ first: Located<Value>?, _ second: Located<Value>?, _ areEqual: Bool,
+    _ changesCount: Bool, hosts: (Value) -> [String]
+  ) -> Located<Value>? {
+    guard let first, let second else { return first ?? second }
+    func keys(_ fact: Located<Value>) -> Set<String> {
+      Set(hosts(fact.value).map { HostName.key(HostPort.parse($0)?.host ?? $0) })
+    }
+    guard keys(first) != keys(second) else { return first }
+    func text(_ fact: Located<Value>) -> Located<String> {
+      let names = hosts(fact.value)
+      return fact.map { _ in names.count == 1 && !changesCount ? names[0] : Conflict.list(names) }
+    }
+    conflicts.append(
+      Conflict(fact: name, first: text(first), second: text(second), changesCount: changesCount))
+    return areEqual ? nil : first
+  }
+}
+
+extension LoadBalancerFact {
+  /// Selects the VIP that matches the endpoint or a listen address, or else the first one.
+  mutating func chooseAddress(_ endpoint: Located<String>?) {
+    guard vip == nil else { return }
+    let addresses = vrrp.flatMap(\.addresses)
+    let wanted = ([endpoint].compactMap(\.self) + listens).compactMap { HostPort.parse($0.value) }
+    let hosts = wanted.map { HostName.key($0.host) }
+    vip = addresses.first { hosts.contains(HostName.key($0.value)) } ?? addresses.first
+  }
+}

@@ -1,0 +1,176 @@
+internal import ClusterModel
+internal import Syntax
+
+extension ClusterBuilder {
+  /// A command line, and the index of the node that runs it.
+  typealias Command = (node: Int?, invocation: Invocation)
+
+  /// Returns one command line per machine that runs the component, or else the shared command line
+  /// if there is one. etcd members may run on machines that are not nodes.
+  func commands(of component: Component) -> [Command] {
+    let machines: [(node: Int?, name: String)] =
+      component == .etcd
+      ? flagSets.filter { $0.component == .etcd }.compactMap(\.machines.name).uniqued
+        .map { (nil, $0) }
+      : nodes.indices.filter { runs(component, $0) }.map { ($0, nodes[$0].name) }
+    guard machines.isEmpty else {
+      return machines.map { node, name in
+        (node, invocation(component, machine: name, self.layers(of: component, on: name)))
+      }
+    }
+    let layers = flagSets.indices.filter { flagSets[$0].component == component }
+    return layers.isEmpty ? [] : [(nil, invocation(component, machine: nil, layers))]
+  }
+
+  /// Returns whether a node runs a component, according to its declaration or its command lines.
+  func runs(_ component: Component, _ index: Int) -> Bool {
+    guard nodes[index].isControlPlane else { return false }
+    if let components = nodeFacts[nodes[index].name]?.components {
+      return components.contains(component)
+    }
+    // If the nodes were inferred, some of their files may be missing from the input.
+    if number.basis == .seen || number.basis == .assumed { return true }
+    return !layers(of: component, on: nodes[index].name).isEmpty
+  }
+
+  /// Returns the flag sets for a machine in override order. Flags always override a config file.
+  private func layers(of component: Component, on machine: String) -> [Int] {
+    let own = flagSets.indices.filter { index in
+      flagSets[index].component == component
+        && (flagSets[index].machines.name ?? machine) == machine
+    }
+    func isAbove(_ index: Int) -> Bool {
+      flagSets[index].machines != .all && flagSets[index].style != .configurationFields
+    }
+    return own.filter { !isAbove($0) } + own.filter(isAbove)
+  }
+
+  private func invocation(_ component: Component, machine: String?, _ layers: [Int]) -> Invocation {
+    Invocation(
+      component: component, machine: machine, layers: layers, sets: layers.map { flagSets[$0] })
+  }
+
+  /// Returns the individually known API servers.
+  func buildAPIServers(_ commands: [Command], _ matcher: EndpointMatcher) -> [APIServer] {
+    commands.compactMap { node, invocation -> APIServer? in
+      guard let node, invocation.component == .apiServer else { return nil }
+      return APIServer(
+        name: nodes[node].name, node: node, invocation: invocation,
+        servers: servers(of: invocation, node: node, matcher))
+    }
+  }
+
+  /// Returns an API server with the settings that all machines share, if there are any.
+  func commonAPIServer(_ matcher: EndpointMatcher) -> APIServer? {
+    let layers = flagSets.indices.filter {
+      flagSets[$0].component == .apiServer && flagSets[$0].machines == .all
+    }
+    guard !layers.isEmpty || documents.contains(where: { $0.part.endpointList != nil }) else {
+      return nil
+    }
+    let invocation = invocation(.apiServer, machine: nil, layers)
+    return APIServer(
+      name: Component.apiServer.program, node: nil, invocation: invocation,
+      servers: servers(of: invocation, node: nil, matcher))
+  }
+
+  private func servers(
+    of invocation: Invocation, node: Int?, _ matcher: EndpointMatcher
+  ) -> EtcdServers {
+    let etcd = matcher.etcd
+    if let (flag, set) = invocation.flag("etcd-servers") {
+      guard let endpoints = flag.list(in: file(flag.valueSpan.file)) else {
+        return EtcdServers(
+          source: .unknown("the value of --etcd-servers is unknown"), span: flag.valueSpan,
+          endpoints: [])
+      }
+      let resolved = endpoints.map { matcher.endpoint($0, from: node) }
+      let isHidden =
+        etcd.basis == .stated && !matcher.knowsAddresses && !resolved.isEmpty
+        && resolved.allSatisfy { $0.member == nil } && !matcher.knows(resolved, from: node)
+      let doubt =
+        isHidden
+        ? "no file gives the etcd members' addresses"
+        : matcher.doubt(of: resolved, from: node)
+      return EtcdServers(
+        source: doubt.map { .unknown($0) } ?? (endpoints.isEmpty ? .missing : .flag(flagSet: set)),
+        span: flag.valueSpan, endpoints: resolved)
+    }
+    if let list = first({ $0.part.endpointList }) {
+      let resolved = list.value.map { matcher.endpoint($0, from: node) }
+      let doubt = matcher.doubt(of: resolved, from: node)
+      return EtcdServers(
+        source: doubt.map { .unknown($0) } ?? .list, span: list.span, endpoints: resolved)
+    }
+    let ownPolicy = node.flatMap { nodeFacts[nodes[$0].name]?.endpointPolicy }
+    if let policy = ownPolicy ?? first({ $0.part.endpointPolicy }) {
+      let endpoints = matcher.endpoints(policy.value, of: node, at: policy.span)
+      let isOpen =
+        endpoints.isEmpty && !etcd.members.isEmpty
+        && etcd.members.allSatisfy { $0.node == nil }
+      return EtcdServers(
+        source: isOpen
+          ? .unknown("no file says where the etcd members run") : .policy(policy.value),
+        span: policy.span, endpoints: endpoints)
+    }
+    let isUnseen = node.map { unseen.contains(nodes[$0].name) } ?? false
+    if !isUnseen, let reason = invocation.incompleteness {
+      return EtcdServers(source: .unknown(reason), span: invocation.anchor, endpoints: [])
+    }
+    if !isUnseen, invocation.layers.contains(where: { flagSets[$0].isCommandLine }) {
+      return EtcdServers(source: .missing, span: invocation.anchor, endpoints: [])
+    }
+    // The default is the local member if there is one, and all members otherwise.
+    let hasOwn = node.map { node in etcd.members.contains { $0.node == node } } ?? false
+    let isLocal = etcd.topology.map { $0.value == .stacked } ?? hasOwn
+    return EtcdServers(
+      source: .assumed, span: nil,
+      endpoints: matcher.endpoints(isLocal ? .local : .all, of: node, at: etcd.anchor))
+  }
+
+  /// Returns the individually known controller managers or schedulers.
+  mutating func buildElectors(
+    _ component: Component, _ commands: [Command], _ apiServers: [APIServer]
+  ) -> [ControllerInstance] {
+    let path = first { $0.part.connections[component] }?.value ?? .local
+    return commands.compactMap { node, invocation -> ControllerInstance? in
+      guard let node, invocation.component == component else { return nil }
+      let asked = server(askedBy: invocation, on: node)
+      let foreign = asked.node.flatMap { other in
+        other == node ? nil : apiServers.firstIndex { $0.node == other }
+      }
+      return ControllerInstance(
+        name: nodes[node].name, node: node, invocation: invocation, path: asked.path ?? path,
+        foreignServer: foreign)
+    }
+  }
+
+  /// Returns the target of `--master`, which overrides the kubeconfig: one node's API server, or
+  /// the endpoint. Both values are `nil` if the flag is unset or unknown.
+  private mutating func server(
+    askedBy invocation: Invocation, on node: Int
+  ) -> (path: ControllerInstance.Path?, node: Int?) {
+    guard let text = invocation.flag("master")?.flag.text, !text.isEmpty,
+      let host = EndpointURL.parse(text)?.host ?? HostPort.parse(text)?.host
+    else { return (nil, nil) }
+    if host == "localhost" || IPAddress.parse(host)?.isLoopback == true {
+      return (.local, loneServer(behind: EndpointURL.parse(text)?.port, on: node) ?? node)
+    }
+    guard let owner = hosts()[host] else { return (.endpoint, nil) }
+    return (.local, owner)
+  }
+
+  /// Returns the only backend node of the local proxy that listens on `port`.
+  private mutating func loneServer(behind port: Int?, on node: Int) -> Int? {
+    let hosts = hosts()
+    for document in documents where document.machine.flatMap({ hosts[$0] }) == node {
+      for balancer in document.part.balancers {
+        guard let port, let backends = balancer.backends?.value, backends.count == 1,
+          balancer.listens.contains(where: { HostPort.parse($0.value)?.port == port })
+        else { continue }
+        return hosts[backends[0].host]
+      }
+    }
+    return nil
+  }
+}

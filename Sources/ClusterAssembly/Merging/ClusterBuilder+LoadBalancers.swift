@@ -1,0 +1,199 @@
+internal import ClusterModel
+internal import Syntax
+
+extension ClusterBuilder {
+  /// Gives each node without a zone the one that a load balancer reports for it.
+  mutating func adoptBackendZones() {
+    let seen = documents.flatMap { $0.part.balancers }.flatMap { $0.backends?.value ?? [] }
+    guard seen.contains(where: { $0.zone != nil }) else { return }
+    let hosts = hosts()
+    for backend in seen {
+      guard let zone = backend.zone, let index = hosts[backend.host],
+        !nodes[index].domains.contains(where: { $0.level == "zone" })
+      else { continue }
+      nodes[index].domains.append(
+        FailureDomain(level: "zone", names: [zone.value], span: zone.span))
+    }
+  }
+
+  /// Returns the load balancers with their nodes and backends resolved.
+  mutating func buildBalancers(
+    apiServers: [APIServer], members: [Member], endpoint: Located<String>?
+  ) -> [LoadBalancer] {
+    guard documents.contains(where: { !$0.part.balancers.isEmpty }) else { return [] }
+    var matcher = BackendMatcher(
+      hosts: hosts(), nodes: nodes, apiServers: apiServers, members: members)
+    let drafts = BalancerDrafts(documents, endpoint: endpoint, nodeNames: machineNames)
+    conflicts += drafts.conflicts
+    // If the nodes were inferred, the backends have already been added as nodes.
+    if number.basis == .stated, let first = matcher.matchUnknownBackends(of: drafts.all) {
+      missingFacts.append(
+        MissingFact(
+          about: "cluster", fact: "backends",
+          message:
+            "backend \(first.value) matches no known node, so each unmatched backend is assumed "
+            + "to be one of the API servers", span: first.span))
+    }
+    let balancers = drafts.all.map { draft in
+      var fact = draft.fact
+      let node = draft.host.flatMap { matcher.hosts[$0] }
+      // On a control-plane node, the API server itself listens on the endpoint's port.
+      let isMaster = node.map { nodes[$0].isControlPlane } ?? false
+      let mismatch = drafts.mismatch(of: draft, for: endpoint)
+      fact.mismatch = isMaster && mismatch?.value == .listensElsewhere ? nil : mismatch
+      let backends =
+        drafts.routesToOtherBalancers(draft)
+        ? nil
+        : draft.fact.backends.map { list in
+          LoadBalancer.Backends.stated(
+            list.value.map { matcher.backend($0, from: draft.host) }, list: list.span)
+        }
+      return LoadBalancer(
+        fact, name: draft.name, program: draft.program, format: draft.format, node: node,
+        backends: backends ?? .all)
+    }
+    let own = Set(balancers.filter(\.routesToThisCluster).compactMap(\.program))
+    let kept = balancers.filter { balancer in
+      balancer.program.map(own.contains) != true || !balancer.routesToAnotherCluster
+    }
+    return spreadingKubeVIP(kept, over: apiServers)
+  }
+
+  /// Replaces a single kube-vip entry that has no node with one instance on each control-plane node.
+  private func spreadingKubeVIP(
+    _ balancers: [LoadBalancer], over apiServers: [APIServer]
+  ) -> [LoadBalancer] {
+    guard documents.contains(where: { $0.part.stated.balancersStatedAt != nil }) else {
+      return balancers
+    }
+    return balancers.flatMap { balancer -> [LoadBalancer] in
+      guard balancer.kind == .kubeVIP, balancer.node == nil, balancer.domains.isEmpty else {
+        return [balancer]
+      }
+      let group = balancers.filter { $0.kind == .kubeVIP && $0.vip?.value == balancer.vip?.value }
+      let hosts = apiServers.compactMap(\.node)
+      guard group.count(where: { $0.node == nil }) == 1, !hosts.isEmpty else { return [balancer] }
+      return hosts.filter { host in !group.contains { $0.node == host } }.map {
+        balancer.another(named: "\(balancer.name)-\(nodes[$0].name)", on: $0, in: [])
+      }
+    }
+  }
+
+  /// Returns the location of the first VIP holder if the holders are known to be the complete list
+  /// of load balancers. That requires the config of every control-plane node that is not a holder.
+  func onlyHolders(_ balancers: [LoadBalancer], of endpoint: Located<String>?) -> Span? {
+    guard number.basis != .unknown, let host = endpoint.flatMap({ HostPort.parse($0.value)?.host })
+    else { return nil }
+    let holders = balancers.filter { balancer in
+      balancer.vip.map { HostName.key(HostPort.parse($0.value)?.host ?? $0.value) }
+        == HostName.key(host)
+    }
+    let masters = Set(nodes.indices.filter { nodes[$0].isControlPlane })
+    guard masters.count > 1, !holders.isEmpty else { return nil }
+    let others = masters.subtracting(holders.compactMap(\.node))
+    let areMasters = holders.allSatisfy { $0.node.map(masters.contains) ?? false }
+    let isKnown = others.isEmpty || areMasters && others.allSatisfy { isSeen(nodes[$0].name) }
+    return isKnown ? holders.first?.span : nil
+  }
+
+  /// Returns whether a node's own files, or a complete Talos config, show what it runs.
+  private func isSeen(_ node: String) -> Bool {
+    documents.contains { document in
+      document.part.isWhole
+        ? document.part.format == .talos && document.part.nodesStatedAt != nil
+        : !document.part.flagSets.isEmpty && self.node(of: document) == node
+    }
+  }
+}
+
+extension LoadBalancer {
+  /// Whether a backend is an API server of this cluster.
+  fileprivate var routesToThisCluster: Bool { listedBackends.contains { $0.apiServer != nil } }
+
+  /// Whether all backends are IP addresses that match no API server. If a sibling section routes to
+  /// this cluster, this one serves another cluster.
+  fileprivate var routesToAnotherCluster: Bool {
+    hasAllBackends && !listedBackends.isEmpty
+      && listedBackends.allSatisfy { $0.apiServer == nil && $0.isAddress }
+  }
+}
+
+/// Matches load balancer backends to API servers.
+struct BackendMatcher {
+  private(set) var hosts: HostTable
+  private let nodes: [Node]
+  /// The API server indices, keyed by node index.
+  private var servers: [Int: Int] = [:]
+  /// The hosts that are matched to API servers by elimination.
+  private var supposed = HostTable()
+
+  /// Also uses the URLs of stacked etcd members as the addresses of their nodes.
+  init(hosts: HostTable, nodes: [Node], apiServers: [APIServer], members: [Member]) {
+    self.hosts = hosts
+    self.nodes = nodes
+    for (index, server) in apiServers.enumerated() {
+      if let node = server.node { servers[node] = index }
+    }
+    for member in members {
+      guard let node = member.node, nodes[node].address == nil else { continue }
+      for url in (member.peerURLs + member.clientURLs).compactMap({ EndpointURL.parse($0.value) })
+      where !url.isLoopback { self.hosts.add(url.host, node) }
+    }
+  }
+
+  func backend(_ fact: BackendFact, from machine: String?) -> Backend {
+    let known = node(of: fact, from: machine).flatMap { servers[$0] }
+    let guess = known == nil ? supposed[fact.host] : nil
+    return Backend(fact, apiServer: known ?? guess, isSupposed: guess != nil)
+  }
+
+  /// Returns a backend's node, matched by host regardless of port, or else by server name. A
+  /// loopback address means the load balancer's own machine.
+  private func node(of fact: BackendFact, from machine: String?) -> Int? {
+    let host = fact.host
+    if host == "localhost" || IPAddress.isLoopback(host) { return machine.flatMap { hosts[$0] } }
+    if let node = hosts[host] { return node }
+    guard IPAddress.parse(host) != nil else {
+      return hosts[Self.label(of: host)] ?? fact.label.flatMap { hosts[$0.value] }
+    }
+    return fact.label.flatMap { hosts[$0.value] }.flatMap { node in
+      nodes[node].isInSameSubnet(of: host) ? nil : node
+    }
+  }
+
+  private static func label(of host: String) -> String { String(host.prefix { $0 != "." }) }
+
+  /// Pairs unmatched backends with unmatched API servers in order, and returns the first such
+  /// backend. A host name can match any server, and an IP address only one with no known address.
+  mutating func matchUnknownBackends(of drafts: [BalancerDrafts.Draft]) -> Located<String>? {
+    var taken: Set<Int> = []
+    var leading: Set<LoadBalancer.Program> = []
+    for draft in drafts {
+      let found = (draft.fact.backends?.value ?? [])
+        .compactMap { node(of: $0, from: draft.host).flatMap { servers[$0] } }
+      taken.formUnion(found)
+      if let program = draft.program, !found.isEmpty { leading.insert(program) }
+    }
+    var seen: Set<String> = []
+    let unmatched = drafts.flatMap { draft -> [Located<String>] in
+      let all = draft.fact.backends?.value ?? []
+      let open = all.filter { node(of: $0, from: draft.host) == nil }
+      // If a sibling section routes to this cluster, this one serves another cluster.
+      let isForeign = open.count == all.count && draft.program.map(leading.contains) == true
+      return isForeign
+        ? []
+        : open.filter { !$0.isBootstrap }.map { Located($0.host, $0.text.span) }
+          .filter { $0.value != "localhost" && !IPAddress.isLoopback($0.value) }
+    }.filter { seen.insert(HostName.key($0.value)).inserted }
+    let areNames = unmatched.allSatisfy { IPAddress.parse($0.value) == nil }
+    let free = servers.sorted { $0.key < $1.key }.filter { node, server in
+      !taken.contains(server) && (areNames || nodes[node].addresses.isEmpty)
+    }
+    guard let first = unmatched.first, unmatched.count <= free.count else { return nil }
+    // A single name without a number may be a DNS name for all API servers.
+    let isOne = unmatched.count > 1 || Self.label(of: first.value).last?.isNumber == true
+    guard isOne || !areNames || free.count == 1 else { return nil }
+    for (host, server) in zip(unmatched, free) { supposed.add(host.value, server.value) }
+    return first
+  }
+}

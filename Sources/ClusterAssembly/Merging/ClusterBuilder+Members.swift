@@ -1,0 +1,321 @@
+internal import ClusterModel
+internal import Syntax
+
+extension ClusterBuilder {
+  /// Returns the members of the main etcd cluster, and the evidence for that list.
+  mutating func memberFacts(
+    _ lists: [EndpointList]
+  ) -> ([MemberFact], EtcdCluster.Membership) {
+    let sources = memberSources()
+    if sources.count == 1, let source = sources.first, source.isComplete {
+      return (source.facts, .all(source.basis, source.span, count: source.facts.count))
+    }
+    let table = MemberTable(sources, nodes: nodes, hosts: hosts())
+    guard let first = sources.firstIndex(where: \.isComplete) else {
+      return namedOrSeen(table, lists)
+    }
+    // If lists disagree, prefer the one that a spec or inventory confirms.
+    let described = sources.indices.filter {
+      sources[$0].isComplete && sources[$0].precedence.format == .declared
+    }.map { Set(table.members[$0]) }
+    let confirmed = sources.indices.first { index in
+      sources[index].isComplete && sources[index].precedence == sources[first].precedence
+        && sources[index].precedence.format != .declared
+        && described.contains(Set(table.members[index]))
+    }
+    let base = confirmed ?? first
+    let own = Set(table.members[base])
+    var isUnknown = false
+    var hasGrown = false
+    var fewest = own.count
+    var outside: Set<Int> = []
+    // A node list shows where members should be, but only etcd's own list shows which exist.
+    let isDesigned = documents.contains { $0.part.memberList == .onEachNode && !$0.part.isLive }
+    for (index, source) in sources.enumerated()
+    where index != base && (source.basis == .stated && isDesigned || !source.isByNodes) {
+      let other = Set(table.members[index])
+      if source.isComplete {
+        guard other != own else { continue }
+        note(base, index, of: sources, table)
+        if confirmed != nil { continue }
+        if source.precedence == sources[base].precedence { isUnknown = true }
+        fewest = min(fewest, other.count)
+        outside.formUnion(other)
+      } else if !other.isSubset(of: own) {
+        outside.formUnion(other)
+        // A superset of the bootstrap list comes from a member that joined later.
+        guard !own.isSubset(of: other) || sources[base].precedence != source.precedence else {
+          hasGrown = true
+          continue
+        }
+        note(index, base, of: sources, table)
+        if source.precedence >= sources[base].precedence { isUnknown = true }
+      }
+    }
+    let members = table.members[base] + outside.subtracting(own).sorted()
+    let basis: Basis = isUnknown ? .unknown : hasGrown ? .seen : sources[base].basis
+    return (
+      (isUnknown || hasGrown ? members : table.members[base]).map { table.entries[$0].fact },
+      .all(basis, sources[base].span, count: fewest)
+    )
+  }
+
+  /// Records a conflict between two member lists, of which the first takes effect.
+  private mutating func note(
+    _ first: Int, _ second: Int, of sources: [MemberSource], _ table: MemberTable
+  ) {
+    func names(_ members: [Int], without others: [Int] = []) -> [String] {
+      members.filter { !others.contains($0) }.map(table.name)
+    }
+    let (one, other) = (table.members[first], table.members[second])
+    let conflict = Conflict(
+      fact: "etcd members", first: Located(names(one), sources[first].span),
+      second: Located(names(other), sources[second].span),
+      onlyHere: names(other, without: one), onlyThere: names(one, without: other))
+    if !conflicts.contains(conflict) { conflicts.append(conflict) }
+  }
+
+  // MARK: Sources
+
+  /// The highest authority that any document can have, and so any fact derived from them.
+  private var highestLimit: Authority { documents.map(\.part.provenance.limit).max() ?? .observed }
+
+  /// Returns all sources of members, with the highest precedence first.
+  private func memberSources() -> [MemberSource] {
+    let lists = InitialClusterLists(documents)
+    var sources = documents.indices.compactMap { source(of: documents[$0], lists.members(of: $0)) }
+    let isImplicitlyStacked = isImplicitlyStacked
+    let isToldOnEach =
+      documents.contains { $0.part.memberList == .onEachNode } && !bootstrapSeparately
+    let isOnEach =
+      isToldOnEach || isSupposed && isDatastoreUnknown
+      || isImplicitlyStacked && !bootstrapSeparately
+    // Machines without files are assumed to be like those with files.
+    let isLikeOthers = !isOnEach && !unseen.isEmpty && appearsStacked
+    if isOnEach || isLikeOthers {
+      let facts = nodes.filter { node in
+        if nodeFacts[node.name]?.runsEtcdAlone == true { return isOnEach }
+        return node.isControlPlane && hostsMember(node)
+          && (isOnEach || unseen.contains(node.name))
+      }.map { node in
+        var fact = MemberFact(span: node.span)
+        fact.node = Located(node.name, node.span)
+        if isImplicitlyStacked { fact.name = fact.node }
+        return fact
+      }
+      if let span = number.place ?? facts.first?.span {
+        sources.append(
+          MemberSource(
+            facts: facts, span: span, precedence: Precedence(.declared, limit: highestLimit),
+            isComplete: isOnEach && number.basis != .unknown && !facts.isEmpty,
+            basis: isToldOnEach || number.basis != .stated ? number.basis : .seen,
+            isByNodes: true))
+      }
+    }
+    if sources.count < 2 { return sources }
+    return sources.enumerated()
+      .sorted { ($1.element.precedence, $0.offset) < ($0.element.precedence, $1.offset) }.map(
+        \.element)
+  }
+
+  private func source(of document: Document, _ members: [MemberFact]) -> MemberSource? {
+    guard !members.isEmpty || document.part.memberList.statedAt != nil else { return nil }
+    let etcd = document.part.flagSets.last { $0.component == .etcd }
+    let span =
+      document.part.memberList.statedAt ?? etcd?.flag("initial-cluster")?.valueSpan
+      ?? members[0].span
+    let ownName = document.part.flagSets.lazy.filter { $0.component == .etcd }
+      .compactMap { $0.flag("name")?.text }.last
+    var facts = members
+    if let machine = node(of: document), etcd != nil, nodes.contains(where: { $0.name == machine })
+    {
+      // A machine with a copy of another node's etcd config does not run that member.
+      let isCopied = nodes.contains { $0.name == ownName && ownName != machine }
+      for index in facts.indices where facts[index].node == nil && !isCopied {
+        let isOwn = ownName.map { facts[index].name?.value == $0 } ?? (facts.count == 1)
+        if isOwn { facts[index].node = Located(machine, facts[index].span) }
+      }
+    }
+    let isComplete = document.part.memberList.statedAt != nil
+    // Node roles show where members should be, but only etcd's own list shows which exist.
+    let isByRoles = isComplete && !document.part.nodes.isEmpty
+    return MemberSource(
+      facts: facts, span: span,
+      precedence: document.part.isLive && isByRoles
+        ? Precedence(.configured, limit: document.part.provenance.limit) : document.part.precedence,
+      isComplete: isComplete)
+  }
+
+  /// Whether the machines form separate clusters, because each etcd bootstraps alone or the servers
+  /// do not join each other.
+  private var bootstrapSeparately: Bool {
+    let members = commands(of: .etcd)
+    return members.count > 1 && members.allSatisfy(\.invocation.startsAlone)
+      || !separate.isEmpty
+  }
+
+  /// Returns the servers whose current config does not put them in one cluster with the others.
+  func separateServers() -> [SeparateServer] {
+    guard documents.contains(where: { $0.part.stated.start != nil }) else { return [] }
+    var machines: Set<String> = []
+    let first = documents.map(\.part.stated).first { $0.start?.value == .startsNewCluster }
+    let servers = documents.compactMap { document -> SeparateServer? in
+      guard let start = document.part.stated.start, let machine = node(of: document),
+        machines.insert(machine).inserted
+      else { return nil }
+      var agreed = document.part.stated.agreed
+      if case .joins = start.value {} else { agreed = [:] }
+      let differing = agreed.filter { key, value in
+        (first?.agreed[key]).map { $0.value != value.value } == true
+      }.min { $0.key < $1.key }
+      return SeparateServer(
+        machine: machine, start: differing.map { .differs(in: $0.key) } ?? start.value,
+        place: differing?.value.span ?? start.span)
+    }
+    let founders = servers.filter { $0.start == .startsNewCluster }
+    return servers.filter { server in
+      switch server.start {
+      case .startsNewCluster: founders.count > 1
+      case .joins: false
+      case .lacks, .isSingle:
+        servers.contains { other in
+          // Port 9345 means RKE2, which needs no such option.
+          if case .joins(let port) = other.start {
+            port != 9345
+          } else {
+            other.start == .startsNewCluster
+          }
+        }
+      case .joinAddressUnreachable, .differs: true
+      }
+    }
+  }
+
+  func hostsMember(_ node: Node) -> Bool {
+    nodeFacts[node.name]?.components.contains(.etcd) ?? true
+  }
+
+  // MARK: Lower bounds
+
+  /// Infers the members if no source lists them all: from the API servers' endpoints, or else from
+  /// the members that were found.
+  private mutating func namedOrSeen(
+    _ seen: MemberTable, _ lists: [EndpointList]
+  ) -> ([MemberFact], EtcdCluster.Membership) {
+    if bootstrapSeparately, let place = documents.first?.part.anchor {
+      missingFacts.append(
+        MissingFact(
+          about: "etcd", fact: "members",
+          message: separate.isEmpty
+            ? "each etcd member bootstraps its own cluster; list all members in --initial-cluster"
+            : "these servers do not join the same cluster",
+          span: place))
+    }
+    let naming = seen.entries.count < 2 ? lists.filter { isOfAll($0, lists) } : []
+    let several = lists.filter { $0.endpoints.count >= 2 }
+    let named = membersNamed(by: several.isEmpty ? naming : several)
+    guard !named.isEmpty, let span = (several.first ?? naming.first)?.span,
+      named.count >= 2 || several.isEmpty
+    else {
+      let facts = withoutFormer(seen.entries.map(\.fact))
+      return (facts, membership(of: facts))
+    }
+    // A unit whose settings are missing runs one of the listed members.
+    let hasAnonymousMember = seen.entries.contains(where: \.fact.isAnonymous)
+    let list = MemberSource(
+      facts: named, span: span, precedence: Precedence(.declared, limit: highestLimit),
+      isComplete: hasAnonymousMember)
+    var table = seen
+    table.add(list)
+    let members = table.members[seen.members.count]
+    let others = table.entries.indices.filter {
+      !table.entries[$0].isByNodes && !members.contains($0)
+    }
+    // Members without a name or URL are among the listed ones.
+    let open = others.filter { table.entries[$0].fact.isAnonymous }.prefix(members.count)
+    let further = others.filter { !open.contains($0) }
+    // If a member was found besides the only endpoint, there may be more.
+    if several.isEmpty, !further.isEmpty {
+      return (seen.entries.map(\.fact), membership(of: seen.entries.map(\.fact)))
+    }
+    let facts = (members + further).map { entry in
+      // An unnamed member is named after its host.
+      var fact = table.entries[entry].fact
+      if fact.name == nil, let url = fact.clientURLs.first,
+        let host = EndpointURL.parse(url.value)?.host
+      {
+        fact.name = Located(host, url.span)
+      }
+      return fact
+    }
+    return (facts, .namedByEndpoints(span))
+  }
+
+  /// Removes the members that appear only in other members' `--initial-cluster` and match none of
+  /// the known machines. They have probably been removed since.
+  private mutating func withoutFormer(_ facts: [MemberFact]) -> [MemberFact] {
+    guard nodesStatedAt != nil, appearsStacked else { return facts }
+    let hosts = hosts()
+    func isPlaced(_ fact: MemberFact) -> Bool {
+      let own = [fact.node?.value, fact.name?.value].compactMap(\.self)
+      return (own + Self.hosts(of: fact)).contains { hosts[$0] != nil }
+    }
+    guard facts.contains(where: isPlaced) else { return facts }
+    for fact in facts where !isPlaced(fact) {
+      let name = fact.name?.value ?? fact.peerURLs.first?.value ?? "a member"
+      missingFacts.append(
+        MissingFact(
+          about: "etcd-member:\(name)", fact: MissingFact.formerMember,
+          message:
+            "\(name) was an etcd member but runs on none of the machines; run "
+            + "`etcdctl member list` to see if it still counts toward quorum", span: fact.span))
+    }
+    return facts.filter(isPlaced)
+  }
+
+  /// Returns the membership of the members that were found. They are assumed to be all if there are
+  /// two or more, or one on every node.
+  private func membership(of facts: [MemberFact]) -> EtcdCluster.Membership {
+    let isDeclaredOpen =
+      number.basis != .assumed && documents.contains { $0.part.memberList == .open }
+    let followsUnknownNodes =
+      number.basis == .unknown && documents.contains { $0.part.memberList == .onEachNode }
+    let isOpen = isDeclaredOpen || followsUnknownNodes || bootstrapSeparately
+    let hosts = nodes.filter { $0.isControlPlane && hostsMember($0) }
+    let isOnAll = number.basis != .unknown && hosts.count == facts.count && appearsStacked
+    guard let place = facts.first?.span, !isOpen, facts.count >= 2 || isOnAll else {
+      return .atLeast(max(1, facts.count))
+    }
+    return .all(number.basis == .assumed ? .assumed : .seen, place, count: facts.count)
+  }
+
+  /// Returns whether every API server uses the same single IP address, which makes that member a
+  /// single point of failure. A host name does not qualify, because it may be a load balancer.
+  private func isOfAll(_ list: EndpointList, _ lists: [EndpointList]) -> Bool {
+    guard list.endpoints.count == 1, let text = list.endpoints.first,
+      !documents.contains(where: { $0.part.memberList == .onEachNode }),
+      let address = EndpointURL.parse(text.value).flatMap({ IPAddress.parse($0.host) })
+    else { return false }
+    if list.machine == nil { return true }
+    return !address.isLoopback && lists.count >= 2
+      && lists.allSatisfy { $0.endpoints.map(\.value) == [text.value] }
+  }
+
+  /// Returns one member for each distinct endpoint that is not a loopback address.
+  private func membersNamed(by lists: [EndpointList]) -> [MemberFact] {
+    var seen: Set<EndpointKey> = []
+    return lists.flatMap(\.endpoints).compactMap { endpoint in
+      guard let url = EndpointURL.parse(endpoint.value), !url.isLoopback,
+        seen.insert(EndpointKey(url)).inserted
+      else { return nil }
+      var fact = MemberFact(span: endpoint.span)
+      fact.clientURLs = [endpoint]
+      return fact
+    }
+  }
+}
+
+extension MemberFact {
+  /// Whether the member has neither a name nor a URL.
+  fileprivate var isAnonymous: Bool { name == nil && clientURLs.isEmpty && peerURLs.isEmpty }
+}

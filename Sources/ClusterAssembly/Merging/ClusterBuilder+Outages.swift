@@ -1,0 +1,129 @@
+internal import ClusterModel
+internal import Syntax
+
+extension ClusterBuilder {
+  /// Returns the outages of the control plane by the cluster's own names, and whether cordons were dropped
+  /// because every control-plane node has one.
+  mutating func outages(
+    _ stated: StatedFacts, _ etcd: EtcdCluster, overrides: [EtcdCluster]
+  ) -> ([Outage]?, isFullyCordoned: Bool) {
+    var seen: Set<String> = []
+    let told =
+      (stated.outages ?? []) + silentMembers(etcd, answering: stated.answering)
+      + silentServers(serving: stated.serving) + absentNodes()
+    let named = told.flatMap { resolve($0, etcd, overrides: overrides) }
+    // A live kubelet reports a stopped API server. Without such a report the machine is gone,
+    // although its node stays Ready for up to a minute. An API server cannot start on a learner.
+    let stopped = Set(
+      named.filter { $0.failureClass == .apiServer && $0.cause == .silent }.map(\.name)
+        + etcd.members.filter(\.isLearner).compactMap(\.node).map { nodes[$0].name })
+    let found = named.map { outage in
+      guard outage.cause == .unheard else { return outage }
+      let failureClass: FailureClass = stopped.contains(outage.name) ? .apiServer : .node
+      return Outage(failureClass, outage.name, outage.cause, at: outage.span)
+    }
+    let machines = found.filter { $0.failureClass == .node }
+    // Cordoning every control-plane node keeps workloads off them, and is not maintenance.
+    let away = Set(machines.map(\.name))
+    let isForGood = nodes.allSatisfy { !$0.isControlPlane || away.contains($0.name) }
+    // A node outage already covers the components on that node.
+    let down = Set(machines.filter { $0.cause != .cordoned }.map(\.name))
+    let outages = found.filter { outage in
+      if outage.cause == .cordoned { return !isForGood && !down.contains(outage.name) }
+      guard outage.failureClass != .node else { return true }
+      let member = etcd.members.first { $0.name == outage.name }
+      let machine =
+        outage.failureClass == .etcdMember ? member?.node.map { nodes[$0].name } : outage.name
+      return machine.map { !down.contains($0) } ?? true
+    }.filter { seen.insert("\($0.failureClass.name) \($0.name)").inserted }
+    return (outages, isForGood && machines.contains { $0.cause == .cordoned })
+  }
+
+  /// Returns the outage under the cluster's own names; nothing if it is outside the control plane.
+  private mutating func resolve(
+    _ outage: Outage, _ etcd: EtcdCluster, overrides: [EtcdCluster]
+  ) -> [Outage] {
+    let name: String?
+    switch outage.cause {
+    case .refusing:
+      return etcd.members.isEmpty ? [outage.of("etcd")] : etcd.members.map { outage.of($0.name) }
+    case .notAMember: name = member(outage.name, of: etcd)?.name ?? outage.name
+    case .silentStore(let store):
+      let stores = overrides.filter { $0.name == store }
+      name = stores.first.flatMap { member(outage.name, of: $0)?.name }
+    default:
+      name =
+        outage.failureClass == .etcdMember
+        ? member(outage.name, of: etcd)?.name : hosts()[outage.name].map { nodes[$0].name }
+    }
+    return name.map { [outage.of($0)] } ?? []
+  }
+
+  /// Returns an outage for each declared control-plane node that the running cluster lacks. There
+  /// is none if other nodes have replaced them.
+  private mutating func absentNodes() -> [Outage] {
+    func isList(_ part: ClusterFragment) -> Bool {
+      part.isLive && !part.stated.isPartialView
+        && (part.nodesStatedAt != nil || part.nodes.count > 1 && part.topology != nil)
+    }
+    let hosts = hosts()
+    func found(_ documents: [Document]) -> Set<Int> {
+      Set(
+        documents.flatMap(\.part.nodes).compactMap { node in
+          hosts[node.name] ?? node.addresses.lazy.compactMap { hosts[$0.value] }.first
+        })
+    }
+    let lists = documents.filter { isList($0.part) }
+    let running = found(lists)
+    let described = found(documents.filter { $0.part.nodesStatedAt != nil && !$0.part.isLive })
+    guard let place = lists.first?.part.anchor, !running.isEmpty, running.isSubset(of: described)
+    else { return [] }
+    return described.subtracting(running).sorted().filter { nodes[$0].isControlPlane }.map {
+      Outage(.node, nodes[$0].name, .absent, at: place)
+    }
+  }
+
+  /// Returns the name of the etcd leader.
+  mutating func leader(_ stated: StatedFacts, _ etcd: EtcdCluster) -> Located<String>? {
+    stated.leader.flatMap { leader in
+      member(leader.value, of: etcd).map { Located($0.name, leader.span) }
+    }
+  }
+
+  /// Returns the member that matches a name, the host of a URL, or a machine.
+  mutating func member(_ text: String, of etcd: EtcdCluster) -> Member? {
+    if let member = etcd.members.first(where: { $0.name == text }) { return member }
+    let host = EndpointURL.parse(text)?.host ?? text
+    let node = hosts()[host]
+    return etcd.members.first { member in
+      (member.clientURLs + member.peerURLs).contains { EndpointURL.parse($0.value)?.host == host }
+        || node != nil && member.node == node
+    }
+  }
+
+  /// Returns an outage for each API server that has left the `kubernetes` Service. There is none if
+  /// no endpoint matches a node, because some clouds publish other addresses.
+  private mutating func silentServers(serving: [Located<String>]) -> [Outage] {
+    let hosts = hosts()
+    let up = Set(serving.compactMap { hosts[$0.value] })
+    guard let place = serving.first?.span, !up.isEmpty else { return [] }
+    let away = nodes.indices.filter { index in
+      nodes[index].isControlPlane && !nodes[index].addresses.isEmpty && !up.contains(index)
+    }
+    // kubectl truncated the list, so these may be among the omitted endpoints.
+    return serving.contains(where: \.value.isEmpty)
+      ? [] : away.map { Outage(.apiServer, nodes[$0].name, .unheard, at: place) }
+  }
+
+  /// Returns an outage for each member that did not respond while several others did. A single
+  /// response may mean that only one member was queried.
+  private mutating func silentMembers(
+    _ etcd: EtcdCluster, answering: [Located<String>]
+  ) -> [Outage] {
+    let answered = answering.compactMap { url in member(url.value, of: etcd)?.name }
+    guard Set(answered).count > 1, let place = answering.first?.span else { return [] }
+    return etcd.members.filter { !answered.contains($0.name) && $0.isThere }.map {
+      Outage(.etcdMember, $0.name, .silent, at: place)
+    }
+  }
+}

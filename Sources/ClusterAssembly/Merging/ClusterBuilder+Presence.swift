@@ -1,0 +1,111 @@
+internal import ClusterModel
+internal import Syntax
+
+extension ClusterBuilder {
+  /// Resolves the outages in `stated`, and derives the state of each etcd member and API server.
+  mutating func resolvePresence(
+    _ stated: inout StatedFacts, etcd: EtcdCluster, overrides: [EtcdCluster], servers: [APIServer]
+  ) {
+    stated.presence.promoter = mergedPresence.promoter
+    guard stated.outages != nil || !stated.answering.isEmpty || !stated.serving.isEmpty else {
+      return
+    }
+    stated.presence = mergedPresence
+    let hosts = hosts()
+    let inService = Set(stated.serving.compactMap { hosts[$0.value] })
+    let leases = LeaseEvaluator(stated.presence, nodes: nodes, hosts: hosts, inService: inService)
+    let sightings = resolve(stated.presence.sightings, etcd)
+    let unseen = nodes.indices.filter { index in
+      !inService.contains(index) && sightings.values.allSatisfy { $0[nodes[index].name] == nil }
+    }
+    let derived =
+      leaseOutages(leases, watch: stated.presence.query?.watch, unseen: unseen)
+      + nodesWithoutMember(etcd, servers)
+    stated.outages = (stated.outages ?? []) + derived
+    (stated.outages, stated.presence.isFullyCordoned) = outages(stated, etcd, overrides: overrides)
+    let review = HealthEvaluator(
+      stated: stated, nodes: nodes, leases: leases, inService: inService, sightings: sightings)
+    stated.presence.components = review.components(
+      etcd: etcd, overrides: overrides, servers: servers)
+    let notReady = (stated.outages ?? []).filter {
+      if case .notReady = $0.cause { true } else { false }
+    }
+    stated.presence.awaitedLeases = leases.awaited.filter { lease in
+      !notReady.contains { $0.name == lease.machine }
+    }
+  }
+
+  /// The observations of all documents. A document without outages says nothing about the present.
+  private var mergedPresence: Presence {
+    var merged = Presence()
+    for part in documents.map(\.part) {
+      let presence = part.stated.presence
+      merged.promoter =
+        merged.promoter ?? presence.promoter ?? part.stated.anonymousAuthDisabledBy?.value
+      merged.embedsDatastore = merged.embedsDatastore || presence.embedsDatastore
+      if part.format == .etcdctl {
+        merged.sightings += part.stated.answering.map { Sighting(.etcdMember, $0.value, .answered) }
+      }
+      guard part.stated.outages != nil else { continue }
+      merged.sightings += presence.sightings
+      merged.leases += presence.leases
+      merged.query = merged.query ?? presence.query
+    }
+    return merged
+  }
+
+  /// Returns the strongest evidence for each node and component, by the cluster's own names.
+  private mutating func resolve(
+    _ sightings: [Sighting], _ etcd: EtcdCluster
+  ) -> [FailureClass: [String: HealthEvidence]] {
+    let hosts = hosts()
+    var found: [FailureClass: [String: HealthEvidence]] = [:]
+    for sighting in sightings {
+      let name: String? =
+        sighting.name.isEmpty
+        ? ""
+        : sighting.failureClass == .etcdMember
+          ? member(sighting.name, of: etcd)?.name : hosts[sighting.name].map { nodes[$0].name }
+      guard let name else { continue }
+      let known = found[sighting.failureClass]?[name] ?? sighting.evidence
+      found[sighting.failureClass, default: [:]][name] = max(known, sighting.evidence)
+    }
+    return found
+  }
+
+  /// Returns the outages that the leases show. `unseen` are the nodes that nothing else shows to be up.
+  private func leaseOutages(
+    _ leases: LeaseEvaluator, watch: LiveQuery.Watch?, unseen: [Int]
+  ) -> [Outage] {
+    guard let place = leases.place else { return [] }
+    if let watch, watch.isComplete, watch.renewed.isEmpty {
+      return [
+        .ofEtcd(
+          "no API server renewed its lease in \(LiveQuery.Watch.seconds) s, so etcd is not "
+            + "accepting writes; run `etcdctl alarm list`", at: place)
+      ]
+    }
+    // The lease of an API server that has been down for an hour is garbage-collected.
+    return leases.verdicts.filter { node, verdict in
+      verdict == .stopped || verdict == .missing && !leases.hasUnmatched && unseen.contains(node)
+    }.keys.sorted().map { Outage(.apiServer, nodes[$0].name, .unheard, at: place) }
+  }
+
+  /// Returns an outage for each control-plane node that should run an etcd member and has none.
+  private func nodesWithoutMember(_ etcd: EtcdCluster, _ servers: [APIServer]) -> [Outage] {
+    guard etcd.isComplete, etcd.members.contains(where: { $0.node != nil }),
+      etcd.members.allSatisfy({ $0.node != nil || $0.isGone })
+    else { return [] }
+    let isOnEachNode = documents.contains { $0.part.isLive && $0.part.memberList == .onEachNode }
+    return servers.compactMap { server in
+      guard let node = server.node, hostsMember(nodes[node]),
+        !etcd.members.contains(where: { $0.node == node })
+      else { return nil }
+      let endpoints = server.servers.endpoints.compactMap { EndpointURL.parse($0.text.value) }
+      let isLocal =
+        server.servers.isStated && !endpoints.isEmpty && endpoints.allSatisfy(\.isLoopback)
+      return isOnEachNode || isLocal
+        ? Outage(.etcdMember, nodes[node].name, .notAMember, at: nodes[node].span) : nil
+    }
+  }
+}

@@ -1,0 +1,350 @@
+package import ClusterModel
+package import Syntax
+
+extension Cluster {
+  /// Merges the fragments of one cluster, given in file order.
+  ///
+  /// `name` is used if no fragment names the cluster. `file` returns a file's text, which is needed
+  /// to locate individual endpoints in a list.
+  package convenience init(
+    merging parts: [ClusterFragment], name: String, assuming machines: AssumedMachines? = nil,
+    file: @escaping (FileID) -> SourceFile?
+  ) {
+    let own = parts.lazy.compactMap { $0.name?.value }.first
+    self.init(
+      merging: parts.map { Document($0) }, name: own ?? name, assuming: machines, file: file)
+  }
+
+  /// Merges documents whose machines are already assigned. Each step builds on the earlier ones.
+  ///
+  /// `machines` are the control-plane nodes to assume if no document gives their number. With
+  /// `isSupposed`, a missing datastore is assumed to be stacked etcd.
+  convenience init(
+    merging documents: [Document], name: String, formerName: String? = nil,
+    assuming machines: AssumedMachines?,
+    isSupposed: Bool = false, file: @escaping (FileID) -> SourceFile?
+  ) {
+    var builder = ClusterBuilder(documents: documents, isSupposed: isSupposed, file: file)
+    builder.resolveMachines(assuming: machines)
+    let found = builder.resolveEndpoint()
+    let endpoint = builder.declaredEndpoint(overriding: found)
+    let lists = builder.endpointLists
+    let etcd = builder.buildEtcd(lists)
+    var overrides = builder.buildOverrides()
+    overrides += builder.buildFlagOverrides(overrides, main: etcd, lists)
+    let commands = Component.allCases.flatMap { builder.commands(of: $0) }
+    let matcher = EndpointMatcher(etcd: etcd, nodes: builder.nodes)
+    let apiServers = builder.buildAPIServers(commands, matcher)
+    let endpointNode = endpoint.flatMap { builder.endpointNode($0.value) }
+    let balancers = builder.buildBalancers(
+      apiServers: apiServers, members: etcd.members, endpoint: endpoint)
+    let kubernetesVersion = builder.resolveVersion()
+    let levels = builder.levels
+    var stated = builder.statedFacts()
+    stated.countSource = builder.countSource(assuming: machines)
+    stated.formerName = formerName
+    stated.requirements = stated.requirements?.calling(levels)
+    builder.resolvePresence(&stated, etcd: etcd, overrides: overrides, servers: apiServers)
+    stated.leader = builder.leader(stated, etcd)
+    builder.resolveDependencies(&stated, balancers: balancers)
+    stated.upkeep = builder.buildUpkeep(etcd: etcd)
+    let starts = documents.compactMap(\.part.stated.start)
+    stated.start = starts.first { $0.value == .lacks("cluster-init") }
+    if stated.balancersStatedAt == nil {
+      stated.balancersStatedAt = builder.onlyHolders(balancers, of: endpoint)
+    }
+    let isCounted = !builder.isNodeCountUnknown
+    let areMembersUnplaced =
+      !apiServers.isEmpty && !etcd.members.isEmpty && etcd.members.allSatisfy { $0.node == nil }
+      && documents.contains(where: \.part.isLive)
+    let supposed =
+      !isSupposed && (!isCounted || areMembersUnplaced || builder.isDatastoreUnknown)
+      ? Cluster(
+        merging: documents, name: name,
+        assuming: isCounted ? machines : ClusterBuilder.usualMachines, isSupposed: true, file: file)
+      : nil
+    self.init(
+      name: name, stated: stated, anchor: builder.anchor, files: builder.files,
+      formats: documents.map(\.part.format).uniqued, kubernetesVersion: kubernetesVersion,
+      endpoint: endpoint, endpointNode: endpointNode, nodes: builder.nodes,
+      controlPlaneBasis: builder.number.basis, controlPlaneStatedAt: builder.number.place,
+      etcd: etcd, overrides: overrides, apiServers: apiServers,
+      controllerManagers: builder.buildElectors(.controllerManager, commands, apiServers),
+      schedulers: builder.buildElectors(.scheduler, commands, apiServers), balancers: balancers,
+      commonAPIServer: apiServers.isEmpty ? builder.commonAPIServer(matcher) : nil,
+      flagSets: builder.flagSets, invocations: commands.map(\.invocation),
+      machineGroups: builder.machineGroups, levels: levels,
+      missingFacts: builder.missingFacts
+        + (stated.requirements?.missingFacts(levels, hasBalancers: !balancers.isEmpty) ?? []),
+      conflicts: builder.conflicts, supposed: supposed)
+  }
+}
+
+/// The intermediate state while documents are merged into a `Cluster`.
+struct ClusterBuilder {
+  let documents: [Document]
+  var flagSets: [FlagSet] = []
+  var nodes: [Node] = [] {
+    didSet { knownHosts = nil }
+  }
+  private var knownHosts: HostTable?
+  /// The node name for each machine whose directory has a different name.
+  var machineNames: [String: String] = [:]
+  /// The facts about each control-plane node, keyed by name.
+  var nodeFacts: [String: NodeFact] = [:]
+  var machineGroups: [MachineGroup] = []
+  /// The evidence for the number of control-plane nodes, and its location.
+  var number: (basis: Basis, place: Span?) = (.unknown, nil)
+  /// The names of the nodes that have no files, because they were inferred or assumed.
+  var unseen: Set<String> = []
+  var conflicts: [Conflict]
+  var missingFacts: [MissingFact]
+
+  /// The servers that are not in the same cluster as the others.
+  var separate: [SeparateServer] = []
+
+  /// Whether default assumptions replace the missing facts.
+  let isSupposed: Bool
+  let file: (FileID) -> SourceFile?
+
+  init(documents: [Document], isSupposed: Bool, file: @escaping (FileID) -> SourceFile?) {
+    let documents = documents.joinedByNode
+    self.documents = documents
+    self.isSupposed = isSupposed
+    self.file = file
+    conflicts = documents.flatMap { $0.part.conflicts }
+    missingFacts = documents.flatMap { $0.missingFacts }
+  }
+
+  /// Determines the nodes and their flags, which all later steps depend on.
+  mutating func resolveMachines(assuming machines: AssumedMachines?) {
+    gatherMachineGroups()
+    gatherNodes()
+    separate = separateServers()
+    completeNodes(assuming: machines)
+    noteDeclaredCount()
+    gatherFlagSets()
+    adoptBackendZones()
+    noteNodeConflicts()
+    noteFlagConflicts()
+  }
+
+  /// Merges the facts that pass from the documents to the cluster directly.
+  mutating func statedFacts() -> StatedFacts {
+    var facts = StatedFacts()
+    facts.profile = resolveValue("profile", { $0.part.stated.profile }) { $0?.rawValue ?? "auto" }
+    facts.workers = strongest { $0.part.stated.workers }
+    facts.managedProvider = strongest { $0.part.stated.managedProvider }
+    facts.otherDatastore = resolveValue("datastore", { $0.part.stated.otherDatastore }) { $0 }
+    facts.anonymousAuthDisabledBy = strongest { $0.part.stated.anonymousAuthDisabledBy }
+    facts.fencing = strongest { $0.part.stated.fencing }
+    facts.balancersStatedAt = strongest { $0.part.stated.balancersStatedAt }
+    facts.isPartialView = documents.contains { $0.part.stated.isPartialView }
+    facts.levels = declaredLevels
+    facts.requirements = resolveRequirements()
+    facts.assumptions = strongest { $0.part.stated.assumptions }
+    facts.kubeletPath = kubeletPathFromConfigs() ?? strongest { $0.part.stated.kubeletPath }
+    let outages = documents.compactMap(\.part.stated.outages)
+    facts.outages = outages.isEmpty ? nil : Array(outages.joined())
+    facts.workerNames = documents.reduce(into: []) { $0.formUnion($1.part.stated.workerNames) }
+    facts.showsLabels = documents.contains { $0.part.stated.showsLabels }
+    facts.additionalDomains = documents.flatMap(\.part.stated.additionalDomains)
+    facts.workerNames.subtract(nodes.map(\.name))
+    facts.versions = documents.flatMap(\.part.stated.versions)
+    facts.serving = documents.flatMap(\.part.stated.serving)
+    facts.leasing = documents.flatMap(\.part.stated.leasing)
+    facts.answering = documents.flatMap(\.part.stated.answering)
+    facts.leader = strongest { $0.part.stated.leader }
+    facts.keyRings = documents.flatMap(\.part.stated.keyRings)
+    facts.servingNames = documents.flatMap(\.part.stated.servingNames)
+    facts.separate = separate
+    facts.hosts = documents.flatMap { $0.part.stated.hosts }
+    facts.marks = documents.flatMap { $0.part.stated.marks }
+    facts.localAndExternal = strongest { $0.part.stated.localAndExternal }
+    facts.declaration = declaration
+    return facts
+  }
+
+  /// Returns the one node whose API server all other kubelets are configured to use, if any.
+  private mutating func kubeletPathFromConfigs() -> Located<KubeletPath>? {
+    var asked: Located<Int>?
+    for document in documents {
+      guard let server = document.part.stated.kubeletServer else { continue }
+      let node = EndpointURL.parse(server.value).flatMap { endpointNode($0.host) }
+      let own = document.machine.flatMap { hosts()[machineNames[$0] ?? $0] }
+      if let node, node == own { continue }
+      guard let node, asked == nil || asked?.value == node else { return nil }
+      asked = asked ?? Located(node, server.span)
+    }
+    return asked.map { $0.map { .machine(nodes[$0].name) } }
+  }
+
+  /// Returns the lookup from host names and addresses to nodes.
+  mutating func hosts() -> HostTable {
+    if let knownHosts { return knownHosts }
+    let hosts = HostTable(nodes: nodes)
+    knownHosts = hosts
+    return hosts
+  }
+
+  /// Returns the value from the document of the highest precedence, or the first of equals.
+  private func strongest<Value>(_ property: (Document) -> Value?) -> Value? {
+    documents.filter { property($0) != nil }.max { $0.part.precedence < $1.part.precedence }
+      .flatMap(property)
+  }
+
+  /// Returns the requirements, and records a conflict if documents require different failures.
+  private mutating func resolveRequirements() -> Requirements? {
+    func failures(_ document: Document) -> Located<[String]>? {
+      guard let survive = document.part.stated.requirements?.survive, let first = survive.first
+      else { return nil }
+      return Located(survive.map(\.failures.described).sorted(), first.span)
+    }
+    _ = resolveValue("requirements", failures) { $0.joined(separator: ", ") }
+    return strongest { $0.part.stated.requirements }
+  }
+
+  /// Returns the value from the first document that has one.
+  func first<Value>(_ property: (Document) -> Value?) -> Value? {
+    for document in documents {
+      if let value = property(document) { return value }
+    }
+    return nil
+  }
+
+  /// Returns the name of the node that a document configures, or `nil` for a whole-cluster
+  /// document.
+  func node(of document: Document) -> String? {
+    document.part.isWhole ? nil : document.machine.map { machineNames[$0] ?? $0 }
+  }
+
+  /// The anchor of the first whole-cluster document, or else of the first document.
+  var anchor: Span {
+    (documents.first(where: { $0.part.isWhole }) ?? documents.first)?.part.anchor
+      ?? Span(FileID(0), 0, 0)
+  }
+
+  var files: [FileID] {
+    documents.flatMap { [$0.part.anchor.file] + $0.part.includedFiles }.uniqued.sorted()
+  }
+
+  /// The location that gives the number of control-plane nodes.
+  var nodesStatedAt: Span? { first { $0.part.nodesStatedAt } }
+
+  private var declaredLevels: [String] { documents.flatMap(\.part.stated.levels).uniqued }
+
+  /// The failure domain levels in use: the declared ones in order, then the others by name.
+  var levels: [String] {
+    let members = documents.flatMap { $0.part.members + $0.part.overrides.flatMap(\.members) }
+    let places =
+      nodes.flatMap(\.domains) + members.flatMap(\.domains)
+      + documents.flatMap(\.part.balancers).flatMap(\.domains)
+    let used = Set(places.map(\.level))
+    let levels = declaredLevels
+    return levels.filter(used.contains)
+      + used.subtracting(levels).sorted(by: ByteSearch.isOrdered)
+  }
+
+  mutating func gatherFlagSets() {
+    // Per-node kubeadm configs each apply only to their own node.
+    let owners = documents.map { document -> String? in
+      let part = document.part
+      return part.isWhole && part.nodesStatedAt == nil && part.nodes.count == 1
+        ? part.nodes[0].name : nil
+    }
+    let areApart = Set(owners.compactMap(\.self)).count > 1
+    for (document, owner) in zip(documents, owners) {
+      let own = document.part.flagSets.map { set in
+        set.machines.name.flatMap { machineNames[$0] }.map(set.on) ?? set
+      }
+      let name = node(of: document) ?? (areApart ? owner.map { machineNames[$0] ?? $0 } : nil)
+      flagSets += name.map { name in own.map { $0.on(machine: name) } } ?? own
+    }
+    // Nodes that a running cluster lists are assumed to be configured alike.
+    let areTold = documents.contains { $0.part.isLive && $0.part.nodes.count > 1 }
+    guard number.basis == .seen && !areTold || number.basis == .assumed else { return }
+    for node in nodes where node.isControlPlane { addUnknownFlags(of: node) }
+  }
+
+  /// Marks a component's flags as unknown on a node that has no file for it, if other nodes have
+  /// per-machine files.
+  private mutating func addUnknownFlags(of node: Node) {
+    for component in Component.allCases where component != .etcd {
+      let sets = flagSets.filter { $0.component == component }
+      guard let other = sets.first,
+        !sets.contains(where: { $0.machines == .all || $0.machines == .named(node.name) })
+      else { continue }
+      flagSets.append(
+        FlagSet(
+          component: component, machines: .named(node.name), flags: [],
+          absence: .isUnknown("no config file was found for \(node.name)"), style: .derived,
+          anchor: node.span, format: other.format))
+    }
+  }
+
+  /// Returns the value of a fact that several documents may state. The document with the highest
+  /// precedence decides. If documents of equal precedence disagree, the fact is unknown.
+  mutating func resolveValue<Value: Equatable>(
+    _ fact: String, _ property: (Document) -> Located<Value>?,
+    areOne: (Value, Value) -> Bool = { $0 == $1 }, describe: (Value) -> String
+  ) -> Located<Value>? {
+    if documents.count == 1 { return property(documents[0]) }
+    let stated = documents.compactMap { document in
+      property(document).map { RankedValue(value: $0, precedence: document.part.precedence) }
+    }
+    let (value, differing) = stated.resolvedValue { areOne($0.value, $1.value) }
+    if let differing {
+      conflicts.append(
+        Conflict(
+          fact: fact, first: differing.0.map(describe), second: differing.1.map(describe),
+          changesCount: false))
+    }
+    return value
+  }
+
+  /// Returns the Kubernetes version. `v1.33.1`, `1.33.1` and `stable-1.33` do not conflict.
+  mutating func resolveVersion() -> Located<String>? {
+    // A documentation page shows an upgrade after the version that it upgrades.
+    if documents.allSatisfy(\.isPage) {
+      return documents.compactMap(\.part.kubernetesVersion).last
+    }
+    func bare(_ text: String) -> Substring { text.hasPrefix("v") ? text.dropFirst() : text[...] }
+    func areOne(_ one: String, _ other: String) -> Bool {
+      if bare(one) == bare(other) { return true }
+      guard let one = KubernetesVersion.parse(one), let other = KubernetesVersion.parse(other)
+      else { return false }
+      return (one.major, one.minor) == (other.major, other.minor)
+        && (one.patch == nil || other.patch == nil)
+    }
+    let own = documents.filter { $0.part.kubernetesVersion != nil }
+    // Per-node files differ during an upgrade. That is version skew, not a conflict.
+    if own.count > 1, own.allSatisfy({ !$0.part.isWhole && $0.part.format == .talos }) {
+      let versions = own.compactMap(\.part.kubernetesVersion)
+      return versions.allSatisfy { areOne($0.value, versions[0].value) } ? versions[0] : nil
+    }
+    return resolveValue("kubernetesVersion", { $0.part.kubernetesVersion }, areOne: areOne) { $0 }
+  }
+
+  /// Returns the control-plane endpoint. A node may join through any API server, so a join address
+  /// is only a fallback.
+  mutating func resolveEndpoint() -> Located<String>? {
+    let isStated = documents.contains { $0.part.isWhole && $0.part.endpoint != nil }
+    func withDefaultPort(_ text: String) -> String {
+      HostPort.parse(text).map {
+        HostPort(host: $0.host, port: $0.port ?? StandardPort.apiServer).text
+      } ?? text
+    }
+    return resolveValue(
+      "controlPlaneEndpoint",
+      { isStated && !$0.part.isWhole && $0.part.format == .kubeadm ? nil : $0.part.endpoint },
+      areOne: { withDefaultPort($0) == withDefaultPort($1) }
+    ) { $0 }
+  }
+
+  /// Returns the control-plane node whose own address or name is the endpoint, if any.
+  mutating func endpointNode(_ endpoint: String) -> Int? {
+    let host = HostPort.parse(endpoint)?.host ?? endpoint
+    guard let index = hosts()[host], nodes[index].isControlPlane else { return nil }
+    return index
+  }
+}

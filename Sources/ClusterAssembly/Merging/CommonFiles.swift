@@ -1,0 +1,153 @@
+internal import ClusterModel
+internal import Syntax
+
+/// Finds the files that apply to all machines rather than describing an additional one: a shared
+/// unit or script, manifests that are identical everywhere, and directories such as `common`.
+enum CommonFiles {
+  static func applyingSharedFiles(_ documents: [Document]) -> [Document] {
+    besideLists(besideMachines(documents))
+  }
+
+  /// Applies configs that name no machine to all listed control-plane nodes. Examples are a unit
+  /// that Ansible copies, an RKE2 config, and the output of `talosctl gen config`.
+  private static func besideLists(_ documents: [Document]) -> [Document] {
+    let lists = documents.filter { document in
+      document.part.nodesStatedAt != nil || document.part.isLive && document.part.nodes.count > 1
+    }
+    let nodes = lists.flatMap(\.part.nodes).filter { !$0.isCounted }
+    let stated = Set(documents.compactMap(\.part.machineStated?.value))
+    guard !nodes.isEmpty || stated.count > 1, lists.count < documents.count else {
+      return documents
+    }
+    var known = HostTable()
+    for word in nodes.flatMap({ [$0.name] + $0.addresses.map(\.value) }) + stated.sorted() {
+      known.add(word, 0)
+    }
+    var told: Set<String> = []
+    var areFolders = false
+    for document in documents {
+      guard !document.part.isWhole, let machine = document.machine else { continue }
+      let isKnown = known[machine] != nil
+      areFolders = areFolders || isKnown && !document.isMachineGuessed
+      if isKnown || document.part.machineHint != nil || document.part.machineStated != nil {
+        told.insert(machine)
+      }
+    }
+    return documents.map { document in
+      let part = document.part
+      // If other directories are named after nodes, this one is a machine too.
+      guard let machine = document.machine, !told.contains(machine), !part.isWhole,
+        document.isMachineGuessed || !areFolders, !part.flagSets.isEmpty,
+        part.balancers.allSatisfy({ $0.node == nil }), part.members.isEmpty
+      else { return document }
+      var document = document
+      document.machine = nil
+      return document
+    }
+  }
+
+  private static func besideMachines(_ documents: [Document]) -> [Document] {
+    let loose = documents.filter { !$0.part.isWhole && !$0.isPage && $0.machine != nil }
+    guard Set(loose.map(\.machine)).count > 1 || loose.contains(where: isCommand) else {
+      return documents
+    }
+    let common = withoutServers(loose).union(
+      loose.compactMap(\.machine).filter(PathClassifier.isCommonDirectory))
+    let others = loose.filter { !common.contains($0.machine ?? "") }
+    let machines = Set(others.compactMap(\.machine)).sorted()
+    let haveServers = others.contains { components($0).contains(.apiServer) }
+    return documents.flatMap { document in
+      guard let machine = document.machine, common.contains(machine), !machines.isEmpty,
+        document.part.machineHint == nil, document.part.balancers.isEmpty
+      else {
+        let isShared = isShared(document, among: loose)
+        return [isShared.map { settings(of: document, isShared: $0) } ?? document]
+      }
+      let shared = settings(of: document, isShared: true)
+      guard !haveServers, components(document).contains(.apiServer) else { return [shared] }
+      return machines.map { machine in
+        var own = shared
+        own.machine = machine
+        return own
+      }
+    }
+  }
+
+  /// Returns the pseudo-machine that has only a controller manager or scheduler, if the machines
+  /// with API servers lack those components and follow another naming pattern.
+  private static func withoutServers(_ loose: [Document]) -> Set<String> {
+    var components: [String: Set<Component>] = [:]
+    for document in loose where document.part.balancers.isEmpty {
+      components[document.machine ?? "", default: []].formUnion(self.components(document))
+    }
+    let servers = components.filter { $1.contains(.apiServer) }
+    let others = components.filter {
+      !$1.isEmpty && $1.isSubset(of: [.controllerManager, .scheduler])
+    }
+    guard !servers.isEmpty, others.count == 1, let other = others.first,
+      servers.allSatisfy({
+        $1.isDisjoint(with: other.value)
+          && $0.filter(\.isLetter) != other.key.filter(\.isLetter)
+      }),
+      !loose.contains(where: { $0.machine == other.key && $0.part.machineHint != nil })
+    else { return [] }
+    return [other.key]
+  }
+
+  /// Returns whether a command that names no machine runs with the settings of every machine, or
+  /// `nil` if no such settings apply to it.
+  static func isShared(_ command: Document, among loose: [Document]) -> Bool? {
+    guard isCommand(command), command.part.machineHint == nil, command.part.machineStated == nil
+    else { return nil }
+    let own = components(command)
+    let alike = loose.filter { other in
+      other.part.format == .k3s
+        ? command.part.format == .k3s
+        : command.part.format != .k3s && !own.isDisjoint(with: components(other))
+    }
+    let settings = alike.filter { !isCommand($0) }
+    guard !settings.isEmpty, settings.allSatisfy(isSettings) else { return nil }
+    if settings.contains(where: { $0.machine == command.machine }) { return false }
+    // If all other servers join a cluster, this command must be the bootstrap server.
+    let isRun = command.part.format != .k3s || settings.contains(where: startsNewCluster)
+    let isOnly = alike.allSatisfy { !isCommand($0) || $0.file == command.file }
+    return command.isMachineGuessed && isOnly && isRun ? true : nil
+  }
+
+  /// Returns a document's settings without its own machine or etcd member.
+  static func settings(of document: Document, isShared: Bool) -> Document {
+    var shared = document.changed { part in
+      part.members = []
+      part.memberList = .partial
+      guard part.format == .k3s else { return }
+      part = ClusterFragment(format: .k3s, anchor: part.anchor, isWhole: false)
+      part.flagSets = document.part.flagSets.filter { $0.style != .derived }
+      part.stated.marks = document.part.stated.marks
+    }
+    shared.missingFacts = []
+    if isShared { shared.machine = nil }
+    return shared
+  }
+
+  /// Returns whether a k3s or RKE2 server bootstraps its cluster.
+  private static func startsNewCluster(_ document: Document) -> Bool {
+    let etcd = document.part.flagSets.first { $0.component == .etcd }
+    return etcd.map { $0.flag("initial-cluster-state")?.text == "new" } ?? true
+  }
+
+  private static func components(_ document: Document) -> Set<Component> {
+    Set(document.part.flagSets.map(\.component))
+  }
+
+  private static func isCommand(_ document: Document) -> Bool {
+    switch document.part.format {
+    case .systemdUnit, .commandLine: true
+    case .k3s: document.part.provenance.medium != .data
+    default: false
+    }
+  }
+
+  private static func isSettings(_ document: Document) -> Bool {
+    [.environmentFile, .etcdConfig, .k3s].contains(document.part.format)
+  }
+}

@@ -1,0 +1,126 @@
+internal import ClusterModel
+internal import Syntax
+
+extension Declaration {
+  /// Returns a cluster's documents with the declared facts added.
+  ///
+  /// A declared count replaces a guessed one. It does not replace the count of a declarative format,
+  /// because that would hide a node's removal; the two are reported as a conflict instead.
+  func applied(to all: [Document]) -> [Document] {
+    var documents = all.map(confirming)
+    if machines != nil, !documents.contains(where: \.describesMachines) {
+      let part = ClusterFragment(format: .haplan, anchor: name.span, isWhole: true)
+      documents += [Document(part, path: all.first?.path ?? name.value)].linked(by: .declared)
+    }
+    guard !documents.isEmpty else { return [] }
+    var own = self
+    own.assumesStackedEtcd =
+      (machines != nil || namesGroup) && !documents.contains(where: \.part.locatesEtcd)
+    let index = documents.firstIndex(where: \.describesMachines) ?? 0
+    documents[index] = documents[index].changed { part in
+      part.stated.declaration = own
+      guard own.assumesStackedEtcd else { return }
+      part.topology = Located(.stacked, part.anchor)
+      part.memberList = .onEachNode
+    }
+    return documents
+  }
+
+  /// Confirms a guessed count that equals the declared one, and removes one that differs.
+  private func confirming(_ document: Document) -> Document {
+    guard let count = machines?.value.zones.count, document.countSource != nil else {
+      return document
+    }
+    return document.changed { part in
+      guard part.nodes.count(where: { !$0.runsEtcdAlone }) != count else { return }
+      let names = Set(part.nodes.map(\.name))
+      part.nodes = []
+      part.nodesStatedAt = nil
+      part.balancers.removeAll { $0.node.map { names.contains($0.value) } == true }
+      guard part.members.consists(ofMembersOn: names) else { return }
+      part.members = []
+      part.memberList = .onEachNode
+    }
+  }
+}
+
+extension [MemberFact] {
+  fileprivate func consists(ofMembersOn nodes: Set<String>) -> Bool {
+    !isEmpty && allSatisfy { $0.node.map { nodes.contains($0.value) } == true }
+  }
+}
+
+extension ClusterFragment {
+  /// Whether the fragment shows where the cluster stores its state.
+  var locatesEtcd: Bool {
+    if countsMembersOnly { return false }
+    // Terraform creates machines; without a list of etcd hosts, stacked etcd is only its default.
+    if format == .terraform, members.isEmpty { return stated.otherDatastore != nil }
+    return memberList != .partial || !members.isEmpty || topology != nil || endpointList != nil
+      || stated.otherDatastore != nil || stated.managedProvider != nil
+      || flagSets.contains { $0.component == .etcd || $0.flag("etcd-servers") != nil }
+  }
+}
+
+extension Document {
+  /// The origin of the document's node count; `nil` if it has none or is a declarative format.
+  var countSource: CountSource? {
+    // A haplan spec is written for haplan, so it is not a guess even among examples.
+    guard let span = part.nodesStatedAt, part.format != .haplan else { return nil }
+    let doubt: String? =
+      switch part.provenance.limit {
+      case .sample: "an example file"
+      case .documentation: isPage ? "a documentation page" : "notes or a CI job"
+      case .template: "an unrendered template"
+      default: nil
+      }
+    let own = isScriptList ? .name("a shell variable", at: span) : part.stated.countSource
+    guard let doubt else { return own }
+    var source = own ?? CountSource(nil, at: span, doubts: [])
+    source.doubts.append(doubt)
+    return source
+  }
+}
+
+extension ClusterBuilder {
+  /// The entry of `clusters` that declares this cluster.
+  var declaration: Declaration? { first { $0.part.stated.declaration } }
+
+  /// Records a conflict if the files list another number of nodes than the user has declared.
+  mutating func noteDeclaredCount() {
+    let names = nodes.filter(\.isControlPlane).map(\.name)
+    guard let machines = declaration?.machines, machines.value.zones.count != names.count,
+      let place = number.place
+    else { return }
+    conflicts.append(
+      Conflict(
+        fact: "control-plane nodes", first: Located(Conflict.list(names), place),
+        second: machines.map { "\($0.zones.count)" }, changesCount: true))
+  }
+
+  /// Returns the declared endpoint, and records a conflict if the files set another one.
+  mutating func declaredEndpoint(overriding found: Located<String>?) -> Located<String>? {
+    guard let declared = declaration?.endpoint else { return found }
+    guard let found else { return declared }
+    let hosts = [found, declared].map { HostName.key(HostPort.parse($0.value)?.host ?? $0.value) }
+    if hosts[0] == hosts[1] { return found }
+    conflicts.append(
+      Conflict(fact: "controlPlaneEndpoint", first: declared, second: found, changesCount: false))
+    return declared
+  }
+
+  /// The origin of the node count, unless a declarative format or the user gives it too.
+  func countSource(assuming machines: AssumedMachines?) -> CountSource? {
+    guard declaration?.machines == nil else { return nil }
+    let sources = documents.filter { $0.part.nodesStatedAt != nil }.map(\.countSource)
+    let provisioned =
+      number.basis == .assumed && machines?.isFromProvisioner == true
+      ? first(\.provisionedSource) : nil
+    guard !sources.contains(nil), var source = sources.first ?? provisioned,
+      let text = file(source.span.file)
+    else { return nil }
+    let line = text.bytes.prefix(Int(source.span.start)).count { $0 == 0x0A } + 1
+    source.location = "\(text.path):\(line)"
+    return source
+  }
+}

@@ -1,0 +1,63 @@
+internal import ClusterModel
+internal import Syntax
+
+/// A machine whose own files are in the input.
+struct DiscoveredMachine {
+  let name: String
+  var hints: [Located<String>] = []
+  /// The name of its etcd member, which kubeadm sets to the node name.
+  private(set) var member: String?
+  /// The location that shows a control-plane component other than etcd on the machine.
+  var controlPlane: Span?
+  /// The location that shows etcd on the machine.
+  var etcd: Span?
+  /// The node facts from the machine's own config.
+  var fact: NodeFact?
+  /// The machine's roles, as in `ClusterFragment.roles`.
+  private(set) var roles: Set<String> = []
+  /// Whether a running cluster named the machine.
+  private(set) var isStated = false
+
+  /// Returns the machines of the per-machine documents, in order.
+  static func all(in documents: [Document]) -> [DiscoveredMachine] {
+    let loose = documents.filter { !$0.part.isWhole }
+    let parts = Dictionary(grouping: loose, by: \.machine)
+    var machines = loose.compactMap(\.machine).uniqued.map { name in
+      var machine = DiscoveredMachine(name: name)
+      for document in parts[name] ?? [] { machine.take(document) }
+      return machine
+    }
+    // If two machines with the same role share an address, it belongs to the one that has no other
+    // address or is named by it. The other machine has a copied config.
+    let sure = Dictionary(
+      machines.flatMap { machine in
+        ([machine.name] + (machine.hints.count == 1 ? machine.hints.map(\.value) : []))
+          .map { ($0, machine.roles) }
+      }
+    ) { $0.union($1) }
+    for index in machines.indices where machines[index].hints.count > 1 {
+      let roles = machines[index].roles
+      machines[index].hints.removeAll { sure[$0.value]?.isDisjoint(with: roles) == false }
+    }
+    return machines
+  }
+
+  private mutating func take(_ document: Document) {
+    let named = document.part.nodes.first(where: \.name.isEmpty)
+    let told =
+      [document.part.machineStated, document.part.machineHint].compactMap(\.self)
+      + (named?.addresses ?? [])
+    for hint in told where !hints.contains(where: { $0.value == hint.value }) { hints.append(hint) }
+    fact = fact ?? named
+    let etcd = document.part.flagSets.last { $0.component == .etcd }
+    member = member ?? etcd?.flag("name")?.text
+    let isRunning = document.part.machineStated != nil
+    isStated = isStated || isRunning
+    let own = document.part.roles
+    roles.formUnion(isRunning ? Set(own.map { "running \($0)" }) : own)
+    self.etcd = self.etcd ?? document.part.flagSets.first { $0.component == .etcd }?.anchor
+    controlPlane =
+      controlPlane ?? document.part.flagSets.first { $0.component != .etcd }?.anchor
+      ?? (named?.runsEtcdAlone == true ? nil : named?.span)
+  }
+}

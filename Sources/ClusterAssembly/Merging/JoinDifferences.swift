@@ -1,0 +1,35 @@
+internal import ClusterModel
+internal import Syntax
+
+extension ClusterBuilder {
+  /// Replaces each server that cannot join with one entry for every setting that it disagrees on. An
+  /// entry gives both values, as in "flannel-backend is none on s1, but vxlan".
+  mutating func describeJoinDifferences() {
+    guard !separate.isEmpty,
+      let founder = documents.first(where: { $0.part.stated.start?.value == .startsNewCluster })
+    else { return }
+    let first = node(of: founder) ?? "the first server"
+    var settings: [String: [String: Located<String>]] = [:]
+    for document in documents where document.part.stated.start != nil {
+      guard let machine = node(of: document), settings[machine] == nil else { continue }
+      settings[machine] = document.part.stated.agreed
+    }
+    separate = separate.flatMap { server -> [SeparateServer] in
+      guard case .differs = server.start, let own = settings[server.machine] else {
+        return [server]
+      }
+      return own.sorted { $0.key < $1.key }.compactMap { key, value in
+        guard let other = founder.part.stated.agreed[key]?.value, other != value.value else {
+          return nil
+        }
+        // The token is a secret.
+        let (expected, actual) = key == "token" ? ("one value", "another") : (other, value.value)
+        return SeparateServer(
+          machine: server.machine,
+          start: .differs(
+            in: "\(key) is \(expected.prefix(80)) on \(first), but \(actual.prefix(80))"),
+          place: value.span)
+      }
+    }
+  }
+}

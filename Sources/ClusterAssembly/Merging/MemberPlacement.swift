@@ -1,0 +1,269 @@
+internal import ClusterModel
+internal import Syntax
+
+/// Placement of etcd members on machines. In this file, `places` has each member's node index.
+extension ClusterBuilder {
+  /// Returns the members with their names and nodes.
+  ///
+  /// A member is matched to a node by its stated node or URLs, then by name, and then by position
+  /// among the remaining nodes. An external member gets a dedicated machine.
+  mutating func resolve(
+    _ facts: [MemberFact], prefix: String, topology: EtcdCluster.Topology?
+  ) -> [Member] {
+    let hosts = hosts()
+    let isLive = hasLiveOutput
+    let names = memberNames(facts, prefix: prefix)
+    var places = placesByHost(facts, names: names, topology: topology, hosts: hosts)
+    if topology != .external, places.allSatisfy({ $0 == nil }) {
+      places = placesByName(names) ?? places
+    }
+    let gone = gone(facts, places, topology: topology)
+    // With no evidence at all, assume the worst case: the members run on the control-plane nodes.
+    let assumesWorstCase =
+      isSupposed && isLive && topology == nil && places.allSatisfy { $0 == nil }
+      && !names.contains { hosts[$0] != nil }
+    if topology == .stacked || assumesWorstCase
+      || topology == nil && unseenNodesAreStacked(memberCount: facts.count)
+    {
+      placeByPosition(facts, &places, skipping: gone, isStacked: topology == .stacked)
+    }
+    let machines = places.compactMap(\.self)
+    let usesNodeNames = isLive && Set(machines).count == machines.count
+    placeOnDedicatedMachines(
+      facts, &places, names: names, skipping: gone, topology: topology,
+      placesAll: topology == .external || assumesWorstCase)
+    let open = isLive ? membersOnUnknownMachines(facts, &places) : []
+    for index in open where isAtypical(facts[index]) {
+      noteUnknownMachine(ofMember: names[index], at: facts[index].span)
+    }
+    return facts.enumerated().map { index, fact in
+      let isNameless = fact.name == nil && !open.contains(index)
+      let own = usesNodeNames && isNameless ? places[index].map { nodes[$0].name } : nil
+      return Member(
+        name: own ?? names[index], isNameStated: fact.name != nil, clientURLs: fact.clientURLs,
+        peerURLs: fact.peerURLs, listenURLs: fact.listenURLs, node: places[index],
+        isLearner: fact.isLearner, isStarted: fact.isStarted, isGone: gone.contains(index),
+        id: fact.id, domains: fact.domains, span: fact.span, statedNode: fact.node)
+    }
+  }
+
+  private var hasLiveOutput: Bool { documents.contains(where: \.part.isLive) }
+
+  /// Returns each member's name. In a live cluster, unnamed members are named by address, because
+  /// a generated number would mean nothing to the operator.
+  private func memberNames(_ facts: [MemberFact], prefix: String) -> [String] {
+    let addresses = hasLiveOutput ? facts.compactMap { Self.hosts(of: $0).first } : []
+    let areAddressesDistinct =
+      Set(addresses.filter { IPAddress.parse($0)?.isLoopback != true }).count == facts.count
+    return facts.indices.map {
+      facts[$0].name?.value ?? (areAddressesDistinct ? addresses[$0] : "\(prefix)-\($0 + 1)")
+    }
+  }
+
+  /// Matches members to nodes by their stated node or by the hosts of their URLs.
+  private func placesByHost(
+    _ facts: [MemberFact], names: [String], topology: EtcdCluster.Topology?, hosts: HostTable
+  ) -> [Int?] {
+    // Iterating over indices avoids copying the large facts.
+    facts.indices.map { index -> Int? in
+      if let stated = facts[index].node { return hosts[stated.value] }
+      let known = Self.hosts(of: facts[index]).lazy.compactMap { hosts[$0] }
+      if topology == .external { return known.first { [nodes] in !nodes[$0].isControlPlane } }
+      return known.first ?? (topology == .stacked ? hosts[names[index]] : nil)
+    }
+  }
+
+  /// Returns whether the nodes without files can be assumed to be stacked like those with files.
+  private func unseenNodesAreStacked(memberCount: Int) -> Bool {
+    !unseen.isEmpty && appearsStacked && nodes.count(where: \.isControlPlane) == memberCount
+  }
+
+  /// Pairs the unmatched members with the control-plane nodes that have no member, in order.
+  private func placeByPosition(
+    _ facts: [MemberFact], _ places: inout [Int?], skipping gone: Set<Int>, isStacked: Bool
+  ) {
+    var free = nodes.indices.filter {
+      nodes[$0].isControlPlane && hostsMember(nodes[$0]) && !places.contains($0)
+        && (isStacked || !nodes[$0].hasIP)
+    }[...]
+    for index in facts.indices
+    where places[index] == nil && facts[index].node == nil && !gone.contains(index) {
+      places[index] = free.popFirst()
+    }
+  }
+
+  /// Gives a machine of its own to each unmatched member that cannot be on a control-plane node,
+  /// or to every unmatched member if `placesAll` is set.
+  private mutating func placeOnDedicatedMachines(
+    _ facts: [MemberFact], _ places: inout [Int?], names: [String], skipping gone: Set<Int>,
+    topology: EtcdCluster.Topology?, placesAll: Bool
+  ) {
+    let isAnyPlaced = places.contains { $0 != nil }
+    let areAddressesConclusive = unmatchedAddressesAreElsewhere(isAnyPlaced: isAnyPlaced)
+    let areNodesFull =
+      !hasLiveOutput && isAnyPlaced && number.basis != .unknown && coversControlPlane(places)
+    for index in facts.indices where places[index] == nil && !gone.contains(index) {
+      let stated = facts[index].node
+      let isElsewhere =
+        stated != nil || areNodesFull && facts[index].isStarted
+        || areAddressesConclusive && Self.hasAddress(facts[index])
+      guard placesAll || topology == nil && isElsewhere else { continue }
+      places[index] = ownNode(
+        named: stated?.value ?? worker(of: facts[index]) ?? names[index],
+        span: stated?.span ?? facts[index].span)
+    }
+  }
+
+  /// Returns whether enough node addresses are known that an address that matches none of them
+  /// must belong to another machine.
+  private func unmatchedAddressesAreElsewhere(isAnyPlaced: Bool) -> Bool {
+    func isAddressed(_ node: Node) -> Bool {
+      node.hasIP || !isAnyPlaced && IPAddress.parse(node.name) != nil
+    }
+    return (nodesStatedAt != nil || isAnyPlaced || nodes.contains(where: isAddressed))
+      && nodes.allSatisfy { isAddressed($0) || !isAnyPlaced && unseen.contains($0.name) }
+  }
+
+  /// Returns whether every control-plane node has a member.
+  private func coversControlPlane(_ places: [Int?]) -> Bool {
+    nodes.indices.allSatisfy { !nodes[$0].isControlPlane || places.contains($0) }
+  }
+
+  private mutating func noteUnknownMachine(ofMember name: String, at span: Span) {
+    missingFacts.append(
+      MissingFact(
+        about: "etcd-member:\(name)", fact: MissingFact.unknownMachine,
+        message: "the machine that runs etcd member \(name) is unknown; "
+          + "add the output of `kubectl get nodes -o wide`",
+        span: span))
+  }
+
+  /// Returns the node that a member is named after. kubeadm uses the node name, and k3s and RKE2
+  /// append eight hex digits.
+  mutating func node(ofMember name: String) -> Int? {
+    let hosts = hosts()
+    let parts = name.split(separator: "-")
+    let isMarked = parts.last.map { $0.count == 8 && $0.allSatisfy(\.isHexDigit) } ?? false
+    return hosts[name] ?? (isMarked ? hosts[String(name.dropLast(9))] : nil)
+  }
+
+  /// Returns the members whose machines are unknown, if that matters because one is a learner or
+  /// unresponsive. Also moves unresponsive members onto the nodes that are down.
+  private mutating func membersOnUnknownMachines(_ facts: [MemberFact], _ places: inout [Int?])
+    -> [Int]
+  {
+    let open = facts.indices.filter { index in
+      guard Self.hasAddress(facts[index]), let node = places[index] else { return false }
+      return !nodes[node].hasIP && (nodes[node].isControlPlane || facts[index].node != nil)
+    }
+    guard open.count > 1, open.contains(where: { isAtypical(facts[$0]) }) else { return [] }
+    let hosts = hosts()
+    let outages = documents.flatMap { $0.part.stated.outages ?? [] }
+    let down = Set(
+      outages.filter { $0.failureClass == .node && $0.cause != .cordoned }
+        .compactMap { hosts[$0.name] })
+    func isDown(_ index: Int) -> Bool { places[index].map(down.contains) == true }
+    for index in open where isSilent(facts[index]) && !isDown(index) {
+      let other = open.first { isDown($0) && !isSilent(facts[$0]) }
+      if let other { places.swapAt(index, other) }
+    }
+    let unknown = open.filter { !isSilent(facts[$0]) || !isDown($0) }
+    return unknown.contains { isAtypical(facts[$0]) } ? unknown : []
+  }
+
+  /// Returns whether a member is a learner or did not respond.
+  private func isAtypical(_ fact: MemberFact) -> Bool { fact.isLearner || isSilent(fact) }
+
+  private func isSilent(_ fact: MemberFact) -> Bool {
+    documents.contains { document in
+      document.part.stated.outages?.contains { outage in
+        outage.failureClass == .etcdMember
+          && fact.clientURLs.contains { $0.value == outage.name }
+      } == true
+    }
+  }
+
+  /// Matches members to control-plane nodes by name. Returns `nil` unless every member or every
+  /// node is matched.
+  private mutating func placesByName(_ names: [String]) -> [Int?]? {
+    let found = names.map { node(ofMember: $0) }
+    let places = found.compactMap(\.self)
+    let areOnControlPlane = places.allSatisfy { nodes[$0].isControlPlane }
+    let areDistinct = Set(places).count == places.count
+    let isComplete = places.count == names.count || coversControlPlane(found)
+    return !places.isEmpty && isComplete && areOnControlPlane && areDistinct ? found : nil
+  }
+
+  /// Returns the worker node that a member runs on, if any.
+  private func worker(of fact: borrowing MemberFact) -> String? {
+    let own = (Self.hosts(of: fact) + [fact.name?.value ?? ""]).map(HostName.key)
+    return documents.lazy.compactMap { document in
+      own.lazy.compactMap { document.part.workers[$0] }.first
+    }.first
+  }
+
+  /// Returns the members that a running etcd still counts, but whose machines no longer exist. This
+  /// requires that every machine has a known address or a member of its name, and that some other
+  /// member is matched.
+  private mutating func gone(
+    _ facts: [MemberFact], _ places: [Int?], topology: EtcdCluster.Topology?
+  ) -> Set<Int> {
+    let isListed =
+      topology == .external
+      ? documents.contains { !$0.part.isLive && $0.part.memberList.statedAt != nil }
+      : nodesStatedAt != nil
+    let isRunning =
+      facts.contains { $0.id != nil }
+      || documents.contains { $0.part.format == .etcdctl && $0.part.memberList.statedAt != nil }
+    guard isRunning, isListed else { return [] }
+    let others = documents.flatMap { $0.part.etcdHosts }.map(\.addresses)
+    let areNamed =
+      coversControlPlane(places)
+      && facts.indices.allSatisfy { index in
+        places[index].map { $0 == node(ofMember: facts[index].name?.value ?? "") } ?? true
+      }
+    let areAddressed = nodes.allSatisfy(\.hasIP) && others.allSatisfy { !$0.isEmpty }
+    let isPartial = documents.contains { $0.part.isLive && $0.part.stated.isPartialView }
+    guard areNamed || areAddressed, !isPartial else { return [] }
+    var known = Set((nodes.map(\.addresses) + others).joined().map { HostName.key($0.value) })
+    // The machines of external members are those that the config declares.
+    for document in documents where topology == .external && document.part.isDescription {
+      known.formUnion(document.part.members.flatMap(Self.hosts).map(HostName.key))
+    }
+    func isAway(_ index: Int) -> Bool {
+      let own = Self.hosts(of: facts[index]).filter { host in
+        IPAddress.parse(host).map { !$0.isLoopback } ?? areNamed
+      }
+      return !own.isEmpty && worker(of: facts[index]) == nil
+        && !own.contains { known.contains(HostName.key($0)) }
+    }
+    let gone = facts.indices.filter {
+      places[$0] == nil && facts[$0].node == nil && facts[$0].isStarted && isAway($0)
+    }
+    // If one of them responds, etcd runs on machines that are not nodes.
+    let answering = Set(
+      documents.flatMap(\.part.stated.answering).compactMap { EndpointURL.parse($0.value)?.host })
+    let areOutside = gone.contains { !answering.isDisjoint(with: Self.hosts(of: facts[$0])) }
+    return gone.count == facts.count || areOutside ? [] : Set(gone)
+  }
+
+  /// Returns the hosts of a member's URLs.
+  static func hosts(of fact: borrowing MemberFact) -> [String] {
+    (fact.clientURLs + fact.peerURLs).compactMap { EndpointURL.parse($0.value)?.host }
+  }
+
+  private static func hasAddress(_ fact: borrowing MemberFact) -> Bool {
+    fact.isStarted && hosts(of: fact).contains { IPAddress.parse($0)?.isLoopback == false }
+  }
+
+  /// Returns the index of an external member's machine, and adds the machine if it is new.
+  private mutating func ownNode(named name: String, span: Span) -> Int {
+    if let index = nodes.firstIndex(where: { $0.name == name }) { return index }
+    let fact = documents.lazy.flatMap { $0.part.etcdHosts }.first { $0.name == name }
+    nodes.append(
+      Node(
+        name: name, address: fact?.address, otherAddresses: fact?.otherAddresses ?? [],
+        domains: fact?.domains ?? [], isControlPlane: false, span: fact?.span ?? span))
+    return nodes.count - 1
+  }
+}

@@ -1,0 +1,115 @@
+internal import ClusterModel
+internal import Syntax
+
+/// Reconciles repeated outputs of the same command in one file, such as a paste from before and
+/// after a change. The last output wins, and older ones only add the details that it omits.
+enum RepeatedOutputs {
+  /// The command that produced an output, and the file that contains it.
+  private struct OutputKey: Hashable {
+    enum Kind { case nodes, pods, members, health, servers }
+
+    let kind: Kind
+    let file: FileID
+
+    init?(_ document: Document) {
+      let part = document.part
+      guard part.isLive, !part.isWhole else { return nil }
+      file = document.file
+      if part.format == .etcdctl {
+        let isList = part.stated.answering.isEmpty && part.stated.outages == nil
+        kind = isList ? .members : .health
+      } else if !part.stated.serving.isEmpty {
+        kind = .servers
+      } else {
+        kind = part.stated.versions.isEmpty ? .pods : .nodes
+      }
+    }
+  }
+
+  /// Returns the documents without the facts that later outputs supersede.
+  static func latest(_ documents: [Document]) -> [Document] {
+    guard documents.count > 1 else { return documents }
+    let asked = Dictionary(grouping: documents.indices) { OutputKey(documents[$0]) }
+      .filter { $0.key != nil && $0.value.count > 1 }
+    guard !asked.isEmpty else { return documents }
+    var parts = documents.map { Optional($0.part) }
+    var old: Set<Int> = []
+    for (question, indices) in asked {
+      let mentioned = indices.map { Self.mentioned(documents[$0].part) }
+      let sizes = indices.map { size(documents[$0].part) }
+      for (place, index) in indices.enumerated() {
+        for later in indices.indices.dropFirst(place + 1)
+        where !mentioned[later].isDisjoint(with: mentioned[place]) {
+          // A list of only the workers, or of one zone, is incomplete.
+          let newer = documents[indices[later]].part
+          let isList = question?.kind != .nodes || newer.nodesStatedAt != nil
+          if isList, sizes[later] > 1 || sizes[place] == 1 {
+            old.insert(index)
+            parts[index] = parts[index]?.rest(
+              beside: newer, mentioned[later], isHealth: question?.kind == .health)
+          } else {
+            // `kubectl get node m2` after the full list updates only that node.
+            parts[index]?.stated.outages?.removeAll { mentioned[later].contains($0.name) }
+          }
+        }
+        if sizes[place] == 1, sizes.contains(where: { $0 > 1 }) { parts[index]?.leaveOpen() }
+      }
+    }
+    // The remains of superseded outputs go last, so that they have the lowest priority.
+    let order = parts.indices.filter { !old.contains($0) } + old.sorted()
+    return order.compactMap { index in
+      parts[index].map { part in documents[index].changed { $0 = part } }
+    }
+  }
+
+  /// Returns the nodes, members and API servers that an output mentions.
+  private static func mentioned(_ part: ClusterFragment) -> Set<String> {
+    var mentioned = part.stated.workerNames.union(part.nodes.map(\.name))
+    for member in part.members { mentioned.formUnion(names(of: member)) }
+    return mentioned.union(part.stated.serving.map(\.value).filter { !$0.isEmpty })
+  }
+
+  /// Returns the identifiers of an etcd member. Loopback URLs are the same for every member.
+  fileprivate static func names(of member: MemberFact) -> [String] {
+    let urls = member.clientURLs.map(\.value).filter { EndpointURL.parse($0)?.isLoopback != true }
+    return [member.name?.value, member.node?.value, member.id].compactMap(\.self)
+      + urls.filter { !$0.hasPrefix("127.") && !$0.hasPrefix("localhost") }
+  }
+
+  private static func size(_ part: ClusterFragment) -> Int {
+    max(
+      part.nodes.count + part.stated.workerNames.count, part.members.count,
+      part.stated.serving.count)
+  }
+}
+
+extension ClusterFragment {
+  /// Returns the details that this output adds to a newer one, or `nil` if there are none.
+  fileprivate func rest(
+    beside newer: ClusterFragment, _ mentioned: Set<String>, isHealth: Bool
+  ) -> ClusterFragment? {
+    var part = ClusterFragment(format: format, anchor: anchor, isWhole: false)
+    part.isLive = true
+    // Keep the addresses and zones that `-o wide` and `-L` show.
+    part.nodes = nodes.filter {
+      mentioned.contains($0.name) && !($0.addresses.isEmpty && $0.domains.isEmpty)
+    }
+    guard isHealth else { return part.nodes.isEmpty ? nil : part }
+    part.members = members.filter {
+      RepeatedOutputs.names(of: $0).contains(where: mentioned.contains)
+    }
+    guard newer.stated.versions.isEmpty else { return part }
+    part.stated.versions = stated.versions
+    part.stated.leader = stated.leader
+    // A health check does not show whether an alarm has cleared.
+    part.stated.outages = stated.outages?.filter(\.name.isEmpty)
+    return part
+  }
+
+  /// Marks the fragment's lists as incomplete.
+  fileprivate mutating func leaveOpen() {
+    nodesStatedAt = nil
+    memberList = .partial
+    stated.workers = nil
+  }
+}

@@ -1,0 +1,207 @@
+internal import ClusterModel
+internal import Syntax
+
+/// Assigns per-machine documents to machines and clusters based on their directories.
+struct MachineDirectories {
+  /// The names of directories that may group one component's files for all machines.
+  private static let components = Set(Component.allCases.map(\.program))
+
+  /// The documents of each cluster directory with their machines assigned, in path order.
+  private(set) var placed: [(folder: String, documents: [Document])] = []
+
+  /// `clusterFolders` contain whole-cluster documents, so they are not machines. `currentFolder` is
+  /// the name of the current directory.
+  init(_ documents: [Document], clusterFolders: Set<String>, _ currentFolder: String) {
+    var machines: [String: [Document]] = [:]
+    let homes = documents.map(Self.machineDirectory)
+    // Command output in a machine's tree belongs with that machine's files.
+    let trees = Set(
+      homes.filter(\.isTree).map(\.path) + documents.compactMap(Self.directoryNamedAfterListedNode))
+    var taken = clusterFolders
+    var clusters: [String: [Document]] = [:]
+    for (document, home) in zip(documents, homes) {
+      if let bundle = Self.bundle(of: document) {
+        taken.insert(bundle)
+        clusters[bundle, default: []].append(document)
+      } else {
+        let tree =
+          document.part.isLive
+          ? PathName.ancestorDirectories(from: home.path).first(where: trees.contains) : nil
+        let isBeside = !home.isTree && clusterFolders.contains(document.folder)
+        machines[isBeside ? document.folder : tree ?? home.path, default: []].append(document)
+      }
+    }
+    machines = machines.mapValues(Self.removingInactiveConfigs)
+    let isRepeated = Set(machines.keys.map(PathName.base)).count < machines.count
+    // Go deepest first, because the parent of a machine directory is a cluster and not a machine.
+    let order = machines.sorted { left, right in
+      let depths = (Self.depth(left.key), Self.depth(right.key))
+      return depths.0 == depths.1 ? left.key < right.key : depths.0 > depths.1
+    }
+    for (folder, members) in order {
+      if taken.contains(folder) || Self.isClusterDirectory(folder, containing: members) {
+        taken.insert(folder)
+        clusters[folder, default: []] += MachineNames.assign(
+          members, fallback: folder == "." ? currentFolder : PathName.base(folder))
+      } else {
+        let above = Self.clusterDirectory(
+          above: folder, containing: members, taken: taken, namesRepeat: isRepeated)
+        taken.insert(above)
+        clusters[above, default: []] += members.map { Self.assigningMachine(to: $0, in: folder) }
+      }
+    }
+    placed = clusters.sorted { $0.key < $1.key }.map { folder, documents in
+      (folder, documents.sorted { $0.part.anchor < $1.part.anchor })
+    }
+  }
+
+  /// Returns whether a directory holds a whole cluster rather than a single machine.
+  private static func isClusterDirectory(_ folder: String, containing members: [Document]) -> Bool {
+    let isRoot = folder == "." || members.contains { $0.root == folder }
+    // A directory such as `1.33.2` is a version of the setup, not a machine.
+    let isVersion =
+      KubernetesVersion.parse(PathName.base(folder)) != nil
+      && members.contains { !$0.part.roles.isEmpty }
+    let isExample = PathClassifier.isExampleCollection(
+      PathName.base(PathName.folder(of: folder) ?? ""))
+    return isRoot || isVersion || isExample || MachineNames.spansMultipleMachines(members)
+  }
+
+  /// Returns the cluster directory above a machine's directory. It skips levels that group files
+  /// by kind: `etcd/m1` next to `kube-apiserver/m1`, or `units/m1` next to `env/m1`.
+  private static func clusterDirectory(
+    above folder: String, containing members: [Document], taken: Set<String>, namesRepeat: Bool
+  ) -> String {
+    func groupsByKind(_ name: String) -> Bool {
+      components.contains(name) || namesRepeat && PathClassifier.isNodeSubdirectory(name)
+    }
+    var above = PathName.folder(of: folder) ?? "."
+    while groupsByKind(PathName.base(above)), !taken.contains(above),
+      !members.contains(where: { $0.root == above })
+    {
+      above = PathName.folder(of: above) ?? "."
+    }
+    return above
+  }
+
+  /// Returns the document with its machine set: the one that it names, or else the directory.
+  private static func assigningMachine(to document: Document, in folder: String) -> Document {
+    guard document.part.isPerMachine else { return document }
+    var document = document
+    let namesItself =
+      document.part.format == .talos || document.part.provenance.medium == .terraform
+    let name = (namesItself ? document.machineHintName : nil)
+      .flatMap { IPAddress.parse($0) == nil ? $0 : nil }
+    document.machine = document.part.machineStated?.value ?? name ?? PathName.base(folder)
+    return document
+  }
+
+  /// Returns the root of the support bundle that contains a document. All objects in a bundle
+  /// belong to one cluster. The result is `nil` unless the document comes from a running cluster.
+  private static func bundle(of document: Document) -> String? {
+    guard document.part.isLive || document.part.machineStated != nil else { return nil }
+    let steps = document.folder.split(separator: "/", omittingEmptySubsequences: false)
+    // Sonobuoy's results have `resources/cluster` and `resources/ns/kube-system`.
+    let results = steps.indices.dropLast().first {
+      steps[$0] == "resources" && ["cluster", "ns"].contains(steps[$0 + 1])
+    }
+    return (results ?? steps.firstIndex(where: PathClassifier.bundleDirectories.contains)).map {
+      place in
+      place == 0 ? "." : steps[..<place].joined(separator: "/")
+    }
+  }
+
+  /// Returns the ancestor directory that is named after one of the nodes in a command output, with
+  /// an optional date: `master-1-2026-01-31/kubectl/nodes`.
+  private static func directoryNamedAfterListedNode(_ document: Document) -> String? {
+    guard document.part.isLive, document.part.nodes.count > 1 else { return nil }
+    return PathName.ancestorDirectories(from: document.folder).prefix { $0 != document.root }.first
+    {
+      let name = PathName.base($0)
+      return document.part.nodes.contains { node in
+        let rest = name.dropFirst(node.name.count)
+        return name.hasPrefix(node.name)
+          && (rest.isEmpty || rest.hasPrefix(".") || isDate(String(rest.dropFirst())))
+      }
+    }
+  }
+
+  /// Returns the cluster and machine directories of a kubeadm config in a machine's tree, such as
+  /// `m1/etc/kubernetes`. For any other document, returns its own directory.
+  static func home(of document: Document) -> (folder: String, machine: String?) {
+    guard document.part.format == .kubeadm else { return (document.folder, nil) }
+    let machine = machineDirectory(of: document)
+    guard machine.isTree else { return (document.folder, nil) }
+    let isAlone = machine.path == document.root || machine.path == "."
+    return (isAlone ? machine.path : PathName.folder(of: machine.path) ?? ".", machine.path)
+  }
+
+  /// Returns the directories whose files belong to a whole-cluster document. A config in a
+  /// directory named `kubeadm` lists no machines, so it also covers the parent directory.
+  static func homes(ofWhole document: Document) -> [String] {
+    let own = document.folder
+    guard PathName.base(own) == "kubeadm", own != document.root, document.part.format == .kubeadm
+    else { return [own] }
+    return [own, PathName.folder(of: own) ?? "."]
+  }
+
+  /// Removes the configs that a machine does not use:
+  /// - An etcd unit or environment file with only package defaults, if a static pod runs etcd. Both
+  ///   would need the same port.
+  /// - The generic Talos `controlplane.yaml`, if `controlplane-1.yaml` configures the same machine.
+  private static func removingInactiveConfigs(_ documents: [Document]) -> [Document] {
+    let documents = documents.filter { document in
+      guard document.part.format == .talos, let machine = document.part.machineHint?.value else {
+        return true
+      }
+      let name = PathName.stem(document.path)
+      return !documents.contains { other in
+        other.part.machineHint?.value == machine && other.path != document.path
+          && (name == "controlplane" || PathName.stem(other.path).hasPrefix(name))
+      }
+    }
+    func runsEtcd(_ document: Document, _ format: FormatName) -> Bool {
+      document.part.format == format && document.part.roles == [Component.etcd.program]
+    }
+    guard documents.contains(where: { runsEtcd($0, .staticPod) }) else { return documents }
+    return documents.filter { document in
+      !runsEtcd(document, .systemdUnit) && !runsEtcd(document, .environmentFile)
+        || document.part.members.flatMap { $0.clientURLs + $0.peerURLs }
+          .compactMap { EndpointURL.parse($0.value)?.host }
+          .contains { $0 != "localhost" && !IPAddress.isLoopback($0) }
+    }
+  }
+
+  /// Returns the machine's directory, which is above any `manifests`, `x.d` or `etc`, and whether
+  /// it contains a copy of the machine's file system.
+  static func machineDirectory(of document: Document) -> (path: String, isTree: Bool) {
+    var folder = document.folder
+    var machine = folder
+    var isTree = false
+    var below = ""
+    while folder != document.root, folder != "." {
+      let name = PathName.base(folder)
+      let above = PathName.folder(of: folder) ?? "."
+      if PathClassifier.isNodeSubdirectory(name) || isDate(name) {
+        if machine == folder { machine = above }
+      } else if PathClassifier.fileSystemRoots.contains("\(name)/\(below)"), above != "/" {
+        machine = above
+        isTree = true
+      }
+      guard above != folder else { break }
+      folder = above
+      below = name
+    }
+    return (machine, isTree)
+  }
+
+  /// Returns whether a directory name is only a backup date, as in `master-1/2026-01-31/etc`.
+  private static func isDate(_ name: String) -> Bool {
+    name.hasPrefix("20") && name.count >= 8 && IPAddress.parse(name) == nil
+      && name.allSatisfy { $0.isNumber || "-_.:T".contains($0) }
+  }
+
+  private static func depth(_ folder: String) -> Int {
+    folder == "." ? 0 : folder.utf8.count { $0 == UInt8(ascii: "/") } + 1
+  }
+}

@@ -1,0 +1,153 @@
+internal import ClusterModel
+internal import Syntax
+
+/// Names the machines of documents whose directory or file does not identify a single machine.
+enum MachineNames {
+  /// Assigns each document to a machine.
+  ///
+  /// If no role occurs twice, all belong to one machine, which is named by a hint or by `fallback`.
+  /// Otherwise, each is named by the label in its file name, by its own hint, or by its file.
+  static func assign(_ documents: [Document], fallback: String) -> [Document] {
+    var result = documents
+    let open = documents.indices.filter {
+      documents[$0].part.isPerMachine && documents[$0].part.machineStated == nil
+    }
+    let parts = open.map { documents[$0] }
+    guard spansMultipleMachines(parts) else {
+      let hint = parts.lazy.compactMap(\.machineHintName).first
+      let name = hint ?? proxyName(of: parts) ?? fallback
+      for index in open {
+        result[index].machine = name
+        result[index].isMachineGuessed = hint == nil
+      }
+      return result
+    }
+    var used = UsedNames()
+    var others: [Int] = []
+    for (index, label) in zip(open, labels(of: parts)) {
+      guard let name = label ?? documents[index].part.machineHint?.value else {
+        others.append(index)
+        continue
+      }
+      result[index].machine = used.take(name, roles: roles(of: documents[index].part))
+    }
+    // An unnamed component applies to all machines if it occurs once, and to each in turn
+    // otherwise.
+    let machines = used.names
+    let counts = Dictionary(
+      others.flatMap { roles(of: documents[$0].part) }.map { ($0, 1) }, uniquingKeysWith: +)
+    for index in others {
+      let part = documents[index].part
+      let roles = roles(of: part)
+      // A bare command line gets a machine of its own.
+      let isElector =
+        part.balancers.isEmpty && part.members.isEmpty && !machines.isEmpty
+        && part.format != .commandLine
+      if isElector, roles.allSatisfy({ counts[$0] == 1 }) { continue }
+      let free = isElector ? machines.first { used.isFree($0, of: roles) } : nil
+      result[index].machine = used.take(
+        free ?? PathName.stem(documents[index].path), roles: roles)
+      result[index].isMachineGuessed = free == nil
+    }
+    return result
+  }
+
+  /// The machine names assigned so far, with their roles.
+  private struct UsedNames {
+    private var rolesByName: [String: Set<String>] = [:]
+    /// The names in order of assignment.
+    private(set) var names: [String] = []
+    /// The lowest suffix that may be free, keyed by hint and role. It keeps the search linear.
+    private var firstFree: [String: [String: Int]] = [:]
+
+    func isFree(_ name: String, of roles: Set<String>) -> Bool {
+      rolesByName[name]?.isDisjoint(with: roles) ?? true
+    }
+
+    /// Reserves and returns the first variant of `hint` that has none of the roles yet.
+    mutating func take(_ hint: String, roles: Set<String>) -> String {
+      var number = roles.compactMap { firstFree[hint]?[$0] }.max() ?? 1
+      while let taken = rolesByName[Self.name(hint, number)], !taken.isDisjoint(with: roles) {
+        number += 1
+      }
+      let name = Self.name(hint, number)
+      if rolesByName[name] == nil { names.append(name) }
+      rolesByName[name, default: []].formUnion(roles)
+      for role in roles {
+        var free = firstFree[hint]?[role] ?? 1
+        while rolesByName[Self.name(hint, free)]?.contains(role) == true { free += 1 }
+        firstFree[hint, default: [:]][role] = free
+      }
+      return name
+    }
+
+    private static func name(_ hint: String, _ number: Int) -> String {
+      number == 1 ? hint : "\(hint)-\(number)"
+    }
+  }
+
+  /// Returns each document's file name label, if several documents share it and can be on one
+  /// machine.
+  private static func labels(of documents: [Document]) -> [String?] {
+    let labels = documents.map { label(of: $0.path) }
+    let groups = Dictionary(grouping: zip(labels, documents), by: \.0).mapValues { $0.map(\.1) }
+    let machines = groups.filter { $1.count > 1 && !spansMultipleMachines($1) }
+    return labels.map { label in
+      guard let label, let parts = machines[label] else { return nil }
+      // A bare number is a poor name, so prefer a hint.
+      let hint = Int(label) == nil ? nil : parts.lazy.compactMap(\.part.machineHint?.value).first
+      return hint ?? label
+    }
+  }
+
+  private static func label(of path: String) -> String? {
+    let stem = PathName.stem(path)
+    for component in PathClassifier.componentNames {
+      for place in stem.ranges(of: component) {
+        let (before, after) = (stem[..<place.lowerBound], stem[place.upperBound...])
+        guard before.last.map(PathClassifier.separators.contains) ?? true,
+          after.first.map(PathClassifier.separators.contains) ?? true
+        else { continue }
+        let label = before.isEmpty ? after.dropFirst() : before.dropLast() + after
+        return label.isEmpty ? nil : String(label)
+      }
+    }
+    return stem
+  }
+
+  /// Returns the proxy config's file name if there are only load balancer configs, because then the
+  /// directory is not known to be a machine.
+  private static func proxyName(of documents: [Document]) -> String? {
+    let areBalancers = documents.allSatisfy {
+      !$0.part.balancers.isEmpty && $0.part.flagSets.isEmpty
+        && $0.part.nodes.isEmpty
+    }
+    guard areBalancers else { return nil }
+    let proxy = documents.first { !$0.part.balancers.contains { $0.kind == .keepalived } }
+    return (proxy ?? documents.first).map { PathName.stem($0.path) }
+  }
+
+  /// Returns a fragment's roles. RKE2 and k3s generate their component manifests from their config,
+  /// so they count as a single role.
+  private static func roles(of part: ClusterFragment) -> Set<String> {
+    part.format == .k3s && !part.roles.isEmpty ? [FormatName.k3s.rawValue] : part.roles
+  }
+
+  /// Returns whether the documents must belong to several machines, such as when a role occurs
+  /// twice.
+  static func spansMultipleMachines(_ documents: [Document]) -> Bool {
+    var seen: Set<String> = []
+    for role in documents.flatMap({ roles(of: $0.part) }) where !seen.insert(role).inserted {
+      return true
+    }
+    // A process and its config on one machine have the same address.
+    func hints(_ isRunning: Bool) -> Set<String> {
+      let own = documents.filter { $0.part.flagSets.contains(where: \.isRunning) == isRunning }
+      return Set(own.compactMap(\.part.machineHint?.value))
+    }
+    let (running, configured) = (hints(true), hints(false))
+    let addressesDiffer =
+      !running.isEmpty && !configured.isEmpty && running.isDisjoint(with: configured)
+    return addressesDiffer || Set(documents.compactMap(\.part.machineStated?.value)).count > 1
+  }
+}

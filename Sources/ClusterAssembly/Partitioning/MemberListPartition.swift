@@ -1,0 +1,115 @@
+internal import ClusterModel
+internal import Syntax
+
+/// Separates the clusters whose per-machine files share a directory. Member lists with no host in common
+/// belong to different clusters. A document without a list follows its file, or else its directory.
+struct MemberListPartition {
+  /// The documents of each cluster. The first group belongs to the whole-cluster document, if any.
+  private(set) var clusters: [[Document]] = []
+  /// The documents that could belong to any cluster.
+  private(set) var rest: [Document] = []
+
+  /// `wholes` are the documents of the directory's only whole cluster.
+  init(_ loose: [Document], beside wholes: [Document]) {
+    let documents = wholes + loose
+    let lists = documents.map(MemberLists.init)
+    guard lists.lazy.filter({ !$0.kinds.isEmpty }).prefix(2).count > 1 else {
+      clusters = [loose]
+      return
+    }
+    var sets = DisjointSets(count: documents.count)
+    for index in wholes.indices { sets.join(0, index) }
+    var firsts: [String: Int] = [:]
+    for (index, list) in lists.enumerated() {
+      for host in list.hosts {
+        // The same node name in another kubectl context may be a different node.
+        let isName = list.context != nil && IPAddress.parse(host) == nil
+        let key = isName ? "\(list.context ?? "")/\(host)" : host
+        guard let first = firsts[key] else {
+          firsts[key] = index
+          continue
+        }
+        if IPAddress.parse(host) != nil || !list.isApart(from: lists[first]) {
+          sets.join(first, index)
+        }
+      }
+    }
+    if !documents.allSatisfy({ $0.isPage || $0.part.isLive }) { Self.joinByName(lists, &sets) }
+    sets.compressPaths()
+    let leaders = documents.indices.map { sets.leader(of: $0) }
+    guard let seeds = Self.seeds(lists, leaders, hasWhole: !wholes.isEmpty) else {
+      clusters = [loose]
+      return
+    }
+    place(documents, leaders, seeds, from: wholes.count)
+    let others = rest.isEmpty ? nil : MemberListPartition(rest, beside: [])
+    if let others, others.clusters.count > 1 {
+      clusters += others.clusters
+      rest = others.rest
+    }
+  }
+
+  /// Returns one set leader per distinct cluster, or `nil` if there is no evidence of several.
+  private static func seeds(
+    _ lists: [MemberLists], _ leaders: [Int], hasWhole: Bool
+  ) -> [Int]? {
+    for kind in MemberLists.Kind.all {
+      let telling = lists.indices.filter { lists[$0].kinds.contains(kind) }
+      if kind.network == .nodes, telling.allSatisfy({ lists[$0].isLone }) { continue }
+      let found = Set(telling.map { leaders[$0] })
+      if found.count > 1, !hasWhole || found.contains(0) { return found.sorted() }
+    }
+    return nil
+  }
+
+  /// Joins the sets that share a member name, even if its address has changed. Sets that both run a
+  /// member of that name stay separate.
+  private static func joinByName(_ lists: [MemberLists], _ sets: inout DisjointSets) {
+    var own: [Int: Set<String>] = [:]
+    for (index, list) in lists.enumerated() {
+      own[sets.leader(of: index), default: []].formUnion(list.own)
+    }
+    var firsts: [String: Int] = [:]
+    for (index, list) in lists.enumerated() {
+      for name in list.members.sorted() {
+        guard let first = firsts[name] else {
+          firsts[name] = index
+          continue
+        }
+        let (one, other) = (sets.leader(of: first), sets.leader(of: index))
+        let names = (own[one] ?? [], own[other] ?? [])
+        guard one != other, names.0.isDisjoint(with: names.1) else { continue }
+        sets.join(one, other)
+        own[min(one, other)] = names.0.union(names.1)
+      }
+    }
+  }
+
+  private mutating func place(
+    _ documents: [Document], _ leaders: [Int], _ seeds: [Int], from start: Int
+  ) {
+    let places = Dictionary(seeds.enumerated().map { ($1, $0) }, uniquingKeysWith: { $1 })
+    clusters = Array(repeating: [], count: seeds.count)
+    var byFolder: [String: Set<Int>] = [:]
+    for (document, leader) in zip(documents, leaders) {
+      guard let place = places[leader] else { continue }
+      for folder in PathName.ancestorDirectories(from: document.folder) {
+        byFolder[folder, default: []].insert(place)
+      }
+    }
+    var last: (file: FileID, place: Int)?
+    for (document, leader) in zip(documents, leaders).dropFirst(start) {
+      let neighbours =
+        PathName.ancestorDirectories(from: document.folder).lazy.compactMap { byFolder[$0] }.first
+        ?? []
+      let near = last.flatMap { $0.file == document.file ? $0.place : nil }
+      let only = start > 0 ? 0 : neighbours.count == 1 ? neighbours.first : nil
+      if let place = places[leader] ?? near ?? only {
+        clusters[place].append(document)
+        last = (document.file, place)
+      } else {
+        rest.append(document)
+      }
+    }
+  }
+}

@@ -1,0 +1,98 @@
+internal import ClusterModel
+internal import Syntax
+
+/// Applies kustomize patches to their base objects. Each overlay directory yields one cluster with
+/// the patched machines, flags and version, and the unpatched base is dropped.
+enum Patches {
+  private struct Overlay: Hashable {
+    let base: Int
+    let folder: String
+  }
+
+  static func applied(_ documents: [Document]) -> [Document] {
+    guard documents.contains(where: \.part.isPatch) else { return documents }
+    var result = documents
+    var overlays: [Overlay: Int] = [:]
+    var used: Set<Int> = []
+    for index in documents.indices where documents[index].part.isPatch {
+      let patch = documents[index].part
+      // A patch without a target name applies to any control plane.
+      let bases = documents.indices.filter { other in
+        let part = documents[other].part
+        return !part.isPatch
+          && (patch.identities.isEmpty
+            ? part.format == .clusterAPI && part.nodesStatedAt != nil
+            : part.identities.contains(where: patch.identities.contains))
+      }
+      guard let base = bases.first, bases.count == 1 || !patch.identities.isEmpty else { continue }
+      used.insert(base)
+      let overlay = Overlay(base: base, folder: documents[index].folder)
+      if let first = overlays[overlay] {
+        used.insert(index)
+        result[first] = result[first].changed { lay(patch, over: &$0) }
+      } else {
+        overlays[overlay] = index
+        result[index] = documents[index].changed { part in
+          part = documents[base].part
+          part.anchor = patch.anchor
+          lay(patch, over: &part)
+        }
+      }
+    }
+    return result.indices.filter { !used.contains($0) }.map { result[$0] }
+  }
+
+  /// Attaches each ClusterClass to the Cluster API clusters that use it.
+  static func withClasses(_ documents: [Document]) -> [Document] {
+    func isClass(_ document: Document) -> Bool {
+      document.part.format == .clusterAPI && !document.part.isWhole
+    }
+    let classes = documents.filter(isClass)
+    guard !classes.isEmpty else { return documents }
+    return documents.filter { !isClass($0) }.map { document in
+      var document = document
+      for (index, gap) in document.missingFacts.enumerated().reversed() {
+        guard let own = definition(gap.fact, for: document, among: classes) else { continue }
+        document.attached.append(own)
+        document.missingFacts.remove(at: index)
+      }
+      return document
+    }
+  }
+
+  /// Returns the class that `[NAMESPACE/]ClusterClass/NAME` refers to. The namespace defaults to the
+  /// cluster's. A manifest without a namespace can be applied to any, so it is the fallback.
+  private static func definition(
+    _ reference: String, for cluster: Document, among classes: [Document]
+  ) -> Document? {
+    func steps(_ text: String) -> [Substring] {
+      text.split(separator: "/", omittingEmptySubsequences: false)
+    }
+    let path = steps(reference)
+    let name = path.suffix(2).joined(separator: "/")
+    let own = cluster.part.identities.first.flatMap { steps($0).dropFirst().first } ?? ""
+    let namespace = path.count > 2 ? path[0] : own
+    let endings = ["/\(namespace)/\(name)", "//\(name)"] + (namespace.isEmpty ? ["/\(name)"] : [])
+    return endings.compactMap { ending in
+      classes.first { $0.part.identities.contains { $0.hasSuffix(ending) } }
+    }.first
+  }
+
+  private static func lay(_ patch: ClusterFragment, over part: inout ClusterFragment) {
+    part.kubernetesVersion = patch.kubernetesVersion ?? part.kubernetesVersion
+    // A patch replaces a list rather than merging with it.
+    let lists = patch.flagSets.filter { $0.style == .nameValueList }.map(\.component)
+    part.flagSets.removeAll { $0.style == .nameValueList && lists.contains($0.component) }
+    part.flagSets += patch.flagSets
+    guard patch.nodesStatedAt != nil else { return }
+    let name = part.machineGroups.first { $0.role == .controlPlane }?.name.value
+    part.nodes = patch.nodes.enumerated().map { index, node in
+      var node = node
+      if let name { node.name = "\(name)-\(index + 1)" }
+      return node
+    }
+    part.nodesStatedAt = patch.nodesStatedAt
+    part.machineGroups =
+      patch.machineGroups + part.machineGroups.filter { $0.role != .controlPlane }
+  }
+}

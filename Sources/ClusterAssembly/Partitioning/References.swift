@@ -1,0 +1,203 @@
+package import ClusterModel
+internal import Syntax
+
+/// Groups the documents of one tool that share an identity or refer to each other.
+package struct References {
+  /// The groups of document indices, in order of their first document. An unlinked document is a
+  /// group of one.
+  package private(set) var sets: [[Int]] = []
+  /// The ambiguous references, keyed by document index.
+  private var open: [Int: [String]] = [:]
+
+  private let documents: [Document]
+  private var ties: DisjointSets
+  private var wholes = IdentityIndex()
+  private var others = IdentityIndex()
+  /// The first document with an unresolved reference, keyed by reference and directory.
+  private var waiting: [IdentityIndex.Place: Int] = [:]
+
+  /// Groups `documents`, which must be in file order.
+  package init(_ documents: [Document]) {
+    self.documents = documents
+    ties = DisjointSets(count: documents.count)
+    let tied = documents.indices.filter {
+      !documents[$0].part.identities.isEmpty || !documents[$0].part.refersTo.isEmpty
+    }
+    if !tied.isEmpty {
+      joinWithinFiles(tied)
+      joinMachines(tied)
+      let sought = sought(tied)
+      if !sought.isEmpty {
+        index(tied, sought)
+        joinAcrossFiles(tied)
+      }
+    }
+    ties.compressPaths()
+    sets = Dictionary(grouping: documents.indices) { ties.leader(of: $0) }.values
+      .sorted { $0[0] < $1[0] }
+  }
+
+  /// Returns the keys to look up: all references, and the identities of partial documents.
+  private func sought(_ tied: [Int]) -> Set<String> {
+    var keys: Set<String> = []
+    for index in tied {
+      keys.formUnion(documents[index].part.refersTo)
+      if !documents[index].part.isWhole { keys.formUnion(documents[index].part.identities) }
+    }
+    return keys
+  }
+
+  private mutating func index(_ tied: [Int], _ sought: Set<String>) {
+    for index in tied {
+      for key in documents[index].part.identities where sought.contains(key) {
+        if documents[index].part.isWhole {
+          wholes.add(key, index, folder: documents[index].folder)
+        } else {
+          others.add(key, index, folder: documents[index].folder)
+        }
+      }
+    }
+  }
+
+  /// Returns a missing fact for each ambiguous reference in a group.
+  package func missingFacts(of set: [Int]) -> [MissingFact] {
+    set.flatMap { index in
+      (open[index] ?? []).map { key in
+        MissingFact(
+          about: "cluster", fact: "cluster",
+          message:
+            "\(documents[index].path) refers to \(key), which several files define: pass only the "
+            + "matching files, or combine all files with --merge",
+          span: documents[index].part.anchor)
+      }
+    }
+  }
+
+  /// Resolves the references whose targets are in the same file.
+  private mutating func joinWithinFiles(_ tied: [Int]) {
+    let files = Dictionary(grouping: tied) { documents[$0].part.anchor.file }
+    for own in files.values where own.count > 1 {
+      var firsts: [String: Int] = [:]
+      for index in own {
+        for key in documents[index].part.identities {
+          if let first = firsts[key] { ties.join(index, first) } else { firsts[key] = index }
+        }
+      }
+      for index in own {
+        for key in documents[index].part.refersTo {
+          if let other = firsts[key] { ties.join(index, other) }
+        }
+      }
+    }
+  }
+
+  /// Joins per-node kubeadm configs that have the same endpoint but different machines. In copies
+  /// of the nodes' file systems, each endpoint may be the node itself or a local proxy, so the etcd
+  /// endpoints are compared instead.
+  private mutating func joinMachines(_ tied: [Int]) {
+    var firsts: [IdentityIndex.Place: [Int]] = [:]
+    for index in tied {
+      let part = documents[index].part
+      let home = MachineDirectories.home(of: documents[index])
+      let etcd = home.machine == nil ? nil : part.endpointList?.value.map(\.value).joined()
+      guard part.isWhole, part.nodesStatedAt == nil, part.nodes.count == 1 || home.machine != nil,
+        let key = etcd ?? part.identities.first
+      else { continue }
+      var places = [IdentityIndex.Place(key: key, folder: home.folder)]
+      // `m1/kubeadm.yaml` beside `m2/kubeadm.yaml`
+      if home.machine == nil, !key.hasPrefix("kubeadm/127."), !key.hasPrefix("kubeadm/localhost"),
+        let above = PathName.folder(of: home.folder)
+      {
+        let name = PathName.base(documents[index].path)
+        places.append(IdentityIndex.Place(key: key, folder: "\(above)/*/\(name)"))
+      }
+      let known = places.flatMap { firsts[$0] ?? [] }
+      let isCopy = known.contains { other in
+        if let machine = home.machine {
+          return machine == MachineDirectories.home(of: documents[other]).machine
+        }
+        guard let first = documents[other].part.nodes.first, let node = part.nodes.first else {
+          return false
+        }
+        return first.name == node.name || first.address?.value == node.address?.value
+      }
+      if isCopy { continue }
+      if let first = known.first { ties.join(index, first) }
+      for place in places { firsts[place, default: []].append(index) }
+    }
+  }
+
+  private mutating func joinAcrossFiles(_ tied: [Int]) {
+    for index in tied {
+      let part = documents[index].part
+      for key in part.refersTo where !isAnsweredInFile(key, index) { seek(key, index) }
+      for key in part.identities where !part.isWhole { seek(key, index) }
+    }
+  }
+
+  private func isAnsweredInFile(_ key: String, _ index: Int) -> Bool {
+    let folder = documents[index].folder
+    return (wholes.direct(key, folder) + others.direct(key, folder)).contains {
+      documents[$0].part.anchor.file == documents[index].part.anchor.file
+    }
+  }
+
+  /// Joins a document with the nearest target of `key`. The search goes up from the document's
+  /// directory, and at each level prefers the directory itself to its descendants.
+  private mutating func seek(_ key: String, _ index: Int) {
+    for folder in PathName.ancestorDirectories(from: documents[index].folder) {
+      // Partial documents with one identity in one directory are one cluster. Whole ones are
+      // copies.
+      for (found, areOne) in [
+        (wholes.direct(key, folder), false), (others.direct(key, folder), true),
+        (wholes.below(key, folder), false), (others.below(key, folder), false),
+      ] {
+        let candidates = found.filter { $0 != index }
+        if candidates.isEmpty { continue }
+        let leaders = candidates.map { ties.leader(of: $0) }
+        if areOne || leaders.allSatisfy({ $0 == leaders[0] }) {
+          for candidate in candidates { ties.join(index, candidate) }
+        } else if !leaders.contains(ties.leader(of: index)) {
+          open[index, default: []].append(key)
+        }
+        return
+      }
+    }
+    let place = IdentityIndex.Place(key: key, folder: documents[index].folder)
+    if let first = waiting[place] { ties.join(index, first) } else { waiting[place] = index }
+  }
+}
+
+/// An index of documents by identity and directory.
+private struct IdentityIndex {
+  struct Place: Hashable {
+    let key: String
+    let folder: String
+  }
+
+  /// The most documents remembered per subtree, which is enough to detect a tie.
+  private static let mostBelow = 8
+  private var inFolder: [Place: [Int]] = [:]
+  private var belowFolder: [Place: [Int]] = [:]
+
+  /// Adds a document with the identity `key`.
+  mutating func add(_ key: String, _ index: Int, folder: String) {
+    inFolder[Place(key: key, folder: folder), default: []].append(index)
+    for above in PathName.ancestorDirectories(from: folder) {
+      let place = Place(key: key, folder: above)
+      if belowFolder[place, default: []].count < Self.mostBelow {
+        belowFolder[place, default: []].append(index)
+      }
+    }
+  }
+
+  /// Returns the documents directly in the directory.
+  func direct(_ key: String, _ folder: String) -> [Int] {
+    inFolder[Place(key: key, folder: folder)] ?? []
+  }
+
+  /// Returns the first few documents in or below the directory.
+  func below(_ key: String, _ folder: String) -> [Int] {
+    belowFolder[Place(key: key, folder: folder)] ?? []
+  }
+}

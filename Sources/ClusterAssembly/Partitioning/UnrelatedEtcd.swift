@@ -1,0 +1,62 @@
+internal import ClusterModel
+internal import Syntax
+
+/// Detects an etcd that serves another application, such as Patroni. It runs alone on its machine,
+/// no other file refers to it, and the control plane has its own etcd.
+enum UnrelatedEtcd {
+  /// Returns the indices of such documents in `loose`. `wholes` are the whole-cluster documents in
+  /// the same directory.
+  static func places(in loose: [Document], beside wholes: [Document]) -> Set<Int> {
+    let servers = Set(loose.filter { $0.part.roles != [Component.etcd.program] }.map(\.machine))
+    let own = Set(
+      loose.indices.filter { index in
+        !servers.contains(loose[index].machine) && MemberLists.startsNewCluster(loose[index])
+          && !loose[index].part.flagSets.contains(where: \.usesKubeadmEtcdCA)
+      })
+    guard !own.isEmpty else { return [] }
+    let others = wholes + loose.indices.filter { !own.contains($0) }.map { loose[$0] }
+    let hasEtcd = others.contains { other in
+      other.part.memberList != .partial || !other.part.members.isEmpty
+    }
+    let known = Set(others.flatMap { MemberLists($0).hosts })
+    let networks = Set(known.map(MemberLists.Network.init))
+    guard hasEtcd else { return [] }
+    // k3s and RKE2 servers embed their own etcd.
+    let isBuiltIn = others.contains { other in
+      other.part.format == .k3s && other.part.flagSets.contains { $0.component == .etcd }
+    }
+    return own.filter { index in
+      let hosts = MemberLists(loose[index]).voters
+      if hosts.isEmpty {
+        return isForItself(loose[index].part) && !known.contains(loose[index].machine ?? "")
+      }
+      // An address is evidence only if the cluster's known hosts are on the same kind of network.
+      let areComparable = hosts.allSatisfy { host in
+        IPAddress.parse(host) != nil && networks.contains(MemberLists.Network(of: host))
+      }
+      return hosts.isDisjoint(with: known) && (isBuiltIn || areComparable)
+    }
+  }
+
+  /// Returns whether the documents run only etcd, and a Patroni or APISIX config lists all of the
+  /// members.
+  static func isAsked(by programs: [SourceFile], _ documents: [Document]) -> Bool {
+    guard !programs.isEmpty, documents.allSatisfy({ $0.part.roles == [Component.etcd.program] })
+    else { return false }
+    let hosts = documents.reduce(into: Set<String>()) { $0.formUnion(MemberLists($1).voters) }
+    return programs.contains { file in
+      guard ByteSearch.contains("etcd", in: file.bytes),
+        ByteSearch.contains("postgresql", in: file.bytes)
+          || ByteSearch.contains("apisix", in: file.bytes)
+      else { return false }
+      let text = String(decoding: file.bytes, as: UTF8.self)
+      return !hosts.isEmpty && hosts.allSatisfy { text.contains($0) }
+    }
+  }
+
+  /// Returns whether the member advertises only loopback client URLs.
+  private static func isForItself(_ part: ClusterFragment) -> Bool {
+    let urls = part.members.flatMap(\.clientURLs).compactMap { EndpointURL.parse($0.value) }
+    return !urls.isEmpty && urls.allSatisfy(\.isLoopback)
+  }
+}

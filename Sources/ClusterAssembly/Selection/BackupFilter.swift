@@ -1,0 +1,131 @@
+internal import ClusterModel
+internal import Syntax
+
+/// Ignores scanned files that are named like backups or examples, unless their content shows that
+/// they describe a different cluster from the files in use.
+struct BackupFilter {
+  private let inUse: Neighborhood
+  /// Whether any file in use describes machines.
+  private let hasCluster: Bool
+
+  /// Returns the files to ignore.
+  static func exclusions(in files: [InputFile]) -> [Exclusion] {
+    let files = markingVariants(files)
+    let undated = files.filter { !isInUse($0) && $0.backup?.isEarlier != true }
+    let first = exclusions(among: undated, inUse: files.filter(isInUse))
+    // An earlier snapshot is compared with the latest one, even if that is in an archive too.
+    let ignored = Set(first.map(\.file))
+    let current = files.filter { $0.backup?.isEarlier != true && !ignored.contains($0.id) }
+    return first + exclusions(among: files.filter { $0.backup?.isEarlier == true }, inUse: current)
+  }
+
+  private static func exclusions(among suspects: [InputFile], inUse: [InputFile]) -> [Exclusion] {
+    guard !suspects.isEmpty else { return [] }
+    let filter = BackupFilter(inUse.filter { $0.limit != .documentation })
+    // The files of one machine share the fate of their directory.
+    let groups = Dictionary(grouping: suspects) { file in
+      let hasOwnFate =
+        file.documents.contains(where: \.part.isWhole) || file.backup?.isLink == true
+      return hasOwnFate ? file.path : file.backup?.path ?? file.path
+    }
+    return groups.values.flatMap { group -> [Exclusion] in
+      guard let rule = filter.rule(ignoring: group) else { return [] }
+      return group.map { file in
+        Exclusion(
+          file: file.id, path: file.path, documents: file.documents, rule: rule,
+          replacement: rule == .symlink ? file.backup?.path : nil)
+      }
+    }.sorted { $0.file < $1.file }
+  }
+
+  private init(_ files: [InputFile]) {
+    inUse = Neighborhood(files.flatMap(\.documents))
+    hasCluster = files.contains(where: \.describesMachines)
+  }
+
+  private static func isInUse(_ file: InputFile) -> Bool {
+    file.backup == nil && file.limit != .sample
+  }
+
+  /// Returns the rule that ignores a group of files, or `nil` if the group is used.
+  private func rule(ignoring group: [InputFile]) -> AssemblyRule? {
+    let backup = group[0].backup
+    let documents = group.flatMap(\.documents)
+    if backup?.isLink == true { return documents.allSatisfy(\.part.isWhole) ? .symlink : nil }
+    if backup?.isCertain == true { return .backup }
+    let name = PathName.base(backup?.path ?? "")
+    let own = Fingerprint(documents)
+    let related = inUse.related(
+      to: documents, in: PathName.folder(of: backup?.path ?? group[0].path) ?? ".")
+    // A guide that lists real addresses may describe the user's own cluster.
+    let hasRealNodes = documents.contains { !$0.part.nodes.isEmpty } && own.hasRealAddress
+    let isExample = group[0].limit == .sample || PathClassifier.isGuide(name) && !hasRealNodes
+    let hasOriginal = isExample ? hasCluster : related.contains(where: \.describesMachines)
+    guard hasOriginal || backup?.isOff == false else { return nil }
+    // A haplan spec is never vendored, so one in `examples` may still be a real cluster.
+    if isExample, !documents.contains(where: { $0.part.format == .haplan }) { return .example }
+    let isDisabledNode =
+      backup?.isOff == true && !documents.contains(where: \.part.isWhole) && own.machines.count < 2
+    let isArchived =
+      hasOriginal && backup?.isStored == true && PathClassifier.isDecommissioned(name)
+    if isDisabledNode || isArchived { return .backup }
+    let known = Fingerprint(related)
+    let isOtherMachine =
+      backup?.isEarlier == true && !own.machines.isEmpty
+      && own.machines.isDisjoint(with: known.machines)
+    return own.isOtherCluster(than: known) || isOtherMachine ? nil : isExample ? .example : .backup
+  }
+
+  /// Marks machine lists that are named after another one in their directory, as `hosts-v1.ini`
+  /// is after `hosts.ini`. If the machines are the same, they are an earlier or a planned state.
+  private static func markingVariants(_ files: [InputFile]) -> [InputFile] {
+    let lists = files.indices.filter { index in
+      files[index].root != nil && files[index].backup == nil
+        && files[index].documents.contains { isStandaloneList($0.part) }
+    }
+    let names = Dictionary(grouping: lists) { PathName.folder(of: files[$0].path) }
+      .mapValues { Set($0.map { PathName.base(files[$0].path) }) }
+    var files = files
+    for index in lists {
+      let path = files[index].path
+      let siblings = names[PathName.folder(of: path)] ?? []
+      if PathClassifier.isVariant(PathName.base(path), among: siblings) {
+        files[index].backup = BackupMarker(path: path)
+      }
+    }
+    return files
+  }
+
+  private static func isStandaloneList(_ part: ClusterFragment) -> Bool {
+    part.isWhole && part.identities.isEmpty && part.refersTo.isEmpty
+      && (part.nodes.contains { !$0.isCounted } || part.name != nil && !part.nodes.isEmpty)
+  }
+}
+
+/// The names and hosts that distinguish one cluster's documents from another's.
+private struct Fingerprint {
+  let names: Set<String>
+  let hosts: Set<String>
+  let machines: Set<String>
+
+  init(_ documents: [Document]) {
+    names = Set(documents.compactMap(\.distinctName))
+    hosts = Set(documents.flatMap(\.hosts))
+    machines = Set(documents.compactMap(\.part.machineHint?.value))
+  }
+
+  /// Whether any address is outside the ranges reserved for documentation.
+  var hasRealAddress: Bool { hosts.contains { IPAddress.parse($0)?.isDocumentation == false } }
+
+  /// Addresses decide if both sides have some, because node names repeat across clusters.
+  func isOtherCluster(than other: Fingerprint) -> Bool {
+    guard !names.isEmpty || !hosts.isEmpty, names.isDisjoint(with: other.names) else {
+      return false
+    }
+    let (own, others) = (addresses, other.addresses)
+    if !own.isEmpty, !others.isEmpty { return own.isDisjoint(with: others) }
+    return !names.isEmpty && !other.names.isEmpty || hosts.isDisjoint(with: other.hosts)
+  }
+
+  private var addresses: Set<String> { hosts.filter { IPAddress.parse($0) != nil } }
+}

@@ -1,0 +1,95 @@
+internal import ClusterModel
+internal import Syntax
+
+/// Finds the documents that may describe the same cluster as a given one.
+///
+/// Two directories are near each other if one contains the other, or if their paths diverge at a
+/// directory that is named after a tool: `terraform/aws` is near `ansible/inventory`, but `north`
+/// is not near `south`. Paths that name different environments are never near.
+final class Neighborhood {
+  /// The most documents remembered per directory or host, which keeps all lookups linear.
+  private static let limit = 128
+
+  private let documents: [Document]
+  /// By directory: the documents in it or below it.
+  private var below: [String: [Int]] = [:]
+  /// By directory: the documents in it, or below one of its layout directories.
+  private var exposed: [String: [Int]] = [:]
+  private var cache: [String: [Int]] = [:]
+  private var environments: [String: Set<Substring>] = [:]
+  private lazy var byIdentity: [String: [Int]] = {
+    var index: [String: [Int]] = [:]
+    for (number, document) in documents.enumerated() {
+      for key in Self.identities(of: document) { Self.add(number, to: &index[key, default: []]) }
+    }
+    return index
+  }()
+
+  init(_ documents: [Document]) {
+    self.documents = documents
+    let byDirectory = Dictionary(grouping: documents.indices) { documents[$0].clusterDirectory }
+    for (directory, numbers) in byDirectory.sorted(by: { $0.value[0] < $1.value[0] }) {
+      var isExposed = true
+      for folder in PathName.ancestorDirectories(from: directory) {
+        for number in numbers.prefix(Self.limit) {
+          Self.add(number, to: &below[folder, default: []])
+          if isExposed { Self.add(number, to: &exposed[folder, default: []]) }
+        }
+        isExposed = PathClassifier.isLayoutDirectory(PathName.base(folder))
+      }
+    }
+  }
+
+  /// Returns the indices of the documents near a directory, nearest first.
+  func indices(near directory: String) -> [Int] {
+    if let known = cache[directory] { return known }
+    var found: [Int] = []
+    var seesAll = true
+    for folder in PathName.ancestorDirectories(from: directory) {
+      found += (seesAll ? below[folder] : exposed[folder]) ?? []
+      seesAll = PathClassifier.isLayoutDirectory(PathName.base(folder))
+    }
+    let near = found.uniqued.filter { !areInOtherEnvironments(directory, documents[$0].folder) }
+    cache[directory] = near
+    return near
+  }
+
+  /// Returns the documents that share a host or cluster name with `group`, then those near
+  /// `directory`.
+  func related(to group: [Document], in directory: String) -> [Document] {
+    relatedIndices(to: group, in: directory).map { documents[$0] }
+  }
+
+  /// Returns the indices of the documents that `related(to:in:)` returns.
+  func relatedIndices(to group: [Document], in directory: String) -> [Int] {
+    guard !documents.isEmpty else { return [] }
+    let sharing = Set(group.flatMap(Self.identities).flatMap { byIdentity[$0] ?? [] }).sorted()
+    return (sharing + indices(near: directory)).uniqued
+  }
+
+  /// Only the parts of the paths below their common directory are compared.
+  private func areInOtherEnvironments(_ one: String, _ other: String) -> Bool {
+    let (first, second) = (environments(in: one), environments(in: other))
+    guard first != second else { return false }
+    let shared = environments(in: PathName.common([one, other]))
+    let (own, others) = (first.subtracting(shared), second.subtracting(shared))
+    return !own.isEmpty && !others.isEmpty && own.isDisjoint(with: others)
+  }
+
+  private func environments(in path: String) -> Set<Substring> {
+    if let known = environments[path] { return known }
+    let found = PathClassifier.environments(in: path)
+    environments[path] = found
+    return found
+  }
+
+  /// Counted machines have generated names, which are the same in every cluster.
+  private static func identities(of document: Document) -> Set<String> {
+    let generated = document.part.nodes.filter(\.isCounted).map { $0.name.lowercased() }
+    return document.hosts.subtracting(generated).union(document.distinctName.map { [$0] } ?? [])
+  }
+
+  private static func add(_ number: Int, to list: inout [Int]) {
+    if list.count < limit { list.append(number) }
+  }
+}

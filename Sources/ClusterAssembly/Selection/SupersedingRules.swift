@@ -1,0 +1,124 @@
+internal import ClusterModel
+internal import Syntax
+
+/// A document that better sources of the same cluster replace. Documents are given by index.
+struct Supersession {
+  let document: Int
+  /// The better sources, nearest first. There is at least one.
+  let replacements: [Int]
+  let rule: AssemblyRule
+}
+
+/// Rules that drop a weak source if a better one describes the same cluster.
+enum SupersedingRules {
+  typealias Rule = @Sendable ([Document]) -> [Supersession]
+
+  /// Each rule sees the documents that the rules before it kept, so no two replace each other.
+  static let all: [Rule] = [
+    markers, repeatedMarkers, terraformCounts, generatedConfigs, scriptLists,
+    repeatedCommands, HelperScripts.supersessions,
+  ]
+
+  /// A marker shows only that a control plane exists, so any other description replaces it.
+  private static func markers(_ documents: [Document]) -> [Supersession] {
+    supersede(in: documents, .marker, weak: \.isMarker) { $0.part.provenance.limit != .sample }
+  }
+
+  /// One marker per cluster name is enough.
+  private static func repeatedMarkers(_ documents: [Document]) -> [Supersession] {
+    var firsts: [String?: Int] = [:]
+    return documents.indices.filter { documents[$0].isMarker }.compactMap { index in
+      let name = documents[index].part.name?.value
+      guard let first = firsts[name] else {
+        firsts[name] = index
+        return nil
+      }
+      return Supersession(document: index, replacements: [first], rule: .marker)
+    }
+  }
+
+  /// Terraform creates machines on which another tool installs Kubernetes, and that tool's config
+  /// describes them better. kind and Cluster API create their own machines.
+  private static func terraformCounts(_ documents: [Document]) -> [Supersession] {
+    supersede(
+      in: documents, .terraformCount,
+      weak: { $0.part.format == .terraform && $0.part.isWhole && $0.part.identities.isEmpty },
+      by: {
+        $0.describesMachines && $0.part.provenance.limit != .documentation
+          && ![.kind, .clusterAPI].contains($0.part.format)
+      })
+  }
+
+  /// A script's `MASTERS=(…)` may be partial or out of date.
+  private static func scriptLists(_ documents: [Document]) -> [Supersession] {
+    supersede(in: documents, .scriptCopy, weak: \.isScriptList) { !$0.part.nodes.isEmpty }
+  }
+
+  /// A script writes a kubeadm config that also exists as a file, with the same addresses.
+  private static func generatedConfigs(_ documents: [Document]) -> [Supersession] {
+    func addresses(_ index: Int) -> [String]? {
+      let part = documents[index].part
+      guard part.format == .kubeadm, part.isWhole, let endpoint = part.endpoint else { return nil }
+      return [endpoint.value] + part.nodes.flatMap(\.addresses).map(\.value).sorted()
+    }
+    let scripts = documents.indices.filter { documents[$0].isScript && documents[$0].root != nil }
+    guard !scripts.isEmpty else { return [] }
+    let files = Dictionary(
+      grouping: documents.indices.filter { !documents[$0].isScript && !documents[$0].isPage },
+      by: addresses)
+    return scripts.compactMap { index in
+      addresses(index).flatMap { files[$0] }.map {
+        Supersession(document: index, replacements: $0, rule: .scriptCopy)
+      }
+    }
+  }
+
+  /// A page, a script and a unit of one machine that have the same command are one component.
+  private static func repeatedCommands(_ documents: [Document]) -> [Supersession] {
+    func rank(_ index: Int) -> Int {
+      documents[index].isPage ? 0 : documents[index].isScript ? 1 : 2
+    }
+    guard documents.indices.contains(where: { rank($0) < 2 }) else { return [] }
+    let commands = documents.indices.filter {
+      let part = documents[$0].part
+      return !part.isWhole && !part.isLive && part.flagSets.contains { !$0.flags.isEmpty }
+    }
+    let groups = Dictionary(grouping: commands) { commandKey(documents[$0]) }.values
+    return groups.flatMap { group -> [Supersession] in
+      // A file that repeats a command starts it on several machines.
+      guard Set(group.map { documents[$0].file }).count == group.count,
+        let best = group.max(by: { rank($0) < rank($1) })
+      else { return [] }
+      return group.filter { rank($0) < rank(best) }.map {
+        Supersession(document: $0, replacements: [best], rule: .repeatedCommand)
+      }
+    }.sorted { $0.document < $1.document }
+  }
+
+  /// Returns a key that is equal for documents with the same flags for the same machine.
+  private static func commandKey(_ document: Document) -> [String] {
+    let flags = document.part.flagSets.flatMap { set in
+      set.flags.map { "\(set.component.program) \($0.name)=\($0.text ?? "")" }
+    }
+    // `m1.sh` and `m2.service` in one directory are two machines.
+    let number = PathName.stem(document.path).filter(\.isNumber)
+    let machine = MachineDirectories.machineDirectory(of: document).path
+    return [machine, number, document.machine ?? ""] + flags.sorted()
+  }
+
+  /// Supersedes each weak document by the related documents that are better.
+  private static func supersede(
+    in documents: [Document], _ rule: AssemblyRule, weak isWeak: (Document) -> Bool,
+    by isBetter: (Document) -> Bool
+  ) -> [Supersession] {
+    let weak = documents.indices.filter { isWeak(documents[$0]) }
+    guard !weak.isEmpty else { return [] }
+    let better = documents.indices.filter { !isWeak(documents[$0]) && isBetter(documents[$0]) }
+    let neighborhood = Neighborhood(better.map { documents[$0] })
+    return weak.compactMap { index in
+      let related = neighborhood.relatedIndices(to: [documents[index]], in: documents[index].folder)
+      guard !related.isEmpty else { return nil }
+      return Supersession(document: index, replacements: related.map { better[$0] }, rule: rule)
+    }
+  }
+}

@@ -1,0 +1,114 @@
+internal import ClusterModel
+internal import Syntax
+
+/// One member's `endpoint status`. Comparing statuses reveals split clusters and lagging members.
+struct EtcdEndpointStatus {
+  let endpoint: Located<String>
+  /// Whether the member is the leader.
+  let leads: Bool
+  let term: Int?
+  /// The member's Raft index.
+  let index: Int?
+  var isLearner = false
+  /// The member's ID, which distinguishes two endpoints of one member from two members.
+  var id: String?
+  var clusterID: String?
+  /// The member's applied Raft index.
+  var appliedIndex: Int?
+
+  /// Members are queried one after another, so an earlier answer can trail a later one by several seconds of
+  /// writes. A follower that is further behind needs a snapshot (etcd's DefaultSnapshotCatchUpEntries).
+  private static let largestGap = 5000
+  /// The limit for trailing an earlier answer, which the order of the queries cannot explain.
+  private static let largestGapToEarlier = 1000
+  /// Smaller gaps are normal, however short the log.
+  private static let smallestGap = 100
+
+  /// The last entry that it can serve; `nil` if the output has no valid index.
+  private var position: Int? { [index, appliedIndex].compactMap(\.self).filter { $0 >= 0 }.min() }
+
+  private static func leaders(_ answers: [EtcdEndpointStatus]) -> [EtcdEndpointStatus] {
+    answers.filter(\.leads).uniqued { $0.id ?? $0.endpoint.value }
+  }
+
+  /// Returns the number of separate clusters that answered. A deposed leader is not a cluster of its own: it is
+  /// alone in an older term.
+  private static func clusterCount(_ answers: [EtcdEndpointStatus]) -> Int {
+    let leaders = leaders(answers)
+    let newestTerm = leaders.compactMap(\.term).max()
+    let established = leaders.count { leader in
+      leader.term == newestTerm || answers.allSatisfy(\.leads)
+        || answers.contains { !$0.leads && $0.term == leader.term }
+    }
+    return max(established, Set(answers.compactMap(\.clusterID)).count)
+  }
+
+  /// Returns whether the answers come from more than one cluster.
+  static func isSplit(_ answers: [EtcdEndpointStatus]) -> Bool { clusterCount(answers) > 1 }
+
+  /// Merges member lists that each contain a single, different member into one split-cluster
+  /// fragment. Returns `nil` for any other lists.
+  static func apart(_ lists: [ClusterFragment]) -> ClusterFragment? {
+    let members = lists.flatMap(\.members)
+    guard lists.count > 1, Set(members.map(\.id)).count == lists.count, var part = lists.first,
+      lists.allSatisfy({ $0.members.count == 1 && $0.memberList.statedAt != nil })
+    else { return nil }
+    part.members = members
+    part.memberList = .open
+    part.stated.outages = [splitOutage(members.count, at: members[0].span)]
+    return part
+  }
+
+  private static func splitOutage(_ count: Int, at place: Span) -> Outage {
+    .ofEtcd(
+      "etcd is split into \(count) separate clusters, each with its own leader and data", at: place)
+  }
+
+  /// Returns the outages that the statuses reveal: a split cluster, or members that lag behind.
+  static func outages(_ answers: [EtcdEndpointStatus]) -> [Outage] {
+    if isSplit(answers), let first = answers.first(where: \.leads) ?? answers.first {
+      return [splitOutage(clusterCount(answers), at: first.endpoint.span)]
+    }
+    let positions = answers.map(\.position)
+    let newest = positions.compactMap(\.self).max() ?? 0
+    let newestTerm = leaders(answers).compactMap(\.term).max()
+    var newestEarlier = 0
+    return zip(answers, positions).filter { answer, position in
+      if answer.leads, answer.term != newestTerm { return true }
+      guard let position, !answer.isLearner else { return false }
+      defer { newestEarlier = max(newestEarlier, position) }
+      // etcd itself refuses to promote a learner that has less than 90% of the leader's log.
+      return newest - position > min(largestGap, max(smallestGap, newest / 10))
+        || newestEarlier - position > largestGapToEarlier
+    }.map { answer, _ in
+      Outage(.etcdMember, answer.endpoint.value, .behind, at: answer.endpoint.span)
+    }
+  }
+}
+
+/// Handles redacted names and addresses, such as `xxxx`, `<redacted>` or `10.x.x.x`. Two equal
+/// redactions need not be the same host.
+enum RedactedName {
+  private static let words = ["redacted", "hidden", "masked", "censored", "removed"]
+
+  /// Returns the name or URL, made unique with its row number if the host is redacted.
+  static func told(_ text: Located<String>, _ number: Int) -> Located<String> {
+    text.map { text in
+      let start = text.firstRange(of: "://")?.upperBound ?? text.startIndex
+      let end = text[start...].lastIndex(of: ":") ?? text.endIndex
+      guard hides(text[start..<end]) else { return text }
+      return start == text.startIndex && end == text.endIndex
+        ? "\(text)-\(number)" : "\(text[..<start])number-\(number)\(text[end...])"
+    }
+  }
+
+  /// Returns whether the name is redacted.
+  static func hides(_ name: Substring) -> Bool {
+    let labels = name.split(separator: ".")
+    let isWord = name.first.map { "<[(".contains($0) } ?? false
+    return isWord && words.contains(where: name.lowercased().contains)
+      || labels.contains { label in
+        (label.count > 1 || labels.count > 2) && label.allSatisfy { "xX*#•█".contains($0) }
+      }
+  }
+}

@@ -1,0 +1,114 @@
+internal import ClusterModel
+internal import Syntax
+
+/// Helpers that the readers of installer configs share.
+extension ClusterFragment {
+  /// Records stacked etcd, with each API server using its local member.
+  mutating func setStacked(at place: Span) {
+    topology = Located(.stacked, place)
+    memberList = .onEachNode
+    endpointPolicy = Located(.local, place)
+  }
+
+  /// Records `count` control-plane nodes, numbered from `first`. Returns false if the count is out
+  /// of range.
+  mutating func setNodes(
+    _ count: Located<Int>, _ field: String, named base: String, from first: Int, _ facts: FactReader
+  ) -> Bool {
+    let most = ClusterSchema.maxListCount
+    guard (0...most).contains(count.value) else {
+      facts.report("\(field) must be an integer from 0 to \(most)", count.span)
+      return false
+    }
+    nodesStatedAt = count.span
+    nodes = (0..<count.value).map { number in
+      var node = NodeFact(name: "\(base)-\(number + first)", span: count.span)
+      node.hasPlaceholderName = true
+      return node
+    }
+    return true
+  }
+
+  /// Assigns the nodes to failure domains round-robin, as filling the emptiest domain first would.
+  mutating func spread(over domains: [FailureDomain]) {
+    guard !domains.isEmpty else { return }
+    for index in machineGroups.indices where machineGroups[index].role == .controlPlane {
+      machineGroups[index].places = domains
+    }
+    guard nodes.allSatisfy(\.domains.isEmpty) else { return }
+    for index in nodes.indices { nodes[index].domains = [domains[index % domains.count]] }
+  }
+
+  /// Returns whether an address belongs to a control-plane node.
+  func hasNode(at address: Located<String>?) -> Bool {
+    nodes.contains { $0.addresses.contains { $0.value == address?.value } }
+  }
+
+  /// Records MicroK8s's dqlite in place of etcd. At most three nodes vote, and only one of two
+  /// (go-dqlite app/roles.go). Without `voters`, the first three nodes are assumed to vote.
+  mutating func setDqlite(at place: Span, voters: [NodeFact]? = nil) {
+    topology = Located(.stacked, place)
+    etcdAnchor = place
+    endpointPolicy = Located(.all, place)
+    members = (voters ?? Array(nodes.prefix(3))).map { node in
+      MemberFact(node: Located(node.name, node.span), at: node.span)
+    }
+    memberList = .complete(place)
+    missingFacts.append(
+      MissingFact(
+        about: "etcd", fact: "dqlite", message: "which nodes dqlite elects to vote after a failure",
+        span: place))
+  }
+
+  /// Adds a VIP holder, such as keepalived, on every node that runs an API server.
+  mutating func addVIP(
+    _ address: Located<String>, heldBy kind: LoadBalancer.Kind, at place: Span
+  ) {
+    for node in nodes where node.components.contains(.apiServer) {
+      var fact = LoadBalancerFact(kind, "\(kind.rawValue)-\(node.name)", at: place)
+      fact.node = Located(node.name, node.span)
+      fact.vip = address
+      balancers.append(fact)
+    }
+    if nodesStatedAt != nil { stated.balancersStatedAt = place }
+  }
+}
+
+extension LoadBalancerFact {
+  /// Creates a load balancer of the given kind.
+  init(_ kind: LoadBalancer.Kind, _ name: String, at span: Span) {
+    self.init(name: name, span: span)
+    self.kind = kind
+  }
+}
+
+extension FailureDomain {
+  /// Returns the zone with the given name.
+  static func zone(_ name: Located<String>) -> FailureDomain {
+    FailureDomain(level: "zone", names: [name.value], span: name.span)
+  }
+}
+
+extension FactReader {
+  /// Returns the failure domains in a list of zone names.
+  func zones(_ node: DataNode?) -> [FailureDomain] {
+    (items(node, "zones") ?? []).compactMap { fact($0, "zones").map(FailureDomain.zone) }
+  }
+}
+
+extension [Located<Int>?] {
+  /// The sum, or `nil` if any element is unknown.
+  var sum: Located<Int>? {
+    let known = compactMap(\.self)
+    guard let first = known.first, known.count == count else { return nil }
+    let sum = known.reduce(0) { $0.addingReportingOverflow($1.value).partialValue }
+    return sum >= 0 ? Located(sum, first.span) : nil
+  }
+}
+
+extension Located<String> {
+  /// Returns `host:port`, with an IPv6 address in brackets.
+  func withPort(_ port: String) -> Located<String> {
+    map { $0.contains(":") ? "[\($0)]:\(port)" : "\($0):\(port)" }
+  }
+}

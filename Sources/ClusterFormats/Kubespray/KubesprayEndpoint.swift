@@ -1,0 +1,89 @@
+internal import ClusterModel
+internal import Syntax
+
+extension KubesprayReader {
+  /// Reads the k3s or RKE2 endpoint: a kube-vip VIP (techno-tim/k3s-ansible) or the join address.
+  mutating func readServersEndpoint() {
+    let address = fact("apiserver_endpoint") ?? fact("api_endpoint") ?? fact("rke2_api_ip")
+    guard let address else { return }
+    part.endpoint = Located("\(address.value):6443", address.span)
+    let isNode = part.hasNode(at: address) || part.nodes.contains { $0.name == address.value }
+    guard !isNode, IPAddress.parse(address.value) != nil,
+      clusterVariable("apiserver_endpoint") != nil
+    else { return }
+    part.addVIP(address, heldBy: .kubeVIP, at: address.span)
+  }
+
+  /// Reads how clients and workers reach the API servers.
+  mutating func readAPIEndpoint() {
+    readVirtualAddress()
+    if readEndpoints() { return }
+    if let balancer = clusterVariable("loadbalancer_apiserver") {
+      if let mapping = balancer.collection, mapping.kind == .mapping { readBalancer(mapping) }
+      guard flag("loadbalancer_apiserver_localhost", default: false) else { return }
+    } else {
+      // The node-local load balancer is enabled unless an external one is defined
+      // (roles/kubespray_defaults/defaults/main/main.yml).
+      guard flag("loadbalancer_apiserver_localhost", default: true) else { return readFirstNode() }
+    }
+    let place = clusterVariable("loadbalancer_apiserver_localhost")?.nameSpan
+    part.balancers.append(LoadBalancerFact(.nodeLocal, "node-local", at: place ?? part.anchor))
+  }
+
+  /// Reads `kube_apiserver_endpoint` and the optional internal endpoint for nodes
+  /// (docs/operations/ha-mode.md). Returns whether either is set.
+  private mutating func readEndpoints() -> Bool {
+    let names = ["kube_apiserver_endpoint", "kube_apiserver_cluster_internal_endpoint"]
+    guard let place = names.compactMap({ clusterVariable($0)?.nameSpan }).first else {
+      return false
+    }
+    let texts = names.map { name in
+      fact(name)?.map { text in
+        String(
+          (text.split(separator: "/").dropFirst(text.contains("://") ? 1 : 0).first ?? "")[...])
+      }
+    }
+    part.endpoint = texts[0] ?? texts[1]
+    if flag("loadbalancer_apiserver_localhost", default: false) {
+      part.balancers.append(LoadBalancerFact(.nodeLocal, "node-local", at: place))
+    } else if let inner = texts[1], let host = HostPort.parse(inner.value)?.host,
+      part.nodes.contains(where: { $0.addresses.contains { $0.value == host } })
+    {
+      part.stated.kubeletPath = Located(.machine(host), inner.span)
+    }
+    return true
+  }
+
+  /// Sets the endpoint to the first control-plane node, which workers and clients use if there is
+  /// no load balancer (`kube_apiserver_endpoint` in roles/kubespray_defaults).
+  private mutating func readFirstNode() {
+    guard part.nodes.count > 1, let first = part.nodes.first, part.balancers.isEmpty else { return }
+    let place = clusterVariable("loadbalancer_apiserver_localhost")?.nameSpan ?? first.span
+    let port = fact("kube_apiserver_port")?.value ?? "6443"
+    part.stated.kubeletPath = Located(.machine(first.name), place)
+    part.endpoint = Located(first.address?.value ?? first.name, place).withPort(port)
+  }
+
+  /// Reads `loadbalancer_apiserver`, an external load balancer known only by its address. Clients
+  /// use `apiserver_loadbalancer_domain_name`, which resolves to that address.
+  private mutating func readBalancer(_ mapping: DataNode) {
+    let address = mapping.located("address").flatMap {
+      resolvedValue($0, "loadbalancer_apiserver.address")
+    }
+    let domain = fact("apiserver_loadbalancer_domain_name")
+    guard let host = part.hasNode(at: address) ? address : domain ?? address else { return }
+    let port =
+      mapping.located("port").flatMap { resolvedValue($0, "loadbalancer_apiserver.port") }?.value
+      ?? fact("kube_apiserver_port")?.value ?? "6443"
+    part.endpoint = host.withPort(port)
+  }
+
+  /// Reads the VIP that kube-vip holds on the control-plane nodes (roles/kubernetes/node).
+  private mutating func readVirtualAddress() {
+    guard flag("kube_vip_enabled", default: false),
+      flag("kube_vip_controlplane_enabled", default: false),
+      let address = fact("kube_vip_address")
+    else { return }
+    part.addVIP(address, heldBy: .kubeVIP, at: address.span)
+  }
+}

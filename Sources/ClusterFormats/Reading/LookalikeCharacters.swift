@@ -1,0 +1,133 @@
+internal import Syntax
+
+/// Detects Unicode lookalikes of ASCII characters, which word processors, chat apps and web pages
+/// insert into copied text. No config format accepts them.
+enum LookalikeCharacters {
+  /// Returns a lookalike's description and its ASCII equivalent.
+  private static func meaning(of scalar: Unicode.Scalar) -> (name: String, plain: String)? {
+    switch scalar.value {
+    case 0xA0, 0x202F: ("a non-breaking space", " ")
+    case 0x2000...0x200A, 0x205F, 0x3000: ("a Unicode space", " ")
+    case 0x200B...0x200F, 0x2060, 0xFEFF, 0xAD: ("an invisible character", "")
+    case 0x85, 0x2028, 0x2029: ("an invisible line break", "\n")
+    case 0x201C...0x201F, 0xAB, 0xBB: ("a curly quote", "\"")
+    case 0x2018...0x201B: ("a curly apostrophe", "'")
+    case 0x2010...0x2015, 0x2212: ("a Unicode dash", "-")
+    case 0xFF1A: ("a full-width colon", ": ")
+    case 0xFF01...0xFF5E:
+      ("a full-width character", String(UnicodeScalar(UInt8(scalar.value - 0xFEE0))))
+    default: nil
+    }
+  }
+
+  /// Replaces the byte order marks that concatenated files leave after `---`, which YAML allows,
+  /// with empty comments. Returns `nil` if there are none.
+  static func withoutMarks(_ file: SourceFile) -> SourceFile? {
+    guard ByteSearch.contains("---\n\u{FEFF}", in: file.bytes) else { return nil }
+    var bytes = file.bytes
+    let mark = Array("---\n\u{FEFF}".utf8)
+    for place in bytes.indices.dropLast(mark.count) where bytes[place...].starts(with: mark) {
+      bytes.replaceSubrange((place + 4)..<(place + 7), with: "# \n".utf8)
+    }
+    return SourceFile(id: file.id, path: file.path, bytes: bytes)
+  }
+
+  /// Reports the lookalike if one caused a problem or prevented the file from being recognized.
+  static func explain(_ result: ReadResult, of input: FormatInput) -> ReadResult {
+    let file = input.file
+    guard !ByteSearch.isASCII(file.bytes) else { return result }
+    var result = result
+    if result.isRecognized {
+      let lines = LineMap(file.bytes)
+      result.problems = result.problems.map { problem in
+        guard let span = problem.span else { return problem }
+        let line = lines.position(of: Int(span.start)).line
+        let range =
+          lines.range(ofLine: max(1, line - 1)).lowerBound..<lines.range(ofLine: line).upperBound
+        return self.problem(in: file, range) ?? hiddenColon(in: file, range.lowerBound) ?? problem
+      }
+    } else if mayHide(input),
+      let problem = problem(in: file, file.byteOrderMarkLength..<file.bytes.count),
+      let meant = meant(by: file),
+      !Formats.isCertain(input) && Formats.isCertain(input.with(meant))
+        || indentation(in: file) != nil && Formats.read(input.with(meant)).isRecognized
+    {
+      result.isRecognized = true
+      result.problems = [problem]
+    }
+    return result
+  }
+
+  /// Reports a Unicode space used as indentation, which YAML treats as part of the key.
+  static func indentation(in file: SourceFile) -> InputProblem? {
+    guard !ByteSearch.isASCII(file.bytes) else { return nil }
+    return file.lines.lazy.compactMap { line -> InputProblem? in
+      let text = file.bytes[line]
+      guard let start = text.firstIndex(where: { $0 > 0x20 }), text[start] >= 0x80,
+        text.contains(0x3A),
+        let first = file.text(start..<line.upperBound).unicodeScalars.first,
+        meaning(of: first)?.plain == " "
+      else { return nil }
+      return problem(in: file, start..<start + UTF8.width(first))
+    }.first
+  }
+
+  /// Whether a lookalike could be hiding a supported document. An ASCII `kind` and `apiVersion`
+  /// rule that out.
+  private static func mayHide(_ input: FormatInput) -> Bool {
+    let isOther = input.outline.contains {
+      !$0.kind.isEmpty && !$0.apiVersion.isEmpty
+        && ($0.kind + $0.apiVersion).utf8.allSatisfy { $0 < 0x80 }
+    }
+    return !isOther && RelevanceKeywords.appear(in: input.file, input.file.bytes.indices)
+  }
+
+  /// Reports an earlier non-breaking space after a colon. YAML treats both as part of the key and
+  /// fails only on a later line.
+  private static func hiddenColon(in file: SourceFile, _ end: Int) -> InputProblem? {
+    let bytes = file.bytes
+    guard ByteSearch.contains(":\u{A0}", in: bytes) else { return nil }
+    let colon = bytes.indices.prefix(end).last { place in
+      bytes[place] == 0x3A && bytes[(place + 1)...].starts(with: [0xC2, 0xA0])
+    }
+    return colon.flatMap { problem(in: file, $0..<min($0 + 3, bytes.count)) }
+  }
+
+  /// Returns a problem for the first lookalike in `range`.
+  static func problem(in file: SourceFile, _ range: Range<Int>) -> InputProblem? {
+    var place = range.lowerBound
+    for scalar in file.text(range).unicodeScalars {
+      let width = UTF8.width(scalar)
+      if let (name, plain) = meaning(of: scalar) {
+        let remedy =
+          plain.isEmpty || plain == "\n" ? "delete it" : "replace it with the ASCII equivalent"
+        return InputProblem(
+          "found \(name) (U+\(hexadecimal(scalar))); \(remedy)",
+          Span(file.id, place, place + width))
+      }
+      place += width
+    }
+    return nil
+  }
+
+  /// Returns the file with lookalikes replaced by ASCII, or `nil` if it has none.
+  static func meant(by file: SourceFile) -> SourceFile? {
+    guard !ByteSearch.isASCII(file.bytes) else { return nil }
+    var text = ""
+    var isChanged = false
+    for scalar in file.text(file.byteOrderMarkLength..<file.bytes.count).unicodeScalars {
+      if let (_, plain) = meaning(of: scalar) {
+        text += plain
+        isChanged = true
+      } else {
+        text.unicodeScalars.append(scalar)
+      }
+    }
+    return isChanged ? SourceFile(id: file.id, path: file.path, text: text) : nil
+  }
+
+  private static func hexadecimal(_ scalar: Unicode.Scalar) -> String {
+    let digits = String(scalar.value, radix: 16, uppercase: true)
+    return String(repeating: "0", count: max(0, 4 - digits.count)) + digits
+  }
+}

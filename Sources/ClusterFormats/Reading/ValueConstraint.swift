@@ -1,0 +1,61 @@
+internal import Syntax
+
+/// A constraint on the value of a configuration keyword.
+struct ValueConstraint: Sendable {
+  /// The description used in messages, such as "a duration such as 5s".
+  let name: String
+  let takes: @Sendable (String) -> Bool
+
+  init(_ name: String, takes: @escaping @Sendable (String) -> Bool) {
+    self.name = name
+    self.takes = takes
+  }
+
+  /// Returns a constraint that accepts any of the space-separated `words`.
+  static func choice(_ words: String) -> ValueConstraint {
+    let words = words.split(separator: " ").map(String.init)
+    let list = words.dropLast().joined(separator: ", ")
+    return ValueConstraint("\(list) or \(words.last ?? "")") { words.contains($0) }
+  }
+
+  static func number(_ range: ClosedRange<Int>) -> ValueConstraint {
+    let bounds =
+      range.upperBound == .max
+      ? "of at least \(range.lowerBound)" : "from \(range.lowerBound) to \(range.upperBound)"
+    return ValueConstraint("an integer \(bounds)") { text in
+      Int(text).map(range.contains) ?? false
+    }
+  }
+
+  static let address = ValueConstraint("an IP address") { IPAddress.parse($0) != nil }
+
+  /// Returns a problem if `value` is missing or invalid. Placeholders are accepted.
+  func problem(
+    of program: String, _ word: ConfigWord, _ value: ConfigWord?, _ consequence: String = ""
+  ) -> InputProblem? {
+    guard let value else {
+      return InputProblem(
+        "\(program) expects \(name) after `\(word.text)`\(consequence)", word.span)
+    }
+    guard !takes(value.text), !Self.containsPlaceholder(value.text) else { return nil }
+    return InputProblem(
+      "\(program) expects \(name) for `\(word.text)`, not `\(value.text.prefix(60))`\(consequence)",
+      value.span)
+  }
+
+  /// Whether `text` contains a variable, a placeholder or an ellipsis.
+  static func containsPlaceholder(_ text: String) -> Bool {
+    text.contains { "$%{<…".contains($0) } || text.hasPrefix("...") || Placeholder.isUnknown(text)
+  }
+}
+
+extension InputProblem {
+  /// Creates a problem if `host` is numeric but not a valid IP address, such as `10.0.1.312`.
+  init?(noAddress host: Substring, _ span: Span) {
+    guard host.contains("."), host.utf8.allSatisfy({ $0.isDigit || ".,".utf8.contains($0) }),
+      !host.contains(",") || host.split(whereSeparator: { ".,".contains($0) }).count == 4,
+      IPAddress.parse(String(host)) == nil
+    else { return nil }
+    self.init("`\(host.prefix(60))` is not a valid IP address", span)
+  }
+}

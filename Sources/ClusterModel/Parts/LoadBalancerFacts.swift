@@ -1,0 +1,87 @@
+public import Syntax
+
+/// A load balancer as one file describes it.
+public struct LoadBalancerFact: Sendable {
+  /// The name, or an empty string for the name of the fragment's machine. Facts with the same name
+  /// are merged, such as the backends from haproxy.cfg and the VIP from keepalived.conf.
+  public var name: String
+  /// The config section, such as `api-int`, if one file defines several load balancers.
+  public var section: String?
+  public var kind: LoadBalancer.Kind = .other
+  public var node: Located<String>?
+  public var address: Located<String>?
+  public var vip: Located<String>?
+  /// The listen addresses as `host:port`. An empty host means all addresses.
+  public var listens: [Located<String>] = []
+  public var domains: [FailureDomain] = []
+  /// The backends; `nil` if the file does not list them.
+  public var backends: Located<[BackendFact]>?
+  /// Whether a template or another file may add backends.
+  public var mayHaveMoreBackends = false
+  /// The health check for all backends. A per-backend check overrides it.
+  public var check: HealthCheck?
+  /// The setting that terminates TLS or parses HTTP, such as `mode http` or `ssl`; `nil` for TCP
+  /// passthrough, or if the mode is unknown.
+  public var endsTLS: Located<String>?
+  /// The reason why no client can connect through the load balancer.
+  public var mismatch: Located<ConnectionFault>?
+  /// The fault in the condition that routes to the API servers, if there is one.
+  public var routeFault: Located<RouteFault>?
+  /// The shorter of the client and server idle timeouts in milliseconds; `nil` if it is unknown.
+  public var idleTimeout: Fact<Int64>?
+  /// The ranges of settings that also apply to services other than the API.
+  public var sharedPlaces: [Span] = []
+  /// The keepalived instances on the machine.
+  public var vrrp: [VRRPInstance] = []
+  /// The leader election settings of kube-vip.
+  public var kubeVIP: KubeVIPFact?
+  public var span: Span
+
+  public init(name: String, span: Span) {
+    self.name = name
+    self.span = span
+  }
+}
+
+/// A backend in a load balancer's config.
+public struct BackendFact: Sendable {
+  /// The address as `host:port` or `host`. An IPv6 address with a port is in brackets.
+  public var text: Located<String>
+  /// The name of the backend, as in HAProxy's `server NAME`.
+  public var label: Located<String>?
+  /// Whether the backend is used only when no other backend is up.
+  public var isBackup = false
+  /// Whether the backend is listed but gets no traffic: `disabled`, `down` or weight 0.
+  public var isDisabled = false
+  /// The backend's own health check; `nil` if it uses that of the load balancer.
+  public var check: HealthCheck?
+  /// The state that a running load balancer reports, such as `healthy` or `draining`.
+  public var state: Located<String>?
+  /// The zone that the load balancer reports for the backend.
+  public var zone: Located<String>?
+  /// The anonymous access that the backend's name and other ports suggest.
+  public var access: AnonymousAccess?
+  /// The range of the whole line or directive.
+  public var entry: Span
+
+  public init(text: Located<String>, entry: Span) {
+    self.text = text
+    self.entry = entry
+  }
+
+  /// The host of `text`, without the port.
+  public var host: String { HostPort.parse(text.value)?.host ?? text.value }
+
+  /// Whether this is OpenShift's bootstrap machine, which is removed after installation.
+  public var isBootstrap: Bool {
+    [label?.value ?? "", host].contains { $0.lowercased().contains("bootstrap") }
+  }
+
+  /// The usual plain HTTP ports of an API server (`--insecure-port`, removed in 1.24).
+  static let insecurePorts: Set<Int> = [80, 8080]
+
+  /// Whether the backend uses one of `insecurePorts`.
+  var isInsecure: Bool {
+    HostPort.parse(text.value)?.port.map(Self.insecurePorts.contains) ?? false
+  }
+}

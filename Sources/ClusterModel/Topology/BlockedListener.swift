@@ -1,0 +1,65 @@
+public import Syntax
+
+/// The reason why a connection to an API server fails: it listens on another port or address.
+public struct BlockedListener: Hashable, Sendable {
+  /// The port on which the API server listens.
+  public let port: Int
+  /// The only address on which it listens; `nil` if the port is the cause.
+  public let address: String?
+  /// The location of the flag, if it is set explicitly.
+  public let span: Span?
+}
+
+extension Cluster {
+  /// Returns the reason why an API server does not listen on `host` and `port`. The result is `nil`
+  /// if it does, if its flags are unknown, or if a local proxy may forward the connection.
+  public func blockedListener(of apiServer: Int, at host: String, _ port: Int) -> BlockedListener? {
+    let server = apiServers[apiServer]
+    // k3s listens on behalf of its API server, and is recognizable by --advertise-port.
+    let isKnown =
+      server.invocation.flag("advertise-port") == nil
+      && (server.invocation.flag("secure-port") != nil
+        || server.invocation.layers.contains {
+          flagSets[$0].isCommandLine && flagSets[$0].format != .environmentFile
+        })
+    // kube-apiserver's default (cmd/kube-apiserver/app/options).
+    let secure = server.invocation.value("secure-port", default: 6443) { Int($0) }
+    guard isKnown, let wanted = secure.value, !isForwarded(port, by: server, asked: host) else {
+      return nil
+    }
+    if port != wanted {
+      let isPlain = server.invocation.flag("insecure-port") != nil || port == 8080
+      // Plain HTTP was removed in 1.20 (kubernetes#95856).
+      let isOld = version.map { $0 < KubernetesVersion(major: 1, minor: 20, patch: nil) } ?? true
+      return isPlain && isOld ? nil : BlockedListener(port: wanted, address: nil, span: secure.span)
+    }
+    guard let (flag, _) = server.invocation.flag("bind-address"), let text = flag.text,
+      let own = IPAddress.parse(text), !own.isUnspecified
+    else { return nil }
+    let isLoopback = host == "localhost" || IPAddress.isLoopback(host)
+    return isLoopback == own.isLoopback
+      ? nil : BlockedListener(port: wanted, address: text, span: flag.valueSpan)
+  }
+
+  /// Returns whether a load balancer on the server's machine forwards `port` to another port.
+  private func isForwarded(_ port: Int, by server: APIServer, asked host: String) -> Bool {
+    balancers.contains { balancer in
+      if balancer.kind == .nodeLocal { return host == "localhost" || IPAddress.isLoopback(host) }
+      // kube-vip holds the address, but does not proxy its ports.
+      if balancer.kind == .kubeVIP { return false }
+      let backends = balancer.listedBackends
+      return balancer.node == server.node && balancer.node != nil
+        && balancer.listens.contains { $0.value.hasSuffix(":\(port)") }
+        && (backends.isEmpty
+          || backends.contains { HostPort.parse($0.text.value)?.port != port })
+    }
+  }
+
+  /// Returns the reason why a backend's address does not reach its API server, if there is one.
+  public func blockedListener(of backend: Backend) -> BlockedListener? {
+    guard let server = backend.apiServer, !backend.isSupposed,
+      let door = HostPort.parse(backend.text.value), let port = door.port
+    else { return nil }
+    return blockedListener(of: server, at: door.host, port)
+  }
+}

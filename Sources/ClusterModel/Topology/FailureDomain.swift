@@ -1,0 +1,16 @@
+public import Syntax
+
+/// A failure domain at one level, such as `zone: eu-1a`. Several names are redundant feeds, so a
+/// machine fails only when all of them have failed.
+public struct FailureDomain: Sendable, Hashable {
+  public let level: String
+  /// Never empty.
+  public let names: [String]
+  public let span: Span
+
+  public init(level: String, names: [String], span: Span) {
+    self.level = level
+    self.names = names
+    self.span = span
+  }
+}

@@ -1,0 +1,212 @@
+package import ClusterModel
+internal import Syntax
+
+/// The wording of an improvement, which tables, findings and `improve` share.
+package struct ImprovementWording {
+  private let improvement: Improvement
+  private let option: Improvement.Option
+
+  package init(_ improvement: Improvement, _ option: Improvement.Option) {
+    self.improvement = improvement
+    self.option = option
+  }
+
+  private var level: String { improvement.level ?? "" }
+
+  // MARK: In a sentence
+
+  /// The changes as one imperative: `move master-2 to a third zone and lb-2 to zone b`.
+  package var advice: String {
+    let changes = option.changes.filter {
+      $0.isWork || $0.machine == nil || improvement.domains > 0
+    }
+    var clauses = changes.filter { $0.machine == nil }.map(step)
+    var mentioned: Set<TopologyChange.Target> = []
+    for action in ["move", "add", "remove", "place"] {
+      let objects = Self.groups(changes.filter { $0.action == action }).map { group in
+        object(of: group, mentioned: &mentioned)
+      }
+      if !objects.isEmpty { clauses.append("\(action) \(Self.joined(objects))") }
+    }
+    if !spreads.isEmpty { clauses.append("spread \(Self.joined(spreads))") }
+    return Self.joined(clauses)
+  }
+
+  /// Joins failures that are survived one at a time: `the loss of any 1 node or any 1 zone`.
+  package static func loss(of goals: [String]) -> String {
+    "the loss of " + Words.listed(goals.map { $0.replacing(" + ", with: " plus ") }, "or")
+  }
+
+  /// Formats simultaneous failures, as in `any 1 zone` or `1 zone + 1 node`.
+  package static func spoken(_ failures: [Requirements.Failures]) -> String {
+    (failures.count == 1 && failures[0].count == 1 ? "any " : "") + failures.described
+  }
+
+  /// The resulting distribution, as in `etcd members per zone: 1-1-1`; `nil` if failure domains do
+  /// not matter.
+  package var spread: String? {
+    let isOfDomains = improvement.goals.unmet.flatMap(\.failures).contains {
+      $0.className == improvement.level
+    }
+    guard isOfDomains, option.voters.count > 1 else { return nil }
+    return "etcd members per \(level): \(option.voters.map { String($0) }.joined(separator: "-"))"
+  }
+
+  /// Lists phrases, with a comma before the last one if a phrase is itself a list.
+  private static func joined(_ phrases: [String]) -> String {
+    guard phrases.count > 1, let last = phrases.last,
+      phrases.contains(where: { $0.contains(" and ") })
+    else { return Words.listed(phrases) }
+    return phrases.dropLast().joined(separator: ", ") + ", and \(last)"
+  }
+
+  /// Groups changes of one action by destination, control-plane nodes first.
+  private static func groups(_ changes: [TopologyChange]) -> [[TopologyChange]] {
+    let ordered = TopologyChange.Kind.allCases.flatMap { kind in
+      changes.filter { $0.machine?.kind == kind }
+    }
+    return ordered.map(\.target).uniqued.map { target in ordered.filter { $0.target == target } }
+  }
+
+  /// Returns the words after the verb for changes that share an action and a destination.
+  private func object(
+    of group: [TopologyChange], mentioned: inout Set<TopologyChange.Target>
+  ) -> String {
+    let machines = group.compactMap(\.machine)
+    let target = group.first?.target.map {
+      place($0, isFirstMention: mentioned.insert($0).inserted)
+    }
+    let names = Words.listed(machines.map(\.name))
+    switch group.first {
+    case .add:
+      return additions(machines.map(\.kind), isPlaced: target != nil)
+        + (target.map { " in \($0)" } ?? "")
+    case .move: return names + (target.map { " to \($0)" } ?? "")
+    default: return names + (target.map { " in \($0)" } ?? "")
+    }
+  }
+
+  /// Counts new machines by kind: `a third control-plane node and 2 load balancers`.
+  private func additions(_ kinds: [TopologyChange.Kind], isPlaced: Bool) -> String {
+    Words.listed(
+      kinds.uniqued.map { kind in
+        let count = kinds.count { $0 == kind }
+        guard count == 1 else { return Words.counted(count, Self.noun(kind)) }
+        guard !isPlaced else { return Self.indefinite(kind) }
+        let ordinal = kind == .master ? Self.ordinal(option.cluster.controlPlaneNodes.count) : nil
+        return "\(ordinal.map { "a \($0)" } ?? "another") \(Self.noun(kind))"
+      })
+  }
+
+  private static func noun(_ kind: TopologyChange.Kind) -> String {
+    switch kind {
+    case .master: "control-plane node"
+    case .etcdMember: "etcd member"
+    case .balancer: "load balancer"
+    }
+  }
+
+  private static func indefinite(_ kind: TopologyChange.Kind) -> String {
+    "\(kind == .etcdMember ? "an" : "a") \(noun(kind))"
+  }
+
+  private static func ordinal(_ number: Int) -> String? {
+    let words = ["second", "third", "fourth", "fifth", "sixth", "seventh"]
+    return words.indices.contains(number - 2) ? words[number - 2] : nil
+  }
+
+  /// Refers to an existing failure domain by name, and to a new one by position: `a third zone`.
+  private func place(_ target: TopologyChange.Target, isFirstMention: Bool) -> String {
+    guard target.isNew, improvement.domains > 0 else { return "\(level) \(target.name)" }
+    let new = option.changes.compactMap(\.target).filter(\.isNew).map(\.name).uniqued
+    let earlier = new.count { Element.precedes($0, target.name) }
+    guard let ordinal = Self.ordinal(improvement.domains + earlier + 1) else {
+      return "new \(level) \(target.name)"
+    }
+    return "\(isFirstMention ? "a" : "the") \(ordinal) \(level)"
+  }
+
+  /// The phrases for distributing the existing machines, if the input names no failure domains.
+  private var spreads: [String] {
+    guard improvement.domains == 0 else { return [] }
+    // Control-plane nodes and etcd machines form one quorum, so they are counted together.
+    return [[TopologyChange.Kind.master, .etcdMember], [.balancer]].compactMap { kinds in
+      var counts: [String: Int] = [:]
+      var totals: [TopologyChange.Kind: Int] = [:]
+      for case .place(let machine, let target) in option.changes where kinds.contains(machine.kind)
+      {
+        counts[target.name, default: 0] += 1
+        totals[machine.kind, default: 0] += 1
+      }
+      guard !counts.isEmpty else { return nil }
+      let spread = counts.values.sorted(by: >).map { String($0) }.joined(separator: "-")
+      let some = kinds.compactMap { kind in
+        totals[kind].map {
+          $0 == 1 ? "the \(Self.noun(kind))" : "the \(Words.counted($0, Self.noun(kind)))"
+        }
+      }
+      return "\(Words.listed(some)) across \(Words.counted(counts.count, level))"
+        + (counts.count > 1 || spread != "1" ? " (\(spread))" : "")
+    }
+  }
+
+  // MARK: One by one
+
+  /// Each change as an imperative: `move master-2 from zone a to zone c`.
+  package var steps: [(text: String, change: TopologyChange)] {
+    option.changes.map { (step($0), $0) }
+  }
+
+  private func step(_ change: TopologyChange) -> String {
+    func named(_ target: TopologyChange.Target) -> String {
+      "\(target.isNew && improvement.domains > 0 ? "new " : "")\(level) \(target.name)"
+    }
+    return switch change {
+    case .start(let programs): "fix the settings that keep \(programs) from starting"
+    case .house(let members):
+      "run \(Words.listed(members)) on \(members.count == 1 ? "its own machine" : "separate machines")"
+    case .seat(let masters):
+      "run an etcd member on \(masters.count == 1 ? "" : "each of ")\(Words.listed(masters))"
+    case .completeBackends: "list every API server as a backend of every load balancer"
+    case .fixBalancers(let names, true):
+      "fix \(Words.listed(names)), which \(names.count == 1 ? "passes" : "pass") no traffic"
+    case .fixBalancers(let names, false):
+      "make \(Words.listed(names)) route to every listed API server"
+    case .holdVIPOnEveryNode: "let every control-plane node hold the VIP"
+    case .listMembers: "list every etcd member in --etcd-servers"
+    case .useLocalAPIServers: "point each scheduler and controller manager at its local API server"
+    case .leaseLocally: "point kube-vip at its local API server instead of the VIP"
+    case .shareEndpoint: "point the endpoint at a load balancer or VIP instead of one machine"
+    case .promote(let members):
+      "promote etcd \(members.count == 1 ? "learner" : "learners") \(Words.listed(members))"
+    case .forget(let member): "remove the missing member \(member) from etcd"
+    case .place(let machine, let to): "place \(machine.name) in \(named(to))"
+    case .move(let machine, let from, let to):
+      "move \(machine.name) from \(level) \(from) to \(named(to))"
+    case .add(let machine, let to):
+      "add \(Self.noun(machine.kind)) \(machine.name)" + (to.map { " in \(named($0))" } ?? "")
+    case .remove(let machine, let from):
+      "remove \(machine.name)" + (from.map { " from \(level) \($0)" } ?? "")
+    }
+  }
+
+  /// Returns a sentence that says there are too few failure domains, if that is so.
+  package static func limit(of improvement: Improvement) -> String? {
+    let level = improvement.level ?? ""
+    guard improvement.isHopeless else { return nil }
+    let fallen =
+      improvement.goals.unmet.flatMap(\.failures)
+      .filter { $0.className == improvement.level }.map(\.count).max() ?? 1
+    let count = improvement.domains
+    let domains =
+      count == 1
+      ? "One \(level)"
+      : count == 2
+        ? "Two \(Words.plural(level))"
+        : Words.counted(count, level)
+    let claim =
+      fallen == 1
+      ? "\(count == 1 ? "is" : "are") not enough" : "cannot survive the loss of \(fallen)"
+    return "\(domains) \(claim), however many etcd members \(count == 1 ? "it has" : "they have")."
+  }
+}

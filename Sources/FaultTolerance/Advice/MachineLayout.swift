@@ -1,0 +1,217 @@
+internal import ClusterModel
+internal import Syntax
+
+/// The machines of a cluster, with their failure domains at one level.
+struct MachineLayout {
+  struct Machine {
+    let type: MachineType
+    let name: String
+    let span: Span
+    /// The index of the node; `nil` if only the member or load balancer on the machine is known.
+    let node: Int?
+    /// The indices of the main etcd cluster's members on the machine.
+    let members: [Int]
+    /// The indices of the client-facing load balancers on the machine.
+    let balancers: [Int]
+    /// The index into `places`; `nil` if the failure domain is unknown.
+    let place: Int?
+  }
+
+  let cluster: Cluster
+  /// The failure domain level; `nil` if failure domains do not matter.
+  let level: String?
+  /// The failure domains at the level. An entry with several names has redundant feeds, and fails
+  /// only when all of them do.
+  let places: [[String]]
+  /// The machine types that exist or can be added.
+  private(set) var types: [MachineType] = []
+  private(set) var addable: Set<MachineType> = []
+  private(set) var machines: [Machine] = []
+  /// The indices of the members that count toward quorum size but are missing.
+  let gone: [Int]
+  /// The client-facing load balancers; empty if any of them cannot fail.
+  private let clientBalancers: [Int]
+  private let backends: [[Int]]
+
+  /// Whether clients depend on a load balancer that can fail. A lone VIP holder does not count,
+  /// because a config change extends it to every control-plane node.
+  var needsBalancer: Bool { !clientBalancers.isEmpty && cluster.soleVIPHolder == nil }
+
+  init(_ cluster: Cluster, level: String?) {
+    self.cluster = cluster
+    self.level = level
+    clientBalancers = Self.clientBalancers(of: cluster)
+    backends = clientBalancers.map { cluster.apiServers(behind: cluster.balancers[$0]) }
+    gone = cluster.etcd.members.indices.filter { !cluster.etcd.members[$0].isThere }
+    places = level.map { Self.places(of: cluster, at: $0) } ?? [[""]]
+    addMachines()
+    addable = usualTypes
+    types = Set(machines.map(\.type)).union(addable).sorted {
+      $0.rank.lexicographicallyPrecedes($1.rank)
+    }
+  }
+
+  /// The standard machine type for each kind that the cluster has.
+  private var usualTypes: Set<MachineType> {
+    var types: Set<MachineType> = []
+    let masters = machines.filter { $0.type.kind == .master && $0.type.serves }
+    if !masters.isEmpty {
+      // A new control-plane node runs whatever all existing ones run.
+      types.insert(
+        MachineType(
+          kind: .master, votes: masters.contains { $0.type.votes }, serves: true,
+          balances: masters.allSatisfy { $0.type.balances }))
+    }
+    if machines.contains(where: { $0.type.kind == .etcdMember }) {
+      types.insert(MachineType(kind: .etcdMember, votes: true))
+    }
+    if machines.contains(where: { $0.type.balances }) {
+      types.insert(MachineType(kind: .balancer, balances: true))
+    }
+    return types
+  }
+
+  /// The control-plane nodes without an etcd member in a stacked cluster, starting with those whose
+  /// failure domain has the fewest members.
+  var nodesWithoutEtcdMember: [String] {
+    let masters = machines.filter { $0.type.kind == .master && $0.type.serves }
+    guard masters.contains(where: \.type.votes) else { return [] }
+    func members(beside machine: Machine) -> Int {
+      machines.count { $0.type.votes && $0.place == machine.place }
+    }
+    let idle = masters.filter(\.members.isEmpty).map { (count: members(beside: $0), name: $0.name) }
+    return idle.sorted {
+      $0.count == $1.count ? Element.precedes($0.name, $1.name) : $0.count < $1.count
+    }.map(\.name)
+  }
+
+  /// Returns the number of machines by type and failure domain.
+  func loads() -> [[Int]] {
+    types.map { type in
+      places.indices.map { place in
+        machines.count { $0.type == type && $0.place == place }
+      }
+    }
+  }
+
+  /// Returns the machines of a type in a failure domain, last first, which is the order of removal.
+  func machines(of type: MachineType, in place: Int?) -> [Int] {
+    machines.indices.reversed().filter {
+      machines[$0].type == type && machines[$0].place == place
+    }
+  }
+
+  /// Returns an existing machine to use as the template for a new one of this type.
+  func model(of type: MachineType) -> Int? {
+    let exact = machines.firstIndex { $0.type == type }
+    return exact
+      ?? machines.firstIndex { machine in
+        machine.type.kind == type.kind && machine.type.serves == type.serves
+      } ?? machines.firstIndex { type.balances && $0.type.balances }
+  }
+
+  // MARK: Gathering
+
+  private static func places(of cluster: Cluster, at level: String) -> [[String]] {
+    let all =
+      cluster.nodes.flatMap(\.domains) + cluster.etcd.members.flatMap(\.domains)
+      + cluster.balancers.flatMap(\.domains) + cluster.stated.additionalDomains
+    let named = all.filter { $0.level == level }.map { $0.names.sorted(by: Element.precedes) }
+    return Set(named.joined()).sorted(by: Element.precedes).map { [$0] }
+      + named.filter { $0.count > 1 }.uniqued
+  }
+
+  /// Returns the load balancers that clients would use if the endpoint were not a single machine.
+  private static func clientBalancers(of cluster: Cluster) -> [Int] {
+    var stated = cluster.stated
+    stated.isEndpointShared = true
+    let shared = cluster.with(stated: stated, endpointNode: { _ in nil })
+    guard case .balancers(let balancers) = ClientPath(of: shared) else { return [] }
+    let canAllFail = balancers.allSatisfy {
+      Inventory.canFail(cluster.balancers[$0], cluster.stated.assumptions)
+    }
+    return canAllFail ? balancers : []
+  }
+
+  private mutating func addMachines() {
+    for index in cluster.nodes.indices { add(node: index) }
+    let members = cluster.etcd.members
+    for index in members.indices where members[index].node == nil && members[index].isThere {
+      let member = members[index]
+      machines.append(
+        Machine(
+          type: MachineType(kind: .etcdMember, votes: !member.isLearner),
+          name: member.name, span: span(member.domains) ?? member.span, node: nil,
+          members: [index], balancers: [], place: place(member.domains)))
+    }
+    var programs: Set<LoadBalancer.Program> = []
+    for index in clientBalancers where cluster.balancers[index].node == nil {
+      let balancer = cluster.balancers[index]
+      if let program = balancer.program, !programs.insert(program).inserted { continue }
+      let together = clientBalancers.filter { other in
+        other == index
+          || balancer.program != nil && cluster.balancers[other].program == balancer.program
+      }
+      machines.append(
+        Machine(
+          type: MachineType(
+            kind: .balancer, balances: true, wiring: isUsual(balancer: index) ? 0 : index + 1),
+          name: balancer.program?.name ?? balancer.name,
+          span: span(balancer.domains) ?? balancer.span, node: nil, members: [],
+          balancers: together, place: place(balancer.domains)))
+    }
+  }
+
+  private mutating func add(node index: Int) {
+    let node = cluster.nodes[index]
+    let members = cluster.etcd.members.indices.filter {
+      cluster.etcd.members[$0].node == index && cluster.etcd.members[$0].isThere
+    }
+    let servers = cluster.apiServers.indices.filter { cluster.apiServers[$0].node == index }
+    let balancers = clientBalancers.filter { cluster.balancers[$0].node == index }
+    guard node.isControlPlane || !members.isEmpty || !balancers.isEmpty else { return }
+    let domains = node.domains + members.flatMap { cluster.etcd.members[$0].domains }
+    let isUsual = servers.allSatisfy(isUsual(server:)) && balancers.allSatisfy(isUsual(balancer:))
+    machines.append(
+      Machine(
+        type: MachineType(
+          kind: node.isControlPlane ? .master : members.isEmpty ? .balancer : .etcdMember,
+          votes: members.contains { !cluster.etcd.members[$0].isLearner },
+          serves: !servers.isEmpty, balances: !balancers.isEmpty, wiring: isUsual ? 0 : index + 1),
+        name: node.name, span: group(of: node) ?? span(domains) ?? node.span, node: index,
+        members: members, balancers: balancers, place: place(domains)))
+  }
+
+  /// Returns the location of the node's kOps InstanceGroup. The subnet that names the zone is
+  /// shared with other nodes, so it is a poor location for a change.
+  private func group(of node: Node) -> Span? {
+    cluster.machineGroups.first { $0.format == .kops && $0.name.value == node.name }?.name.span
+  }
+
+  /// Returns whether an API server starts, is behind every load balancer, and lists either its
+  /// local member or all members.
+  private func isUsual(server: Int) -> Bool {
+    let members = cluster.etcd.members
+    let listed = cluster.apiServers[server].servers.members
+    let own = members.indices.filter {
+      members[$0].node != nil && members[$0].node == cluster.apiServers[server].node
+    }
+    return cluster.starts(cluster.apiServers[server].invocation)
+      && backends.allSatisfy { $0.contains(server) }
+      && (listed == own || listed.count == members.count)
+  }
+
+  private func isUsual(balancer: Int) -> Bool {
+    cluster.apiServers(behind: cluster.balancers[balancer]).count == cluster.apiServers.count
+  }
+
+  private func span(_ domains: [FailureDomain]) -> Span? {
+    level.flatMap { level in domains.first { $0.level == level }?.span }
+  }
+
+  private func place(_ domains: [FailureDomain]) -> Int? {
+    guard let level else { return 0 }
+    guard let names = domains.first(where: { $0.level == level })?.names else { return nil }
+    return places.firstIndex(of: names.sorted(by: Element.precedes))
+  }
+}

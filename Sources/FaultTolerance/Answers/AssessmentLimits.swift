@@ -1,0 +1,32 @@
+internal import ClusterModel
+internal import Reliability
+
+extension Assessment {
+  /// The most elements in one query. Larger queries would take seconds.
+  static let mostElements = 256
+  static let budgetReason =
+    "the cluster is too large for an exact answer (budget: \(mostElements) components, "
+    + "\(BudgetExceeded.standardNodeBudget) decision diagram nodes)"
+
+  /// The reason why machine failures cannot be evaluated, if there is one.
+  package var unknownMachinesReason: String? { model.unknownMachinesReasons[.controlPlane] }
+
+  /// Returns the reason why failures of a class cannot be counted for a service, if there is one.
+  func gap(of service: Service, against failureClass: FailureClass) -> String? {
+    switch failureClass {
+    case .node, .machine: return model.unknownMachinesReasons[service]
+    case .loadBalancer where cluster.stated.balancersStatedAt == nil:
+      return service == .etcdQuorum ? nil : "the list of load balancers may be incomplete"
+    default: return nil
+    }
+  }
+
+  /// Returns the same reason, unless a single point of failure makes the missing facts irrelevant.
+  func gap(
+    of service: Service, against failureClass: FailureClass, _ answer: ClassTolerance
+  ) -> String? {
+    let isMachine = failureClass == .node || failureClass == .machine
+    return isMachine && answer.weakestCut?.count == 1
+      ? nil : gap(of: service, against: failureClass)
+  }
+}

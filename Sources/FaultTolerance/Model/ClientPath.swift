@@ -1,0 +1,111 @@
+internal import ClusterModel
+internal import Syntax
+
+/// The path by which clients reach the API servers.
+enum ClientPath {
+  /// The list of load balancers may be incomplete, and these API servers are assumed to be
+  /// reachable. Unknown load balancers are assumed to have the same backends as the known ones.
+  case open([Int])
+  /// The endpoint is the address of one API server's node.
+  case server(Int)
+  /// Clients can use any of these load balancers, given by index.
+  case balancers([Int])
+  /// The load balancer that clients use is unknown, for the given reason.
+  case unknown(String)
+
+  init(of cluster: Cluster) {
+    if let node = cluster.endpointNode {
+      if let server = cluster.apiServers.firstIndex(where: { $0.node == node }) {
+        self = .server(server)
+      } else {
+        self = .unknown("the API server that controlPlaneEndpoint points to is not in the input")
+      }
+      return
+    }
+    if !cluster.bypassedBalancers.isEmpty {
+      self = .balancers(cluster.endpointBalancers)
+      return
+    }
+    // Node-local load balancers serve only their own node, so they are a last resort.
+    let all = Array(cluster.balancers.indices)
+    let shared = all.filter { cluster.balancers[$0].kind != .nodeLocal }
+    // A partial list of load balancers would understate the redundancy. Use it only if all the
+    // known ones are broken.
+    guard cluster.stated.balancersStatedAt != nil, !all.isEmpty else {
+      let isShut = !shared.isEmpty && shared.allSatisfy { Self.isShut($0, cluster) }
+      self = isShut ? .balancers(shared) : .open(Self.known(shared, cluster))
+      return
+    }
+    self = Self.failoverGroup(shared.isEmpty ? all : shared, cluster)
+  }
+
+  /// Returns the known working load balancers, if the list may be incomplete.
+  static func knownPortion(of cluster: Cluster) -> ClientPath? {
+    guard case .open = ClientPath(of: cluster) else { return nil }
+    let known = cluster.balancers.indices.filter {
+      cluster.balancers[$0].kind != .nodeLocal
+        && !cluster.apiServers(behind: cluster.balancers[$0]).isEmpty
+    }
+    return known.isEmpty ? nil : failoverGroup(known, cluster)
+  }
+
+  /// Returns whether a load balancer routes to none of its API servers even when they are healthy.
+  private static func isShut(_ balancer: Int, _ cluster: Cluster) -> Bool {
+    let balancer = cluster.balancers[balancer]
+    return !cluster.apiServers.isEmpty && balancer.routesToAPIServer(evenDisabled: true)
+      && cluster.apiServers(behind: balancer).isEmpty
+  }
+
+  /// Returns the API servers behind these load balancers, or all of them if a backend list is
+  /// uncertain.
+  private static func known(_ balancers: [Int], _ cluster: Cluster) -> [Int] {
+    let all = Array(cluster.apiServers.indices)
+    guard case .balancers(let balancers) = failoverGroup(balancers, cluster) else { return all }
+    let servers = balancers.map { cluster.balancers[$0] }.flatMap { balancer in
+      // An assumed API server is also assumed to be a backend.
+      let missing = cluster.apiServers(missingBehind: balancer).filter { server in
+        cluster.controlPlaneBasis == .stated
+          || cluster.apiServers[server].node.map { !cluster.nodes[$0].addresses.isEmpty } ?? false
+      }
+      return missing.isEmpty ? all : cluster.apiServers(behind: balancer)
+    }
+    return servers.isEmpty ? all : Set(servers).sorted()
+  }
+
+  /// Returns the load balancers that can hold the VIP that clients use, or all if there is no VIP.
+  private static func failoverGroup(_ balancers: [Int], _ cluster: Cluster) -> ClientPath {
+    let vips = Set(balancers.compactMap { cluster.balancers[$0].vip.map { host(of: $0.value) } })
+    if vips.isEmpty { return .balancers(balancers) }
+    let endpoint = cluster.endpoint.map { host(of: $0.value) }
+    if let endpoint, vips.contains(endpoint) {
+      return .balancers(
+        balancers.filter { cluster.balancers[$0].vip.map { host(of: $0.value) } == endpoint })
+    }
+    guard vips.count > 1 else { return .balancers(balancers) }
+    let names = vips.sorted(by: Element.precedes).joined(separator: ", ")
+    return .unknown("the endpoint matches none of the load balancers' VIPs (\(names))")
+  }
+
+  /// Returns the kubelets' path to the API servers, if it differs from that of other clients.
+  static func ofKubelets(in cluster: Cluster) -> ClientPath? {
+    let local = cluster.balancers.indices.filter { cluster.balancers[$0].kind == .nodeLocal }
+    if !local.isEmpty { return .balancers(local) }
+    switch cluster.stated.kubeletPath?.value {
+    case .everyServer: return .open(Array(cluster.apiServers.indices))
+    case .machine(let name):
+      let server = cluster.apiServers.firstIndex { server in
+        let node = server.node.map { cluster.nodes[$0] }
+        return server.name == name || node?.addresses.contains { $0.value == name } == true
+      }
+      return server.map { .server($0) }
+        ?? .unknown("kubelets connect to \(name), which is not a known API server")
+    case nil: return nil
+    }
+  }
+
+  /// Returns the normalized host of an address with or without a port.
+  private static func host(of endpoint: String) -> String {
+    let host = EndpointURL.parse(endpoint)?.host ?? endpoint
+    return IPAddress.parse(host).map { String(describing: $0) } ?? host.lowercased()
+  }
+}

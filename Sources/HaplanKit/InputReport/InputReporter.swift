@@ -1,0 +1,178 @@
+internal import ClusterAssembly
+internal import ClusterFormats
+internal import ClusterModel
+internal import FaultTolerance
+package import Reporting
+internal import Syntax
+
+/// Reports which files were read, their formats, and which facts are missing.
+package enum InputReporter {
+  /// Returns the report for `inputs`.
+  package static func report(of reading: Reading) -> InputsReport {
+    let index = FragmentIndex(reading)
+    let ours = reading.inputs.filter { $0.isRecognized || index.readers[$0.file.id] != nil }
+    let inputs = ours.map { input($0, index, reading) }
+    let known = Set(inputs.map(\.path))
+    let unreadable = reading.problems.filter { !known.contains($0.path) }.map { problem in
+      var input = InputsReport.Input(path: problem.path, status: .problem)
+      input.problems = [problem.problem]
+      return input
+    }
+    return InputsReport(
+      inputs: (inputs + unreadable + skipped(reading)).sorted {
+        ByteSearch.isOrdered($0.path, $1.path)
+      },
+      clusters: reading.describedClusters.map { cluster in self.cluster(cluster, reading) },
+      unrelatedFileCount: reading.inputs.count - ours.count, files: reading.files)
+  }
+
+  /// Returns the files that were removed from the inputs, and the directories that were not read.
+  private static func skipped(_ reading: Reading) -> [InputsReport.Input] {
+    let used = Set(reading.inputs.map(\.file.id))
+    let files = reading.dispositions.compactMap { id, disposition in
+      used.contains(id) ? nil : reading.file(id).map { ($0.path, disposition) }
+    }
+    return (files + reading.testData.map { ($0, Disposition(.ignored, .testData)) }).map {
+      var input = InputsReport.Input(path: $0, status: .skipped)
+      input.reason = $1.rule.reason
+      input.disposition = reported($1)
+      return input
+    }
+  }
+
+  private static func reported(_ disposition: Disposition) -> InputsReport.Disposition {
+    InputsReport.Disposition(
+      outcome: InputsReport.Outcome(rawValue: disposition.outcome.rawValue) ?? .ignored,
+      rule: disposition.rule.rawValue, reason: disposition.rule.reason,
+      supersededBy: disposition.supersededBy)
+  }
+
+  private static func cluster(_ cluster: Cluster, _ reading: Reading) -> InputsReport.Cluster {
+    let assessment = Assessment(cluster)
+    return (
+      cluster.name, cluster.files.compactMap { reading.file($0)?.path }, assessment.verdict,
+      assessment.unknowns.map { gap($0, cluster) }
+    )
+  }
+
+  private static func gap(_ gap: MissingFact, _ cluster: Cluster?) -> InputsReport.MissingFact {
+    InputsReport.MissingFact(
+      about: gap.about, fact: gap.fact, message: gap.message,
+      hint: MissingFactHints.hint(for: gap, of: cluster), span: gap.span)
+  }
+
+  private static func input(
+    _ read: FileReading, _ index: FragmentIndex, _ reading: Reading
+  ) -> InputsReport.Input {
+    let readers = index.readers[read.file.id] ?? []
+    var status = InputsReport.Status.read
+    if !read.problems.isEmpty { status = .problem }
+    if read.skipReason != nil { status = .skipped }
+    if status == .read, !readers.isEmpty { status = .readWith }
+    var input = InputsReport.Input(path: read.file.path, status: status)
+    input.reason = read.skipReason
+    if status == .readWith {
+      let names = readers.compactMap { reading.file($0)?.path }
+      input.reason = "read with \(names.joined(separator: ", "))"
+    }
+    // A file that is read with another one shares its outcome.
+    let own = reading.dispositions[read.file.id]
+    let inherited = readers.first.flatMap { reading.dispositions[$0] }
+      .map { Disposition($0.outcome, .included, supersededBy: $0.supersededBy) }
+    input.disposition = (own == nil || own?.rule == .included ? inherited ?? own : own).map(
+      reported)
+    input.problems = read.problems
+    input.clusters = index.clusters[read.file.id] ?? []
+    input.machines = reading.machines[read.file.id] ?? []
+    describe(&input, index.parts[read.file.id] ?? [], read)
+    return input
+  }
+
+  private static func describe(
+    _ input: inout InputsReport.Input, _ parts: [ClusterFragment], _ read: FileReading
+  ) {
+    let kinds = kinds(of: read.file)
+    input.formats = parts.map(\.format).uniqued.map { format in
+      let own = parts.filter { $0.format == format }
+      return (format.rawValue, reason(own, kinds))
+    }
+    let machine = input.machines.count == 1 ? input.machines.first : nil
+    for part in parts {
+      input.facts += FragmentFactList(part, machine: machine).facts
+      input.missing += part.missingFacts.map { gap($0, nil) }
+      input.notUnderstood +=
+        part.stated.marks.compactMap(notUnderstood) + part.flagSets.flatMap(unknownFlags)
+    }
+    input.notUnderstood += read.notes.map { note in
+      .init(about: "file", fact: "note", message: note, hint: nil, span: nil)
+    }
+    (input.facts, input.missing) = (input.facts.uniqued, input.missing.uniqued)
+    var places: Set<Span> = []
+    input.notUnderstood = input.notUnderstood.filter { gap in
+      gap.span.map { places.insert($0).inserted } ?? true
+    }
+  }
+
+  private static func notUnderstood(_ mark: TextMark) -> InputsReport.MissingFact? {
+    let what: String
+    switch mark.kind {
+    case .placeholder: what = "`\(mark.text.prefix(60))` looks like a placeholder"
+    case .commandBreak(let component, let cause):
+      what =
+        "\(cause == .doubledBackslash ? "`\\\\`" : "this line") ends the \(component.program) "
+        + "command, so the arguments after it are not passed"
+    case .configurationVersion, .kubeadmGate, .manifestCopy, .kubeletFlag, .kubeletGate:
+      return nil
+    case .refusedValue: what = "kubeadm rejects `\(mark.text.prefix(60))`"
+    case .misspelledFlag(let program, _):
+      what = "`\(mark.text.prefix(60))` is not a flag of \(program)"
+    case .ignoredSetting(let why, _): what = why
+    case .overruledFlag: what = "--\(mark.text) is ignored because a config file is used"
+    case .ignoredKey, .keyOfOtherVersion: what = "`\(mark.text.prefix(60))` is not a valid key here"
+    case .ignoredPatch: what = "the patch and the config use different API versions"
+    case .refusedArgument(let component, _):
+      what = "`\(mark.text.prefix(60))` is not a flag of \(component.program)"
+    }
+    return .init(about: "file", fact: "value", message: what, hint: nil, span: mark.span)
+  }
+
+  /// Returns the flags whose values are unknown, and an entry if the flag set may be incomplete.
+  private static func unknownFlags(_ set: FlagSet) -> [InputsReport.MissingFact] {
+    var missingFacts = set.flags.compactMap { flag -> InputsReport.MissingFact? in
+      guard case .unknown(let reason) = flag.value, set.style != .derived else { return nil }
+      return .init(
+        about: set.component.program, fact: flag.name, message: "--\(flag.name): \(reason)",
+        hint: nil, span: flag.valueSpan)
+    }
+    if case .isUnknown(let reason) = set.absence, set.style != .derived {
+      missingFacts.append(
+        .init(
+          about: set.component.program, fact: "flags",
+          message: "\(set.component.program) may have more flags: \(reason)", hint: nil,
+          span: set.anchor))
+    }
+    return missingFacts
+  }
+
+  // MARK: Detection reasons
+
+  /// Returns up to four distinct object kinds, such as `Cluster in kops.k8s.io/v1alpha2`.
+  private static func kinds(of file: SourceFile) -> [String] {
+    let documents = FormatInput(file).outline.documents.filter { !$0.kind.isEmpty }
+    let kinds = documents.map { document in
+      document.apiVersion.isEmpty ? document.kind : "\(document.kind) in \(document.apiVersion)"
+    }
+    return Array(kinds.uniqued.prefix(4))
+  }
+
+  private static func reason(_ parts: [ClusterFragment], _ kinds: [String]) -> String {
+    if !kinds.isEmpty { return "kind \(kinds.joined(separator: ", "))" }
+    let programs = parts.flatMap(\.flagSets).map(\.component.program).uniqued
+    if !programs.isEmpty { return "runs \(programs.joined(separator: ", "))" }
+    let listed = parts.flatMap(\.balancers).flatMap { $0.backends?.value ?? [] }
+    let backends = Set(listed.map(\.text.value)).count
+    if backends > 0 { return "routes to \(backends) API \(backends == 1 ? "server" : "servers")" }
+    let nodes = Set(parts.flatMap(\.nodes).map(\.name)).count
+    return nodes > 0 ? "lists \(nodes) control-plane \(nodes == 1 ? "node" : "nodes")" : ""
+  }
+}

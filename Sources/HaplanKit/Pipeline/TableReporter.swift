@@ -1,0 +1,30 @@
+internal import ClusterModel
+internal import FaultTolerance
+package import Reporting
+internal import Syntax
+internal import SystemCalls
+
+/// Assesses the fault tolerance of the clusters that were read.
+package enum TableReporter {
+  /// Returns the report for `table`. For many clusters, the results are precomputed on up to `jobs`
+  /// threads, including the recommended changes if `advises` is set.
+  package static func report(
+    of reading: Reading, jobs: Int? = nil, advises: Bool = true
+  ) -> TableReport {
+    // A lone fragment, such as a pair of load balancers, still has a table of what is known.
+    let clusters = reading.models.count == 1 ? reading.models : reading.describedClusters
+    let isMany = clusters.count >= 2 * Parallel.minItemsPerThread
+    let answered = Parallel.map(count: clusters.count, jobs: jobs) { index in
+      let assessment = Assessment(clusters[index])
+      if isMany { assessment.precomputeTables(advises: advises) }
+      return Answered(assessment: assessment)
+    }
+    return TableReport(
+      clusters: answered.map(\.assessment), files: reading.files, version: HaplanVersion.text)
+  }
+
+  /// A box that passes an assessment from its worker thread to the main thread.
+  private struct Answered: @unchecked Sendable {
+    let assessment: Assessment
+  }
+}

@@ -1,0 +1,69 @@
+extension MigrationReport {
+  /// An element of the runbook, which each output format renders in its own style.
+  enum Block {
+    case title(String)
+    /// Complete sentences. A verdict emphasizes the text between `**`, and a warning all of it.
+    case verdict(String), text(String), warning(String)
+    /// The introduction to a block of commands.
+    case intro(String)
+    /// The number of the step to resume at, and the reason.
+    case resume(Int, String)
+    case section(String)
+    /// A step's number and title, and its effect while it runs.
+    case step(Int, String, note: String)
+    /// Phrases within a step, without an initial capital or final period.
+    case note(String), alarm(String), label(String)
+    case checks([Check])
+    /// A list, which is a checklist if the Boolean is true.
+    case items([String], isChecklist: Bool)
+    case table
+    /// Shell commands.
+    case code([String])
+  }
+
+  /// The runbook's blocks in reading order.
+  var blocks: [Block] {
+    var blocks: [Block] = [.title("\(name): from \(from) to \(to)"), .verdict(verdict)]
+    if let leastChange { blocks.append(.text("To proceed: \(leastChange).")) }
+    if !steps.isEmpty { blocks += page }
+    for (title, notes) in [("Notes", notices), ("Unknown", unknowns)]
+    where !notes.isEmpty {
+      blocks += [.section(title), .items(notes, isChecklist: false)]
+    }
+    return blocks
+  }
+
+  private var page: [Block] {
+    var blocks: [Block] = [.text(toolNotice)]
+    if let proof { blocks.append(.text(proof)) }
+    if let weakest { blocks.append(.warning(weakest)) }
+    if let resumeAt { blocks.append(.resume(resumeAt, liveSummary ?? "")) }
+    if !changes.isEmpty { blocks += [.section("Changes"), .items(changes, isChecklist: false)] }
+    blocks += [
+      .section("Go or no-go: start only if every check passes"), .checks(goNoGo),
+      .section("Freeze: disable these until the migration is done"),
+      .items(freeze, isChecklist: true),
+      .section("Stop rule"), .text(stopRule), .section("Steps"), .table,
+      .section("Commands"), .intro("Run this once, in the shell that you will use for every step:"),
+      .code(environment),
+    ]
+    for (index, step) in steps.enumerated() where !isDone(index) {
+      blocks += Self.detail(step, index + 1)
+    }
+    return blocks + [.section("Follow-up"), .items(afterwards, isChecklist: true)]
+  }
+
+  private static func detail(_ step: Step, _ number: Int) -> [Block] {
+    let typically = step.typically.isEmpty ? "" : "; typically \(step.typically)"
+    var blocks: [Block] = [.step(number, step.headline, note: step.duringNote)]
+    if let stateSummary = step.stateSummary { blocks.append(.note(stateSummary)) }
+    if !step.precheck.isEmpty { blocks += [.label("check first"), .checks(step.precheck)] }
+    if !step.run.isEmpty { blocks += [.label("run"), .code(step.run)] }
+    blocks.append(.note("wait until \(step.waitUntil) (timeout \(step.timeout)\(typically))"))
+    if !step.verify.isEmpty { blocks += [.label("verify"), .checks(step.verify)] }
+    blocks.append(.note("if it fails: \(step.ifItFails)"))
+    if !step.undo.isEmpty { blocks += [.label("undo"), .code(step.undo)] }
+    if step.isPointOfNoReturn { blocks.append(.alarm("this step cannot be undone")) }
+    return blocks
+  }
+}

@@ -1,0 +1,90 @@
+internal import Reporting
+
+/// Renders a migration runbook as a Markdown checklist.
+package enum MigrationMarkdown {
+  /// Returns the runbook as UTF-8.
+  package static func render(_ report: MigrationReport) -> [UInt8] {
+    let blocks = report.blocks.map { text(of: $0, report) }
+    return Array((blocks.joined(separator: "\n\n") + "\n").utf8)
+  }
+
+  private static func text(of block: MigrationReport.Block, _ report: MigrationReport) -> String {
+    switch block {
+    case .title(let text): "# \(escaped(text))"
+    case .verdict(let text): escapedKeepingBold(text)
+    case .text(let text), .intro(let text): escaped(text)
+    case .warning(let text): "**\(escaped(text))**"
+    case .resume(let number, let remark): "**Resume at step \(number).** \(escaped(remark))"
+    case .section(let title): "## \(title.prefix { $0 != ":" })"
+    case .step(let number, let title, let note):
+      "### \(number). \(escaped(title))\n\n- [ ] done. \(escaped(sentence(note)))"
+    case .note(let text): escaped(sentence(text))
+    case .alarm(let text): "**\(escaped(sentence(text)))**"
+    case .label(let text): "\(sentence(text).dropLast()):"
+    case .checks(let checks): checks.map { "- [ ] \(line($0))" }.joined(separator: "\n")
+    case .items(let items, let isChecklist):
+      items.map { "- \(isChecklist ? "[ ] " : "")\(escaped($0))" }.joined(separator: "\n")
+    case .table: table(report)
+    case .code(let lines): code(lines)
+    }
+  }
+
+  private static func table(_ report: MigrationReport) -> String {
+    var lines = [
+      "| Step | etcd after | Quorum | Can lose during | Can lose after | |",
+      "|---|---|---|---|---|---|",
+    ]
+    for (index, step) in report.steps.enumerated() {
+      let (figures, quorum, then) = step.cells
+      let meanwhile = figures.isEmpty ? "" : MigrationReport.margin(step.duringTolerates, [])
+      let mark = [
+        step.isHighestRisk ? "**highest risk**" : nil,
+        step.isPointOfNoReturn ? "irreversible" : nil,
+      ]
+      .compactMap(\.self).joined(separator: ", ")
+      lines.append(
+        "| \(index + 1). \(escaped(step.headline)) | \(figures) | \(quorum) | "
+          + "\(meanwhile) | \(escaped(then)) | \(mark) |")
+    }
+    return lines.joined(separator: "\n")
+  }
+
+  private static func sentence(_ text: String) -> String {
+    guard let first = text.first else { return "" }
+    return first.uppercased() + text.dropFirst() + "."
+  }
+
+  private static func line(_ check: MigrationReport.Check) -> String {
+    guard let run = check.run else { return escaped(check.expect) }
+    return "\(span(run)): \(escaped(check.expect))"
+  }
+
+  /// Returns a code span, with double backticks if the code contains a backtick.
+  private static func span(_ code: String) -> String {
+    let text = Visible.text(code)
+    let ticks = text.contains("`") ? "``" : "`"
+    return "\(ticks)\(text)\(ticks)"
+  }
+
+  private static func code(_ lines: [String]) -> String {
+    let text = lines.flatMap { $0.split(separator: "\n", omittingEmptySubsequences: false) }
+      .map { Visible.text(String($0)) }
+    return "```sh\n\(text.joined(separator: "\n"))\n```"
+  }
+
+  private static func escapedKeepingBold(_ text: String) -> String {
+    text.split(separator: "**", omittingEmptySubsequences: false).map { escaped(String($0)) }
+      .joined(separator: "**")
+  }
+
+  /// Escapes Markdown syntax, except for code between paired backticks.
+  private static func escaped(_ text: String) -> String {
+    let pieces = Visible.text(text).split(separator: "`", omittingEmptySubsequences: false)
+    guard pieces.count % 2 == 1 else { return pieces.map { plain($0) }.joined(separator: "\\`") }
+    return pieces.enumerated().map { $0 % 2 == 0 ? plain($1) : String($1) }.joined(separator: "`")
+  }
+
+  private static func plain(_ text: Substring) -> String {
+    text.map { "\\*_[]<>|".contains($0) ? "\\\($0)" : String($0) }.joined()
+  }
+}

@@ -1,0 +1,203 @@
+internal import Reporting
+internal import Syntax
+
+/// The checks and steps that precede and follow the membership changes.
+extension MigrationContext {
+  // MARK: Before
+
+  var goNoGo: [Check] {
+    let start = migration.start
+    var checks: [Check] = []
+    switch etcdAccess {
+    case .described:
+      checks = [Check("kops validate cluster", expect: "ready, with no validation errors")]
+    default:
+      checks = [
+        health(start), memberList(start),
+        Check("etcdctl alarm list", expect: "no output"),
+        Check(
+          "etcdctl endpoint status --cluster -w table",
+          expect:
+            "reachable members have the same VERSION, a similar RAFT INDEX and no ERRORS; exactly one IS LEADER"
+        ),
+        Check(
+          "etcdctl endpoint hashkv --cluster -w table",
+          expect: "the same HASH on every reachable member (retry if a write happened in between)"),
+      ]
+    }
+    if tool == .kubeadm, sides.problem.servers.contains(where: { $0.before == nil }) {
+      checks.append(
+        Check(
+          "kubectl -n kube-system get configmap kubeadm-config -o yaml | grep controlPlaneEndpoint",
+          expect:
+            "a shared address, not that of one machine; without it, kubeadm cannot join "
+            + "control-plane nodes"))
+    }
+    return checks + [
+      Check(nil, expect: "the cluster's certificates and keys are backed up"),
+      Check(nil, expect: "nobody else will change this cluster during the migration"),
+    ]
+  }
+
+  /// The automation to disable because it could restart machines or revert the changes.
+  var frozen: [String] {
+    var list = [
+      "automatic restarts: unattended-upgrades, kured, cloud maintenance windows",
+      "automation that reverts files: scheduled Ansible or Puppet runs, GitOps for the control plane",
+      "upgrades, node replacements and restores from backup",
+    ]
+    if tool == .clusterAPI {
+      list.insert("control-plane MachineHealthChecks and autoscalers", at: 0)
+    }
+    return list
+  }
+
+  func snapshot(_ state: MigrationState) -> Step {
+    var step = step(.snapshot, "etcd", state, state)
+    step.duringNote = "this step is read-only"
+    step.waitUntil = "the snapshot is verified and copied to a machine outside the cluster"
+    step.timeout = "10m"
+    step.ifItFails = "stop; you cannot recover without a snapshot"
+    step.typically = "seconds to minutes, depending on database size"
+    // Fall back to etcdctl, which has `snapshot status` up to 3.5. Later versions print their help
+    // and exit successfully, hence the grep.
+    let status = ["etcdutl", "etcdctl"].map {
+      "\($0) snapshot status \"$SNAPSHOT\" -w json | grep totalKey"
+    }.joined(separator: " || ")
+    let expected = "a hash and a nonzero totalKey; no output means that the snapshot failed"
+    switch etcdAccess {
+    case .direct:
+      let first = migration.liveVoters(state).first.map { member($0).clientURL }
+      step.run = [
+        "ETCDCTL_ENDPOINTS=\(ShellWord.quoted(first ?? "")) etcdctl snapshot save \"$SNAPSHOT\""
+      ]
+      step.verify = [Check(status, expect: expected)]
+    case .pod, .ssh, .managed:
+      step.run = ["etcdctl snapshot save \"$SNAPSHOT\""]
+      step.verify = [Check(status, expect: expected)]
+      if let host = snapshotHost {
+        step.run.append(on(host, "sudo cat \"$SNAPSHOT\"") + " > before-migration.db")
+        step.verify.append(
+          Check("ls -l before-migration.db", expect: "the same size as the snapshot"))
+      }
+    case .described:
+      step.verify = [
+        Check(
+          nil,
+          expect: "etcd-manager backups of main and events from the last 15 minutes exist "
+            + "under backups/etcd/ in the state store")
+      ]
+    }
+    return step
+  }
+
+  private var snapshotHost: String? {
+    guard tool != .clusterAPI else { return nil }
+    let endpointMembers = endpointMembers
+    return (endpointMembers.first { member($0).isStacked } ?? endpointMembers.first).map {
+      member($0).host
+    }
+  }
+
+  func freeze(_ state: MigrationState) -> Step {
+    var step = step(.freeze, "the cluster", state, state)
+    step.duringNote = "nothing restarts"
+    if tool == .clusterAPI {
+      step.run = [
+        "kubectl annotate machinehealthcheck --all cluster.x-k8s.io/paused=true --overwrite"
+      ]
+      step.undo = ["kubectl annotate machinehealthcheck --all cluster.x-k8s.io/paused-"]
+    } else if tool != .kops {
+      let hosts = answeringHosts.map(ShellWord.quoted).joined(separator: " ")
+      let units = "unattended-upgrades.service apt-daily-upgrade.timer"
+      func each(_ verb: String) -> String {
+        "for host in \(hosts); do ssh -n -- \"$host\" sudo systemctl \(verb) \(units); done"
+      }
+      // A machine without these units prints an error, and the loop continues.
+      step.run = [each("stop")]
+      step.undo = [each("start")]
+    }
+    step.waitUntil = "everything under \"Freeze\" is disabled"
+    step.timeout = "10m"
+    step.verify = [Check(nil, expect: "every item under \"Freeze\" is checked off")]
+    step.ifItFails = "do not continue until everything that restarts machines is disabled"
+    step.typically = "minutes"
+    return step
+  }
+
+  /// The reachable control-plane and etcd hosts.
+  private var answeringHosts: [String] {
+    let (members, servers) = (sides.members, sides.servers.map(\.host))
+    let silent = members.indices.filter { !isAlive($0) }.map { members[$0].host }
+    let live = members.indices.filter(isAlive).map { members[$0].host }
+    return (live + servers.filter { !silent.contains($0) }).uniqued
+  }
+
+  // MARK: After
+
+  func closing(_ state: MigrationState) -> [Step] {
+    var update = step(.updateInventory, "the descriptions", state, state)
+    update.duringNote = "nothing restarts"
+    update.waitUntil = "every config matches the running cluster"
+    update.timeout = "1h"
+    update.verify = [Check(nil, expect: "every item under \"Follow-up\" is checked off")]
+    update.ifItFails = "the next run of your provisioning tool may revert the migration"
+    update.typically = "minutes"
+    var unfreeze = step(.unfreeze, "the cluster", state, state)
+    unfreeze.duringNote = "the disabled automation resumes"
+    unfreeze.run = freeze(state).undo
+    unfreeze.waitUntil = "everything under \"Freeze\" is enabled again"
+    unfreeze.timeout = "10m"
+    if case .described = etcdAccess {
+      unfreeze.verify = [Check("kops validate cluster", expect: "ready")]
+    } else {
+      unfreeze.verify = [health(state), memberList(state)]
+    }
+    unfreeze.ifItFails = "investigate any unhealthy member before anything restarts"
+    unfreeze.typically = "minutes"
+    return [update, unfreeze]
+  }
+
+  var afterwards: [String] {
+    var list: [String] = []
+    switch tool {
+    case .none:
+      list += [
+        "update ETCD_INITIAL_CLUSTER on every member (etcd reads it only if its data directory is empty)",
+        "update the inventory, Terraform or any other config that describes the machines",
+      ]
+    case .kubeadm:
+      if !sides.members.indices.allSatisfy({ member($0).isStacked }) {
+        list.append(
+          "run `kubectl -n kube-system edit configmap kubeadm-config`, list the current members under etcd.external "
+            + "and remove etcd.local; otherwise the next `kubeadm upgrade` brings the old etcd back"
+        )
+      }
+      list.append(
+        "run `kubectl -n kube-system edit configmap kubeadm-config` and update etcd, certSANs and "
+          + "controlPlaneEndpoint")
+    case .kubespray: list.append("commit the inventory, keeping the first host of each group first")
+    case .kops, .clusterAPI:
+      list.append("update the manifest in your repository to match the cluster")
+    }
+    let dead = sides.members.indices.filter { !isAlive($0) }
+    if !dead.isEmpty, tool == .none {
+      let names = dead.map { member($0).name }.joined(separator: ", ")
+      list.insert(
+        "\(names): if the old machine comes back, empty /var/lib/etcd before starting etcd",
+        at: 0)
+    }
+    return list + [
+      "update monitoring targets, and the member count that alerts expect",
+      "update the backup job's endpoints, and test a restore",
+      "run `haplan check` on the new config",
+    ]
+  }
+
+  /// The conditions for stopping at any step.
+  var stopRule: String {
+    "Stop if a voting member becomes unhealthy unexpectedly. If two are unhealthy, do not add or "
+      + "remove any member until one is back, because quorum counts every listed voting member. "
+      + "Tell the team before anyone continues."
+  }
+}

@@ -1,0 +1,34 @@
+internal import ClusterModel
+internal import FaultTolerance
+internal import Rules
+
+/// Writes suppression comments for findings that follow from the request, such as a single zone
+/// when only one was offered. Findings about the generated configuration are not suppressed.
+package enum PlanSuppressions {
+  private static let one = "as planned: no requirement calls for a second instance"
+  private static let domain = "as planned: no requirement covers the loss of a failure domain"
+
+  /// The suppression reason for each rule.
+  private static let reasons = [
+    "lb-single-instance": one, "etcd-single-member": one, "apiserver-single": one,
+    "two-zone-control-plane": domain, "etcd-domain-loses-quorum": domain,
+    "apiserver-domain-concentration": domain, "single-point-of-failure": domain,
+    "etcd-too-many-members": "as planned: the requirements call for this many members",
+  ]
+
+  /// Returns the rules that report a warning or error for the planned cluster.
+  static func weaknesses(_ assessment: Assessment) -> Set<String> {
+    let view = ClusterView(
+      cluster: assessment.cluster, assessment: assessment, profile: .prod, files: [],
+      namedFiles: [])
+    return Set(
+      RuleEngine.findings(in: view) { _ in [] }.filter { $0.severity >= .warning }.map(\.rule))
+  }
+
+  /// Returns the file-level suppression comments for the given rules.
+  package static func comments(on rules: Set<String>) -> String {
+    rules.sorted().compactMap { rule in
+      reasons[rule].map { "# haplan: ignore-file[\(rule)] \($0)\n" }
+    }.joined()
+  }
+}

@@ -1,0 +1,230 @@
+internal import ClusterModel
+internal import FaultTolerance
+package import Reporting
+
+/// Renders a plan for the terminal: the placement, its fault tolerance and cost, and the
+/// alternatives.
+package enum PlanText {
+  /// Returns the full report. This also runs the searches for alternatives.
+  package static func render(
+    _ plan: Plan, on terminal: Terminal, progress: ((PlanProgress) -> Void)? = nil
+  ) -> [UInt8] {
+    func text(_ lines: [String]) -> [UInt8] { Self.text(lines, terminal) }
+    var lines = title(plan)
+    guard let best = plan.best else { return text(lines) }
+    lines += [""] + diagram(best, plan.request, terminal)
+    lines += [""] + guarantees(plan, best)
+    // Alternatives are compared by cost, which is not the objective of these requests.
+    guard !plan.request.minimizesChanges, plan.request.assumed.isEmpty else { return text(lines) }
+    let comparison = PlanComparison(plan, progress: progress)
+    let prices = comparison.prices.map { line($0, best) }
+    if !prices.isEmpty { lines += ["", "Cost of each requirement:"] + prices }
+    let alternatives = comparison.alternatives.map { line($0, best) }
+    if !alternatives.isEmpty { lines += ["", "Alternatives considered:"] + alternatives }
+    return text(lines + ["", "Not searched:"] + omissions(plan.request))
+  }
+
+  /// Wraps long lines to the terminal width, with a hanging indent for list items.
+  private static func text(_ lines: [String], _ terminal: Terminal) -> [UInt8] {
+    let broken = lines.flatMap { line -> [String] in
+      guard DisplayWidth.of(terminal.shown(line)) > terminal.width else {
+        return [terminal.shown(line)]
+      }
+      let isItem = line.hasPrefix("  ")
+      return terminal.paragraph(line, first: isItem ? "  " : "", rest: isItem ? "    " : "")
+    }
+    return Array((broken.joined(separator: "\n") + "\n").utf8)
+  }
+
+  /// Returns the kinds of placement that were not searched, with the reasons.
+  private static func omissions(_ request: PlanRequest) -> [String] {
+    var lines = [
+      "  even numbers of etcd members, which tolerate no more failures than one member fewer"
+    ]
+    if request.layout != .external, request.layout != .any || request.endpoints != .all {
+      lines.append(
+        "  a mix of control-plane nodes with and without an etcd member (allow it with "
+          + "--topology any --etcd-endpoints all)")
+    }
+    return lines
+  }
+
+  // MARK: Verdict
+
+  private static func title(_ plan: Plan) -> [String] {
+    let name = plan.request.name
+    guard let best = plan.best else {
+      return [
+        "\(name): \(plan.isProven ? "not possible" : "no placement found")", plan.reason ?? "",
+      ] + [assumption(plan.request)].compactMap(\.self)
+    }
+    return [
+      "\(name): \(contents(best.placement)), cost \(best.cost.description) (\(unit(of: plan.request)))",
+      proof(plan, best),
+    ]
+  }
+
+  /// Returns the unit of cost.
+  private static func unit(of request: PlanRequest) -> String {
+    request.costs.isEmpty && request.zones.allSatisfy { $0.costs.isEmpty }
+      ? "1 per machine" : "in your cost units"
+  }
+
+  /// Describes whether the placement is proven optimal, or how far from optimal it may be.
+  package static func proof(_ plan: Plan, _ best: Candidate) -> String {
+    guard !plan.isProven else {
+      guard plan.request.minimizesChanges else { return "optimal within the search limits" }
+      if plan.needsConfigChange {
+        return "no machine needs to move, but the config must change; run `haplan improve`"
+      }
+      return best.changes == 0
+        ? "no changes needed"
+        : "fewest possible changes: \(Wording.counted(best.changes, "machine")) moved, added or removed"
+    }
+    let found = "best placement found before the search stopped at \(plan.steps) steps"
+    guard let least = plan.leastCost, least < best.cost else {
+      return "\(found); none is cheaper, but one of equal cost may be better"
+    }
+    let gap = PlanCost(millionths: best.cost.millionths - least.millionths)
+    return "\(found); another may be cheaper by up to \(gap.description)"
+  }
+
+  private static func contents(_ placement: Placement) -> String {
+    let nodes = Wording.counted(placement.controlPlane, "control-plane node")
+    let members = Wording.counted(placement.members, "etcd member")
+    let balancers =
+      placement.balancers > 0 ? ", \(Wording.counted(placement.balancers, "load balancer"))" : ""
+    return "\(nodes), \(members) (\(placement.layout))\(balancers)"
+  }
+
+  // MARK: Diagram
+
+  /// Returns a column per zone and a line per machine, with as many zones side by side as fit.
+  private static func diagram(
+    _ best: Candidate, _ request: PlanRequest, _ terminal: Terminal
+  ) -> [String] {
+    let cluster = PlannedCluster(best.placement, request)
+    let columns = request.zones.map { zone in
+      ["\(request.level) \(zone.name)\(zone.isWitness ? " (witness)" : "")"]
+        + cluster.nodes.filter { $0.zone == zone.name }.map { node in
+          node.member.map { "\(node.name) + \($0)" } ?? node.name
+        }
+        + (cluster.members + cluster.balancers).filter { $0.zone == zone.name }.map(\.name)
+    }
+    var rows: [[[String]]] = []
+    var room = 0
+    for column in columns {
+      let width = (column.map(DisplayWidth.of).max() ?? 0) + 3
+      if rows.isEmpty || width > room {
+        rows.append([])
+        room = terminal.width + 1
+      }
+      rows[rows.count - 1].append(column)
+      room -= width
+    }
+    return Array(rows.map(grid).joined(separator: [""]))
+  }
+
+  private static func grid(_ columns: [[String]]) -> [String] {
+    let widths = columns.map { column in column.map(DisplayWidth.of).max() ?? 0 }
+    let height = columns.map(\.count).max() ?? 0
+    var lines = (0..<height).map { row in
+      zip(columns, widths).map { column, width in
+        Terminal.padded(column.indices.contains(row) ? column[row] : "", width)
+      }.joined(separator: " | ")
+    }
+    lines.insert(widths.map { String(repeating: "-", count: $0) }.joined(separator: "-+-"), at: 1)
+    return lines.map { "  \($0.trimmedEnd)" }
+  }
+
+  // MARK: Guarantees
+
+  private static func guarantees(_ plan: Plan, _ best: Candidate) -> [String] {
+    var lines: [String] = []
+    if let verdict = plan.cluster.map({ Assessment($0).verdict }) {
+      lines.append("Result: \(verdict).")
+    }
+    let quorum = EtcdCluster.quorum(of: best.placement.members)
+    lines.append(
+      "etcd: quorum is \(quorum) of \(best.placement.members); it can lose "
+        + "\(Wording.counted(best.placement.members - quorum, "member")).")
+    if plan.request.survive.isEmpty, plan.request.unavailability == nil {
+      lines.append(
+        "No requirements were given, so this is the smallest cluster that runs. Add one, such as "
+          + "--survive '1 zone'.")
+    }
+    lines += [assumption(plan.request)].compactMap(\.self)
+    if plan.lacksFailureRates { lines.append(missingFailureRatesNotice) }
+    if plan.request.assumptions != nil {
+      let minutes = best.unavailability * Requirements.minutesPerYear
+      lines.append(
+        "API writes are down about \(SignificantDigits.two(minutes)) minutes per year, given your "
+          + "assumptions and independent failures.")
+    }
+    let kept = plan.request.kept
+    if !kept.isEmpty {
+      let names =
+        kept.managed.map { "\($0.name) (\($0.kind.rawValue))" }
+        + (kept.onNodes.map { ["\($0.kind.rawValue) on every control-plane node"] } ?? [])
+      lines.append("Load balancers kept: \(Wording.listed(names)).")
+    } else if best.placement.balancers == 0 {
+      lines.append("No load balancers were requested, so client access to the API is not covered.")
+    }
+    return lines
+  }
+
+  /// Returns a sentence that names the goals that haplan assumed; `nil` if it assumed none.
+  package static func assumption(_ request: PlanRequest) -> String? {
+    guard !request.assumed.isEmpty else { return nil }
+    let loss = ImprovementWording.loss(
+      of: request.assumed.map { ImprovementWording.spoken($0.failures) })
+    let size = request.minimizesChanges || !request.required.isEmpty ? "" : ", and must not shrink"
+    return
+      "Assumed that the cluster must survive \(loss)\(size). Pass --survive to set other goals."
+  }
+
+  /// The notice for an availability requirement that has no failure rates to check against.
+  package static let missingFailureRatesNotice =
+    "The required availability was not checked because no failure rates were given. "
+    + "Add one, such as --assume node=0.004."
+
+  // MARK: Alternatives
+
+  private static func line(_ price: PlanComparison.Price, _ best: Candidate) -> String {
+    let without = price.without
+    guard without.cost < best.cost else {
+      return "  \(price.requirement): no extra cost"
+    }
+    let more = PlanCost(millionths: best.cost.millionths - without.cost.millionths)
+    return "  \(price.requirement): adds \(more.description) to the cost; without it, "
+      + "\(contents(without.placement)) would be enough"
+  }
+
+  private static func line(_ other: PlanComparison.Alternative, _ best: Candidate) -> String {
+    guard let candidate = other.candidate else { return "  \(other.kind): \(other.shortfall)" }
+    return "  \(contents(candidate.placement)): \(difference(candidate, best))"
+  }
+
+  private static func difference(_ other: Candidate, _ best: Candidate) -> String {
+    if other.cost > best.cost {
+      let more = PlanCost(millionths: other.cost.millionths - best.cost.millionths)
+      return "costs \(more.description) more\(downtime(other, best))"
+    }
+    let nodes = other.placement.nodes - best.placement.nodes
+    if nodes > 0 { return "same cost, but \(Wording.counted(nodes, "more machine"))" }
+    if other.unavailability > best.unavailability {
+      return "same cost\(downtime(other, best))"
+    }
+    return "equally good, but puts fewer machines in the zones listed first"
+  }
+
+  /// Returns a clause such as `, down 1.8 minutes per year instead of 54`.
+  private static func downtime(_ other: Candidate, _ best: Candidate) -> String {
+    guard other.unavailability > 0 || best.unavailability > 0 else { return "" }
+    func minutes(_ candidate: Candidate) -> String {
+      SignificantDigits.two(candidate.unavailability * Requirements.minutesPerYear)
+    }
+    let (one, two) = (minutes(other), minutes(best))
+    return one == two ? "" : ", down \(one) minutes per year instead of \(two)"
+  }
+}

@@ -1,0 +1,217 @@
+internal import ClusterModel
+
+/// Explains why no placement satisfies a request: the binding requirement, and the smallest change
+/// that would make the request feasible.
+struct Infeasibility {
+  let request: PlanRequest
+  let isProven: Bool
+  private let steps: Int
+  private let budget: SearchBudget
+
+  init(_ request: PlanRequest, isProven: Bool, _ steps: Int, progress: ((PlanProgress) -> Void)?) {
+    self.request = request
+    self.isProven = isProven
+    self.steps = steps
+    budget = SearchBudget(max(1, steps / 20), progress: progress)
+  }
+
+  var reason: String {
+    guard isProven else {
+      return "the search stopped at its limit of \(steps) steps without finding a placement"
+    }
+    let binding = self.binding
+    if let remedy { return "\(binding); it is possible with \(remedy)" }
+    return binding
+      + (budget.left > 0
+        ? ", and no small change would help" : "; the search for a fix stopped at its limit")
+  }
+
+  /// A description of the smallest change that makes the request feasible.
+  private var remedy: String? {
+    for changes in [balancerChanges, zoneChanges, limitChanges, capacityChanges, multiZoneChanges] {
+      if let found = changes().first(where: { best($0.request) != nil }) { return found.text }
+    }
+    return nil
+  }
+
+  private func best(_ request: PlanRequest) -> Candidate? {
+    PlacementSearch(request, budget: budget.part(of: steps / Self.searches)).best
+  }
+
+  /// Each search gets at most 1/`searches` of the step limit, and all of them together 1/20, so
+  /// that an infeasible request takes little longer than a feasible one.
+  private static let searches = 400
+
+  // MARK: Binding requirement
+
+  private var binding: String {
+    for index in request.survive.indices {
+      var relaxed = request
+      let entry = relaxed.survive.remove(at: index)
+      if best(relaxed) != nil { return sentence(entry) }
+    }
+    if request.unavailability != nil {
+      var relaxed = request
+      relaxed.unavailability = nil
+      if let best = leastUnavailable(relaxed) {
+        return
+          "the required availability is out of reach: the limits allow at most \(percentage(best))"
+      }
+    }
+    return "no placement within the limits meets all requirements"
+  }
+
+  private func sentence(_ entry: Requirements.Survive) -> String {
+    let what = entry.failures.described
+    let zones = request.zones.count
+    let fallen = entry.failures.first { $0.className == request.level }?.count ?? 0
+    if fallen > 0, zones == 1 {
+      return "a cluster in 1 \(request.level) cannot survive the loss of that \(request.level)"
+    }
+    if fallen > 0, zones <= 2 * fallen {
+      return "a cluster in \(zones) \(request.level)s cannot survive the loss of "
+        + "\(fallen == 1 ? "either one" : "any \(fallen)"), because \(fallen == 1 ? "one of them holds" : "some \(fallen) hold") "
+        + "at least half of the etcd members"
+    }
+    return "no placement within the limits meets the requirement \"\(what)\""
+  }
+
+  /// Returns the lowest unavailability within the limits, by tightening the target until no
+  /// placement meets it.
+  private func leastUnavailable(_ relaxed: PlanRequest) -> Double? {
+    var request = relaxed
+    guard var least = best(request)?.unavailability else { return nil }
+    while true {
+      request.unavailability = least * (1 - 1e-9)
+      guard let better = best(request) else { return least }
+      least = better.unavailability
+    }
+  }
+
+  private func percentage(_ unavailability: Double) -> String {
+    // Keep two significant digits of the unavailability.
+    var digits = 2
+    var scale = unavailability * 100
+    while scale > 0, scale < 1, digits < 14 {
+      scale *= 10
+      digits += 1
+    }
+    var text = String(((1 - unavailability) * 100).rounded(digits: digits))
+    if text.hasSuffix(".0") { text.removeLast(2) }
+    return "\(text)%"
+  }
+
+  // MARK: Relaxations
+
+  private typealias Change = (text: String, request: PlanRequest)
+
+  private func change(_ text: String, _ body: (inout PlanRequest) -> Void) -> Change {
+    var changed = request
+    body(&changed)
+    return (text, changed)
+  }
+
+  private func balancerChanges() -> [Change] {
+    let (most, perZone) = (request.balancers.atMost, request.balancers.perZone)
+    let denser = perZone.map { Array($0 + 1..<max($0, most) + 1) } ?? []
+    return denser.map { count in
+      change("\(count) load balancers per \(request.level)") { $0.balancers.perZone = count }
+    }
+      + (most + 1...most + 2).flatMap { count in
+        [change("up to \(count) load balancers") { $0.balancers.atMost = count }]
+          + (perZone == nil
+            ? []
+            : [
+              change("up to \(count) load balancers, and \(count) per \(request.level)") {
+                $0.balancers.atMost = count
+                $0.balancers.perZone = count
+              }
+            ])
+      }
+  }
+
+  private func zoneChanges() -> [Change] {
+    let ordinal =
+      request.zones.count == 2 ? "a third \(request.level)" : "another \(request.level)"
+    return [
+      change("\(ordinal) that runs one etcd member") { request in
+        request.zones.append(Self.newZone(request, isWitness: true, capacity: 1))
+      },
+      change(ordinal) { $0.zones.append(Self.newZone($0, isWitness: false, capacity: nil)) },
+    ]
+  }
+
+  /// Returns changes that raise the limits on etcd members and machines by up to eight.
+  private func limitChanges() -> [Change] {
+    let members = (request.maxMembers + 1...request.maxMembers + 8).filter { $0 % 2 == 1 }
+    let machines = request.maxNodes + 1...request.maxNodes + Self.maxAdditionalMachines
+    return members.map { count in change("\(count) etcd members") { $0.maxMembers = count } }
+      + machines.map { count in change("\(count) machines") { $0.maxNodes = count } }
+      + members.map { count in
+        change("\(count) etcd members and enough machines for them") {
+          $0.maxMembers = count
+          $0.maxNodes = max($0.maxNodes, 2 * count)
+        }
+      }
+  }
+
+  private static let maxAdditionalMachines = 8
+
+  private func capacityChanges() -> [Change] {
+    let full = request.zones.indices.filter { request.zones[$0].capacity != nil }
+    var changes = full.map { index in
+      change("more capacity in \(request.level) \(request.zones[index].name)") {
+        $0.zones[index].capacity = nil
+      }
+    }
+    if full.count > 1 {
+      changes.append(
+        change("more capacity in the \(request.level)s") { request in
+          for index in full { request.zones[index].capacity = nil }
+        })
+    }
+    if request.layout != .any {
+      changes.append(change("another topology") { $0.layout = .any })
+    }
+    return changes
+  }
+
+  /// Returns changes that add several zones. Surviving the loss of n zones takes 2n + 1.
+  private func multiZoneChanges() -> [Change] {
+    let lost = request.survive.map { entry in
+      entry.failures.filter { $0.className == request.level }.reduce(0) { $0 + $1.count }
+    }
+    let needed = min(2 * (lost.max() ?? 0) + 1, PlanRequest.maxZones)
+    let most = max(2, min(Self.maxAdditionalZones, needed - request.zones.count))
+    return (2...most).map { count in
+      change("\(count) more \(request.level)s") { request in
+        for _ in 0..<count {
+          request.zones.append(Self.newZone(request, isWitness: false, capacity: nil))
+        }
+        request.maxMembers = max(request.maxMembers, request.zones.count | 1)
+        request.maxNodes = max(request.maxNodes, request.maxMembers)
+      }
+    }
+  }
+
+  private static let maxAdditionalZones = 8
+
+  private static func newZone(
+    _ request: PlanRequest, isWitness: Bool, capacity: Int?
+  ) -> PlanRequest.Zone {
+    var number = request.zones.count + 1
+    while request.zones.contains(where: { $0.name == "zone-\(number)" }) { number += 1 }
+    var zone = PlanRequest.Zone(name: "zone-\(number)")
+    zone.isWitness = isWitness
+    zone.capacity = capacity
+    return zone
+  }
+}
+
+extension Double {
+  /// Returns the value rounded to the given number of decimal places.
+  fileprivate func rounded(digits: Int) -> Double {
+    let scale = (0..<digits).reduce(1.0) { scale, _ in scale * 10 }
+    return (self * scale).rounded() / scale
+  }
+}

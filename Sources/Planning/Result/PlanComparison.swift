@@ -1,0 +1,117 @@
+internal import ClusterModel
+internal import Reporting
+
+/// The best placements of other sizes, topologies and load balancer counts, and the cost of each
+/// requirement. Each entry is a separate search, and all share one step budget.
+struct PlanComparison {
+  /// The best placement of a kind such as `3 etcd members (stacked)`, or the reason there is none.
+  typealias Alternative = (kind: String, candidate: Candidate?, shortfall: String)
+  /// One requirement, and the cheapest placement without it.
+  typealias Price = (requirement: String, without: Candidate)
+
+  /// The alternatives to the best placement: feasible ones from best to worst, then infeasible
+  /// ones.
+  private(set) var alternatives: [Alternative] = []
+  private(set) var prices: [Price] = []
+
+  /// The largest size compared. The etcd documentation recommends at most seven members.
+  private static let maxMembers = 7
+  /// Each search gets at most 1/`searches` of the budget, so that it cannot starve the others.
+  private static let searches = 10
+  private static let undecided = "undecided when the search reached its limit"
+
+  private let budget: SearchBudget
+
+  init(_ plan: Plan, progress: ((PlanProgress) -> Void)? = nil) {
+    budget = SearchBudget(max(1, plan.steps / 2), progress: progress)
+    guard let best = plan.best else { return }
+    prices = prices(plan.request)
+    alternatives = alternatives(to: best, plan.request)
+  }
+
+  private func search(_ request: PlanRequest) -> PlacementSearch {
+    PlacementSearch(request, budget: budget.part(of: budget.all / Self.searches))
+  }
+
+  private func alternatives(to best: Candidate, _ request: PlanRequest) -> [Alternative] {
+    let found = Self.kinds(besides: best, request).compactMap { kind, request -> Alternative? in
+      let search = search(request)
+      guard search.best?.placement != best.placement else { return nil }
+      let why = search.best != nil ? "" : search.isComplete ? shortfall(request) : Self.undecided
+      return (kind, search.best, why)
+    }
+    let kept = found.filter { $0.candidate != nil }.sorted { left, right in
+      guard let one = left.candidate, let two = right.candidate else { return false }
+      return one.isBetter(than: two)
+    }
+    return kept + found.filter { $0.candidate == nil }
+  }
+
+  /// Returns variants of the request that fix the member count and topology, or the load balancer
+  /// count.
+  private static func kinds(
+    besides best: Candidate, _ request: PlanRequest
+  ) -> [(kind: String, request: PlanRequest)] {
+    let topologies: [PlanRequest.EtcdLayout] =
+      request.layout == .any ? [.stacked, .external] : [request.layout]
+    let sizes = stride(from: 1, through: min(maxMembers, request.maxMembers), by: 2)
+    let balancers = [best.placement.balancers - 1, best.placement.balancers + 1].filter {
+      $0 >= request.balancers.atLeast && $0 <= request.balancers.atMost
+    }
+    return sizes.flatMap { size in
+      topologies.map { topology in
+        var narrowed = request
+        narrowed.minMembers = size
+        narrowed.maxMembers = size
+        narrowed.layout = topology
+        return ("\(Wording.counted(size, "etcd member")) (\(topology.rawValue))", narrowed)
+      }
+    }
+      + balancers.map { count in
+        var narrowed = request
+        narrowed.balancers.atLeast = count
+        narrowed.balancers.atMost = count
+        return (count == 0 ? "no load balancer" : Wording.counted(count, "load balancer"), narrowed)
+      }
+  }
+
+  /// Describes the first requirement that cannot be met even on its own.
+  private func shortfall(_ request: PlanRequest) -> String {
+    var bare = request
+    bare.survive = []
+    bare.unavailability = nil
+    var questions = [(bare, "does not fit within the limits")]
+    for entry in request.survive {
+      var alone = bare
+      alone.survive = [entry]
+      questions.append((alone, "cannot meet the requirement \"\(entry.failures.described)\""))
+    }
+    if request.unavailability != nil {
+      var alone = request
+      alone.survive = []
+      questions.append((alone, "cannot reach the required availability"))
+    }
+    for (question, answer) in questions {
+      let search = search(question)
+      if search.best == nil { return search.isComplete ? answer : Self.undecided }
+    }
+    return "can meet each requirement, but not all of them together"
+  }
+
+  private func prices(_ request: PlanRequest) -> [Price] {
+    var questions = request.survive.enumerated().map { index, entry in
+      var relaxed = request
+      relaxed.survive.remove(at: index)
+      return (entry.failures.described, relaxed)
+    }
+    if request.unavailability != nil, request.assumptions != nil {
+      var relaxed = request
+      relaxed.unavailability = nil
+      questions.append(("availability", relaxed))
+    }
+    return questions.compactMap { requirement, relaxed in
+      let search = search(relaxed)
+      return search.isComplete ? search.best.map { (requirement, $0) } : nil
+    }
+  }
+}

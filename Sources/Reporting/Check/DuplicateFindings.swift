@@ -1,0 +1,187 @@
+internal import ClusterModel
+internal import Rules
+internal import Syntax
+
+extension CheckReport {
+  /// The report with findings that repeat across machines merged into the first, which names the
+  /// others. Only for human-readable formats; tools need every location.
+  package var mergingDuplicates: CheckReport {
+    var report = self
+    report.mergeDuplicates()
+    return report
+  }
+
+  private mutating func mergeDuplicates() {
+    guard findings.count > 1 else { return }
+    // Report a finding in a file shared by several clusters only once.
+    var told: [Span: Set<String>] = [:]
+    findings = findings.filter {
+      told[$0.span, default: []].insert("\($0.rule) \($0.message)").inserted
+    }
+    // Findings in a file that describes several clusters are not merged.
+    var names: [FileID: MachineNameIndex?] = [:]
+    for (index, cluster) in clusters.enumerated() {
+      let own = MachineNameIndex(cluster.cluster, index)
+      for file in cluster.cluster.files { names[file] = names[file] == nil ? own : .some(nil) }
+    }
+    var folded: [DuplicateGroup] = []
+    var known: [DuplicateGroup.Key: [(place: Int, copy: DuplicateGroup)]] = [:]
+    for finding in findings {
+      let next = DuplicateGroup(finding, names[finding.span.file] ?? nil, files)
+      let alike = next.keys.lazy.flatMap { (known[$0] ?? []).prefix(Self.maxCandidates) }
+      let place = alike.first { folded[$0.place].take(next, like: $0.copy) }?.place
+      // Index merged findings too, so that their duplicates join the same group.
+      for key in next.keys { known[key, default: []].append((place ?? folded.count, next)) }
+      if place == nil { folded.append(next) }
+    }
+    findings = folded.map(\.whole)
+  }
+
+  /// The most candidates compared per key. Bounds the work when many similar findings cannot merge.
+  private static let maxCandidates = 16
+}
+
+/// The names of a cluster's machines and load balancers, as they appear in messages.
+private struct MachineNameIndex {
+  let cluster: Int
+  /// Maps each name or address to an ID for its machine or load balancer.
+  private(set) var things: [String: Int] = [:]
+  /// The etcd cluster titles that messages may start with.
+  let titles: [String]
+
+  init(_ cluster: Cluster, _ index: Int) {
+    self.cluster = index
+    titles = cluster.overrides.isEmpty ? [] : cluster.etcdClusters.map(\.title)
+    for node in cluster.nodes { add(node.name, node.address?.value) }
+    for balancer in cluster.balancers { add(balancer.name, balancer.address?.value) }
+    for set in cluster.flagSets {
+      if case .named(let machine) = set.machines { add(machine, nil) }
+    }
+  }
+
+  private mutating func add(_ name: String, _ address: String?) {
+    let thing = things[name] ?? things.count
+    for name in [name, address].compactMap(\.self)
+    where things[name] == nil && name.contains(where: { !$0.isNumber }) {
+      things[name] = thing
+    }
+  }
+}
+
+/// A finding and its duplicates on other machines.
+private struct DuplicateGroup {
+  /// A value that duplicate findings share.
+  struct Key: Hashable {
+    let rule: String
+    let cluster: Int
+    /// The range, when matching components configured on the same line; otherwise `nil`.
+    let place: Span?
+    let text: String
+  }
+
+  private let first: Finding
+  private let text: String
+  /// The names in the message, in order, each with its ID in `things`.
+  private var names: [(name: String, thing: Int?)] = []
+  private(set) var keys: [Key] = []
+  private var others: [Finding] = []
+  private var otherNames: [String] = []
+  private var helps: [String]
+  private var fixes: [Finding.FixEdits]
+
+  init(_ finding: Finding, _ known: MachineNameIndex?, _ files: FileTexts) {
+    first = finding
+    fixes = finding.fixes
+    helps = finding.help.map { [$0] } ?? []
+    text = files.file(finding.span.file)?.text(finding.span) ?? ""
+    guard let known else { return }
+    var rest = finding.message[...]
+    var pattern = ""
+    if let componentTitle = finding.componentTitle, known.titles.contains(componentTitle) {
+      names.append((componentTitle, nil))
+      rest = rest.dropFirst(componentTitle.count)
+    }
+    while !rest.isEmpty {
+      let word = rest.prefix { $0.isLetter || $0.isNumber || "-._".contains($0) }
+      if let thing = known.things[String(word)] {
+        names.append((String(word), thing))
+        pattern += "\0"
+      } else {
+        pattern += word
+      }
+      rest = rest[word.endIndex...]
+      if let sign = rest.popFirst() { pattern.append(sign) }
+    }
+    keys = [Key(rule: finding.rule, cluster: known.cluster, place: nil, text: pattern)]
+    guard let componentTitle = finding.componentTitle else { return }
+    let said = String(finding.message.dropFirst(componentTitle.count))
+    keys.append(Key(rule: finding.rule, cluster: known.cluster, place: finding.span, text: said))
+    guard finding.flag != nil, let label = finding.label else { return }
+    keys.append(
+      Key(
+        rule: finding.rule, cluster: known.cluster, place: nil, text: "\(componentTitle): \(label)")
+    )
+  }
+
+  /// Merges a duplicate into this finding. Returns `false` if `other` is not a duplicate or its
+  /// fixes cannot be combined.
+  mutating func take(_ other: DuplicateGroup, like known: DuplicateGroup) -> Bool {
+    guard first.severity == other.first.severity, let name = known.difference(from: other),
+      let fixes = fixes(with: other)
+    else { return false }
+    self.fixes = fixes
+    if let help = other.first.help, !helps.contains(help) { helps.append(help) }
+    others.append(other.first)
+    if !name.isEmpty, !otherNames.contains(name) { otherNames.append(name) }
+    return true
+  }
+
+  /// Returns the subject of `other` if that is the only difference, or `nil` if more differs.
+  private func difference(from other: DuplicateGroup) -> String? {
+    let isSameMistake = keys.dropFirst().contains { other.keys.contains($0) }
+    if first.span == other.first.span, isSameMistake { return other.first.componentTitle }
+    if let flag = other.first.flag, flag != first.flag { return isSameMistake ? "--\(flag)" : nil }
+    guard first.help == other.first.help else { return nil }
+    let pairs = Array(zip(names, other.names))
+    guard let place = pairs.firstIndex(where: { $0.name != $1.name }) else {
+      return text == other.text && first.span.file != other.first.span.file ? "" : nil
+    }
+    // Only the subject may differ. If any other name does, the fault is a different one.
+    let (own, its) = pairs[place]
+    let isAlike = pairs.allSatisfy {
+      $0.name == $1.name || $0.thing == own.thing && $1.thing == its.thing
+    }
+    return place == 0 && isAlike ? its.name : nil
+  }
+
+  private func fixes(with other: DuplicateGroup) -> [Finding.FixEdits]? {
+    guard fixes.count == other.fixes.count else { return nil }
+    var merged: [Finding.FixEdits] = []
+    for (fix, further) in zip(fixes, other.fixes) {
+      let edits = (fix.edits + further.edits.filter { !fix.edits.contains($0) })
+        .sorted { $0.span < $1.span }
+      let isApart = zip(edits, edits.dropFirst()).allSatisfy {
+        $0.span.file != $1.span.file || $0.span.end <= $1.span.start && $0.span != $1.span
+      }
+      guard fix.safety == further.safety, isApart else { return nil }
+      let title = fix.title.contains(further.title) ? fix.title : "\(fix.title), \(further.title)"
+      merged.append(.init(title: title, safety: fix.safety, edits: edits))
+    }
+    return merged
+  }
+
+  /// The first finding, with the names and places of the others.
+  var whole: Finding {
+    guard !others.isEmpty else { return first }
+    var whole = first
+    if !otherNames.isEmpty {
+      whole.message += " (also \(Wording.few(otherNames)))"
+    }
+    whole.help = helps.isEmpty ? nil : helps.joined(separator: ", ")
+    whole.related += others.map(\.span).filter { $0 != first.span }.map {
+      .init("also here", at: $0)
+    }
+    whole.fixes = fixes
+    return whole
+  }
+}

@@ -1,0 +1,197 @@
+internal import ClusterModel
+internal import FaultTolerance
+internal import Rules
+internal import Syntax
+
+/// Builds a summary's headline and its conditional outcomes.
+struct Headline {
+  private let assessment: Assessment
+  private var cluster: Cluster { assessment.cluster }
+
+  init(_ assessment: Assessment) { self.assessment = assessment }
+
+  /// The one claim that the input supports.
+  var headline: String {
+    if assessment.isStandaloneServer {
+      return "not highly available: without cluster-init, no other server can join this one"
+    }
+    if cluster.isControlPlaneComplete, assessment.typicalTopology == nil { return outcome }
+    if let runner = cluster.stated.managedProvider, cluster.nodes.isEmpty {
+      return "managed control plane (\(runner.value)): its topology is not visible"
+    }
+    let hidden = cluster.missingFacts.first { $0.fact == MissingFact.hiddenControlPlane }
+    if cluster.nodes.isEmpty, let hidden { return hidden.message }
+    if assessment.isEtcdOnly { return etcdOutcome }
+    if let supposed = assessment.typicalTopology?.assessment,
+      let program = Headline(supposed).unstarted
+    {
+      return "\(program) will not start with this config"
+    }
+    return "fault tolerance unknown: \(missingTopology)"
+  }
+
+  /// The outcome once the components that reject their configuration start.
+  var onceFixed: String? {
+    if assessment.isEtcdOnly {
+      return cluster.etcd.isComplete && hasQuorum && fails(.etcd) ? etcdTolerance : nil
+    }
+    guard cluster.isControlPlaneComplete, !assessment.isStandaloneServer,
+      assessment.typicalTopology == nil
+    else { return nil }
+    return assessment.onceStarted.map { Headline($0).outcome }
+  }
+
+  /// The outcome for a typical topology, when the input leaves the real one unknown.
+  var hypothetical: Summary.Line? {
+    guard let supposed = assessment.typicalTopology?.assessment else { return nil }
+    let label = cluster.isControlPlaneComplete ? "If stacked" : "If 3 nodes"
+    guard Headline(supposed).unstarted != nil else {
+      return Summary.Line(label: label, text: Headline(supposed).outcome(isConditional: true))
+    }
+    guard let fixed = supposed.onceStarted, fixed.machineTolerance != nil else { return nil }
+    return Summary.Line(
+      label: label, text: "once fixed, \(Headline(fixed).outcome(isConditional: true))")
+  }
+
+  private var missingTopology: String {
+    if cluster.isControlPlaneComplete { return "no file says where etcd runs" }
+    let count = cluster.controlPlaneNodes.count
+    return count == 0
+      ? "no file gives the number of control-plane nodes"
+      : "found only \(Wording.counted(count, "control-plane node"))"
+  }
+
+  // MARK: A complete control plane
+
+  private var outcome: String { outcome(isConditional: false) }
+
+  private func outcome(isConditional: Bool) -> String {
+    switch assessment.status(of: .controlPlane) {
+    case .down: return "\(isConditional ? "it would be " : "")down: \(outageCause)"
+    case .unknown(let reason): return "fault tolerance unknown: \(reason)"
+    case .works: break
+    }
+    guard let row = assessment.tolerance(of: .controlPlane, against: .machine) else {
+      return "fault tolerance unknown: the input has no machines"
+    }
+    guard let count = row.figures?.guaranteed else {
+      return "fault tolerance unknown" + (row.reason.map { ": \($0)" } ?? "")
+    }
+    guard count > 0 else {
+      let names = singlePoints(.machine, rest: "more")
+      let verb = isConditional ? "would be" : names.count > 1 ? "are" : "is"
+      return (isConditional ? "" : "not highly available: ")
+        + "\(Wording.listed(names)) \(verb) \(names.count > 1 ? "each " : "")"
+        + "a single point of failure"
+    }
+    return "\(survives(isConditional: isConditional)) the loss of any "
+      + Wording.counted(count, "machine") + domainOutcome
+  }
+
+  /// The subject and verb, narrowed to the components that the input covers.
+  private func survives(isConditional: Bool) -> String {
+    guard !assessment.coversClientAccess else {
+      return isConditional ? "it would survive" : "survives"
+    }
+    let store = cluster.usesDqlite ? "dqlite" : "etcd"
+    let subject = cluster.datastoreName == nil ? "\(store) and the API servers" : "the API servers"
+    return "\(subject) \(isConditional ? "would " : "")survive"
+  }
+
+  /// The clause on failure domains: one that is survived, then one that is not.
+  private var domainOutcome: String {
+    guard let main = cluster.mainLevel else { return "" }
+    let row = assessment.tolerance(of: .controlPlane, against: .domain(main))
+    let count = row?.figures?.guaranteed
+    if count == 0 { return notSurvived(main) }
+    let proven = row?.isUpperBound == false ? count : nil
+    // Skip a level with only one domain, since losing it is obviously fatal.
+    let fatal = cluster.levels.first { level in
+      let row = assessment.tolerance(of: .controlPlane, against: .domain(level))
+      return level != main && (row?.total ?? 0) > 1 && row?.figures?.guaranteed == 0
+    }
+    return (proven.map { " or any \(Wording.counted($0, main))" } ?? "")
+      + (fatal.map(notSurvived) ?? "")
+  }
+
+  private func notSurvived(_ level: String) -> String {
+    ", but not of \(level) \(Wording.listed(singlePoints(.domain(level), rest: "others"), "or"))"
+  }
+
+  /// Returns the names of the single points of failure of one type; of many, only the first two.
+  private func singlePoints(_ failureClass: FailureClass, rest: String) -> [String] {
+    let points = assessment.singlePointsOfFailure(of: .controlPlane) ?? []
+    let names = points.filter { $0.failureClass == failureClass }.map(\.name)
+    return names.count > 3 ? names.prefix(2) + ["\(names.count - 2) \(rest)"] : names
+  }
+
+  // MARK: An outage
+
+  private var firstServiceDown: Service? {
+    Service.allCases.first { assessment.status(of: $0) == .down }
+  }
+
+  private var outageCause: String {
+    if let cause = assessment.dependencies(stopping: .controlPlane).first { return cause.failure }
+    return unstarted.map { "\($0) will not start" }
+      ?? Wording.stopped(firstServiceDown ?? .controlPlane)
+  }
+
+  /// The component that rejects its configuration, if that is why the control plane is down.
+  private var unstarted: String? {
+    guard assessment.status(of: .controlPlane) == .down else { return nil }
+    let component: Component? =
+      switch firstServiceDown {
+      case .etcdQuorum: .etcd
+      case .apiWrite, .nodeHeartbeats: .apiServer
+      case .scheduling: .scheduler
+      case .reconciliation: .controllerManager
+      case .controlPlane, nil: nil
+      }
+    if let component, fails(component) { return component.program }
+    guard assessment.onceStarted != nil else { return nil }
+    return cluster.balancers.first(where: \.isRefused)?.kind.rawValue
+  }
+
+  /// Returns whether a component fails to start on every machine.
+  private func fails(_ component: Component) -> Bool {
+    cluster.refused.contains { $0.component == component }
+      && !cluster.invocations(of: component).contains { cluster.starts($0) }
+  }
+
+  // MARK: etcd on its own
+
+  private var hasQuorum: Bool { cluster.etcd.voters.count(where: \.isThere) >= cluster.etcd.quorum }
+
+  private var etcdOutcome: String {
+    let etcd = cluster.etcd
+    guard etcd.isComplete else {
+      return
+        "fault tolerance unknown: found only \(Wording.counted(etcd.members.count, "etcd member"))"
+    }
+    guard hasQuorum else {
+      return "down: etcd has no quorum, with \(etcd.voters.count(where: \.isThere)) of "
+        + "\(etcd.voters.count) voting members up"
+    }
+    return fails(.etcd) ? "down: etcd will not start" : etcdTolerance
+  }
+
+  private var etcdTolerance: String {
+    let (voters, tolerance) = (cluster.etcd.voters.count, cluster.etcd.tolerance)
+    let noun = voters < cluster.etcd.members.count ? "voting member" : "member"
+    if tolerance > 0 {
+      return "etcd survives the loss of any \(tolerance) of its \(voters) \(noun)s"
+    }
+    return voters == 1
+      ? "not highly available: etcd's only \(noun) is a single point of failure"
+      : "not highly available: etcd loses quorum if either of its \(voters) \(noun)s fails"
+  }
+}
+
+extension Assessment {
+  /// Whether the input describes etcd and no other part of the control plane.
+  var isEtcdOnly: Bool {
+    !cluster.isControlPlaneComplete && cluster.controlPlaneNodes.isEmpty
+      && cluster.supposed == nil && !cluster.etcd.members.isEmpty
+  }
+}

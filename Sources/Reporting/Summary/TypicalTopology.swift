@@ -1,0 +1,43 @@
+internal import ClusterModel
+package import FaultTolerance
+internal import Syntax
+
+extension Assessment {
+  /// Whether the only server found keeps its state in a local file, so that no other can join it.
+  package var isStandaloneServer: Bool {
+    let isLone = cluster.controlPlaneNodes.count == 1
+    let isAssumed = cluster.controlPlaneBasis == .assumed && cluster.files.count == 1
+    return (cluster.isControlPlaneComplete ? isAssumed : isLone)
+      && cluster.stated.start != nil && cluster.etcd.members.isEmpty
+  }
+
+  /// The typical topology that is evaluated when the input is incomplete, and a phrase naming it.
+  var typicalTopology: (words: String, assessment: Assessment)? {
+    guard let supposed, !isStandaloneServer else { return nil }
+    guard supposed.status(of: .controlPlane) == .down || supposed.machineTolerance != nil
+    else { return nil }
+    let words =
+      cluster.isControlPlaneComplete
+      ? "with an etcd member on each control-plane node" : "with --control-planes 3"
+    return (words, supposed)
+  }
+
+  /// The typical topology to answer a question about, and the reason for using it. This is `nil`
+  /// when the answer depends on which machine runs an etcd member, which would be a pure guess.
+  package var assumingTypicalTopology: (assessment: Assessment, ground: String)? {
+    guard status(of: .controlPlane) != .down, let typicalTopology,
+      !typicalTopology.assessment.cluster.missingFacts.contains(where: {
+        $0.fact == MissingFact.unknownMachine
+      }),
+      let condition = cluster.conditions.last
+    else { return nil }
+    let ground =
+      "\(condition.message) (to confirm, provide \(condition.confirmation)); \(typicalTopology.words)"
+    return (typicalTopology.assessment, ground)
+  }
+
+  /// The number of machine failures that the control plane always survives, if it is known.
+  var machineTolerance: Int? {
+    tolerance(of: .controlPlane, against: .machine)?.figures?.guaranteed
+  }
+}

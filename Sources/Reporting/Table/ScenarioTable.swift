@@ -1,0 +1,275 @@
+internal import ClusterModel
+internal import FaultTolerance
+internal import Syntax
+
+/// The "failure scenarios" table: the status of each service after each failure.
+struct ScenarioTable {
+  /// The sections of the table, in display order.
+  enum Group: CaseIterable {
+    case fatal, survived, tooMuch, unknown
+
+    var title: String {
+      switch self {
+      case .fatal: "Single points of failure"
+      case .survived: "Survived"
+      case .tooMuch: "Multiple failures not survived"
+      case .unknown: "Unknown"
+      }
+    }
+  }
+
+  /// The status of one column's services after a failure.
+  struct Answer {
+    let outcome: MatrixOutcome
+    /// The footnote marker, or an empty string.
+    let sign: String
+    /// Whether the service is up, but a share of its requests fails.
+    var isDegraded = false
+    /// Whether the service stays down until an operator acts.
+    var isStuck = false
+
+    var word: String {
+      switch outcome {
+      case .works, .worksIfElsewhere: isDegraded ? "degraded" : "up"
+      case .unknown: "unknown"
+      case .mayFail: "may fail"
+      case .down: isStuck ? "stuck" : "down"
+      }
+    }
+  }
+
+  struct Row {
+    /// The failure.
+    let title: String
+    /// The machines lost with a failure domain, or an empty string.
+    let contents: String
+    /// The cause of the outage or the remaining redundancy, if worth showing.
+    let remark: String
+    let answers: [Answer]
+
+    var details: String { [contents, remark].filter { !$0.isEmpty }.joined(separator: "; ") }
+
+    /// Whether a missing fact could change a result.
+    var isUnsure: Bool {
+      answers.contains { $0.outcome == .unknown || $0.outcome == .worksIfElsewhere }
+    }
+  }
+
+  /// The headings of the status columns.
+  let heads: [String]
+  /// The non-empty sections.
+  let groups: [(group: Group, rows: [Row])]
+  /// The numbered footnotes in reading order, then a general note on outages.
+  let footnotes: [String]
+
+  private enum Footnote { case leader, address, notReady, unplaced, misrouted, hang }
+
+  private static let signs = ["¹", "²", "³", "⁴", "⁵", "⁶"]
+
+  init(_ assessment: Assessment) {
+    let matrix = FailureMatrix(assessment).rows
+    let sorted = Group.allCases.compactMap { group -> (group: Group, rows: [FailureMatrix.Row])? in
+      let own = matrix.filter { Self.group(of: $0) == group }
+      // Failure domains come first, because design reviews focus on them.
+      let rows = own.filter(\.failure.isOfDomains) + own.filter { !$0.failure.isOfDomains }
+      return own.isEmpty ? nil : (group, rows)
+    }
+    let columns = FailureMatrix.Column.allCases
+    let notices = sorted.flatMap(\.rows).flatMap { row in
+      columns.compactMap { Self.remark($0, row, assessment) }
+    }.uniqued
+    let signs = Dictionary(uniqueKeysWithValues: zip(notices, Self.signs))
+    heads = ["API writes", "Scheduling", "Node heartbeats"]
+    func row(_ row: FailureMatrix.Row) -> Row {
+      Row(
+        title: Self.title(row.failure), contents: Self.contents(row.failure),
+        remark: Self.remark(row, assessment),
+        answers: columns.map { column in
+          let remark = Self.remark(column, row, assessment)
+          return Answer(
+            outcome: row.outcomes[column.rawValue], sign: remark.flatMap { signs[$0] } ?? "",
+            isDegraded: remark == .misrouted, isStuck: Self.isStuck(row, assessment))
+        })
+    }
+    groups = sorted.map {
+      ($0.group, $0.rows.map(row) + ($0.group == .tooMuch ? Self.restartRows(assessment) : []))
+    }
+    let hasOutage = matrix.contains { $0.controllers.isBad }
+    footnotes =
+      zip(Self.signs, notices).map { "\($0) \(Self.text($1, matrix, assessment))" }
+      + (hasOutage ? [Self.outageNote(assessment)] : [])
+  }
+
+  private static func group(of row: FailureMatrix.Row) -> Group {
+    if row.outcomes.contains(where: \.isBad) { return row.failure.isSingle ? .fatal : .tooMuch }
+    return row.outcomes.contains(.unknown) ? .unknown : .survived
+  }
+
+  /// Returns a row for each dependency that keeps a service down after all machines restart.
+  private static func restartRows(_ assessment: Assessment) -> [Row] {
+    assessment.cluster.dependencies.compactMap { dependency in
+      guard let failure = dependency.restartFailure else { return nil }
+      let states = assessment.afterFailing([dependency.element])
+      guard states[.controlPlane] == .down else { return nil }
+      let answers = [Service.apiWrite, .scheduling, .nodeHeartbeats].map {
+        Answer(outcome: states[$0] == .down ? .down : .works, sign: "", isStuck: true)
+      }
+      return Row(title: "all machines restart", contents: "", remark: failure, answers: answers)
+    }
+  }
+
+  private static func isStuck(_ row: FailureMatrix.Row, _ assessment: Assessment) -> Bool {
+    guard case .each(let elements, _) = row.failure else { return false }
+    return elements.allSatisfy {
+      assessment.dependencies(stopping: .controlPlane, afterFailing: [$0]).recovery != nil
+    }
+  }
+
+  // MARK: Footnotes
+
+  private static func remark(
+    _ column: FailureMatrix.Column, _ row: FailureMatrix.Row, _ assessment: Assessment
+  ) -> Footnote? {
+    guard misrouting(column, row, assessment).isEmpty else { return .misrouted }
+    return switch row.outcomes[column.rawValue] {
+    case .works:
+      switch column {
+      case .writes: row.movesAddress ? .address : hangs(row, assessment) ? .hang : nil
+      case .controllers: row.movesLeader ? .leader : nil
+      case .heartbeats: nil
+      }
+    case .worksIfElsewhere: .unplaced
+    // Marking a node NotReady takes a controller manager that can still write.
+    case .mayFail, .down: column == .heartbeats && row.controllers == .works ? .notReady : nil
+    case .unknown: nil
+    }
+  }
+
+  private static func misrouting(
+    _ column: FailureMatrix.Column, _ row: FailureMatrix.Row, _ assessment: Assessment
+  ) -> [Misrouting] {
+    guard column != .controllers,
+      [.works, .worksIfElsewhere].contains(row.outcomes[column.rawValue])
+    else { return [] }
+    return assessment.misrouting(
+      of: column == .writes ? .apiWrite : .nodeHeartbeats, after: row.failure)
+  }
+
+  /// Returns whether the row loses a control-plane node whose connections are left open.
+  private static func hangs(_ row: FailureMatrix.Row, _ assessment: Assessment) -> Bool {
+    row.movesLeader && !assessment.balancersKeepingConnections.isEmpty
+  }
+
+  private static func text(
+    _ remark: Footnote, _ rows: [FailureMatrix.Row], _ assessment: Assessment
+  ) -> String {
+    switch remark {
+    case .misrouted:
+      ConnectionNotes.misrouting(
+        rows.flatMap {
+          misrouting(.writes, $0, assessment) + misrouting(.heartbeats, $0, assessment)
+        }
+        .uniqued)
+    case .hang: ConnectionNotes.hang(assessment)
+    case .leader: ReviewFacts.takeover(assessment)
+    case .address: "The VIP moves to another load balancer."
+    case .notReady:
+      "Kubelets cannot reach the API, but the controller manager can. It marks the nodes NotReady "
+        + "and Services lose their endpoints, although the pods keep running."
+    case .unplaced: "Unless a machine whose location is unknown is in the same failure domain."
+    }
+  }
+
+  private static func outageNote(_ assessment: Assessment) -> String {
+    "While scheduling is down, existing pods keep running but none are scheduled or replaced."
+      + (assessment.cluster.datastoreName == nil
+        ? " Failed etcd members still count toward the quorum size." : "")
+  }
+
+  // MARK: Rows
+
+  private static func contents(_ failure: FailureMatrix.Failure) -> String {
+    guard case .each(_, let contents) = failure, !contents.isEmpty else { return "" }
+    return "loses \(Wording.listed(contents.map { Wording.counted([$0]) }))"
+  }
+
+  /// Returns the cause of the outage, or the further failures that can be tolerated.
+  private static func remark(_ row: FailureMatrix.Row, _ assessment: Assessment) -> String {
+    if row.outcomes.contains(where: \.isBad) {
+      guard case .each(let elements, _) = row.failure else { return "" }
+      let reasons = Set(elements.map { Wording.left(assessment.aftermath(of: [$0])) })
+      return reasons.count == 1 ? reasons.first ?? "" : ""
+    }
+    let spare = row.left.filter { $0.count > 0 }
+    let isSaid =
+      switch row.failure {
+      case .any: false
+      case .each: row.failure.isOfDomains && !row.left.isEmpty
+      case .maintenance: !spare.isEmpty
+      case .together(let failures): failures.count > 1 && !row.left.isEmpty
+      }
+    guard isSaid else { return "" }
+    let more = spare.map { Wording.counted($0.count, "more \(Wording.noun(of: $0.kind))") }
+    return spare.isEmpty ? "no redundancy left" : "can then lose \(Wording.listed(more, "or"))"
+  }
+
+  private static func title(_ failure: FailureMatrix.Failure) -> String {
+    switch failure {
+    case .any(let count, let group): return title(count, group)
+    case .each(let elements, _):
+      let names = Wording.listed(elements.map(\.name), "or")
+      if case .domain(let level)? = elements.first?.failureClass { return "\(level) \(names)" }
+      if case .dependency(let kind)? = elements.first?.failureClass {
+        return "\(kind.noun) \(names)"
+      }
+      return names
+    case .maintenance(let kind):
+      return "1 \(Wording.noun(of: kind)) while another is in maintenance"
+    case .together(let failures):
+      let counts = failures.map { Wording.counted($0.count, Wording.noun(of: $0.failureClass)) }
+      return "any \(counts.joined(separator: " plus "))"
+    }
+  }
+
+  /// Returns a title such as `any 2 control-plane nodes` or `both load balancers`. A sole machine
+  /// is named.
+  private static func title(_ count: Int, _ group: ReviewGroup) -> String {
+    let total = group.elements.count
+    let noun = Wording.noun(of: group.kind)
+    if total == 1, let name = group.elements.first?.name {
+      // Do not say "the only": other members may run on control-plane nodes.
+      return group.kind == .etcdMachine ? name : "\(name), the only \(noun)"
+    }
+    guard count == total else { return "any \(Wording.counted(count, noun))" }
+    return "\(count == 2 ? "both" : "all \(count)") \(Wording.plural(noun))"
+  }
+}
+
+extension FailureMatrix.Row {
+  fileprivate var controllers: MatrixOutcome { outcomes[FailureMatrix.Column.controllers.rawValue] }
+}
+
+extension FailureMatrix.Failure {
+  /// Whether exactly one element fails.
+  fileprivate var isSingle: Bool {
+    switch self {
+    case .any(let count, _): count == 1
+    case .each: true
+    case .maintenance: false
+    case .together(let failures): failures.reduce(0) { $0 + min($1.count, 2) } == 1
+    }
+  }
+
+  /// Whether whole domains of one level are lost.
+  fileprivate var isOfDomains: Bool {
+    switch self {
+    case .any, .maintenance: false
+    case .each(let elements, _): elements.first?.failureClass.isDomain == true
+    case .together(let failures): failures.count == 1 && failures[0].failureClass.isDomain
+    }
+  }
+}
+
+extension FailureClass {
+  fileprivate var isDomain: Bool { if case .domain = self { true } else { false } }
+}

@@ -1,0 +1,158 @@
+import ClusterModel
+package import Syntax
+
+/// Runs rules on one cluster and turns their violations into sorted findings, one per cause.
+package enum RuleEngine {
+  /// Returns the severity of a rule's violation in a file, given its default, or `nil` to drop it.
+  package typealias Loudness = (RuleMetadata, FileID, _ graded: Severity?) -> Severity?
+
+  /// The suffix of a finding that depends on a node or member list that may be incomplete.
+  package static let incompleteInputSuffix = " (unless the input is incomplete)"
+
+  /// Returns the findings, sorted by location and then by rule.
+  ///
+  /// `loudness` is applied before rules supersede each other, and a finding about a default value
+  /// is at most a note. `edits` converts a fix to text edits. A fix without edits is dropped unless
+  /// it is a suggestion.
+  package static func findings(
+    in view: ClusterView, rules: [any Rule.Type] = Catalog.rules,
+    loudness: Loudness = { $2 }, edits: (Fix) -> [TextEdit]
+  ) -> [Finding] {
+    let judged = rules.flatMap { evaluate($0, view, loudness) }
+    if judged.isEmpty { return [] }
+    let silenced = Set(judged.flatMap(silences))
+    let remaining = judged.filter { entry in
+      !silenced.contains(Silence(rule: entry.about.name, subject: entry.violation.subject))
+    }
+    var seen: Set<Key> = []
+    return
+      remaining
+      .filter { entry in
+        let (span, message) = (entry.violation.span, entry.violation.message)
+        return seen.insert(Key(rule: entry.about.name, span: span, message: message)).inserted
+      }
+      .sorted(by: inOrder)
+      .map { finding($0, cluster: view.cluster.name, edits) }
+  }
+
+  /// A violation that will be reported, with its rule and severity.
+  private struct Entry {
+    let about: RuleMetadata
+    let severity: Severity
+    let violation: Violation
+  }
+
+  private struct Silence: Hashable {
+    let rule: String
+    let subject: String
+  }
+
+  /// The identity of a finding, used to drop duplicates when machines share a config.
+  private struct Key: Hashable {
+    let rule: String
+    let span: Span
+    let message: String
+  }
+
+  /// Returns whether a finding depends on a guessed number of control-plane nodes.
+  private static func dependsOnGuessedCount(
+    _ violation: Violation, _ about: RuleMetadata, _ cluster: Cluster
+  ) -> Bool {
+    guard let source = cluster.stated.countSource else { return false }
+    // etcd's own config may list the members, whatever the node count is.
+    return about.category == .quorum
+      ? [source.span.file, cluster.anchor.file].contains(violation.span.file)
+      : violation.dependsOnNodeCount || about.category == .failureDomain
+  }
+
+  private static func evaluate(
+    _ rule: any Rule.Type, _ view: ClusterView, _ loudness: Loudness
+  ) -> [Entry] {
+    mergingListItems(rule.mergedViolations(in: view), view).compactMap { violation in
+      let about = rule.about
+      var grade = (violation.grade ?? about.grades.first)?.severity(in: view.profile)
+      if dependsOnGuessedCount(violation, about, view.cluster) {
+        grade = grade.map { min($0, .warning) }
+      }
+      guard var severity = loudness(about, violation.span.file, grade) else { return nil }
+      var violation = violation
+      if violation.concernsDefaultValue { severity = min(severity, .note) }
+      if violation.basis == .seen {
+        severity = min(severity, .warning)
+        violation.message += incompleteInputSuffix
+      }
+      return Entry(about: about, severity: severity, violation: violation)
+    }
+  }
+
+  /// Merges violations for the same mistake in items of one list, so that they share one fix.
+  private static func mergingListItems(_ violations: [Violation], _ view: ClusterView)
+    -> [Violation]
+  {
+    guard violations.count > 1 else { return violations }
+    var result: [Violation] = []
+    var end = violations[0].span
+    for violation in violations {
+      if let last = result.last, areAdjacent(end, violation.span, view),
+        pattern(last, view) == pattern(violation, view), let whole = last.with(violation)
+      {
+        result[result.count - 1] = whole
+      } else {
+        result.append(violation)
+      }
+      end = violation.span
+    }
+    return result
+  }
+
+  /// Returns a key that is equal for violations that differ only in the offending text.
+  private static func pattern(_ violation: Violation, _ view: ClusterView) -> [String?] {
+    let text = view.file(violation.span.file)?.text(violation.span) ?? ""
+    return [
+      text.isEmpty ? violation.message : violation.message.replacing(text, with: ""),
+      violation.grade?.when, violation.subject,
+    ]
+  }
+
+  /// Returns whether two ranges are items of one list, with only separators or other single-word
+  /// items between them.
+  private static func areAdjacent(_ first: Span, _ second: Span, _ view: ClusterView) -> Bool {
+    guard first.file == second.file, first.end < second.start, let file = view.file(first.file),
+      second.start <= file.bytes.count
+    else { return false }
+    let between = file.bytes[Int(first.end)..<Int(second.start)]
+    return between.contains(UInt8(ascii: ",")) && between.allSatisfy { $0 > 0x20 }
+      || between.allSatisfy { $0 <= 0x20 || ",-\"'".utf8.contains($0) }
+  }
+
+  /// Returns the rule and subject pairs that this entry supersedes.
+  private static func silences(of entry: Entry) -> [Silence] {
+    entry.about.supersedes.flatMap { rule in
+      ([entry.violation.subject] + entry.violation.additionalSubjects).map {
+        Silence(rule: rule, subject: $0)
+      }
+    }
+  }
+
+  private static func inOrder(_ left: Entry, _ right: Entry) -> Bool {
+    (left.violation.span, left.about.name, left.violation.message)
+      < (right.violation.span, right.about.name, right.violation.message)
+  }
+
+  private static func finding(
+    _ entry: Entry, cluster: String, _ edits: (Fix) -> [TextEdit]
+  ) -> Finding {
+    let violation = entry.violation
+    let fixes = violation.fixes.compactMap { fix -> Finding.FixEdits? in
+      let exact = edits(fix)
+      guard !exact.isEmpty || fix.safety == .suggestion else { return nil }
+      return Finding.FixEdits(title: fix.title, safety: fix.safety, edits: exact)
+    }
+    return Finding(
+      rule: entry.about.name, category: entry.about.category, severity: entry.severity,
+      message: violation.message, componentTitle: violation.componentTitle, flag: violation.flag,
+      label: violation.label, notes: violation.notes,
+      help: violation.help, cluster: entry.about.category.isAboutFiles ? nil : cluster,
+      span: violation.span, related: violation.related, fixes: fixes)
+  }
+}

@@ -1,0 +1,80 @@
+/// The metadata of a rule. The catalog, `explain`, rule pages, schemas and shell completions are
+/// generated from it.
+package struct RuleMetadata: Sendable {
+  /// A short input, one file or a directory, that documents the rule and is run as a test.
+  package struct Example: Sendable {
+    /// The expected result of the rule on an example.
+    package enum Verdict: Sendable {
+      /// The rule reports exactly the ranges between `⟦` and `⟧`.
+      case bad
+      /// The rule reports nothing.
+      case good
+    }
+
+    package let verdict: Verdict
+    /// The name that a user would give the file, or its relative path if `beside` is not empty.
+    package let fileName: String
+    /// The file contents. In a bad example, `⟦` and `⟧` enclose each reported range.
+    package let text: String
+    /// Additional files by relative path. If there are any, the whole directory is checked.
+    package let beside: [String: String]
+    /// The text after the first fix is applied, if the rule has a fix.
+    package let fixed: String?
+
+    /// Returns an example that violates the rule. Give the result of the first fix either as the
+    /// whole text (`fixed`) or as the replacement for the single marked range (`becomes`).
+    package static func bad(
+      _ text: String, file: String = "cluster.yaml", beside: [String: String] = [:],
+      fixed: String? = nil, becomes new: String? = nil
+    ) -> Example {
+      let parts = text.split(omittingEmptySubsequences: false) { "⟦⟧".contains($0) }
+      return Example(
+        verdict: .bad, fileName: file, text: text, beside: beside,
+        fixed: new.map { "\(parts[0])\($0)\(parts[2])" } ?? fixed)
+    }
+
+    /// Returns an example that passes the rule.
+    package static func good(
+      _ text: String, file: String = "cluster.yaml", beside: [String: String] = [:]
+    ) -> Example {
+      Example(verdict: .good, fileName: file, text: text, beside: beside, fixed: nil)
+    }
+  }
+
+  /// The rule's name in kebab-case, at most 56 characters.
+  package let name: String
+  package let category: Category
+  /// The default grade, followed by grades for special cases.
+  package let grades: [Grade]
+  /// One sentence that says what the rule finds.
+  package let summary: String
+  /// Why the finding matters: what breaks and who is affected.
+  package let rationale: String
+  /// General advice on fixing the finding.
+  package let remedy: String
+  /// Upstream references: source files and functions, documentation or issues.
+  package let sources: [String]
+  /// The rules whose findings are dropped when this rule reports the same subject.
+  package let supersedes: [String]
+  /// Builds the examples on demand, because `check` does not need them.
+  private let makeExamples: @Sendable () -> [Example]
+
+  package init(
+    name: String, category: Category, grades: [Grade], summary: String, rationale: String,
+    remedy: String, sources: [String], supersedes: [String] = [],
+    examples: @autoclosure @escaping @Sendable () -> [Example]
+  ) {
+    self.name = name
+    self.category = category
+    self.grades = grades
+    self.summary = summary
+    self.rationale = rationale
+    self.remedy = remedy
+    self.sources = sources
+    self.supersedes = supersedes
+    makeExamples = examples
+  }
+
+  /// The inputs that demonstrate the rule.
+  package var examples: [Example] { makeExamples() }
+}

@@ -1,0 +1,86 @@
+package import ClusterModel
+package import Syntax
+
+/// Finds the components that fail to start. This runs before the fault tolerance analysis, which
+/// treats them as down.
+package enum StartupFailures {
+  /// The rules that can detect a startup failure.
+  package static let rules: [any Rule.Type] = [
+    APIServerPortClosed.self, ArgumentRefused.self, ConfigurationVersionRefused.self,
+    EndpointReconcilerTypeUnknown.self,
+    EtcdAdvertiseClientURLsMissing.self,
+    EtcdClientCertIncomplete.self, EtcdDuplicatePeerURL.self,
+    EtcdElectionHeartbeatRatio.self, EtcdElectionTimeoutRange.self, EtcdEnvironmentShadowed.self,
+    EtcdServersLocalhostNoMember.self, EtcdServersSchemeMismatch.self,
+    FeatureGateRefused.self, FlagNotInVersion.self, FlagPartnerRefused.self, FlagUnknown.self,
+    FlagValueInvalid.self,
+    LeaderElectFractionalLease.self, LeaderElectLeaseNotGreaterThanRenew.self,
+    LeaderElectLockType.self, LeaderElectNonpositive.self,
+    LeaderElectRenewNotGreaterThanJitteredRetry.self, NodeAddressInSharedConfig.self,
+    UnitCommandEndsEarly.self,
+    UnitDoubledBackslash.self,
+  ]
+
+  /// Returns the invocations that fail to start, or `nil` if these rules have no findings at all.
+  /// Suppressed findings are treated as false positives, because a patched component may accept
+  /// other flags.
+  package static func refused(
+    in view: ClusterView, isAccepted: (RuleMetadata, Span) -> Bool
+  ) -> [Invocation]? {
+    if view.cluster.flagSets.isEmpty { return [] }
+    var refused = view.cluster.invocations.filter(\.isRefused)
+    var isSilent = refused.isEmpty
+    for rule in rules {
+      let violations = rule.mergedViolations(in: view)
+      isSilent = isSilent && violations.isEmpty
+      for violation in violations where !violation.stops.isEmpty {
+        guard !isAccepted(rule.about, violation.span) else { continue }
+        refused += violation.stops.filter { new in !refused.contains { $0 === new } }
+      }
+    }
+    return isSilent ? nil : refused
+  }
+}
+
+extension ClusterView {
+  /// Returns the invocations that take the named flag from this flag set.
+  func invocations(with name: String, of flagSet: Int) -> [Invocation] {
+    cluster.invocations.filter { $0.flag(name)?.flagSet == flagSet }
+  }
+
+  /// Returns the invocations that use a flag.
+  func invocations(with stated: StatedFlag) -> [Invocation] {
+    stated.places.flatMap { invocations(with: stated.name, of: $0.flagSet) }
+  }
+
+  /// Returns the invocations with a flag that names this file. If several match, returns those
+  /// defined closest to the file in the directory tree.
+  func invocations(reading file: FileID) -> [Invocation] {
+    func folders(_ file: FileID) -> [Substring] {
+      self.file(file)?.path.split(separator: "/") ?? []
+    }
+    let path = folders(file)
+    guard let name = path.last else { return [] }
+    let readers = cluster.invocations.compactMap { invocation -> (Invocation, depth: Int)? in
+      let isGiven = invocation.flags.contains { $0.text?.hasSuffix("/\(name)") == true }
+      guard isGiven, let own = invocation.anchor?.file else { return nil }
+      return (invocation, zip(path, folders(own)).prefix { $0 == $1 }.count)
+    }
+    let nearest = readers.map(\.depth).max()
+    return readers.filter { $0.depth == nearest }.map(\.0)
+  }
+
+  /// Returns the invocations of the command that contains `place`, which is the last command that
+  /// starts before it in the same file.
+  func invocations(around place: Span, of component: Component) -> [Invocation] {
+    let sets = cluster.flagSets
+    let own = sets.indices.filter { index in
+      sets[index].component == component && sets[index].anchor.file == place.file
+        && sets[index].anchor.start <= place.start
+    }
+    guard let command = own.max(by: { sets[$0].anchor.start < sets[$1].anchor.start }) else {
+      return []
+    }
+    return cluster.invocations.filter { $0.layers.contains(command) }
+  }
+}

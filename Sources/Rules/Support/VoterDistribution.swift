@@ -1,0 +1,54 @@
+import ClusterModel
+import FaultTolerance
+import Syntax
+
+/// The distribution of an etcd cluster's voters over the failure domains of one type.
+struct VoterDistribution {
+  let level: String
+  /// The number of voters lost with each domain, sorted by name. Redundant domains, such as dual
+  /// power feeds, are excluded because losing one of them loses no voter.
+  let voters: [(domain: String, count: Int, place: Span)]
+  /// The number of voters with no known domain of this type.
+  let unnamed: Int
+
+  init(_ etcd: EtcdCluster, at level: String, in cluster: Cluster) {
+    self.level = level
+    var counts: [String: (Int, Span)] = [:]
+    var unnamed = 0
+    for member in etcd.voters {
+      let places = cluster.places(member.domains, on: member.node).filter { $0.level == level }
+      if places.isEmpty { unnamed += 1 }
+      let names = Set(places.filter { $0.names.count == 1 }.flatMap(\.names))
+      for name in names {
+        let span = places.first { $0.names == [name] }?.span ?? member.span
+        counts[name] = ((counts[name]?.0 ?? 0) + 1, counts[name]?.1 ?? span)
+      }
+    }
+    voters = counts.sorted { $0.key < $1.key }.map { ($0.key, $0.value.0, $0.value.1) }
+    self.unnamed = unnamed
+  }
+
+  /// The distribution for a message, such as `a: 2, b: 1`.
+  var counts: String { voters.map { "\($0.domain): \($0.count)" }.joined(separator: ", ") }
+
+  /// The domain with the most voters. Ties go to the first by name.
+  var fullest: (domain: String, count: Int, place: Span)? {
+    voters.max { ($0.count, $1.domain) < ($1.count, $0.domain) }
+  }
+
+  /// Returns the domain type in the singular or plural, such as "zone" or "zones".
+  func title(_ count: Int) -> String {
+    guard count != 1 else { return level }
+    return level.hasSuffix("y") ? "\(level.dropLast())ies" : "\(level)s"
+  }
+}
+
+extension Cluster {
+  /// Returns whether a requirement includes failures of this class.
+  func requires(_ className: String) -> Bool {
+    guard let requirements = stated.requirements else { return false }
+    let failures =
+      requirements.survive.flatMap(\.failures) + (requirements.duringMaintenance?.value ?? [])
+    return failures.contains { $0.className == className && $0.count > 0 }
+  }
+}

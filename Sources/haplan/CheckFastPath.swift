@@ -1,0 +1,29 @@
+import HaplanKit
+import SystemCalls
+
+/// A fast path for the most common invocation, `haplan check PATH…`. The argument parser reflects
+/// over every command, which takes several times longer than checking a small file. Any other flag
+/// falls back to the parser.
+enum CheckFastPath {
+  /// Returns the request if the arguments are only `check`, paths and `-o FORMAT`.
+  static func check(_ arguments: [String]) -> CheckRequest? {
+    guard arguments.first == "check", System.environment("HAPLAN_PROFILE") == nil,
+      System.environment("HAPLAN_CONFIG") == nil
+    else { return nil }
+    var request = CheckRequest()
+    var rest = arguments.dropFirst()
+    while let word = rest.popFirst() {
+      if word == "-o" || word == "--output" {
+        guard let name = rest.popFirst(), let format = CheckFormat(rawValue: name) else {
+          return nil
+        }
+        request.output = format
+      } else if word.hasPrefix("-"), word != "-" {
+        return nil
+      } else {
+        request.input.options.paths.append(word)
+      }
+    }
+    return request
+  }
+}

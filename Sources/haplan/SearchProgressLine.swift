@@ -1,0 +1,35 @@
+import Planning
+import SystemCalls
+
+/// The progress line of a plan search. It appears after one second, and only if standard error is a
+/// terminal.
+final class SearchProgressLine {
+  private let isShown = System.isTerminal(Output.Stream.notices.rawValue)
+  private let start = System.milliseconds
+  private var next: Int
+  private var isWritten = false
+
+  /// The delay in milliseconds before the line first appears.
+  private static let patience = 1000
+  private static let interval = 200
+  /// Returns to the start of the line and erases it (ECMA-48, EL).
+  private static let eraseLine = "\r\u{1B}[K"
+
+  init() { next = start + Self.patience }
+
+  func show(_ progress: PlanProgress) {
+    guard isShown else { return }
+    let now = System.milliseconds
+    guard now >= next else { return }
+    next = now + Self.interval
+    isWritten = true
+    let text = progress.line(seconds: (now - start) / 1000)
+    Output.printToStandardError(Self.eraseLine + text)
+  }
+
+  /// Erases the line.
+  func end() {
+    if isWritten { Output.printToStandardError(Self.eraseLine) }
+    isWritten = false
+  }
+}

@@ -1,0 +1,87 @@
+import ClusterModel
+import Discovery
+import Fixing
+import Foundation
+import HaplanKit
+import Reporting
+import Rules
+import Syntax
+
+/// A temporary directory in which one file is fixed.
+final class FixSandbox {
+  private let folder = FileManager.default.temporaryDirectory
+    .appendingPathComponent("haplan-mended-\(UUID().uuidString)")
+
+  deinit { try? FileManager.default.removeItem(at: folder) }
+
+  /// The result of fixing a file.
+  struct Outcome {
+    /// Whether the rule reported a finding before the fix.
+    let isFound: Bool
+    /// The fixed text, or `nil` if no fix was applied.
+    let text: String?
+    /// The rule's remaining findings, and whether a second run changes anything.
+    var isFoundAgain = false
+    var isStable = true
+    /// The reasons why fixes were skipped.
+    var reasons: [String] = []
+  }
+
+  /// Writes `files`, keyed by path, and returns the report of `check`.
+  func check(_ files: [String: String]) throws -> CheckReport {
+    for (path, text) in files { try write(text, "input/\(path)") }
+    var options = Options()
+    options.paths = [folder.appendingPathComponent("input").path]
+    return Checking.report(of: Reading.read(options), options: options)
+  }
+
+  /// Applies one rule's fixes. If the rule only makes a suggestion, applies its edits directly.
+  func applyFix(_ file: MutatedFile) throws -> Outcome {
+    for (path, text) in file.beside { try write(text, path) }
+    try write(file.before, file.place)
+    let first = try runFixes(file.rule, file.safety)
+    let isFound = first.isFound
+    guard let after = first.text else {
+      return Outcome(isFound: isFound, text: nil, reasons: first.reasons)
+    }
+    try write(after, file.place)
+    let second = try runFixes(file.rule, file.safety)
+    return Outcome(
+      isFound: isFound, text: after, isFoundAgain: second.isFound,
+      isStable: second.text == nil, reasons: first.reasons)
+  }
+
+  private func runFixes(
+    _ rule: String, _ safety: Fix.Safety
+  ) throws -> (isFound: Bool, text: String?, reasons: [String]) {
+    var options = Options()
+    options.paths = [folder.path]
+    options.profile = .prod
+    options.selected = [rule]
+    let list = InputGatherer.gather(options.paths)
+    let before = Checking.report(of: Reading.read(list, options: options), options: options)
+    let isFound = before.findings.contains { $0.rule == rule }
+    if safety == .suggestion { return (isFound, suggestion(before), []) }
+    let way = Fixer.Action.fix(unsafe: safety == .unsafe)
+    let result = Fixer.fix(list, options: options, way: way) { _ in nil }
+    let text = result.changes.first.map { String(decoding: $0.after, as: UTF8.self) }
+    return (isFound, text, result.skipped.compactMap(\.reason))
+  }
+
+  private func suggestion(_ report: CheckReport) -> String? {
+    guard let finding = report.findings.first, let fix = finding.fixes.first, !fix.edits.isEmpty,
+      var bytes = report.files.file(finding.span.file)?.bytes
+    else { return nil }
+    for edit in fix.edits.reversed() {
+      bytes.replaceSubrange(edit.span.range, with: edit.replacement.utf8)
+    }
+    return String(decoding: bytes, as: UTF8.self)
+  }
+
+  private func write(_ text: String, _ path: String) throws {
+    let file = folder.appendingPathComponent(path)
+    try FileManager.default.createDirectory(
+      at: file.deletingLastPathComponent(), withIntermediateDirectories: true)
+    try Data(text.utf8).write(to: file)
+  }
+}
