@@ -14,6 +14,7 @@ import Testing
       var cluster = cluster
       cluster["unknown"] = nil
       cluster["now"] = nil
+      cluster["summary"] = (cluster["summary"] as? [String: Any])?["headline"]
       return cluster
     }
     let data = try JSONSerialization.data(
