@@ -45,14 +45,7 @@ package enum HAProxyFormat: Format {
     result.problems += refused
     // An invalid name that is already reported would be reported again as undefined.
     if result.problems.isEmpty, !layers.isFragment {
-      result.problems +=
-        HAProxyPool.missingTargets(in: config) + pools.compactMap(\.ignoredBindProblem)
-      result.problems += pools.compactMap(\.settings.stepOrderProblem).uniqued(by: \.span)
-      let modes = layers.isBare ? [] : pools.compactMap(\.conflictingMode).uniqued(by: \.span)
-      for mode in modes {
-        result.problems.report(
-          "HAProxy rejects a `mode http` frontend that routes to a `mode tcp` backend", mode.span)
-      }
+      result.problems += routingProblems(of: pools, in: config, isBare: layers.isBare)
     }
     let isVerifying = !config.sections.contains { section in
       section.lines.contains { $0.begins("ssl-server-verify", "none") }
@@ -83,6 +76,19 @@ package enum HAProxyFormat: Format {
     if result.template == nil { part.markConfigurationRejected(at: fault) }
     result.parts = [part]
     return result
+  }
+
+  /// Returns the references and combinations of settings that HAProxy rejects or ignores.
+  private static func routingProblems(
+    of pools: [HAProxyPool], in config: HAProxyConfig, isBare: Bool
+  ) -> [InputProblem] {
+    var problems = HAProxyPool.missingTargets(in: config) + pools.compactMap(\.ignoredBindProblem)
+    problems += pools.compactMap(\.settings.stepOrderProblem).uniqued(by: \.span)
+    for mode in isBare ? [] : pools.compactMap(\.conflictingMode).uniqued(by: \.span) {
+      problems.report(
+        "HAProxy rejects a `mode http` frontend that routes to a `mode tcp` backend", mode.span)
+    }
+    return problems
   }
 
   /// Returns marks for what newer releases reject: removed keywords, and a missing final newline,

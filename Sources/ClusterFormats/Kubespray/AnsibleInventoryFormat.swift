@@ -105,6 +105,22 @@ package enum AnsibleInventoryFormat: Format {
       return places.isEmpty ? ReadResult() : broken(input)
     }
     result.isRecognized = true
+    addClusters(of: inventory, groups: groups, files: files, input: input, to: &result)
+    if places.isEmpty {
+      result.template = input.controlFlow
+    } else {
+      result.addSyntaxProblems(of: input, detect: .certain, documents: places)
+      result.problems.removeAll { isRepeatedHost($0, inventory) }
+    }
+    if result.template != nil { result.problems = [] }
+    return result
+  }
+
+  /// Adds one fragment for each cluster in an inventory.
+  private static func addClusters(
+    of inventory: Inventory, groups: InventoryGroups, files: VariableFiles, input: FormatInput,
+    to result: inout ReadResult
+  ) {
     let clusters =
       groups.isDeclared ? [(nil, inventory)] : inventory.clusters(with: groups.controlPlane)
     for (name, inventory) in clusters {
@@ -119,14 +135,6 @@ package enum AnsibleInventoryFormat: Format {
       result.parts.append(part)
       result.problems += reader.problems
     }
-    if places.isEmpty {
-      result.template = input.controlFlow
-    } else {
-      result.addSyntaxProblems(of: input, detect: .certain, documents: places)
-      result.problems.removeAll { isRepeatedHost($0, inventory) }
-    }
-    if result.template != nil { result.problems = [] }
-    return result
   }
 
   /// Returns only the syntax errors of YAML that names a cluster group but yields no cluster.

@@ -208,17 +208,7 @@ package struct InputGatherer {
   private mutating func scan(
     _ folder: String, root: String, depth: Int, ignores: [Ignores], copy: Copy? = nil
   ) {
-    guard depth < Self.maxDepth else {
-      list.unreadableInScan.append((folder, "is more than \(Self.maxDepth) directories deep"))
-      return
-    }
-    let entries: [System.Entry]
-    do throws(System.Failure) {
-      entries = try System.list(folder)
-    } catch {
-      list.unreadable.append((folder, error.message))
-      return
-    }
+    guard let entries = entries(of: folder, depth: depth) else { return }
     if depth > 0, Self.isLinkedWorktree(folder, entries) { return }
     var ignores = ignores
     if entries.contains(where: { $0.name == ".gitignore" }),
@@ -264,6 +254,20 @@ package struct InputGatherer {
         list.unreadableInScan.append((path, "is a broken symlink"))
       default: continue
       }
+    }
+  }
+
+  /// Returns the entries of a directory, or records why it cannot be scanned.
+  private mutating func entries(of folder: String, depth: Int) -> [System.Entry]? {
+    guard depth < Self.maxDepth else {
+      list.unreadableInScan.append((folder, "is more than \(Self.maxDepth) directories deep"))
+      return nil
+    }
+    do throws(System.Failure) {
+      return try System.list(folder)
+    } catch {
+      list.unreadable.append((folder, error.message))
+      return nil
     }
   }
 

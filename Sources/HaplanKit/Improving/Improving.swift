@@ -52,20 +52,7 @@ package enum Improving {
     }
     switch assessment.status(of: .controlPlane) {
     case .unknown(let reason):
-      if let runner = assessment.cluster.stated.managedProvider {
-        return entry(
-          .unknown("\(runner.value) manages the control plane and does not expose its layout."), nil
-        )
-      }
-      if described.isStandaloneServer {
-        return entry(
-          .impossible("no other server can join until this one is started with --cluster-init."),
-          nil)
-      }
-      let isCounted = assessment.cluster.isControlPlaneComplete
-      let way =
-        isCounted ? "" : " Pass --control-planes N to set the number of control-plane nodes."
-      return entry(.unknown("\(reason).\(way)\(etcdOnlyAdvice(assessment.cluster))"), nil)
+      return entry(answer(unknownFor: reason, assessment, described: described), nil)
     case .down:
       return entry(.impossible("the control plane is down with this config; fix that first."), nil)
     case .works: break
@@ -92,6 +79,21 @@ package enum Improving {
       return entry(reason(assessment, goals, improvement), goals)
     }
     return entry(.change(improvement, best, next: improvement.next), goals)
+  }
+
+  /// Returns the answer for a control plane whose status is unknown.
+  private static func answer(
+    unknownFor reason: String, _ assessment: Assessment, described: Assessment
+  ) -> ImproveReport.Answer {
+    if let runner = assessment.cluster.stated.managedProvider {
+      return .unknown("\(runner.value) manages the control plane and does not expose its layout.")
+    }
+    if described.isStandaloneServer {
+      return .impossible("no other server can join until this one is started with --cluster-init.")
+    }
+    let isCounted = assessment.cluster.isControlPlaneComplete
+    let hint = isCounted ? "" : " Pass --control-planes N to set the number of control-plane nodes."
+    return .unknown("\(reason).\(hint)\(etcdOnlyAdvice(assessment.cluster))")
   }
 
   /// Returns advice for an input that describes only an etcd cluster that tolerates no failure.
