@@ -16,7 +16,7 @@ extension ClusterBuilder {
           merged.certificates.append(certificate)
           continue
         }
-        // Of two observations, the later date is that of the renewed certificate.
+        // If two observations differ, the later date belongs to the renewed certificate.
         let known = merged.certificates[index]
         let isDeclared = documents.contains { $0.part.isWhole && $0.file == known.span.file }
         if isDeclared || certificate.expires > known.expires {

@@ -38,7 +38,7 @@ enum HelperScripts {
     }
   }
 
-  /// Of several scripts that each bootstrap a cluster on the same node, the first is kept. One
+  /// If several scripts each bootstrap a cluster on the same node, only the first is kept. One
   /// that names its node is preferred to one that does not.
   private static func alternatives(
     _ scripts: [[Int]], in documents: [Document]

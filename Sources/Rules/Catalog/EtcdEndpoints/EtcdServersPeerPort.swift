@@ -29,7 +29,7 @@ struct EtcdServersPeerPort: Rule {
   func violations(in view: ClusterView) -> [Violation] {
     view.serversWithStatedLists.flatMap { server in
       server.servers.endpoints.compactMap { endpoint -> Violation? in
-        // Another rule reports a missing port, and a member's standard client port is correct.
+        // Skip URLs without a port, which another rule reports, and those on the client port.
         guard let url = EndpointURL.parse(endpoint.text.value),
           endpoint.member == nil || url.port != StandardPort.etcd,
           endpoint.text.value.contains(":\(url.port)"), Self.isPeerPort(url, view.cluster)
