@@ -60,7 +60,7 @@ import Testing
 
       """
     let found = try findings(text, profile: .prod).filter { $0.rule == "lb-single-instance" }
-    #expect(found.map(\.severity) == [.warning])
+    #expect(found.map(\.severity) == [.note])
   }
 
   @Test func `an external database gets no quorum findings`() throws {
