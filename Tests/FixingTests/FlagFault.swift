@@ -115,11 +115,12 @@ struct FlagFault: Sendable {
   ]
 
   private static let servers = [
+    // The fix is safe only in formats that show every flag, so these allow unsafe fixes.
     FlagFault(
-      "apiserver-count-deprecated", .apiServer, .safe,
+      "apiserver-count-deprecated", .apiServer, .unsafe,
       .keep("profiling", "false"), .remove("apiserver-count", "3"), .keep("max-requests", "7")),
     FlagFault(
-      "apiserver-count-deprecated", .apiServer, .safe,
+      "apiserver-count-deprecated", .apiServer, .unsafe,
       .keep("profiling", "false"), .remove("apiserver-count", "3")),
     FlagFault(
       "apiserver-count-deprecated", .apiServer, .unsafe,

@@ -41,7 +41,7 @@ struct MutatedFileTests {
     let elsewhere: Set<String> = [
       "apiserver-advertise-address-duplicate", "etcd-advertise-client-urls-missing",
       "etcd-initial-cluster-mismatch", "expired-suppression", "unit-setting-ignored",
-      "unused-suppression",
+      "kube-vip-lease-through-vip", "lb-connections-not-closed", "unused-suppression",
     ]
     #expect(Set(fixing.map(\.name)).subtracting(covered).subtracting(elsewhere) == [])
   }

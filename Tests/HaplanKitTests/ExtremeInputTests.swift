@@ -90,7 +90,7 @@ import Testing
     let reading = Reading.read(
       list, options: options, texts: [name: Array(text.utf8)], isClosed: true)
     let report = Checking.report(of: reading, options: options)
-    #expect(report.clusters.count == reading.clusters.count, "\(file.path)")
+    #expect(report.clusters.count == reading.describedClusters.count, "\(file.path)")
   }
 }
 

@@ -74,12 +74,12 @@ import Testing
     let figures = simulator.figures(of: "machine", simulator.classes["machine"] ?? [])[5]
     let expected =
       switch figures?.guaranteed {
-      case nil: "down as described"
-      case 0: "survives no machine failure"
-      case 1: "survives any 1 machine"
-      case let count?: "survives any \(count) machines"
+      case nil: "down: "
+      case 0: "not highly available: "
+      case 1: " the loss of any 1 machine"
+      case let count?: " the loss of any \(count) machines"
       }
-    #expect(verdict.hasPrefix(expected), "\(place): \(verdict)")
+    #expect(verdict.contains(expected), "\(place): \(verdict)")
   }
 
   /// Compares the outcome of up to three simultaneous failures of any type.

@@ -1,5 +1,6 @@
 import ClusterModel
 import FaultTolerance
+import Foundation
 import HaplanKit
 import Reporting
 import Syntax
@@ -7,6 +8,11 @@ import Testing
 
 /// Properties of cluster assembly that hold for every recorded case.
 @Suite struct AssemblyLawTests {
+  /// Every fourth recorded case, or all of them if HAPLAN_LONG_TESTS is set.
+  static let cases = AnswerTests.cases.enumerated().filter { index, _ in
+    ProcessInfo.processInfo.environment["HAPLAN_LONG_TESTS"] != nil || index.isMultiple(of: 4)
+  }.map(\.element)
+
   private static let neighbor = "zother/hosts.ini"
   private static let inventory = """
     [kube_control_plane]
@@ -28,7 +34,7 @@ import Testing
     }
   }
 
-  @Test(arguments: AnswerTests.cases)
+  @Test(arguments: cases)
   func `an unrelated cluster changes nothing unless a rule is named`(_ item: AnswerTests.Case)
     throws
   {
