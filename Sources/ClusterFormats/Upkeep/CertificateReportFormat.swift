@@ -21,6 +21,7 @@ package enum CertificateReportFormat: Format {
       result.parts = [part]
     }
     result.isRecognized = !result.parts.isEmpty || !result.problems.isEmpty
+    if result.isRecognized { result.template = input.controlFlow }
     return result
   }
 

@@ -6,6 +6,7 @@ extension SpecBuilder {
   /// Returns the expiry dates of a node's certificates. The loopback certificate ends with its process.
   func certificates(of node: Node) -> JSONValue {
     let own = cluster.certificates.filter { $0.machine == node.name && $0.role != .loopback }
+      .sorted { $0.role.rawValue < $1.role.rawValue }
     return .object(own.map { ($0.role.rawValue, .text($0.date)) })
   }
 
