@@ -42,7 +42,7 @@ import Testing
   @Test func `a machine with drop-ins is one machine`() throws {
     let folder = try folder([("50-names.yaml", "tls-san+:\n- k8s.test\n")])
     let result = try Haplan.run(["check", "rke2"], cwd: folder.url)
-    #expect(result.stdout.contains("of the control planes only"), "\(result.stdout)")
+    #expect(result.stdout.contains("found only 1 control-plane node"), "\(result.stdout)")
   }
 
   @Test func `a fix edits the file that sets the value`() throws {

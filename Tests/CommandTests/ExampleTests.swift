@@ -87,7 +87,8 @@ import Testing
     for words in [["check"], ["check", "-o", "json"], ["check", "-o", "concise"]] {
       let result = try Haplan.run(words + level + [example.path])
       #expect(result.status == (example.kind == .bad ? 1 : 0), "\(result.stderr)")
-      #expect(result.stderr.isEmpty)
+      // A recorded migration page shows commands, so the scan reports it as documentation.
+      #expect(result.stderr.split(separator: "\n").allSatisfy { $0.contains("/migrate.md") })
     }
     #expect(try Haplan.run(["table", example.path]).status == 0)
   }

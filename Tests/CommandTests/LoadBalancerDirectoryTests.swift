@@ -260,6 +260,7 @@ import Testing
     let problem = try #require(try result.problems().first)
     let place = (problem["location"] as? [String: Any])?["start"] as? [String: Any]
     #expect(place?["line"] as? Int == 1002)
-    #expect(problem["message"] as? String == "api has more than 1000 servers; the rest is not read")
+    #expect(
+      problem["message"] as? String == "api has more than 1000 servers; the rest were skipped")
   }
 }

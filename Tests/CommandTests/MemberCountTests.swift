@@ -32,9 +32,9 @@ import Testing
     #expect(row["cuts"] as? Int == Self.choose(count, tolerance + 1))
 
     let text = try Haplan.run(["table", "-o", "text", "-"], text: spec).stdout
-    let voters = count == 1 ? "1 voter" : "\(count) voters"
+    let voters = count == 1 ? "1 member" : "\(count) members"
     #expect(
-      text.contains("  \(voters), \(topology), quorum \(quorum), may lose \(tolerance)\n"))
+      text.contains("  \(voters), \(topology), quorum \(quorum), can lose \(tolerance)\n"))
   }
 
   /// Returns the binomial coefficient `n` choose `k`.

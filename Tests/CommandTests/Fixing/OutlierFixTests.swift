@@ -55,7 +55,7 @@ import Testing
     let folder = try folder(["10.0.0.31", "10.0.0.13"])
     let result = try Haplan.run(["check", "--fix", "--unsafe-fixes", "."], cwd: folder.url)
     #expect(result.stderr.contains("0 fixes"))
-    #expect(result.stdout.contains("10.0.0.31 or 10.0.0.13: correct the wrong one"))
+    #expect(result.stdout.contains("whichever address is wrong, 10.0.0.31 or 10.0.0.13"))
   }
 
   @Test(arguments: [
@@ -96,7 +96,7 @@ import Testing
     let before = try folder.read("lb1/haproxy.cfg")
     let result = try Haplan.run(["check", "--fix", "."], cwd: folder.url)
     #expect(try folder.read("lb1/haproxy.cfg") == before)
-    #expect(result.stdout.contains("let it listen on the port of the others"))
+    #expect(result.stdout.contains("set --secure-port to the port that the other API servers use"))
   }
 
   @Test func `a flag is moved to the component that it belongs to`() throws {

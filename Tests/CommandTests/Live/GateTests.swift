@@ -68,12 +68,16 @@ import Testing
     for request in try folder.read("asked").split(separator: "\n") {
       let words = request.split(separator: " ").map(String.init)
       let rest = Array(words.drop { $0 != "get" }.dropFirst())
-      let kind = rest[0] == "--raw" ? "node" : String(rest[0].prefix { $0 != "." })
+      let kinds =
+        rest[0] == "--raw"
+        ? ["node"] : rest[0].split(separator: ",").map { $0.prefix { $0 != "." } }
       let verb = rest[0] == "--raw" || rest[1].hasPrefix("-") ? "list" : "get"
       let scope = words.firstIndex(of: "--namespace").map { "namespace: \(words[$0 + 1])}" }
       let rules = roles.filter { $0.contains(scope ?? "kind: ClusterRole\n") }.joined()
-      let isAllowed = rules.split(separator: "\n").contains {
-        $0.contains("resources: [\(kind)") && $0.contains(verb)
+      let isAllowed = kinds.allSatisfy { kind in
+        rules.split(separator: "\n").contains {
+          $0.contains("resources: [\(kind)") && $0.contains(verb)
+        }
       }
       #expect(isAllowed, "\(request)")
     }

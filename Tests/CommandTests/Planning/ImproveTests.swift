@@ -138,8 +138,8 @@ import Testing
       guard verdict.contains("but not of") || verdict.contains("single point of failure") else {
         continue
       }
-      // All kind nodes run on one host, so no change helps.
-      let isHelpless = example.path.contains("kind-")
+      // All kind nodes run on one host, and no topology change removes a dependency.
+      let isHelpless = ["kind-", "key-service", "webhook"].contains(where: example.path.contains)
       let changes = cluster["changes"] as? [Any] ?? []
       #expect(changes.isEmpty == isHelpless, "\(verdict)")
       #expect(cluster["feasible"] as? Bool == !isHelpless, "\(verdict)")
