@@ -46,7 +46,7 @@ package struct Document: Sendable {
     part.provenance.isExplicit = root == nil
     if part.isLive, PathClassifier.isShellSource(path) { part.provenance.lower(to: .inferred) }
     content = Content(part, path, root, file ?? part.anchor.file)
-    machine = part.machineStated?.value
+    machine = part.explicitMachine?.value
     missingFacts = part.missingFacts
   }
 

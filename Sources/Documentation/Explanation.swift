@@ -7,10 +7,12 @@ package enum Explanation {
   /// The names of all rules, topics, manual pages and spec sections.
   package static var names: [String] {
     Catalog.rules.map { $0.about.name } + Topics.all.map(\.name) + Manual.names
-      + specKeys.sections.map { Reference.dotted($0.path) }.filter { !$0.isEmpty }.uniqued
+      + specKeys.sections.map { Reference.dottedPath($0.path) }.filter { !$0.isEmpty }.uniqued
   }
 
-  private static var specKeys: Reference { Reference(ClusterSchema.document, repeatsShared: true) }
+  private static var specKeys: Reference {
+    Reference(ClusterSchema.document, repeatsSharedMappings: true)
+  }
 
   /// Returns the page with this name as text, or `nil` if there is none.
   package static func text(of name: String) -> String? {
@@ -30,13 +32,16 @@ package enum Explanation {
     ]
     if let bad = about.examples.first(where: { $0.verdict == .bad }) {
       for (name, text) in bad.beside.sorted(by: { $0.key < $1.key }) {
-        blocks.append("Related file (\(name))\n" + indent(plain(text), by: 4))
+        blocks.append("Related file (\(name))\n" + indent(removingMarkers(text), by: 4))
       }
-      blocks.append("Example with a finding (\(bad.fileName))\n" + indent(plain(bad.text), by: 4))
-      if let fixed = bad.fixed { blocks.append("After the fix\n" + indent(plain(fixed), by: 4)) }
+      blocks.append(
+        "Example with a finding (\(bad.fileName))\n" + indent(removingMarkers(bad.text), by: 4))
+      if let fixed = bad.fixed {
+        blocks.append("After the fix\n" + indent(removingMarkers(fixed), by: 4))
+      }
     }
     if let good = about.examples.first(where: { $0.verdict == .good }) {
-      blocks.append("Example without a finding\n" + indent(plain(good.text), by: 4))
+      blocks.append("Example without a finding\n" + indent(removingMarkers(good.text), by: 4))
     }
     if !about.supersedes.isEmpty {
       blocks.append(
@@ -54,7 +59,7 @@ package enum Explanation {
   }
 
   /// Returns an example without the markers around its findings.
-  static func plain(_ text: String) -> String {
+  static func removingMarkers(_ text: String) -> String {
     var text = text
     text.removeAll { $0 == "⟦" || $0 == "⟧" }
     while text.hasSuffix("\n") { text.removeLast() }

@@ -68,9 +68,9 @@ package enum InitTemplate: String, CaseIterable, Sendable {
     if reading.clusters.count > 1 { return nil }
     guard let cluster = reading.clusters.first,
       !cluster.formats.contains(.haplan)
-    else { return blank }
+    else { return blankSpec }
     // A file that a unit includes, such as an environment file, needs no entry of its own.
-    let companions = Set(FragmentIndex(reading).readers.keys)
+    let companions = Set(FragmentIndex(reading).includingFiles.keys)
     let files = Set(cluster.files).subtracting(companions).sorted()
     let assessment = Assessment(cluster)
     let held = [FailureClass.node, .domain("zone")].filter { failureClass in
@@ -82,19 +82,19 @@ package enum InitTemplate: String, CaseIterable, Sendable {
       let node = machines.count == 1 ? ", node: \(YAMLText.scalar(machines[0]))" : ""
       return "    - {path: \(YAMLText.scalar(relative(path, to: folder)))\(node)}\n"
     }
-    return head(cluster.name)
+    return specHeader(cluster.name)
       + "  # Config files found in this directory. They take precedence over this spec.\n"
       + "  sources:\n" + sources.joined() + "  # Add any facts that those files do not provide:\n"
-      + form.split(separator: "\n").map(commented).joined()
+      + specTemplate.split(separator: "\n").map(commentedOut).joined()
       + requirementsSection(held.map { "1 \($0.name)" })
   }
 
   /// A starter spec without `sources`.
-  package static var blank: String {
-    head("prod") + form + requirementsSection(["1 node", "1 zone"])
+  package static var blankSpec: String {
+    specHeader("prod") + specTemplate + requirementsSection(["1 node", "1 zone"])
   }
 
-  private static func commented(_ line: Substring) -> String {
+  private static func commentedOut(_ line: Substring) -> String {
     let text = line.drop { $0 == " " }
     return text.hasPrefix("#") ? "\(line)\n" : "  # \(line.dropFirst(2))\n"
   }
@@ -103,7 +103,7 @@ package enum InitTemplate: String, CaseIterable, Sendable {
     path.hasPrefix("\(folder)/") ? String(path.dropFirst(folder.utf8.count + 1)) : path
   }
 
-  private static func head(_ name: String) -> String {
+  private static func specHeader(_ name: String) -> String {
     """
     # yaml-language-server: $schema=cluster.schema.json
     # Edit this spec to match your control plane, remove the parts you do not use, then run:
@@ -118,7 +118,7 @@ package enum InitTemplate: String, CaseIterable, Sendable {
     """
   }
 
-  private static let form = """
+  private static let specTemplate = """
       kubernetesVersion: v1.33.2
       controlPlane:
         # The address that kubelets and clients connect to:

@@ -215,9 +215,9 @@ package enum Manual {
     for (title, verdict) in titles {
       guard let example = about.examples.first(where: { $0.verdict == verdict }) else { continue }
       lines += ["", "## \(title)", "", "`\(example.fileName)`:", ""]
-      lines += code("", Explanation.plain(example.text))
+      lines += code("", Explanation.removingMarkers(example.text))
       if verdict == .bad, let fixed = example.fixed {
-        lines += ["", "After the fix:", ""] + code("", Explanation.plain(fixed))
+        lines += ["", "After the fix:", ""] + code("", Explanation.removingMarkers(fixed))
       }
     }
     lines += ["", "## Sources", ""] + about.sources.map { "- \($0)" }

@@ -24,15 +24,15 @@ struct Reference {
 
   /// The sections in document order.
   private(set) var sections: [Section] = []
-  private var documented: Set<String> = []
+  private var documentedShapes: Set<String> = []
   /// Whether the document is haplan's output, in which every key is always present.
   private let isReport: Bool
   /// Whether a mapping that several keys share gets a section for each key, instead of only one.
-  private let repeatsShared: Bool
+  private let repeatsSharedMappings: Bool
 
-  init(_ shape: Shape, isReport: Bool = false, repeatsShared: Bool = false) {
+  init(_ shape: Shape, isReport: Bool = false, repeatsSharedMappings: Bool = false) {
     self.isReport = isReport
-    self.repeatsShared = repeatsShared
+    self.repeatsSharedMappings = repeatsSharedMappings
     add(shape, at: "")
   }
 
@@ -49,7 +49,9 @@ struct Reference {
 
   private mutating func add(_ object: ObjectShape, at path: String) {
     let signature = object.about + object.keys.map(\.name).joined(separator: " ")
-    guard path.utf8.count < 200, documented.insert(signature).inserted || repeatsShared else {
+    guard path.utf8.count < 200,
+      documentedShapes.insert(signature).inserted || repeatsSharedMappings
+    else {
       return
     }
     sections.append(
@@ -98,11 +100,11 @@ struct Reference {
   /// Returns the help for a dotted key such as `spec.etcd.members`: the key itself, then every
   /// mapping that its value may contain. Returns `nil` for an unknown key.
   func text(of key: String) -> String? {
-    let key = Self.dotted(key)
+    let key = Self.dottedPath(key)
     let own = sections.lazy.compactMap { section in
-      section.entries.first { Self.dotted(section.path, $0.name) == key }
+      section.entries.first { Self.dottedPath(section.path, $0.name) == key }
     }
-    let mappings = sections.filter { Self.dotted($0.path) == key }
+    let mappings = sections.filter { Self.dottedPath($0.path) == key }
     guard let entry = own.first else { return nil }
     let head = "\(key): " + entry.about
     let blocks =
@@ -112,7 +114,7 @@ struct Reference {
   }
 
   /// Joins the parts of a path and drops the marks for list items and map values.
-  static func dotted(_ parts: String...) -> String {
+  static func dottedPath(_ parts: String...) -> String {
     parts.filter { !$0.isEmpty }.joined(separator: ".").replacing("[]", with: "")
       .replacing(".*", with: "")
   }

@@ -17,10 +17,10 @@ package final class Assessment {
     uniquingKeysWith: { first, _ in first })
   private var statuses: [Service: ServiceStatus] = [:]
   private var rows: [Service: [ToleranceRow]] = [:]
-  private var answers: [ClassToleranceCache] = []
+  private var toleranceCaches: [ClassToleranceCache] = []
   /// The cached results of the worst-case model for each failure domain level.
-  private var suspectAnswers: [FailureClass: ClassToleranceCache] = [:]
-  private var suspectModels: [Set<String>: SystemModel] = [:]
+  private var worstCaseToleranceCaches: [FailureClass: ClassToleranceCache] = [:]
+  private var worstCaseModels: [Set<String>: SystemModel] = [:]
   private var singlePoints: [Service: [Element]] = [:]
   /// The probability of each base event. See `chances(for:)`.
   private(set) lazy var chances = assumedProbabilities
@@ -80,7 +80,7 @@ package final class Assessment {
       _ = singlePointsOfFailure(of: service)
       _ = availability(of: service)
     }
-    (answers, suspectAnswers, suspectModels) = ([], [:], [:])
+    (toleranceCaches, worstCaseToleranceCaches, worstCaseModels) = ([], [:], [:])
   }
 
   /// Returns the status of a service with no additional failures.
@@ -114,35 +114,40 @@ package final class Assessment {
   /// Returns a formula's tolerance for the given events while all others stay up, or `nil` if that
   /// exceeds the budget. The events must be in name order.
   func classTolerance(to formula: Formula, failing events: [Int]) -> ClassTolerance? {
-    if events.count <= Self.mostElements { return answers(events).answer(to: formula) }
+    if events.count <= Self.maxQueryElements {
+      return toleranceCaches(events).cachedTolerance(to: formula)
+    }
     // Events outside the formula have no effect, so they only add to the best case.
     let support = Set(model.formulas.events(under: formula))
     let relevant = events.filter(support.contains)
-    guard relevant.count <= Self.mostElements else { return nil }
+    guard relevant.count <= Self.maxQueryElements else { return nil }
     let others = events.count - relevant.count
-    return answers(relevant).answer(to: formula).map { answer in
+    return toleranceCaches(relevant).cachedTolerance(to: formula).map { cachedTolerance in
       ClassTolerance(
-        weakestCut: answer.weakestCut, bestCase: answer.bestCase.map { $0 + others },
-        cuts: answer.cuts)
+        weakestCut: cachedTolerance.weakestCut,
+        bestCase: cachedTolerance.bestCase.map { $0 + others },
+        cuts: cachedTolerance.cuts)
     }
   }
 
-  private func answers(_ events: [Int]) -> ClassToleranceCache {
-    if let known = answers.first(where: { $0.events == events }) { return known }
+  private func toleranceCaches(_ events: [Int]) -> ClassToleranceCache {
+    if let known = toleranceCaches.first(where: { $0.events == events }) { return known }
     let new = ClassToleranceCache(model, events)
-    answers.append(new)
+    toleranceCaches.append(new)
     return new
   }
 
   /// Returns the diagram for a level in which unplaced machines fail with every domain, or `nil` if
   /// it exceeds the budget.
-  func worstDiagram(of service: Service, against elements: ElementClass) -> DecisionDiagram? {
-    guard elements.elements.count <= Self.mostElements else { return nil }
+  func worstCaseDiagram(of service: Service, against elements: ElementClass) -> DecisionDiagram? {
+    guard elements.elements.count <= Self.maxQueryElements else { return nil }
     let worst = model(suspecting: [elements.failureClass.name])
     guard case .when(let formula)? = worst.failing[service] else { return nil }
-    if let known = suspectAnswers[elements.failureClass] { return known.diagram(of: formula) }
+    if let known = worstCaseToleranceCaches[elements.failureClass] {
+      return known.diagram(of: formula)
+    }
     let new = ClassToleranceCache(worst, elements.events)
-    suspectAnswers[elements.failureClass] = new
+    worstCaseToleranceCaches[elements.failureClass] = new
     return new.diagram(of: formula)
   }
 
@@ -178,9 +183,9 @@ package final class Assessment {
   /// Returns the worst-case model, in which every machine without a failure domain at these levels
   /// is in whichever domain fails.
   func model(suspecting levels: Set<String>) -> SystemModel {
-    if let model = suspectModels[levels] { return model }
+    if let model = worstCaseModels[levels] { return model }
     let model = SystemModel(cluster, suspectLevels: levels, gone: gone)
-    suspectModels[levels] = model
+    worstCaseModels[levels] = model
     return model
   }
 
@@ -191,7 +196,7 @@ package final class Assessment {
     let onceStarted = Assessment(
       cluster.with(
         apiServers: cluster.apiServers.map(cluster.afterEtcdStarts),
-        balancers: cluster.balancers.map { $0.starting() }, refused: []))
+        balancers: cluster.balancers.map { $0.withoutStartupFaults() }, refused: []))
     return onceStarted.status(of: .controlPlane) == .works ? onceStarted : nil
   }
 }

@@ -11,7 +11,7 @@ struct EditSet {
   mutating func add(_ edits: [TextEdit], path: (FileID) -> String) -> Bool {
     let isFree = edits.allSatisfy { edit in
       let others = byPath[path(edit.span.file)] ?? []
-      let index = others.place(of: edit)
+      let index = others.insertionIndex(of: edit)
       // The edits are sorted and disjoint, so only the two neighbors can overlap.
       return others[max(0, index - 1)..<min(others.count, index + 1)].allSatisfy {
         !$0.span.overlaps(edit.span) && $0.span.start != edit.span.start
@@ -20,7 +20,7 @@ struct EditSet {
     guard isFree else { return false }
     for edit in edits {
       let path = path(edit.span.file)
-      let index = byPath[path, default: []].place(of: edit)
+      let index = byPath[path, default: []].insertionIndex(of: edit)
       byPath[path, default: []].insert(edit, at: index)
     }
     return true
@@ -42,18 +42,22 @@ struct EditSet {
 
   /// Returns the position of a range after the edits. Text inserted at either end becomes part of
   /// it.
-  func moved(_ range: Range<Int>, path: String) -> Range<Int> {
+  func rangeAfterEdits(_ range: Range<Int>, path: String) -> Range<Int> {
     var shift = 0
     var growth = 0
     var (start, end) = (range.lowerBound, range.upperBound)
     for edit in byPath[path] ?? [] {
-      let place = edit.span.range
-      let grown = edit.replacement.utf8.count - place.count
-      if place.upperBound < start || (place.upperBound == start && !place.isEmpty) {
+      let insertionIndex = edit.span.range
+      let grown = edit.replacement.utf8.count - insertionIndex.count
+      if insertionIndex.upperBound < start
+        || (insertionIndex.upperBound == start && !insertionIndex.isEmpty)
+      {
         shift += grown
-      } else if place.lowerBound < end || (place.lowerBound == end && place.isEmpty) {
-        start = min(start, place.lowerBound)
-        end = max(end, place.upperBound)
+      } else if insertionIndex.lowerBound < end
+        || (insertionIndex.lowerBound == end && insertionIndex.isEmpty)
+      {
+        start = min(start, insertionIndex.lowerBound)
+        end = max(end, insertionIndex.upperBound)
         growth += grown
       }
     }
@@ -63,7 +67,7 @@ struct EditSet {
 
 extension [TextEdit] {
   /// Returns the insertion index for an edit in this sorted array, after any equal edits.
-  fileprivate func place(of edit: TextEdit) -> Int {
+  fileprivate func insertionIndex(of edit: TextEdit) -> Int {
     var (low, high) = (0, count)
     while low < high {
       let middle = (low + high) / 2

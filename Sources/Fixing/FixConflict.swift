@@ -70,7 +70,7 @@ struct FixConflict {
     let new = places(after)
     for finding in fixed {
       let (key, place) = place(finding, before)
-      let range = edits.moved(place.range, path: key.path)
+      let range = edits.rangeAfterEdits(place.range, path: key.path)
       if new[key]?.contains(where: { place.matches($0, movedTo: range) }) == true {
         conflicts.append(.init(path: key.path, reason: "the fix would not resolve the finding"))
       }
@@ -79,7 +79,7 @@ struct FixConflict {
       let (key, place) = place(finding, after)
       let isOld = old[key]?.contains { other in
         other.message == place.message
-          || other.matches(place, movedTo: edits.moved(other.range, path: key.path))
+          || other.matches(place, movedTo: edits.rangeAfterEdits(other.range, path: key.path))
       }
       if isOld != true {
         conflicts.append(

@@ -6,7 +6,7 @@ internal import SystemCalls
 /// Writes fixed files, and decides which files must not be written.
 package enum FixedFiles {
   /// The static pod directories. The kubelet immediately runs whatever it finds there.
-  private static let liveFolder = "/etc/kubernetes/manifests/"
+  private static let staticPodDirectory = "/etc/kubernetes/manifests/"
   private static let liveFolderName = "pod-manifests"
 
   /// Returns the reason why a file must not be changed, or `nil` if it may be.
@@ -25,7 +25,7 @@ package enum FixedFiles {
   /// Returns whether a file is in a static pod directory. The path must be absolute, with symlinks
   /// resolved.
   package static func isStaticPodPath(_ path: String) -> Bool {
-    path.hasPrefix(liveFolder)
+    path.hasPrefix(staticPodDirectory)
       || path.split(separator: "/").dropLast().contains { $0 == liveFolderName }
   }
 

@@ -70,7 +70,7 @@ package struct Fixer {
   private mutating func run() {
     for file in result.reading.files { originals[file.path] = file.bytes }
     var hasMore = true
-    for _ in 0..<Self.maxRounds where hasMore { hasMore = round() }
+    for _ in 0..<Self.maxRounds where hasMore { hasMore = runRound() }
     result.skipped = result.report.findings.compactMap(skipped)
     result.changes = texts.sorted { ByteSearch.isOrdered($0.key, $1.key) }.compactMap {
       let before = originals[$0.key] ?? []
@@ -79,13 +79,13 @@ package struct Fixer {
   }
 
   /// Runs one round. Returns `false` if there was nothing to apply.
-  private mutating func round() -> Bool {
-    let batch = choose()
+  private mutating func runRound() -> Bool {
+    let batch = chooseBatch()
     guard !batch.isEmpty else { return false }
     var trial = attempt(batch)
     var kept = batch
     if !trial.conflicts.isEmpty {
-      kept = separate(batch, trial.conflicts)
+      kept = harmlessProposals(batch, trial.conflicts)
       guard !kept.isEmpty else { return true }
       trial = attempt(kept)
       guard trial.conflicts.isEmpty else {
@@ -110,7 +110,7 @@ package struct Fixer {
 
   /// Returns a batch of fixes that do not overlap. It is sorted by severity and then by safety,
   /// because the earlier fix wins an overlap or a conflict.
-  private func choose() -> [Proposal] {
+  private func chooseBatch() -> [Proposal] {
     let possible = proposals().filter {
       rejected[identity($0)] == nil && reasonToRefuse($0.fix) == nil
     }
@@ -202,7 +202,7 @@ package struct Fixer {
 
   /// Returns the harmless proposals of a batch that did harm. Proposals for unaffected file groups
   /// are kept. The others are tried one at a time, with all groups advancing together.
-  private mutating func separate(
+  private mutating func harmlessProposals(
     _ batch: [Proposal], _ conflicts: [FixConflict]
   ) -> [Proposal] {
     let groups = FileGroups(result.reading)

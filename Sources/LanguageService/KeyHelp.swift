@@ -36,9 +36,9 @@ struct KeyHelp {
     guard lines.indices.contains(line) else { return nil }
     let units = lines[line].utf16
     let end = units.dropFirst(character).firstIndex { !Self.isWordUnit($0) } ?? units.endIndex
-    let place = place(line, String(lines[line][..<end]))
-    let key = place.key ?? place.typed
-    guard let found = objects(at: place.path).lazy.compactMap({ $0.key(key) }).first else {
+    let cursorContext = cursorContext(line, String(lines[line][..<end]))
+    let key = cursorContext.key ?? cursorContext.typed
+    guard let found = objects(at: cursorContext.path).lazy.compactMap({ $0.key(key) }).first else {
       return nil
     }
     return "**\(key)**: \(found.about)\n\nType: \(found.shape.typeName)"
@@ -47,14 +47,15 @@ struct KeyHelp {
   /// Returns the completions at a position.
   func words(line: Int, character: Int) -> [Word] {
     guard lines.indices.contains(line) else { return [] }
-    let place = place(line, String(decoding: lines[line].utf16.prefix(character), as: UTF16.self))
-    let objects = objects(at: place.path)
-    if let key = place.key {
+    let cursorContext = cursorContext(
+      line, String(decoding: lines[line].utf16.prefix(character), as: UTF16.self))
+    let objects = objects(at: cursorContext.path)
+    if let key = cursorContext.key {
       return objects.compactMap { $0.key(key)?.shape }.flatMap(values(of:)).map {
         Word(text: $0, about: "", isKey: false)
       }
     }
-    let names = objects.isEmpty ? values(at: place.path) : []
+    let names = objects.isEmpty ? values(at: cursorContext.path) : []
     return names.map { Word(text: $0, about: "", isKey: false) }
       + objects.flatMap(\.keys).map { Word(text: $0.name, about: $0.about, isKey: true) }
   }
@@ -65,7 +66,7 @@ struct KeyHelp {
   /// typed so far.
   private typealias Place = (path: [String], key: String?, typed: String)
 
-  private func place(_ line: Int, _ before: String) -> Place {
+  private func cursorContext(_ line: Int, _ before: String) -> Place {
     let (indent, own) = Self.content(of: before)
     var path = parents(of: line, indent: indent)
     var stack: [String?] = []

@@ -35,7 +35,7 @@ package struct LanguageServer {
       stream.append(bytes)
       reading: while !server.hasExited {
         switch stream.next() {
-        case .message(let message): server.take(message)
+        case .message(let message): server.handleMessage(message)
         case .incomplete: break reading
         case .broken: return 1
         }
@@ -46,28 +46,28 @@ package struct LanguageServer {
 
   // MARK: Messages
 
-  private mutating func take(_ message: [UInt8]) {
+  private mutating func handleMessage(_ message: [UInt8]) {
     let file = SourceFile(id: FileID(0), path: "message", bytes: message)
     let parsed = JSONParser.parse(file)
     guard parsed.problems.isEmpty, let root = parsed.documents.first?.root,
       root.kind == .mapping
-    else { return fail(nil, .parse, "the message is not a JSON object") }
+    else { return replyWithError(nil, .parse, "the message is not a JSON object") }
     let id = root["id"]
     guard let method = root["method"]?.text else {
-      if id == nil { fail(nil, .invalidRequest, "the message has no method") }
+      if id == nil { replyWithError(nil, .invalidRequest, "the message has no method") }
       return
     }
     let parameters = root["params"]
     if method == "exit" {
       hasExited = true
     } else if let id {
-      answer(method, id, parameters)
+      handleRequest(method, id, parameters)
     } else {
-      notice(method, parameters)
+      handleNotification(method, parameters)
     }
   }
 
-  private mutating func answer(_ method: String, _ id: DataNode, _ parameters: DataNode?) {
+  private mutating func handleRequest(_ method: String, _ id: DataNode, _ parameters: DataNode?) {
     if method == "initialize" {
       isInitialized = true
       let folders = parameters?["workspaceFolders"].map { Array($0.items) } ?? []
@@ -76,7 +76,7 @@ package struct LanguageServer {
       return reply(id, Self.capabilities)
     }
     guard isInitialized else {
-      return fail(id, .notInitialized, "the server is not initialized")
+      return replyWithError(id, .notInitialized, "the server is not initialized")
     }
     let document = parameters?["textDocument"]?["uri"].flatMap { documents[$0.text] }
     switch method {
@@ -89,14 +89,14 @@ package struct LanguageServer {
       reply(id, .list(parameters.flatMap { document?.completions($0) } ?? []))
     case "textDocument/codeLens": reply(id, .list(document?.codeLenses ?? []))
     case "textDocument/hover": reply(id, parameters.flatMap { document?.hover($0) } ?? .null)
-    default: fail(id, .methodNotFound, "unsupported method \(method)")
+    default: replyWithError(id, .methodNotFound, "unsupported method \(method)")
     }
   }
 
-  private mutating func notice(_ method: String, _ parameters: DataNode?) {
+  private mutating func handleNotification(_ method: String, _ parameters: DataNode?) {
     guard isInitialized, let document = parameters?["textDocument"], let uri = document["uri"]?.text
     else {
-      if isInitialized, method == "workspace/didChangeWatchedFiles" { checkAgain() }
+      if isInitialized, method == "workspace/didChangeWatchedFiles" { recheckDocuments() }
       if isInitialized, method == "initialized" { publishWorkspaceDiagnostics() }
       return
     }
@@ -155,7 +155,7 @@ package struct LanguageServer {
     publishRelatedDiagnostics(document)
   }
 
-  private mutating func checkAgain() {
+  private mutating func recheckDocuments() {
     workspace?.refresh()
     for document in documents.values.sorted(by: { $0.uri < $1.uri }) {
       check(document.uri, document.path, document.version, document.bytes)
@@ -178,7 +178,7 @@ package struct LanguageServer {
     send(["jsonrpc": "2.0", "id": Self.value(of: id), "result": result])
   }
 
-  private func fail(_ id: DataNode?, _ failure: Failure, _ text: String) {
+  private func replyWithError(_ id: DataNode?, _ failure: Failure, _ text: String) {
     send([
       "jsonrpc": "2.0", "id": id.map(Self.value) ?? .null,
       "error": ["code": .integer(failure.rawValue), "message": .text(text)],

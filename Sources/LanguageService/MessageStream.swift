@@ -2,7 +2,7 @@
 /// line, and a body.
 struct MessageStream {
   /// The maximum size of a body. A larger one ends the session.
-  static let mostBytes = 64 << 20
+  static let maxBodyBytes = 64 << 20
   /// The maximum size of a header.
   static let maxHeaderBytes = 4096
 
@@ -30,7 +30,7 @@ struct MessageStream {
       return buffer.count - start > Self.maxHeaderBytes ? .broken : .incomplete
     }
     let header = String(decoding: buffer[start..<end], as: UTF8.self)
-    guard let length = Self.length(in: header), length <= Self.mostBytes else { return .broken }
+    guard let length = Self.length(in: header), length <= Self.maxBodyBytes else { return .broken }
     let body = end + 4
     guard buffer.count >= body + length else { return .incomplete }
     start = body + length

@@ -54,28 +54,28 @@ struct OpenDocument {
     // An open config is not an input, so its number may be unused or belong to another file.
     let isInput = reading.file(file.id)?.bytes == file.bytes
     let map = isInput ? report.files.lines(file.id) : LineMap(file.bytes)
-    func place(_ offset: Int) -> JSONValue {
+    func lineAndCharacter(_ offset: Int) -> JSONValue {
       let position = map.position(of: offset)
       let line = map.range(ofLine: position.line)
       let text = file.text(line.lowerBound..<max(line.lowerBound, min(offset, line.upperBound)))
       return ["line": .integer(position.line - 1), "character": .integer(text.utf16.count)]
     }
-    return ["start": place(range.lowerBound), "end": place(range.upperBound)]
+    return ["start": lineAndCharacter(range.lowerBound), "end": lineAndCharacter(range.upperBound)]
   }
 
   /// Returns the line and UTF-16 offset of an LSP `Position`.
-  private static func place(_ node: DataNode?) -> (line: Int, character: Int) {
+  private static func lineAndCharacter(_ node: DataNode?) -> (line: Int, character: Int) {
     (node?["line"]?.int() ?? 0, node?["character"]?.int() ?? 0)
   }
 
   /// Returns the byte offset of an LSP `Position`, clamped to the end of its line.
   private func offset(of node: DataNode?) -> Int {
-    let place = Self.place(node)
-    let range = LineMap(bytes).range(ofLine: place.line + 1)
+    let lineAndCharacter = Self.lineAndCharacter(node)
+    let range = LineMap(bytes).range(ofLine: lineAndCharacter.line + 1)
     var units = 0
     var offset = range.lowerBound
     for scalar in file.text(range).unicodeScalars {
-      guard units < place.character else { break }
+      guard units < lineAndCharacter.character else { break }
       units += UTF16.width(scalar)
       offset += UTF8.width(scalar)
     }
@@ -139,7 +139,7 @@ struct OpenDocument {
     }
     return [
       "range": value(of: finding.span.range, in: file),
-      "severity": .integer(finding.severity.protocolNumber), "code": .text(finding.rule),
+      "severity": .integer(finding.severity.lspSeverity), "code": .text(finding.rule),
       "source": "haplan",
       "message": .text(finding.message + (finding.help.map { "\n\($0)" } ?? "")),
       // 1 is `DiagnosticTag.Unnecessary`, which editors show faded.
@@ -219,7 +219,7 @@ struct OpenDocument {
   /// Returns the help for the key and the findings at a position, followed by the fault tolerance
   /// of the document's clusters. Returns `nil` if there is none of these.
   func hover(_ parameters: DataNode) -> JSONValue? {
-    let (line, character) = Self.place(parameters["position"])
+    let (line, character) = Self.lineAndCharacter(parameters["position"])
     let offset = offset(of: parameters["position"])
     let own = findings.filter {
       $0.span.range.lowerBound <= offset && offset <= $0.span.range.upperBound
@@ -239,7 +239,7 @@ struct OpenDocument {
 
   /// Returns the keys and values that are valid at a position.
   func completions(_ parameters: DataNode) -> [JSONValue] {
-    let (line, character) = Self.place(parameters["position"])
+    let (line, character) = Self.lineAndCharacter(parameters["position"])
     let words = KeyHelp(path: path, bytes: bytes)?.words(line: line, character: character) ?? []
     return words.map { word in
       [
@@ -279,7 +279,7 @@ struct OpenDocument {
 
 extension Severity {
   /// The LSP `DiagnosticSeverity`.
-  fileprivate var protocolNumber: Int {
+  fileprivate var lspSeverity: Int {
     switch self {
     case .error: 1
     case .warning: 2

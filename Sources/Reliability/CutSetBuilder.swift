@@ -78,7 +78,7 @@ struct CutSetBuilder {
   }
 
   /// Imports the nodes of a finished family, preserving their indices.
-  mutating func adopt(_ nodes: [NodeTable.Node]) throws(BudgetExceeded) {
+  mutating func importNodes(_ nodes: [NodeTable.Node]) throws(BudgetExceeded) {
     for node in nodes.dropFirst(2) {
       _ = try family(node.level, low: node.low, high: node.high)
     }

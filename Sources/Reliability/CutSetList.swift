@@ -51,7 +51,7 @@ struct CutSetList {
     var below = [Self.impossible, 0]
     below.reserveCapacity(nodes.count)
     for node in nodes.dropFirst(2) {
-      below.append(max(below[Int(node.low)], through(node, below)))
+      below.append(max(below[Int(node.low)], maxChosenOnPath(node, below)))
     }
     let all = Int32(chosen.count)
     guard below[nodes.count - 1] == all else { return nil }
@@ -64,7 +64,7 @@ struct CutSetList {
       if above[index] + below[Int(node.low)] == all {
         above[Int(node.low)] = max(above[Int(node.low)], above[index])
       }
-      guard above[index] + through(node, below) == all else { continue }
+      guard above[index] + maxChosenOnPath(node, below) == all else { continue }
       let mark = marks[level]
       above[Int(node.high)] = max(above[Int(node.high)], above[index] + (mark == .chosen ? 1 : 0))
       if mark == .free, levelRanks[level] < first.map({ levelRanks[$0] }) ?? .max { first = level }
@@ -73,7 +73,7 @@ struct CutSetList {
   }
 
   /// Returns the maximum number of chosen events on a path through the node's high edge.
-  private func through(_ node: NodeTable.Node, _ below: [Int32]) -> Int32 {
+  private func maxChosenOnPath(_ node: NodeTable.Node, _ below: [Int32]) -> Int32 {
     switch marks[Int(node.level)] {
     case .free: below[Int(node.high)]
     case .chosen: below[Int(node.high)] + 1

@@ -7,7 +7,7 @@ extension CutSets {
     guard root > 0, limit > 0 else { return [] }
     guard root > 1 else { return [[]] }
     var builder = CutSetBuilder(nodeBudget: nodeBudget)
-    try builder.adopt(nodes)
+    try builder.importNodes(nodes)
     var sets: [[Int]] = []
     for size in builder.sizes[root] where sets.count < limit {
       let family = try builder.sets(of: Int32(root), size: Int32(size))

@@ -7,14 +7,14 @@ extension DecisionDiagram {
   /// and up without it. Summing those directly avoids the loss of precision from subtracting two
   /// nearly equal probabilities.
   package func birnbaum(of p: [Double]) throws(BudgetExceeded) -> [Int: Double] {
-    let failing = order.map { p.indices.contains($0) ? p[$0] : 0 }
-    var differences = DifferenceTable(nodes, failing, nodeBudget: nodeBudget)
+    let failureProbabilities = order.map { p.indices.contains($0) ? p[$0] : 0 }
+    var differences = DifferenceTable(nodes, failureProbabilities, nodeBudget: nodeBudget)
     var reached = Array(repeating: 0.0, count: nodes.count)
     reached[root] = 1
     var importance: [Int: Double] = [:]
     for index in nodes.indices.dropFirst(2).reversed() where reached[index] > 0 {
       let node = nodes[index]
-      let own = failing[Int(node.level)]
+      let own = failureProbabilities[Int(node.level)]
       reached[Int(node.high)] += reached[index] * own
       reached[Int(node.low)] += reached[index] * (1 - own)
       importance[order[Int(node.level)], default: 0] +=
@@ -28,36 +28,40 @@ extension DecisionDiagram {
 private struct DifferenceTable {
   private let nodes: [NodeTable.Node]
   /// The failure probability of each level's event.
-  private let failing: [Double]
+  private let failureProbabilities: [Double]
   private let nodeBudget: Int
   /// For each node, the probabilities that it holds and that it does not. Both are stored because
   /// computing `1 - p` would lose precision.
-  private var holds: [Double] = [0, 1]
-  private var fails: [Double] = [1, 0]
-  private var known = TripleTable()
+  private var trueProbabilities: [Double] = [0, 1]
+  private var falseProbabilities: [Double] = [1, 0]
+  private var memo = TripleTable()
   private var values: [Double] = []
 
-  init(_ nodes: [NodeTable.Node], _ failing: [Double], nodeBudget: Int) {
-    (self.nodes, self.failing, self.nodeBudget) = (nodes, failing, nodeBudget)
+  init(_ nodes: [NodeTable.Node], _ failureProbabilities: [Double], nodeBudget: Int) {
+    (self.nodes, self.failureProbabilities, self.nodeBudget) = (
+      nodes, failureProbabilities, nodeBudget
+    )
     for node in nodes.dropFirst(2) {
-      let own = failing[Int(node.level)]
-      holds.append(own * holds[Int(node.high)] + (1 - own) * holds[Int(node.low)])
-      fails.append(own * fails[Int(node.high)] + (1 - own) * fails[Int(node.low)])
+      let own = failureProbabilities[Int(node.level)]
+      trueProbabilities.append(
+        own * trueProbabilities[Int(node.high)] + (1 - own) * trueProbabilities[Int(node.low)])
+      falseProbabilities.append(
+        own * falseProbabilities[Int(node.high)] + (1 - own) * falseProbabilities[Int(node.low)])
     }
   }
 
   mutating func difference(_ more: Int32, _ less: Int32) throws(BudgetExceeded) -> Double {
     if more == less || more == 0 || less == 1 { return 0 }
-    if less == 0 { return holds[Int(more)] }
-    if more == 1 { return fails[Int(less)] }
-    if let index = known.value(more, less, 0) { return values[Int(index)] }
+    if less == 0 { return trueProbabilities[Int(more)] }
+    if more == 1 { return falseProbabilities[Int(less)] }
+    if let index = memo.value(more, less, 0) { return values[Int(index)] }
     let level = min(nodes[Int(more)].level, nodes[Int(less)].level)
     let low = try difference(branch(more, level, false), branch(less, level, false))
     let high = try difference(branch(more, level, true), branch(less, level, true))
-    let own = failing[Int(level)]
+    let own = failureProbabilities[Int(level)]
     let result = own * high + (1 - own) * low
     guard values.count < nodeBudget else { throw BudgetExceeded() }
-    known.insert(Int32(values.count), more, less, 0)
+    memo.insert(Int32(values.count), more, less, 0)
     values.append(result)
     return result
   }

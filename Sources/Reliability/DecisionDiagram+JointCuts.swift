@@ -14,7 +14,7 @@ extension DecisionDiagram {
   /// is still a shortest path to terminal 1.
   private func limited(by limits: [FailureLimit]) throws(BudgetExceeded) -> DecisionDiagram {
     var builder = DiagramBuilder(nodeBudget: nodeBudget)
-    try builder.adopt(nodes)
+    try builder.importNodes(nodes)
     // A smallest cut contains only events that the diagram depends on.
     let levels = Set(nodes.dropFirst(2).map(\.level)).sorted()
     var top = Int32(root)
@@ -25,7 +25,7 @@ extension DecisionDiagram {
       }
       guard limit.most < members.count else { continue }
       let isTooMany = try builder.atLeast(limit.most + 1, of: members)
-      top = try builder.choose(isTooMany, 0, top)
+      top = try builder.ifThenElse(isTooMany, 0, top)
     }
     return DecisionDiagram(builder, top: top, order: order)
   }

@@ -14,7 +14,7 @@ struct DiagramBuilder {
   }
 
   /// Returns the diagram of `condition ? then : otherwise`.
-  mutating func choose(
+  mutating func ifThenElse(
     _ condition: Int32, _ then: Int32, _ otherwise: Int32
   ) throws(BudgetExceeded) -> Int32 {
     if condition == 1 || then == otherwise { return then }
@@ -23,9 +23,9 @@ struct DiagramBuilder {
     if let known = results.value(condition, then, otherwise) { return known }
 
     let level = min(table[condition].level, table[then].level, table[otherwise].level)
-    let low = try choose(
+    let low = try ifThenElse(
       branch(condition, level, false), branch(then, level, false), branch(otherwise, level, false))
-    let high = try choose(
+    let high = try ifThenElse(
       branch(condition, level, true), branch(then, level, true), branch(otherwise, level, true))
     let result = low == high ? low : try table.node(level, low: low, high: high)
     results.insert(result, condition, then, otherwise)
@@ -51,14 +51,14 @@ struct DiagramBuilder {
     for (done, part) in parts.enumerated() {
       let remaining = parts.count - done - 1
       for k in stride(from: min(need, done + 1), through: max(1, need - remaining), by: -1) {
-        holds[k] = try choose(part, holds[k - 1], holds[k])
+        holds[k] = try ifThenElse(part, holds[k - 1], holds[k])
       }
     }
     return holds[need]
   }
 
   /// Imports the nodes of a finished diagram, preserving their indices.
-  mutating func adopt(_ nodes: [NodeTable.Node]) throws(BudgetExceeded) {
+  mutating func importNodes(_ nodes: [NodeTable.Node]) throws(BudgetExceeded) {
     for node in nodes.dropFirst(2) {
       _ = try table.node(node.level, low: node.low, high: node.high)
     }

@@ -14,7 +14,7 @@ package struct FailureModel: Sendable {
 
   private(set) var nodes: [Node] = [.never, .always]
   /// Indices of nodes by a hash of their parts.
-  private var known: [Int: [Int]] = [:]
+  private var nodesByHash: [Int: [Int]] = [:]
 
   /// Creates a model that contains only the two constants.
   package init() {}
@@ -57,12 +57,12 @@ package struct FailureModel: Sendable {
   }
 
   /// Returns the indices of the nodes reachable from `root`, children first. The traversal skips
-  /// any node with a non-negative entry in `known`.
-  func indices(under root: Formula, besides known: [Int32] = []) -> [Int] {
+  /// any node with a non-negative entry in `nodesByHash`.
+  func indices(under root: Formula, besides nodesByHash: [Int32] = []) -> [Int] {
     var isUsed = Array(repeating: false, count: root.index + 1)
     isUsed[root.index] = true
     for index in isUsed.indices.reversed() where isUsed[index] {
-      if index < known.count, known[index] >= 0 {
+      if index < nodesByHash.count, nodesByHash[index] >= 0 {
         isUsed[index] = false
         continue
       }
@@ -76,10 +76,12 @@ package struct FailureModel: Sendable {
 
   private mutating func formula(_ node: Node) -> Formula {
     let key = hash(node)
-    if let same = known[key]?.first(where: { nodes[$0] == node }) { return Formula(index: same) }
+    if let same = nodesByHash[key]?.first(where: { nodes[$0] == node }) {
+      return Formula(index: same)
+    }
     let formula = Formula(index: nodes.count)
     nodes.append(node)
-    known[key, default: []].append(formula.index)
+    nodesByHash[key, default: []].append(formula.index)
     return formula
   }
 

@@ -7,7 +7,7 @@ package struct FormulaDiagrams: Sendable {
   private var levels: [Int32] = []
   private var builder: DiagramBuilder
   /// Each formula's diagram node, or −1 if it has not been built.
-  private var built: [Int32] = []
+  private var nodesByFormula: [Int32] = []
   private var variableCount = 0
 
   /// Creates an empty collection. `order` and `failed` are as in `DecisionDiagram`, and all
@@ -29,11 +29,11 @@ package struct FormulaDiagrams: Sendable {
   package mutating func number(
     of formula: Formula, in model: FailureModel
   ) throws(BudgetExceeded) -> Int32 {
-    if built.count <= formula.index {
-      built += Array(repeating: -1, count: formula.index + 1 - built.count)
+    if nodesByFormula.count <= formula.index {
+      nodesByFormula += Array(repeating: -1, count: formula.index + 1 - nodesByFormula.count)
     }
-    for index in model.indices(under: formula, besides: built) {
-      built[index] =
+    for index in model.indices(under: formula, besides: nodesByFormula) {
+      nodesByFormula[index] =
         switch model.nodes[index] {
         case .never: 0
         case .always: 1
@@ -41,7 +41,7 @@ package struct FormulaDiagrams: Sendable {
         case .atLeast(let k, let parts): try gate(k, parts)
         }
     }
-    return built[formula.index]
+    return nodesByFormula[formula.index]
   }
 
   /// Returns the diagram with the given ID.
@@ -64,7 +64,7 @@ package struct FormulaDiagrams: Sendable {
     var need = need
     var open: [Int32] = []
     for part in parts {
-      switch built[part.index] {
+      switch nodesByFormula[part.index] {
       case 0: break
       case 1: need -= 1
       case let node: open.append(node)

@@ -14,7 +14,7 @@ struct NodeTable: Sendable {
   private(set) var nodes = [
     Node(level: terminalLevel, low: 0, high: 0), Node(level: terminalLevel, low: 1, high: 1),
   ]
-  private var known = TripleTable()
+  private var uniqueTable = TripleTable()
   let nodeBudget: Int
 
   init(nodeBudget: Int) {
@@ -25,11 +25,11 @@ struct NodeTable: Sendable {
 
   /// Returns the unique node with these fields. The caller applies the reduction rule.
   mutating func node(_ level: Int32, low: Int32, high: Int32) throws(BudgetExceeded) -> Int32 {
-    if let same = known.value(level, low, high) { return same }
+    if let same = uniqueTable.value(level, low, high) { return same }
     guard nodes.count - 2 < nodeBudget else { throw BudgetExceeded() }
     let index = Int32(nodes.count)
     nodes.append(Node(level: level, low: low, high: high))
-    known.insert(index, level, low, high)
+    uniqueTable.insert(index, level, low, high)
     return index
   }
 

@@ -17,20 +17,20 @@ struct TripleTable: Sendable {
   /// Returns the value for a key, if any.
   func value(_ first: Int32, _ second: Int32, _ third: Int32) -> Int32? {
     guard !slots.isEmpty else { return nil }
-    let slot = slots[place(first, second, third)]
+    let slot = slots[slotIndex(first, second, third)]
     return slot.value == Self.empty ? nil : slot.value
   }
 
   /// Stores a value for a new key. The value must be greater than `Int32.min`.
   mutating func insert(_ value: Int32, _ first: Int32, _ second: Int32, _ third: Int32) {
     if count * 4 >= slots.count * 3 { grow() }
-    let place = place(first, second, third)
-    if slots[place].value == Self.empty { count += 1 }
-    slots[place] = Slot(first: first, second: second, third: third, value: value)
+    let slotIndex = slotIndex(first, second, third)
+    if slots[slotIndex].value == Self.empty { count += 1 }
+    slots[slotIndex] = Slot(first: first, second: second, third: third, value: value)
   }
 
   /// Returns the key's slot, or the empty slot where it belongs.
-  private func place(_ first: Int32, _ second: Int32, _ third: Int32) -> Int {
+  private func slotIndex(_ first: Int32, _ second: Int32, _ third: Int32) -> Int {
     let mask = slots.count - 1
     var index = Self.hash(first, second, third) & mask
     while true {
@@ -50,7 +50,7 @@ struct TripleTable: Sendable {
       repeating: Slot(first: 0, second: 0, third: 0, value: Self.empty),
       count: max(32, old.count * 2))
     for slot in old where slot.value != Self.empty {
-      slots[place(slot.first, slot.second, slot.third)] = slot
+      slots[slotIndex(slot.first, slot.second, slot.third)] = slot
     }
   }
 

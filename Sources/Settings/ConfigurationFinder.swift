@@ -21,12 +21,12 @@ package struct ConfigurationFinder {
   /// Returns whether a file name is one of `fileNames`.
   package static func isName(_ name: String) -> Bool { fileNames.contains(name) }
   /// The maximum size of a config file.
-  package static let mostBytes = 1 << 20
+  package static let maxBytes = 1 << 20
 
   private let choice: ConfigurationChoice
-  private lazy var current = System.currentFolder
+  private lazy var currentDirectory = System.currentFolder
   private var byFolder: [String: Configuration?] = [:]
-  private var chosen: Configuration??
+  private var explicitConfiguration: Configuration??
   package private(set) var faults: [Fault] = []
 
   /// The config files of a git revision, by absolute path; `nil` to search the disk.
@@ -50,9 +50,9 @@ package struct ConfigurationFinder {
     switch choice {
     case .none: return nil
     case .file(let path):
-      if let chosen { return chosen }
-      let configuration = load(path, shown: path, folder: current)
-      chosen = .some(configuration)
+      if let explicitConfiguration { return explicitConfiguration }
+      let configuration = load(path, displayPath: path, folder: currentDirectory)
+      explicitConfiguration = .some(configuration)
       return configuration
     case .nearest:
       if let known = byFolder[folder] { return known }
@@ -66,7 +66,7 @@ package struct ConfigurationFinder {
   package mutating func absolute(_ path: String) -> String {
     let slash = UInt8(ascii: "/")
     var bytes: [UInt8] = []
-    let whole = path.utf8.first == slash ? path : "\(current)/\(path)"
+    let whole = path.utf8.first == slash ? path : "\(currentDirectory)/\(path)"
     for segment in Array(whole.utf8).split(separator: slash) {
       if segment.elementsEqual(".".utf8) { continue }
       if segment.elementsEqual("..".utf8) {
@@ -96,7 +96,7 @@ package struct ConfigurationFinder {
         revision.map { $0[path] != nil } ?? (System.kind(of: path) == .file)
       }
       if let path, revision != nil || folder == start || !System.isWorldWritable(folder) {
-        found = load(path, shown: shown(path), folder: base)
+        found = load(path, displayPath: displayPath(path), folder: base)
         break
       }
       guard folder != "/", System.kind(of: "\(base)/.git") == nil,
@@ -110,20 +110,22 @@ package struct ConfigurationFinder {
     return found
   }
 
-  private mutating func shown(_ path: String) -> String {
-    path.hasPrefix("\(current)/") ? String(path.dropFirst(current.count + 1)) : path
+  private mutating func displayPath(_ path: String) -> String {
+    path.hasPrefix("\(currentDirectory)/")
+      ? String(path.dropFirst(currentDirectory.count + 1)) : path
   }
 
-  private mutating func load(_ path: String, shown: String, folder: String) -> Configuration? {
+  private mutating func load(_ path: String, displayPath: String, folder: String) -> Configuration?
+  {
     do throws(System.Failure) {
       let bytes =
-        if let text = revision?[path] { text } else { try System.read(path, limit: Self.mostBytes) }
-      let file = SourceFile(id: FileID(0), path: shown, bytes: bytes)
+        if let text = revision?[path] { text } else { try System.read(path, limit: Self.maxBytes) }
+      let file = SourceFile(id: FileID(0), path: displayPath, bytes: bytes)
       let (configuration, problems) = ConfigurationReader.read(file, folder: folder)
       if !problems.isEmpty { faults.append(Fault(file: file, problems: problems)) }
       return configuration
     } catch {
-      let file = SourceFile(id: FileID(0), path: shown, bytes: [])
+      let file = SourceFile(id: FileID(0), path: displayPath, bytes: [])
       faults.append(Fault(file: file, problems: [InputProblem(error.message, nil)]))
       return nil
     }

@@ -72,8 +72,8 @@ package struct ConfigurationReader {
   }
 
   private mutating func expectKnown(_ name: DataNode) {
-    if let objection = RuleSelector.objection(to: name.text) {
-      problems.append(InputProblem(objection, name.span))
+    if let validationError = RuleSelector.validationError(to: name.text) {
+      problems.append(InputProblem(validationError, name.span))
     }
   }
 }

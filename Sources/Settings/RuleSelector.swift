@@ -9,7 +9,7 @@ package enum RuleSelector {
   }
 
   /// Returns an error message for an unknown name, or `nil` if the name is valid.
-  package static func objection(to name: String) -> String? {
+  package static func validationError(to name: String) -> String? {
     let names = names
     if names.contains(name) { return nil }
     let guess = Spelling.nearest(to: name, among: names.sorted()).map { "; did you mean `\($0)`?" }

@@ -138,7 +138,7 @@ extension System {
       guard errno != ENOENT, renameEntry(new, path) == 0 else { throw .lastWriteError }
       return
     }
-    if isOpenForWriting(descriptor) { sleep(milliseconds: writingMilliseconds) }
+    if isOpenForWriting(descriptor) { sleep(milliseconds: writerWaitMilliseconds) }
     guard hasContents(new, old) else {
       if !swapPaths(new, path) { _ = renameEntry(new, path) }
       throw .changed
@@ -147,7 +147,7 @@ extension System {
   }
 
   /// The time to wait for a process that has the file open for writing. A save takes less.
-  private static let writingMilliseconds = 20
+  private static let writerWaitMilliseconds = 20
 
   /// Returns whether a file is open for writing, in which case Linux denies a read lease.
   private static func isOpenForWriting(_ descriptor: Int32) -> Bool {

@@ -13,7 +13,7 @@ package enum Parallel {
   /// saves.
   package static let minItemsPerThread = 64
   /// The number of items that a thread takes from the queue at once.
-  private static let share = 16
+  private static let batchSize = 16
   /// The stack size of a thread. It matches the main thread's, because some work recurses deeply.
   private static let stackBytes = 8 << 20
 
@@ -104,10 +104,10 @@ package enum Parallel {
       while true {
         pthread_mutex_lock(lock)
         let start = next
-        next = min(count, next + share)
+        next = min(count, next + batchSize)
         pthread_mutex_unlock(lock)
         guard start < count else { return }
-        for index in start..<min(count, start + share) { perform(index) }
+        for index in start..<min(count, start + batchSize) { perform(index) }
       }
     }
   }

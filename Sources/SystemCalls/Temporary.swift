@@ -12,7 +12,7 @@ extension System {
   package struct Temporary {
     /// The part of a temporary name that precedes its digits. Earlier versions put a dot and the
     /// target's name before it.
-    private static let mark = ".haplan-"
+    private static let nameMarker = ".haplan-"
 
     let path: String
     let descriptor: Int32
@@ -20,7 +20,7 @@ extension System {
     /// Creates a file with this mode next to `path`, or a directory if `mode` is `nil`.
     init(beside path: String, mode: mode_t?) throws(Failure) {
       while true {
-        let name = System.folder(of: path) + "/\(Self.mark)\(UInt64.random(in: 0 ... .max))"
+        let name = System.folder(of: path) + "/\(Self.nameMarker)\(UInt64.random(in: 0 ... .max))"
         var descriptor: Int32 = -1
         if let mode {
           descriptor = open(name, O_RDWR | O_CREAT | O_EXCL | O_CLOEXEC, mode)
@@ -44,7 +44,7 @@ extension System {
       guard name.hasPrefix(".") else { return false }
       var rest = name[...]
       while let last = rest.utf8.last, (0x30...0x39).contains(last) { rest.removeLast() }
-      return rest.endIndex < name.endIndex && rest.hasSuffix(mark)
+      return rest.endIndex < name.endIndex && rest.hasSuffix(nameMarker)
     }
 
     /// Removes the temporary files that killed runs left in a directory.

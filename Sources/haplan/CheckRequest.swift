@@ -19,7 +19,7 @@ struct CheckRequest {
   /// Whether to check again whenever something changes.
   var isWatching = false
   /// The polling interval of `--watch`.
-  private static let pauseMilliseconds = 500
+  private static let pollMilliseconds = 500
   /// The path to write a new baseline to.
   var newBaseline: String?
   /// The requested edits, or `nil` to leave the files unchanged.
@@ -57,7 +57,7 @@ struct CheckRequest {
   }
 
   /// The lowest severity that causes exit status 1, or `nil` for `never`.
-  private var level: Severity? { (failOn ?? .error).severity }
+  private var failingSeverity: Severity? { (failOn ?? .error).severity }
 
   private func finish(
     _ reading: Reading, _ report: CheckReport, isWhole: Bool
@@ -72,11 +72,13 @@ struct CheckRequest {
   {
     var report = report
     for notice in report.notices { Output.notice(notice) }
-    if let newBaseline { try accept(&report, in: newBaseline) }
-    let level = level
-    let isFailing = level.map { level in report.findings.contains { $0.severity >= level } }
+    if let newBaseline { try writeBaselineFile(&report, in: newBaseline) }
+    let failingSeverity = failingSeverity
+    let isFailing = failingSeverity.map { failingSeverity in
+      report.findings.contains { $0.severity >= failingSeverity }
+    }
     if input.isQuiet {
-      report.findings.removeAll { finding in level.map { finding.severity < $0 } ?? true }
+      report.findings.removeAll { finding in failingSeverity.map { finding.severity < $0 } ?? true }
     }
     for extra in reports { try Output.deliver(render(report, extra.format), to: extra.path) }
     // When fixing standard input, standard output carries the fixed text.
@@ -104,12 +106,12 @@ struct CheckRequest {
         }
         Output.notice("watching for changes; press Ctrl-C to stop")
       }
-      System.sleep(milliseconds: Self.pauseMilliseconds)
+      System.sleep(milliseconds: Self.pollMilliseconds)
     }
   }
 
   /// Writes the findings as a baseline, keeping the details of existing entries.
-  private func accept(_ report: inout CheckReport, in path: String) throws(ExitStatus) {
+  private func writeBaselineFile(_ report: inout CheckReport, in path: String) throws(ExitStatus) {
     var known = Baseline()
     if System.kind(of: path) == .file {
       let (baseline, fault) = Baseline.read(path)
@@ -118,7 +120,7 @@ struct CheckRequest {
     }
     let count = "\(report.findings.count) \(report.findings.count == 1 ? "finding" : "findings")"
     let text = known.updated(with: report).write()
-    guard text.count <= Baseline.mostBytes else {
+    guard text.count <= Baseline.maxBytes else {
       Output.notice("cannot write \(path): \(count) would exceed the size limit for a baseline")
       throw .impossible
     }
@@ -135,11 +137,11 @@ struct CheckRequest {
     case .text:
       CheckText.render(
         report.mergingDuplicates, on: input.terminal,
-        ending: input.isQuiet ? nil : .init(failOn: level, isWhole: input.isVerbose))
+        ending: input.isQuiet ? nil : .init(failOn: failingSeverity, isWhole: input.isVerbose))
     case .concise: CheckConcise.render(report)
     case .json: CheckJSON.form(report.files).render(report)
     case .sarif: CheckSARIF.render(report, root: Repository.root)
-    case .junit: CheckJUnit.render(report, failOn: level)
+    case .junit: CheckJUnit.render(report, failOn: failingSeverity)
     case .github: CheckGitHub.render(report, root: Repository.root)
     case .gitlab: CheckGitLab.render(report, root: Repository.root)
     case .checkstyle: CheckCheckstyle.render(report)

@@ -46,7 +46,7 @@ struct InputRequest {
     guard reading.faults.isEmpty else { throw Output.printDiagnostics(reading.faults) }
     for notice in reading.notices { Output.notice(notice) }
     if isVerbose {
-      for line in reading.account { Output.notice(line) }
+      for line in reading.verboseLines { Output.notice(line) }
     }
     let kubectl = "  kubectl get nodes,pods -n kube-system -o yaml | haplan check -\n"
     if reading.isUnsupported {

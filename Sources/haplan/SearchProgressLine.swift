@@ -10,18 +10,18 @@ final class SearchProgressLine {
   private var isWritten = false
 
   /// The delay in milliseconds before the line first appears.
-  private static let patience = 1000
-  private static let interval = 200
+  private static let initialDelayMilliseconds = 1000
+  private static let intervalMilliseconds = 200
   /// Returns to the start of the line and erases it (ECMA-48, EL).
   private static let eraseLine = "\r\u{1B}[K"
 
-  init() { next = start + Self.patience }
+  init() { next = start + Self.initialDelayMilliseconds }
 
   func show(_ progress: PlanProgress) {
     guard isShown else { return }
     let now = System.milliseconds
     guard now >= next else { return }
-    next = now + Self.interval
+    next = now + Self.intervalMilliseconds
     isWritten = true
     let text = progress.line(seconds: (now - start) / 1000)
     Output.printToStandardError(Self.eraseLine + text)

@@ -19,7 +19,7 @@ struct TableDocument {
   }
 
   /// Returns whether everything that the tables state still holds.
-  func factsHold() -> Bool { conclude(staleFacts()) }
+  func factsAreCurrent() -> Bool { reportDifferences(staleFacts()) }
 
   /// Returns whether the file contains the current output byte for byte. `expected` overrides the
   /// format detected from the file. Tables in another layout are compared by their facts instead.
@@ -27,7 +27,7 @@ struct TableDocument {
     guard TableCheck.hasOtherLayout(text) else {
       let output = expected ?? regenerated ?? TableMarkdown.render(report)
       let isIn = text.contains(String(decoding: output, as: UTF8.self))
-      return conclude(isIn ? [] : ["the text differs from the current output"])
+      return reportDifferences(isIn ? [] : ["the text differs from the current output"])
     }
     var stale = staleFacts()
     if stale.isEmpty, TableCheck.Kind(of: text) == .json {
@@ -37,7 +37,7 @@ struct TableDocument {
       Output.notice("\(path) has another release's layout, so only its facts were compared")
       Output.notice("to switch to the current layout, run: \(updateCommand)")
     }
-    return conclude(stale)
+    return reportDifferences(stale)
   }
 
   /// Rewrites the tables, and returns whether the file is now up to date.
@@ -76,7 +76,7 @@ struct TableDocument {
     return found.stale
   }
 
-  private func conclude(_ differences: [String]) -> Bool {
+  private func reportDifferences(_ differences: [String]) -> Bool {
     for difference in differences { Output.notice("\(path) is stale: \(difference)") }
     if !differences.isEmpty, TableCheck.hasSameClusters(text, report) {
       Output.notice("to update it, run: \(updateCommand)")

@@ -35,7 +35,7 @@ struct MergedCluster {
   private static func members(_ etcd: EtcdCluster, _ cluster: Cluster) -> String {
     let members = etcd.members.map { member in
       let place = member.node.map { " on \(cluster.nodes[$0].name)" } ?? ""
-      return "\(member.name)\(place)\(member.isThere ? "" : ", not there")"
+      return "\(member.name)\(place)\(member.canVote ? "" : ", not there")"
     }
     let known =
       switch etcd.membership {

@@ -224,7 +224,9 @@ import Testing
           + "requirements: {survive: [1 zone]}"))
     let improvement = try #require(assessment.improvement)
     let best = try #require(improvement.best)
-    #expect(improvement.isHopeless && improvement.goals.isRequirement && improvement.isProven)
+    #expect(
+      improvement.hasTooFewDomains && improvement.goals.isRequirement && improvement.isProvenMinimal
+    )
     #expect(improvement.needsWitnessAlone(best))
     #expect(
       ImprovementWording.limit(of: improvement)

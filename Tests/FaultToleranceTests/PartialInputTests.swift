@@ -58,7 +58,7 @@ import Testing
       name: "etcd-servers", value: .text(urls), nameSpan: place, valueSpan: place,
       entrySpan: place)
     var part = ClusterFragment(format: .staticPod, anchor: place, isWhole: false)
-    part.machineStated = Located("m1", place)
+    part.explicitMachine = Located("m1", place)
     part.flagSets = [
       FlagSet(
         component: .apiServer, machines: .all, flags: [flag], absence: .isDefault,

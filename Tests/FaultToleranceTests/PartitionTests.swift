@@ -11,27 +11,27 @@ import Testing
     ([1, 1, 1, 1], 15, 5, 7, 4), ([2, 1, 1, 1], 15, 11, 7, 7), ([2, 2, 2, 1], 15, 11, 7, 7),
     ([1, 1, 1, 1, 1], 52, 26, 15, 15), ([3, 3, 3], 5, 4, 3, 3),
   ]) func `the number of partitions with quorum matches the table`(
-    placement: [Int], all: Int, withQuorum: Int, halves: Int, good: Int
+    placement: [Int], all: Int, sidesWithQuorum: Int, halves: Int, good: Int
   ) {
     let zones = ["a", "b", "c", "d", "e"].prefix(placement.count).map {
       Element(.domain("zone"), $0)
     }
     let counts = zip(zones, placement).map { "\($0.name): \($1)" }.joined(separator: ", ")
     let assessment = Assessment(cluster("controlPlane: {zones: {\(counts)}}\netcd: stacked"))
-    var found = (all: 0, withQuorum: 0, halves: 0, good: 0)
+    var found = (all: 0, sidesWithQuorum: 0, halves: 0, good: 0)
     for partition in Self.partitions(of: zones) {
       let sides = assessment.sides(of: partition, afterFailing: [])
       let quorate = sides.count { $0.first?.status == .works }
       #expect(quorate <= 1)
       #expect(assessment.votersOnSeveralSides(of: partition, afterFailing: []).isEmpty)
       found.all += 1
-      found.withQuorum += quorate
+      found.sidesWithQuorum += quorate
       if partition.count == 2 {
         found.halves += 1
         found.good += quorate
       }
     }
-    #expect(found == (all, withQuorum, halves, good))
+    #expect(found == (all, sidesWithQuorum, halves, good))
   }
 
   /// Returns each set partition once, by inserting the first name into every partition of the rest.

@@ -103,7 +103,7 @@ import Testing
       obstacle(
         MigrationProblem(
           members: MigrationSamples.members("e1 -e2"),
-          servers: [.init(name: "m1", before: [0, 1], after: [1])])) == .listsNone(server: 0))
+          servers: [.init(name: "m1", before: [0, 1], after: [1])])) == .listsNoVoter(server: 0))
     #expect(obstacle(MigrationSamples.problem("e1 e2 e3")) == nil)
     #expect(Migration(MigrationSamples.problem("e1 e2 e3")).steps.isEmpty)
   }

@@ -50,7 +50,7 @@ struct MembersByZonesTests {
     var request = request
     request.minMembers = members
     request.maxMembers = members
-    return PlacementSearch(request, budget: SearchBudget(Plan.standardSteps))
+    return PlacementSearch(request, budget: SearchBudget(Plan.defaultStepLimit))
   }
 
   @Test("the tolerance of each member and zone count is exact", arguments: 1...7)

@@ -51,7 +51,7 @@ struct NaivePlanner {
         request.survive.allSatisfy({ survives($0, zones) })
       else { return }
       var changes = 0
-      for kind in [\ZoneLoad.stacked, \.bare, \.alone, \.balancers] {
+      for kind in [\ZoneLoad.stacked, \.nodesWithoutEtcd, \.dedicatedMembers, \.balancers] {
         let more = zip(zones, present).map { $0[keyPath: kind] - $1[keyPath: kind] }
         changes += max(
           more.filter { $0 > 0 }.reduce(0, +), -more.filter { $0 < 0 }.reduce(0, +))
@@ -68,13 +68,17 @@ struct NaivePlanner {
       let room = min(zone.capacity ?? request.maxNodes, request.maxNodes)
       let isNormal = !zone.isWitness
       for stacked in 0...(isNormal ? room : 0) {
-        for bare in 0...(isNormal ? room - stacked : 0) {
-          for alone in 0...(room - stacked - bare) {
+        for nodesWithoutEtcd in 0...(isNormal ? room - stacked : 0) {
+          for dedicatedMembers in 0...(room - stacked - nodesWithoutEtcd) {
             for balancers
               in 0...(isNormal ? request.balancers.perZone ?? request.balancers.atMost : 0)
             {
               let next =
-                zones + [ZoneLoad(stacked: stacked, bare: bare, alone: alone, balancers: balancers)]
+                zones + [
+                  ZoneLoad(
+                    stacked: stacked, nodesWithoutEtcd: nodesWithoutEtcd,
+                    dedicatedMembers: dedicatedMembers, balancers: balancers)
+                ]
               let whole = Placement(zones: next)
               if whole.members <= request.maxMembers, whole.nodes <= request.maxNodes {
                 step(next)
@@ -97,13 +101,13 @@ struct NaivePlanner {
       let counts = zip(zones, request.zones).filter { !$1.isWitness }.map(\.0.balancers)
       if (counts.max() ?? 0) - (counts.min() ?? 0) > 1 { return false }
     }
-    if whole.stacked > 0, whole.bare > 0, request.endpoints == .local { return false }
+    if whole.stacked > 0, whole.nodesWithoutEtcd > 0, request.endpoints == .local { return false }
     switch request.layout {
     case .any: return true
     case .external: return whole.stacked == 0
     case .stacked:
-      return whole.bare == 0 || whole.stacked == 0
-        ? zip(zones, request.zones).allSatisfy { $0.alone == 0 || $1.isWitness } : false
+      return whole.nodesWithoutEtcd == 0 || whole.stacked == 0
+        ? zip(zones, request.zones).allSatisfy { $0.dedicatedMembers == 0 || $1.isWitness } : false
     }
   }
 
@@ -122,9 +126,11 @@ struct NaivePlanner {
       machines += Array(
         repeating: Machine(zone: zone, hasMember: true, hasServer: true), count: load.stacked)
       machines += Array(
-        repeating: Machine(zone: zone, hasMember: false, hasServer: true), count: load.bare)
+        repeating: Machine(zone: zone, hasMember: false, hasServer: true),
+        count: load.nodesWithoutEtcd)
       machines += Array(
-        repeating: Machine(zone: zone, hasMember: true, hasServer: false), count: load.alone)
+        repeating: Machine(zone: zone, hasMember: true, hasServer: false),
+        count: load.dedicatedMembers)
       balancers += Array(repeating: zone, count: load.balancers)
     }
     func count(_ name: String) -> Int {
@@ -183,7 +189,7 @@ struct NaivePlanner {
         nodes.append("{name: \(name), \(place)}")
         if index < load.stacked { members.append("{name: e\(members.count), node: \(name)}") }
       }
-      for _ in 0..<load.alone { members.append("{name: e\(members.count), \(place)}") }
+      for _ in 0..<load.dedicatedMembers { members.append("{name: e\(members.count), \(place)}") }
       for _ in 0..<load.balancers {
         doors.append("{name: l\(doors.count), kind: haproxy, \(place)}")
       }

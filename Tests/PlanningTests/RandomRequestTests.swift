@@ -45,7 +45,8 @@ struct RandomRequestTests {
       request.assumptions = nil
       let present = request.zones.map { _ in
         ZoneLoad(
-          stacked: generator.below(2), alone: generator.below(2), balancers: generator.below(2))
+          stacked: generator.below(2), dedicatedMembers: generator.below(2),
+          balancers: generator.below(2))
       }
       request.present = Dictionary(
         zip(request.zones.map(\.name), present), uniquingKeysWith: { one, _ in one })

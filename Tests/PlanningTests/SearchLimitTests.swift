@@ -23,7 +23,7 @@ struct SearchLimitTests {
   @Test("a limit that is not reached does not affect the result")
   func unreached() {
     let plan = Plan(Self.request)
-    #expect(plan.isProven && plan.best != nil && plan.leastCost == nil)
+    #expect(plan.isProven && plan.best != nil && plan.costLowerBound == nil)
     let wider = Plan(Self.request, steps: 1 << 40)
     #expect(plan.best == wider.best && plan.considered == wider.considered)
   }
@@ -48,9 +48,9 @@ struct SearchLimitTests {
       if let last { #expect(!last.isBetter(than: found)) }
       last = found
       if plan.isProven {
-        #expect(found == best && plan.leastCost == nil)
+        #expect(found == best && plan.costLowerBound == nil)
       } else {
-        let least = try #require(plan.leastCost)
+        let least = try #require(plan.costLowerBound)
         #expect(least <= best.cost && least > .zero)
         unproven += 1
       }

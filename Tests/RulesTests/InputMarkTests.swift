@@ -10,11 +10,12 @@ struct InputMarkTests {
   private static func backslash(_ start: Int, command: Int) -> TextMark {
     TextMark(
       kind: .commandBreak(.apiServer, .doubledBackslash), span: place(start), text: #"\\"#,
-      group: command, isInRunnable: true)
+      group: command, isInUnitOrManifest: true)
   }
 
-  private static func placeholder(_ start: Int, isInRunnable: Bool) -> TextMark {
-    TextMark(kind: .placeholder, span: place(start), text: "<x>", isInRunnable: isInRunnable)
+  private static func placeholder(_ start: Int, isInUnitOrManifest: Bool) -> TextMark {
+    TextMark(
+      kind: .placeholder, span: place(start), text: "<x>", isInUnitOrManifest: isInUnitOrManifest)
   }
 
   @Test func oneFindingForACommandWithAllItsBackslashes() {
@@ -52,10 +53,11 @@ struct InputMarkTests {
     (.prod, false, "warning"), (.prod, true, "warning"),
   ])
   func `placeholders are more severe in runnable files`(
-    profile: Profile, isInRunnable: Bool, severity: String
+    profile: Profile, isInUnitOrManifest: Bool, severity: String
   ) {
     var maker = ClusterMaker(nodes: 3)
-    maker.add(marks: [5, 1, 5].map { Self.placeholder($0, isInRunnable: isInRunnable) })
+    maker.add(
+      marks: [5, 1, 5].map { Self.placeholder($0, isInUnitOrManifest: isInUnitOrManifest) })
     let findings = Verdicts(maker.view(profile)).findings
     #expect(findings.map { "\($0.severity)" } == [severity])
     #expect(findings.first?.span == Self.place(1))

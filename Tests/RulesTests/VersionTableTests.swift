@@ -39,7 +39,7 @@ import Testing
   @Test func `a gate is locked before it is removed`() throws {
     let name: Substring = "AdmissionWebhookMatchConditions"
     let lifetime = try #require(GateTable.known[name])
-    let only = try #require(GateTable.onlyValue[name])
+    let only = try #require(GateTable.lockedValues[name])
     #expect(lifetime.state(in: Release(major: 1, minor: 26)) == .notYet)
     #expect(only.lifetime.state(in: Release(major: 1, minor: 29)) == .notYet)
     #expect(only.lifetime.state(in: Release(major: 1, minor: 30)) == .known && only.value == "true")

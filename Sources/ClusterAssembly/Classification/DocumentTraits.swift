@@ -88,7 +88,7 @@ extension [Document] {
     return configs.consistsOf { document in
       let part = document.part
       return !part.isWhole && document.root != nil && !document.isPage && !part.flagSets.isEmpty
-        && part.members.isEmpty && part.machineHint == nil && part.machineStated == nil
+        && part.members.isEmpty && part.machineHint == nil && part.explicitMachine == nil
         && (part.balancers.isEmpty || part.format == .talos)
         && part.stated.start?.value.isSingle != true
     } && Set(configs.compactMap(\.machine)).count < 2

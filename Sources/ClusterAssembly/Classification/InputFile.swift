@@ -31,25 +31,26 @@ package struct BackupMarker: Sendable {
   /// The file or directory that is named like a copy. For a symlink, the target.
   package let path: String
   /// Whether the file is a copy only if a file of the same name is in use.
-  package let isStored: Bool
+  package let isCopyIfNameInUse: Bool
   /// Whether the name alone says that the file is disabled, as `etcd.service.off` does.
-  package let isOff: Bool
+  package let isDisabledByName: Bool
   /// Whether the file is a copy whatever it contains.
-  package let isCertain: Bool
+  package let isAlwaysCopy: Bool
   /// Whether the same name exists with a later date.
-  package let isEarlier: Bool
+  package let hasNewerCopy: Bool
   /// Whether the file is a symlink to another input.
   package let isLink: Bool
 
   package init(
-    path: String, isStored: Bool = false, isOff: Bool = false, isCertain: Bool = false,
-    isEarlier: Bool = false, isLink: Bool = false
+    path: String, isCopyIfNameInUse: Bool = false, isDisabledByName: Bool = false,
+    isAlwaysCopy: Bool = false,
+    hasNewerCopy: Bool = false, isLink: Bool = false
   ) {
     self.path = path
-    self.isStored = isStored
-    self.isOff = isOff
-    self.isCertain = isCertain
-    self.isEarlier = isEarlier
+    self.isCopyIfNameInUse = isCopyIfNameInUse
+    self.isDisabledByName = isDisabledByName
+    self.isAlwaysCopy = isAlwaysCopy
+    self.hasNewerCopy = hasNewerCopy
     self.isLink = isLink
   }
 }

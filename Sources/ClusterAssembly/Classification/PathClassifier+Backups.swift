@@ -4,7 +4,7 @@ internal import Syntax
 extension PathClassifier {
   /// Backup suffixes. They follow a `.`, `-`, `_` or space, at the end of a name or before its
   /// extension.
-  private static let marks: Set<String> = [
+  private static let backupSuffixes: Set<String> = [
     "bak", "backup", "old", "orig", "original", "save", "saved", "sav", "prev", "previous", "copy",
     "bkp", "bck", "bckp", "bk", "tmp", "rpmnew", "rpmsave", "rpmorig",
     "dpkg", "dpkg-new", "ucf", "ucf-new", "pacnew", "pacsave", "pacorig", "disabled", "off", "swp",
@@ -12,7 +12,7 @@ extension PathClassifier {
     "unused",
   ]
   /// The word "copy" as localized file managers write it.
-  private static let copies: Set<String> = [
+  private static let localizedCopyWords: Set<String> = [
     "copy", "kopie", "kopia", "kopi", "kopio", "kopya", "copie", "copia", "c\u{F3}pia",
     "m\u{E1}solat", "копия", "копія", "副本", "拷贝", "コピー", "のコピー", "사본", "복사본",
   ]
@@ -24,11 +24,11 @@ extension PathClassifier {
     let ending = name.fields(at: ".").last.map(String.init) ?? ""
     let words = name.lowercased().split { " .()_".contains($0) }.map(String.init)
     return !["yaml", "yml", "json", "ini", "toml", "cfg", "conf", "service"].contains(ending)
-      || name.contains("(") || !copies.isDisjoint(with: words)
+      || name.contains("(") || !localizedCopyWords.isDisjoint(with: words)
   }
 
   /// Suffixes that mark a file or directory as disabled.
-  private static let offWords: Set<Substring> = [
+  private static let disabledSuffixes: Set<Substring> = [
     "off", "disabled", "inactive", "old", "bak", "unused", "retired", "removed", "replaced",
     "broken",
   ]
@@ -39,12 +39,14 @@ extension PathClassifier {
   package static func isDisabled(_ name: String, in folder: String, isFolder: Bool) -> Bool {
     if name.hasPrefix(".") { return !isFolder }
     let words = name.lowercased().split(whereSeparator: separators.contains)
-    return words.count > 1 && words.last.map(offWords.contains) ?? false
+    return words.count > 1 && words.last.map(disabledSuffixes.contains) ?? false
       && (isFolder || isCertainBackup(name) && !folder.hasSuffix("manifests"))
   }
 
   /// The prefixes of the directories in which kubeadm keeps old manifests.
-  private static let folders = ["kubeadm-backup-", "kubeadm-upgraded-", "kubeadm-upgrade-dryrun"]
+  private static let kubeadmBackupPrefixes = [
+    "kubeadm-backup-", "kubeadm-upgraded-", "kubeadm-upgrade-dryrun",
+  ]
 
   /// Returns whether a file is a copy of one of its siblings. Any suffix after a sibling's full
   /// name marks a copy. Other copies are recognized by known backup words.
@@ -59,11 +61,11 @@ extension PathClassifier {
       guard separators.contains(name[place]) else { return false }
       let (head, tail) = (name[..<place], name[name.index(after: place)...])
       let isWhole =
-        head.dropFirst().contains(".") && !parts.contains(String(tail))
+        head.dropFirst().contains(".") && !companionExtensions.contains(String(tail))
         && !TemplateScan.isName(name)
       return isWhole && names.contains(String(head))
         // `old-haproxy.cfg`, `2026-01-31-haproxy.cfg`
-        || names.contains(String(tail)) && withoutMarks("x-\(head)"[...]) == "x"
+        || names.contains(String(tail)) && removingBackupSuffixes("x-\(head)"[...]) == "x"
         || place < dot && names.contains(String(head + name[dot...])) && isOfTwo(name[place..<dot])
     }
   }
@@ -77,7 +79,7 @@ extension PathClassifier {
   }
 
   /// The extensions of companion files, such as `k3s.service.env`, which are not backups.
-  private static let parts: Set<String> = ["env", "conf", "yaml", "yml", "json"]
+  private static let companionExtensions: Set<String> = ["env", "conf", "yaml", "yml", "json"]
 
   /// Returns whether a suffix marks a conflict copy from a file sync tool or `git mergetool`, or an
   /// earlier state (`before`).
@@ -109,21 +111,21 @@ extension PathClassifier {
     }
     // `Copy of hosts.ini`, `Copia de hosts.ini`, `Копия hosts.ini`
     let words = text.fields(at: " ")
-    if words.count > 1, copies.contains(words[0].lowercased()) {
+    if words.count > 1, localizedCopyWords.contains(words[0].lowercased()) {
       let isOf = words.count > 2 && ["of", "von", "de", "di", "van", "av", "af"].contains(words[1])
       text = text[words[isOf ? 2 : 1].startIndex...]
     }
-    text = withoutMarks(text)
+    text = removingBackupSuffixes(text)
     // `haproxy.bak.cfg`, `haproxy (1).cfg`, `haproxy-2024-01-31.cfg`
     if let dot = text.lastIndex(of: "."), dot > text.startIndex {
-      text = withoutMarks(text[..<dot]) + text[dot...]
+      text = removingBackupSuffixes(text[..<dot]) + text[dot...]
     }
     return text.isEmpty || text == name ? nil : String(text)
   }
 
   /// Returns a directory name without dates and markers: `old` for `_old`, and `backup` for
   /// `backup-2026-01-31`.
-  static func bare(_ folder: String) -> String {
+  static func strippingDatesAndMarkers(_ folder: String) -> String {
     let name = (original(of: folder) ?? folder).lowercased()
     return String(name.drop(while: separators.contains))
   }
@@ -131,15 +133,17 @@ extension PathClassifier {
   /// Splits the name of a periodic snapshot into its series and a date that sorts chronologically.
   /// Examples are `etc-2026-01-31`, `2026-01-31-outage.txt`, and rsnapshot's rotations, whose
   /// newest is `daily.0`.
-  package static func dated(_ name: String) -> (series: String, date: String)? {
+  package static func snapshotSeriesAndDate(_ name: String) -> (series: String, date: String)? {
     let steps = name.fields(at: ".")
-    if steps.count == 2, let round = rounds.firstIndex(of: steps[0]), let age = Int(steps[1]) {
+    if steps.count == 2, let round = rotationIntervals.firstIndex(of: steps[0]),
+      let age = Int(steps[1])
+    {
       return ("", "\(round)\(9999 - age)")
     }
     guard name.utf8.count(where: { (0x30...0x39).contains($0) }) >= 6 else { return nil }
     for start in name.indices where name[start...].hasPrefix("20") {
       if start > name.startIndex, name[name.index(before: start)].isNumber { continue }
-      let date = name[start...].prefix { $0.isNumber || timeSigns.contains($0) }
+      let date = name[start...].prefix { $0.isNumber || dateTimeSeparators.contains($0) }
       let digits = date.filter(\.isNumber)
       // `ip-10-20-30-11` is not a date.
       guard [4, 6, 8, 12, 14].contains(date.prefix(while: \.isNumber).count), digits.count >= 6,
@@ -150,70 +154,78 @@ extension PathClassifier {
     return nil
   }
 
-  private static let rounds: [Substring] = ["yearly", "monthly", "weekly", "daily", "hourly"]
+  private static let rotationIntervals: [Substring] = [
+    "yearly", "monthly", "weekly", "daily", "hourly",
+  ]
   /// The separators within a date and time.
-  private static let timeSigns: Set<Character> = ["-", "_", ".", ":", "@", "T", "+", "Z"]
+  private static let dateTimeSeparators: Set<Character> = ["-", "_", ".", ":", "@", "T", "+", "Z"]
 
   /// Returns whether a name contains a date in this century.
-  static func isDated(_ name: String) -> Bool { dated(name) != nil }
+  static func isDated(_ name: String) -> Bool { snapshotSeriesAndDate(name) != nil }
 
   /// The names of directories that contain outdated files.
-  private static let past: Set<String> = [
+  private static let outdatedDirectoryNames: Set<String> = [
     "backup", "backups", "bak", "old", "orig", "archive", "archived", "attic", "trash", "obsolete",
     "legacy", "previous", "prev", "deprecated", "retired", "unused", "old-config", "decommissioned",
     "graveyard", "removed", "history", "incident", "incidents", "postmortems",
   ]
   /// The names of directories whose files are ignored if files of the same names are in use.
-  private static let stores: Set<String> = [
+  private static let archiveDirectoryNames: Set<String> = [
     "saved", "drafts", "snapshot", "snapshots", "tickets", "cache", "build", "dist", "tmp",
   ]
-  private static let oldWords: Set<Substring> = [
+  private static let outdatedWords: Set<Substring> = [
     "old", "archive", "archived", "obsolete", "unused", "decommissioned", "trash", "disabled",
     "inactive", "delete", "deleted",
   ]
   /// The names of directories that contain examples or documentation.
-  private static let guides: Set<String> = [
+  private static let exampleDirectoryNames: Set<String> = [
     "example", "examples", "sample", "samples", "template", "templates", "skeleton", "boilerplate",
     "docs", "tutorial", "tutorials", "workshop", "slides",
   ]
 
   /// Returns whether a directory is named like a collection of examples or documentation.
-  static func isGuide(_ folder: String) -> Bool { guides.contains(bare(folder)) }
+  static func isExampleDirectory(_ folder: String) -> Bool {
+    exampleDirectoryNames.contains(strippingDatesAndMarkers(folder))
+  }
 
   /// Whether a file is in a directory of examples or docs below the scanned directory.
   package static func isInGuide(_ path: String, below root: String) -> Bool {
     path.dropFirst(root == "." ? 0 : root.count).split(separator: "/").dropLast()
-      .contains { isGuide(String($0)) }
+      .contains { isExampleDirectory(String($0)) }
   }
 
   /// Returns whether a directory contains test data, given its name and its parent.
   package static func isTestData(_ name: String, in folder: String) -> Bool {
-    tests.contains(name)
+    testDirectoryNames.contains(name)
       || ["test", "spec"].contains(PathName.base(folder))
         && ["resources", "data", "support"].contains(name)
   }
 
-  private static let tests: Set<String> = [
+  private static let testDirectoryNames: Set<String> = [
     "testdata", "fixtures", "__fixtures__", "__tests__", "__mocks__", "tests", "molecule",
   ]
 
   /// Returns whether a directory is named like an archive, regardless of the files in use.
-  static func isPast(_ name: String) -> Bool { past.contains(bare(name)) || isDecommissioned(name) }
+  static func isOutdatedDirectory(_ name: String) -> Bool {
+    outdatedDirectoryNames.contains(strippingDatesAndMarkers(name)) || isDecommissioned(name)
+  }
 
   /// Returns whether a directory name marks even a separate cluster as decommissioned. A cluster in
   /// `legacy` may still be running.
   static func isDecommissioned(_ name: String) -> Bool {
-    name.lowercased().split(whereSeparator: separators.contains).contains(where: oldWords.contains)
+    name.lowercased().split(whereSeparator: separators.contains).contains(
+      where: outdatedWords.contains)
   }
 
   /// Returns whether a directory's files are ignored if files of the same names are in use.
   package static func isArchive(_ name: String) -> Bool {
     let isYear = name.count == 4 && name.hasPrefix("20") && Int(name) != nil
-    return isYear || isDated(name) || isGuide(name) || stores.contains(bare(name)) || isPast(name)
+    return isYear || isDated(name) || isExampleDirectory(name)
+      || archiveDirectoryNames.contains(strippingDatesAndMarkers(name)) || isOutdatedDirectory(name)
   }
 
   /// The words that mark examples, vendored code and local virtual machines.
-  private static let samples: Set<Substring> = [
+  private static let sampleWords: Set<Substring> = [
     "example", "examples", "sample", "samples", "vendor", "third_party", "ansible_collections",
     ".vagrant",
   ]
@@ -224,26 +236,26 @@ extension PathClassifier {
     let steps = path.dropFirst(root == "." ? 0 : root.utf8.count).lowercased().fields(at: "/")
     // `inventory-sample.yml`, `hosts.ini.example`
     let words = steps.last?.split(whereSeparator: separators.contains) ?? []
-    return steps.dropLast().contains(where: samples.contains)
-      || (words.prefix(1) + words.suffix(2)).contains(where: samples.contains)
+    return steps.dropLast().contains(where: sampleWords.contains)
+      || (words.prefix(1) + words.suffix(2)).contains(where: sampleWords.contains)
       || steps.suffix(3) == ["inventory", "local", "hosts.ini"]
   }
 
   /// Returns whether a directory contains only backups that kubeadm made.
   package static func isKubeadmBackup(_ name: String) -> Bool {
-    folders.contains { name.hasPrefix($0) }
+    kubeadmBackupPrefixes.contains { name.hasPrefix($0) }
   }
 
-  private static func withoutMarks(_ name: Substring) -> Substring {
+  private static func removingBackupSuffixes(_ name: Substring) -> Substring {
     var name = name
-    while let shorter = withoutMark(name) ?? withoutNumber(name) ?? withoutDate(name) {
+    while let shorter = removingBackupSuffix(name) ?? withoutNumber(name) ?? withoutDate(name) {
       name = shorter
     }
     return name
   }
 
   /// Removes a suffix such as `.bak`, `-old2` or `_copy`.
-  private static func withoutMark(_ name: Substring) -> Substring? {
+  private static func removingBackupSuffix(_ name: Substring) -> Substring? {
     // `.old2`, ` copy 2`, `_BACKUP_4711`
     var word = name
     while word.last?.isNumber == true { word.removeLast() }
@@ -253,12 +265,13 @@ extension PathClassifier {
       .prefix(2)
     let place = places.first { place in
       let mark = word[word.index(after: place)...].lowercased()
-      return marks.contains(mark) || copies.contains(mark)
+      return backupSuffixes.contains(mark) || localizedCopyWords.contains(mark)
     }
     guard let place else { return nil }
-    let bare = name[..<place]
+    let strippingDatesAndMarkers = name[..<place]
     // ` - Copy`
-    return [" -", " –", " —"].contains(where: bare.hasSuffix) ? bare.dropLast(2) : bare
+    return [" -", " –", " —"].contains(where: strippingDatesAndMarkers.hasSuffix)
+      ? strippingDatesAndMarkers.dropLast(2) : strippingDatesAndMarkers
   }
 
   /// Removes a suffix such as ` (1)` or ` (another copy)`.
@@ -267,7 +280,8 @@ extension PathClassifier {
       return nil
     }
     let words = name[name.index(after: open)...].dropLast()
-    guard !words.isEmpty, words.allSatisfy(\.isNumber) || withoutMark(" \(words)"[...]) != nil
+    guard !words.isEmpty,
+      words.allSatisfy(\.isNumber) || removingBackupSuffix(" \(words)"[...]) != nil
     else {
       return nil
     }
@@ -277,7 +291,7 @@ extension PathClassifier {
 
   /// Removes a trailing date and optional time, with the separator before it.
   private static func withoutDate(_ name: Substring) -> Substring? {
-    let tail = name.reversed().prefix { $0.isNumber || timeSigns.contains($0) }.count
+    let tail = name.reversed().prefix { $0.isNumber || dateTimeSeparators.contains($0) }.count
     var date = name.suffix(tail)
     while date.count >= 6 {
       let before = name[..<date.startIndex]

@@ -51,18 +51,18 @@ final class CandidateIndex {
   subscript(index: Int) -> [Document] { candidates[index].documents }
 
   /// The indices of the candidates whose machines are known, which excludes `explicit` ones.
-  lazy var placed: [Int] = candidates.indices.filter { candidates[$0].kind != .explicit }
+  lazy var withKnownMachines: [Int] = candidates.indices.filter { candidates[$0].kind != .explicit }
 
   /// By host: the candidates that describe a control plane in config files.
   lazy var clustersByHost: [String: [Int]] = table(
-    placed.filter {
+    withKnownMachines.filter {
       !self[$0].areLoadBalancers && !self[$0].areCommandOutput && !self[$0].areGenericConfigs
         && !self[$0].areEtcdMembers
     }, keys: { $0.hosts })
 
   /// By host: the candidates that consist of command output.
   lazy var outputsByHost: [String: [Int]] = table(
-    placed.filter { self[$0].areCommandOutput }, keys: { $0.hosts })
+    withKnownMachines.filter { self[$0].areCommandOutput }, keys: { $0.hosts })
 
   /// Returns a table of candidates by the keys of their documents.
   func table<Keys: Sequence<String>>(

@@ -7,7 +7,7 @@ enum NodeTreeRule: LinkRule {
   static let strength = LinkStrength.containment
 
   static func links(in index: CandidateIndex) -> [Link] {
-    let sources = index.placed.filter { index.candidates[$0].kind == .nodeTree }
+    let sources = index.withKnownMachines.filter { index.candidates[$0].kind == .nodeTree }
     guard !sources.isEmpty else { return [] }
     let regular = index.table(index.regular) { PathName.ancestorDirectories(from: $0.folder) }
     let configs = index.table(sources) { PathName.ancestorDirectories(from: $0.folder) }
@@ -33,13 +33,13 @@ enum SameMachinesRule: LinkRule {
   static func links(in index: CandidateIndex) -> [Link] {
     // The most detailed lists come first, and those that a script writes come last.
     let lists = index.regular.filter { isList(index[$0]) }.map { candidate in
-      let details = details(index[candidate][0].part)
-      let rank = index[candidate][0].isScript ? Int.max : details.count(where: \.isEmpty)
-      return (rank: rank, candidate: candidate, details: details)
+      let detailCount = detailCount(index[candidate][0].part)
+      let rank = index[candidate][0].isScript ? Int.max : detailCount.count(where: \.isEmpty)
+      return (rank: rank, candidate: candidate, detailCount: detailCount)
     }.sorted { ($0.rank, $0.candidate) < ($1.rank, $1.candidate) }
-    var originals: [[String]: [(candidate: Int, details: [[String]])]] = [:]
+    var originals: [[String]: [(candidate: Int, detailCount: [[String]])]] = [:]
     var links: [Link] = []
-    for (_, candidate, details) in lists {
+    for (_, candidate, detailCount) in lists {
       let document = index[candidate][0]
       // Lists in different directories may apply different settings to the same machines.
       let endpoint = document.part.endpoint?.value ?? ""
@@ -47,14 +47,14 @@ enum SameMachinesRule: LinkRule {
       let context = document.isScript ? "" : "\(folder) \(endpoint)"
       let nodes = document.part.nodes.map { "\($0.name) \($0.address?.value ?? "")" }.sorted()
       let original = originals[[context] + nodes]?.first {
-        zip(details, $0.details).allSatisfy { $0.isEmpty || $0 == $1 }
+        zip(detailCount, $0.detailCount).allSatisfy { $0.isEmpty || $0 == $1 }
       }
       if let original {
         links.append(Link(source: candidate, targets: [original.candidate]))
         continue
       }
       for context in Set([context, " \(endpoint)", ""]) {
-        originals[[context] + nodes, default: []].append((candidate, details))
+        originals[[context] + nodes, default: []].append((candidate, detailCount))
       }
     }
     return links
@@ -68,7 +68,7 @@ enum SameMachinesRule: LinkRule {
   }
 
   /// Returns the etcd members, the load balancers and the etcd topology.
-  private static func details(_ part: ClusterFragment) -> [[String]] {
+  private static func detailCount(_ part: ClusterFragment) -> [[String]] {
     [
       part.members.map { $0.node?.value ?? $0.name?.value ?? "" }.sorted(),
       part.balancers.filter { $0.kind != .nodeLocal }.map(\.name).sorted(),
@@ -91,7 +91,7 @@ enum OlderVersionRule: LinkRule {
   }
 
   static func links(in index: CandidateIndex) -> [Link] {
-    let releases = index.placed.compactMap { release($0, index[$0]) }
+    let releases = index.withKnownMachines.compactMap { release($0, index[$0]) }
     return Dictionary(grouping: releases, by: \.parent).values.flatMap { siblings -> [Link] in
       guard Set(siblings.map(\.version)).count == siblings.count,
         let newest = siblings.max(by: { $0.version < $1.version })
@@ -126,7 +126,7 @@ enum CommandOutputsRule: LinkRule {
   static func links(in index: CandidateIndex) -> [Link] {
     let outputs = index.candidates.indices.filter { candidate in
       index.candidates[candidate].kind == .explicit
-        && index[candidate].allSatisfy { $0.part.isLive || $0.part.machineStated != nil }
+        && index[candidate].allSatisfy { $0.part.isLive || $0.part.explicitMachine != nil }
     }
     let nodeLists = outputs.filter { index[$0].contains { !$0.part.nodes.isEmpty } }
     guard nodeLists.count == 1 else { return [] }
@@ -156,7 +156,7 @@ enum SameFileRule: LinkRule {
         && index[candidate].contains { $0.part.isLive || !$0.part.balancers.isEmpty }
     }
     guard !sources.isEmpty else { return [] }
-    let byPath = Dictionary(grouping: index.placed) { index.candidates[$0].path }
+    let byPath = Dictionary(grouping: index.withKnownMachines) { index.candidates[$0].path }
     return sources.map { Link(source: $0, targets: byPath[index.candidates[$0].path] ?? []) }
   }
 

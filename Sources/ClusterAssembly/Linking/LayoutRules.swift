@@ -20,7 +20,7 @@ enum AnsibleRoleRule: LinkRule {
         byProject[folder, default: []].append(inventory)
       }
     }
-    return index.placed.compactMap { source in
+    return index.withKnownMachines.compactMap { source in
       guard let project = PathClassifier.ansibleProject(of: index[source][0].folder),
         index[source].allSatisfy(appliesToAllNodes)
       else { return nil }
@@ -54,9 +54,11 @@ enum SimilarPathRule: LinkRule {
   static let effect = LinkEffect.attachIfOnly
 
   static func links(in index: CandidateIndex) -> [Link] {
-    let sources = index.placed.filter { index[$0].areLoadBalancers }
+    let sources = index.withKnownMachines.filter { index[$0].areLoadBalancers }
     guard !sources.isEmpty else { return [] }
-    let clusters = index.placed.filter { index[$0].nameNoMachines && !isLocalOnly(index[$0]) }
+    let clusters = index.withKnownMachines.filter {
+      index[$0].nameNoMachines && !isLocalOnly(index[$0])
+    }
     let byName = index.table(clusters, keys: pathNames)
     return sources.map { source in
       var scores: [Int: Int] = [:]
@@ -80,11 +82,12 @@ enum OnlyClusterRule: LinkRule {
   static let strength = LinkStrength.onlyCandidate
 
   static func links(in index: CandidateIndex) -> [Link] {
-    linksToNearbyClusters(from: index.placed.filter { isAccessory(index[$0]) }, in: index)
+    linksToNearbyClusters(
+      from: index.withKnownMachines.filter { isAccessory(index[$0]) }, in: index)
   }
 
   static func allows(_ source: [Document], joining target: [Document]) -> Bool {
-    if source.areLoadBalancers { return mayFront(source, target) }
+    if source.areLoadBalancers { return canBeEndpoint(source, target) }
     if source.areEtcdTemplate, !target.contains(where: { $0.part.roles.contains("etcd") }) {
       return true
     }
@@ -94,17 +97,18 @@ enum OnlyClusterRule: LinkRule {
 
   /// A VIP or a cloud load balancer names no backends. It can be the cluster's endpoint unless
   /// that endpoint is another IP address.
-  private static func mayFront(_ source: [Document], _ target: [Document]) -> Bool {
+  private static func canBeEndpoint(_ source: [Document], _ target: [Document]) -> Bool {
     let endpoints = target.compactMap { $0.part.endpoint.flatMap { HostPort.parse($0.value) } }
     return endpoints.allSatisfy { IPAddress.parse($0.host) == nil }
       && source.allSatisfy { document in
         document.part.balancers.allSatisfy { $0.kind == .kubeVIP || $0.kind == .keepalived }
-          || document.part.format == .terraform && target.allSatisfy { shareBranch($0, document) }
+          || document.part.format == .terraform
+            && target.allSatisfy { shareTopLevelDirectory($0, document) }
       }
   }
 
   /// Whether two documents are in the same top-level directory of the scan, or one is above the other.
-  private static func shareBranch(_ one: Document, _ other: Document) -> Bool {
+  private static func shareTopLevelDirectory(_ one: Document, _ other: Document) -> Bool {
     let common = PathName.common([one.folder, other.folder])
     return [one.folder, other.folder].contains(common) || common != (other.root ?? common)
   }
@@ -126,7 +130,8 @@ enum OnlyLoadBalancerRule: LinkRule {
   static let effect = LinkEffect.attachIfOnly
 
   static func links(in index: CandidateIndex) -> [Link] {
-    linksToNearbyClusters(from: index.placed.filter { index[$0].areLoadBalancers }, in: index)
+    linksToNearbyClusters(
+      from: index.withKnownMachines.filter { index[$0].areLoadBalancers }, in: index)
   }
 
   static func allows(_ source: [Document], joining target: [Document]) -> Bool {
@@ -146,7 +151,9 @@ private func isLocalOnly(_ documents: [Document]) -> Bool {
 
 private func linksToNearbyClusters(from sources: [Int], in index: CandidateIndex) -> [Link] {
   guard !sources.isEmpty else { return [] }
-  let clusters = index.placed.filter { !isAccessory(index[$0]) && !isLocalOnly(index[$0]) }
+  let clusters = index.withKnownMachines.filter {
+    !isAccessory(index[$0]) && !isLocalOnly(index[$0])
+  }
   let neighborhood = Neighborhood(clusters.map { index[$0][0] })
   return sources.map { source in
     let near = neighborhood.indices(near: PathName.common(index[source].map(\.folder)))

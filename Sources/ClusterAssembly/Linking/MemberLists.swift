@@ -49,7 +49,7 @@ struct MemberLists {
   /// The kubectl context that produced the document.
   let context: String?
   /// Whether the document lists a single node, which may be the output of `kubectl get node m1`.
-  let isLone: Bool
+  let listsSingleNode: Bool
 
   init(_ document: Document) {
     let part = document.part
@@ -66,7 +66,7 @@ struct MemberLists {
     members = Set(part.members.compactMap(\.name?.value))
     own = Set(etcd.compactMap { $0.flag("name")?.text })
     context = part.isLive ? part.name?.value : nil
-    isLone = part.nodes.count == 1
+    listsSingleNode = part.nodes.count == 1
     // A documentation page that shows one member means a single-member cluster. A real config may
     // have been written before other members joined.
     let isWhole = document.isPage && etcd.contains(where: Self.hasKnownInitialMembers)
@@ -108,7 +108,7 @@ struct MemberLists {
 
   /// Returns whether two node lists have no address in common. Node names can repeat across
   /// clusters.
-  func isApart(from other: MemberLists) -> Bool {
+  func hasDisjointAddresses(from other: MemberLists) -> Bool {
     let kind = Kind(isOfEtcd: false, network: .nodes)
     guard kinds.contains(kind), other.kinds.contains(kind) else { return false }
     let (own, others) = (addresses, other.addresses)

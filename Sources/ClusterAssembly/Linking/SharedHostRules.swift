@@ -25,7 +25,9 @@ enum EtcdPeersRule: LinkRule {
   }
 
   static func links(in index: CandidateIndex) -> [Link] {
-    let scanned = index.placed.filter { index[$0].consistsOf { $0.root != nil && isPartial($0) } }
+    let scanned = index.withKnownMachines.filter {
+      index[$0].consistsOf { $0.root != nil && isPartial($0) }
+    }
     let explicit = index.candidates.indices.filter {
       index[$0].consistsOf { $0.root == nil && $0.isEtcdOnly && isPartial($0) }
     }
@@ -65,7 +67,7 @@ enum NodeFilesRule: LinkRule {
   static let strength = LinkStrength.sharedHost
 
   static func links(in index: CandidateIndex) -> [Link] {
-    index.placed.filter { areNodeFiles(index[$0]) }.map { source in
+    index.withKnownMachines.filter { areNodeFiles(index[$0]) }.map { source in
       let hosts = index[source].flatMap {
         $0.part.endpoint == nil ? MemberLists($0).voters : $0.hosts
       }
@@ -90,7 +92,8 @@ enum EtcdMembersRule: LinkRule {
   static let strength = LinkStrength.sharedHost
 
   static func links(in index: CandidateIndex) -> [Link] {
-    index.placed.filter { index[$0].areEtcdMembers || index[$0].areGenericConfigs }.map { source in
+    index.withKnownMachines.filter { index[$0].areEtcdMembers || index[$0].areGenericConfigs }.map {
+      source in
       var targets = index.clustersByHost.matching(index[source].flatMap { MemberLists($0).voters })
       if index[source].areEtcdMembers {
         targets = targets.filter { index[$0].contains(where: \.part.isWhole) }
@@ -107,7 +110,7 @@ enum ClusterDumpRule: LinkRule {
   static let strength = LinkStrength.sharedHost
 
   static func links(in index: CandidateIndex) -> [Link] {
-    index.placed.filter { index[$0].areCommandOutput }.map {
+    index.withKnownMachines.filter { index[$0].areCommandOutput }.map {
       Link(source: $0, targets: index.clustersByHost.matching(index[$0].flatMap(\.hosts)))
     }
   }
@@ -124,7 +127,7 @@ enum BackendsRule: LinkRule {
   static let strength = LinkStrength.sharedHost
 
   static func links(in index: CandidateIndex) -> [Link] {
-    index.placed.filter { index[$0].areLoadBalancers }.map { source in
+    index.withKnownMachines.filter { index[$0].areLoadBalancers }.map { source in
       let documents = index[source]
       let backends = documents.flatMap { MemberLists($0).backends }
       let hosts = backends.isEmpty ? documents.flatMap(\.hosts) : backends

@@ -10,11 +10,11 @@ enum SpecMachinesRule: LinkRule {
   static let strength = LinkStrength.sharedHost
 
   static func links(in index: CandidateIndex) -> [Link] {
-    let specs = index.placed.filter { index[$0].first?.part.format == .haplan }
+    let specs = index.withKnownMachines.filter { index[$0].first?.part.format == .haplan }
     guard !specs.isEmpty else { return [] }
     let byMachine = index.table(specs, keys: machines)
     let neighborhood = Neighborhood(specs.map { index[$0][0] })
-    return index.placed.filter { index[$0].consistsOf(isMachineFile) }.map { source in
+    return index.withKnownMachines.filter { index[$0].consistsOf(isMachineFile) }.map { source in
       let documents = index[source]
       let directory = documents[0].clusterDirectory
       let near = Set(neighborhood.indices(near: directory).map { specs[$0] })
@@ -64,7 +64,7 @@ enum SpecMachinesRule: LinkRule {
   private static func machines(of spec: Document) -> Set<String> {
     let part = spec.part
     guard part.format == .haplan else { return [] }
-    let nodes = (part.nodes + part.etcdHosts).filter { !$0.isCounted }
+    let nodes = (part.nodes + part.etcdHosts).filter { !$0.hasGeneratedName }
     var names = nodes.flatMap { [$0.name] + $0.addresses.map(\.value) }
     names += part.balancers.flatMap { [$0.name, $0.address?.value].compactMap(\.self) }
     names += part.members.flatMap { [$0.name?.value, $0.node?.value].compactMap(\.self) }

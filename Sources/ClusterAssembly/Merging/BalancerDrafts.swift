@@ -16,10 +16,10 @@ struct BalancerDrafts {
     /// The name of the node that it may run on.
     var host: String?
     /// Whether it comes from a spec or inventory rather than from its own config.
-    let isDescribed: Bool
+    let isDeclared: Bool
 
     /// Adopts the node, address and failure domains of a declared load balancer.
-    mutating func stand(like described: Draft) {
+    mutating func adoptPlacement(like described: Draft) {
       host = described.fact.node?.value ?? host
       fact.node = fact.node ?? described.fact.node
       fact.address = fact.address ?? described.fact.address
@@ -40,7 +40,7 @@ struct BalancerDrafts {
     for document in documents {
       // A standalone script sets up a separate machine, and a page names its machine only in prose.
       let isApart =
-        document.part.machineStated == nil
+        document.part.explicitMachine == nil
         && (document.isPage || document.isScript && !servers.contains(document.file))
       for fact in document.part.balancers {
         var draft = Self.draft(fact, of: document, nodeNames)
@@ -48,20 +48,20 @@ struct BalancerDrafts {
         // Every machine's config repeats the same node-local load balancer.
         let isKnown = fact.kind == .nodeLocal && all.contains { $0.name == draft.name }
         if isKnown, !fact.name.isEmpty { continue }
-        if draft.isDescribed { described.append(draft) } else { all.append(draft) }
+        if draft.isDeclared { described.append(draft) } else { all.append(draft) }
       }
     }
     mergeKeepalived(endpoint)
     mergeAWSOutputs()
     for index in all.indices { all[index].fact.chooseAddress(endpoint) }
-    spread(
+    assignUnplacedConfigs(
       over: described.filter { $0.format == .ansibleInventory && $0.fact.kind == .haproxy })
     for draft in described { add(described: draft) }
   }
 
   /// Assigns unplaced configs to an inventory's load balancer hosts. A single config applies to all
   /// hosts, and an equal number of configs is assigned one each.
-  private mutating func spread(over hosts: [Draft]) {
+  private mutating func assignUnplacedConfigs(over hosts: [Draft]) {
     let programs = Set(all.map(\.program)).sorted { ($0?.name ?? "") < ($1?.name ?? "") }
     guard !hosts.isEmpty, !programs.contains(nil), [1, hosts.count].contains(programs.count),
       !hosts.contains(where: { host in all.contains { $0.host == host.name } })
@@ -71,7 +71,7 @@ struct BalancerDrafts {
         var own = draft
         own.name = draft.fact.section.map { "\(host.name)/\($0)" } ?? host.name
         own.program = draft.program.map { .init(name: host.name, place: $0.place) }
-        own.stand(like: host)
+        own.adoptPlacement(like: host)
         // Each host has its own VRRP priority, whatever the shared config says.
         if programs.count == 1, place > 0 { own.fact.vrrp = [] }
         return own
@@ -92,7 +92,7 @@ struct BalancerDrafts {
       program: isNamed ? nil : .init(name: own, place: document.part.anchor), fact: fact,
       format: document.part.format,
       host: fact.node?.value ?? machine.map { nodeNames[$0] ?? $0 },
-      isDescribed: document.part.isDescription)
+      isDeclared: document.part.declaresIntendedState)
   }
 
   /// Returns the reason why clients cannot connect through a proxy. A missing PROXY header counts
@@ -104,15 +104,16 @@ struct BalancerDrafts {
       let wanted = endpoint.flatMap({ HostPort.parse($0.value) }), let port = wanted.port,
       [draft.fact.vip, draft.fact.address].contains(where: { address in
         address.map { HostName.key($0.value) } == HostName.key(wanted.host)
-      }), let first = draft.fact.listens.first
+      }), let first = draft.fact.listenAddresses.first
     else { return nil }
     let isHeard = all.contains { other in
       other.program == draft.program
-        && other.fact.listens.contains { listen in
+        && other.fact.listenAddresses.contains { listen in
           let number = listen.value.split(separator: ":").last.flatMap { Int($0) } ?? 0
           let host = HostPort.parse(listen.value)?.host ?? ""
           return number == 0
-            || number == port && Self.hears(host, at: wanted.host, isBoth: draft.format == .envoy)
+            || number == port
+              && Self.acceptsConnections(host, at: wanted.host, isBoth: draft.format == .envoy)
         }
     }
     return isHeard ? own : Located(.listensElsewhere, first.span)
@@ -128,7 +129,7 @@ struct BalancerDrafts {
 
   /// Returns whether a socket bound to `host` accepts connections to `wanted`. Names are not
   /// resolved, so they are assumed to match.
-  private static func hears(_ host: String, at wanted: String, isBoth: Bool) -> Bool {
+  private static func acceptsConnections(_ host: String, at wanted: String, isBoth: Bool) -> Bool {
     guard let own = IPAddress.parse(host) else { return host != "localhost" }
     guard let wanted = IPAddress.parse(wanted) else { return !own.isLoopback }
     let isEvery = own.bytes.allSatisfy { $0 == 0 }
@@ -190,9 +191,9 @@ struct BalancerDrafts {
     let (main, program) = (all[twin].fact, all[twin].program)
     for index in all.indices
     where index == twin || program != nil && all[index].program == program {
-      all[index].stand(like: draft)
+      all[index].adoptPlacement(like: draft)
     }
-    let (name, areEqual) = (draft.name, all[twin].isDescribed)
+    let (name, areEqual) = (draft.name, all[twin].isDeclared)
     // The declared kind wins, because a loopback-only listener may be a mistake.
     if main.kind == .nodeLocal { all[twin].fact.kind = draft.fact.kind }
     all[twin].fact.vip = choose("vip of \(name)", main.vip, draft.fact.vip, areEqual, false) {
@@ -229,7 +230,9 @@ extension LoadBalancerFact {
   mutating func chooseAddress(_ endpoint: Located<String>?) {
     guard vip == nil else { return }
     let addresses = vrrp.flatMap(\.addresses)
-    let wanted = ([endpoint].compactMap(\.self) + listens).compactMap { HostPort.parse($0.value) }
+    let wanted = ([endpoint].compactMap(\.self) + listenAddresses).compactMap {
+      HostPort.parse($0.value)
+    }
     let hosts = wanted.map { HostName.key($0.host) }
     vip = addresses.first { hosts.contains(HostName.key($0.value)) } ?? addresses.first
   }

@@ -86,21 +86,24 @@ extension ClusterBuilder {
       }
       let resolved = endpoints.map { matcher.endpoint($0, from: node) }
       let isHidden =
-        etcd.basis == .stated && !matcher.knowsAddresses && !resolved.isEmpty
-        && resolved.allSatisfy { $0.member == nil } && !matcher.knows(resolved, from: node)
-      let doubt =
+        etcd.basis == .stated && !matcher.hasKnownAddresses && !resolved.isEmpty
+        && resolved.allSatisfy { $0.member == nil }
+        && !matcher.canRuleOutMembers(resolved, from: node)
+      let uncertaintyReason =
         isHidden
         ? "no file gives the etcd members' addresses"
-        : matcher.doubt(of: resolved, from: node)
+        : matcher.uncertaintyReason(of: resolved, from: node)
       return EtcdServers(
-        source: doubt.map { .unknown($0) } ?? (endpoints.isEmpty ? .missing : .flag(flagSet: set)),
+        source: uncertaintyReason.map { .unknown($0) }
+          ?? (endpoints.isEmpty ? .missing : .flag(flagSet: set)),
         span: flag.valueSpan, endpoints: resolved)
     }
     if let list = first({ $0.part.endpointList }) {
       let resolved = list.value.map { matcher.endpoint($0, from: node) }
-      let doubt = matcher.doubt(of: resolved, from: node)
+      let uncertaintyReason = matcher.uncertaintyReason(of: resolved, from: node)
       return EtcdServers(
-        source: doubt.map { .unknown($0) } ?? .list, span: list.span, endpoints: resolved)
+        source: uncertaintyReason.map { .unknown($0) } ?? .list, span: list.span,
+        endpoints: resolved)
     }
     let ownPolicy = node.flatMap { nodeFacts[nodes[$0].name]?.endpointPolicy }
     if let policy = ownPolicy ?? first({ $0.part.endpointPolicy }) {
@@ -113,8 +116,8 @@ extension ClusterBuilder {
           ? .unknown("no file says where the etcd members run") : .policy(policy.value),
         span: policy.span, endpoints: endpoints)
     }
-    let isUnseen = node.map { unseen.contains(nodes[$0].name) } ?? false
-    if !isUnseen, let reason = invocation.incompleteness {
+    let isUnseen = node.map { nodesWithoutFiles.contains(nodes[$0].name) } ?? false
+    if !isUnseen, let reason = invocation.incompletenessReason {
       return EtcdServers(source: .unknown(reason), span: invocation.anchor, endpoints: [])
     }
     if !isUnseen, invocation.layers.contains(where: { flagSets[$0].isCommandLine }) {
@@ -129,7 +132,7 @@ extension ClusterBuilder {
   }
 
   /// Returns the individually known controller managers or schedulers.
-  mutating func buildElectors(
+  mutating func buildControllerInstances(
     _ component: Component, _ commands: [Command], _ apiServers: [APIServer]
   ) -> [ControllerInstance] {
     let path = first { $0.part.connections[component] }?.value ?? .local
@@ -141,7 +144,7 @@ extension ClusterBuilder {
       }
       return ControllerInstance(
         name: nodes[node].name, node: node, invocation: invocation, path: asked.path ?? path,
-        foreignServer: foreign)
+        remoteAPIServer: foreign)
     }
   }
 
@@ -154,19 +157,19 @@ extension ClusterBuilder {
       let host = EndpointURL.parse(text)?.host ?? HostPort.parse(text)?.host
     else { return (nil, nil) }
     if host == "localhost" || IPAddress.parse(host)?.isLoopback == true {
-      return (.local, loneServer(behind: EndpointURL.parse(text)?.port, on: node) ?? node)
+      return (.local, soleBackendNode(behind: EndpointURL.parse(text)?.port, on: node) ?? node)
     }
     guard let owner = hosts()[host] else { return (.endpoint, nil) }
     return (.local, owner)
   }
 
   /// Returns the only backend node of the local proxy that listens on `port`.
-  private mutating func loneServer(behind port: Int?, on node: Int) -> Int? {
+  private mutating func soleBackendNode(behind port: Int?, on node: Int) -> Int? {
     let hosts = hosts()
     for document in documents where document.machine.flatMap({ hosts[$0] }) == node {
       for balancer in document.part.balancers {
         guard let port, let backends = balancer.backends?.value, backends.count == 1,
-          balancer.listens.contains(where: { HostPort.parse($0.value)?.port == port })
+          balancer.listenAddresses.contains(where: { HostPort.parse($0.value)?.port == port })
         else { continue }
         return hosts[backends[0].host]
       }

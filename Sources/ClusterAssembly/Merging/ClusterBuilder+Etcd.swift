@@ -26,21 +26,22 @@ extension ClusterBuilder {
 
   /// Builds the main etcd cluster.
   mutating func buildEtcd(_ lists: [EndpointList]) -> EtcdCluster {
-    let isPlaced = documents.contains { $0.part.placesMembers }
+    let isPlaced = documents.contains { $0.part.determinesMemberPlacement }
     let topology = resolveValue(
-      "etcd topology", { isPlaced && !$0.part.placesMembers ? nil : $0.part.topology }
+      "etcd topology", { isPlaced && !$0.part.determinesMemberPlacement ? nil : $0.part.topology }
     ) { $0.rawValue }
     let place = first { $0.part.etcdAnchor } ?? lists.first?.span ?? documents.first?.part.anchor
     let (facts, membership) = memberFacts(lists)
     let members = resolve(facts, prefix: "etcd", topology: topology?.value)
     return EtcdCluster(
-      name: nil, topology: topology, members: answering(members, at: lists.flatMap(\.endpoints)),
+      name: nil, topology: topology,
+      members: assigningUnmatchedEndpoints(members, at: lists.flatMap(\.endpoints)),
       membership: membership, anchor: place ?? anchor)
   }
 
   /// Assigns unmatched endpoints to the members without an address. A spec with "3 members" and
   /// three endpoints means those three.
-  private mutating func answering(
+  private mutating func assigningUnmatchedEndpoints(
     _ members: [Member], at endpoints: [Located<String>]
   ) -> [Member] {
     let free = members.indices.filter { index in

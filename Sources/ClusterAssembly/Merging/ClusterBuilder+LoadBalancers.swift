@@ -74,14 +74,14 @@ extension ClusterBuilder {
       let hosts = apiServers.compactMap(\.node)
       guard group.count(where: { $0.node == nil }) == 1, !hosts.isEmpty else { return [balancer] }
       return hosts.filter { host in !group.contains { $0.node == host } }.map {
-        balancer.another(named: "\(balancer.name)-\(nodes[$0].name)", on: $0, in: [])
+        balancer.replica(named: "\(balancer.name)-\(nodes[$0].name)", on: $0, in: [])
       }
     }
   }
 
   /// Returns the location of the first VIP holder if the holders are known to be the complete list
   /// of load balancers. That requires the config of every control-plane node that is not a holder.
-  func onlyHolders(_ balancers: [LoadBalancer], of endpoint: Located<String>?) -> Span? {
+  func completeHolderListSpan(_ balancers: [LoadBalancer], of endpoint: Located<String>?) -> Span? {
     guard number.basis != .unknown, let host = endpoint.flatMap({ HostPort.parse($0.value)?.host })
     else { return nil }
     let holders = balancers.filter { balancer in
@@ -92,12 +92,13 @@ extension ClusterBuilder {
     guard masters.count > 1, !holders.isEmpty else { return nil }
     let others = masters.subtracting(holders.compactMap(\.node))
     let areMasters = holders.allSatisfy { $0.node.map(masters.contains) ?? false }
-    let isKnown = others.isEmpty || areMasters && others.allSatisfy { isSeen(nodes[$0].name) }
+    let isKnown =
+      others.isEmpty || areMasters && others.allSatisfy { hasKnownComponents(nodes[$0].name) }
     return isKnown ? holders.first?.span : nil
   }
 
   /// Returns whether a node's own files, or a complete Talos config, show what it runs.
-  private func isSeen(_ node: String) -> Bool {
+  private func hasKnownComponents(_ node: String) -> Bool {
     documents.contains { document in
       document.part.isWhole
         ? document.part.format == .talos && document.part.nodesStatedAt != nil
@@ -125,7 +126,7 @@ struct BackendMatcher {
   /// The API server indices, keyed by node index.
   private var servers: [Int: Int] = [:]
   /// The hosts that are matched to API servers by elimination.
-  private var supposed = HostTable()
+  private var hostsMatchedByElimination = HostTable()
 
   /// Also uses the URLs of stacked etcd members as the addresses of their nodes.
   init(hosts: HostTable, nodes: [Node], apiServers: [APIServer], members: [Member]) {
@@ -143,8 +144,8 @@ struct BackendMatcher {
 
   func backend(_ fact: BackendFact, from machine: String?) -> Backend {
     let known = node(of: fact, from: machine).flatMap { servers[$0] }
-    let guess = known == nil ? supposed[fact.host] : nil
-    return Backend(fact, apiServer: known ?? guess, isSupposed: guess != nil)
+    let guess = known == nil ? hostsMatchedByElimination[fact.host] : nil
+    return Backend(fact, apiServer: known ?? guess, isInferred: guess != nil)
   }
 
   /// Returns a backend's node, matched by host regardless of port, or else by server name. A
@@ -193,7 +194,9 @@ struct BackendMatcher {
     // A single name without a number may be a DNS name for all API servers.
     let isOne = unmatched.count > 1 || Self.label(of: first.value).last?.isNumber == true
     guard isOne || !areNames || free.count == 1 else { return nil }
-    for (host, server) in zip(unmatched, free) { supposed.add(host.value, server.value) }
+    for (host, server) in zip(unmatched, free) {
+      hostsMatchedByElimination.add(host.value, server.value)
+    }
     return first
   }
 }

@@ -5,7 +5,7 @@ extension ClusterBuilder {
   /// Collects the machine groups, and resolves their subnet names to failure domains.
   mutating func gatherMachineGroups() {
     var meanings: [String: FailureDomain] = [:]
-    for document in documents { meanings.merge(document.part.placeNames) { first, _ in first } }
+    for document in documents { meanings.merge(document.part.domainsByName) { first, _ in first } }
     machineGroups = documents.flatMap(\.part.machineGroups)
     for index in machineGroups.indices {
       let names = machineGroups[index].unresolved

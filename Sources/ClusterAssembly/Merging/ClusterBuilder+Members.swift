@@ -78,7 +78,9 @@ extension ClusterBuilder {
   // MARK: Sources
 
   /// The highest authority that any document can have, and so any fact derived from them.
-  private var highestLimit: Authority { documents.map(\.part.provenance.limit).max() ?? .observed }
+  private var highestAuthority: Authority {
+    documents.map(\.part.provenance.limit).max() ?? .observed
+  }
 
   /// Returns all sources of members, with the highest precedence first.
   private func memberSources() -> [MemberSource] {
@@ -88,15 +90,15 @@ extension ClusterBuilder {
     let isToldOnEach =
       documents.contains { $0.part.memberList == .onEachNode } && !bootstrapSeparately
     let isOnEach =
-      isToldOnEach || isSupposed && isDatastoreUnknown
+      isToldOnEach || isInferred && isDatastoreUnknown
       || isImplicitlyStacked && !bootstrapSeparately
     // Machines without files are assumed to be like those with files.
-    let isLikeOthers = !isOnEach && !unseen.isEmpty && appearsStacked
+    let isLikeOthers = !isOnEach && !nodesWithoutFiles.isEmpty && appearsStacked
     if isOnEach || isLikeOthers {
       let facts = nodes.filter { node in
-        if nodeFacts[node.name]?.runsEtcdAlone == true { return isOnEach }
+        if nodeFacts[node.name]?.runsOnlyEtcd == true { return isOnEach }
         return node.isControlPlane && hostsMember(node)
-          && (isOnEach || unseen.contains(node.name))
+          && (isOnEach || nodesWithoutFiles.contains(node.name))
       }.map { node in
         var fact = MemberFact(span: node.span)
         fact.node = Located(node.name, node.span)
@@ -106,7 +108,7 @@ extension ClusterBuilder {
       if let span = number.place ?? facts.first?.span {
         sources.append(
           MemberSource(
-            facts: facts, span: span, precedence: Precedence(.declared, limit: highestLimit),
+            facts: facts, span: span, precedence: Precedence(.declared, limit: highestAuthority),
             isComplete: isOnEach && number.basis != .unknown && !facts.isEmpty,
             basis: isToldOnEach || number.basis != .stated ? number.basis : .seen,
             isByNodes: true))
@@ -150,7 +152,7 @@ extension ClusterBuilder {
   /// do not join each other.
   private var bootstrapSeparately: Bool {
     let members = commands(of: .etcd)
-    return members.count > 1 && members.allSatisfy(\.invocation.startsAlone)
+    return members.count > 1 && members.allSatisfy(\.invocation.hasNoPeers)
       || !separate.isEmpty
   }
 
@@ -163,10 +165,10 @@ extension ClusterBuilder {
       guard let start = document.part.stated.start, let machine = node(of: document),
         machines.insert(machine).inserted
       else { return nil }
-      var agreed = document.part.stated.agreed
-      if case .joins = start.value {} else { agreed = [:] }
-      let differing = agreed.filter { key, value in
-        (first?.agreed[key]).map { $0.value != value.value } == true
+      var mustMatchSettings = document.part.stated.mustMatchSettings
+      if case .joins = start.value {} else { mustMatchSettings = [:] }
+      let differing = mustMatchSettings.filter { key, value in
+        (first?.mustMatchSettings[key]).map { $0.value != value.value } == true
       }.min { $0.key < $1.key }
       return SeparateServer(
         machine: machine, start: differing.map { .differs(in: $0.key) } ?? start.value,
@@ -217,13 +219,13 @@ extension ClusterBuilder {
     guard !named.isEmpty, let span = (several.first ?? naming.first)?.span,
       named.count >= 2 || several.isEmpty
     else {
-      let facts = withoutFormer(seen.entries.map(\.fact))
+      let facts = removingFormerMembers(seen.entries.map(\.fact))
       return (facts, membership(of: facts))
     }
     // A unit whose settings are missing runs one of the listed members.
     let hasAnonymousMember = seen.entries.contains(where: \.fact.isAnonymous)
     let list = MemberSource(
-      facts: named, span: span, precedence: Precedence(.declared, limit: highestLimit),
+      facts: named, span: span, precedence: Precedence(.declared, limit: highestAuthority),
       isComplete: hasAnonymousMember)
     var table = seen
     table.add(list)
@@ -253,7 +255,7 @@ extension ClusterBuilder {
 
   /// Removes the members that appear only in other members' `--initial-cluster` and match none of
   /// the known machines. They have probably been removed since.
-  private mutating func withoutFormer(_ facts: [MemberFact]) -> [MemberFact] {
+  private mutating func removingFormerMembers(_ facts: [MemberFact]) -> [MemberFact] {
     guard nodesStatedAt != nil, appearsStacked else { return facts }
     let hosts = hosts()
     func isPlaced(_ fact: MemberFact) -> Bool {

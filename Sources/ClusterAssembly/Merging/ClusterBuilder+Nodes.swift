@@ -14,11 +14,11 @@ extension ClusterBuilder {
     for document in documents where !document.part.isWhole { gatherer.add(document) }
     gatherer.resolveFailureDomains()
     let machines = DiscoveredMachine.all(in: documents) + unnamed
-    gatherer.statedAt = nodesStatedAt
+    gatherer.completeListSpan = nodesStatedAt
     // Match by name or address first, so that other machines cannot take these nodes.
     if !machines.isEmpty {
-      let known = machines.filter(gatherer.knows)
-      let others = machines.filter { !gatherer.knows($0) }
+      let known = machines.filter(gatherer.hasMatchingNode)
+      let others = machines.filter { !gatherer.hasMatchingNode($0) }
       let (stated, told) = (others.filter(\.isStated), others.filter { !$0.isStated })
       for machine in known + stated + told { gatherer.add(machine) }
     }
@@ -83,7 +83,7 @@ extension ClusterBuilder {
     let hosts = hosts()
     func members(_ facts: [NodeFact]) -> Set<Int> {
       Set(
-        facts.filter { !$0.runsEtcdAlone }.compactMap {
+        facts.filter { !$0.runsOnlyEtcd }.compactMap {
           hosts[$0.name] ?? $0.addresses.lazy.compactMap { hosts[$0.value] }.first
         })
     }
@@ -124,18 +124,18 @@ struct NodeGatherer {
   private(set) var conflicts: [Conflict] = []
   private(set) var missingFacts: [MissingFact] = []
   /// The location of the complete node list, if any. A machine outside that list is a conflict.
-  var statedAt: Span?
+  var completeListSpan: Span?
   /// The facts about each node, keyed by its name in `nodes`.
   private(set) var facts: [String: NodeFact] = [:]
   private var hosts = HostTable()
   /// The indices of the placeholder nodes that no machine has been matched to.
-  private var places: [Int] = []
+  private var unmatchedPlaceholders: [Int] = []
   /// The roles of the machines matched to each node.
   private var roles: [Int: Set<String>] = [:]
   /// The precedence of the first document that lists each node.
   private var precedences: [Precedence] = []
   /// The failure domains that later documents give each node.
-  private var further: [Int: [RankedValue<FailureDomain>]] = [:]
+  private var additionalDomains: [Int: [RankedValue<FailureDomain>]] = [:]
 
   init() {}
 
@@ -148,8 +148,8 @@ struct NodeGatherer {
       known[fact.name] ?? fact.addresses.lazy.compactMap { known[$0.value] }.first
     }
     let isKnown = found.contains { $0 != nil }
-    let taken = document.part.isLive ? standIns(for: document, own, found) : [:]
-    if isKnown { noteReplaced(taken, own) }
+    let taken = document.part.isLive ? placeholderMatches(for: document, own, found) : [:]
+    if isKnown { recordReplacedNodes(taken, own) }
     for (number, fact) in own.enumerated() {
       if let place = taken[number] { identify(place, fact, isKnown: isKnown) }
       let index =
@@ -158,16 +158,16 @@ struct NodeGatherer {
       if let index {
         merge(fact, into: index, precedence: document.part.precedence)
       } else {
-        let isOpen = document.part.nodesStatedAt != nil && fact.addresses.isEmpty
-        if fact.isCounted || isOpen { places.append(nodes.count) }
+        let canMatch = document.part.nodesStatedAt != nil && fact.addresses.isEmpty
+        if fact.hasGeneratedName || canMatch { unmatchedPlaceholders.append(nodes.count) }
         nodes.append(
           Node(
             name: fact.name, address: fact.address, otherAddresses: fact.otherAddresses,
             domains: fact.domains, isControlPlane: true, span: fact.span))
         precedences.append(document.part.precedence)
       }
-      remember(index ?? nodes.count - 1)
-      note(fact, of: nodes[index ?? nodes.count - 1].name)
+      indexHosts(index ?? nodes.count - 1)
+      mergeFacts(fact, of: nodes[index ?? nodes.count - 1].name)
     }
   }
 
@@ -176,7 +176,7 @@ struct NodeGatherer {
   ///
   /// If the declared and live counts are equal, any unmatched declared node qualifies. It has been
   /// replaced, or the config uses its own names and no address contradicts the match.
-  private func standIns(
+  private func placeholderMatches(
     for document: Document, _ own: [NodeFact], _ found: [Int?]
   ) -> [Int: Int] {
     var taken: [Int: Int] = [:]
@@ -200,7 +200,7 @@ struct NodeGatherer {
   }
 
   /// Records a conflict for declared nodes that live nodes have replaced.
-  private mutating func noteReplaced(_ taken: [Int: Int], _ own: [NodeFact]) {
+  private mutating func recordReplacedNodes(_ taken: [Int: Int], _ own: [NodeFact]) {
     let gone = taken.values.filter { facts[nodes[$0].name]?.hasPlaceholderName != true }.sorted()
     guard let first = gone.first else { return }
     let new = taken.keys.sorted().map { own[$0].name }
@@ -222,30 +222,30 @@ struct NodeGatherer {
         MissingFact(about: "node:\(node.name)", fact: "address", message: message, span: fact.span))
       return
     }
-    (known.isCounted, known.hasPlaceholderName) = (false, false)
+    (known.hasGeneratedName, known.hasPlaceholderName) = (false, false)
     facts[node.name] = nil
     facts[fact.name] = known
-    places.removeAll { $0 == index }
-    if fact.addresses.isEmpty { places.append(index) }
+    unmatchedPlaceholders.removeAll { $0 == index }
+    if fact.addresses.isEmpty { unmatchedPlaceholders.append(index) }
     nodes[index].name = fact.name
     nodes[index].address = fact.address
     nodes[index].otherAddresses = fact.otherAddresses + [Located(node.name, node.span)]
   }
 
   /// Returns whether a node has the machine's name or address.
-  func knows(_ machine: DiscoveredMachine) -> Bool { node(of: machine) != nil }
+  func hasMatchingNode(_ machine: DiscoveredMachine) -> Bool { node(of: machine) != nil }
 
   private func node(of machine: DiscoveredMachine) -> Int? {
     hosts[machine.name].flatMap {
-      nodes[$0].name == machine.name || isOpen($0, to: machine) ? $0 : nil
+      nodes[$0].name == machine.name || canMatch($0, to: machine) ? $0 : nil
     }
       ?? (machine.hints.map(\.value) + [machine.member].compactMap(\.self)).lazy
-      .compactMap { hosts[$0] }.first { isOpen($0, to: machine) }
+      .compactMap { hosts[$0] }.first { canMatch($0, to: machine) }
   }
 
   /// Returns whether a machine with another name may be this node. Two machines that run the same
   /// component are distinct even if they give the same address.
-  private func isOpen(_ node: Int, to machine: DiscoveredMachine) -> Bool {
+  private func canMatch(_ node: Int, to machine: DiscoveredMachine) -> Bool {
     roles[node]?.isDisjoint(with: machine.roles) ?? true
   }
 
@@ -257,25 +257,25 @@ struct NodeGatherer {
     if let known = node(of: machine) {
       index = known
       if nodes[index].name != machine.name { machineNames[machine.name] = nodes[index].name }
-      nodes[index].answer(at: addresses)
-      places.removeAll { $0 == index }
+      nodes[index].addAddresses(at: addresses)
+      unmatchedPlaceholders.removeAll { $0 == index }
     } else if let span = machine.controlPlane {
-      index = take(machine.name, addresses, span)
+      index = assignUnmatched(machine.name, addresses, span)
     } else {
       return
     }
     if nodes[index].domains.isEmpty { nodes[index].domains = machine.fact?.domains ?? [] }
-    remember(index)
+    indexHosts(index)
     roles[index, default: []].formUnion(machine.roles)
     guard let fact = machine.fact else { return }
-    note(fact, of: machineNames[machine.name] ?? machine.name)
+    mergeFacts(fact, of: machineNames[machine.name] ?? machine.name)
     let levels = nodes[index].domains.map(\.level)
     nodes[index].domains += fact.domains.filter { !levels.contains($0.level) }
   }
 
   /// Merges a node's facts. The first value wins, and a component runs only if every document lists
   /// it.
-  private mutating func note(_ fact: NodeFact, of name: String) {
+  private mutating func mergeFacts(_ fact: NodeFact, of name: String) {
     guard var known = facts[name] else {
       facts[name] = fact
       return
@@ -287,19 +287,21 @@ struct NodeGatherer {
   }
 
   /// Assigns an unmatched machine to a node that is only counted or has no address, or adds a node.
-  private mutating func take(
+  private mutating func assignUnmatched(
     _ name: String, _ addresses: [Located<String>], _ span: Span
   ) -> Int {
-    guard let place = places.first else { return addFurther(name, addresses, span) }
-    places.removeFirst()
+    guard let place = unmatchedPlaceholders.first else {
+      return mergeAdditionalDomains(name, addresses, span)
+    }
+    unmatchedPlaceholders.removeFirst()
     let node = nodes[place]
-    if facts[node.name]?.isCounted == true {
+    if facts[node.name]?.hasGeneratedName == true {
       nodes[place].name = name
       nodes[place].address = addresses.first
       nodes[place].otherAddresses = addresses.dropFirst() + [Located(node.name, node.span)]
       facts[name] = facts.removeValue(forKey: node.name)
     } else {
-      nodes[place].answer(at: addresses + [Located(name, span)])
+      nodes[place].addAddresses(at: addresses + [Located(name, span)])
       machineNames[name] = node.name
       missingFacts.append(
         MissingFact(
@@ -310,15 +312,15 @@ struct NodeGatherer {
     return place
   }
 
-  private mutating func addFurther(
+  private mutating func mergeAdditionalDomains(
     _ name: String, _ addresses: [Located<String>], _ span: Span
   ) -> Int {
-    if let statedAt {
+    if let completeListSpan {
       let known = nodes.filter(\.isControlPlane).map(\.name)
       conflicts.append(
         Conflict(
           fact: "control-plane nodes", first: Located(known + [name], span),
-          second: Located(known, statedAt), onlyHere: [], onlyThere: [name]))
+          second: Located(known, completeListSpan), onlyHere: [], onlyThere: [name]))
     }
     nodes.append(
       Node(
@@ -329,16 +331,16 @@ struct NodeGatherer {
 
   private mutating func merge(_ fact: NodeFact, into index: Int, precedence: Precedence) {
     if !fact.domains.isEmpty {
-      further[index, default: []] += fact.domains.map {
+      additionalDomains[index, default: []] += fact.domains.map {
         RankedValue(value: $0, precedence: precedence)
       }
     }
-    nodes[index].answer(at: fact.addresses + [Located(fact.name, fact.span)])
+    nodes[index].addAddresses(at: fact.addresses + [Located(fact.name, fact.span)])
   }
 
   /// Resolves the failure domains of nodes that several documents describe.
   mutating func resolveFailureDomains() {
-    for (index, words) in further.sorted(by: { $0.key < $1.key }) {
+    for (index, words) in additionalDomains.sorted(by: { $0.key < $1.key }) {
       let node = nodes[index]
       let all = node.domains.map { RankedValue(value: $0, precedence: precedences[index]) } + words
       nodes[index].domains = all.map(\.value.level).uniqued.compactMap { level in
@@ -361,7 +363,7 @@ struct NodeGatherer {
     return place
   }
 
-  private mutating func remember(_ index: Int) {
+  private mutating func indexHosts(_ index: Int) {
     let node = nodes[index]
     hosts.add(node.name, index)
     for address in node.addresses {
@@ -372,7 +374,7 @@ struct NodeGatherer {
 
 extension Node {
   /// Adds addresses to the node.
-  mutating func answer(at more: [Located<String>]) {
+  mutating func addAddresses(at more: [Located<String>]) {
     var known = Set(addresses.map(\.value) + [name])
     var new = more.filter { known.insert($0.value).inserted }
     if address == nil, !new.isEmpty { address = new.removeFirst() }

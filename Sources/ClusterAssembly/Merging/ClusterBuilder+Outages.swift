@@ -9,8 +9,9 @@ extension ClusterBuilder {
   ) -> ([Outage]?, isFullyCordoned: Bool) {
     var seen: Set<String> = []
     let told =
-      (stated.outages ?? []) + silentMembers(etcd, answering: stated.answering)
-      + silentServers(serving: stated.serving) + absentNodes()
+      (stated.outages ?? [])
+      + unresponsiveMemberOutages(etcd, respondingEndpoints: stated.respondingEndpoints)
+      + unlistedServerOutages(serving: stated.serving) + absentNodeOutages()
     let named = told.flatMap { resolve($0, etcd, overrides: overrides) }
     // A live kubelet reports a stopped API server. Without such a report the machine is gone,
     // although its node stays Ready for up to a minute. An API server cannot start on a learner.
@@ -61,7 +62,7 @@ extension ClusterBuilder {
 
   /// Returns an outage for each declared control-plane node that the running cluster lacks. There
   /// is none if other nodes have replaced them.
-  private mutating func absentNodes() -> [Outage] {
+  private mutating func absentNodeOutages() -> [Outage] {
     func isList(_ part: ClusterFragment) -> Bool {
       part.isLive && !part.stated.isPartialView
         && (part.nodesStatedAt != nil || part.nodes.count > 1 && part.topology != nil)
@@ -103,7 +104,7 @@ extension ClusterBuilder {
 
   /// Returns an outage for each API server that has left the `kubernetes` Service. There is none if
   /// no endpoint matches a node, because some clouds publish other addresses.
-  private mutating func silentServers(serving: [Located<String>]) -> [Outage] {
+  private mutating func unlistedServerOutages(serving: [Located<String>]) -> [Outage] {
     let hosts = hosts()
     let up = Set(serving.compactMap { hosts[$0.value] })
     guard let place = serving.first?.span, !up.isEmpty else { return [] }
@@ -117,12 +118,12 @@ extension ClusterBuilder {
 
   /// Returns an outage for each member that did not respond while several others did. A single
   /// response may mean that only one member was queried.
-  private mutating func silentMembers(
-    _ etcd: EtcdCluster, answering: [Located<String>]
+  private mutating func unresponsiveMemberOutages(
+    _ etcd: EtcdCluster, respondingEndpoints: [Located<String>]
   ) -> [Outage] {
-    let answered = answering.compactMap { url in member(url.value, of: etcd)?.name }
-    guard Set(answered).count > 1, let place = answering.first?.span else { return [] }
-    return etcd.members.filter { !answered.contains($0.name) && $0.isThere }.map {
+    let answered = respondingEndpoints.compactMap { url in member(url.value, of: etcd)?.name }
+    guard Set(answered).count > 1, let place = respondingEndpoints.first?.span else { return [] }
+    return etcd.members.filter { !answered.contains($0.name) && $0.canVote }.map {
       Outage(.etcdMember, $0.name, .silent, at: place)
     }
   }

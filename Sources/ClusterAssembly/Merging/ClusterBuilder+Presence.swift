@@ -6,8 +6,9 @@ extension ClusterBuilder {
   mutating func resolvePresence(
     _ stated: inout StatedFacts, etcd: EtcdCluster, overrides: [EtcdCluster], servers: [APIServer]
   ) {
-    stated.presence.promoter = mergedPresence.promoter
-    guard stated.outages != nil || !stated.answering.isEmpty || !stated.serving.isEmpty else {
+    stated.presence.learnerPromoter = mergedPresence.learnerPromoter
+    guard stated.outages != nil || !stated.respondingEndpoints.isEmpty || !stated.serving.isEmpty
+    else {
       return
     }
     stated.presence = mergedPresence
@@ -40,11 +41,14 @@ extension ClusterBuilder {
     var merged = Presence()
     for part in documents.map(\.part) {
       let presence = part.stated.presence
-      merged.promoter =
-        merged.promoter ?? presence.promoter ?? part.stated.anonymousAuthDisabledBy?.value
+      merged.learnerPromoter =
+        merged.learnerPromoter ?? presence.learnerPromoter
+        ?? part.stated.anonymousAuthDisabledBy?.value
       merged.embedsDatastore = merged.embedsDatastore || presence.embedsDatastore
       if part.format == .etcdctl {
-        merged.sightings += part.stated.answering.map { Sighting(.etcdMember, $0.value, .answered) }
+        merged.sightings += part.stated.respondingEndpoints.map {
+          Sighting(.etcdMember, $0.value, .answered)
+        }
       }
       guard part.stated.outages != nil else { continue }
       merged.sightings += presence.sightings
@@ -94,7 +98,7 @@ extension ClusterBuilder {
   /// Returns an outage for each control-plane node that should run an etcd member and has none.
   private func nodesWithoutMember(_ etcd: EtcdCluster, _ servers: [APIServer]) -> [Outage] {
     guard etcd.isComplete, etcd.members.contains(where: { $0.node != nil }),
-      etcd.members.allSatisfy({ $0.node != nil || $0.isGone })
+      etcd.members.allSatisfy({ $0.node != nil || $0.isMachineGone })
     else { return [] }
     let isOnEachNode = documents.contains { $0.part.isLive && $0.part.memberList == .onEachNode }
     return servers.compactMap { server in

@@ -18,13 +18,13 @@ extension Cluster {
   /// Merges documents whose machines are already assigned. Each step builds on the earlier ones.
   ///
   /// `machines` are the control-plane nodes to assume if no document gives their number. With
-  /// `isSupposed`, a missing datastore is assumed to be stacked etcd.
+  /// `isInferred`, a missing datastore is assumed to be stacked etcd.
   convenience init(
     merging documents: [Document], name: String, formerName: String? = nil,
     assuming machines: AssumedMachines?,
-    isSupposed: Bool = false, file: @escaping (FileID) -> SourceFile?
+    isInferred: Bool = false, file: @escaping (FileID) -> SourceFile?
   ) {
-    var builder = ClusterBuilder(documents: documents, isSupposed: isSupposed, file: file)
+    var builder = ClusterBuilder(documents: documents, isInferred: isInferred, file: file)
     builder.resolveMachines(assuming: machines)
     let found = builder.resolveEndpoint()
     let endpoint = builder.declaredEndpoint(overriding: found)
@@ -43,7 +43,7 @@ extension Cluster {
     var stated = builder.statedFacts()
     stated.countSource = builder.countSource(assuming: machines)
     stated.formerName = formerName
-    stated.requirements = stated.requirements?.calling(levels)
+    stated.requirements = stated.requirements?.normalizingClassNames(levels)
     builder.resolvePresence(&stated, etcd: etcd, overrides: overrides, servers: apiServers)
     stated.leader = builder.leader(stated, etcd)
     builder.resolveDependencies(&stated, balancers: balancers)
@@ -51,17 +51,18 @@ extension Cluster {
     let starts = documents.compactMap(\.part.stated.start)
     stated.start = starts.first { $0.value == .lacks("cluster-init") }
     if stated.balancersStatedAt == nil {
-      stated.balancersStatedAt = builder.onlyHolders(balancers, of: endpoint)
+      stated.balancersStatedAt = builder.completeHolderListSpan(balancers, of: endpoint)
     }
     let isCounted = !builder.isNodeCountUnknown
     let areMembersUnplaced =
       !apiServers.isEmpty && !etcd.members.isEmpty && etcd.members.allSatisfy { $0.node == nil }
       && documents.contains(where: \.part.isLive)
     let supposed =
-      !isSupposed && (!isCounted || areMembersUnplaced || builder.isDatastoreUnknown)
+      !isInferred && (!isCounted || areMembersUnplaced || builder.isDatastoreUnknown)
       ? Cluster(
         merging: documents, name: name,
-        assuming: isCounted ? machines : ClusterBuilder.usualMachines, isSupposed: true, file: file)
+        assuming: isCounted ? machines : ClusterBuilder.defaultMachines, isInferred: true,
+        file: file)
       : nil
     self.init(
       name: name, stated: stated, anchor: builder.anchor, files: builder.files,
@@ -69,8 +70,10 @@ extension Cluster {
       endpoint: endpoint, endpointNode: endpointNode, nodes: builder.nodes,
       controlPlaneBasis: builder.number.basis, controlPlaneStatedAt: builder.number.place,
       etcd: etcd, overrides: overrides, apiServers: apiServers,
-      controllerManagers: builder.buildElectors(.controllerManager, commands, apiServers),
-      schedulers: builder.buildElectors(.scheduler, commands, apiServers), balancers: balancers,
+      controllerManagers: builder.buildControllerInstances(
+        .controllerManager, commands, apiServers),
+      schedulers: builder.buildControllerInstances(.scheduler, commands, apiServers),
+      balancers: balancers,
       commonAPIServer: apiServers.isEmpty ? builder.commonAPIServer(matcher) : nil,
       flagSets: builder.flagSets, invocations: commands.map(\.invocation),
       machineGroups: builder.machineGroups, levels: levels,
@@ -96,7 +99,7 @@ struct ClusterBuilder {
   /// The evidence for the number of control-plane nodes, and its location.
   var number: (basis: Basis, place: Span?) = (.unknown, nil)
   /// The names of the nodes that have no files, because they were inferred or assumed.
-  var unseen: Set<String> = []
+  var nodesWithoutFiles: Set<String> = []
   var conflicts: [Conflict]
   var missingFacts: [MissingFact]
 
@@ -104,13 +107,13 @@ struct ClusterBuilder {
   var separate: [SeparateServer] = []
 
   /// Whether default assumptions replace the missing facts.
-  let isSupposed: Bool
+  let isInferred: Bool
   let file: (FileID) -> SourceFile?
 
-  init(documents: [Document], isSupposed: Bool, file: @escaping (FileID) -> SourceFile?) {
+  init(documents: [Document], isInferred: Bool, file: @escaping (FileID) -> SourceFile?) {
     let documents = documents.joinedByNode
     self.documents = documents
-    self.isSupposed = isSupposed
+    self.isInferred = isInferred
     self.file = file
     conflicts = documents.flatMap { $0.part.conflicts }
     missingFacts = documents.flatMap { $0.missingFacts }
@@ -152,8 +155,8 @@ struct ClusterBuilder {
     facts.workerNames.subtract(nodes.map(\.name))
     facts.versions = documents.flatMap(\.part.stated.versions)
     facts.serving = documents.flatMap(\.part.stated.serving)
-    facts.leasing = documents.flatMap(\.part.stated.leasing)
-    facts.answering = documents.flatMap(\.part.stated.answering)
+    facts.leaseHolders = documents.flatMap(\.part.stated.leaseHolders)
+    facts.respondingEndpoints = documents.flatMap(\.part.stated.respondingEndpoints)
     facts.leader = strongest { $0.part.stated.leader }
     facts.keyRings = documents.flatMap(\.part.stated.keyRings)
     facts.servingNames = documents.flatMap(\.part.stated.servingNames)
@@ -286,13 +289,13 @@ struct ClusterBuilder {
   /// precedence decides. If documents of equal precedence disagree, the fact is unknown.
   mutating func resolveValue<Value: Equatable>(
     _ fact: String, _ property: (Document) -> Located<Value>?,
-    areOne: (Value, Value) -> Bool = { $0 == $1 }, describe: (Value) -> String
+    areEquivalent: (Value, Value) -> Bool = { $0 == $1 }, describe: (Value) -> String
   ) -> Located<Value>? {
     if documents.count == 1 { return property(documents[0]) }
     let stated = documents.compactMap { document in
       property(document).map { RankedValue(value: $0, precedence: document.part.precedence) }
     }
-    let (value, differing) = stated.resolvedValue { areOne($0.value, $1.value) }
+    let (value, differing) = stated.resolvedValue { areEquivalent($0.value, $1.value) }
     if let differing {
       conflicts.append(
         Conflict(
@@ -309,7 +312,7 @@ struct ClusterBuilder {
       return documents.compactMap(\.part.kubernetesVersion).last
     }
     func bare(_ text: String) -> Substring { text.hasPrefix("v") ? text.dropFirst() : text[...] }
-    func areOne(_ one: String, _ other: String) -> Bool {
+    func areEquivalent(_ one: String, _ other: String) -> Bool {
       if bare(one) == bare(other) { return true }
       guard let one = KubernetesVersion.parse(one), let other = KubernetesVersion.parse(other)
       else { return false }
@@ -320,9 +323,11 @@ struct ClusterBuilder {
     // Per-node files differ during an upgrade. That is version skew, not a conflict.
     if own.count > 1, own.allSatisfy({ !$0.part.isWhole && $0.part.format == .talos }) {
       let versions = own.compactMap(\.part.kubernetesVersion)
-      return versions.allSatisfy { areOne($0.value, versions[0].value) } ? versions[0] : nil
+      return versions.allSatisfy { areEquivalent($0.value, versions[0].value) } ? versions[0] : nil
     }
-    return resolveValue("kubernetesVersion", { $0.part.kubernetesVersion }, areOne: areOne) { $0 }
+    return resolveValue(
+      "kubernetesVersion", { $0.part.kubernetesVersion }, areEquivalent: areEquivalent
+    ) { $0 }
   }
 
   /// Returns the control-plane endpoint. A node may join through any API server, so a join address
@@ -337,7 +342,7 @@ struct ClusterBuilder {
     return resolveValue(
       "controlPlaneEndpoint",
       { isStated && !$0.part.isWhole && $0.part.format == .kubeadm ? nil : $0.part.endpoint },
-      areOne: { withDefaultPort($0) == withDefaultPort($1) }
+      areEquivalent: { withDefaultPort($0) == withDefaultPort($1) }
     ) { $0 }
   }
 

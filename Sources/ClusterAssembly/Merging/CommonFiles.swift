@@ -5,17 +5,17 @@ internal import Syntax
 /// unit or script, manifests that are identical everywhere, and directories such as `common`.
 enum CommonFiles {
   static func applyingSharedFiles(_ documents: [Document]) -> [Document] {
-    besideLists(besideMachines(documents))
+    applyingToListedNodes(applyingToMachines(documents))
   }
 
   /// Applies configs that name no machine to all listed control-plane nodes. Examples are a unit
   /// that Ansible copies, an RKE2 config, and the output of `talosctl gen config`.
-  private static func besideLists(_ documents: [Document]) -> [Document] {
+  private static func applyingToListedNodes(_ documents: [Document]) -> [Document] {
     let lists = documents.filter { document in
       document.part.nodesStatedAt != nil || document.part.isLive && document.part.nodes.count > 1
     }
-    let nodes = lists.flatMap(\.part.nodes).filter { !$0.isCounted }
-    let stated = Set(documents.compactMap(\.part.machineStated?.value))
+    let nodes = lists.flatMap(\.part.nodes).filter { !$0.hasGeneratedName }
+    let stated = Set(documents.compactMap(\.part.explicitMachine?.value))
     guard !nodes.isEmpty || stated.count > 1, lists.count < documents.count else {
       return documents
     }
@@ -29,7 +29,7 @@ enum CommonFiles {
       guard !document.part.isWhole, let machine = document.machine else { continue }
       let isKnown = known[machine] != nil
       areFolders = areFolders || isKnown && !document.isMachineGuessed
-      if isKnown || document.part.machineHint != nil || document.part.machineStated != nil {
+      if isKnown || document.part.machineHint != nil || document.part.explicitMachine != nil {
         told.insert(machine)
       }
     }
@@ -46,12 +46,12 @@ enum CommonFiles {
     }
   }
 
-  private static func besideMachines(_ documents: [Document]) -> [Document] {
+  private static func applyingToMachines(_ documents: [Document]) -> [Document] {
     let loose = documents.filter { !$0.part.isWhole && !$0.isPage && $0.machine != nil }
     guard Set(loose.map(\.machine)).count > 1 || loose.contains(where: isCommand) else {
       return documents
     }
-    let common = withoutServers(loose).union(
+    let common = machineWithoutAPIServer(loose).union(
       loose.compactMap(\.machine).filter(PathClassifier.isCommonDirectory))
     let others = loose.filter { !common.contains($0.machine ?? "") }
     let machines = Set(others.compactMap(\.machine)).sorted()
@@ -75,7 +75,7 @@ enum CommonFiles {
 
   /// Returns the pseudo-machine that has only a controller manager or scheduler, if the machines
   /// with API servers lack those components and follow another naming pattern.
-  private static func withoutServers(_ loose: [Document]) -> Set<String> {
+  private static func machineWithoutAPIServer(_ loose: [Document]) -> Set<String> {
     var components: [String: Set<Component>] = [:]
     for document in loose where document.part.balancers.isEmpty {
       components[document.machine ?? "", default: []].formUnion(self.components(document))
@@ -97,7 +97,7 @@ enum CommonFiles {
   /// Returns whether a command that names no machine runs with the settings of every machine, or
   /// `nil` if no such settings apply to it.
   static func isShared(_ command: Document, among loose: [Document]) -> Bool? {
-    guard isCommand(command), command.part.machineHint == nil, command.part.machineStated == nil
+    guard isCommand(command), command.part.machineHint == nil, command.part.explicitMachine == nil
     else { return nil }
     let own = components(command)
     let alike = loose.filter { other in

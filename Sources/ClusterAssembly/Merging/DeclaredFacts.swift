@@ -32,7 +32,7 @@ extension Declaration {
       return document
     }
     return document.changed { part in
-      guard part.nodes.count(where: { !$0.runsEtcdAlone }) != count else { return }
+      guard part.nodes.count(where: { !$0.runsOnlyEtcd }) != count else { return }
       let names = Set(part.nodes.map(\.name))
       part.nodes = []
       part.nodesStatedAt = nil
@@ -76,8 +76,8 @@ extension Document {
       }
     let own = isScriptList ? .name("a shell variable", at: span) : part.stated.countSource
     guard let doubt else { return own }
-    var source = own ?? CountSource(nil, at: span, doubts: [])
-    source.doubts.append(doubt)
+    var source = own ?? CountSource(nil, at: span, caveats: [])
+    source.caveats.append(doubt)
     return source
   }
 }

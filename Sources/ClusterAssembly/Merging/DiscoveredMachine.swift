@@ -24,7 +24,7 @@ struct DiscoveredMachine {
     let parts = Dictionary(grouping: loose, by: \.machine)
     var machines = loose.compactMap(\.machine).uniqued.map { name in
       var machine = DiscoveredMachine(name: name)
-      for document in parts[name] ?? [] { machine.take(document) }
+      for document in parts[name] ?? [] { machine.mergeFacts(document) }
       return machine
     }
     // If two machines with the same role share an address, it belongs to the one that has no other
@@ -42,22 +42,22 @@ struct DiscoveredMachine {
     return machines
   }
 
-  private mutating func take(_ document: Document) {
+  private mutating func mergeFacts(_ document: Document) {
     let named = document.part.nodes.first(where: \.name.isEmpty)
     let told =
-      [document.part.machineStated, document.part.machineHint].compactMap(\.self)
+      [document.part.explicitMachine, document.part.machineHint].compactMap(\.self)
       + (named?.addresses ?? [])
     for hint in told where !hints.contains(where: { $0.value == hint.value }) { hints.append(hint) }
     fact = fact ?? named
     let etcd = document.part.flagSets.last { $0.component == .etcd }
     member = member ?? etcd?.flag("name")?.text
-    let isRunning = document.part.machineStated != nil
+    let isRunning = document.part.explicitMachine != nil
     isStated = isStated || isRunning
     let own = document.part.roles
     roles.formUnion(isRunning ? Set(own.map { "running \($0)" }) : own)
     self.etcd = self.etcd ?? document.part.flagSets.first { $0.component == .etcd }?.anchor
     controlPlane =
       controlPlane ?? document.part.flagSets.first { $0.component != .etcd }?.anchor
-      ?? (named?.runsEtcdAlone == true ? nil : named?.span)
+      ?? (named?.runsOnlyEtcd == true ? nil : named?.span)
   }
 }

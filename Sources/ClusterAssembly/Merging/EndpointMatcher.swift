@@ -19,7 +19,7 @@ struct EndpointMatcher {
   private var peerURLs: Set<EndpointKey> = []
   private var hosts = HostTable()
   /// Whether the address of any member is known.
-  private(set) var knowsAddresses = false
+  private(set) var hasKnownAddresses = false
   /// Whether some member is known only by host names, so that any IP address could belong to it.
   private var hasNameOnlyMember = false
   /// The first member on each node.
@@ -56,7 +56,7 @@ struct EndpointMatcher {
       for url in urls[index].peer { peerURLs.insert(EndpointKey(url)) }
       if let node = member.node, memberOnNode[node] == nil { memberOnNode[node] = index }
       let isPlaced = member.node.map { nodes[$0].address != nil } ?? false
-      if isPlaced || !member.clientURLs.isEmpty { knowsAddresses = true }
+      if isPlaced || !member.clientURLs.isEmpty { hasKnownAddresses = true }
     }
     hasNameOnlyMember = zip(etcd.members, urls).contains { member, urls in
       let own = urls.client + urls.peer + urls.listen
@@ -93,7 +93,7 @@ struct EndpointMatcher {
       for url in urls[index].peer
       where owners[HostName.key(url.host)] == [index] && !url.isLoopback {
         hosts.add(url.host, index)
-        knowsAddresses = true
+        hasKnownAddresses = true
       }
     }
   }
@@ -111,7 +111,7 @@ struct EndpointMatcher {
     if let member = clientURLs[EndpointKey(url)] { return EtcdEndpoint(text: text, member: member) }
     guard !isPeerPort, let member = hosts[url.host] else {
       return EtcdEndpoint(
-        text: text, member: nil, isOpen: !isPeerPort && (url.isNamed || hasNameOnlyMember))
+        text: text, member: nil, isUnresolved: !isPeerPort && (url.isNamed || hasNameOnlyMember))
     }
     return EtcdEndpoint(
       text: text, member: etcd.members[member].listensOnOtherPort(than: url) ? nil : member)
@@ -120,8 +120,10 @@ struct EndpointMatcher {
   /// Returns the reason why the list's targets are unknown, if an unresolved host matters. It does
   /// not matter if the resolved endpoints include the local member, or more members than etcd can
   /// lose.
-  func doubt(of endpoints: [EtcdEndpoint], from node: Int?) -> String? {
-    guard let open = endpoints.first(where: \.isOpen), etcd.basis == .stated else { return nil }
+  func uncertaintyReason(of endpoints: [EtcdEndpoint], from node: Int?) -> String? {
+    guard let open = endpoints.first(where: \.isUnresolved), etcd.basis == .stated else {
+      return nil
+    }
     let known = Set(endpoints.compactMap(\.member))
     let hasOwn = node.flatMap { memberOnNode[$0] }.map(known.contains) ?? false
     if hasOwn || known.count > etcd.tolerance { return nil }
@@ -132,7 +134,7 @@ struct EndpointMatcher {
 
   /// Returns whether unmatched endpoints are certain to reach no member: all are loopback
   /// addresses, and the node of every member is known.
-  func knows(_ endpoints: [EtcdEndpoint], from node: Int?) -> Bool {
+  func canRuleOutMembers(_ endpoints: [EtcdEndpoint], from node: Int?) -> Bool {
     node != nil && etcd.members.allSatisfy { $0.node != nil }
       && endpoints.allSatisfy { EndpointURL.parse($0.text.value)?.isLoopback == true }
   }

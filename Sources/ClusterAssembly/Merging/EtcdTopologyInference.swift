@@ -27,7 +27,7 @@ extension ClusterBuilder {
       // This is the output of `crictl ps` on one machine.
       let isLook = part.format == .nodeDump && part.members.count == 1 && part.nodes.count == 1
       // In a live pod list, a missing etcd pod is really missing.
-      guard part.memberList == .partial, part.machineStated == nil,
+      guard part.memberList == .partial, part.explicitMachine == nil,
         isLook || part.flagSets.contains(where: \.usesKubeadmEtcdCA),
         [.staticPod, .commandLine, .nodeDump].contains(part.format)
       else { return false }
@@ -38,7 +38,7 @@ extension ClusterBuilder {
 
   /// Whether a file declares stacked etcd, or some machine runs both etcd and the control plane.
   var appearsStacked: Bool {
-    if let told = first({ $0.part.placesMembers ? $0.part.topology : nil }) {
+    if let told = first({ $0.part.determinesMemberPlacement ? $0.part.topology : nil }) {
       return told.value == .stacked
     }
     if isImplicitlyStacked { return true }
@@ -54,7 +54,7 @@ extension ClusterBuilder {
   var isStackedByInstaller: Bool {
     appearsStacked
       && documents.contains { document in
-        document.part.placesMembers
+        document.part.determinesMemberPlacement
           || document.part.flagSets.contains { set in
             set.component == .etcd && (document.part.format == .staticPod || set.usesKubeadmEtcdCA)
           }

@@ -3,7 +3,7 @@ internal import Syntax
 
 extension ClusterBuilder {
   /// The flags that list members. Dedicated rules compare them by meaning rather than by text.
-  private static let namingMembers: Set<String> = ["etcd-servers", "initial-cluster"]
+  private static let memberListFlags: Set<String> = ["etcd-servers", "initial-cluster"]
 
   /// Records a conflict for each flag that a spec and a machine's own file set differently. The
   /// file wins.
@@ -12,16 +12,16 @@ extension ClusterBuilder {
     let described = documents.filter { $0.part.isWhole && $0.part.format == .haplan }
       .flatMap(\.part.flagSets)
     guard !described.isEmpty else { return }
-    for document in documents where !document.part.isDescription {
+    for document in documents where !document.part.declaresIntendedState {
       guard let machine = node(of: document) else { continue }
       for set in document.part.flagSets {
-        noteConflicts(
+        recordFlagConflicts(
           of: set, on: machine, with: described.filter { $0.component == set.component })
       }
     }
   }
 
-  private mutating func noteConflicts(
+  private mutating func recordFlagConflicts(
     of set: FlagSet, on machine: String, with described: [FlagSet]
   ) {
     // The spec's per-machine flags override its cluster-wide ones.
@@ -30,9 +30,9 @@ extension ClusterBuilder {
     if layers.isEmpty { return }
     var seen: Set<String> = []
     for name in set.flags.map(\.name) where seen.insert(name).inserted {
-      guard !Self.namingMembers.contains(name), let actual = set.flag(name),
+      guard !Self.memberListFlags.contains(name), let actual = set.flag(name),
         let told = layers.lazy.compactMap({ $0.flag(name) }).first,
-        let value = actual.text, let other = told.text, !Self.areOne(value, other)
+        let value = actual.text, let other = told.text, !Self.areEquivalent(value, other)
       else { continue }
       conflicts.append(
         Conflict(
@@ -43,7 +43,7 @@ extension ClusterBuilder {
   }
 
   /// Returns whether two flag values are equivalent as lists, integers, Booleans or durations.
-  private static func areOne(_ left: String, _ right: String) -> Bool {
+  private static func areEquivalent(_ left: String, _ right: String) -> Bool {
     func words(_ text: String) -> [String] {
       text.split(separator: ",").map { $0.filter { $0 != " " } }.sorted()
     }

@@ -15,9 +15,9 @@ struct HealthEvaluator {
   /// The strongest sighting by class and resolved name.
   let sightings: [FailureClass: [String: HealthEvidence]]
 
-  private static let listPods =
+  private static let podListHint =
     "add the output of `kubectl get pods,leases -n kube-system -o yaml`"
-  private static let askEtcd = "add the output of `etcdctl endpoint status --cluster`"
+  private static let etcdctlHint = "add the output of `etcdctl endpoint status --cluster`"
   private static let notRenewed = State.unconfirmed(
     reason: "no lease renewal was seen", remedy: "run the check again")
 
@@ -44,7 +44,7 @@ struct HealthEvaluator {
         let fallback: State =
           !isAnyObserved && isReady(server.node)
           ? .up(.nodeReady)
-          : .unconfirmed(reason: "the input shows no pod or lease", remedy: Self.listPods)
+          : .unconfirmed(reason: "the input shows no pod or lease", remedy: Self.podListHint)
         let machine = server.node.map { nodes[$0].name }
         return ComponentHealth(.apiServer, server.name, on: machine, observed ?? fallback)
       }
@@ -57,7 +57,7 @@ struct HealthEvaluator {
   /// Returns the state that pods, leases and endpoints show; `nil` if none of them mentions the server.
   private func observedState(of server: APIServer) -> State? {
     if isDown(.apiServer, server.name, on: server.node) { return .down }
-    if let state = unread(.apiServer) { return state }
+    if let state = stateAfterFailedRequest(.apiServer) { return state }
     let verdict = server.node.flatMap { leases.verdicts[$0] }
     switch verdict {
     case .renewed: return .up(.leaseRenewed)
@@ -78,10 +78,10 @@ struct HealthEvaluator {
 
   /// `clients` are the states of the API servers that depend on this member alone.
   private func state(of member: Member, clients: [State]) -> State {
-    if !member.isThere || member.isLearner || isDown(.etcdMember, member.name, on: member.node) {
+    if !member.canVote || member.isLearner || isDown(.etcdMember, member.name, on: member.node) {
       return .down
     }
-    if let state = unread(.etcdMember) { return state }
+    if let state = stateAfterFailedRequest(.etcdMember) { return state }
     if clients.contains(.up(.leaseRenewed)) { return .up(.committedRenewal) }
     let evidence = sightings[.etcdMember]?[member.name] ?? sightings[.etcdMember]?[""]
     // Next to a live query, saved etcdctl output is older than the other evidence.
@@ -99,7 +99,7 @@ struct HealthEvaluator {
     if member.node.flatMap({ leases.verdicts[$0] }) == .pending { return Self.notRenewed }
     if let evidence { return .up(evidence) }
     if stated.presence.embedsDatastore, isReady(member.node) { return .up(.nodeReady) }
-    return .unconfirmed(reason: "the input does not show etcd's health", remedy: Self.askEtcd)
+    return .unconfirmed(reason: "the input does not show etcd's health", remedy: Self.etcdctlHint)
   }
 
   /// Returns whether the member is known to be the server's only etcd endpoint.
@@ -123,7 +123,7 @@ struct HealthEvaluator {
   }
 
   /// Returns the state of a component that a failed request could have shown to be down.
-  private func unread(_ failureClass: FailureClass) -> State? {
+  private func stateAfterFailedRequest(_ failureClass: FailureClass) -> State? {
     stated.presence.query?.failures.first { $0.affects.contains(failureClass) }.map {
       .unconfirmed(reason: $0.reason, remedy: $0.remedy)
     }

@@ -5,7 +5,7 @@ internal import Syntax
 ///
 /// Most clusters have only a few hosts, for which an array is faster than a dictionary.
 struct HostTable {
-  private static let mostListed = 16
+  private static let maxLinearSearchCount = 16
 
   private var list: [(key: String, index: Int)] = []
   private var indices: [String: Int] = [:]
@@ -16,7 +16,7 @@ struct HostTable {
 
   /// Indexes nodes by primary address, then by name, then by their other addresses.
   init(nodes: [Node]) {
-    if !nodes.isEmpty { list.reserveCapacity(min(2 * nodes.count, Self.mostListed)) }
+    if !nodes.isEmpty { list.reserveCapacity(min(2 * nodes.count, Self.maxLinearSearchCount)) }
     for (index, node) in nodes.enumerated() {
       if let address = node.address { add(address.value, index) }
     }
@@ -33,7 +33,7 @@ struct HostTable {
     if let label = HostName.label(key) {
       labels[label] = labels[label, default: index] == index ? index : -1
     }
-    if indices.isEmpty, list.count < Self.mostListed {
+    if indices.isEmpty, list.count < Self.maxLinearSearchCount {
       list.append((key, index))
     } else {
       if indices.isEmpty {

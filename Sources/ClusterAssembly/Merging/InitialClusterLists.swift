@@ -9,7 +9,7 @@ internal import Syntax
 struct InitialClusterLists {
   private let documents: [Document]
   /// The own member of each older list, keyed by document index.
-  private var older: [Int: MemberFact] = [:]
+  private var membersWithOlderLists: [Int: MemberFact] = [:]
 
   init(_ documents: [Document]) {
     self.documents = documents
@@ -19,17 +19,21 @@ struct InitialClusterLists {
     guard own.count > 1 else { return }
     let newest = own.map(\.1).filter { member in
       !own.contains { other, its in
-        !Self.areOne(its, member)
-          && documents[other].part.members.contains { Self.areOne($0, member) }
+        !Self.areSameMember(its, member)
+          && documents[other].part.members.contains { Self.areSameMember($0, member) }
       }
     }
-    guard let last = newest.first, newest.allSatisfy({ Self.areOne($0, last) }) else { return }
-    for (index, member) in own where !Self.areOne(member, last) { older[index] = member }
+    guard let last = newest.first, newest.allSatisfy({ Self.areSameMember($0, last) }) else {
+      return
+    }
+    for (index, member) in own where !Self.areSameMember(member, last) {
+      membersWithOlderLists[index] = member
+    }
   }
 
   /// Returns the members of a document that are still current.
   func members(of index: Int) -> [MemberFact] {
-    older[index].map { [$0] } ?? documents[index].part.members
+    membersWithOlderLists[index].map { [$0] } ?? documents[index].part.members
   }
 
   /// Returns the member that a command line with a partial member list runs itself.
@@ -42,7 +46,7 @@ struct InitialClusterLists {
       ?? (part.members.count == 1 ? part.members.first : nil)
   }
 
-  private static func areOne(_ left: MemberFact, _ right: MemberFact) -> Bool {
+  private static func areSameMember(_ left: MemberFact, _ right: MemberFact) -> Bool {
     if let name = left.name?.value, name == right.name?.value { return true }
     let urls = Set(left.peerURLs.map { InitialCluster.key($0.value) })
     return right.peerURLs.contains { urls.contains(InitialCluster.key($0.value)) }

@@ -12,14 +12,15 @@ extension ClusterBuilder {
     var settings: [String: [String: Located<String>]] = [:]
     for document in documents where document.part.stated.start != nil {
       guard let machine = node(of: document), settings[machine] == nil else { continue }
-      settings[machine] = document.part.stated.agreed
+      settings[machine] = document.part.stated.mustMatchSettings
     }
     separate = separate.flatMap { server -> [SeparateServer] in
       guard case .differs = server.start, let own = settings[server.machine] else {
         return [server]
       }
       return own.sorted { $0.key < $1.key }.compactMap { key, value in
-        guard let other = founder.part.stated.agreed[key]?.value, other != value.value else {
+        guard let other = founder.part.stated.mustMatchSettings[key]?.value, other != value.value
+        else {
           return nil
         }
         // The token is a secret.

@@ -23,9 +23,9 @@ struct LeaseEvaluator {
   }
 
   /// A lease this many seconds behind has missed two renewals.
-  private static let longestSilence = 25
+  private static let maxRenewalLagSeconds = 25
   /// A larger gap in seconds is not put down to clock skew.
-  private static let largestSkew = 600
+  private static let maxClockSkewSeconds = 600
 
   /// The verdicts by node index; empty if the input has no leases.
   private(set) var verdicts: [Int: Verdict] = [:]
@@ -40,7 +40,9 @@ struct LeaseEvaluator {
     let leases = presence.leases.sorted { $0.seconds > $1.seconds }.uniqued(by: \.host)
     let newest = leases.first?.seconds ?? 0
     let watch = presence.query?.watch
-    func isBehind(_ lease: IdentityLease) -> Bool { newest - lease.seconds > Self.longestSilence }
+    func isBehind(_ lease: IdentityLease) -> Bool {
+      newest - lease.seconds > Self.maxRenewalLagSeconds
+    }
     let matched = leases.compactMap { lease in hosts[lease.host].map { (node: $0, lease: lease) } }
       .filter { nodes[$0.node].isControlPlane }.uniqued(by: \.node)
     let unmatched = leases.filter { hosts[$0.host] == nil && !isBehind($0) }
@@ -52,7 +54,7 @@ struct LeaseEvaluator {
     for (node, lease) in matched {
       var verdict = Verdict.current
       if isBehind(lease), inService.contains(node) {
-        verdict = newest - lease.seconds > Self.largestSkew ? .ambiguous : .skewed
+        verdict = newest - lease.seconds > Self.maxClockSkewSeconds ? .ambiguous : .skewed
       } else if isBehind(lease) {
         verdict = inService.isEmpty && areMostBehind ? .ambiguous : .stopped
       }

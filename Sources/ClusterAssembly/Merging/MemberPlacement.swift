@@ -17,20 +17,21 @@ extension ClusterBuilder {
     if topology != .external, places.allSatisfy({ $0 == nil }) {
       places = placesByName(names) ?? places
     }
-    let gone = gone(facts, places, topology: topology)
+    let membersWithoutMachines = membersWithoutMachines(facts, places, topology: topology)
     // With no evidence at all, assume the worst case: the members run on the control-plane nodes.
     let assumesWorstCase =
-      isSupposed && isLive && topology == nil && places.allSatisfy { $0 == nil }
+      isInferred && isLive && topology == nil && places.allSatisfy { $0 == nil }
       && !names.contains { hosts[$0] != nil }
     if topology == .stacked || assumesWorstCase
       || topology == nil && unseenNodesAreStacked(memberCount: facts.count)
     {
-      placeByPosition(facts, &places, skipping: gone, isStacked: topology == .stacked)
+      placeByPosition(
+        facts, &places, skipping: membersWithoutMachines, isStacked: topology == .stacked)
     }
     let machines = places.compactMap(\.self)
     let usesNodeNames = isLive && Set(machines).count == machines.count
     placeOnDedicatedMachines(
-      facts, &places, names: names, skipping: gone, topology: topology,
+      facts, &places, names: names, skipping: membersWithoutMachines, topology: topology,
       placesAll: topology == .external || assumesWorstCase)
     let open = isLive ? membersOnUnknownMachines(facts, &places) : []
     for index in open where isAtypical(facts[index]) {
@@ -42,7 +43,8 @@ extension ClusterBuilder {
       return Member(
         name: own ?? names[index], isNameStated: fact.name != nil, clientURLs: fact.clientURLs,
         peerURLs: fact.peerURLs, listenURLs: fact.listenURLs, node: places[index],
-        isLearner: fact.isLearner, isStarted: fact.isStarted, isGone: gone.contains(index),
+        isLearner: fact.isLearner, isStarted: fact.isStarted,
+        isMachineGone: membersWithoutMachines.contains(index),
         id: fact.id, domains: fact.domains, span: fact.span, statedNode: fact.node)
     }
   }
@@ -75,19 +77,23 @@ extension ClusterBuilder {
 
   /// Returns whether the nodes without files can be assumed to be stacked like those with files.
   private func unseenNodesAreStacked(memberCount: Int) -> Bool {
-    !unseen.isEmpty && appearsStacked && nodes.count(where: \.isControlPlane) == memberCount
+    !nodesWithoutFiles.isEmpty && appearsStacked
+      && nodes.count(where: \.isControlPlane) == memberCount
   }
 
   /// Pairs the unmatched members with the control-plane nodes that have no member, in order.
   private func placeByPosition(
-    _ facts: [MemberFact], _ places: inout [Int?], skipping gone: Set<Int>, isStacked: Bool
+    _ facts: [MemberFact], _ places: inout [Int?], skipping membersWithoutMachines: Set<Int>,
+    isStacked: Bool
   ) {
     var free = nodes.indices.filter {
       nodes[$0].isControlPlane && hostsMember(nodes[$0]) && !places.contains($0)
         && (isStacked || !nodes[$0].hasIP)
     }[...]
     for index in facts.indices
-    where places[index] == nil && facts[index].node == nil && !gone.contains(index) {
+    where places[index] == nil && facts[index].node == nil
+      && !membersWithoutMachines.contains(index)
+    {
       places[index] = free.popFirst()
     }
   }
@@ -95,20 +101,22 @@ extension ClusterBuilder {
   /// Gives a machine of its own to each unmatched member that cannot be on a control-plane node,
   /// or to every unmatched member if `placesAll` is set.
   private mutating func placeOnDedicatedMachines(
-    _ facts: [MemberFact], _ places: inout [Int?], names: [String], skipping gone: Set<Int>,
+    _ facts: [MemberFact], _ places: inout [Int?], names: [String],
+    skipping membersWithoutMachines: Set<Int>,
     topology: EtcdCluster.Topology?, placesAll: Bool
   ) {
     let isAnyPlaced = places.contains { $0 != nil }
     let areAddressesConclusive = unmatchedAddressesAreElsewhere(isAnyPlaced: isAnyPlaced)
     let areNodesFull =
       !hasLiveOutput && isAnyPlaced && number.basis != .unknown && coversControlPlane(places)
-    for index in facts.indices where places[index] == nil && !gone.contains(index) {
+    for index in facts.indices where places[index] == nil && !membersWithoutMachines.contains(index)
+    {
       let stated = facts[index].node
       let isElsewhere =
         stated != nil || areNodesFull && facts[index].isStarted
         || areAddressesConclusive && Self.hasAddress(facts[index])
       guard placesAll || topology == nil && isElsewhere else { continue }
-      places[index] = ownNode(
+      places[index] = dedicatedNode(
         named: stated?.value ?? worker(of: facts[index]) ?? names[index],
         span: stated?.span ?? facts[index].span)
     }
@@ -121,7 +129,7 @@ extension ClusterBuilder {
       node.hasIP || !isAnyPlaced && IPAddress.parse(node.name) != nil
     }
     return (nodesStatedAt != nil || isAnyPlaced || nodes.contains(where: isAddressed))
-      && nodes.allSatisfy { isAddressed($0) || !isAnyPlaced && unseen.contains($0.name) }
+      && nodes.allSatisfy { isAddressed($0) || !isAnyPlaced && nodesWithoutFiles.contains($0.name) }
   }
 
   /// Returns whether every control-plane node has a member.
@@ -163,18 +171,18 @@ extension ClusterBuilder {
       outages.filter { $0.failureClass == .node && $0.cause != .cordoned }
         .compactMap { hosts[$0.name] })
     func isDown(_ index: Int) -> Bool { places[index].map(down.contains) == true }
-    for index in open where isSilent(facts[index]) && !isDown(index) {
-      let other = open.first { isDown($0) && !isSilent(facts[$0]) }
+    for index in open where isUnresponsive(facts[index]) && !isDown(index) {
+      let other = open.first { isDown($0) && !isUnresponsive(facts[$0]) }
       if let other { places.swapAt(index, other) }
     }
-    let unknown = open.filter { !isSilent(facts[$0]) || !isDown($0) }
+    let unknown = open.filter { !isUnresponsive(facts[$0]) || !isDown($0) }
     return unknown.contains { isAtypical(facts[$0]) } ? unknown : []
   }
 
   /// Returns whether a member is a learner or did not respond.
-  private func isAtypical(_ fact: MemberFact) -> Bool { fact.isLearner || isSilent(fact) }
+  private func isAtypical(_ fact: MemberFact) -> Bool { fact.isLearner || isUnresponsive(fact) }
 
-  private func isSilent(_ fact: MemberFact) -> Bool {
+  private func isUnresponsive(_ fact: MemberFact) -> Bool {
     documents.contains { document in
       document.part.stated.outages?.contains { outage in
         outage.failureClass == .etcdMember
@@ -205,7 +213,7 @@ extension ClusterBuilder {
   /// Returns the members that a running etcd still counts, but whose machines no longer exist. This
   /// requires that every machine has a known address or a member of its name, and that some other
   /// member is matched.
-  private mutating func gone(
+  private mutating func membersWithoutMachines(
     _ facts: [MemberFact], _ places: [Int?], topology: EtcdCluster.Topology?
   ) -> Set<Int> {
     let isListed =
@@ -227,7 +235,7 @@ extension ClusterBuilder {
     guard areNamed || areAddressed, !isPartial else { return [] }
     var known = Set((nodes.map(\.addresses) + others).joined().map { HostName.key($0.value) })
     // The machines of external members are those that the config declares.
-    for document in documents where topology == .external && document.part.isDescription {
+    for document in documents where topology == .external && document.part.declaresIntendedState {
       known.formUnion(document.part.members.flatMap(Self.hosts).map(HostName.key))
     }
     func isAway(_ index: Int) -> Bool {
@@ -237,14 +245,19 @@ extension ClusterBuilder {
       return !own.isEmpty && worker(of: facts[index]) == nil
         && !own.contains { known.contains(HostName.key($0)) }
     }
-    let gone = facts.indices.filter {
+    let membersWithoutMachines = facts.indices.filter {
       places[$0] == nil && facts[$0].node == nil && facts[$0].isStarted && isAway($0)
     }
     // If one of them responds, etcd runs on machines that are not nodes.
-    let answering = Set(
-      documents.flatMap(\.part.stated.answering).compactMap { EndpointURL.parse($0.value)?.host })
-    let areOutside = gone.contains { !answering.isDisjoint(with: Self.hosts(of: facts[$0])) }
-    return gone.count == facts.count || areOutside ? [] : Set(gone)
+    let respondingEndpoints = Set(
+      documents.flatMap(\.part.stated.respondingEndpoints).compactMap {
+        EndpointURL.parse($0.value)?.host
+      })
+    let areOutside = membersWithoutMachines.contains {
+      !respondingEndpoints.isDisjoint(with: Self.hosts(of: facts[$0]))
+    }
+    return membersWithoutMachines.count == facts.count || areOutside
+      ? [] : Set(membersWithoutMachines)
   }
 
   /// Returns the hosts of a member's URLs.
@@ -257,7 +270,7 @@ extension ClusterBuilder {
   }
 
   /// Returns the index of an external member's machine, and adds the machine if it is new.
-  private mutating func ownNode(named name: String, span: Span) -> Int {
+  private mutating func dedicatedNode(named name: String, span: Span) -> Int {
     if let index = nodes.firstIndex(where: { $0.name == name }) { return index }
     let fact = documents.lazy.flatMap { $0.part.etcdHosts }.first { $0.name == name }
     nodes.append(

@@ -27,7 +27,7 @@ struct MemberTable {
     /// Whether only sources derived from the nodes list the member.
     var isByNodes: Bool
     /// Whether the member has no known address.
-    fileprivate var isBare: Bool
+    fileprivate var lacksAddress: Bool
   }
 
   /// The keys by which a member is matched.
@@ -38,7 +38,7 @@ struct MemberTable {
     /// The hosts of the member and of its node.
     let hosts: [String]
     /// Whether the member has no known address, so that it may match under another name.
-    let isBare: Bool
+    let lacksAddress: Bool
 
     var isEmpty: Bool { name == nil && hosts.isEmpty }
   }
@@ -75,10 +75,10 @@ struct MemberTable {
     // The same applies to live pods, if at least as many members are known only by address.
     let arePods =
       source.precedence.format == .observed && free.count >= source.facts.count
-      && keys.allSatisfy { $0.isBare && $0.node == nil }
+      && keys.allSatisfy { $0.lacksAddress && $0.node == nil }
       && free.allSatisfy { entries[$0].fact.node == nil && entries[$0].fact.name == nil }
     for (index, fact) in source.facts.enumerated() where places[index] == nil {
-      let isOpen = keys[index].isBare || free.first.map { entries[$0].isBare } ?? false
+      let isOpen = keys[index].lacksAddress || free.first.map { entries[$0].lacksAddress } ?? false
       if source.isComplete || arePods, isOpen, let entry = free.popFirst() {
         merge(fact, keys[index], into: entry, number, source)
         places[index] = entry
@@ -86,7 +86,7 @@ struct MemberTable {
         entries.append(
           Entry(
             fact: fact, source: number, isByNodes: source.isByNodes,
-            isBare: keys[index].isBare))
+            lacksAddress: keys[index].lacksAddress))
         self.index(keys[index], at: entries.count - 1)
         places[index] = entries.count - 1
       }
@@ -127,7 +127,7 @@ struct MemberTable {
     known.domains += fact.domains.filter { !levels.contains($0.level) }
     entries[entry].fact = known
     entries[entry].source = number
-    entries[entry].isBare = entries[entry].isBare && keys.isBare
+    entries[entry].lacksAddress = entries[entry].lacksAddress && keys.lacksAddress
     entries[entry].isByNodes = entries[entry].isByNodes && source.isByNodes
     index(keys, at: entry)
   }
@@ -150,7 +150,7 @@ struct MemberTable {
       name: fact.name?.value ?? (urls.isEmpty ? fact.node?.value : nil), node: node,
       endpoints: endpoints,
       hosts: endpoints.map(\.host) + addresses.map { HostName.key($0.value) },
-      isBare: endpoints.isEmpty && node.map { nodes[$0].hasIP } != true)
+      lacksAddress: endpoints.isEmpty && node.map { nodes[$0].hasIP } != true)
   }
 
   private mutating func index(_ keys: Keys, at entry: Int) {

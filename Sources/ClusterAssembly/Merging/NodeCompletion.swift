@@ -5,17 +5,17 @@ internal import Syntax
 /// files or from a count that the user supplied.
 extension ClusterBuilder {
   /// The count that is assumed if the input gives none.
-  static let usualMachines = AssumedMachines(count: 3)
+  static let defaultMachines = AssumedMachines(count: 3)
 
   /// Whether the input describes a control plane without giving its number of nodes.
   var isNodeCountUnknown: Bool {
-    let isTold = documents.contains { document in
+    let hasNonBalancerSource = documents.contains { document in
       document.part.isWhole
         && (!document.part.stated.isPartialView || document.part.topology != nil)
         || document.part.flagSets.contains { $0.component != .etcd }
         || !document.part.nodes.isEmpty || !document.part.balancers.isEmpty
     }
-    return number.basis == .unknown && mayHaveMore && isTold
+    return number.basis == .unknown && mayHaveMore && hasNonBalancerSource
   }
 
   /// Whether control-plane nodes are known, but their datastore is not.
@@ -63,7 +63,7 @@ extension ClusterBuilder {
   private var isFirstMissing: Bool {
     mutating get {
       let joined = documents.compactMap(\.part.stated.joined)
-      guard !joined.isEmpty, unseen.isEmpty else { return false }
+      guard !joined.isEmpty, nodesWithoutFiles.isEmpty else { return false }
       let hosts = hosts()
       let isThere = joined.contains { server in
         let host = EndpointURL.parse(server.value)?.host ?? HostPort.parse(server.value)?.host
@@ -88,7 +88,7 @@ extension ClusterBuilder {
     /// The indices of the load balancers that list the machine.
     var balancers: Set<Int> = []
     /// Whether a source other than a load balancer lists the machine.
-    var isTold = false
+    var hasNonBalancerSource = false
 
     var owner: String { label ?? host.value }
 
@@ -96,7 +96,8 @@ extension ClusterBuilder {
     /// and they must share a name or have transposed digits. If `others` is given, it is also
     /// enough that this address takes the position of `other` in otherwise complete lists.
     func isTypo(of other: NamedMachine, inPlace others: [NamedMachine]?) -> Bool {
-      guard !isTold, !balancers.isEmpty, other.balancers.isDisjoint(with: balancers) else {
+      guard !hasNonBalancerSource, !balancers.isEmpty, other.balancers.isDisjoint(with: balancers)
+      else {
         return false
       }
       let hasSameName = label != nil && label == other.label
@@ -138,13 +139,13 @@ extension ClusterBuilder {
     let unnamed = right.first(where: \.balancers.isEmpty)?.host.value
     func rank(_ machine: NamedMachine) -> (Int, Int) {
       let likeness = unnamed.map { -Spelling.distance(machine.host.value, $0) } ?? 0
-      return (machine.isTold ? .min : -machine.balancers.count, likeness)
+      return (machine.hasNonBalancerSource ? .min : -machine.balancers.count, likeness)
     }
     for machine in new.sorted(by: { rank($0) < rank($1) }) {
       // An even number of control-plane nodes is rarely intentional.
       let others = found == count - 1 && count > 3 && count.isMultiple(of: 2) ? right : nil
       // An extra backend that only some load balancers list is a leftover.
-      if !machine.isTold, let others,
+      if !machine.hasNonBalancerSource, let others,
         others.allSatisfy({ $0.balancers.isStrictSuperset(of: machine.balancers) })
       {
         typos.insert(machine.host.span)
@@ -172,7 +173,7 @@ extension ClusterBuilder {
       let label = machines.first { $0.host.value == old }?.label
       guard let name = folder ?? label, Self.isName(name), hosts()[name] == nil else { continue }
       nodes[index].name = name
-      nodes[index].answer(at: [Located(old, nodes[index].span)])
+      nodes[index].addAddresses(at: [Located(old, nodes[index].span)])
       nodeFacts[name] = nodeFacts.removeValue(forKey: old)
       machineNames = machineNames.mapValues { $0 == old ? name : $0 }
       machineNames[old] = name
@@ -182,7 +183,7 @@ extension ClusterBuilder {
   private static func isName(_ text: String) -> Bool { IPAddress.parse(text) == nil }
 
   private mutating func adoptNamedNodes() {
-    let named = machinesNamed()
+    let named = referencedMachines()
     nameAddressOnlyNodes(named)
     var hosts = hosts()
     let machines = removingMistypedAddresses(named).filter { machine in
@@ -193,7 +194,7 @@ extension ClusterBuilder {
     for machine in machines {
       guard hosts[machine.host.value] == nil, let index = machine.label.flatMap({ hosts[$0] })
       else { continue }
-      nodes[index].answer(at: [machine.host])
+      nodes[index].addAddresses(at: [machine.host])
       hosts.add(machine.host.value, index)
     }
     // A reference shows that a machine known only from its etcd config also runs an API server.
@@ -203,7 +204,7 @@ extension ClusterBuilder {
     var open = unaddressedNodes[...]
     for machine in machines where hosts[machine.host.value] == nil {
       if let open = open.popFirst() {
-        nodes[open].answer(at: [machine.host])
+        nodes[open].addAddresses(at: [machine.host])
         hosts.add(machine.host.value, open)
       } else {
         let name = machine.label.flatMap { hosts[$0] == nil ? $0 : nil } ?? machine.host.value
@@ -233,7 +234,7 @@ extension ClusterBuilder {
           members.count(where: { $0.name?.value == name.value }) == 1,
           let index = node(ofMember: name.value), nodes[index].isControlPlane, !nodes[index].hasIP
         else { continue }
-        nodes[index].answer(at: [name.map { _ in host }])
+        nodes[index].addAddresses(at: [name.map { _ in host }])
       }
     }
   }
@@ -247,12 +248,12 @@ extension ClusterBuilder {
     var fact = NodeFact(name: name, span: place)
     if isDeclaredExternal { fact.components.remove(.etcd) }
     nodeFacts[name] = fact
-    unseen.insert(name)
+    nodesWithoutFiles.insert(name)
   }
 
   /// Returns the machines that load balancers, the `kubernetes` Service and stacked etcd members
   /// refer to. A list with no known machine belongs to another cluster.
-  private mutating func machinesNamed() -> [NamedMachine] {
+  private mutating func referencedMachines() -> [NamedMachine] {
     let balancers = documents.flatMap(\.part.balancers)
     let virtual = Set(
       balancers.flatMap { $0.vrrp.flatMap(\.addresses) + [$0.vip].compactMap(\.self) }
@@ -270,8 +271,8 @@ extension ClusterBuilder {
       documents.flatMap(\.part.stated.serving).filter { !$0.value.isEmpty }
         .map { NamedMachine(host: $0, label: nil) })
     if nodes.isEmpty {
-      let leasing = documents.flatMap(\.part.stated.leasing)
-      lists.append(leasing.map { NamedMachine(host: $0, label: nil) })
+      let leaseHolders = documents.flatMap(\.part.stated.leaseHolders)
+      lists.append(leaseHolders.map { NamedMachine(host: $0, label: nil) })
     }
     let told = Set(lists[count...].joined().map { HostName.key($0.host.value) })
     lists.removeAll(where: \.isEmpty)
@@ -296,7 +297,7 @@ extension ClusterBuilder {
         found.append(
           NamedMachine(
             host: machine.host, label: machine.label, balancers: naming[key] ?? [],
-            isTold: told.contains(key)))
+            hasNonBalancerSource: told.contains(key)))
       }
     }
     return found

@@ -23,7 +23,7 @@ extension [Document] {
     return map { document in
       guard document.part.isLive else { return document }
       var joined = document.changed { part in
-        part.nameAddresses(node)
+        part.replaceAddressesWithNames(node)
         part.promote(servers)
       }
       if joined.part.nodes.count > document.part.nodes.count {
@@ -36,7 +36,7 @@ extension [Document] {
 
 extension ClusterFragment {
   /// Replaces machine addresses with the names of their nodes.
-  fileprivate mutating func nameAddresses(_ node: (String) -> String?) {
+  fileprivate mutating func replaceAddressesWithNames(_ node: (String) -> String?) {
     for index in nodes.indices where IPAddress.parse(nodes[index].name) != nil {
       guard let name = node(nodes[index].name) else { continue }
       nodes[index].address = Located(nodes[index].name, nodes[index].span)

@@ -16,7 +16,7 @@ enum RepeatedOutputs {
       guard part.isLive, !part.isWhole else { return nil }
       file = document.file
       if part.format == .etcdctl {
-        let isList = part.stated.answering.isEmpty && part.stated.outages == nil
+        let isList = part.stated.respondingEndpoints.isEmpty && part.stated.outages == nil
         kind = isList ? .members : .health
       } else if !part.stated.serving.isEmpty {
         kind = .servers
@@ -35,24 +35,26 @@ enum RepeatedOutputs {
     var parts = documents.map { Optional($0.part) }
     var old: Set<Int> = []
     for (question, indices) in asked {
-      let mentioned = indices.map { Self.mentioned(documents[$0].part) }
+      let mentionedNames = indices.map { Self.mentionedNames(documents[$0].part) }
       let sizes = indices.map { size(documents[$0].part) }
       for (place, index) in indices.enumerated() {
         for later in indices.indices.dropFirst(place + 1)
-        where !mentioned[later].isDisjoint(with: mentioned[place]) {
+        where !mentionedNames[later].isDisjoint(with: mentionedNames[place]) {
           // A list of only the workers, or of one zone, is incomplete.
           let newer = documents[indices[later]].part
           let isList = question?.kind != .nodes || newer.nodesStatedAt != nil
           if isList, sizes[later] > 1 || sizes[place] == 1 {
             old.insert(index)
-            parts[index] = parts[index]?.rest(
-              beside: newer, mentioned[later], isHealth: question?.kind == .health)
+            parts[index] = parts[index]?.additionalDetails(
+              beside: newer, mentionedNames[later], isHealth: question?.kind == .health)
           } else {
             // `kubectl get node m2` after the full list updates only that node.
-            parts[index]?.stated.outages?.removeAll { mentioned[later].contains($0.name) }
+            parts[index]?.stated.outages?.removeAll { mentionedNames[later].contains($0.name) }
           }
         }
-        if sizes[place] == 1, sizes.contains(where: { $0 > 1 }) { parts[index]?.leaveOpen() }
+        if sizes[place] == 1, sizes.contains(where: { $0 > 1 }) {
+          parts[index]?.markListsIncomplete()
+        }
       }
     }
     // The remains of superseded outputs go last, so that they have the lowest priority.
@@ -63,10 +65,10 @@ enum RepeatedOutputs {
   }
 
   /// Returns the nodes, members and API servers that an output mentions.
-  private static func mentioned(_ part: ClusterFragment) -> Set<String> {
-    var mentioned = part.stated.workerNames.union(part.nodes.map(\.name))
-    for member in part.members { mentioned.formUnion(names(of: member)) }
-    return mentioned.union(part.stated.serving.map(\.value).filter { !$0.isEmpty })
+  private static func mentionedNames(_ part: ClusterFragment) -> Set<String> {
+    var mentionedNames = part.stated.workerNames.union(part.nodes.map(\.name))
+    for member in part.members { mentionedNames.formUnion(names(of: member)) }
+    return mentionedNames.union(part.stated.serving.map(\.value).filter { !$0.isEmpty })
   }
 
   /// Returns the identifiers of an etcd member. Loopback URLs are the same for every member.
@@ -85,18 +87,18 @@ enum RepeatedOutputs {
 
 extension ClusterFragment {
   /// Returns the details that this output adds to a newer one, or `nil` if there are none.
-  fileprivate func rest(
-    beside newer: ClusterFragment, _ mentioned: Set<String>, isHealth: Bool
+  fileprivate func additionalDetails(
+    beside newer: ClusterFragment, _ mentionedNames: Set<String>, isHealth: Bool
   ) -> ClusterFragment? {
     var part = ClusterFragment(format: format, anchor: anchor, isWhole: false)
     part.isLive = true
     // Keep the addresses and zones that `-o wide` and `-L` show.
     part.nodes = nodes.filter {
-      mentioned.contains($0.name) && !($0.addresses.isEmpty && $0.domains.isEmpty)
+      mentionedNames.contains($0.name) && !($0.addresses.isEmpty && $0.domains.isEmpty)
     }
     guard isHealth else { return part.nodes.isEmpty ? nil : part }
     part.members = members.filter {
-      RepeatedOutputs.names(of: $0).contains(where: mentioned.contains)
+      RepeatedOutputs.names(of: $0).contains(where: mentionedNames.contains)
     }
     guard newer.stated.versions.isEmpty else { return part }
     part.stated.versions = stated.versions
@@ -107,7 +109,7 @@ extension ClusterFragment {
   }
 
   /// Marks the fragment's lists as incomplete.
-  fileprivate mutating func leaveOpen() {
+  fileprivate mutating func markListsIncomplete() {
     nodesStatedAt = nil
     memberList = .partial
     stated.workers = nil

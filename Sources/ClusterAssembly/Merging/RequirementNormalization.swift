@@ -4,7 +4,7 @@ internal import Syntax
 extension Requirements {
   /// Returns the requirements with their class names normalized, so that `1 Zone` and `1 zones`
   /// refer to the level `zone`.
-  package func calling(_ levels: [String]) -> Requirements {
+  package func normalizingClassNames(_ levels: [String]) -> Requirements {
     let names = levels + FailureClass.names
     func bare(_ name: String) -> String {
       let name = name.lowercased()

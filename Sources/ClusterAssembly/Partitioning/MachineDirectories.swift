@@ -13,13 +13,14 @@ struct MachineDirectories {
   /// the name of the current directory.
   init(_ documents: [Document], clusterFolders: Set<String>, _ currentFolder: String) {
     var machines: [String: [Document]] = [:]
-    let homes = documents.map(Self.machineDirectory)
+    let ownedDirectories = documents.map(Self.machineDirectory)
     // Command output in a machine's tree belongs with that machine's files.
     let trees = Set(
-      homes.filter(\.isTree).map(\.path) + documents.compactMap(Self.directoryNamedAfterListedNode))
+      ownedDirectories.filter(\.isTree).map(\.path)
+        + documents.compactMap(Self.directoryNamedAfterListedNode))
     var taken = clusterFolders
     var clusters: [String: [Document]] = [:]
-    for (document, home) in zip(documents, homes) {
+    for (document, home) in zip(documents, ownedDirectories) {
       if let bundle = Self.bundle(of: document) {
         taken.insert(bundle)
         clusters[bundle, default: []].append(document)
@@ -92,14 +93,14 @@ struct MachineDirectories {
       document.part.format == .talos || document.part.provenance.medium == .terraform
     let name = (namesItself ? document.machineHintName : nil)
       .flatMap { IPAddress.parse($0) == nil ? $0 : nil }
-    document.machine = document.part.machineStated?.value ?? name ?? PathName.base(folder)
+    document.machine = document.part.explicitMachine?.value ?? name ?? PathName.base(folder)
     return document
   }
 
   /// Returns the root of the support bundle that contains a document. All objects in a bundle
   /// belong to one cluster. The result is `nil` unless the document comes from a running cluster.
   private static func bundle(of document: Document) -> String? {
-    guard document.part.isLive || document.part.machineStated != nil else { return nil }
+    guard document.part.isLive || document.part.explicitMachine != nil else { return nil }
     let steps = document.folder.split(separator: "/", omittingEmptySubsequences: false)
     // Sonobuoy's results have `resources/cluster` and `resources/ns/kube-system`.
     let results = steps.indices.dropLast().first {
@@ -138,7 +139,7 @@ struct MachineDirectories {
 
   /// Returns the directories whose files belong to a whole-cluster document. A config in a
   /// directory named `kubeadm` lists no machines, so it also covers the parent directory.
-  static func homes(ofWhole document: Document) -> [String] {
+  static func ownedDirectories(ofWhole document: Document) -> [String] {
     let own = document.folder
     guard PathName.base(own) == "kubeadm", own != document.root, document.part.format == .kubeadm
     else { return [own] }

@@ -10,7 +10,7 @@ enum MachineNames {
   static func assign(_ documents: [Document], fallback: String) -> [Document] {
     var result = documents
     let open = documents.indices.filter {
-      documents[$0].part.isPerMachine && documents[$0].part.machineStated == nil
+      documents[$0].part.isPerMachine && documents[$0].part.explicitMachine == nil
     }
     let parts = open.map { documents[$0] }
     guard spansMultipleMachines(parts) else {
@@ -29,7 +29,7 @@ enum MachineNames {
         others.append(index)
         continue
       }
-      result[index].machine = used.take(name, roles: roles(of: documents[index].part))
+      result[index].machine = used.reserve(name, roles: roles(of: documents[index].part))
     }
     // An unnamed component applies to all machines if it occurs once, and to each in turn
     // otherwise.
@@ -45,7 +45,7 @@ enum MachineNames {
         && part.format != .commandLine
       if isElector, roles.allSatisfy({ counts[$0] == 1 }) { continue }
       let free = isElector ? machines.first { used.isFree($0, of: roles) } : nil
-      result[index].machine = used.take(
+      result[index].machine = used.reserve(
         free ?? PathName.stem(documents[index].path), roles: roles)
       result[index].isMachineGuessed = free == nil
     }
@@ -58,15 +58,15 @@ enum MachineNames {
     /// The names in order of assignment.
     private(set) var names: [String] = []
     /// The lowest suffix that may be free, keyed by hint and role. It keeps the search linear.
-    private var firstFree: [String: [String: Int]] = [:]
+    private var nextFreeSuffix: [String: [String: Int]] = [:]
 
     func isFree(_ name: String, of roles: Set<String>) -> Bool {
       rolesByName[name]?.isDisjoint(with: roles) ?? true
     }
 
     /// Reserves and returns the first variant of `hint` that has none of the roles yet.
-    mutating func take(_ hint: String, roles: Set<String>) -> String {
-      var number = roles.compactMap { firstFree[hint]?[$0] }.max() ?? 1
+    mutating func reserve(_ hint: String, roles: Set<String>) -> String {
+      var number = roles.compactMap { nextFreeSuffix[hint]?[$0] }.max() ?? 1
       while let taken = rolesByName[Self.name(hint, number)], !taken.isDisjoint(with: roles) {
         number += 1
       }
@@ -74,9 +74,9 @@ enum MachineNames {
       if rolesByName[name] == nil { names.append(name) }
       rolesByName[name, default: []].formUnion(roles)
       for role in roles {
-        var free = firstFree[hint]?[role] ?? 1
+        var free = nextFreeSuffix[hint]?[role] ?? 1
         while rolesByName[Self.name(hint, free)]?.contains(role) == true { free += 1 }
-        firstFree[hint, default: [:]][role] = free
+        nextFreeSuffix[hint, default: [:]][role] = free
       }
       return name
     }
@@ -148,6 +148,6 @@ enum MachineNames {
     let (running, configured) = (hints(true), hints(false))
     let addressesDiffer =
       !running.isEmpty && !configured.isEmpty && running.isDisjoint(with: configured)
-    return addressesDiffer || Set(documents.compactMap(\.part.machineStated?.value)).count > 1
+    return addressesDiffer || Set(documents.compactMap(\.part.explicitMachine?.value)).count > 1
   }
 }

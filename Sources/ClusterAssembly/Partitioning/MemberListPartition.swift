@@ -29,7 +29,7 @@ struct MemberListPartition {
           firsts[key] = index
           continue
         }
-        if IPAddress.parse(host) != nil || !list.isApart(from: lists[first]) {
+        if IPAddress.parse(host) != nil || !list.hasDisjointAddresses(from: lists[first]) {
           sets.join(first, index)
         }
       }
@@ -37,11 +37,14 @@ struct MemberListPartition {
     if !documents.allSatisfy({ $0.isPage || $0.part.isLive }) { Self.joinByName(lists, &sets) }
     sets.compressPaths()
     let leaders = documents.indices.map { sets.leader(of: $0) }
-    guard let seeds = Self.seeds(lists, leaders, hasWhole: !wholes.isEmpty) else {
+    guard
+      let clusterRepresentatives = Self.clusterRepresentatives(
+        lists, leaders, hasWhole: !wholes.isEmpty)
+    else {
       clusters = [loose]
       return
     }
-    place(documents, leaders, seeds, from: wholes.count)
+    place(documents, leaders, clusterRepresentatives, from: wholes.count)
     let others = rest.isEmpty ? nil : MemberListPartition(rest, beside: [])
     if let others, others.clusters.count > 1 {
       clusters += others.clusters
@@ -50,12 +53,12 @@ struct MemberListPartition {
   }
 
   /// Returns one set leader per distinct cluster, or `nil` if there is no evidence of several.
-  private static func seeds(
+  private static func clusterRepresentatives(
     _ lists: [MemberLists], _ leaders: [Int], hasWhole: Bool
   ) -> [Int]? {
     for kind in MemberLists.Kind.all {
       let telling = lists.indices.filter { lists[$0].kinds.contains(kind) }
-      if kind.network == .nodes, telling.allSatisfy({ lists[$0].isLone }) { continue }
+      if kind.network == .nodes, telling.allSatisfy({ lists[$0].listsSingleNode }) { continue }
       let found = Set(telling.map { leaders[$0] })
       if found.count > 1, !hasWhole || found.contains(0) { return found.sorted() }
     }
@@ -86,10 +89,11 @@ struct MemberListPartition {
   }
 
   private mutating func place(
-    _ documents: [Document], _ leaders: [Int], _ seeds: [Int], from start: Int
+    _ documents: [Document], _ leaders: [Int], _ clusterRepresentatives: [Int], from start: Int
   ) {
-    let places = Dictionary(seeds.enumerated().map { ($1, $0) }, uniquingKeysWith: { $1 })
-    clusters = Array(repeating: [], count: seeds.count)
+    let places = Dictionary(
+      clusterRepresentatives.enumerated().map { ($1, $0) }, uniquingKeysWith: { $1 })
+    clusters = Array(repeating: [], count: clusterRepresentatives.count)
     var byFolder: [String: Set<Int>] = [:]
     for (document, leader) in zip(documents, leaders) {
       guard let place = places[leader] else { continue }

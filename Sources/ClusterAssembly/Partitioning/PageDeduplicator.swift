@@ -12,11 +12,11 @@ struct PageDeduplicator {
 
   private var first: [Occurrence: FileID] = [:]
   /// The roles that some page shows with a machine.
-  private var placed: Set<String> = []
+  private var rolesWithMachine: Set<String> = []
   /// Whether some page bootstraps an etcd cluster.
   private var hasBootstrapMembers = false
   /// The pages that show another page's cluster with different members.
-  private var editions: Set<FileID> = []
+  private var variantPages: Set<FileID> = []
 
   /// Returns the documents without those that repeat an earlier page.
   static func withoutRepeats(_ documents: [Document]) -> [Document] {
@@ -29,7 +29,7 @@ struct PageDeduplicator {
     var known: [String: Set<String>] = [:]
     var listing: [FileID: [Set<String>]] = [:]
     for document in documents {
-      if document.part.machineHint != nil { placed.formUnion(document.part.roles) }
+      if document.part.machineHint != nil { rolesWithMachine.formUnion(document.part.roles) }
       hasBootstrapMembers =
         hasBootstrapMembers || Self.etcd("initial-cluster-state", document.part) == "new"
       let voters = MemberLists(document).voters
@@ -42,7 +42,7 @@ struct PageDeduplicator {
         }
       }
       if isOther {
-        editions.insert(file)
+        variantPages.insert(file)
       } else {
         for list in lists { for host in list where known[host] == nil { known[host] = list } }
       }
@@ -57,14 +57,14 @@ struct PageDeduplicator {
   private mutating func isNew(_ document: Document) -> Bool {
     let part = document.part
     guard !part.roles.isEmpty else { return true }
-    if editions.contains(document.file)
+    if variantPages.contains(document.file)
       || hasBootstrapMembers && Self.etcd("initial-cluster-state", part) == "existing"
     {
       return false
     }
     // A command without a machine repeats one that is shown with its machine.
     let machine = part.machineHint?.value
-    if machine == nil, part.roles.isSubset(of: placed) { return false }
+    if machine == nil, part.roles.isSubset(of: rolesWithMachine) { return false }
     let member = Self.etcd("name", part)
     let tellings = part.roles.map { Occurrence(role: $0, machine: machine, member: member) }
     let isRepeat = tellings.allSatisfy { telling in

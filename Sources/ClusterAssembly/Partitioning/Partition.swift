@@ -9,13 +9,13 @@ struct Partition {
 
   private let currentFolder: String
   /// By directory: the candidates whose whole-cluster description is in it.
-  private var describedIn: [String: [Int]] = [:]
+  private var candidatesByDirectory: [String: [Int]] = [:]
 
   /// `currentFolder` is the name of the current directory.
   init(_ all: [Document], currentFolder: String) {
     self.currentFolder = currentFolder
     let guides = WholeClusterPages(all)
-    for guide in guides.pages { addGuide(guide) }
+    for guide in guides.pages { addWholeClusterPage(guide) }
     if let first = guides.pages.first {
       exclusions += Exclusion.ofFiles(
         in: all, missingFrom: guides.others + guides.pages.joined(), .repeatedPage
@@ -78,7 +78,7 @@ struct Partition {
   // MARK: Descriptions of whole clusters
 
   /// Adds a page that shows a whole control plane. A command without a machine applies to all.
-  private mutating func addGuide(_ page: [Document]) {
+  private mutating func addWholeClusterPage(_ page: [Document]) {
     let commands = PageDeduplicator.withoutRepeats(page.filter { !$0.part.isWhole })
     let placed = commands.filter { $0.part.machineHint != nil }
     let common = placed.isEmpty ? [] : commands.filter { $0.part.machineHint == nil }
@@ -96,8 +96,8 @@ struct Partition {
     // kind runs its nodes in containers, so files next to its config are not theirs.
     let folders = Set(
       wholes.filter { claimsDirectory && $0.root != nil && $0.part.format != .kind }
-        .flatMap(MachineDirectories.homes))
-    for folder in folders { describedIn[folder, default: []].append(candidates.count) }
+        .flatMap(MachineDirectories.ownedDirectories))
+    for folder in folders { candidatesByDirectory[folder, default: []].append(candidates.count) }
     var documents = wholes
     if wholes.count < members.count {
       let nodeFiles = members.filter { !$0.part.isWhole }
@@ -154,9 +154,9 @@ struct Partition {
       firstPage?.path
     }
     let machines = MachineDirectories(
-      documents, clusterFolders: Set(describedIn.keys), currentFolder)
+      documents, clusterFolders: Set(candidatesByDirectory.keys), currentFolder)
     for (folder, documents) in machines.placed {
-      let owners = describedIn[folder] ?? []
+      let owners = candidatesByDirectory[folder] ?? []
       let split = DistributionPartition(
         documents.linked(by: .directory), in: folder,
         beside: owners.count == 1 ? candidates[owners[0]].documents : [])
@@ -176,11 +176,11 @@ struct Partition {
     let split = MemberListPartition(documents, beside: description)
     if let owner { candidates[owner].documents += split.clusters[0] }
     let name = name(ofFolder: folder)
-    let homes = split.clusters.map {
+    let ownedDirectories = split.clusters.map {
       split.clusters.count > 1 ? Self.home(of: $0, in: folder) : nil
     }
-    let homeCounts = Dictionary(homes.map { ($0, 1) }, uniquingKeysWith: +)
-    for (documents, home) in zip(split.clusters, homes).dropFirst(owner == nil ? 0 : 1) {
+    let homeCounts = Dictionary(ownedDirectories.map { ($0, 1) }, uniquingKeysWith: +)
+    for (documents, home) in zip(split.clusters, ownedDirectories).dropFirst(owner == nil ? 0 : 1) {
       let node = homeCounts[home, default: 0] > 1 ? Self.firstNode(in: documents) : nil
       candidates.append(
         Candidate(

@@ -29,13 +29,13 @@ enum Patches {
       let overlay = Overlay(base: base, folder: documents[index].folder)
       if let first = overlays[overlay] {
         used.insert(index)
-        result[first] = result[first].changed { lay(patch, over: &$0) }
+        result[first] = result[first].changed { applyOverlay(patch, over: &$0) }
       } else {
         overlays[overlay] = index
         result[index] = documents[index].changed { part in
           part = documents[base].part
           part.anchor = patch.anchor
-          lay(patch, over: &part)
+          applyOverlay(patch, over: &part)
         }
       }
     }
@@ -78,7 +78,7 @@ enum Patches {
     }.first
   }
 
-  private static func lay(_ patch: ClusterFragment, over part: inout ClusterFragment) {
+  private static func applyOverlay(_ patch: ClusterFragment, over part: inout ClusterFragment) {
     part.kubernetesVersion = patch.kubernetesVersion ?? part.kubernetesVersion
     // A patch replaces a list rather than merging with it.
     let lists = patch.flagSets.filter { $0.style == .nameValueList }.map(\.component)

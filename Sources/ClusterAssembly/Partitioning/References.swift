@@ -7,38 +7,38 @@ package struct References {
   /// group of one.
   package private(set) var sets: [[Int]] = []
   /// The ambiguous references, keyed by document index.
-  private var open: [Int: [String]] = [:]
+  private var ambiguousReferences: [Int: [String]] = [:]
 
   private let documents: [Document]
-  private var ties: DisjointSets
-  private var wholes = IdentityIndex()
-  private var others = IdentityIndex()
+  private var linkedDocuments: DisjointSets
+  private var wholeClusterIndex = IdentityIndex()
+  private var partialDocumentIndex = IdentityIndex()
   /// The first document with an unresolved reference, keyed by reference and directory.
-  private var waiting: [IdentityIndex.Place: Int] = [:]
+  private var unresolvedReferences: [IdentityIndex.Place: Int] = [:]
 
   /// Groups `documents`, which must be in file order.
   package init(_ documents: [Document]) {
     self.documents = documents
-    ties = DisjointSets(count: documents.count)
+    linkedDocuments = DisjointSets(count: documents.count)
     let tied = documents.indices.filter {
       !documents[$0].part.identities.isEmpty || !documents[$0].part.refersTo.isEmpty
     }
     if !tied.isEmpty {
       joinWithinFiles(tied)
       joinMachines(tied)
-      let sought = sought(tied)
-      if !sought.isEmpty {
-        index(tied, sought)
+      let lookupKeys = lookupKeys(tied)
+      if !lookupKeys.isEmpty {
+        index(tied, lookupKeys)
         joinAcrossFiles(tied)
       }
     }
-    ties.compressPaths()
-    sets = Dictionary(grouping: documents.indices) { ties.leader(of: $0) }.values
+    linkedDocuments.compressPaths()
+    sets = Dictionary(grouping: documents.indices) { linkedDocuments.leader(of: $0) }.values
       .sorted { $0[0] < $1[0] }
   }
 
   /// Returns the keys to look up: all references, and the identities of partial documents.
-  private func sought(_ tied: [Int]) -> Set<String> {
+  private func lookupKeys(_ tied: [Int]) -> Set<String> {
     var keys: Set<String> = []
     for index in tied {
       keys.formUnion(documents[index].part.refersTo)
@@ -47,13 +47,13 @@ package struct References {
     return keys
   }
 
-  private mutating func index(_ tied: [Int], _ sought: Set<String>) {
+  private mutating func index(_ tied: [Int], _ lookupKeys: Set<String>) {
     for index in tied {
-      for key in documents[index].part.identities where sought.contains(key) {
+      for key in documents[index].part.identities where lookupKeys.contains(key) {
         if documents[index].part.isWhole {
-          wholes.add(key, index, folder: documents[index].folder)
+          wholeClusterIndex.add(key, index, folder: documents[index].folder)
         } else {
-          others.add(key, index, folder: documents[index].folder)
+          partialDocumentIndex.add(key, index, folder: documents[index].folder)
         }
       }
     }
@@ -62,7 +62,7 @@ package struct References {
   /// Returns a missing fact for each ambiguous reference in a group.
   package func missingFacts(of set: [Int]) -> [MissingFact] {
     set.flatMap { index in
-      (open[index] ?? []).map { key in
+      (ambiguousReferences[index] ?? []).map { key in
         MissingFact(
           about: "cluster", fact: "cluster",
           message:
@@ -80,12 +80,16 @@ package struct References {
       var firsts: [String: Int] = [:]
       for index in own {
         for key in documents[index].part.identities {
-          if let first = firsts[key] { ties.join(index, first) } else { firsts[key] = index }
+          if let first = firsts[key] {
+            linkedDocuments.join(index, first)
+          } else {
+            firsts[key] = index
+          }
         }
       }
       for index in own {
         for key in documents[index].part.refersTo {
-          if let other = firsts[key] { ties.join(index, other) }
+          if let other = firsts[key] { linkedDocuments.join(index, other) }
         }
       }
     }
@@ -122,7 +126,7 @@ package struct References {
         return first.name == node.name || first.address?.value == node.address?.value
       }
       if isCopy { continue }
-      if let first = known.first { ties.join(index, first) }
+      if let first = known.first { linkedDocuments.join(index, first) }
       for place in places { firsts[place, default: []].append(index) }
     }
   }
@@ -130,41 +134,49 @@ package struct References {
   private mutating func joinAcrossFiles(_ tied: [Int]) {
     for index in tied {
       let part = documents[index].part
-      for key in part.refersTo where !isAnsweredInFile(key, index) { seek(key, index) }
-      for key in part.identities where !part.isWhole { seek(key, index) }
+      for key in part.refersTo where !isAnsweredInFile(key, index) { joinNearestTarget(key, index) }
+      for key in part.identities where !part.isWhole { joinNearestTarget(key, index) }
     }
   }
 
   private func isAnsweredInFile(_ key: String, _ index: Int) -> Bool {
     let folder = documents[index].folder
-    return (wholes.direct(key, folder) + others.direct(key, folder)).contains {
-      documents[$0].part.anchor.file == documents[index].part.anchor.file
-    }
+    return
+      (wholeClusterIndex.documentsInDirectory(key, folder)
+      + partialDocumentIndex.documentsInDirectory(key, folder)).contains {
+        documents[$0].part.anchor.file == documents[index].part.anchor.file
+      }
   }
 
   /// Joins a document with the nearest target of `key`. The search goes up from the document's
   /// directory, and at each level prefers the directory itself to its descendants.
-  private mutating func seek(_ key: String, _ index: Int) {
+  private mutating func joinNearestTarget(_ key: String, _ index: Int) {
     for folder in PathName.ancestorDirectories(from: documents[index].folder) {
       // Partial documents with one identity in one directory are one cluster. Whole ones are
       // copies.
-      for (found, areOne) in [
-        (wholes.direct(key, folder), false), (others.direct(key, folder), true),
-        (wholes.below(key, folder), false), (others.below(key, folder), false),
+      for (found, areEquivalent) in [
+        (wholeClusterIndex.documentsInDirectory(key, folder), false),
+        (partialDocumentIndex.documentsInDirectory(key, folder), true),
+        (wholeClusterIndex.documentsInSubtree(key, folder), false),
+        (partialDocumentIndex.documentsInSubtree(key, folder), false),
       ] {
         let candidates = found.filter { $0 != index }
         if candidates.isEmpty { continue }
-        let leaders = candidates.map { ties.leader(of: $0) }
-        if areOne || leaders.allSatisfy({ $0 == leaders[0] }) {
-          for candidate in candidates { ties.join(index, candidate) }
-        } else if !leaders.contains(ties.leader(of: index)) {
-          open[index, default: []].append(key)
+        let leaders = candidates.map { linkedDocuments.leader(of: $0) }
+        if areEquivalent || leaders.allSatisfy({ $0 == leaders[0] }) {
+          for candidate in candidates { linkedDocuments.join(index, candidate) }
+        } else if !leaders.contains(linkedDocuments.leader(of: index)) {
+          ambiguousReferences[index, default: []].append(key)
         }
         return
       }
     }
     let place = IdentityIndex.Place(key: key, folder: documents[index].folder)
-    if let first = waiting[place] { ties.join(index, first) } else { waiting[place] = index }
+    if let first = unresolvedReferences[place] {
+      linkedDocuments.join(index, first)
+    } else {
+      unresolvedReferences[place] = index
+    }
   }
 }
 
@@ -176,7 +188,7 @@ private struct IdentityIndex {
   }
 
   /// The most documents remembered per subtree, which is enough to detect a tie.
-  private static let mostBelow = 8
+  private static let maxDocumentsPerSubtree = 8
   private var inFolder: [Place: [Int]] = [:]
   private var belowFolder: [Place: [Int]] = [:]
 
@@ -185,19 +197,19 @@ private struct IdentityIndex {
     inFolder[Place(key: key, folder: folder), default: []].append(index)
     for above in PathName.ancestorDirectories(from: folder) {
       let place = Place(key: key, folder: above)
-      if belowFolder[place, default: []].count < Self.mostBelow {
+      if belowFolder[place, default: []].count < Self.maxDocumentsPerSubtree {
         belowFolder[place, default: []].append(index)
       }
     }
   }
 
   /// Returns the documents directly in the directory.
-  func direct(_ key: String, _ folder: String) -> [Int] {
+  func documentsInDirectory(_ key: String, _ folder: String) -> [Int] {
     inFolder[Place(key: key, folder: folder)] ?? []
   }
 
   /// Returns the first few documents in or below the directory.
-  func below(_ key: String, _ folder: String) -> [Int] {
+  func documentsInSubtree(_ key: String, _ folder: String) -> [Int] {
     belowFolder[Place(key: key, folder: folder)] ?? []
   }
 }

@@ -39,7 +39,7 @@ struct SourceFiles {
           parts[place].machine =
             source.node?.value ?? parts[place].part.machineHint?.value ?? PathName.stem(path)
         }
-        if let problem = Self.stray(source, parts, of: all[index].part) {
+        if let problem = Self.unlistedMachineProblem(source, parts, of: all[index].part) {
           problems.append(problem)
         } else {
           documents[index].attached += parts
@@ -51,7 +51,7 @@ struct SourceFiles {
 
   /// Returns an error if a source is assigned to a machine that a complete spec does not list. Load
   /// balancer configs are exempt, because they can run on any machine.
-  private static func stray(
+  private static func unlistedMachineProblem(
     _ source: SourceFact, _ parts: [Document], of spec: ClusterFragment
   ) -> InputProblem? {
     guard let node = source.node, spec.nodesStatedAt != nil,

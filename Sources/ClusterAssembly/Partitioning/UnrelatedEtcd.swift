@@ -40,7 +40,7 @@ enum UnrelatedEtcd {
 
   /// Returns whether the documents run only etcd, and a Patroni or APISIX config lists all of the
   /// members.
-  static func isAsked(by programs: [SourceFile], _ documents: [Document]) -> Bool {
+  static func isUsedOnly(by programs: [SourceFile], _ documents: [Document]) -> Bool {
     guard !programs.isEmpty, documents.allSatisfy({ $0.part.roles == [Component.etcd.program] })
     else { return false }
     let hosts = documents.reduce(into: Set<String>()) { $0.formUnion(MemberLists($1).voters) }

@@ -11,12 +11,13 @@ struct BackupFilter {
   /// Returns the files to ignore.
   static func exclusions(in files: [InputFile]) -> [Exclusion] {
     let files = markingVariants(files)
-    let undated = files.filter { !isInUse($0) && $0.backup?.isEarlier != true }
+    let undated = files.filter { !isInUse($0) && $0.backup?.hasNewerCopy != true }
     let first = exclusions(among: undated, inUse: files.filter(isInUse))
     // An earlier snapshot is compared with the latest one, even if that is in an archive too.
     let ignored = Set(first.map(\.file))
-    let current = files.filter { $0.backup?.isEarlier != true && !ignored.contains($0.id) }
-    return first + exclusions(among: files.filter { $0.backup?.isEarlier == true }, inUse: current)
+    let current = files.filter { $0.backup?.hasNewerCopy != true && !ignored.contains($0.id) }
+    return first
+      + exclusions(among: files.filter { $0.backup?.hasNewerCopy == true }, inUse: current)
   }
 
   private static func exclusions(among suspects: [InputFile], inUse: [InputFile]) -> [Exclusion] {
@@ -52,26 +53,28 @@ struct BackupFilter {
     let backup = group[0].backup
     let documents = group.flatMap(\.documents)
     if backup?.isLink == true { return documents.allSatisfy(\.part.isWhole) ? .symlink : nil }
-    if backup?.isCertain == true { return .backup }
+    if backup?.isAlwaysCopy == true { return .backup }
     let name = PathName.base(backup?.path ?? "")
     let own = Fingerprint(documents)
     let related = inUse.related(
       to: documents, in: PathName.folder(of: backup?.path ?? group[0].path) ?? ".")
     // A guide that lists real addresses may describe the user's own cluster.
     let hasRealNodes = documents.contains { !$0.part.nodes.isEmpty } && own.hasRealAddress
-    let isExample = group[0].limit == .sample || PathClassifier.isGuide(name) && !hasRealNodes
+    let isExample =
+      group[0].limit == .sample || PathClassifier.isExampleDirectory(name) && !hasRealNodes
     let hasOriginal = isExample ? hasCluster : related.contains(where: \.describesMachines)
-    guard hasOriginal || backup?.isOff == false else { return nil }
+    guard hasOriginal || backup?.isDisabledByName == false else { return nil }
     // A haplan spec is never vendored, so one in `examples` may still be a real cluster.
     if isExample, !documents.contains(where: { $0.part.format == .haplan }) { return .example }
     let isDisabledNode =
-      backup?.isOff == true && !documents.contains(where: \.part.isWhole) && own.machines.count < 2
+      backup?.isDisabledByName == true && !documents.contains(where: \.part.isWhole)
+      && own.machines.count < 2
     let isArchived =
-      hasOriginal && backup?.isStored == true && PathClassifier.isDecommissioned(name)
+      hasOriginal && backup?.isCopyIfNameInUse == true && PathClassifier.isDecommissioned(name)
     if isDisabledNode || isArchived { return .backup }
     let known = Fingerprint(related)
     let isOtherMachine =
-      backup?.isEarlier == true && !own.machines.isEmpty
+      backup?.hasNewerCopy == true && !own.machines.isEmpty
       && own.machines.isDisjoint(with: known.machines)
     return own.isOtherCluster(than: known) || isOtherMachine ? nil : isExample ? .example : .backup
   }
@@ -98,7 +101,7 @@ struct BackupFilter {
 
   private static func isStandaloneList(_ part: ClusterFragment) -> Bool {
     part.isWhole && part.identities.isEmpty && part.refersTo.isEmpty
-      && (part.nodes.contains { !$0.isCounted } || part.name != nil && !part.nodes.isEmpty)
+      && (part.nodes.contains { !$0.hasGeneratedName } || part.name != nil && !part.nodes.isEmpty)
   }
 }
 

@@ -132,7 +132,7 @@ enum HelperScripts {
   private static func bootstraps(_ part: ClusterFragment) -> Bool {
     if case .joins? = part.stated.start?.value { return false }
     let isAnyNode = part.machineHint.map(isUnresolved) == true && part.stated.joined == nil
-    return part.machineStated == nil && (part.stated.start != nil || isAnyNode)
+    return part.explicitMachine == nil && (part.stated.start != nil || isAnyNode)
   }
 
   private static func restoresSnapshot(_ document: Document) -> Bool {

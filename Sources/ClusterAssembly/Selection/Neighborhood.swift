@@ -12,9 +12,9 @@ final class Neighborhood {
 
   private let documents: [Document]
   /// By directory: the documents in it or below it.
-  private var below: [String: [Int]] = [:]
+  private var documentsBySubtree: [String: [Int]] = [:]
   /// By directory: the documents in it, or below one of its layout directories.
-  private var exposed: [String: [Int]] = [:]
+  private var documentsByProjectDirectory: [String: [Int]] = [:]
   private var cache: [String: [Int]] = [:]
   private var environments: [String: Set<Substring>] = [:]
   private lazy var byIdentity: [String: [Int]] = {
@@ -32,8 +32,8 @@ final class Neighborhood {
       var isExposed = true
       for folder in PathName.ancestorDirectories(from: directory) {
         for number in numbers.prefix(Self.limit) {
-          Self.add(number, to: &below[folder, default: []])
-          if isExposed { Self.add(number, to: &exposed[folder, default: []]) }
+          Self.add(number, to: &documentsBySubtree[folder, default: []])
+          if isExposed { Self.add(number, to: &documentsByProjectDirectory[folder, default: []]) }
         }
         isExposed = PathClassifier.isLayoutDirectory(PathName.base(folder))
       }
@@ -46,7 +46,7 @@ final class Neighborhood {
     var found: [Int] = []
     var seesAll = true
     for folder in PathName.ancestorDirectories(from: directory) {
-      found += (seesAll ? below[folder] : exposed[folder]) ?? []
+      found += (seesAll ? documentsBySubtree[folder] : documentsByProjectDirectory[folder]) ?? []
       seesAll = PathClassifier.isLayoutDirectory(PathName.base(folder))
     }
     let near = found.uniqued.filter { !areInOtherEnvironments(directory, documents[$0].folder) }
@@ -85,7 +85,7 @@ final class Neighborhood {
 
   /// Counted machines have generated names, which are the same in every cluster.
   private static func identities(of document: Document) -> Set<String> {
-    let generated = document.part.nodes.filter(\.isCounted).map { $0.name.lowercased() }
+    let generated = document.part.nodes.filter(\.hasGeneratedName).map { $0.name.lowercased() }
     return document.hosts.subtracting(generated).union(document.distinctName.map { [$0] } ?? [])
   }
 

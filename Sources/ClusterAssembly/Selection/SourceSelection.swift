@@ -125,7 +125,7 @@ package struct SourceSelection {
     func archive(of document: Document) -> String? {
       guard let root = document.root else { return nil }
       return PathName.ancestorDirectories(from: document.folder).prefix { $0 != root }
-        .last { PathClassifier.isPast(PathName.base($0)) }
+        .last { PathClassifier.isOutdatedDirectory(PathName.base($0)) }
     }
     lazy var current = Neighborhood(documents.filter { archive(of: $0) == nil })
     return documents.map { document in

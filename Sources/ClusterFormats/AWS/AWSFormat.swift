@@ -101,7 +101,7 @@ struct AWSReader {
   private mutating func add(_ fact: LoadBalancerFact, at span: Span) {
     var part = ClusterFragment(format: .aws, anchor: span, isWhole: false)
     part.balancers = [fact]
-    facts.give(to: &part)
+    facts.moveMarksAndMissingFacts(to: &part)
     parts.append(part)
   }
 }

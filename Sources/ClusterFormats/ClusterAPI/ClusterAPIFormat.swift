@@ -11,13 +11,15 @@ package enum ClusterAPIFormat: Format {
         || document.apiVersion.hasPrefix(ClusterAPIObject.group)
     }
     if isOurs { return .certain }
-    if Kustomization.isOne(input) { return .possible }
+    if Kustomization.isKustomization(input) { return .possible }
     return outline.has(kind: "List") && input.contains("cluster.x-k8s.io/") ? .possible : .none
   }
 
   package static func read(_ input: FormatInput) -> ReadResult {
     let documents = input.documents.documents.map(\.root).flatMap { root in
-      [root] + (Kustomization.isOne(input) ? Kustomization.patches(in: root, of: input.file) : [])
+      [root]
+        + (Kustomization.isKustomization(input)
+          ? Kustomization.patches(in: root, of: input.file) : [])
     }
     var result = ClusterAPIReader(documents, in: input.file).result
     // Embedded commands and files contain cloud-init templates, so only a syntax error shows that
@@ -30,7 +32,7 @@ package enum ClusterAPIFormat: Format {
 /// Reads the inline patches of a Kustomization: partial objects, and JSON Patch operations on a
 /// control plane.
 enum Kustomization {
-  static func isOne(_ input: FormatInput) -> Bool {
+  static func isKustomization(_ input: FormatInput) -> Bool {
     input.file.name.hasPrefix("kustomization.") && input.contains("ControlPlane")
   }
 

@@ -13,7 +13,7 @@ struct ClusterAPIObject {
   /// The namespace; empty for `default`.
   let namespace: String
   /// Whether the manifest names its namespace. If not, it can be applied to any namespace.
-  let statesNamespace: Bool
+  let hasExplicitNamespace: Bool
   let apiVersion: String
   let kind: String
   /// The span of `kind`, which locates the whole object in diagnostics.
@@ -35,7 +35,7 @@ struct ClusterAPIObject {
     place = kind.valueSpan
     rawName = node["metadata"]?["name"]?.text ?? ""
     let space = node["metadata"]?["namespace"].flatMap { $0.isNonEmptyScalar ? $0.text : nil }
-    statesNamespace = space != nil
+    hasExplicitNamespace = space != nil
     namespace = space == "default" ? "" : space ?? ""
   }
 
@@ -48,7 +48,7 @@ struct ClusterAPIObject {
   var isInfrastructure: Bool {
     apiVersion.hasPrefix(Self.infrastructureGroup) && kind.hasSuffix("Cluster")
   }
-  var isWorkers: Bool {
+  var isWorkerGroup: Bool {
     apiVersion.hasPrefix(Self.group) && (kind == "MachineDeployment" || kind == "MachinePool")
   }
   /// Whether this is a Machine with the control-plane label that the controllers set.
@@ -81,9 +81,9 @@ struct ClusterAPIObject {
   {
     let target = namespace(of: stated)
     let exact = candidates.filter { $0.namespace == target }
-    let isNamespaceUnspecified = !statesNamespace && stated?.isNonEmptyScalar != true
+    let isNamespaceUnspecified = !hasExplicitNamespace && stated?.isNonEmptyScalar != true
     return exact.isEmpty
-      ? candidates.filter { isNamespaceUnspecified || !$0.statesNamespace } : exact
+      ? candidates.filter { isNamespaceUnspecified || !$0.hasExplicitNamespace } : exact
   }
 
   /// Returns the identity of the named object, or nothing if the name is a placeholder.
@@ -106,7 +106,7 @@ struct ClusterAPIObjects {
   let clusters: [ClusterAPIObject]
   let controlPlanes: [ClusterAPIObject]
   let classes: [ClusterAPIObject]
-  private let byKey: [String: [ClusterAPIObject]]
+  private let objectsByKey: [String: [ClusterAPIObject]]
   /// The worker groups, keyed by cluster name.
   private let workers: [String?: [ClusterAPIObject]]
   /// The control-plane Machines, keyed by cluster name.
@@ -119,12 +119,12 @@ struct ClusterAPIObjects {
     clusters = all.filter(\.isCluster)
     controlPlanes = all.filter(\.isControlPlane)
     classes = all.filter { $0.kind == "ClusterClass" }
-    byKey = Dictionary(grouping: all) { "\($0.kind)/\($0.rawName)" }
-    workers = byCluster(all.filter(\.isWorkers))
+    objectsByKey = Dictionary(grouping: all) { "\($0.kind)/\($0.rawName)" }
+    workers = byCluster(all.filter(\.isWorkerGroup))
     machines = byCluster(all.filter(\.isControlPlaneMachine))
   }
 
-  var isEmpty: Bool { byKey.isEmpty }
+  var isEmpty: Bool { objectsByKey.isEmpty }
 
   /// Returns the object that one of `owner`'s references names.
   func object(namedBy reference: DataNode?, in owner: ClusterAPIObject) -> ClusterAPIObject? {
@@ -138,12 +138,13 @@ struct ClusterAPIObjects {
   func object(
     _ kind: String, _ name: String, namespace: DataNode?, from owner: ClusterAPIObject
   ) -> ClusterAPIObject? {
-    owner.reachable(byKey["\(kind)/\(name)"] ?? [], in: namespace).first
+    owner.reachable(objectsByKey["\(kind)/\(name)"] ?? [], in: namespace).first
   }
 
   /// Returns whether clusters in different namespaces have this cluster's name.
   func isAmbiguous(_ cluster: ClusterAPIObject) -> Bool {
-    byKey["Cluster/\(cluster.rawName)"]?.contains { $0.namespace != cluster.namespace } == true
+    objectsByKey["Cluster/\(cluster.rawName)"]?.contains { $0.namespace != cluster.namespace }
+      == true
   }
 
   /// Returns the cluster's control-plane Machines.

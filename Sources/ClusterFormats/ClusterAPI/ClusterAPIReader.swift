@@ -66,7 +66,7 @@ struct ClusterAPIReader {
     }
     readInfrastructure(of: cluster, into: &part)
     readWorkers(of: cluster, into: &part)
-    facts.give(to: &part)
+    facts.moveMarksAndMissingFacts(to: &part)
     return part
   }
 
@@ -82,7 +82,7 @@ struct ClusterAPIReader {
     part.isPatch = plane.isPatch
     part.stated.levels = ["zone"]
     ControlPlaneReader.read(plane, into: &part, facts: facts)
-    facts.give(to: &part)
+    facts.moveMarksAndMissingFacts(to: &part)
     return part
   }
 
@@ -132,7 +132,7 @@ struct ClusterAPIReader {
     let template = name.flatMap {
       objects.object("ClusterClass", $0.text, namespace: namespace, from: cluster)
     }.flatMap(template)
-    let reader = reader(of: template, entry.key.span, base: facts.nameText(cluster.node))
+    let reader = reader(of: template, entry.key.span, base: facts.nameOrDefault(cluster.node))
     let spec = template?.spec?["template"]?["spec"]
     if template != nil {
       reader.readSettings(spec, into: &part)
@@ -172,7 +172,7 @@ struct ClusterAPIReader {
     part.identities = definition.identity
     reader(of: template, template.place, base: template.rawName)
       .readSettings(template.spec?["template"]?["spec"], into: &part)
-    facts.give(to: &part)
+    facts.moveMarksAndMissingFacts(to: &part)
     return part
   }
 

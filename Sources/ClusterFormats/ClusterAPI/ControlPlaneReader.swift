@@ -13,7 +13,7 @@ struct ControlPlaneReader {
   let listsArguments: Bool
 
   /// The kinds whose components run in another cluster or as a managed service.
-  private static let hosted: Set<String> = [
+  private static let hostedKinds: Set<String> = [
     "K0smotronControlPlane", "KamajiControlPlane", "HostedControlPlane", "NestedControlPlane",
     "AWSManagedControlPlane", "AzureManagedControlPlane", "AzureASOManagedControlPlane",
     "GCPManagedControlPlane", "OCIManagedControlPlane", "ROSAControlPlane",
@@ -23,9 +23,9 @@ struct ControlPlaneReader {
     _ object: ClusterAPIObject, into part: inout ClusterFragment, facts: FactReader
   ) {
     let reader = ControlPlaneReader(
-      facts: facts, place: object.place, base: facts.nameText(object.node), kind: object.kind,
+      facts: facts, place: object.place, base: facts.nameOrDefault(object.node), kind: object.kind,
       listsArguments: object.listsArguments)
-    guard !hosted.contains(object.kind) else {
+    guard !hostedKinds.contains(object.kind) else {
       part.stated.managedProvider = Located(object.kind, object.place)
       part.kubernetesVersion = facts.fact(object.spec?["version"], "version")
       facts.addMissingFact(
@@ -155,7 +155,7 @@ struct ControlPlaneReader {
 
 extension FactReader {
   /// Returns the object's name, or `control-plane` if the name is missing or a placeholder.
-  func nameText(_ object: DataNode) -> String {
+  func nameOrDefault(_ object: DataNode) -> String {
     guard let name = object["metadata"]?.located("name"), !Placeholder.isUnknown(name.value) else {
       return "control-plane"
     }

@@ -61,7 +61,7 @@ package enum CloudInitFormat: Format {
 
   /// Returns the k3s install command that a unit runs, with the unit's environment variables. The
   /// unit may fetch the installer itself, or run one of `files` that is downloaded from get.k3s.io.
-  private static func installation(
+  private static func k3sInstallCommand(
     in unit: DataNode, besides files: some Sequence<DataNode>
   ) -> MappedText {
     var command = MappedText(anchor: unit.span)
@@ -104,7 +104,8 @@ package enum CloudInitFormat: Format {
       commands.append("systemctl enable ".utf8, from: name.span)
       commands.append(name.mappedText)
       commands.append("\n".utf8, from: name.span)
-      commands.append(installation(in: unit, besides: root["storage"]?["files"]?.children ?? []))
+      commands.append(
+        k3sInstallCommand(in: unit, besides: root["storage"]?["files"]?.children ?? []))
     }
     // Kairos passes these arguments to k3s.
     if let arguments = root["k3s"]?.entry("args") {

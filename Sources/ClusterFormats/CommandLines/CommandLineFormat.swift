@@ -13,21 +13,21 @@ package enum CommandLineFormat: Format {
     // Scripts and documentation embed objects in blocks. Other formats read those of a data file.
     let hasBlocks = input.hasObjects && !hasDataExtension(input)
     if !hasBlocks, ProcessListFormat.detect(input) != .none { return .none }
-    return hasBlocks || hasNames(input.file.bytes)
+    return hasBlocks || mentionsSupportedProgram(input.file.bytes)
       || input.looksLikeScript && !hasDataExtension(input)
         && EmbeddedFiles.mayDescribeControlPlane(input.file.bytes)
       ? .possible : .none
   }
 
   /// Returns whether the text mentions a supported program.
-  private static func hasNames(_ bytes: [UInt8]) -> Bool {
+  private static func mentionsSupportedProgram(_ bytes: [UInt8]) -> Bool {
     ComponentNames.appear(in: bytes) || K3sCommand.appears(in: bytes) || bytes.contains("kubeadm")
       || InstallCommand.appears(in: bytes)
   }
 
   /// Returns whether a code block may describe a control plane.
   static func mayDescribeControlPlane(_ block: MappedText) -> Bool {
-    hasNames(block.bytes) || EmbeddedFiles.mayDescribeControlPlane(block.bytes)
+    mentionsSupportedProgram(block.bytes) || EmbeddedFiles.mayDescribeControlPlane(block.bytes)
   }
 
   /// Returns whether the file extension indicates data or source code rather than shell commands.
@@ -37,7 +37,7 @@ package enum CommandLineFormat: Format {
   }
 
   /// Returns whether a code block is a diagram, which names programs without running them.
-  private static func isDrawing(_ fence: MarkdownFence) -> Bool {
+  private static func isDiagram(_ fence: MarkdownFence) -> Bool {
     ["mermaid", "dot", "graphviz", "plantuml", "ditaa"].contains { fence.info.hasPrefix($0) }
   }
 
@@ -50,14 +50,14 @@ package enum CommandLineFormat: Format {
       isProgram
       ? [] : MarkdownFences.find(text, isAsciiDoc: ["adoc", "asciidoc"].contains(input.ending))
     let indented = input.isPage ? IndentedCode.find(text, besides: fences.map(\.range)) : []
-    let shown = fences.filter { !isDrawing($0) }.map(\.content)
+    let shown = fences.filter { !isDiagram($0) }.map(\.content)
     let blocks = shown + indented
     let scripts = fences.isEmpty && indented.isEmpty ? [text] : blocks
     if let rejection = ScriptLimit.rejection(of: scripts, in: input.file) { return rejection }
     if input.isPage { reader.otherFiles = WrittenFile.shown(by: shown, in: input.file) }
     for block in blocks {
       reader.readBlock(block)
-      if let place = reader.excessServer {
+      if let place = reader.firstServerOverLimit {
         return ReadResult(exceeding: MachineLimit.problem(at: place))
       }
     }

@@ -5,10 +5,10 @@ internal import Syntax
 /// out, so that byte offsets still match the original file.
 struct EmbeddedFiles {
   /// The maximum number of bytes copied per script, which bounds the cost of thousands of heredocs.
-  static let mostBytes = 1 << 24
+  static let maxBytes = 1 << 24
 
   private let file: SourceFile
-  private var budget = EmbeddedFiles.mostBytes
+  private var remainingBytes = EmbeddedFiles.maxBytes
 
   init(of file: SourceFile) { self.file = file }
 
@@ -23,11 +23,12 @@ struct EmbeddedFiles {
     let ranges = item.places.filter { $0.file == file.id }.map {
       $0.range.clamped(to: 0..<file.bytes.count)
     }
-    guard let last = ranges.last, ranges.allSatisfy({ !$0.isEmpty }), last.upperBound <= budget
+    guard let last = ranges.last, ranges.allSatisfy({ !$0.isEmpty }),
+      last.upperBound <= remainingBytes
     else { return nil }
-    budget -= last.upperBound
+    remainingBytes -= last.upperBound
     if ranges.count == 1 {
-      let text = joined(file.excerpt(last, path: path), last)
+      let text = maskingCommandSubstitutions(file.excerpt(last, path: path), last)
       // `---` separates YAML documents only in the first column.
       let isIndented = [" ---\n", "\t---\n", "\n\t"].contains {
         ByteSearch.contains($0, in: text.bytes)
@@ -41,12 +42,13 @@ struct EmbeddedFiles {
       if range.lowerBound > 0 { bytes[range.lowerBound - 1] = 0x0A }
       if range.upperBound < bytes.count { bytes[range.upperBound] = 0x0A }
     }
-    return joined(SourceFile(id: file.id, path: path ?? file.path, bytes: bytes), last)
+    return maskingCommandSubstitutions(
+      SourceFile(id: file.id, path: path ?? file.path, bytes: bytes), last)
   }
 
   /// Returns the text with each command substitution, such as `$(… | awk '{print $5}')`, turned
   /// into a single word.
-  private func joined(_ text: SourceFile, _ range: Range<Int>) -> SourceFile {
+  private func maskingCommandSubstitutions(_ text: SourceFile, _ range: Range<Int>) -> SourceFile {
     guard ByteSearch.contains("$(", in: text.bytes) else { return text }
     var bytes = text.bytes
     var depth = 0
@@ -74,8 +76,8 @@ struct EmbeddedFiles {
       return result
     }
     let input = FormatInput(file)
-    for format in Formats.asked(about: input)
-    where !Self.excluded.contains(where: { $0 == format })
+    for format in Formats.applicableFormats(about: input)
+    where !Self.excludedFormats.contains(where: { $0 == format })
       // In documentation, these formats are only examples. They count if a script writes them.
       && (item.path != nil || !Self.files.contains { $0 == format })
       && format.detect(input) != .none
@@ -99,7 +101,7 @@ struct EmbeddedFiles {
   ]
 
   /// The line-based formats that are read separately or are never embedded in a script.
-  private static let excluded: [any Format.Type] = [
+  private static let excludedFormats: [any Format.Type] = [
     SystemdUnitFormat.self, CommandLineFormat.self, CloudInitFormat.self, ProcessListFormat.self,
     ServiceLogFormat.self, InspectFormat.self, ArgumentFileFormat.self, EtcdMembersFormat.self,
   ]

@@ -6,9 +6,9 @@ internal import Syntax
 struct EtcdPeers {
   private var members: [MemberFact] = []
   /// The URLs of the peers that were last seen unreachable, keyed by member ID.
-  private var lost: [String: Located<String>] = [:]
+  private var unreachablePeerURLs: [String: Located<String>] = [:]
   /// Whether the log continues after the last membership record. If not, the list may be truncated.
-  private var isWhole = true
+  private var isMembershipComplete = true
 
   init(_ file: SourceFile) {
     guard file.bytes.contains("-peer-id\"") else { return }
@@ -18,7 +18,7 @@ struct EtcdPeers {
       else { continue }
       read(record, record["msg"]?.text ?? "", file.span(line))
       if record["remote-peer-id"] == nil {
-        isWhole = file.bytes[line.upperBound...].contains { $0 > 0x20 }
+        isMembershipComplete = file.bytes[line.upperBound...].contains { $0 > 0x20 }
       }
     }
   }
@@ -35,25 +35,28 @@ struct EtcdPeers {
       members.removeAll { $0.id == id }
     } else if let id = record["remote-peer-id"]?.text {
       if ["peer became active", "established TCP"].contains(where: message.hasPrefix) {
-        lost[id] = nil
+        unreachablePeerURLs[id] = nil
       } else if ["unhealthy", "lost the TCP", "became inactive"].contains(where: message.contains) {
         let words = record["error"]?.text.split(separator: " ").map(String.init) ?? []
         let address = words.firstIndex(of: "tcp").flatMap { place in
           words.dropFirst(place + 1).first?.dropLast()
         }
-        lost[id] = Located(address.map { "http://\($0)" } ?? lost[id]?.value ?? "", line)
+        unreachablePeerURLs[id] = Located(
+          address.map { "http://\($0)" } ?? unreachablePeerURLs[id]?.value ?? "", line)
       }
     }
   }
 
   /// The fragment for these members, or `nil` if the log names none.
   var part: ClusterFragment? {
-    let silent = lost.sorted { $0.key < $1.key }.compactMap { id, place -> Located<String>? in
+    let silent = unreachablePeerURLs.sorted { $0.key < $1.key }.compactMap {
+      id, place -> Located<String>? in
       let url = members.first { $0.id == id }?.peerURLs.first?.value ?? place.value
       return url.isEmpty ? nil : Located(url, place.span)
     }
     let known = members.isEmpty ? silent.map { MemberFact(peers: [$0], at: $0.span) } : members
-    var part = EtcdMembersReader.part(of: known, isComplete: isWhole && !members.isEmpty)
+    var part = EtcdMembersReader.part(
+      of: known, isComplete: isMembershipComplete && !members.isEmpty)
     // The log names only the unreachable peers, so there may be more members.
     if members.isEmpty { part?.memberList = .open }
     if !silent.isEmpty {

@@ -107,7 +107,7 @@ struct InstallCommand {
     part.endpointPolicy = Located(.local, first.place)
     // A script may list a machine twice, which is not a duplicate host.
     part.stated.hosts = []
-    facts.give(to: &part)
+    facts.moveMarksAndMissingFacts(to: &part)
     return part
   }
 }

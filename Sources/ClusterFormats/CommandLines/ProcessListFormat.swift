@@ -8,22 +8,23 @@ package enum ProcessListFormat: Format {
     guard !input.looksLikeJSON, !input.looksLikeScript, !input.isPage,
       ComponentNames.appear(in: input.file.bytes) || K3sCommand.appears(in: input.file.bytes)
     else { return .none }
-    return input.file.lines.prefix(longestHead).contains {
+    return input.file.lines.prefix(maxLinesSearched).contains {
       RunningCommand.start(in: $0, of: input.file) != nil
-        || RunningCommand.ended(in: $0, of: input.file) != nil
+        || RunningCommand.exitedCommandWords(in: $0, of: input.file) != nil
         || RunningCommand.seen(in: $0, of: input.file) != nil
     } ? .possible : .none
   }
 
   /// The maximum number of lines that are searched for the first process.
-  private static let longestHead = 2000
+  private static let maxLinesSearched = 2000
 
   package static func read(_ input: FormatInput) -> ReadResult {
     let file = WrappedLines.joined(input.file) {
       RunningCommand.start(in: $0, of: input.file) != nil
     }
     var parts = file.lines.compactMap { RunningCommand.running(in: $0, of: file) }
-    for words in file.lines.lazy.compactMap({ RunningCommand.ended(in: $0, of: file) }) {
+    for words in file.lines.lazy.compactMap({ RunningCommand.exitedCommandWords(in: $0, of: file) })
+    {
       // Ignore an exited process if the machine has a running one.
       guard var part = RunningCommand.part(of: words, in: file),
         !parts.contains(where: { $0.machineHint?.value == part.machineHint?.value }),

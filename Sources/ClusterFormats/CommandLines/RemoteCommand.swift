@@ -25,11 +25,11 @@ struct RemoteCommand {
   /// The maximum nesting depth of shells.
   private static let maxDepth = 4
 
-  /// The programs that run a command on another machine. Their arguments in `others` are not hosts.
-  private static let programs: Set<String> = [
+  /// The programs that run a command on another machine. Their arguments in `nonHostArguments` are not hosts.
+  private static let remoteShellPrograms: Set<String> = [
     "ssh", "sshpass", "multipass", "vagrant", "gcloud", "limactl", "lxc", "incus",
   ]
-  private static let others: Set<String> = [
+  private static let nonHostArguments: Set<String> = [
     "sudo", "exec", "shell", "compute", "ssh", "sh", "bash", "su", "-", "--",
   ]
 
@@ -51,7 +51,7 @@ struct RemoteCommand {
         continue
       }
       let words = Array(command.effectiveWords)
-      let isRemote = programs.contains(command.program)
+      let isRemote = remoteShellPrograms.contains(command.program)
       let target = isRemote ? self.target(in: words) : nil
       var inner: [ShellScript] = []
       if isRemote, let last = words.last, last.isQuoted, last.text.bytes.contains(0x20) {
@@ -90,7 +90,7 @@ struct RemoteCommand {
   }
 
   /// The ssh options that take a value.
-  private static let valued = Set("BbcDEeFIiJLlmOopQRSWw")
+  private static let sshOptionsWithValue = Set("BbcDEeFIiJLlmOopQRSWw")
 
   /// Returns the host and the remaining words of `ssh -i key core@cp1 …` or `multipass exec cp1 --
   /// …`.
@@ -103,8 +103,8 @@ struct RemoteCommand {
     while let word = rest.first {
       let text = word.text.string
       let isOption = text.hasPrefix("-")
-      guard isOption || !isSSH && others.contains(word.program) else { break }
-      let isValued = isSSH && text.count == 2 && text.last.map(valued.contains) == true
+      guard isOption || !isSSH && nonHostArguments.contains(word.program) else { break }
+      let isValued = isSSH && text.count == 2 && text.last.map(sshOptionsWithValue.contains) == true
       rest = rest.dropFirst(isValued ? 2 : 1)
     }
     guard let word = rest.first else { return nil }

@@ -46,7 +46,7 @@ enum RunningCommand {
 
   /// Returns the words of a stopped unit's last command: `Process: 812 ExecStart=/usr/bin/etcd …
   /// (code=exited)`, or `argv[]=/usr/bin/etcd … ; ignore_errors=no` from `systemctl show`.
-  static func ended(in line: Range<Int>, of file: SourceFile) -> [Range<Int>]? {
+  static func exitedCommandWords(in line: Range<Int>, of file: SourceFile) -> [Range<Int>]? {
     let words = words(line, file)
     let mark = words.firstIndex { word in
       file.bytes[word].starts(with: "argv[]=".utf8)
@@ -137,17 +137,18 @@ enum RunningCommand {
 
   /// Returns the reliable flags of a truncated command, or `nil` if the command looks complete.
   static func truncatedFlags(_ set: FlagSet, isMarked: Bool = false) -> FlagSet? {
-    let isPart = isMarked || set.flags.last.map(isPart) == true
+    let looksTruncated = isMarked || set.flags.last.map(looksTruncated) == true
     // The component could not run without these flags.
     let lacks =
       set.component == .apiServer && set.flag("etcd-servers") == nil
       || set.component == .etcd && set.flag("initial-cluster") != nil && set.flag("name") == nil
-    guard isPart || lacks else { return nil }
-    return (isPart ? set.withoutLast : set).withAbsence(.isUnknown("the command line is truncated"))
+    guard looksTruncated || lacks else { return nil }
+    return (looksTruncated ? set.withoutLast : set).withAbsence(
+      .isUnknown("the command line is truncated"))
   }
 
   /// Returns whether a flag looks truncated. `ps` silently cuts lines at the terminal width.
-  private static func isPart(_ flag: Flag) -> Bool {
+  private static func looksTruncated(_ flag: Flag) -> Bool {
     guard let text = flag.text else { return false }
     if flag.isBare { return !ArgumentReader.isBoolean(flag.name) }
     if ArgumentReader.isBoolean(flag.name) { return !["true", "false"].contains(text) }

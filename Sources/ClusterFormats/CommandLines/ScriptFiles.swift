@@ -3,7 +3,7 @@ internal import Syntax
 /// The files that a script's units and commands can read: those that the script writes, and sibling
 /// files that it mentions.
 final class ScriptFiles: Companions {
-  private struct Place: Hashable {
+  private struct FileKey: Hashable {
     let host: String?
     let path: String
   }
@@ -13,8 +13,8 @@ final class ScriptFiles: Companions {
   private var embedded: EmbeddedFiles
   private var files: [WrittenFile] = []
   /// Indices into `files`, keyed by host and base name.
-  private var byName: [Place: [Int]] = [:]
-  private var known: [Int: SourceFile?] = [:]
+  private var fileIndicesByKey: [FileKey: [Int]] = [:]
+  private var sourceFileCache: [Int: SourceFile?] = [:]
   private var isMentioned: [String: Bool] = [:]
   /// The host whose files are looked up.
   var host: String?
@@ -23,13 +23,14 @@ final class ScriptFiles: Companions {
     self.script = script
     self.beside = beside
     embedded = EmbeddedFiles(of: script)
-    var places: [Place: Int] = [:]
+    var places: [FileKey: Int] = [:]
     for file in written {
       guard let path = file.path else { continue }
-      let place = Place(host: file.host, path: path)
+      let place = FileKey(host: file.host, path: path)
       guard let index = places[place] else {
         places[place] = files.count
-        byName[Place(host: file.host, path: PathName.base(path)), default: []].append(files.count)
+        fileIndicesByKey[FileKey(host: file.host, path: PathName.base(path)), default: []].append(
+          files.count)
         files.append(file)
         continue
       }
@@ -42,10 +43,10 @@ final class ScriptFiles: Companions {
   }
 
   /// The spans of the files that have been looked up.
-  var read: Set<Span> { Set(known.keys.flatMap { files[$0].places }) }
+  var read: Set<Span> { Set(sourceFileCache.keys.flatMap { files[$0].places }) }
 
   /// Returns whether the script writes a k3s or RKE2 config on the current host.
-  func configures(_ program: String) -> Bool {
+  func writesConfig(_ program: String) -> Bool {
     files.contains {
       $0.host == host && $0.path?.contains("rancher/\(program)/config.yaml") == true
     }
@@ -66,7 +67,7 @@ final class ScriptFiles: Companions {
 
   func file(_ path: String) -> SourceFile? {
     let name = PathName.base(path)
-    let own = byName[Place(host: host, path: name)] ?? []
+    let own = fileIndicesByKey[FileKey(host: host, path: name)] ?? []
     if let index = own.last(where: { path.hasSuffix(files[$0].path ?? "") }) ?? own.last {
       return text(of: index)
     }
@@ -78,21 +79,23 @@ final class ScriptFiles: Companions {
   }
 
   func files(inFolder folder: String, ending: String) -> [SourceFile] {
-    byName.filter { $0.key.host == host && $0.key.path.hasSuffix(ending) }.flatMap(\.value)
-      .filter { PathName.folder(of: files[$0].path ?? "").map(folder.hasSuffix) == true }
-      .compactMap(text)
+    fileIndicesByKey.filter { $0.key.host == host && $0.key.path.hasSuffix(ending) }.flatMap(
+      \.value
+    )
+    .filter { PathName.folder(of: files[$0].path ?? "").map(folder.hasSuffix) == true }
+    .compactMap(text)
   }
 
   /// Returns the file's content, or `nil` if it is unknown.
   private func text(of index: Int) -> SourceFile? {
-    if let file = known[index] { return file }
+    if let file = sourceFileCache[index] { return file }
     let item = files[index]
     var text = item.places.isEmpty ? nil : embedded.file(of: item)
     if text == nil, let source = item.source, !source.contains(":") {
       let folder = PathName.folder(of: script.path).map { $0 + "/" } ?? ""
       text = beside.companion(folder + source)
     }
-    known[index] = .some(text)
+    sourceFileCache[index] = .some(text)
     return text
   }
 }

@@ -2,33 +2,33 @@ internal import Syntax
 
 /// Limits the text that is parsed as shell commands, since each word takes up to 500 bytes of memory.
 package enum ScriptLimit {
-  static let mostWords = 500_000
+  static let maxWords = 500_000
   /// Command output with more words than this is not searched for commands as well.
   private static let mostWordsOfOutput = 50_000
 
   /// The reason that follows a file name in a message.
-  package static let reason = "has more than \(mostWords) words, the limit for a script"
+  package static let reason = "has more than \(maxWords) words, the limit for a script"
 
   /// Returns whether the whole file would be parsed as a script, and is too large for that.
   package static func isExceeded(by input: FormatInput) -> Bool {
-    guard input.file.bytes.count > mostWords, !input.isPage,
-      isScript(input) || !input.contains("```") && !isOutput(input),
+    guard input.file.bytes.count > maxWords, !input.isPage,
+      isScript(input) || !input.contains("```") && !isCommandOutput(input),
       CommandLineFormat.detect(input) != .none || ArgumentFileFormat.detect(input) != .none
     else { return false }
-    return wordCount(input.file.bytes) > mostWords
+    return wordCount(input.file.bytes) > maxWords
   }
 
   /// Returns whether the file is a large table, log or dump that another format reads.
   static func isLargeOutput(_ input: FormatInput) -> Bool {
     input.file.bytes.count > mostWordsOfOutput && !input.isPage && !isScript(input)
-      && !input.contains("```") && isOutput(input)
-      && wordCount(input.file.bytes) > (input.hasObjects ? mostWords : mostWordsOfOutput)
+      && !input.contains("```") && isCommandOutput(input)
+      && wordCount(input.file.bytes) > (input.hasObjects ? maxWords : mostWordsOfOutput)
   }
 
   /// Returns a rejection if the texts together exceed the limit.
   static func rejection(of texts: [MappedText], in file: SourceFile) -> ReadResult? {
-    guard file.bytes.count > mostWords else { return nil }
-    return texts.reduce(0) { $0 + wordCount($1.bytes) } > mostWords ? rejection(of: file) : nil
+    guard file.bytes.count > maxWords else { return nil }
+    return texts.reduce(0) { $0 + wordCount($1.bytes) } > maxWords ? rejection(of: file) : nil
   }
 
   static func rejection(of file: SourceFile) -> ReadResult {
@@ -39,7 +39,7 @@ package enum ScriptLimit {
     input.file.bytes.starts(with: "#!".utf8) || ["sh", "bash"].contains(input.ending)
   }
 
-  private static func isOutput(_ input: FormatInput) -> Bool {
+  private static func isCommandOutput(_ input: FormatInput) -> Bool {
     let formats: [any Format.Type] = [
       NodeTableFormat.self, DescribeFormat.self, ServiceLogFormat.self,
     ]
@@ -54,7 +54,7 @@ package enum ScriptLimit {
       case " ", "\t", "\n", "\r", ";", "|", "&", "(", ")", "<", ">", "$", "\\": isInWord = false
       default:
         if !isInWord { count += 1 }
-        if count > mostWords { return count }
+        if count > maxWords { return count }
         isInWord = true
       }
     }

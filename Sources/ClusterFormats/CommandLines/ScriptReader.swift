@@ -10,11 +10,11 @@ struct ScriptReader {
   /// The k3s, RKE2 and k0s servers.
   private var servers: [ClusterFragment] = []
   /// A server that is started an unknown number of times, for example in a loop.
-  private var looped: ClusterFragment?
+  private var serverStartedInLoop: ClusterFragment?
   /// The servers started in branches or functions. A machine runs only one of them.
-  private var choices: [ClusterFragment] = []
+  private var alternativeServers: [ClusterFragment] = []
   /// The roles already started in a branch on an unnamed machine.
-  private var branched: Set<String> = []
+  private var rolesStartedInBranch: Set<String> = []
   /// The code block that is being read.
   private var block: Span?
   /// Whether the last server came from a config listing rather than from a command.
@@ -26,13 +26,13 @@ struct ScriptReader {
   private var isCounted = false
   private var installCommands: [InstallCommand] = []
   private var documents: EmbeddedFiles
-  private var earlier: ShellScript?
+  private var previousScript: ShellScript?
   /// The files that other code blocks show or write.
   var otherFiles: [WrittenFile] = []
-  /// The irrelevant blocks since `earlier`, which may still set variables.
+  /// The irrelevant blocks since `previousScript`, which may still set variables.
   private var skippedBlocks: [MappedText] = []
   /// The process listing lines seen so far.
-  private var processes: Set<String> = []
+  private var seenProcessLines: Set<String> = []
   /// The problems in the files that the script writes.
   private(set) var problems: [InputProblem] = []
   private(set) var template: InputProblem?
@@ -50,7 +50,7 @@ struct ScriptReader {
   private var file: SourceFile { input.file }
 
   /// The first server beyond the machine limit.
-  var excessServer: Span? { servers.dropFirst(MachineLimit.most).first?.anchor }
+  var firstServerOverLimit: Span? { servers.dropFirst(MachineLimit.most).first?.anchor }
 
   /// Reads a code block as a unit or a config file if it is one, and otherwise as shell commands.
   mutating func readBlock(_ text: MappedText) {
@@ -82,10 +82,15 @@ struct ScriptReader {
   /// they are alternatives rather than real machines, and are dropped.
   consuming func allParts(isPage: Bool) -> [ClusterFragment] {
     // It is unknown how many machines take each branch.
-    let begun = (servers + choices + [looped].compactMap(\.self)).count(where: \.bootstrapsCluster)
-    if choices.count > 1 { looped = looped ?? choices[0] } else { servers += choices }
-    if let looped {
-      if servers.isEmpty { servers = [looped] }
+    let begun = (servers + alternativeServers + [serverStartedInLoop].compactMap(\.self)).count(
+      where: \.bootstrapsCluster)
+    if alternativeServers.count > 1 {
+      serverStartedInLoop = serverStartedInLoop ?? alternativeServers[0]
+    } else {
+      servers += alternativeServers
+    }
+    if let serverStartedInLoop {
+      if servers.isEmpty { servers = [serverStartedInLoop] }
       servers[0].stated.isPartialView = true
     }
     // If some servers are named, each unnamed server is another machine.
@@ -95,7 +100,7 @@ struct ScriptReader {
         servers[index].machineHint = Located(name, servers[index].anchor)
       }
     }
-    return Self.withoutRepeats((isPage && begun > 1 ? [] : servers) + parts)
+    return Self.removingRepeatedBootstraps((isPage && begun > 1 ? [] : servers) + parts)
       + KubeadmCommand.parts(
         of: (isPage && hasUnassignedCommands && isCounted ? [] : kubeadmCommands)
           + (isPage ? [] : KubeadmCommand.joined(in: file)),
@@ -116,7 +121,7 @@ struct ScriptReader {
 
   /// Drops the k3s and RKE2 servers that bootstrap again on the same machine. Such repeats are
   /// upgrades, flags that repeat a config file, or alternative ways to install.
-  private static func withoutRepeats(_ parts: [ClusterFragment]) -> [ClusterFragment] {
+  private static func removingRepeatedBootstraps(_ parts: [ClusterFragment]) -> [ClusterFragment] {
     var machines: Set<String> = []
     return parts.filter { part in
       let isFirst =
@@ -130,10 +135,10 @@ struct ScriptReader {
   /// Reads shell commands. `written` holds the files that exist before they run, such as
   /// cloud-init's `write_files`.
   mutating func readScript(_ text: MappedText, isPage: Bool, besides written: [WrittenFile] = []) {
-    for text in skippedBlocks { earlier = ShellScript(text, after: earlier) }
+    for text in skippedBlocks { previousScript = ShellScript(text, after: previousScript) }
     skippedBlocks = []
-    let script = isPage ? ShellScript(text, after: earlier) : ShellScript(text)
-    earlier = script
+    let script = isPage ? ShellScript(text, after: previousScript) : ShellScript(text)
+    previousScript = script
     let commands = RemoteCommand.all(in: script)
     let texts = written + WrittenFile.all(by: commands)
     let files = ScriptFiles(otherFiles + texts, in: file, beside: self.input)
@@ -149,7 +154,7 @@ struct ScriptReader {
     let isAgent =
       ByteSearch.contains("rke2-agent", in: text.bytes)
       && !ByteSearch.contains("rke2-server", in: text.bytes)
-    var hosts = readStarts(
+    var hosts = readStartedServers(
       in: commands, variables: script.variables, files: files, input: input, isPage: isPage,
       isAgent: isAgent)
     // A preinstalled server is only configured and started.
@@ -157,7 +162,7 @@ struct ScriptReader {
     for item in commands where !hosts.contains(item.host?.located.value) {
       files.host = item.host?.located.value
       own.host = files.host
-      guard let server = K3sCommand(starting: item.command), own.configures(server.tool),
+      guard let server = K3sCommand(starting: item.command), own.writesConfig(server.tool),
         // If the script also writes the unit, the unit defines the command.
         !texts.contains(where: { $0.text != nil && PathName.stem($0.path ?? "") == server.unit }),
         hosts.insert(files.host).inserted
@@ -169,7 +174,7 @@ struct ScriptReader {
 
   /// Adds the servers and components that the commands start, and returns the hosts that get a k3s
   /// or RKE2 server.
-  private mutating func readStarts(
+  private mutating func readStartedServers(
     in commands: [RemoteCommand], variables: [String: MappedText], files: ScriptFiles,
     input: FormatInput, isPage: Bool, isAgent: Bool
   ) -> Set<String?> {
@@ -197,8 +202,8 @@ struct ScriptReader {
         let isAlternative =
           command.isInBranch && part.machineHint == nil
           && part.flagSets.allSatisfy { $0.flag("name")?.text == nil }
-        let isNew = part.roles.isEmpty || !part.roles.isSubset(of: branched)
-        if isAlternative { branched.formUnion(part.roles) }
+        let isNew = part.roles.isEmpty || !part.roles.isSubset(of: rolesStartedInBranch)
+        if isAlternative { rolesStartedInBranch.formUnion(part.roles) }
         if !isAlternative || isNew { parts.append(part) }
       }
     }
@@ -216,7 +221,7 @@ struct ScriptReader {
       if ByteSearch.contains("<<", in: text.bytes) {
         readScript(text, isPage: false)
       } else {
-        parts += units.read(text).map { item.placing($0) }
+        parts += units.read(text).map { item.assigningHost($0) }
       }
     }
     problems += units.problems
@@ -225,7 +230,7 @@ struct ScriptReader {
     let taken = Set(otherFiles.flatMap(\.places)).intersection(read)
     parts.removeAll { part in taken.contains { $0.range.contains(Int(part.anchor.start)) } }
     if block != nil { otherFiles += texts }
-    let hasAgents = Self.agents.contains { ByteSearch.contains($0, in: text.bytes) }
+    let hasAgents = Self.agentMarkers.contains { ByteSearch.contains($0, in: text.bytes) }
     for item in WrittenFile.joined(texts) {
       guard item.text != nil, let place = item.places.first,
         !hasAgents || item.path?.contains("etc/rancher/") != true
@@ -239,7 +244,7 @@ struct ScriptReader {
   }
 
   /// Markers of an agent install. No server reads an agent's config.
-  private static let agents: [StaticString] = [
+  private static let agentMarkers: [StaticString] = [
     "rke2-agent", "k3s-agent", "_TYPE=agent", "k3s agent", "rke2 agent", "- agent", "K3S_URL",
   ]
 
@@ -249,13 +254,14 @@ struct ScriptReader {
     let machines = machines(of: item)
     // The text above the block, or a comment above the command, may name several machines.
     let isForSeveral =
-      (block != nil || part.joins) && sentence(above: item.command.span)?.namesSeveral == true
+      (block != nil || part.joins)
+      && sentence(above: item.command.span)?.refersToMultipleMachines == true
     guard item.host?.isKnown != false, !isForSeveral || machines.count > 1 else {
-      looped = looped ?? part
+      serverStartedInLoop = serverStartedInLoop ?? part
       return
     }
     if part.machineHint == nil, machines[0] == nil, machine == nil, item.command.isInBranch {
-      choices.append(part)
+      alternativeServers.append(part)
     } else {
       add(part, on: machines, isShown: false)
     }
@@ -265,8 +271,8 @@ struct ScriptReader {
   private mutating func add(shown part: ClusterFragment) {
     let sentence = sentence(above: part.anchor)
     let names = sentence?.listsOnlyMachines == true ? sentence?.machines ?? [] : []
-    if names.isEmpty, sentence?.namesSeveral == true {
-      looped = looped ?? part
+    if names.isEmpty, sentence?.refersToMultipleMachines == true {
+      serverStartedInLoop = serverStartedInLoop ?? part
     } else {
       add(part, on: names.isEmpty ? [nil] : names.map { Located($0, part.anchor) }, isShown: true)
     }
@@ -343,7 +349,7 @@ struct ScriptReader {
       let line = file.line(at: Int(first.span.start))
       if RunningCommand.start(in: line, of: file) != nil {
         // An identical line, with the same PID and start time, is the same process.
-        guard processes.insert(file.text(line)).inserted else { return nil }
+        guard seenProcessLines.insert(file.text(line)).inserted else { return nil }
         return RunningCommand.running(in: line, of: file)
       }
     }

@@ -41,8 +41,8 @@ extension ScriptReader {
   /// Returns whether the command starts the program named after `--`. A container runtime does, but
   /// `kubectl exec` does not.
   static func startsProgram(_ command: ShellCommand) -> Bool {
-    runtimes.contains(command.program) || !command.arguments.contains { $0.value == "--" }
+    containerRuntimes.contains(command.program) || !command.arguments.contains { $0.value == "--" }
   }
 
-  private static let runtimes: Set<String> = ["docker", "podman", "nerdctl", "ctr", "rkt"]
+  private static let containerRuntimes: Set<String> = ["docker", "podman", "nerdctl", "ctr", "rkt"]
 }

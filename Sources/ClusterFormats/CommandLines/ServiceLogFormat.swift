@@ -6,11 +6,11 @@ internal import Syntax
 /// …` from k3s and RKE2, `FLAG: --etcd-servers="[…]"`, and etcd's records of members and
 /// unreachable peers. Other lines are ignored.
 package enum ServiceLogFormat: Format {
-  private static let starting = "starting an etcd server"
-  private static let executing = "\"Running: \",\"args\":"
-  private static let running = "msg=\"Running kube-"
+  private static let etcdStartMessage = "starting an etcd server"
+  private static let etcdArgumentsMarker = "\"Running: \",\"args\":"
+  private static let componentStartMarker = "msg=\"Running kube-"
   /// The text that precedes a flag's value, in a flag dump or in etcd's older log format.
-  private static let marks: [(text: String, flag: String, program: Component)] = [
+  private static let flagValuePrefixes: [(text: String, flag: String, program: Component)] = [
     ("--etcd-servers=", "etcd-servers", .apiServer),
     ("--advertise-address=", "advertise-address", .apiServer),
     ("--initial-cluster=", "initial-cluster", .etcd),
@@ -24,13 +24,13 @@ package enum ServiceLogFormat: Format {
       input.contains("\"starting an etcd server\"") || input.contains("msg=\"Running kube-")
       || input.contains("FLAG: --") && input.contains("etcd-servers")
       || input.contains("initial cluster = ") || input.contains("\"added-peer-id\"")
-      || input.contains("remote-peer-id\"") || areFlags(input)
+      || input.contains("remote-peer-id\"") || containsOnlyFlags(input)
     return hasLogMarker && !input.isPage && !input.looksLikeScript
       && ProcessListFormat.detect(input) == .none ? .possible : .none
   }
 
   /// Returns whether the text contains only flags, as when `grep` extracts them from a manifest.
-  private static func areFlags(_ input: FormatInput) -> Bool {
+  private static func containsOnlyFlags(_ input: FormatInput) -> Bool {
     input.contains(oneOf: "--etcd-servers=", "--initial-cluster=")
       && Component(rawValue: input.file.name) == nil
       && input.file.lines.allSatisfy { line in
@@ -47,7 +47,9 @@ package enum ServiceLogFormat: Format {
     var hostsWithMemberList: Set<String?> = []
     for line in file.lines {
       let text = file.text(line)
-      guard let mark = [starting, executing, running, "--", " = "].first(where: text.contains)
+      guard
+        let mark = [etcdStartMessage, etcdArgumentsMarker, componentStartMarker, "--", " = "].first(
+          where: text.contains)
       else { continue }
       let host = host(of: line, file)
       func add(_ words: [Word], to program: Component, isAll: Bool) {
@@ -56,8 +58,8 @@ package enum ServiceLogFormat: Format {
         commands[key] = (host, known + words)
       }
       switch mark {
-      case starting, executing:
-        let words = startWords(line, file)
+      case etcdStartMessage, etcdArgumentsMarker:
+        let words = startupMembershipFlags(line, file)
         let tellsMembers = words.contains { word in
           word.text.string.prefix { $0 != "=" } == "--initial-cluster"
         }
@@ -66,8 +68,9 @@ package enum ServiceLogFormat: Format {
           add([Word("etcd", at: line, file)] + words, to: .etcd, isAll: true)
         }
         if tellsMembers { hostsWithMemberList.insert(host?.value) }
-      case running:
-        let start = line.lowerBound + offset(behind: running, in: text) - "kube-".utf8.count
+      case componentStartMarker:
+        let start =
+          line.lowerBound + offset(behind: componentStartMarker, in: text) - "kube-".utf8.count
         let words = RunningCommand.words(start..<line.upperBound, file).map { range in
           let isLast = file.bytes[range.upperBound - 1] == UInt8(ascii: "\"")
           return Word(file, range.lowerBound..<(range.upperBound - (isLast ? 1 : 0)))
@@ -75,7 +78,9 @@ package enum ServiceLogFormat: Format {
         let program = words.first.flatMap { Component(rawValue: $0.text.string) }
         if let program { add(words, to: program, isAll: true) }
       default:
-        guard let mark = marks.first(where: { text.contains($0.text) }) else { continue }
+        guard let mark = flagValuePrefixes.first(where: { text.contains($0.text) }) else {
+          continue
+        }
         let start = line.lowerBound + offset(behind: mark.text, in: text)
         let value = file.text(start..<line.upperBound).prefix { $0 != " " }
           .filter { !"\"[]".contains($0) }
@@ -87,7 +92,7 @@ package enum ServiceLogFormat: Format {
     let known = commands.sorted { $0.key < $1.key }.map(\.value)
     let parts = known.compactMap { host, words -> ClusterFragment? in
       guard var part = RunningCommand.part(of: words, in: file) else { return nil }
-      part.machineStated = host
+      part.explicitMachine = host
       part.flagSets = part.flagSets.map {
         $0.withAbsence(.isUnknown("the log shows only some of the flags"))
       }
@@ -97,7 +102,7 @@ package enum ServiceLogFormat: Format {
   }
 
   /// Returns the membership flags in etcd's startup record.
-  private static func startWords(_ line: Range<Int>, _ file: SourceFile) -> [Word] {
+  private static func startupMembershipFlags(_ line: Range<Int>, _ file: SourceFile) -> [Word] {
     guard let start = file.bytes[line].firstIndex(of: UInt8(ascii: "{")) else { return [] }
     let root = JSONParser.parse(file.excerpt(start..<line.upperBound)).documents.first?.root
     if let words = root?["args"]?.texts.dropFirst() {

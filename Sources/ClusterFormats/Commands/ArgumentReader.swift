@@ -9,28 +9,30 @@ struct ArgumentReader {
   let facts: FactReader
   private(set) var flags: [Flag] = []
   /// The reason that there may be more flags than are visible.
-  private(set) var incompleteness: String?
+  private(set) var incompletenessReason: String?
 
   mutating func read(_ words: ArraySlice<CommandWord>) {
     var rest = words
     while let word = rest.popFirst() {
-      if readBracketed(word, &rest) { continue }
+      if readBracketedPlaceholder(word, &rest) { continue }
       guard word.isFlag else {
-        readOther(word)
+        readNonFlagWord(word)
         continue
       }
       if word.text == "--" { return }
       // This is the tail of an unexpanded `$(hostname -s)`.
       if word.unknown == nil, word.text.hasSuffix(")"), !word.text.contains("(") {
-        refuse(word, .noFlag)
+        recordRejectedArgument(word, .noFlag)
         continue
       }
-      if let fault = fault(of: word) { refuse(word, fault) }
+      if let fault = fault(of: word) { recordRejectedArgument(word, fault) }
       if word.text.utf8.contains(where: Self.endsName) {
         flags.append(assignment(word))
-      } else if let next = rest.first, !next.isFlag || next.isNegative, !Self.isBoolean(word.name) {
+      } else if let next = rest.first, !next.isFlag || next.isNegativeNumber,
+        !Self.isBoolean(word.name)
+      {
         rest = rest.dropFirst()
-        flags.append(pair(word, next))
+        flags.append(flagWithSeparateValue(word, next))
       } else {
         flags.append(
           Flag(
@@ -42,7 +44,7 @@ struct ArgumentReader {
 
   /// Reads a guide's `[more flags]`, `--flag=[some value]` or `--flag [some value]` as a placeholder.
   /// Returns false, and consumes nothing, if the word begins none of these.
-  private mutating func readBracketed(
+  private mutating func readBracketedPlaceholder(
     _ word: CommandWord, _ rest: inout ArraySlice<CommandWord>
   ) -> Bool {
     guard facts.input.isPage, !word.isHeading else { return false }
@@ -56,7 +58,7 @@ struct ArgumentReader {
     // An IPv6 address in brackets is a real value.
     guard text.hasPrefix("["), !word.isFlag || !text.contains(":") else { return false }
     let others = isPair ? rest.dropFirst() : rest
-    let closing = others.prefix(Self.longestPlaceholder).firstIndex { $0.text.contains("]") }
+    let closing = others.prefix(Self.maxPlaceholderWords).firstIndex { $0.text.contains("]") }
     guard let end = text.contains("]") ? others.startIndex : closing.map({ $0 + 1 }) else {
       return false
     }
@@ -70,26 +72,27 @@ struct ArgumentReader {
           name: word.name, value: .unknown(reason), nameSpan: word.span,
           valueSpan: first.span.union(last.span), entrySpan: word.entrySpan.union(last.entrySpan)))
     } else {
-      incompleteness = incompleteness ?? reason
+      incompletenessReason = incompletenessReason ?? reason
     }
     return true
   }
 
   /// The most words that a placeholder in brackets can have.
-  private static let longestPlaceholder = 12
+  private static let maxPlaceholderWords = 12
 
   /// Reads a word that is not a flag. If it is a variable, it may expand to flags.
-  private mutating func readOther(_ word: CommandWord) {
+  private mutating func readNonFlagWord(_ word: CommandWord) {
     if let unknown = word.unknown {
-      incompleteness = incompleteness ?? unknown
+      incompletenessReason = incompletenessReason ?? unknown
     } else if facts.isUnknown(Located(word.text, word.span)) {
-      incompleteness = incompleteness ?? "`\(word.text.prefix(60))` is an unresolved placeholder"
+      incompletenessReason =
+        incompletenessReason ?? "`\(word.text.prefix(60))` is an unresolved placeholder"
     } else if !word.text.isEmpty, !word.isEllipsis || word.isHeading {
-      refuse(word, .noFlag)
+      recordRejectedArgument(word, .noFlag)
     }
   }
 
-  private func refuse(_ word: CommandWord, _ fault: RefusedArgument) {
+  private func recordRejectedArgument(_ word: CommandWord, _ fault: RefusedArgument) {
     facts.mark(Located(word.text, word.span), .refusedArgument(component, fault))
   }
 
@@ -118,7 +121,7 @@ struct ArgumentReader {
       nameSpan: text.span(of: 0..<head), valueSpan: span, entrySpan: word.entrySpan)
   }
 
-  private func pair(_ word: CommandWord, _ next: CommandWord) -> Flag {
+  private func flagWithSeparateValue(_ word: CommandWord, _ next: CommandWord) -> Flag {
     Flag(
       name: word.name,
       // In `--name = value`, the next word is `=` rather than the intended value.
@@ -134,12 +137,12 @@ struct ArgumentReader {
 
   /// Returns whether the flag is Boolean, and so never takes the next word as its value.
   static func isBoolean(_ name: String) -> Bool {
-    booleans.contains(name) || name.hasPrefix("enable-") && name != "enable-admission-plugins"
+    booleanFlags.contains(name) || name.hasPrefix("enable-") && name != "enable-admission-plugins"
   }
 
   /// Flags that are boolean in kube-apiserver, kube-controller-manager, kube-scheduler or etcd, of
   /// any version from Kubernetes 1.19 and etcd 3.4 on, and do not begin with `enable-`.
-  private static let booleans = Set(
+  private static let booleanFlags = Set(
     """
     add-dir-header aggregator-reject-forwarding-redirect allocate-node-cidrs allow-privileged \
     allow-untagged-cloud alsologtostderr anonymous-auth audit-dynamic-configuration \
@@ -169,11 +172,11 @@ struct ArgumentReader {
 
 extension CommandWord {
   /// Whether the word is a negative number, and so a value rather than a flag.
-  fileprivate var isNegative: Bool {
+  fileprivate var isNegativeNumber: Bool {
     let bytes = text.utf8.dropFirst()
     return bytes.first.map { $0.isDigit || $0 == UInt8(ascii: ".") } ?? false
   }
 
   /// The normalized flag name before `=`.
-  fileprivate var name: String { FlagName.normalise(text.prefix { $0 != "=" && $0 != " " }) }
+  fileprivate var name: String { FlagName.normalize(text.prefix { $0 != "=" && $0 != " " }) }
 }

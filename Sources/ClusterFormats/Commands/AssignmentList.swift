@@ -36,7 +36,7 @@ extension FactReader {
     }
     guard let sign = bare.firstIndex(of: "=") ?? blank else {
       return Flag(
-        name: FlagName.normalise(String(bare)), value: .text("true"), nameSpan: span,
+        name: FlagName.normalize(String(bare)), value: .text("true"), nameSpan: span,
         valueSpan: span, entrySpan: item.span, isBare: true)
     }
     // `+=` appends to the tool's own value and `-=` prepends to it (k3s pkg/util/args.go).
@@ -48,7 +48,7 @@ extension FactReader {
     let valueSpan =
       isVerbatim ? Span(span.file, Int(span.end) - value.utf8.count, Int(span.end)) : span
     return Flag(
-      name: FlagName.normalise(String(name)),
+      name: FlagName.normalize(String(name)),
       value: flagValue(Located(value, valueSpan)), nameSpan: nameSpan, valueSpan: valueSpan,
       entrySpan: item.span)
   }

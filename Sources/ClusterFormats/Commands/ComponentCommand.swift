@@ -20,7 +20,9 @@ struct ComponentCommand {
   static func find(
     in words: [Word], variables: [String: MappedText] = [:]
   ) -> ComponentCommand? {
-    let isContainer = words.prefix(4).contains { ContainerCommand.runtimes.contains($0.program) }
+    let isContainer = words.prefix(4).contains {
+      ContainerCommand.containerRuntimes.contains($0.program)
+    }
     let container = isContainer ? ContainerCommand.inner(of: words.map(CommandWord.init)) : nil
     let own = container.map { $0.command.map(\.word) } ?? words
     let given = container == nil ? [] : ContainerCommand.variables(of: words)
@@ -64,7 +66,7 @@ struct ComponentCommand {
         return ComponentCommand(component: component, program: word.span, arguments: rest)
       }
       if name == "hyperkube", let command = hyperkube(rest) { return command }
-      mayFollow = runners.contains(name) || (index > 0 && name.first?.isNumber == true)
+      mayFollow = commandWrappers.contains(name) || (index > 0 && name.first?.isNumber == true)
     }
     return nil
   }
@@ -86,7 +88,7 @@ struct ComponentCommand {
   }
 
   /// The programs and shell keywords that run the command after their own flags.
-  private static let runners: Set<String> = [
+  private static let commandWrappers: Set<String> = [
     "chrt", "command", "dumb-init", "env", "exec", "hyperkube", "ionice", "nice", "nohup",
     "numactl", "setsid", "start", "sudo", "taskset", "then", "do", "else", "time", "timeout",
     "tini", "watch-termination", "catatonit",
@@ -109,7 +111,7 @@ struct ComponentCommand {
     reader.read(arguments[...])
     return FlagSet(
       component: component, flags: reader.flags,
-      absence: reader.incompleteness.map { .isUnknown($0) } ?? .isDefault, style: style,
+      absence: reader.incompletenessReason.map { .isUnknown($0) } ?? .isDefault, style: style,
       anchor: program, format: format,
       version: ContainerReader.version(in: image, of: component.program))
   }
@@ -123,12 +125,12 @@ enum ContainerCommand {
     of words: [CommandWord]
   ) -> (image: CommandWord, command: ArraySlice<CommandWord>)? {
     let program = words.drop { $0.baseName == "sudo" || $0.text.contains("=") && !$0.isFlag }
-    guard let runtime = program.first, runtimes.contains(String(runtime.baseName)),
+    guard let runtime = program.first, containerRuntimes.contains(String(runtime.baseName)),
       let run = program.dropFirst().firstIndex(where: { ["run", "create"].contains($0.text) })
     else { return nil }
     var rest = words[(run + 1)...]
     while let word = rest.first, word.isFlag {
-      let isWhole = word.text.contains("=") || isSwitch(word.text)
+      let isWhole = word.text.contains("=") || isValuelessOption(word.text)
       rest = rest.dropFirst(isWhole ? 1 : 2)
     }
     guard let image = rest.first else { return nil }
@@ -151,16 +153,16 @@ enum ContainerCommand {
     }
   }
 
-  fileprivate static let runtimes: Set<String> = ["docker", "podman", "nerdctl"]
+  fileprivate static let containerRuntimes: Set<String> = ["docker", "podman", "nerdctl"]
 
   /// Returns whether an option takes no value. Short options can be combined.
-  private static func isSwitch(_ text: String) -> Bool {
+  private static func isValuelessOption(_ text: String) -> Bool {
     text.hasPrefix("--")
-      ? switches.contains(String(text.dropFirst(2)))
+      ? valuelessOptions.contains(String(text.dropFirst(2)))
       : text.dropFirst().allSatisfy { "ditPq".contains($0) }
   }
 
-  private static let switches: Set<String> = [
+  private static let valuelessOptions: Set<String> = [
     "detach", "disable-content-trust", "init", "interactive", "no-healthcheck", "oom-kill-disable",
     "privileged", "publish-all", "quiet", "read-only", "replace", "rm", "sig-proxy", "tty",
   ]

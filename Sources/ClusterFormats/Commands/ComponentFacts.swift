@@ -43,7 +43,7 @@ enum ComponentFacts {
       absence: isIncomplete ?? .isDefault, style: top.style, anchor: top.anchor, format: top.format)
     switch set.component {
     case .apiServer: addAPIServer(set, to: &part)
-    case .controllerManager, .scheduler: addElector(set, to: &part)
+    case .controllerManager, .scheduler: addLocalAPIConnection(set, to: &part)
     case .etcd: addEtcd(set, to: &part, files: files)
     }
   }
@@ -58,7 +58,7 @@ enum ComponentFacts {
   }
 
   /// Records a connection to the local API server if `--master` is a loopback address.
-  private static func addElector(_ set: FlagSet, to part: inout ClusterFragment) {
+  private static func addLocalAPIConnection(_ set: FlagSet, to part: inout ClusterFragment) {
     guard let text = located(set.flag("master")),
       let host = host(of: text.value),
       host.lowercased() == "localhost" || IPAddress.isLoopback(host)
@@ -68,7 +68,7 @@ enum ComponentFacts {
 
   private static func addEtcd(_ set: FlagSet, to part: inout ClusterFragment, files: [SourceFile]) {
     part.etcdAnchor = part.etcdAnchor ?? set.anchor
-    let own = ownMember(set, files)
+    let own = localMember(set, files)
     if let hint = hint(of: own) { part.machineHint = part.machineHint ?? hint }
     let flag = set.flag(InitialCluster.flag)
     let file = flag.flatMap { flag in files.first { $0.id == flag.valueSpan.file } }
@@ -105,7 +105,7 @@ enum ComponentFacts {
   }
 
   /// Returns the member that this command line runs.
-  private static func ownMember(_ set: FlagSet, _ files: [SourceFile]) -> MemberFact {
+  private static func localMember(_ set: FlagSet, _ files: [SourceFile]) -> MemberFact {
     var member = MemberFact(
       name: located(set.flag("name")),
       peers: urls(set, ["initial-advertise-peer-urls", "listen-peer-urls"], files),

@@ -22,7 +22,7 @@ enum ConfigurationVersions {
           for plugin in document.root["plugins"]?.children ?? [] {
             mark(plugin["configuration"], own)
           }
-          if !takesOldKMS { markPlugins(document.root, own) }
+          if !takesOldKMS { markKMSPlugins(document.root, own) }
         }
         part.stated.marks += own.takeMarks()
       }
@@ -38,7 +38,7 @@ enum ConfigurationVersions {
   }
 
   /// Marks the KMS plugins of an EncryptionConfiguration, which have their own API version.
-  private static func markPlugins(_ root: DataNode, _ facts: FactReader) {
+  private static func markKMSPlugins(_ root: DataNode, _ facts: FactReader) {
     for provider in (root["resources"]?.children ?? []).flatMap({ $0["providers"]?.children ?? [] })
     {
       guard let (key, value) = provider.entry("kms") else { continue }

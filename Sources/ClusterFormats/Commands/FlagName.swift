@@ -1,7 +1,7 @@
 /// Normalizes flag names for comparison.
 package enum FlagName {
   /// Returns the name without leading dashes, and with underscores replaced by dashes.
-  package static func normalise(_ name: some StringProtocol) -> String {
+  package static func normalize(_ name: some StringProtocol) -> String {
     let bytes = name.utf8
     // Fast path: nearly every name is already normalized.
     let isPlain = bytes.withContiguousStorageIfAvailable { bytes in

@@ -21,7 +21,7 @@ extension ClusterFragment {
         for word in line.split(whereSeparator: { $0.isWhitespace || "\"'=".utf8.contains($0) })
         where word.starts(with: "--".utf8) {
           let place = word.startIndex..<word.endIndex
-          let name = FlagName.normalise(text.string(place))
+          let name = FlagName.normalize(text.string(place))
           facts.mark(Located(name, text.span(of: place)), .kubeletFlag(value: nil))
         }
       }
@@ -132,7 +132,7 @@ extension FactReader {
   }
 
   private func markKubelet(flag name: String, _ value: String?, at place: Span) {
-    let name = FlagName.normalise(name)
+    let name = FlagName.normalize(name)
     let value = value.flatMap { Placeholder.isUnknown($0) ? nil : $0 }
     mark(Located(name, place), .kubeletFlag(value: value))
     guard name == "feature-gates", let value else { return }

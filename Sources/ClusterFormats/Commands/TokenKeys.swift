@@ -28,7 +28,7 @@ enum TokenKeys {
       if line.starts(with: "-----BEGIN".utf8) {
         block = []
       } else if line.starts(with: "-----END".utf8) {
-        if let key = block.flatMap({ publicPart(of: Base64.decoded($0)[...]) }) {
+        if let key = block.flatMap({ publicKeyMaterial(of: Base64.decoded($0)[...]) }) {
           keys.append(key.map { String($0, radix: 16) }.joined(separator: ":"))
         }
         block = nil
@@ -40,14 +40,14 @@ enum TokenKeys {
   }
 
   /// The maximum DER nesting depth.
-  private static let mostLevels = 16
+  private static let maxDERDepth = 16
 
   /// Returns the first DER integer that is long enough to be a modulus, or the first uncompressed
   /// point.
-  private static func publicPart(
+  private static func publicKeyMaterial(
     of bytes: ArraySlice<UInt8>, level: Int = 1
   ) -> ArraySlice<UInt8>? {
-    guard level <= mostLevels else { return nil }
+    guard level <= maxDERDepth else { return nil }
     var rest = bytes
     while let tag = rest.popFirst(), let first = rest.popFirst() {
       var length = Int(first)
@@ -64,8 +64,9 @@ enum TokenKeys {
       case 0x03 where length > 64 && content.dropFirst().first == 0x04: return content
       // Sequences, context-specific tags, octet strings and bit strings may contain the key.
       case 0x30, 0xa0, 0xa1, 0x04:
-        if let key = publicPart(of: content, level: level + 1) { return key }
-      case 0x03: if let key = publicPart(of: content.dropFirst(), level: level + 1) { return key }
+        if let key = publicKeyMaterial(of: content, level: level + 1) { return key }
+      case 0x03:
+        if let key = publicKeyMaterial(of: content.dropFirst(), level: level + 1) { return key }
       default: break
       }
     }

@@ -15,7 +15,7 @@ package enum ComponentConfigFormat: Format {
     ReadResult(input, detect: detect(input), isRunnable: true) { root, facts in
       if root["kind"]?.text == "Config", Kubeconfig.isOfKubelet(input) {
         guard let server = Kubeconfig.server(in: root) else { return nil }
-        return [.ofKubelet(asking: server, .componentConfig)]
+        return [.kubeletFragment(asking: server, .componentConfig)]
       }
       guard let kind = root["kind"]?.text, ComponentConfigReader.kinds.contains(kind) else {
         return nil
@@ -43,7 +43,9 @@ package enum ComponentConfigFormat: Format {
 
 extension ClusterFragment {
   /// Returns a node fragment that records which API server the kubelet connects to.
-  static func ofKubelet(asking server: Located<String>, _ format: FormatName) -> ClusterFragment {
+  static func kubeletFragment(asking server: Located<String>, _ format: FormatName)
+    -> ClusterFragment
+  {
     var part = ClusterFragment(format: format, anchor: server.span, isWhole: false)
     part.stated.kubeletServer = server
     return part

@@ -35,7 +35,7 @@ struct ComponentPod {
     // Jobs, exporters and applications' own etcd pods can have similar names.
     let space = row["NAMESPACE"]?.value ?? "kube-system"
     guard space == "kube-system" || space.hasPrefix("openshift-"),
-      row["NODE"].map({ HostName.areOne($0.value, rest) }) ?? true
+      row["NODE"].map({ HostName.areEquivalent($0.value, rest) }) ?? true
     else { return nil }
     self.component = component
     self.store = store
@@ -104,7 +104,7 @@ struct ComponentPod {
   var isMember: Bool { component == .etcd && store == nil }
 
   /// Whether the presumed node name may instead be a suffix that a controller generated.
-  private var isGenerated: Bool {
+  private var mayHaveGeneratedSuffix: Bool {
     let end = machine.value.split(separator: "-").last ?? ""
     return end.allSatisfy(\.isNumber)
       || end.count == 5 && end.allSatisfy("bcdfghjklmnpqrstvwxz2456789".contains)
@@ -112,12 +112,12 @@ struct ComponentPod {
 
   /// Returns one pod per component and node. Drops exited containers that have a running
   /// replacement, and pods that are only named like control-plane pods.
-  private static func latest(of all: [ComponentPod]) -> [ComponentPod] {
+  private static func latestPods(of all: [ComponentPod]) -> [ComponentPod] {
     let programs = Dictionary(grouping: all, by: \.machine.value)
       .mapValues { Set($0.map(\.component)).count }
     let hasColocatedComponents = programs.contains { $0.value > 1 }
     let found = all.filter { pod in
-      !hasColocatedComponents || programs[pod.machine.value] != 1 || !pod.isGenerated
+      !hasColocatedComponents || programs[pod.machine.value] != 1 || !pod.mayHaveGeneratedSuffix
     }
     func key(_ pod: ComponentPod) -> [String] {
       [pod.store ?? pod.component.program, pod.machine.value]
@@ -132,7 +132,7 @@ struct ComponentPod {
 
   /// Adds the pods' facts to the nodes' fragment, or creates a fragment from the pods' nodes.
   static func add(_ found: [ComponentPod], to part: ClusterFragment?) -> ClusterFragment? {
-    let pods = latest(of: found)
+    let pods = latestPods(of: found)
     guard let first = pods.first else { return part }
     var result =
       part ?? ClusterFragment(format: .nodeDump, anchor: first.machine.span, isWhole: false)

@@ -89,7 +89,7 @@ package enum DescribeFormat: Format {
       }
       if let node = object["Node"] {
         let halves = node.value.split(separator: "/")
-        part.machineStated = node.map { _ in String(halves.first ?? "") }
+        part.explicitMachine = node.map { _ in String(halves.first ?? "") }
         if halves.count > 1 { part.machineHint = node.map { _ in String(halves[1]) } }
       }
       return part

@@ -5,20 +5,21 @@ internal import Syntax
 /// status`.
 package enum DqliteFormat: Format {
   package static func detect(_ input: FormatInput) -> Detection {
-    isStatus(input) || isList(input) ? .possible : .none
+    isStatusOutput(input) || isMemberList(input) ? .possible : .none
   }
 
-  private static func isStatus(_ input: FormatInput) -> Bool {
+  private static func isStatusOutput(_ input: FormatInput) -> Bool {
     input.contains("datastore master nodes:") && !input.looksLikeScript
   }
 
-  private static func isList(_ input: FormatInput) -> Bool {
+  private static func isMemberList(_ input: FormatInput) -> Bool {
     input.contains("- Address:") && input.contains("Role:") && input.file.name == "cluster.yaml"
       || input.contains("role: voter") && input.outline.has(key: "high-availability")
   }
 
   package static func read(_ input: FormatInput) -> ReadResult {
-    let found = isStatus(input) ? status(input.file) : list(input.documents.documents.first?.root)
+    let found =
+      isStatusOutput(input) ? status(input.file) : list(input.documents.documents.first?.root)
     guard let place = found.first?.address.span else { return ReadResult() }
     var part = ClusterFragment(format: .nodeDump, anchor: place, isWhole: false)
     part.isLive = true

@@ -5,7 +5,7 @@ internal import Syntax
 struct EtcdEndpointStatus {
   let endpoint: Located<String>
   /// Whether the member is the leader.
-  let leads: Bool
+  let isRaftLeader: Bool
   let term: Int?
   /// The member's Raft index.
   let index: Int?
@@ -18,17 +18,19 @@ struct EtcdEndpointStatus {
 
   /// Members are queried one after another, so an earlier answer can trail a later one by several seconds of
   /// writes. A follower that is further behind needs a snapshot (etcd's DefaultSnapshotCatchUpEntries).
-  private static let largestGap = 5000
+  private static let maxToleratedLag = 5000
   /// The limit for trailing an earlier answer, which the order of the queries cannot explain.
   private static let largestGapToEarlier = 1000
   /// Smaller gaps are normal, however short the log.
-  private static let smallestGap = 100
+  private static let minReportedLag = 100
 
   /// The last entry that it can serve; `nil` if the output has no valid index.
-  private var position: Int? { [index, appliedIndex].compactMap(\.self).filter { $0 >= 0 }.min() }
+  private var servableIndex: Int? {
+    [index, appliedIndex].compactMap(\.self).filter { $0 >= 0 }.min()
+  }
 
   private static func leaders(_ answers: [EtcdEndpointStatus]) -> [EtcdEndpointStatus] {
-    answers.filter(\.leads).uniqued { $0.id ?? $0.endpoint.value }
+    answers.filter(\.isRaftLeader).uniqued { $0.id ?? $0.endpoint.value }
   }
 
   /// Returns the number of separate clusters that answered. A deposed leader is not a cluster of its own: it is
@@ -37,8 +39,8 @@ struct EtcdEndpointStatus {
     let leaders = leaders(answers)
     let newestTerm = leaders.compactMap(\.term).max()
     let established = leaders.count { leader in
-      leader.term == newestTerm || answers.allSatisfy(\.leads)
-        || answers.contains { !$0.leads && $0.term == leader.term }
+      leader.term == newestTerm || answers.allSatisfy(\.isRaftLeader)
+        || answers.contains { !$0.isRaftLeader && $0.term == leader.term }
     }
     return max(established, Set(answers.compactMap(\.clusterID)).count)
   }
@@ -48,7 +50,7 @@ struct EtcdEndpointStatus {
 
   /// Merges member lists that each contain a single, different member into one split-cluster
   /// fragment. Returns `nil` for any other lists.
-  static func apart(_ lists: [ClusterFragment]) -> ClusterFragment? {
+  static func splitClusterFragment(_ lists: [ClusterFragment]) -> ClusterFragment? {
     let members = lists.flatMap(\.members)
     guard lists.count > 1, Set(members.map(\.id)).count == lists.count, var part = lists.first,
       lists.allSatisfy({ $0.members.count == 1 && $0.memberList.statedAt != nil })
@@ -66,20 +68,20 @@ struct EtcdEndpointStatus {
 
   /// Returns the outages that the statuses reveal: a split cluster, or members that lag behind.
   static func outages(_ answers: [EtcdEndpointStatus]) -> [Outage] {
-    if isSplit(answers), let first = answers.first(where: \.leads) ?? answers.first {
+    if isSplit(answers), let first = answers.first(where: \.isRaftLeader) ?? answers.first {
       return [splitOutage(clusterCount(answers), at: first.endpoint.span)]
     }
-    let positions = answers.map(\.position)
+    let positions = answers.map(\.servableIndex)
     let newest = positions.compactMap(\.self).max() ?? 0
     let newestTerm = leaders(answers).compactMap(\.term).max()
     var newestEarlier = 0
-    return zip(answers, positions).filter { answer, position in
-      if answer.leads, answer.term != newestTerm { return true }
-      guard let position, !answer.isLearner else { return false }
-      defer { newestEarlier = max(newestEarlier, position) }
+    return zip(answers, positions).filter { answer, servableIndex in
+      if answer.isRaftLeader, answer.term != newestTerm { return true }
+      guard let servableIndex, !answer.isLearner else { return false }
+      defer { newestEarlier = max(newestEarlier, servableIndex) }
       // etcd itself refuses to promote a learner that has less than 90% of the leader's log.
-      return newest - position > min(largestGap, max(smallestGap, newest / 10))
-        || newestEarlier - position > largestGapToEarlier
+      return newest - servableIndex > min(maxToleratedLag, max(minReportedLag, newest / 10))
+        || newestEarlier - servableIndex > largestGapToEarlier
     }.map { answer, _ in
       Outage(.etcdMember, answer.endpoint.value, .behind, at: answer.endpoint.span)
     }
@@ -96,14 +98,14 @@ enum RedactedName {
     text.map { text in
       let start = text.firstRange(of: "://")?.upperBound ?? text.startIndex
       let end = text[start...].lastIndex(of: ":") ?? text.endIndex
-      guard hides(text[start..<end]) else { return text }
+      guard isRedacted(text[start..<end]) else { return text }
       return start == text.startIndex && end == text.endIndex
         ? "\(text)-\(number)" : "\(text[..<start])number-\(number)\(text[end...])"
     }
   }
 
   /// Returns whether the name is redacted.
-  static func hides(_ name: Substring) -> Bool {
+  static func isRedacted(_ name: Substring) -> Bool {
     let labels = name.split(separator: ".")
     let isWord = name.first.map { "<[(".contains($0) } ?? false
     return isWord && words.contains(where: name.lowercased().contains)

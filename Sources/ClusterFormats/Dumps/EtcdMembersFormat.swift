@@ -31,12 +31,12 @@ package enum EtcdMembersFormat: Format {
         isLearner: row["LEARNER"]?.value == "true", at: node.span)
     }
     var part = EtcdMembersReader.part(of: members, isComplete: false)
-    part?.stated.answering = members.flatMap(\.clientURLs)
+    part?.stated.respondingEndpoints = members.flatMap(\.clientURLs)
     let complete = rows.filter { $0["NODE"] != nil && $0["MEMBER"] != nil }
     let answers = zip(complete, members.flatMap(\.clientURLs)).map { row, endpoint in
       func number(_ heading: String) -> Int? { row[heading].flatMap { Int($0.value) } }
       return EtcdEndpointStatus(
-        endpoint: endpoint, leads: row["LEADER"]?.value == row["MEMBER"]?.value,
+        endpoint: endpoint, isRaftLeader: row["LEADER"]?.value == row["MEMBER"]?.value,
         term: number("RAFT TERM"), index: number("RAFT INDEX"),
         isLearner: row["LEARNER"]?.value == "true", id: row["MEMBER"]?.value,
         appliedIndex: number("RAFT APPLIED INDEX"))
@@ -68,7 +68,7 @@ package enum EtcdMembersFormat: Format {
         clients: [row["CLIENT URLS"]], isLearner: row["LEARNER"]?.value == "true", at: name.span)
     }
     var part = EtcdMembersReader.part(of: members.uniqued(by: \.id), isComplete: true)
-    part?.stated.presence.promoter = rows.first?["HOSTNAME"] == nil ? "k0s" : "Talos"
+    part?.stated.presence.learnerPromoter = rows.first?["HOSTNAME"] == nil ? "k0s" : "Talos"
     return part
   }
 

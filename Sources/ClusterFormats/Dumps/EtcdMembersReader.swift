@@ -10,7 +10,7 @@ struct EtcdMembersReader {
   /// Returns the fragment for a document, or `nil` if it is not etcd output.
   func read(_ root: DataNode) -> ClusterFragment? {
     if let members = root["members"], members.kind != .scalar {
-      return members.kind == .sequence ? readMembers(members.children) : readMap(members)
+      return members.kind == .sequence ? readMembers(members.children) : readK0sMemberList(members)
     }
     let answers = root.kind == .sequence ? root.children : [root]
     if let part = readHealth(answers) { return part }
@@ -19,7 +19,7 @@ struct EtcdMembersReader {
       var part = Self.part(
         of: members, isComplete: queriedAllMembers && Self.mayBeAllMembers(members))
     else { return nil }
-    part.stated.answering = members.flatMap(\.clientURLs)
+    part.stated.respondingEndpoints = members.flatMap(\.clientURLs)
     part.stated.versions = zip(answers, members).compactMap { answer, member in
       Self.status(of: answer).located("version").map {
         RunningVersion(.etcd, of: member.clientURLs.first?.value ?? member.id ?? "", $0)
@@ -31,13 +31,14 @@ struct EtcdMembersReader {
       let leader = status["leader"].map { Self.hexadecimal($0.text) }
       return member.clientURLs.first.map { endpoint in
         EtcdEndpointStatus(
-          endpoint: endpoint, leads: leader != nil && leader == member.id, term: number("raftTerm"),
+          endpoint: endpoint, isRaftLeader: leader != nil && leader == member.id,
+          term: number("raftTerm"),
           index: number("raftIndex"), isLearner: member.isLearner, id: member.id,
           clusterID: status["header"]?["cluster_id"]?.text, appliedIndex: number("raftAppliedIndex")
         )
       }
     }
-    part.stated.leader = told.first(where: \.leads)?.endpoint
+    part.stated.leader = told.first(where: \.isRaftLeader)?.endpoint
     if EtcdEndpointStatus.isSplit(told) { part.memberList = .open }
     let errors = answers.map { Self.status(of: $0)["errors"]?.texts ?? [] }
     let leaderless = zip(errors, members).compactMap { errors, member in
@@ -59,7 +60,7 @@ struct EtcdMembersReader {
     var part = ClusterFragment(format: .etcdctl, anchor: first.span, isWhole: false)
     part.isLive = true
     part.etcdAnchor = first.span
-    part.members = members.enumerated().map { $1.numbered($0 + 1) }
+    part.members = members.enumerated().map { $1.replacingRedactedNames($0 + 1) }
     if isComplete { part.memberList = .complete(first.span) }
     return part
   }
@@ -71,7 +72,7 @@ struct EtcdMembersReader {
   }
 
   /// Reads `k0s etcd member-list`: the peer URLs of stacked members, keyed by name.
-  private func readMap(_ map: DataNode) -> ClusterFragment? {
+  private func readK0sMemberList(_ map: DataNode) -> ClusterFragment? {
     let members = map.entries.compactMap { name, value -> MemberFact? in
       guard let url = value.located, EndpointURL.parse(url.value) != nil else { return nil }
       let place = name.valueSpan
@@ -93,7 +94,7 @@ struct EtcdMembersReader {
     guard endpoints.count == answers.count,
       var part = Self.part(of: members, isComplete: queriedAllMembers)
     else { return nil }
-    part.stated.answering = endpoints.filter(\.1).map(\.0)
+    part.stated.respondingEndpoints = endpoints.filter(\.1).map(\.0)
     let alarm = answers.lazy.compactMap { $0.located("error") }.compactMap(EtcdWriteOutage.alarm)
       .first
     part.stated.outages =
@@ -147,9 +148,9 @@ struct EtcdMembersReader {
 extension MemberFact {
   /// Returns the member without a redacted name, and with redacted hosts replaced by its row
   /// number.
-  fileprivate func numbered(_ number: Int) -> MemberFact {
+  fileprivate func replacingRedactedNames(_ number: Int) -> MemberFact {
     var member = self
-    if let name, RedactedName.hides(name.value[...]) { member.name = nil }
+    if let name, RedactedName.isRedacted(name.value[...]) { member.name = nil }
     member.peerURLs = peerURLs.map { RedactedName.told($0, number) }
     member.clientURLs = clientURLs.map { RedactedName.told($0, number) }
     return member

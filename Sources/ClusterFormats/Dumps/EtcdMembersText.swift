@@ -5,7 +5,7 @@ internal import Syntax
 /// Other lines, such as warnings from standard error, are skipped.
 struct EtcdMembersText {
   /// The maximum number of lines that are searched for etcdctl output.
-  private static let longestHead = 40
+  private static let maxLinesSearched = 40
 
   private let file: SourceFile
   private var members: [MemberFact] = []
@@ -20,15 +20,15 @@ struct EtcdMembersText {
   /// The endpoints that were queried and did not respond.
   private var silent: [Located<String>] = []
   /// The endpoints that have a health check result.
-  private var checked: Set<String> = []
+  private var healthCheckedEndpoints: Set<String> = []
   /// The active alarm, if any.
   private var alarm: Located<String>?
   private var leaderless: [Located<String>] = []
   /// The other outages that JSON output inside the text shows.
-  private var embedded: [Outage] = []
+  private var embeddedJSONOutages: [Outage] = []
   private var isInterrupted = false
   /// The fragments from earlier runs of the command in the same file.
-  private var earlier: [ClusterFragment] = []
+  private var earlierRunFragments: [ClusterFragment] = []
   /// The member rows that could not be read. A skipped member may change the quorum.
   private(set) var problems: [InputProblem] = []
   /// The values of the current `-w fields` record, by key.
@@ -41,7 +41,7 @@ struct EtcdMembersText {
     let file = WrappedLines.joined(broken) { line in
       let bytes = broken.bytes[line].drop(while: \.isWhitespace)
       return ["|", "+", "http"].contains { bytes.starts(with: $0.utf8) }
-        || Self.isMember(Self.fields(line, broken))
+        || Self.isMemberRow(Self.fields(line, broken))
     }
     self.file = file
     self.queriedAllMembers = queriedAllMembers
@@ -63,35 +63,39 @@ struct EtcdMembersText {
         statuses += answer.memberList.statedAt == nil ? answer.members : []
         let outages = answer.stated.outages ?? []
         silent += outages.filter { $0.cause == .silent }.map { Located($0.name, $0.span) }
-        embedded += outages.filter { $0.cause != .silent }
+        embeddedJSONOutages += outages.filter { $0.cause != .silent }
         versions += answer.stated.versions
         leader = leader ?? answer.stated.leader
-      } else if let endpoint = Self.silentEndpoint(line, file) {
+      } else if let endpoint = Self.unresponsiveEndpoint(line, file) {
         // Failures are printed before the statuses, so this line starts a new run.
         if !statuses.isEmpty { begin() }
         silent.append(endpoint)
       } else if let (told, isHealthy) = Self.health(line, file) {
-        let endpoint = RedactedName.told(told, checked.count + 1)
-        if checked.contains(endpoint.value), !EtcdMembersReader.isLocal(endpoint) { begin() }
-        checked.insert(endpoint.value)
+        let endpoint = RedactedName.told(told, healthCheckedEndpoints.count + 1)
+        if healthCheckedEndpoints.contains(endpoint.value), !EtcdMembersReader.isLocal(endpoint) {
+          begin()
+        }
+        healthCheckedEndpoints.insert(endpoint.value)
         if isHealthy { healthy.append(endpoint) } else { silent.append(endpoint) }
       } else if Self.isComment(line, file) {
         continue
       } else if let (key, value) = Self.entry(line, file) {
         let isRepeated = ["ID", "Endpoint"].contains(key) && record[key] != nil
-        if key == "ClusterID" || isRepeated { takeRecord() }
+        if key == "ClusterID" || isRepeated { flushRecord() }
         if !value.value.isEmpty { record[key, default: []].append(value) }
       } else {
         read(Self.fields(line, file))
       }
     }
-    takeRecord()
+    flushRecord()
   }
 
   private mutating func begin() {
-    earlier = answered
-    (members, statuses, versions, leader, embedded) = ([], [], [], nil, [])
-    (healthy, silent, checked, alarm, leaderless, answers) = ([], [], [], nil, [], [])
+    earlierRunFragments = currentFragments
+    (members, statuses, versions, leader, embeddedJSONOutages) = ([], [], [], nil, [])
+    (healthy, silent, healthCheckedEndpoints, alarm, leaderless, answers) = (
+      [], [], [], nil, [], []
+    )
   }
 
   /// Returns whether one of the first lines is etcdctl output.
@@ -101,7 +105,7 @@ struct EtcdMembersText {
       file.bytes.contains("true") || file.bytes.contains("false") || mayHaveAlarm
         || ["started", "healthy", "{\"members\""].contains(where: file.bytes.contains)
     else { return false }
-    return lines(of: file).prefix(longestHead).contains { line in
+    return lines(of: file).prefix(maxLinesSearched).contains { line in
       if health(line, file) != nil { return true }
       if mayHaveAlarm, EtcdWriteOutage.alarm(in: field(line, file)) != nil { return true }
       if let (key, value) = entry(line, file) {
@@ -109,15 +113,17 @@ struct EtcdMembersText {
       }
       if json(line, file) != nil { return true }
       let fields = fields(line, file)
-      return isMember(fields) || isStatus(fields)
+      return isMemberRow(fields) || isStatusRow(fields)
     }
   }
 
   /// The fragments that were read.
-  var parts: [ClusterFragment] { EtcdEndpointStatus.apart(answered).map { [$0] } ?? answered }
+  var parts: [ClusterFragment] {
+    EtcdEndpointStatus.splitClusterFragment(currentFragments).map { [$0] } ?? currentFragments
+  }
 
   /// The fragments so far. A member list is complete, but statuses cover only the queried members.
-  private var answered: [ClusterFragment] {
+  private var currentFragments: [ClusterFragment] {
     var list = EtcdMembersReader.part(of: self.members, isComplete: true)
     list?.topology = topology
     let told = Set(statuses.flatMap(\.clientURLs).map(\.value))
@@ -125,29 +131,29 @@ struct EtcdMembersText {
       endpoints.map { MemberFact(clients: [$0], at: $0.span) }
     }
     let statuses = statuses + members(at: healthy.filter { !told.contains($0.value) })
-    let answering = statuses.flatMap(\.clientURLs)
-    var known = Set(answering.map(\.value))
+    let respondingEndpoints = statuses.flatMap(\.clientURLs)
+    var known = Set(respondingEndpoints.map(\.value))
     let asked = statuses + members(at: silent.filter { known.insert($0.value).inserted })
     // Unreachable members are reported on standard error, which a saved copy may lack.
     let areAll =
       queriedAllMembers && !EtcdEndpointStatus.isSplit(self.answers)
       && (!silent.isEmpty || EtcdMembersReader.mayBeAllMembers(asked))
     var answers = EtcdMembersReader.part(of: asked, isComplete: areAll)
-    answers?.stated.answering = answering
+    answers?.stated.respondingEndpoints = respondingEndpoints
     answers?.stated.versions = versions
     answers?.stated.leader = leader
     let trouble = EtcdWriteOutage.outages(
       alarm: alarm, leaderless: leaderless, isAll: leaderless.count == statuses.count)
     if EtcdEndpointStatus.isSplit(self.answers) { answers?.memberList = .open }
     answers?.stated.outages =
-      trouble + embedded + EtcdEndpointStatus.outages(self.answers)
+      trouble + embeddedJSONOutages + EtcdEndpointStatus.outages(self.answers)
       + silent.map { Outage(.etcdMember, $0.value, .silent, at: $0.span) }
     if answers == nil, let first = trouble.first {
       answers = ClusterFragment(format: .etcdctl, anchor: first.span, isWhole: false)
       answers?.isLive = true
       answers?.stated.outages = trouble
     }
-    return earlier + [list, answers].compactMap(\.self)
+    return earlierRunFragments + [list, answers].compactMap(\.self)
   }
 
   /// Reads a line of JSON output, which can follow a log line.
@@ -161,7 +167,9 @@ struct EtcdMembersText {
   }
 
   /// `Failed to get the status of endpoint https://10.0.0.3:2379 (context deadline exceeded)`.
-  private static func silentEndpoint(_ line: Range<Int>, _ file: SourceFile) -> Located<String>? {
+  private static func unresponsiveEndpoint(_ line: Range<Int>, _ file: SourceFile) -> Located<
+    String
+  >? {
     let head = Array("Failed to get the status of endpoint ".utf8)
     guard file.bytes[line].starts(with: head) else { return nil }
     let start = line.lowerBound + head.count
@@ -181,7 +189,7 @@ struct EtcdMembersText {
       guard isHealthy || rest.starts(with: " is unhealthy: ".utf8) else { return nil }
       return (field(line.lowerBound..<end, file), isHealthy)
     }
-    guard bars.contains(where: { bytes.starts(with: $0) }) else { return nil }
+    guard columnSeparators.contains(where: { bytes.starts(with: $0) }) else { return nil }
     let fields = fields(line, file)
     guard (3...5).contains(fields.count), fields[0].value.contains(":"), isBoolean(fields[1]) else {
       return nil
@@ -207,8 +215,8 @@ struct EtcdMembersText {
     // A prompt or a title separates two lists. A wrapped line's remainder has no space or final
     // colon.
     let isText = fields.count == 1 && (fields[0].value.contains(" ") || fields[0].value.last == ":")
-    defer { isInterrupted = isText || isInterrupted && !Self.isMember(fields) }
-    if Self.isMember(fields) {
+    defer { isInterrupted = isText || isInterrupted && !Self.isMemberRow(fields) }
+    if Self.isMemberRow(fields) {
       let isRepeated = members.contains { $0.id == fields[0].value }
       if isRepeated || isInterrupted && !members.isEmpty { begin() }
       let name = fields[2].value.isEmpty ? nil : fields[2]
@@ -219,7 +227,7 @@ struct EtcdMembersText {
           clients: fields.count > 4 ? fields[4].pieces : [],
           isLearner: fields.count > 5 && fields[5].value.prefix { $0 != " " } == "true",
           isStarted: fields[1].value == "started", at: (name ?? fields[0]).span))
-    } else if Self.isStatus(fields) {
+    } else if Self.isStatusRow(fields) {
       // Compare IDs too, because each node may have been queried at the same local address.
       let isRepeated = statuses.contains {
         $0.clientURLs.first?.value == fields[0].value && $0.id == fields[1].value
@@ -234,9 +242,9 @@ struct EtcdMembersText {
       // The Boolean columns are IS LEADER and, since 3.4, IS LEARNER.
       let truths = fields.drop { !Self.isBoolean($0) }.map(\.value)
       let numbers = truths.drop { ["true", "false"].contains($0) }.map { Int($0) }
-      take(
+      readRow(
         EtcdEndpointStatus(
-          endpoint: endpoint, leads: truths.first == "true", term: numbers.first ?? nil,
+          endpoint: endpoint, isRaftLeader: truths.first == "true", term: numbers.first ?? nil,
           index: numbers.dropFirst().first ?? nil, isLearner: truths.dropFirst().first == "true",
           id: fields[1].value, appliedIndex: numbers.dropFirst(2).first ?? nil),
         fields.dropFirst(2).first { $0.value.hasPrefix("3.") })
@@ -248,13 +256,13 @@ struct EtcdMembersText {
   }
 
   /// Returns whether the fields are `ID, started, name, peer URLs, client URLs, learner`.
-  private static func isMember(_ fields: [Located<String>]) -> Bool {
+  private static func isMemberRow(_ fields: [Located<String>]) -> Bool {
     fields.count >= 4 && isNumber(fields[0].value)
       && (fields[1].value == "started" || fields[1].value == "unstarted")
   }
 
   /// Returns whether the fields are `endpoint, ID, version, …, is leader, …`.
-  private static func isStatus(_ fields: [Located<String>]) -> Bool {
+  private static func isStatusRow(_ fields: [Located<String>]) -> Bool {
     fields.count >= 6 && isNumber(fields[1].value) && fields[0].value.contains(":")
       && fields[3...].contains(where: isBoolean)
   }
@@ -262,10 +270,10 @@ struct EtcdMembersText {
   /// Returns the malformed member ID in an otherwise valid row.
   private static func malformedID(in fields: [Located<String>]) -> Located<String>? {
     if fields.count >= 4, ["started", "unstarted"].contains(fields[1].value) { return fields[0] }
-    let isStatus =
+    let isStatusRow =
       fields.count >= 6 && fields[0].value.contains("://")
       && fields[3...].contains(where: isBoolean)
-    return isStatus ? fields[1] : nil
+    return isStatusRow ? fields[1] : nil
   }
 
   private static func isBoolean(_ field: Located<String>) -> Bool {
@@ -280,7 +288,7 @@ struct EtcdMembersText {
   // MARK: One line per value
 
   /// Adds the member or endpoint status in the current record, and clears the record.
-  private mutating func takeRecord() {
+  private mutating func flushRecord() {
     let values = record.compactMapValues(\.first)
     let isLearner = values["IsLearner"]?.value == "true"
     if let id = values["ID"] {
@@ -295,9 +303,9 @@ struct EtcdMembersText {
       if health.value == "true" { healthy.append(endpoint) } else { silent.append(endpoint) }
     } else if let endpoint = values["Endpoint"], let id = values["MemberID"] {
       if values["Errors"].map(EtcdWriteOutage.isLeaderless) == true { leaderless.append(endpoint) }
-      take(
+      readRow(
         EtcdEndpointStatus(
-          endpoint: endpoint, leads: values["Leader"]?.value == id.value,
+          endpoint: endpoint, isRaftLeader: values["Leader"]?.value == id.value,
           term: values["RaftTerm"].flatMap { Int($0.value) },
           index: values["RaftIndex"].flatMap { Int($0.value) }, isLearner: isLearner,
           id: EtcdMembersReader.hexadecimal(id.value), clusterID: values["ClusterID"]?.value,
@@ -307,10 +315,10 @@ struct EtcdMembersText {
     record = [:]
   }
 
-  private mutating func take(_ answer: EtcdEndpointStatus, _ version: Located<String>?) {
+  private mutating func readRow(_ answer: EtcdEndpointStatus, _ version: Located<String>?) {
     let endpoint = answer.endpoint
     answers.append(answer)
-    if answer.leads { leader = endpoint }
+    if answer.isRaftLeader { leader = endpoint }
     statuses.append(
       MemberFact(id: answer.id, clients: [endpoint], isLearner: answer.isLearner, at: endpoint.span)
     )
@@ -339,13 +347,13 @@ struct EtcdMembersText {
   }
 
   /// The column separators: `|`, or a box-drawing character since etcdctl 3.7.
-  private static let bars = [Array("|".utf8), Array("│".utf8)]
+  private static let columnSeparators = [Array("|".utf8), Array("│".utf8)]
 
   /// Splits a line at table bars, or else at each comma that precedes a space. The commas in a list
   /// of URLs have no space.
   private static func fields(_ line: Range<Int>, _ file: SourceFile) -> [Located<String>] {
     let bytes = file.bytes
-    let bar = bars.first { bytes[line].starts(with: $0) }
+    let bar = columnSeparators.first { bytes[line].starts(with: $0) }
     let mark = bar ?? [UInt8(ascii: ",")]
     var fields: [Located<String>] = []
     var start = bar.map { line.lowerBound + $0.count } ?? line.lowerBound

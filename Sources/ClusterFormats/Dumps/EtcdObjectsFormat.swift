@@ -17,10 +17,10 @@ package enum EtcdObjectsFormat: Format {
   private static func part(of objects: [DataNode]) -> ClusterFragment? {
     let members = objects.flatMap { object -> [MemberFact] in
       switch object["kind"]?.text {
-      case "EtcdMember": ofK0s(object).map { [$0] } ?? []
+      case "EtcdMember": k0sMember(object).map { [$0] } ?? []
       case "ConfigMap" where object["metadata"]?["name"]?.text == "etcd-endpoints":
         ofOpenShift(object["data"])
-      case "Pod": ofKops(object).map { [$0] } ?? []
+      case "Pod": kopsMember(object).map { [$0] } ?? []
       default: []
       }
     }
@@ -33,7 +33,7 @@ package enum EtcdObjectsFormat: Format {
   }
 
   /// Returns the member, unless its `Joined` condition is false (k0s pkg/apis/etcd/v1beta1).
-  private static func ofK0s(_ object: DataNode) -> MemberFact? {
+  private static func k0sMember(_ object: DataNode) -> MemberFact? {
     let joined = object["status"]?["conditions"]?.children.first { $0["type"]?.text == "Joined" }
     guard joined?["status"]?.text != "False", let name = object["metadata"]?.located("name") else {
       return nil
@@ -51,7 +51,7 @@ package enum EtcdObjectsFormat: Format {
     }
   }
 
-  private static func ofKops(_ object: DataNode) -> MemberFact? {
+  private static func kopsMember(_ object: DataNode) -> MemberFact? {
     guard object["metadata"]?["name"]?.text.hasPrefix("etcd-manager-main-") == true,
       let pod = ComponentPod(object)
     else { return nil }

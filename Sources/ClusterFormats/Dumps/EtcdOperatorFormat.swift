@@ -5,19 +5,19 @@ internal import Syntax
 /// unhealthy`. It appears in `oc get clusteroperators`, in object conditions and in `describe`
 /// output (cluster-etcd-operator pkg/etcdcli).
 package enum EtcdOperatorFormat: Format {
-  private static let mark: StaticString = " members are available"
+  private static let availabilityMarker: StaticString = " members are available"
 
   package static func detect(_ input: FormatInput) -> Detection {
     let kinds = ["ClusterOperator", "ClusterOperatorList", "Etcd", "EtcdList", "List"]
     let isAsked =
       input.hasObjects ? kinds.contains { input.outline.has(kind: $0) } : input.isSavedOutput
-    return isAsked && input.contains(mark) ? .possible : .none
+    return isAsked && input.contains(availabilityMarker) ? .possible : .none
   }
 
   package static func read(_ input: FormatInput) -> ReadResult {
     let file = input.file
     // Several conditions repeat the message. The last one wins.
-    let lines = file.lines.filter { Array(file.bytes[$0]).contains(mark) }
+    let lines = file.lines.filter { Array(file.bytes[$0]).contains(availabilityMarker) }
     guard let line = lines.last else { return ReadResult() }
     let words = RunningCommand.words(line, file).map(file.located)
     let silent = zip(words, words.dropFirst(2)).filter { $1.value.hasPrefix("unhealthy") }.map(\.0)

@@ -75,7 +75,7 @@ package enum MachineListFormat: Format {
     guard let role = found.first, let cell = row["NAME"] ?? row["COUNT"],
       !["sql", "({"].contains(where: words.contains)
     else { return [] }
-    let count = row["COUNT"].flatMap { Int($0.value) }.map { min($0, NodeTableFormat.mostReplicas) }
+    let count = row["COUNT"].flatMap { Int($0.value) }.map { min($0, NodeTableFormat.maxReplicas) }
     let base = (row["NAME"] ?? row["ZONE"])?.value ?? role
     let counted = count.map { count in
       (0..<max(count, 0)).map { number in cell.map { _ in "\(base)-\(number + 1)" } }

@@ -63,7 +63,9 @@ struct NodeRecord {
       guard !domains.contains(where: { $0.level == level }) else { continue }
       domains.append(FailureDomain(level: level, names: [value.value], span: value.span))
     }
-    if manager == nil, let entry = Self.managers.first(where: { key.hasPrefix($0.key) }) {
+    if manager == nil,
+      let entry = Self.managedServiceLabelPrefixes.first(where: { key.hasPrefix($0.key) })
+    {
       manager = Located(entry.value, place)
     }
   }
@@ -84,7 +86,7 @@ struct NodeRecord {
   }
 
   /// The label prefixes of managed Kubernetes services.
-  private static let managers = [
+  private static let managedServiceLabelPrefixes = [
     "eks.amazonaws.com/": "EKS", "alpha.eksctl.io/": "EKS", "cloud.google.com/gke-": "GKE",
     "kubernetes.azure.com/": "AKS", "doks.digitalocean.com/": "DigitalOcean",
     "lke.linode.com/": "Linode", "k8s.scaleway.com/": "Scaleway", "k8s.ovh.net/": "OVHcloud",
@@ -94,10 +96,10 @@ struct NodeRecord {
   ]
 
   /// The managed service that the kubelet version or the node name suggests.
-  fileprivate var builder: Located<String>? {
+  fileprivate var inferredManagedService: Located<String>? {
     let version = kubelet?.value ?? ""
     let service =
-      Self.builds.first { version.contains($0.key) }?.value
+      Self.managedServiceMarkers.first { version.contains($0.key) }?.value
       ?? (name.value.hasPrefix("aks-") && name.value.contains("-vmss") ? "AKS" : nil)
     return service.map { Located($0, (kubelet ?? name).span) }
   }
@@ -105,9 +107,11 @@ struct NodeRecord {
   /// The node's distribution, if it disables anonymous auth (k3s pkg/daemons/control/server.go,
   /// Talos control_plane_static_pod.go, k0s pkg/component/controller/apiserver.go).
   fileprivate var anonymousAuthDisabledBy: Located<String>? {
-    let builds = ["+k3s": "k3s", "+rke2": "RKE2", "+k0s": "k0s"]
+    let managedServiceMarkers = ["+k3s": "k3s", "+rke2": "RKE2", "+k0s": "k0s"]
     let build = kubelet.flatMap { kubelet in
-      builds.first { kubelet.value.contains($0.key) }.map { Located($0.value, kubelet.span) }
+      managedServiceMarkers.first { kubelet.value.contains($0.key) }.map {
+        Located($0.value, kubelet.span)
+      }
     }
     return build ?? system.flatMap { $0.value.hasPrefix("Talos") ? Located("Talos", $0.span) : nil }
   }
@@ -118,7 +122,7 @@ struct NodeRecord {
     return build.count >= 7 && build.allSatisfy(\.isHexDigit)
   }
 
-  private static let builds = [
+  private static let managedServiceMarkers = [
     "-eks-": "EKS", "-gke.": "GKE", "-aliyun.": "Alibaba Cloud", "-tke.": "Tencent Cloud",
     "+IKS": "IBM",
   ]
@@ -142,7 +146,7 @@ extension ClusterFragment {
     // Such builds also run in self-managed clusters, such as EKS Anywhere.
     part.stated.managedProvider =
       records.lazy.compactMap(\.manager).first
-      ?? (controlPlaneNodes.isEmpty ? records.lazy.compactMap(\.builder).first : nil)
+      ?? (controlPlaneNodes.isEmpty ? records.lazy.compactMap(\.inferredManagedService).first : nil)
     part.stated.anonymousAuthDisabledBy = records.lazy.compactMap(\.anonymousAuthDisabledBy).first
     part.nodes = controlPlaneNodes.map { record in
       var fact = NodeFact(name: record.name.value, span: record.name.span)
@@ -153,7 +157,8 @@ extension ClusterFragment {
       return fact
     }
     if isList, controlPlaneNodes.isEmpty {
-      part.missingFacts.append(hidden(part.stated.managedProvider, at: first.name.span))
+      part.missingFacts.append(
+        hiddenControlPlaneFact(part.stated.managedProvider, at: first.name.span))
     } else if isList, part.stated.anonymousAuthDisabledBy?.value != "k0s" {
       // k0s is excluded because controllers that run no workloads do not register as nodes.
       part.nodesStatedAt = controlPlaneNodes.first?.name.span
@@ -165,8 +170,8 @@ extension ClusterFragment {
     let isOfOpenShift = controlPlaneNodes.count > 2 && controlPlaneNodes.allSatisfy(\.isOfOpenShift)
     part.inferDatastore(of: controlPlaneNodes, isList: isList, isOfOpenShift: isOfOpenShift)
     part.stated.additionalDomains = records.filter { !$0.isControlPlane }.flatMap(\.domains)
-    part.addState(of: records)
-    if isOfOpenShift { part.stated.presence.promoter = "OpenShift" }
+    part.addOutagesAndSightings(of: records)
+    if isOfOpenShift { part.stated.presence.learnerPromoter = "OpenShift" }
     for record in records where !record.isControlPlane {
       if record.etcdRole == nil { part.stated.workerNames.insert(record.name.value) }
       for host in [record.name] + record.addresses {
@@ -213,7 +218,7 @@ extension ClusterFragment {
   }
 
   /// Records the outages and sightings of all nodes, since members can run on workers too.
-  private mutating func addState(of records: [NodeRecord]) {
+  private mutating func addOutagesAndSightings(of records: [NodeRecord]) {
     stated.outages = records.compactMap { record -> Outage? in
       let name = record.name
       return record.outage.map { Outage(.node, name.value, $0, at: name.span) }
@@ -268,7 +273,9 @@ extension ClusterFragment {
   }
 
   /// Returns the missing fact for a list without control-plane nodes, as in a managed cluster.
-  private static func hidden(_ manager: Located<String>?, at span: Span) -> MissingFact {
+  private static func hiddenControlPlaneFact(_ manager: Located<String>?, at span: Span)
+    -> MissingFact
+  {
     let message =
       manager.map { "the control plane is managed by \($0.value) and cannot be inspected" }
       ?? "no node has a control-plane role, so the control plane cannot be inspected"

@@ -14,7 +14,7 @@ package enum NodeTableFormat: Format {
     let hasKnownHeadings =
       input.contains("STATUS") && input.contains(oneOf: "ROLE", "RESTARTS")
       || input.contains("ENDPOINTS") && input.contains("kubernetes")
-      || input.contains("HOLDER") && input.contains(identityLease)
+      || input.contains("HOLDER") && input.contains(identityLeasePrefix)
       || input.contains(oneOf: "MACHINE TYPE", "kindest/node", "k3d-")
       || isPod && input.contains(oneOf: "CONTAINER", "POD ID")
       || isPod && input.contains("MESSAGE") && input.contains("ealthy")
@@ -29,16 +29,16 @@ package enum NodeTableFormat: Format {
         || isPod && input.contains(oneOf: "Running", "pod/", "k8s_")
         || input.contains("kubernetes ") && input.contains(":6443"))
     let isObject = input.outline.contains { $0.has("node") && $0.has("metadata") }
-    if isObject, input.contains(talosMembers) { return .possible }
+    if isObject, input.contains(talosMembersResourceType) { return .possible }
     guard hasKnownHeadings || hasRows else { return .none }
     return input.looksLikeJSON || input.looksLikeScript ? .none : .possible
   }
 
   /// The resource type in `talosctl get members -o yaml`.
-  private static let talosMembers: StaticString = "Members.cluster.talos.dev"
+  private static let talosMembersResourceType: StaticString = "Members.cluster.talos.dev"
 
   /// The name prefix of API server identity leases.
-  private static let identityLease: StaticString = "apiserver-"
+  private static let identityLeasePrefix: StaticString = "apiserver-"
 
   /// The headings that identify a supported table.
   private static let identifyingHeadings: Set<String> = [
@@ -51,7 +51,7 @@ package enum NodeTableFormat: Format {
     var tables = TextTable.tables(
       in: input.file, wanted: { !identifyingHeadings.isDisjoint(with: $0) },
       implied: { input.isPage ? nil : headings(above: $0) })
-    if input.contains(talosMembers) {
+    if input.contains(talosMembersResourceType) {
       let specs = input.documents.documents.compactMap { $0.root["spec"] }
       let rows = specs.map { spec in
         ["HOSTNAME": spec.located("hostname"), "MACHINE TYPE": spec.located("machineType")]
@@ -59,12 +59,12 @@ package enum NodeTableFormat: Format {
       }
       tables = [TextTable(headings: ["MACHINE TYPE"], rows: rows)]
     }
-    return ReadResult(parts: answers(tables).flatMap { parts(of: $0, in: input) })
+    return ReadResult(parts: groupedIntoSnapshots(tables).flatMap { parts(of: $0, in: input) })
   }
 
   /// Groups the tables into snapshots. A table that repeats nodes or components starts a new one.
-  private static func answers(_ tables: [TextTable]) -> [[TextTable]] {
-    var answers: [[TextTable]] = []
+  private static func groupedIntoSnapshots(_ tables: [TextTable]) -> [[TextTable]] {
+    var groupedIntoSnapshots: [[TextTable]] = []
     var told: Set<String> = []
     for table in tables {
       let areNodes = !Set(["ROLES", "TAINTS"]).isDisjoint(with: table.headings)
@@ -72,29 +72,31 @@ package enum NodeTableFormat: Format {
       if table.headings.contains("RESTARTS") {
         tells.formUnion(table.rows.compactMap { ComponentPod($0)?.component.program })
       }
-      if answers.isEmpty || !told.isDisjoint(with: tells) {
-        answers.append([])
+      if groupedIntoSnapshots.isEmpty || !told.isDisjoint(with: tells) {
+        groupedIntoSnapshots.append([])
         told = []
       }
       told.formUnion(tells)
-      answers[answers.count - 1].append(table)
+      groupedIntoSnapshots[groupedIntoSnapshots.count - 1].append(table)
     }
-    return answers
+    return groupedIntoSnapshots
   }
 
   private static func parts(of tables: [TextTable], in input: FormatInput) -> [ClusterFragment] {
     func rows(_ headings: String...) -> [TextTable.Row] {
       tables.filter { !Set(headings).isDisjoint(with: $0.headings) }.flatMap(\.rows)
     }
-    let members = toolNodes(rows("MACHINE TYPE", "ROLE", "NAMES").filter { $0["TAINTS"] == nil })
+    let members = installerNodes(
+      rows("MACHINE TYPE", "ROLE", "NAMES").filter { $0["TAINTS"] == nil })
     let nodes =
       latest(rows("ROLES", "TAINTS").enumerated().compactMap { node($1, number: $0 + 1) }) + members
-      + rows("API SERVER AVAILABLE", "INITIALIZED").flatMap(replicas) + drawn(rows("MESSAGE"))
+      + rows("API SERVER AVAILABLE", "INITIALIZED").flatMap(replicas)
+      + clusterctlTreeNodes(rows("MESSAGE"))
       + rows("PROVIDERID", "NODE NAME").compactMap(machine)
     let podRows = rows("RESTARTS", "POD", "POD ID", "NAMES", "NODE")
     let pods = podRows.compactMap(ComponentPod.init)
     let isPart = tables.contains {
-      ($0.isImplied || $0.isCut) && !Set(["ROLES", "ROLE"]).isDisjoint(with: $0.headings)
+      ($0.hasInferredHeader || $0.isCut) && !Set(["ROLES", "ROLE"]).isDisjoint(with: $0.headings)
     }
     var part = ClusterFragment.nodes(nodes, isList: !isPart)
     if !members.isEmpty, let first = part?.nodes.first {
@@ -107,8 +109,8 @@ package enum NodeTableFormat: Format {
     }
     let serving = rows("ENDPOINTS").filter { $0["NAME"]?.value.hasPrefix("kubernetes") == true }
       .compactMap { $0["ENDPOINTS"] }.flatMap(addresses)
-    let leasing = rows("HOLDER").compactMap { $0["NAME"] }
-      .filter { $0.value.hasPrefix("\(identityLease)") }.map { Located("", $0.span) }
+    let leaseHolders = rows("HOLDER").compactMap { $0["NAME"] }
+      .filter { $0.value.hasPrefix("\(identityLeasePrefix)") }.map { Located("", $0.span) }
     var running = ComponentPod.add(pods, to: part)
     running?.addVIPHolders(podRows)
     // If control-plane pods name their nodes, the remaining nodes are workers.
@@ -117,7 +119,7 @@ package enum NodeTableFormat: Format {
       running?.stated.workerNames = all.subtracting(pods.map(\.machine.value))
     }
     return [
-      running, Self.members(components), .serving(serving.isEmpty ? leasing : serving),
+      running, Self.members(components), .serving(serving.isEmpty ? leaseHolders : serving),
     ].compactMap(\.self)
   }
 
@@ -170,7 +172,7 @@ package enum NodeTableFormat: Format {
     let words = cell.value.split(separator: " ")
     guard words.last?.hasPrefix("more") == true,
       let rest = words.dropLast().last.flatMap({ Int($0) }),
-      (1...mostReplicas).contains(rest), !named.isEmpty
+      (1...maxReplicas).contains(rest), !named.isEmpty
     else { return named }
     return named + Array(repeating: Located("", cell.span), count: rest)
   }
@@ -215,13 +217,13 @@ package enum NodeTableFormat: Format {
 /// Tables that list control-plane machines without node roles.
 extension NodeTableFormat {
   /// The largest plausible number of control-plane replicas.
-  static let mostReplicas = 100
+  static let maxReplicas = 100
 
   /// Returns a node for each replica in `kubectl get kubeadmcontrolplane`, v1beta1 or v1beta2. The
   /// table does not say which replicas are not ready, so the last ones are marked.
   static func replicas(_ row: TextTable.Row) -> [NodeRecord] {
     func number(_ heading: String) -> Int? {
-      row[heading].flatMap { Int($0.value) }.flatMap { (0...mostReplicas).contains($0) ? $0 : nil }
+      row[heading].flatMap { Int($0.value) }.flatMap { (0...maxReplicas).contains($0) ? $0 : nil }
     }
     guard let name = row["NAME"],
       let count = number("REPLICAS") ?? number("CURRENT") ?? number("DESIRED"), count > 0
@@ -239,7 +241,7 @@ extension NodeTableFormat {
 
   /// Returns the machines in the tree of `clusterctl describe cluster`, which collapses similar
   /// ones into `3 Machines...` (Cluster API cmd/clusterctl/cmd/describe_cluster.go).
-  static func drawn(_ rows: [TextTable.Row]) -> [NodeRecord] {
+  static func clusterctlTreeNodes(_ rows: [TextTable.Row]) -> [NodeRecord] {
     var isBelow = false
     return rows.flatMap { row -> [NodeRecord] in
       let words = (row["NAME"]?.value ?? "").split { " ├└─│".contains($0) }
@@ -251,7 +253,7 @@ extension NodeTableFormat {
       }
       let isDown =
         row["READY"]?.value == "False" || row.values.contains { $0.value == "Ready: False" }
-      return (0..<min(max(count ?? 1, 0), mostReplicas)).map { number in
+      return (0..<min(max(count ?? 1, 0), maxReplicas)).map { number in
         let own = count == nil ? String(last.dropFirst(8)) : "machine-\(number + 1)"
         var record = NodeRecord(name: name.map { _ in own })
         record.isControlPlane = isBelow
@@ -265,7 +267,7 @@ extension NodeTableFormat {
   /// Returns the nodes in an installer's table. `kops validate cluster` lists instance groups and
   /// then nodes, and `kops get ig` only groups. `talosctl get members` repeats all nodes for each
   /// queried one.
-  static func toolNodes(_ rows: [TextTable.Row]) -> [NodeRecord] {
+  static func installerNodes(_ rows: [TextTable.Row]) -> [NodeRecord] {
     let nodes = rows.filter { $0["READY"] != nil }
     return (nodes.isEmpty ? rows : nodes).flatMap { row -> [NodeRecord] in
       let isOfKind = row["IMAGE"]?.value.hasPrefix("kindest/node") == true
@@ -274,7 +276,7 @@ extension NodeTableFormat {
       else { return [] }
       let role = told.value.lowercased()
       let count = row["MIN"].flatMap { Int($0.value) } ?? 1
-      return (0..<min(max(count, 0), mostReplicas)).map { number in
+      return (0..<min(max(count, 0), maxReplicas)).map { number in
         var record = NodeRecord(name: count == 1 ? name : name.map { "\($0)-\(number + 1)" })
         record.isControlPlane =
           ["controlplane", "master", "server"].contains(role) || role.contains("control-plane")

@@ -53,8 +53,8 @@ package enum PresenceFormat: Format {
     part.isLive = true
     part.stated.serving = serving
     // If other members have a running pod, one without is considered down.
-    part.stated.answering = pods.filter { $0.isMember && $0.isRunning }.map(\.machine)
-    part.stated.leasing = leases.map { Located($0.host, $0.renewTime.span) }
+    part.stated.respondingEndpoints = pods.filter { $0.isMember && $0.isRunning }.map(\.machine)
+    part.stated.leaseHolders = leases.map { Located($0.host, $0.renewTime.span) }
     part.stated.outages = stopped
     part.stated.presence.sightings = pods.compactMap(\.sighting)
     part.stated.presence.leases = leases

@@ -5,7 +5,7 @@ internal import Syntax
 /// `MASTER1_IP=10.0.0.1` or `server0="master1:10.0.0.1"`.
 package enum ShellListFormat: Format {
   /// The minimum list size. A list of two may hold only the nodes that join the first.
-  private static let least = 3
+  private static let minListSize = 3
 
   package static func detect(_ input: FormatInput) -> Detection {
     ["sh", "bash", "env"].contains(input.ending)
@@ -48,7 +48,7 @@ package enum ShellListFormat: Format {
       let found = lists.map { list in
         list.rows.filter { $0["ROLES"]?.value == role }
           .uniqued { ($0["INTERNAL-IP"] ?? $0["NAME"])?.value }
-      }.filter { $0.count >= least }
+      }.filter { $0.count >= minListSize }
       return found.first { $0.allSatisfy { $0["INTERNAL-IP"] != nil } } ?? found.first ?? []
     }
     var nodes = best("control-plane")

@@ -9,12 +9,12 @@ struct TextTable {
   let headings: [String]
   var rows: [Row] = []
   /// Whether the header is missing and was inferred.
-  var isImplied = false
+  var hasInferredHeader = false
   /// Whether the table shows that rows were omitted, as with `...` or `[14 more nodes]`.
   var isCut = false
 
   /// The maximum number of lines read, far more than the nodes and pods that Kubernetes supports.
-  private static let mostLines = 500_000
+  private static let maxLines = 500_000
 
   /// Returns the tables whose headings `wanted` accepts, in order. `implied` infers the headings of
   /// a row whose header `grep` or `--no-headers` removed.
@@ -23,7 +23,7 @@ struct TextTable {
   ) -> [TextTable] {
     var tables: [TextTable] = []
     var columns: [Cell]?
-    for line in file.lines.prefix(mostLines) {
+    for line in file.lines.prefix(maxLines) {
       var words = cells(of: line, in: file)
       // k9s marks its sort column, and shows only the rows that fit on the screen.
       let sorted = words.firstIndex { $0.text.hasSuffix("↑") }
@@ -50,8 +50,8 @@ struct TextTable {
       } else if words.isEmpty {
         columns = nil
       } else if let headings = implied(names) {
-        if tables.last?.headings != headings || tables.last?.isImplied != true {
-          tables.append(TextTable(headings: headings, isImplied: true))
+        if tables.last?.headings != headings || tables.last?.hasInferredHeader != true {
+          tables.append(TextTable(headings: headings, hasInferredHeader: true))
         }
         tables[tables.count - 1].add(words, below: [], line, file)
       }
@@ -81,7 +81,7 @@ struct TextTable {
     "EXTERNAL-IP", "IP", "NODE",
   ]
 
-  private static let omitting: Set<Substring> = [
+  private static let omissionWords: Set<Substring> = [
     "more", "others", "omitted", "snip", "snipped", "cut", "truncated", "skipped", "removed",
   ]
 
@@ -92,7 +92,7 @@ struct TextTable {
     guard cells.count < 5, text.utf8.count < 60 else { return nil }
     let words = text.split { !$0.isLetter }
     let isMark = words.isEmpty && ["...", "…", "⋮"].contains(where: text.contains)
-    guard isMark || !omitting.isDisjoint(with: words) else { return nil }
+    guard isMark || !omissionWords.isDisjoint(with: words) else { return nil }
     return words.contains { $0.hasPrefix("worker") } ? "workers" : ""
   }
 
@@ -103,20 +103,20 @@ struct TextTable {
   /// Splits a line at tabs and runs of spaces or, if it has none, at single spaces. Text in
   /// parentheses stays with the preceding word, as in `2 (3h ago)`.
   private static func cells(of line: Range<Int>, in file: SourceFile) -> [Cell] {
-    let marked = marked(line, file)
-    if !marked.isEmpty { return marked }
+    let delimitedCells = delimitedCells(line, file)
+    if !delimitedCells.isEmpty { return delimitedCells }
     var words: [Range<Int>] = []
     var start: Int?
     var place = line.lowerBound
     while place < line.upperBound {
-      let blank = blank(at: place, in: line, file)
-      if blank > 0 {
+      let separatorLength = separatorLength(at: place, in: line, file)
+      if separatorLength > 0 {
         if let first = start { words.append(first..<place) }
         start = nil
       } else if start == nil {
         start = place
       }
-      place += max(blank, 1)
+      place += max(separatorLength, 1)
     }
     if let start { words.append(start..<line.upperBound) }
     // `- m1 Ready control-plane`
@@ -146,7 +146,7 @@ struct TextTable {
   }
 
   /// Returns the cells of a Markdown, Jira or CSV row. Returns none for a rule or any other line.
-  private static func marked(_ line: Range<Int>, _ file: SourceFile) -> [Cell] {
+  private static func delimitedCells(_ line: Range<Int>, _ file: SourceFile) -> [Cell] {
     let bytes = file.bytes[line]
     let isBarred = bytes.first == UInt8(ascii: "|")
     let mark = isBarred ? UInt8(ascii: "|") : UInt8(ascii: ",")
@@ -184,7 +184,8 @@ struct TextTable {
 
   /// Returns the byte length of the separator at an offset: whitespace, a no-break space, a
   /// box-drawing border or an ANSI color code.
-  private static func blank(at place: Int, in line: Range<Int>, _ file: SourceFile) -> Int {
+  private static func separatorLength(at place: Int, in line: Range<Int>, _ file: SourceFile) -> Int
+  {
     let bytes = file.bytes
     if bytes[place].isWhitespace { return 1 }
     if bytes[place] == 0xC2, place + 1 < line.upperBound, bytes[place + 1] == 0xA0 { return 2 }
@@ -210,7 +211,7 @@ struct TextTable {
     _ cells: [Cell], below columns: [Cell], _ line: Range<Int>, _ file: SourceFile
   ) {
     let starts = columns.map { $0.column - columns[0].column }
-    let cells = apart(cells) ?? cells
+    let cells = splittingMergedCells(cells) ?? cells
     let own = cells.map { $0.column - cells[0].column }
     let isAligned = own.allSatisfy(starts.contains)
     var row: Row = [:]
@@ -224,7 +225,7 @@ struct TextTable {
 
   /// Splits cells that ran together because someone edited in a longer word. Returns `nil` unless
   /// that yields one cell per heading.
-  private func apart(_ cells: [Cell]) -> [Cell]? {
+  private func splittingMergedCells(_ cells: [Cell]) -> [Cell]? {
     guard cells.count < headings.count, cells.contains(where: { !$0.words.isEmpty }) else {
       return nil
     }

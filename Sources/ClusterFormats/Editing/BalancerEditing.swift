@@ -61,7 +61,7 @@ package enum BalancerEditing {
       return nil
     }
     let lines = written(text.quote(at: range.upperBound - 1), isFlow: false)
-    return [text.newLines(lines.map { "\(prefix)- \($0)" }, below: range.upperBound)]
+    return [text.insertionOfLines(lines.map { "\(prefix)- \($0)" }, below: range.upperBound)]
   }
 
   /// Returns edits that remove an item, and its line if it is alone there, or `nil` if that is not
@@ -70,9 +70,9 @@ package enum BalancerEditing {
     let isQuoted = text.quote(around: item) != nil
     let range = isQuoted ? (item.lowerBound - 1)..<(item.upperBound + 1) : item
     if text.prefix(of: range.lowerBound).filter({ !$0.isWhitespace }) == "-" {
-      return text.endsLine(at: range.upperBound) ? [text.withoutLines(of: range)] : nil
+      return text.endsLine(at: range.upperBound) ? [text.removalOfLines(of: range)] : nil
     }
-    let cut = text.withComma(range)
+    let cut = text.rangeIncludingComma(range)
     return cut == range ? nil : [TextEdit(text.span(cut), "")]
   }
 
@@ -92,7 +92,7 @@ package enum BalancerEditing {
   }
 
   /// Returns the most common port. Ties go to the standard API server port, then to the lower port.
-  static func usualPort(_ ports: [Int?]) -> Int? {
+  static func mostCommonPort(_ ports: [Int?]) -> Int? {
     let counts = Dictionary(grouping: ports.compactMap(\.self)) { $0 }.mapValues(\.count)
     return counts.max { one, other in
       func rank(_ port: (key: Int, value: Int)) -> (Int, Int, Int) {
@@ -108,13 +108,13 @@ package enum BalancerEditing {
     let stems = Set(labels.map { String($0.prefix($0.count - trailingDigits($0).count)) })
     guard let stem = stems.first, stems.count == 1, !stem.isEmpty, !name.hasPrefix(stem),
       labels.allSatisfy({ !trailingDigits($0).isEmpty })
-    else { return labels.contains(name) ? unused(name + "-", labels, from: 2) : name }
+    else { return labels.contains(name) ? unusedName(name + "-", labels, from: 2) : name }
     let own = trailingDigits(name)
     if !own.isEmpty, !labels.contains(stem + own) { return stem + own }
-    return unused(stem, labels, from: labels.count + 1)
+    return unusedName(stem, labels, from: labels.count + 1)
   }
 
-  private static func unused(_ stem: String, _ labels: [String], from first: Int) -> String {
+  private static func unusedName(_ stem: String, _ labels: [String], from first: Int) -> String {
     let taken = Set(labels)
     var number = first
     while taken.contains("\(stem)\(number)") { number += 1 }

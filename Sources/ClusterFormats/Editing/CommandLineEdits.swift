@@ -78,8 +78,8 @@ struct CommandLineEdits {
     if isFirst, rest == "\"" || rest == "'" {
       return removeLast(range, to: range.upperBound, among: going)
     }
-    if isFirst, rest.allSatisfy({ $0 == "\\" }) { return text.withoutLines(of: range) }
-    let start = blanksBefore(range.lowerBound)
+    if isFirst, rest.allSatisfy({ $0 == "\\" }) { return text.removalOfLines(of: range) }
+    let start = whitespaceStart(range.lowerBound)
     let goesOn = text.bytes[safe: range.upperBound] == 0x20 && !rest.allSatisfy { $0 == "\\" }
     if isFirst || goesOn || start == range.lowerBound {
       var end = range.upperBound
@@ -99,7 +99,7 @@ struct CommandLineEdits {
       start = line.lowerBound
       let count = backslashes(before: line.upperBound)
       guard count > 0 else { return nil }
-      let solid = blanksBefore(line.upperBound - count)
+      let solid = whitespaceStart(line.upperBound - count)
       let isGoing = going.contains { place in
         place.upperBound == solid && text.prefix(of: place.lowerBound).allSatisfy(\.isWhitespace)
       }
@@ -108,7 +108,7 @@ struct CommandLineEdits {
     return nil
   }
 
-  private func blanksBefore(_ offset: Int) -> Int {
+  private func whitespaceStart(_ offset: Int) -> Int {
     var start = offset
     while let byte = text.bytes[safe: start - 1], byte.isBlank { start -= 1 }
     return start

@@ -59,7 +59,7 @@ struct EditedText {
   }
 
   /// Returns an edit that inserts lines below the line at an offset.
-  func newLines(_ lines: [String], below offset: Int) -> TextEdit {
+  func insertionOfLines(_ lines: [String], below offset: Int) -> TextEdit {
     let lineBreak = lineBreak(at: offset)
     return insertion(at: line(at: offset).upperBound, lines.map { lineBreak + $0 }.joined())
   }
@@ -75,18 +75,18 @@ struct EditedText {
   /// Returns the quote character for a new value, copied from the last value of the same kind: a
   /// string, or one that looks like a number or Boolean.
   func quote(besides flags: [Flag], for value: String) -> UInt8? {
-    let isNumber = ScalarText.resolves(value)
+    let isNumber = ScalarText.mayResolveToNonString(value)
     let alike = flags.last { flag in
       guard let text = flag.text, flag.valueSpan.file == file.id, !flag.valueSpan.range.isEmpty
       else { return false }
-      return ScalarText.resolves(text) == isNumber
+      return ScalarText.mayResolveToNonString(text) == isNumber
     }
     guard let alike else { return isJSON && !isNumber ? ScalarText.doubleQuote : nil }
     return quote(around: alike.valueSpan.range)
   }
 
   /// Returns an edit that removes all lines of a range, including their line breaks.
-  func withoutLines(of range: Range<Int>) -> TextEdit {
+  func removalOfLines(of range: Range<Int>) -> TextEdit {
     TextEdit(span(line(at: range.lowerBound).lowerBound..<endOfLine(at: range.upperBound)), "")
   }
 
@@ -95,7 +95,7 @@ struct EditedText {
 
   /// Returns an edit that removes the line around a range. For an unterminated last line, it
   /// removes the preceding line break.
-  func withoutLine(of range: Range<Int>) -> TextEdit {
+  func removalOfLine(of range: Range<Int>) -> TextEdit {
     let start = line(at: range.lowerBound).lowerBound
     let end = endOfLine(at: range.upperBound)
     guard end == bytes.count, bytes.last != UInt8(ascii: "\n"), start > 0 else {
@@ -118,7 +118,7 @@ struct EditedText {
 
   /// Returns the range of a flow collection entry, extended over the comma and whitespace to remove
   /// with it.
-  func withComma(_ range: Range<Int>) -> Range<Int> {
+  func rangeIncludingComma(_ range: Range<Int>) -> Range<Int> {
     var end = range.upperBound
     while end < bytes.count, bytes[end].isWhitespace { end += 1 }
     if end < bytes.count, bytes[end] == UInt8(ascii: ",") {
@@ -133,7 +133,7 @@ struct EditedText {
   }
 
   /// Returns an edit that writes `[]` or `{}` as the value of a key whose block is removed.
-  func emptied(after key: Span, _ value: String) -> TextEdit? {
+  func emptyCollectionEdit(after key: Span, _ value: String) -> TextEdit? {
     guard let colon = colon(after: key), endsLine(at: colon + 1) else { return nil }
     return insertion(at: colon + 1, " \(value)")
   }

@@ -9,12 +9,12 @@ package enum FlagEditing {
   package static func set(
     _ name: String, to value: String, in set: FlagSet, file: SourceFile
   ) -> [TextEdit]? {
-    guard isWritable(value), set.style != .derived else { return nil }
+    guard hasNoControlCharacters(value), set.style != .derived else { return nil }
     let text = EditedText(file)
     guard let flag = set.flag(name) else { return add(name, value, to: set, text) }
     guard let old = flag.text else { return nil }
     if flag.isBare {
-      return value == old ? [] : bareEdit(flag, value)
+      return value == old ? [] : valuelessFlagEdits(flag, value)
     }
     guard file.text(flag.valueSpan) == old || flag.valueSpan.range.isEmpty else { return nil }
     switch set.style {
@@ -85,7 +85,7 @@ package enum FlagEditing {
   }
 
   /// `--leader-elect` becomes `--leader-elect=false`.
-  private static func bareEdit(_ flag: Flag, _ value: String) -> [TextEdit]? {
+  private static func valuelessFlagEdits(_ flag: Flag, _ value: String) -> [TextEdit]? {
     guard ShellText.isSafe(value), !value.contains(",") else { return nil }
     let end = Int(flag.nameSpan.end)
     return [TextEdit(Span(flag.nameSpan.file, end, end), "=\(value)")]
@@ -97,7 +97,7 @@ package enum FlagEditing {
   ) -> [TextEdit]? {
     let range = flag.valueSpan.range
     if let quote = text.quote(around: range) {
-      return ScalarText.fits(value, in: quote) ? [TextEdit(flag.valueSpan, value)] : nil
+      return ScalarText.needsNoEscaping(value, in: quote) ? [TextEdit(flag.valueSpan, value)] : nil
     }
     // A comma in the old plain value proves that it is not in a flow collection.
     let isBlock =
@@ -109,7 +109,7 @@ package enum FlagEditing {
   }
 
   /// Returns whether the value is free of control characters.
-  private static func isWritable(_ value: String) -> Bool {
+  private static func hasNoControlCharacters(_ value: String) -> Bool {
     value.unicodeScalars.allSatisfy { $0.value >= 0x20 && !(0x7F..<0xA0).contains($0.value) }
   }
 }

@@ -11,10 +11,12 @@ struct FlowRemoval {
   var edits: [TextEdit] {
     ranges.flatMap { range -> [TextEdit] in
       let end = endWithComma(range)
-      guard ownsLine(range, end) else { return [TextEdit(text.span(text.withComma(range)), "")] }
+      guard isAloneOnLine(range, end) else {
+        return [TextEdit(text.span(text.rangeIncludingComma(range)), "")]
+      }
       let isLast = end == range.upperBound
       let comma = isLast ? commaBefore(text.line(at: range.lowerBound).lowerBound) : nil
-      let line = text.withoutLine(of: range)
+      let line = text.removalOfLine(of: range)
       return (comma.map { [TextEdit(text.span($0..<($0 + 1)), "")] } ?? []) + [line]
     }
   }
@@ -27,8 +29,8 @@ struct FlowRemoval {
   }
 
   /// Returns whether the entry is alone on its line, apart from a comment. Returns false if its
-  /// comma is on a later line, which `withComma` handles.
-  private func ownsLine(_ range: Range<Int>, _ end: Int) -> Bool {
+  /// comma is on a later line, which `rangeIncludingComma` handles.
+  private func isAloneOnLine(_ range: Range<Int>, _ end: Int) -> Bool {
     let isOneLine = text.line(at: range.lowerBound) == text.line(at: max(range.upperBound, 1) - 1)
     guard isOneLine, text.prefix(of: range.lowerBound).allSatisfy(\.isWhitespace),
       text.endsLine(at: end)
@@ -62,7 +64,9 @@ struct FlowRemoval {
         if byte == open, before != UInt8(ascii: "\\") { quote = nil }
       } else if before.isWhitespace, byte == UInt8(ascii: "#") {
         return index
-      } else if byte == UInt8(ascii: "\"") || byte == UInt8(ascii: "'"), Self.opensValue(before) {
+      } else if byte == UInt8(ascii: "\"") || byte == UInt8(ascii: "'"),
+        Self.canPrecedeOpeningQuote(before)
+      {
         quote = byte
       }
       before = byte
@@ -71,7 +75,7 @@ struct FlowRemoval {
   }
 
   /// Returns whether a quote after this byte opens a string. Within a word, a quote is literal.
-  private static func opensValue(_ byte: UInt8) -> Bool {
+  private static func canPrecedeOpeningQuote(_ byte: UInt8) -> Bool {
     byte.isWhitespace || [UInt8]("[{,:".utf8).contains(byte)
   }
 }

@@ -10,10 +10,10 @@ struct ListEdits {
   func replaceItem(_ flag: Flag, _ value: String) -> [TextEdit]? {
     let entry = flag.entrySpan.range
     if let quote = text.quote(at: entry.lowerBound) {
-      return ScalarText.fits(value, in: quote) ? [TextEdit(flag.valueSpan, value)] : nil
+      return ScalarText.needsNoEscaping(value, in: quote) ? [TextEdit(flag.valueSpan, value)] : nil
     }
     guard flag.valueSpan.range.upperBound <= entry.upperBound else { return nil }
-    if ScalarText.isPlain("--x=\(value)", inFlow: !isBlock(entry)) {
+    if ScalarText.isPlain("--x=\(value)", inFlow: !isBlockListItem(entry)) {
       return [TextEdit(flag.valueSpan, value)]
     }
     let name = text.file.text(flag.nameSpan)
@@ -25,14 +25,14 @@ struct ListEdits {
   /// Adds an item after the last flag, or else after the program.
   func add(_ name: String, _ value: String) -> [TextEdit]? {
     let range = last
-    let isBlock = isBlock(range)
-    guard isBlock || isFlow(range) else { return nil }
+    let isBlockListItem = isBlockListItem(range)
+    guard isBlockListItem || isFlow(range) else { return nil }
     let prefix = text.prefix(of: range.lowerBound)
     let lineBreak = text.lineBreak(at: range.upperBound)
-    let items = items(name, value, after: range, isFlow: !isBlock, lineBreak: lineBreak)
-    if isBlock {
+    let items = items(name, value, after: range, isFlow: !isBlockListItem, lineBreak: lineBreak)
+    if isBlockListItem {
       guard text.endsLine(at: range.upperBound) else { return nil }
-      return [text.newLines(items.map { prefix + $0 }, below: range.upperBound)]
+      return [text.insertionOfLines(items.map { prefix + $0 }, below: range.upperBound)]
     }
     let separator = prefix.allSatisfy(\.isWhitespace) ? ",\(lineBreak)\(prefix)" : ", "
     return text.addition(items.joined(separator: separator), behind: range)
@@ -44,9 +44,9 @@ struct ListEdits {
     var flow: [Range<Int>] = []
     for flag in flags {
       let range = flag.entrySpan.range
-      if isBlock(range) {
+      if isBlockListItem(range) {
         guard text.endsLine(at: range.upperBound) else { return nil }
-        edits.append(text.withoutLine(of: range))
+        edits.append(text.removalOfLine(of: range))
       } else {
         guard isFlow(range) else { return nil }
         flow.append(range)
@@ -54,9 +54,9 @@ struct ListEdits {
     }
     edits += FlowRemoval(text: text, ranges: flow).edits
     if flags.count == set.flags.count, set.format != .staticPod,
-      let first = flags.first, isBlock(first.entrySpan.range)
+      let first = flags.first, isBlockListItem(first.entrySpan.range)
     {
-      guard let empty = text.emptied(after: set.anchor, "[]") else { return nil }
+      guard let empty = text.emptyCollectionEdit(after: set.anchor, "[]") else { return nil }
       edits.insert(empty, at: 0)
     }
     return edits.withoutOverlap
@@ -98,7 +98,7 @@ struct ListEdits {
   }
 
   /// Returns whether an item is a block list entry, which follows a dash.
-  private func isBlock(_ range: Range<Int>) -> Bool {
+  private func isBlockListItem(_ range: Range<Int>) -> Bool {
     text.prefix(of: range.lowerBound).filter { !$0.isWhitespace } == "-"
   }
 

@@ -20,7 +20,7 @@ struct MappingEdits {
     guard prefix.allSatisfy({ $0.isWhitespace || $0 == "-" }), text.endsLine(at: range.upperBound)
     else { return nil }
     let indent = String(prefix.map { $0 == "-" ? " " : $0 })
-    return [text.newLines([indent + entry], below: range.upperBound)]
+    return [text.insertionOfLines([indent + entry], below: range.upperBound)]
   }
 
   /// Removes entries. A mapping that becomes empty is written as `{}`.
@@ -34,10 +34,10 @@ struct MappingEdits {
       guard text.prefix(of: range.lowerBound).allSatisfy(\.isWhitespace),
         text.endsLine(at: range.upperBound)
       else { return nil }
-      edits.append(text.withoutLine(of: range))
+      edits.append(text.removalOfLine(of: range))
     }
     if flags.count == set.flags.count {
-      guard let empty = text.emptied(after: set.anchor, "{}") else { return nil }
+      guard let empty = text.emptyCollectionEdit(after: set.anchor, "{}") else { return nil }
       edits.insert(empty, at: 0)
     }
     return edits.withoutOverlap
@@ -77,6 +77,6 @@ struct FieldEdits {
     guard text.prefix(of: last.nameSpan.range.lowerBound).allSatisfy(\.isWhitespace) else {
       return nil
     }
-    return [text.newLines([entry], below: last.valueSpan.range.upperBound)]
+    return [text.insertionOfLines([entry], below: last.valueSpan.range.upperBound)]
   }
 }

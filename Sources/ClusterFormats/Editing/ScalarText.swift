@@ -8,13 +8,14 @@ enum ScalarText {
   /// and otherwise in double quotes. `mustBeText` also quotes text that looks like a number or
   /// Boolean.
   static func write(_ text: String, mustBeText: Bool, isFlow: Bool, quote: UInt8?) -> String {
-    let isPlain = isPlain(text, inFlow: isFlow) && !(mustBeText && resolves(text))
+    let isPlain = isPlain(text, inFlow: isFlow) && !(mustBeText && mayResolveToNonString(text))
     guard let quote else { return isPlain ? text : YAMLText.quoted(text) }
-    return quote != doubleQuote && fits(text, in: quote) ? "'\(text)'" : YAMLText.quoted(text)
+    return quote != doubleQuote && needsNoEscaping(text, in: quote)
+      ? "'\(text)'" : YAMLText.quoted(text)
   }
 
   /// Returns whether the text needs no escaping within the given quotes.
-  static func fits(_ text: String, in quote: UInt8) -> Bool {
+  static func needsNoEscaping(_ text: String, in quote: UInt8) -> Bool {
     !text.utf8.contains { $0 == quote || $0 == UInt8(ascii: "\\") }
   }
 
@@ -32,7 +33,7 @@ enum ScalarText {
   }
 
   /// Returns whether YAML 1.1 may resolve the plain text to a type other than string.
-  static func resolves(_ text: String) -> Bool {
+  static func mayResolveToNonString(_ text: String) -> Bool {
     guard !YAMLText.words.contains(text.lowercased()), let first = text.utf8.first else {
       return true
     }

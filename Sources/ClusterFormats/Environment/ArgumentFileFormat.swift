@@ -28,7 +28,7 @@ package enum ArgumentFileFormat: Format {
       absence: socket == nil ? .isDefault : .isUnknown("the datastore is dqlite, not etcd"),
       style: .commandLine, anchor: words.first?.span ?? place, format: .environmentFile)
     var part = ComponentFacts.part(of: [set], file: input.file)
-    facts.give(to: &part)
+    facts.moveMarksAndMissingFacts(to: &part)
     part.stated.otherDatastore = socket.map { Located("dqlite", $0.valueSpan) }
     var result = ReadResult(parts: [part])
     result.problems = facts.problems

@@ -24,7 +24,7 @@ package enum EnvironmentFileFormat: Format {
       ComponentFacts.part(of: [$0], file: input.file)
     }
     if !result.parts.isEmpty {
-      facts.give(to: &result.parts[0])
+      facts.moveMarksAndMissingFacts(to: &result.parts[0])
     }
     return result
   }
@@ -45,12 +45,12 @@ struct EnvironmentVariables {
 
   /// Whether the file configures a control-plane component.
   var hasDistinctiveContent: Bool {
-    assignments.contains { Self.identifyingVariables.contains($0.name) || Self.holdsFlags($0) }
+    assignments.contains { Self.identifyingVariables.contains($0.name) || Self.containsFlags($0) }
   }
 
   /// Returns whether a `KUBE_…` variable holds flags or is an empty `_ARGS`, as in the RPM
   /// packages.
-  private static func holdsFlags(_ assignment: EnvironmentAssignment) -> Bool {
+  private static func containsFlags(_ assignment: EnvironmentAssignment) -> Bool {
     guard assignment.name.hasPrefix("KUBE_") else { return false }
     let text = assignment.value.string.drop { $0 == " " || $0 == "\n" || $0 == "\\" }
     return text.hasPrefix("--") || (text.isEmpty && assignment.name.hasSuffix("_ARGS"))
@@ -69,7 +69,7 @@ struct EnvironmentVariables {
       let own = assignments.filter { Self.component(of: $0.name) == component }
       guard let first = own.first else { continue }
       var reader = ArgumentReader(component: component, facts: facts)
-      for assignment in own where Self.holdsFlags(assignment) {
+      for assignment in own where Self.containsFlags(assignment) {
         reader.read(Self.words(assignment)[...])
       }
       sets.append(

@@ -32,7 +32,7 @@ enum EtcdEnvironment {
   }
 
   /// Returns whether a value starts with a flag rather than a negative number.
-  private static func holdsFlags(_ text: String) -> Bool {
+  private static func startsWithFlag(_ text: String) -> Bool {
     let bytes = text.utf8
     guard bytes.first == UInt8(ascii: "-") else { return false }
     return bytes.dropFirst().first.map { !$0.isDigit } ?? true
@@ -49,7 +49,7 @@ enum EtcdEnvironment {
     let flags = variables.compactMap { variable -> Flag? in
       guard let name = flag(of: variable.name) else { return nil }
       let text = variable.value.string
-      guard !holdsFlags(text), !text.isEmpty || command?.flag(name) != nil else { return nil }
+      guard !startsWithFlag(text), !text.isEmpty || command?.flag(name) != nil else { return nil }
       return Flag(
         name: name, value: facts.flagValue(Located(text, variable.valueSpan)),
         nameSpan: variable.nameSpan, valueSpan: variable.valueSpan, entrySpan: variable.span)

@@ -78,14 +78,15 @@ struct EnvoyReader {
     let check = check(of: cluster, name.span)
     let endpoints = endpoints(of: cluster, check)
     let own = frontendListeners[name.value] ?? []
-    let listens = own.map(\.address)
+    let listenAddresses = own.map(\.address)
     guard !endpoints.isEmpty,
       APIPorts.isAPIServerPool(
         targets: endpoints.map { HostPort.parse($0.text.value)?.port },
-        binds: listens.compactMap { HostPort.parse("x" + $0.value)?.port }, names: [name.value])
+        binds: listenAddresses.compactMap { HostPort.parse("x" + $0.value)?.port },
+        names: [name.value])
     else { return nil }
     var fact = LoadBalancerFact(name: "", span: name.span)
-    fact.listens = listens
+    fact.listenAddresses = listenAddresses
     fact.kind = fact.isNodeLocal ? .nodeLocal : .envoy
     fact.check = check
     fact.idleTimeout = own.map(\.idleTimeout).min { ($0.value ?? .max) < ($1.value ?? .max) }
@@ -156,7 +157,7 @@ struct EnvoyReader {
     // Below `healthy_panic_threshold`, 50% by default, Envoy routes to all hosts.
     let threshold = cluster["common_lb_config"]?["healthy_panic_threshold"]?["value"]
     check.failsOpen = threshold?.int() != 0
-    check.quickest = "interval: 1s, timeout: 2s, unhealthy_threshold: 3"
+    check.fastestDetectionSettings = "interval: 1s, timeout: 2s, unhealthy_threshold: 3"
     if let http = item["http_health_check"] {
       check.path =
         facts.fact(http["path"], "path").map { .stated($0.value, $0.span) }
@@ -169,7 +170,7 @@ struct EnvoyReader {
       check.expectation = Self.expectation(of: http)
       // Added headers or a client certificate may authenticate the probe.
       check.isAnonymous =
-        http["request_headers_to_add"] == nil && !Self.showsCertificate(cluster)
+        http["request_headers_to_add"] == nil && !Self.presentsClientCertificate(cluster)
     }
     return check
   }
@@ -191,7 +192,7 @@ struct EnvoyReader {
     return Expectation(statuses: statuses)
   }
 
-  private static func showsCertificate(_ cluster: DataNode) -> Bool {
+  private static func presentsClientCertificate(_ cluster: DataNode) -> Bool {
     let matches = cluster["transport_socket_matches"]?.children ?? []
     let sockets = (matches.map { $0["transport_socket"] } + [cluster["transport_socket"]])
       .map { $0?["typed_config"] }

@@ -12,7 +12,7 @@ package enum EtcdConfigFormat: Format {
 
   package static func read(_ input: FormatInput) -> ReadResult {
     ReadResult(input, detect: detect(input), isRunnable: true) { root, facts in
-      guard EtcdConfigReader.recognises(root) else { return nil }
+      guard EtcdConfigReader.isEtcdConfig(root) else { return nil }
       return [ComponentFacts.part(of: EtcdConfigReader(facts: facts).read(root), file: input.file)]
     }
   }
@@ -35,7 +35,7 @@ struct EtcdConfigReader {
   let facts: FactReader
 
   /// Returns whether a document is an etcd config.
-  static func recognises(_ root: DataNode) -> Bool {
+  static func isEtcdConfig(_ root: DataNode) -> Bool {
     root.kind == .mapping && EtcdConfigKeys.areDistinctive(root.entries.map(\.key.text))
   }
 
@@ -91,7 +91,7 @@ struct EtcdConfigReader {
     let known = facts.flagValue(Located(text, value.valueSpan))
     let wanted =
       EtcdConfigKeys.numbers.contains(name)
-      ? "a number" : EtcdConfigKeys.booleans.contains(name) ? "true or false" : nil
+      ? "a number" : EtcdConfigKeys.booleanKeys.contains(name) ? "true or false" : nil
     if value.style != .plain, case .text = known, let wanted {
       facts.report(
         "etcd rejects a quoted string for \(name); it must be \(wanted)", value.span)
@@ -129,11 +129,13 @@ struct EtcdConfigReader {
 /// server/embed/config.go `Config`, `configJSON`, `securityConfig`).
 enum EtcdConfigKeys {
   /// The keys that distinguish an etcd config from other YAML.
-  private static let identifyingKeys = texts.subtracting(common).union(numbers).union(sections.keys)
-    .union(["strict-reconfig-check"])
+  private static let identifyingKeys = texts.subtracting(commonKeys).union(numbers).union(
+    sections.keys
+  )
+  .union(["strict-reconfig-check"])
 
   /// Keys that other files may have too.
-  private static let common: Set<String> = [
+  private static let commonKeys: Set<String> = [
     "name", "data-dir", "wal-dir", "snapshot-count", "quota-backend-bytes", "max-wals",
     "max-snapshots", "auto-compaction-retention", "auto-compaction-mode", "discovery",
     "discovery-srv", "force-new-cluster", "unsafe-no-fsync", "pre-vote", "log-level", "logger",
@@ -144,7 +146,7 @@ enum EtcdConfigKeys {
   static let numbers: Set<String> = ["heartbeat-interval", "election-timeout"]
 
   /// The keys that take a Boolean. etcd rejects a quoted value.
-  static let booleans: Set<String> = [
+  static let booleanKeys: Set<String> = [
     "strict-reconfig-check", "force-new-cluster", "unsafe-no-fsync", "pre-vote",
   ]
 
@@ -164,6 +166,6 @@ enum EtcdConfigKeys {
     // etcd's log records contain its settings too.
     let others = ["apiVersion", "kind", "msg"]
     guard !told.isEmpty, !others.contains(where: keys.contains) else { return false }
-    return told.count + keys.filter(common.contains).count >= 2
+    return told.count + keys.filter(commonKeys.contains).count >= 2
   }
 }

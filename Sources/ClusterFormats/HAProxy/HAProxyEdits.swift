@@ -22,7 +22,8 @@ struct HAProxyEdits {
     switch change {
     case .addBackends(let new): add(new)
     case .removeBackend(let index):
-      isNamed(index) ? nil : balancer.entry(ofBackend: index).map { [text.withoutLine(of: $0)] }
+      isReferencedByUseServer(index)
+        ? nil : balancer.entry(ofBackend: index).map { [text.removalOfLine(of: $0)] }
     // The remaining changes depend on all of the section's effective settings.
     case _ where isFragment: nil
     case .enableChecks: enableChecks()
@@ -37,7 +38,7 @@ struct HAProxyEdits {
   // MARK: Backends
 
   /// Returns whether a `use-server` line refers to the server, which then cannot be removed.
-  private func isNamed(_ index: Int) -> Bool {
+  private func isReferencedByUseServer(_ index: Int) -> Bool {
     guard let label = balancer.listedBackends[index].fact.label?.value else { return false }
     return pool.section.lines.contains { line in
       line.keyword == "use-server" && line.arguments.first?.text == label
@@ -46,8 +47,8 @@ struct HAProxyEdits {
 
   /// Adds `server` lines after the last one, modeled on the last active server.
   private func add(_ new: [BalancerChange.NewBackend]) -> [TextEdit]? {
-    let used = pool.servers.filter { $0.options.getsConnections && !$0.options.isBackup }
-    let port = BalancerEditing.usualPort(used.map { $0.address?.port })
+    let used = pool.servers.filter { $0.options.receivesConnections && !$0.options.isBackup }
+    let port = BalancerEditing.mostCommonPort(used.map { $0.address?.port })
     guard let last = pool.servers.last,
       let sibling = used.last(where: { $0.address?.port == port }) ?? pool.servers.last
     else { return nil }
@@ -63,18 +64,18 @@ struct HAProxyEdits {
       }
       added.append(indent + line)
     }
-    return [text.newLines(added, below: Int(last.line.span.end))]
+    return [text.insertionOfLines(added, below: Int(last.line.span.end))]
   }
 
   /// The options that must be unique to each server.
-  private static let ownOptions: Set<String> = ["id", "cookie", "guid"]
+  private static let perServerOptions: Set<String> = ["id", "cookie", "guid"]
   /// The options that name a host, which all servers may or may not share.
-  private static let places: Set<String> = [
+  private static let hostOptions: Set<String> = [
     "addr", "agent-addr", "verifyhost", "check-sni", "sni", "redir", "track",
   ]
 
-  private func isOwn(_ option: String) -> Bool {
-    guard Self.places.contains(option) else { return Self.ownOptions.contains(option) }
+  private func isPerServerOption(_ option: String) -> Bool {
+    guard Self.hostOptions.contains(option) else { return Self.perServerOptions.contains(option) }
     let values = Set(pool.servers.map { $0.options.values[option]?.text })
     return values.count > 1 || pool.servers.count == 1
   }
@@ -91,15 +92,15 @@ struct HAProxyEdits {
     var place = sibling.line.span.range.lowerBound
     var rest = words[...]
     while let word = rest.popFirst() {
-      let isOwn = word.span.start > words[2].span.start && isOwn(word.text)
-      if isOwn || word.text == "backup" || word.text == "disabled" {
-        if isOwn, let value = rest.popFirst() {
+      let isPerServerOption = word.span.start > words[2].span.start && isPerServerOption(word.text)
+      if isPerServerOption || word.text == "backup" || word.text == "disabled" {
+        if isPerServerOption, let value = rest.popFirst() {
           place = value.span.range.upperBound
         } else {
           place = word.span.range.upperBound
         }
         // Replace `track` with a health check of the new server's own.
-        if isOwn, word.text == "track" { line += " check" }
+        if isPerServerOption, word.text == "track" { line += " check" }
         continue
       }
       line += text.file.text(place..<word.span.range.lowerBound)
@@ -127,7 +128,7 @@ struct HAProxyEdits {
         continue
       }
       var words = " check"
-      if case .http = pool.settings.check { words += encryption(of: server) }
+      if case .http = pool.settings.check { words += checkTLSOptions(of: server) }
       if let refusal = server.line.words.first(where: { $0.text == "no-check" }) {
         edits.append(TextEdit(refusal.span, String(words.dropFirst())))
       } else {
@@ -139,27 +140,27 @@ struct HAProxyEdits {
 
   /// Returns the options that enable TLS for a health check. Adds `verify none` if needed, because
   /// HAProxy rejects a TLS check that has neither a CA nor a `verify` setting.
-  private func encryption(of server: HAProxyServer) -> String {
+  private func checkTLSOptions(of server: HAProxyServer) -> String {
     let options = server.options
     let isVerified = options.values["verify"] != nil || options.values["ca-file"] != nil
     return " check-ssl" + (isVerified ? "" : " verify none")
   }
 
   /// Makes a server's check use TLS.
-  private func encryptCheck(of server: HAProxyServer) -> TextEdit {
+  private func enableCheckTLS(of server: HAProxyServer) -> TextEdit {
     let words = server.line.words
     if let refusal = words.first(where: { $0.text == "no-check-ssl" }) {
-      return TextEdit(refusal.span, String(encryption(of: server).dropFirst()))
+      return TextEdit(refusal.span, String(checkTLSOptions(of: server).dropFirst()))
     }
     let place = words.last { $0.text == "check" } ?? words[2]
-    return text.insertion(at: place.span.range.upperBound, encryption(of: server))
+    return text.insertion(at: place.span.range.upperBound, checkTLSOptions(of: server))
   }
 
   private func encryptChecks() -> [TextEdit]? {
     let plain = pool.servers.filter(usesPlainHTTPCheck)
     // A `connect` rule overrides the server options, and may be shared through `defaults`.
     let isDecided = pool.settings.rules.contains { $0.begins("http-check", "connect") }
-    return plain.isEmpty || isDecided ? nil : plain.map(encryptCheck)
+    return plain.isEmpty || isDecided ? nil : plain.map(enableCheckTLS)
   }
 
   private func usesPlainHTTPCheck(_ server: HAProxyServer) -> Bool {
@@ -174,20 +175,20 @@ struct HAProxyEdits {
       return nil
     }
     guard pool.servers.contains(where: usesPlainHTTPCheck) else { return edit }
-    guard let connect = ownLine("http-check", "connect") else {
+    guard let connect = lineInSection("http-check", "connect") else {
       return encryptChecks().flatMap { (edit + $0).withoutOverlap }
     }
     return edit + [text.insertion(at: connect.words[1].span.range.upperBound, " ssl")]
   }
 
-  private func ownLine(_ first: String, _ second: String) -> HAProxyConfig.Line? {
+  private func lineInSection(_ first: String, _ second: String) -> HAProxyConfig.Line? {
     pool.section.lines.last { $0.begins(first, second) }
   }
 
   /// Returns edits that change the section's request to `GET /readyz`, or `nil` if it has none of
   /// its own.
   private func requestEdits() -> [TextEdit]? {
-    if let send = ownLine("http-check", "send") {
+    if let send = lineInSection("http-check", "send") {
       let wanted = [("meth", "GET"), ("uri", "/readyz")]
       return wanted.map { name, value in
         let words = send.words
@@ -197,7 +198,7 @@ struct HAProxyEdits {
         return text.insertion(at: words[1].span.range.upperBound, " \(name) \(value)")
       }
     }
-    guard let option = ownLine("option", "httpchk") else { return nil }
+    guard let option = lineInSection("option", "httpchk") else { return nil }
     let words = option.words.dropFirst(2)
     switch words.count {
     case 0: return [text.insertion(at: option.words[1].span.range.upperBound, " GET /readyz")]
@@ -212,7 +213,7 @@ struct HAProxyEdits {
       $0.options.isChecked && $0.options.checkTLS == nil && !$0.options.isTLS
     }
     return replaceRequest(with: ["option httpchk GET /readyz", "http-check expect status 200"])
-      .flatMap { (plain.map(encryptCheck) + $0).withoutOverlap }
+      .flatMap { (plain.map(enableCheckTLS) + $0).withoutOverlap }
   }
 
   /// Replaces the section's health check lines or, if it has none, inserts the lines above the
@@ -231,7 +232,7 @@ struct HAProxyEdits {
       return [text.insertion(at: start, lines.map { indent + $0 + joint }.joined())]
     }
     return [TextEdit(first.span, lines.joined(separator: joint + indent))]
-      + old.dropFirst().map { text.withoutLine(of: $0.span.range) }
+      + old.dropFirst().map { text.removalOfLine(of: $0.span.range) }
   }
 
   private static func isCheckLine(_ line: HAProxyConfig.Line) -> Bool {

@@ -34,7 +34,7 @@ package enum HAProxyFormat: Format {
     result.isRecognized = true
     result.problems = config.problems
     let pools = result.limited(all) { $0.name.span }
-    result.problems += layers.repeats.prefix(SyntaxLimits.problems).map { header in
+    result.problems += layers.duplicateProxyHeaders.prefix(SyntaxLimits.problems).map { header in
       InputProblem(
         "\(header.words.prefix(2).map(\.text).joined(separator: " ")) is defined twice, which "
           + "HAProxy rejects",
@@ -45,14 +45,16 @@ package enum HAProxyFormat: Format {
     result.problems += refused
     // An invalid name that is already reported would be reported again as undefined.
     if result.problems.isEmpty, !layers.isFragment {
-      result.problems += routingProblems(of: pools, in: config, isBare: layers.isBare)
+      result.problems += routingProblems(
+        of: pools, in: config, lacksDefaultsAndGlobal: layers.lacksDefaultsAndGlobal)
     }
     let isVerifying = !config.sections.contains { section in
       section.lines.contains { $0.begins("ssl-server-verify", "none") }
     }
     result.problems += pools.flatMap {
       $0.serverProblems(
-        isWhole: !layers.isBare, isVerifying: isVerifying, besides: refused.compactMap(\.span))
+        isWhole: !layers.lacksDefaultsAndGlobal, isVerifying: isVerifying,
+        besides: refused.compactMap(\.span))
     }
     let fault = all.count == pools.count ? result.problems.lazy.compactMap(\.span).first : nil
     for pool in pools {
@@ -80,11 +82,14 @@ package enum HAProxyFormat: Format {
 
   /// Returns the references and combinations of settings that HAProxy rejects or ignores.
   private static func routingProblems(
-    of pools: [HAProxyPool], in config: HAProxyConfig, isBare: Bool
+    of pools: [HAProxyPool], in config: HAProxyConfig, lacksDefaultsAndGlobal: Bool
   ) -> [InputProblem] {
-    var problems = HAProxyPool.missingTargets(in: config) + pools.compactMap(\.ignoredBindProblem)
+    var problems =
+      HAProxyPool.undefinedReferenceProblems(in: config) + pools.compactMap(\.ignoredBindProblem)
     problems += pools.compactMap(\.settings.stepOrderProblem).uniqued(by: \.span)
-    for mode in isBare ? [] : pools.compactMap(\.conflictingMode).uniqued(by: \.span) {
+    for mode in lacksDefaultsAndGlobal
+      ? [] : pools.compactMap(\.conflictingMode).uniqued(by: \.span)
+    {
       problems.report(
         "HAProxy rejects a `mode http` frontend that routes to a `mode tcp` backend", mode.span)
     }
@@ -105,7 +110,7 @@ package enum HAProxyFormat: Format {
     return places.map { what, place in
       TextMark(
         kind: .ignoredSetting("HAProxy \(what)", losesFlags: false), span: place.span,
-        text: place.value, isInRunnable: true)
+        text: place.value, isInUnitOrManifest: true)
     }
   }
 
@@ -145,14 +150,14 @@ struct HAProxyReader {
     let anchor = pools[0].section.header.span
     var part = ClusterFragment(format: .haproxy, anchor: anchor, isWhole: false)
     part.balancers = LoadBalancerFact.ofOneFile(pools.map { (balancer(of: $0), $0.name.value) })
-    for index in part.balancers.indices { part.balancers[index].sharedPlaces = shared }
-    facts.give(to: &part)
+    for index in part.balancers.indices { part.balancers[index].sharedSettingRanges = shared }
+    facts.moveMarksAndMissingFacts(to: &part)
     return part
   }
 
   private func balancer(of pool: HAProxyPool) -> LoadBalancerFact {
     var fact = LoadBalancerFact(name: "", span: pool.name.span)
-    fact.listens = pool.binds
+    fact.listenAddresses = pool.binds
     fact.kind = fact.isNodeLocal ? .nodeLocal : .haproxy
     fact.mayHaveMoreBackends = !pool.templates.isEmpty || pool.firstSkippedServer != nil
     fact.endsTLS = pool.endsTLS
@@ -169,7 +174,7 @@ struct HAProxyReader {
         text: Located(address.text, address.span), entry: server.line.span)
       backend.label = server.label
       backend.isBackup = server.options.isBackup
-      backend.isDisabled = !server.options.getsConnections || pool.isOff
+      backend.isDisabled = !server.options.receivesConnections || pool.isPoolDisabled
       backend.check = pool.settings.healthCheck(of: server)
       backend.access = APIPorts.access(
         ports: ports[address.host] ?? [], names: pool.names + [server.label.value])
@@ -202,7 +207,7 @@ struct HAProxySharing {
 
   /// Collects the shared settings. `pools` are the pools that serve the API.
   init(_ layers: HAProxyLayers, besides pools: [HAProxyPool]) {
-    places.formUnion(layers.foreignDefaults)
+    places.formUnion(layers.mainFileDefaults)
     let own = Set(pools.flatMap(\.sections).map(\.header.span))
     let targets = Set(pools.map(\.section.name))
     for (section, base) in layers.sections {

@@ -3,7 +3,7 @@ internal import Syntax
 /// Finds unknown keywords, any one of which prevents HAProxy from starting. `haproxy -dKall` lists
 /// the valid ones.
 enum HAProxyKeywords {
-  private static let global = Keywords(
+  private static let globalKeywords = Keywords(
     "HAProxy",
     usual: """
       daemon maxconn user group chroot pidfile log stats nbthread nbproc ulimit-n ca-base crt-base \
@@ -17,8 +17,8 @@ enum HAProxyKeywords {
       description external-check log-tag no default
       """)
   /// The keywords that 2.0 accepted and 2.1 rejects.
-  private static let old = Set(oldLines.split(separator: " "))
-  private static let oldLines = """
+  private static let removedKeywords = Set(removedKeywordList.split(separator: " "))
+  private static let removedKeywordList = """
     redisp redispatch block reqadd reqallow reqdel reqdeny reqiallow reqidel reqideny reqipass reqirep \
     reqitarpit reqpass reqrep reqtarpit rspadd rspdel rspdeny rspidel rspideny rspirep rsprep
     """
@@ -31,7 +31,7 @@ enum HAProxyKeywords {
       tcp-check log maxconn retries stats acl tcp-request http-request
       """,
     further: """
-      \(oldLines) srvtimeout clitimeout contimeout server-template tcp-response http-response http-error \
+      \(removedKeywordList) srvtimeout clitimeout contimeout server-template tcp-response http-response http-error \
       use-server cookie source stick id http-reuse http-after-response external-check \
       stick-table fullconn email-alert no default description disabled enabled dispatch redirect \
       monitor monitor-net monitor-uri transparent persist appsession capture compression declare crt \
@@ -46,13 +46,13 @@ enum HAProxyKeywords {
     instead: [
       "retry": "retries", "algorithm": "balance", "protocol": "mode", "connect": "timeout connect",
     ], isExhaustive: true)
-  private static let timeouts = Keywords(
+  private static let timeoutKeywords = Keywords(
     "HAProxy",
     usual: """
       connect client server check queue tunnel http-request http-keep-alive client-fin server-fin \
       tarpit
       """, further: "client-hs", instead: ["idle": "client", "health": "check"])
-  private static let options = Keywords(
+  private static let optionKeywords = Keywords(
     "HAProxy",
     usual: """
       httpchk tcp-check tcplog httplog dontlognull redispatch ssl-hello-chk forwardfor \
@@ -71,7 +71,7 @@ enum HAProxyKeywords {
       splice-response tcp-smart-accept tcp-smart-connect transparent use-small-buffers \
       assume-rfc6587-ntf dont-parse-log
       """, instead: ["health-check": "httpchk"], isExhaustive: true)
-  private static let ofServers = Keywords(
+  private static let serverKeywords = Keywords(
     "HAProxy",
     usual: """
       check check-ssl verify inter fall rise backup weight ssl ca-file crt port maxconn disabled \
@@ -92,14 +92,14 @@ enum HAProxyKeywords {
 
   /// Returns the first problem on each line of the sections.
   static func problems(of sections: [HAProxyConfig.Section]) -> [InputProblem] {
-    oldTimeouts(in: sections)
+    legacyTimeoutProblems(in: sections)
       + sections.problems { section in
         [header(of: section)].compactMap(\.self)
           + linesToCheck(of: section).compactMap { problem($0, in: section.keyword) }
       }
   }
 
-  /// Returns the lines to check. Several `server` lines in a frontend count as one mistake.
+  /// Returns the lines to check. Several `serverProblem` lines in a frontend count as one mistake.
   private static func linesToCheck(of section: HAProxyConfig.Section) -> [HAProxyConfig.Line] {
     guard section.keyword == "frontend",
       let first = section.lines.firstIndex(where: { $0.keyword == "server" })
@@ -108,7 +108,8 @@ enum HAProxyKeywords {
   }
 
   /// Returns one problem for all 1.3-style timeout keywords, which usually appear together.
-  private static func oldTimeouts(in sections: [HAProxyConfig.Section]) -> [InputProblem] {
+  private static func legacyTimeoutProblems(in sections: [HAProxyConfig.Section]) -> [InputProblem]
+  {
     let words = sections.flatMap(\.lines).map { $0.words[0] }.filter {
       ["contimeout", "clitimeout", "srvtimeout"].contains($0.text)
     }
@@ -130,7 +131,8 @@ enum HAProxyKeywords {
       let word = line.keyword == "option" ? line.arguments.first : line.words[0]
       let isOld =
         line.keyword == "option"
-        ? ["forceclose", "http-tunnel"].contains(word?.text) : old.contains(line.keyword[...])
+        ? ["forceclose", "http-tunnel"].contains(word?.text)
+        : removedKeywords.contains(line.keyword[...])
       return isOld ? word.map { ("2.1", $0) } : nil
     }
     return ["2.1", "2.5"].compactMap { since in
@@ -164,11 +166,15 @@ enum HAProxyKeywords {
   private static func problem(_ line: HAProxyConfig.Line, in section: String) -> InputProblem? {
     guard let word = line.words.first else { return nil }
     if section == "global" {
-      return misplaced(word, from: lines, beside: global, "a proxy or `defaults` section")
-        ?? global.problem(word) ?? underscored(word)
-        ?? (line.keyword == "log" ? HAProxyValues.problem(line) : HAProxyValues.surplus(line))
+      return wrongSectionProblem(
+        word, from: lines, beside: globalKeywords, "a proxy or `defaults` section")
+        ?? globalKeywords.problem(word) ?? underscoreProblem(word)
+        ?? (line.keyword == "log"
+          ? HAProxyValues.problem(line) : HAProxyValues.extraArgumentProblem(line))
     }
-    if let problem = misplaced(word, from: global, beside: lines, "the `global` section") {
+    if let problem = wrongSectionProblem(
+      word, from: globalKeywords, beside: lines, "the `global` section")
+    {
       return problem
     }
     if section == "defaults", word.text == "bind" {
@@ -182,7 +188,7 @@ enum HAProxyKeywords {
         "HAProxy does not allow `\(word.text)` in `\(section)`; move it to a backend", word.span)
     }
     // For example, `httpchk` instead of `option httpchk`.
-    if !lines.has(word.text), options.has(word.text) {
+    if !lines.has(word.text), optionKeywords.has(word.text) {
       return InputProblem(
         "HAProxy does not recognize `\(word.text)`; did you mean `option \(word.text)`?", word.span)
     }
@@ -190,20 +196,20 @@ enum HAProxyKeywords {
     let arguments = line.arguments
     let misspelt: InputProblem? =
       switch line.keyword {
-      case "timeout": arguments.first.flatMap { timeouts.problem($0) }
+      case "timeout": arguments.first.flatMap { timeoutKeywords.problem($0) }
       case "option":
-        arguments.first.flatMap { options.problem($0) }
-          ?? switched(arguments)
-      case "server": arguments.first.flatMap(name) ?? server(arguments.dropFirst(2))
-      case "default-server": server(arguments)
-      case "bind": bind(arguments.dropFirst())
+        arguments.first.flatMap { optionKeywords.problem($0) }
+          ?? onOffValueProblem(arguments)
+      case "server": arguments.first.flatMap(name) ?? serverProblem(arguments.dropFirst(2))
+      case "default-server": serverProblem(arguments)
+      case "bind": bindProblem(arguments.dropFirst())
       default: nil
       }
     return misspelt ?? HAProxyValues.problem(line)
   }
 
   /// Reports an on/off value, as in `option tcplog on`, except for options that accept any word.
-  private static func switched(_ words: ArraySlice<ConfigWord>) -> InputProblem? {
+  private static func onOffValueProblem(_ words: ArraySlice<ConfigWord>) -> InputProblem? {
     guard let word = words.dropFirst().first,
       ["on", "off", "yes", "no", "true", "false"].contains(word.text),
       !["httpchk", "smtpchk", "redispatch", "httpslog"].contains(words.first?.text)
@@ -214,7 +220,7 @@ enum HAProxyKeywords {
   }
 
   /// Reports a keyword that is valid only in another section. Proxies accepted `grace` until 2.5.
-  private static func misplaced(
+  private static func wrongSectionProblem(
     _ word: ConfigWord, from other: Keywords, beside own: Keywords, _ place: String
   ) -> InputProblem? {
     guard other.has(word.text), !own.has(word.text), word.text != "grace" else { return nil }
@@ -222,7 +228,7 @@ enum HAProxyKeywords {
   }
 
   /// Reports a global keyword with an underscore, which only a few proxy keywords have.
-  private static func underscored(_ word: ConfigWord) -> InputProblem? {
+  private static func underscoreProblem(_ word: ConfigWord) -> InputProblem? {
     guard word.text.contains("_"), !lines.has(word.text),
       !ValueConstraint.containsPlaceholder(word.text)
     else {
@@ -231,9 +237,9 @@ enum HAProxyKeywords {
     return InputProblem("HAProxy does not recognize `\(word.text.prefix(60))`", word.span)
   }
 
-  /// The valueless `bind` options of 1.5 to 3.5 (see `bind_register_keywords`). Those that take a
+  /// The valueless `bindProblem` options of 1.5 to 3.5 (see `bind_register_keywords`). Those that take a
   /// value are in `valuedOfBinds`.
-  private static let ofBinds = Keywords(
+  private static let bindKeywords = Keywords(
     "HAProxy",
     usual: "accept-proxy ssl v4v6 v6only transparent",
     further: """
@@ -250,24 +256,26 @@ enum HAProxyKeywords {
     sigalgs ssl-max-ver ssl-min-ver tcp-md5sig tcp-ss tcp-ut thread tls-ticket-keys uid user verify
     """.split(separator: " ").map(String.init))
 
-  private static func bind(_ words: ArraySlice<ConfigWord>) -> InputProblem? {
+  private static func bindProblem(_ words: ArraySlice<ConfigWord>) -> InputProblem? {
     var rest = words
     while let word = rest.popFirst() {
       if valuedOfBinds.contains(word.text) {
         rest = rest.dropFirst()
-      } else if let problem = ofBinds.problem(word) {
+      } else if let problem = bindKeywords.problem(word) {
         return problem
       }
     }
     return nil
   }
 
-  private static func server(_ words: ArraySlice<ConfigWord>) -> InputProblem? {
+  private static func serverProblem(_ words: ArraySlice<ConfigWord>) -> InputProblem? {
     var rest = words
     while let word = rest.popFirst() {
-      if HAProxyServerOptions.valued.contains(word.text) || word.text.hasPrefix("set-proxy-v2-") {
+      if HAProxyServerOptions.optionsWithValue.contains(word.text)
+        || word.text.hasPrefix("set-proxy-v2-")
+      {
         if let problem = HAProxyValues.problem(option: word, rest.popFirst()) { return problem }
-      } else if let problem = ofServers.problem(word) {
+      } else if let problem = serverKeywords.problem(word) {
         return problem
       }
     }

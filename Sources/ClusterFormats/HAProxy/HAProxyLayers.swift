@@ -6,27 +6,28 @@ struct HAProxyLayers {
   private(set) var sections: [(section: HAProxyConfig.Section, base: HAProxySettings)] = []
 
   /// The headers of duplicate proxies, which HAProxy rejects.
-  private(set) var repeats: [HAProxyConfig.Line] = []
+  private(set) var duplicateProxyHeaders: [HAProxyConfig.Line] = []
   /// Whether the file relies on settings from files that HAProxy reads before it.
   let isFragment: Bool
   /// Whether the file has no `defaults` or `global` section, perhaps because it is an excerpt.
-  let isBare: Bool
+  let lacksDefaultsAndGlobal: Bool
   /// The `defaults` sections of the main file, which other fragments may share.
-  private(set) var foreignDefaults: [Span] = []
+  private(set) var mainFileDefaults: [Span] = []
   /// Whether a `defaults` section has `tcp-request` rules, which frontends may inherit.
-  private(set) var defaultsInspect = false
-  private var unnamed: HAProxySettings
-  private var named: [String: HAProxySettings] = [:]
+  private(set) var defaultsHaveTCPRequestRules = false
+  private var unnamedDefaults: HAProxySettings
+  private var namedDefaults: [String: HAProxySettings] = [:]
 
   /// Reads a config. `main` is the file that precedes a fragment, whose defaults still apply.
   init(_ config: HAProxyConfig, after main: HAProxyConfig? = nil) {
     isFragment = Self.isFragment(config)
-    isBare = Self.isBare(config)
-    unnamed = HAProxySettings(
-      isIncomplete: isBare && main == nil, isKnownFragment: isFragment && main == nil)
+    lacksDefaultsAndGlobal = Self.lacksDefaultsAndGlobal(config)
+    unnamedDefaults = HAProxySettings(
+      isIncomplete: lacksDefaultsAndGlobal && main == nil,
+      isKnownFragment: isFragment && main == nil)
     for section in main?.sections ?? [] where section.keyword == "defaults" {
       read(defaults: section)
-      foreignDefaults.append(section.lines.reduce(section.header.span) { $0.union($1.span) })
+      mainFileDefaults.append(section.lines.reduce(section.header.span) { $0.union($1.span) })
     }
     var healthchecks: [String: HAProxySettings] = [:]
     for section in config.sections where section.keyword == "healthcheck" {
@@ -38,17 +39,17 @@ struct HAProxyLayers {
       case "defaults": read(defaults: section)
       case "frontend", "backend", "listen":
         if !names.insert([section.keyword, section.name]).inserted {
-          repeats.append(section.header)
+          duplicateProxyHeaders.append(section.header)
           // Keep the duplicate if the first had no servers: it probably meant `default_backend
           // masters`.
           let isMeant =
-            repeats.count < SyntaxLimits.problems
+            duplicateProxyHeaders.count < SyntaxLimits.problems
             && sections.contains { other, _ in
               other.name == section.name && !other.lines.contains { $0.keyword == "server" }
             }
           guard isMeant else { continue }
         }
-        var base = base(of: section) ?? unnamed
+        var base = base(of: section) ?? unnamedDefaults
         base.healthchecks = healthchecks
         sections.append((section, base))
       default: break
@@ -57,23 +58,27 @@ struct HAProxyLayers {
   }
 
   static func isFragment(_ config: HAProxyConfig) -> Bool {
-    !config.hasMainConfigName && isBare(config)
+    !config.hasMainConfigName && lacksDefaultsAndGlobal(config)
   }
 
-  private static func isBare(_ config: HAProxyConfig) -> Bool {
+  private static func lacksDefaultsAndGlobal(_ config: HAProxyConfig) -> Bool {
     !config.sections.contains { ["defaults", "global"].contains($0.keyword) }
   }
 
   private mutating func read(defaults section: HAProxyConfig.Section) {
-    unnamed = (base(of: section) ?? HAProxySettings()).reading(section)
-    if section.lines.contains(where: { $0.keyword == "tcp-request" }) { defaultsInspect = true }
-    if !section.name.isEmpty { named[section.name] = unnamed }
+    unnamedDefaults = (base(of: section) ?? HAProxySettings()).reading(section)
+    if section.lines.contains(where: { $0.keyword == "tcp-request" }) {
+      defaultsHaveTCPRequestRules = true
+    }
+    if !section.name.isEmpty { namedDefaults[section.name] = unnamedDefaults }
   }
 
   /// Returns the named defaults that a header such as `defaults api from common` inherits.
   private func base(of section: HAProxyConfig.Section) -> HAProxySettings? {
     let words = section.header.arguments.map(\.text)
-    for (word, next) in zip(words, words.dropFirst()) where word == "from" { return named[next] }
+    for (word, next) in zip(words, words.dropFirst()) where word == "from" {
+      return namedDefaults[next]
+    }
     return nil
   }
 }

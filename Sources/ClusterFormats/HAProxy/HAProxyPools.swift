@@ -29,7 +29,7 @@ struct HAProxyPool {
   /// The fault in the conditions, if no frontend has a working route to the pool.
   private(set) var routeFault: Located<RouteFault>?
   /// Whether it is disabled, or its frontends are.
-  private(set) var isOff = false
+  private(set) var isPoolDisabled = false
   /// The shortest of the frontends' `timeout client` and the pool's `timeout server`, or `nil` if
   /// one is unset. HAProxy warns about an unset timeout and treats it as infinite.
   let idleTimeout: Fact<Int64>?
@@ -47,8 +47,12 @@ struct HAProxyPool {
     for (section, base) in layers.sections where section.keyword != "backend" {
       var door = Listener(section: section, settings: base.reading(section))
       // A frontend without a `mode` may get one from defaults in another file.
-      if door.settings.mode.map({ $0.text == "tcp" }) ?? !layers.isBare, door.tls == nil {
-        door.faults = HAProxyRouting(section, defaultsInspect: layers.defaultsInspect).faults
+      if door.settings.mode.map({ $0.text == "tcp" }) ?? !layers.lacksDefaultsAndGlobal,
+        door.tls == nil
+      {
+        door.faults =
+          HAProxyRouting(section, defaultsHaveTCPRequestRules: layers.defaultsHaveTCPRequestRules)
+          .faults
         if let name = door.settings.defaultBackend { door.faults[name] = nil }
       }
       let targets = Set(Self.targets(of: section, door.settings))
@@ -71,12 +75,13 @@ struct HAProxyPool {
       if isAlone, let idle { own = [idle] }
       var pool = HAProxyPool(section, base, own)
       let hasNoListener =
-        pool.binds.isEmpty && !layers.isBare && (section.keyword == "listen" || !isAlone)
+        pool.binds.isEmpty && !layers.lacksDefaultsAndGlobal
+        && (section.keyword == "listen" || !isAlone)
       if isAlone && idle != nil || hasNoListener {
         let place = (own.first?.section ?? section).header.span
         pool.mismatch = Located(hasNoListener ? .hasNoListener : .hasNoRoute, place)
       }
-      pool.isOff = evenOff
+      pool.isPoolDisabled = evenOff
       return pool.settings.isDisabled && !evenOff || isUnused ? nil : pool
     }
     return pools.isEmpty && !evenOff ? all(of: layers, evenOff: true) : pools
@@ -94,7 +99,7 @@ struct HAProxyPool {
 
   /// Returns the references to undefined backends, resolvers and ACLs, which stop HAProxy from
   /// starting.
-  static func missingTargets(in config: HAProxyConfig) -> [InputProblem] {
+  static func undefinedReferenceProblems(in config: HAProxyConfig) -> [InputProblem] {
     func names(_ keywords: String...) -> [String] {
       config.sections.filter { keywords.contains($0.keyword) }.map(\.name)
     }
@@ -178,7 +183,7 @@ struct HAProxyPool {
     // In TCP mode, `timeout tunnel` supersedes both timeouts (configuration manual 4.2).
     idleTimeout =
       (http == nil ? settings.timeout("tunnel") : nil)
-      ?? Self.shortest(
+      ?? Self.shortestTimeout(
         frontendListeners.map { $0.settings.timeout("client") } + [settings.timeout("server")])
   }
 
@@ -247,7 +252,7 @@ struct HAProxyPool {
     return Array(found.uniqued(by: \.message).prefix(SyntaxLimits.problems))
   }
 
-  private static func shortest(_ times: [Fact<Int64>?]) -> Fact<Int64>? {
+  private static func shortestTimeout(_ times: [Fact<Int64>?]) -> Fact<Int64>? {
     let known = times.compactMap(\.self)
     guard known.count == times.count else { return nil }
     return known.min { ($0.value ?? .max) < ($1.value ?? .max) }
@@ -303,7 +308,7 @@ enum HAProxyConditions {
     let names = section.lines.filter { $0.keyword == "acl" }.compactMap { $0.arguments.first?.text }
     let known = Set(names)
     let missing = section.lines.flatMap(conditions).filter { name, _ in
-      !known.contains(name) && !isPredefined(name) && !ValueConstraint.containsPlaceholder(name)
+      !known.contains(name) && !isPredefinedACL(name) && !ValueConstraint.containsPlaceholder(name)
     }
     let hasTable = section.lines.contains { $0.keyword == "stick-table" }
     let sticking = section.lines.filter { line in
@@ -337,7 +342,7 @@ enum HAProxyConditions {
   }
 
   /// Returns whether the name looks like a predefined ACL: `LOCALHOST`, `METH_GET`, `HTTP_1.1`.
-  private static func isPredefined(_ name: String) -> Bool {
+  private static func isPredefinedACL(_ name: String) -> Bool {
     name.allSatisfy { $0.isUppercase || $0.isNumber || "_.".contains($0) }
   }
 }

@@ -8,24 +8,25 @@ struct HAProxyRequest {
   /// The `http-check` steps, such as `connect`, `send` and `expect`.
   private(set) var rules: [HAProxyConfig.Line] = []
   /// The `option httpchk` line, which acts as an implicit first `send`.
-  private var option: HAProxyConfig.Line?
+  private var httpchkLine: HAProxyConfig.Line?
   /// Whether the request has an Authorization header.
   private(set) var hasAuthorizationHeader = false
 
   /// The maximum number of steps read. It bounds the cost, because each applies to every server.
-  static let mostSteps = 100
+  static let maxSteps = 100
 
   /// The `http-check` keywords that are settings rather than steps.
-  private static let settings: Set<String> = ["disable-on-404", "send-state"]
+  private static let settingKeywords: Set<String> = ["disable-on-404", "send-state"]
 
   mutating func read(_ section: HAProxyConfig.Section) {
     let steps = section.lines.filter { line in
-      line.keyword == "http-check" && !Self.settings.contains(line.arguments.first?.text ?? "")
+      line.keyword == "http-check"
+        && !Self.settingKeywords.contains(line.arguments.first?.text ?? "")
     }
     let own = section.lines.last { $0.begins("option", "httpchk") || $0.begins("type", "httpchk") }
     guard own != nil || !steps.isEmpty else { return }
-    rules = Array(steps.prefix(Self.mostSteps))
-    option = own
+    rules = Array(steps.prefix(Self.maxSteps))
+    httpchkLine = own
     hasAuthorizationHeader = (rules + [own].compactMap(\.self)).contains { line in
       line.words.contains { $0.text.lowercased().contains("authorization") }
     }
@@ -34,7 +35,7 @@ struct HAProxyRequest {
   private var send: HAProxyConfig.Line? { rules.first { $0.begins("http-check", "send") } }
 
   /// Whether a request is sent at all. If not, the health check times out.
-  var isSent: Bool { option != nil || send != nil }
+  var isSent: Bool { httpchkLine != nil || send != nil }
 
   /// The path of `http-check send`, else of `option httpchk`, else `/`.
   var path: Fact<String> {
@@ -42,7 +43,7 @@ struct HAProxyRequest {
     if send?.words.contains(where: { $0.text == "uri-lf" }) == true {
       return .unknown("uri-lf is evaluated at run time")
     }
-    let words = option?.words.dropFirst(2) ?? []
+    let words = httpchkLine?.words.dropFirst(2) ?? []
     let uri = words.count == 1 ? words.first : words.dropFirst().first
     return uri.map { .stated($0.text, $0.located.span) } ?? .defaulted("/")
   }
@@ -50,7 +51,7 @@ struct HAProxyRequest {
   /// The HTTP method. It defaults to `OPTIONS`, even if a path is given.
   var method: Fact<String> {
     if let word = send?.words.word(behind: "meth") { return .stated(word.text, word.located.span) }
-    let words = option?.words.dropFirst(2) ?? []
+    let words = httpchkLine?.words.dropFirst(2) ?? []
     guard words.count > 1, let word = words.first else { return .defaulted("OPTIONS") }
     return .stated(word.text, word.located.span)
   }
@@ -67,7 +68,7 @@ extension [ConfigWord] {
 /// must match all of them (`parse_tcpcheck_expect` in src/tcpcheck.c).
 enum HAProxyExpect {
   /// Options before the match; each takes a value.
-  static let valued: Set<String> = [
+  static let optionsWithValue: Set<String> = [
     "min-recv", "comment", "ok-status", "error-status", "tout-status", "on-success", "on-error",
     "status-code",
   ]
@@ -86,11 +87,11 @@ enum HAProxyExpect {
   }
 
   /// The paths whose healthy response body is exactly `ok` (apiserver pkg/server/healthz).
-  private static let short = ["/readyz", "/livez", "/healthz"]
+  private static let pathsRespondingOK = ["/readyz", "/livez", "/healthz"]
 
   private static func expectation(of line: HAProxyConfig.Line, _ path: String?) -> Expectation {
     var words = line.words.dropFirst(2).map(\.text)[...]
-    while let word = words.first, valued.contains(word) { words = words.dropFirst(2) }
+    while let word = words.first, optionsWithValue.contains(word) { words = words.dropFirst(2) }
     var isInverse = false
     while let word = words.first, word.hasPrefix("!") {
       isInverse.toggle()
@@ -105,10 +106,11 @@ enum HAProxyExpect {
       return Expectation(statuses: isInverse ? complement(of: ranges) : ranges)
     // Only a ready server responds with `ok`. The error for plain HTTP does not contain it.
     case "string" where pattern == "ok" && !isInverse: return Expectation(statuses: [200...200])
-    case "string" where pattern == "ok" && path.map(short.contains) == true:
+    case "string" where pattern == "ok" && path.map(pathsRespondingOK.contains) == true:
       return Expectation(statuses: [400...599], matchesContent: true)
     // Only an error response has a longer body that could match.
-    case "string" where !isInverse && path.map(short.contains) == true && !"ok".contains(pattern):
+    case "string"
+    where !isInverse && path.map(pathsRespondingOK.contains) == true && !"ok".contains(pattern):
       return Expectation(statuses: [400...599], matchesContent: true)
     default: return .unknown
     }

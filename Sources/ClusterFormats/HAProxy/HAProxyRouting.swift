@@ -23,15 +23,15 @@ struct HAProxyRouting {
   private var acls: [String: [ConfigWord]] = [:]
   private let waitsForHello: Bool
 
-  /// Creates the evaluator. `defaultsInspect` is true if a `defaults` section has `tcp-request` rules.
-  init(_ section: HAProxyConfig.Section, defaultsInspect: Bool) {
+  /// Creates the evaluator. `defaultsHaveTCPRequestRules` is true if a `defaults` section has `tcp-request` rules.
+  init(_ section: HAProxyConfig.Section, defaultsHaveTCPRequestRules: Bool) {
     self.section = section
     for line in section.lines where line.keyword == "acl" && line.words.count > 2 {
       acls[line.words[1].text, default: []].append(line.words[2])
     }
     // The delay takes effect only while a content rule is waiting for data.
     waitsForHello =
-      defaultsInspect
+      defaultsHaveTCPRequestRules
       || section.lines.contains { $0.begins("tcp-request", "inspect-delay") }
         && section.lines.contains { $0.begins("tcp-request", "content") }
   }
@@ -90,7 +90,7 @@ struct HAProxyRouting {
     "hdr", "req.hdr", "req.fhdr", "path", "pathq", "url", "urlp", "base", "method", "query", "cook",
     "req.cook",
   ]
-  private static let helloFetches: Set<Substring> = [
+  private static let clientHelloFetches: Set<Substring> = [
     "req.ssl_sni", "req_ssl_sni", "req.ssl_hello_type", "req_ssl_hello_type", "req.ssl_alpn",
   ]
 
@@ -101,7 +101,7 @@ struct HAProxyRouting {
       return .fails(Located(.needsHTTP, fetch.span))
     }
     if name.hasPrefix("ssl_fc_sni") { return .fails(Located(.needsTermination, fetch.span)) }
-    return Self.helloFetches.contains(name) && !waitsForHello
+    return Self.clientHelloFetches.contains(name) && !waitsForHello
       ? .fails(Located(.needsDelay, fetch.span)) : .possibly
   }
 }

@@ -4,7 +4,7 @@ internal import Syntax
 /// The options of a `server` or `default-server` line. Later options override earlier ones.
 struct HAProxyServerOptions {
   /// Options that take a value (haproxy configuration manual 5.2).
-  static let valued: Set<String> = [
+  static let optionsWithValue: Set<String> = [
     "addr", "agent-addr", "agent-inter", "agent-port", "agent-send", "alpn", "ca-file", "cc",
     "check-alpn", "check-pool-conn-name", "check-proto", "check-sni", "ciphers", "ciphersuites",
     "client-sigalgs", "cookie", "crl-file", "crt", "curves", "downinter", "error-limit", "fall",
@@ -33,7 +33,7 @@ struct HAProxyServerOptions {
   mutating func read(_ words: ArraySlice<ConfigWord>) {
     var rest = words
     while let word = rest.popFirst() {
-      if Self.valued.contains(word.text) {
+      if Self.optionsWithValue.contains(word.text) {
         values[word.text] = rest.popFirst()
       } else {
         readWord(word)
@@ -64,7 +64,7 @@ struct HAProxyServerOptions {
   var isTracking: Bool { values["track"] != nil }
 
   /// Whether the server is enabled and has a nonzero weight.
-  var getsConnections: Bool { !isDisabled && values["weight"]?.text != "0" }
+  var receivesConnections: Bool { !isDisabled && values["weight"]?.text != "0" }
 
   /// Returns a duration option in milliseconds, or HAProxy's default.
   func time(_ name: String, default standard: Int64) -> Fact<Int64> {
@@ -114,15 +114,15 @@ struct HAProxyAddress {
     var text = word.value
     if let at = text.firstIndex(of: "@") {
       let family = String(text[..<at])
-      guard Self.families.contains(family) else { return nil }
+      guard Self.addressFamilies.contains(family) else { return nil }
       text = String(text[text.index(after: at)...])
     }
     guard !text.hasPrefix("/"), !text.hasPrefix("abns@") else { return nil }
     span = word.span
     if text.hasSuffix("]") {
-      (host, port) = (Self.bare(text), nil)
+      (host, port) = (Self.removingFamilyPrefix(text), nil)
     } else if let colon = text.lastIndex(of: ":") {
-      host = Self.bare(String(text[..<colon]))
+      host = Self.removingFamilyPrefix(String(text[..<colon]))
       let number = text[text.index(after: colon)...]
       port = Int(number.prefix(while: \.isNumber)).flatMap {
         (1...65535).contains($0) ? $0 : nil
@@ -132,13 +132,13 @@ struct HAProxyAddress {
     }
   }
 
-  private static let families: Set<String> = [
+  private static let addressFamilies: Set<String> = [
     "ip", "ipv4", "ipv6", "tcp", "tcp4", "tcp6", "stream+ip", "stream+ipv4", "stream+ipv6",
     // Added in 3.1.
     "mptcp", "mptcp4", "mptcp6",
   ]
 
-  private static func bare(_ host: String) -> String {
+  private static func removingFamilyPrefix(_ host: String) -> String {
     host.hasPrefix("[") && host.hasSuffix("]") ? String(host.dropFirst().dropLast()) : host
   }
 }

@@ -48,12 +48,12 @@ struct HAProxySettings {
     request.read(section)
     let ownTCPCheckRules = section.lines.filter { $0.keyword == "tcp-check" }
     if !ownTCPCheckRules.isEmpty {
-      tcpCheckRules = Array(ownTCPCheckRules.prefix(HAProxyRequest.mostSteps))
+      tcpCheckRules = Array(ownTCPCheckRules.prefix(HAProxyRequest.maxSteps))
     }
     for line in section.lines {
       switch line.keyword {
       case "option", "type": readOption(line)
-      case "no" where line.begins("no", "option"): dropOption(line)
+      case "no" where line.begins("no", "option"): readNegatedOption(line)
       case "default-server": serverOptions.read(line.arguments)
       // HAProxy rejects `5 s`, but read it as the intended `5s`.
       case "timeout" where line.words.count >= 3:
@@ -90,7 +90,7 @@ struct HAProxySettings {
     }
   }
 
-  private mutating func dropOption(_ line: HAProxyConfig.Line) {
+  private mutating func readNegatedOption(_ line: HAProxyConfig.Line) {
     switch (line.words.dropFirst(2).first?.text, check) {
     case ("ssl-hello-chk", .tls), ("tcp-check", .rules): check = .connection
     default: break
@@ -103,9 +103,10 @@ struct HAProxySettings {
     if let name = server.options.values["healthcheck"] { return check(of: server, by: name) }
     let options = server.options
     var check = HealthCheck(
-      kind: kind(of: server), interval: known(options.time("inter", default: 2000)),
-      fall: known(options.count("fall", default: 3)),
-      rise: known(options.count("rise", default: 2)),
+      kind: kind(of: server),
+      interval: unknownIfDefaultsMissing(options.time("inter", default: 2000)),
+      fall: unknownIfDefaultsMissing(options.count("fall", default: 3)),
+      rise: unknownIfDefaultsMissing(options.count("rise", default: 2)),
       span: span(of: server))
     if options.values["fastinter"] != nil {
       check.retryInterval = options.time("fastinter", default: 2000)
@@ -113,16 +114,16 @@ struct HAProxySettings {
     // The timeout defaults to the interval (configuration manual 4.2, `timeout check`).
     check.timeout = timeout("check") ?? check.interval
     // A connect timeout of a few milliseconds expires first.
-    if let connect = timeout("connect"), connect.value.map({ 1..<50 ~= $0 }) == true {
-      check.timeout = connect
+    if let connectStep = timeout("connect"), connectStep.value.map({ 1..<50 ~= $0 }) == true {
+      check.timeout = connectStep
     }
-    check.quickest = "inter 1s fall 3"
+    check.fastestDetectionSettings = "inter 1s fall 3"
     if case .stated(let kind, _) = check.kind,
       kind == .http || kind == .https || hasUnusedHTTPCheck(kind)
     {
       // A section with its own request inherits none from `defaults`.
-      check.path = request.isSent ? request.path : known(request.path)
-      check.method = request.isSent ? request.method : known(request.method)
+      check.path = request.isSent ? request.path : unknownIfDefaultsMissing(request.path)
+      check.method = request.isSent ? request.method : unknownIfDefaultsMissing(request.method)
       check.isAnonymous = !request.hasAuthorizationHeader && options.values["crt"] == nil
       check.canNeverPass = !request.isSent && !isIncomplete && kind != .none
       check.expectation =
@@ -161,7 +162,7 @@ struct HAProxySettings {
   }
 
   /// The only plaintext that a Go TLS server ever sends (net/http).
-  private static let refusal =
+  private static let plaintextTLSErrorResponse =
     "HTTP/1.0 400 Bad Request\r\n\r\nClient sent an HTTP request to an HTTPS server.\n"
 
   /// Whether `tcp-check expect string` waits for text that an API server never sends.
@@ -169,16 +170,16 @@ struct HAProxySettings {
     rules.contains { line in
       let words = line.words.map(\.text)
       return words.count == 4 && line.begins("tcp-check", "expect") && words[2] == "string"
-        && !Self.refusal.contains(words[3])
+        && !Self.plaintextTLSErrorResponse.contains(words[3])
     }
   }
 
-  private static let elsewhere = "the `defaults` section is in another file"
+  private static let defaultsElsewhereReason = "the `defaults` section is in another file"
 
   /// Returns the fact, but treats HAProxy's default as unknown if `defaults` may be in another
   /// file.
-  private func known<Value>(_ fact: Fact<Value>) -> Fact<Value> {
-    if isIncomplete, case .defaulted = fact { return .unknown(Self.elsewhere) }
+  private func unknownIfDefaultsMissing<Value>(_ fact: Fact<Value>) -> Fact<Value> {
+    if isIncomplete, case .defaulted = fact { return .unknown(Self.defaultsElsewhereReason) }
     return fact
   }
 
@@ -187,13 +188,14 @@ struct HAProxySettings {
     if options.isTracking { return .unknown("the server tracks another server's health check") }
     guard options.isChecked else {
       return isIncomplete && options.checkSpan == nil
-        ? .unknown(Self.elsewhere) : .stated(.none, server.line.words[2].span)
+        ? .unknown(Self.defaultsElsewhereReason) : .stated(.none, server.line.words[2].span)
     }
     let place = options.checkSpan ?? server.line.span
     switch check {
-    case .connection where isIncomplete: return .unknown(Self.elsewhere)
+    case .connection where isIncomplete: return .unknown(Self.defaultsElsewhereReason)
     case .connection: return .stated(isTLS(options) ? .tls : .tcp, place)
-    case .http where isKnownFragment && !isTLS(options): return .unknown(Self.elsewhere)
+    case .http where isKnownFragment && !isTLS(options):
+      return .unknown(Self.defaultsElsewhereReason)
     case .http(let line): return .stated(isTLS(options) ? .https : .http, line.span)
     case .tls(let span): return .stated(.tls, span)
     case .rules(let line): return kindOfRules(options, line)
@@ -211,12 +213,14 @@ struct HAProxySettings {
   }
 
   /// The `http-check connect` or `tcp-check connect` step.
-  private var connect: HAProxyConfig.Line? { rules.first { $0.arguments.first?.text == "connect" } }
+  private var connectStep: HAProxyConfig.Line? {
+    rules.first { $0.arguments.first?.text == "connect" }
+  }
 
   /// Whether health checks use TLS regardless of the server options.
-  var checksByTLS: Bool { connect?.arguments.contains { $0.text == "ssl" } ?? false }
+  var checksByTLS: Bool { connectStep?.arguments.contains { $0.text == "ssl" } ?? false }
 
-  /// The problem if the steps are out of order: `connect` must come first, and `send` cannot
+  /// The problem if the steps are out of order: `connectStep` must come first, and `send` cannot
   /// directly follow `expect` (src/tcpcheck.c, `tcpcheck_add_http_rule`).
   var stepOrderProblem: InputProblem? {
     let steps = request.rules.map { ($0.arguments.first?.text ?? "", $0.span) }
@@ -234,9 +238,11 @@ struct HAProxySettings {
     return request.rules.first?.span
   }
 
-  /// Returns whether the health check uses TLS. A `connect` step overrides the server options.
+  /// Returns whether the health check uses TLS. A `connectStep` step overrides the server options.
   private func isTLS(_ options: HAProxyServerOptions) -> Bool {
-    guard let words = connect?.words.dropFirst(2).map(\.text) else { return isServerTLS(options) }
+    guard let words = connectStep?.words.dropFirst(2).map(\.text) else {
+      return isServerTLS(options)
+    }
     return words.contains("ssl") || (words.contains("default") && isServerTLS(options))
   }
 
@@ -248,7 +254,7 @@ struct HAProxySettings {
   }
 
   private func port(of options: HAProxyServerOptions) -> Fact<Int>? {
-    guard let word = connect?.words.word(behind: "port") ?? options.values["port"] else {
+    guard let word = connectStep?.words.word(behind: "port") ?? options.values["port"] else {
       return nil
     }
     return Int(word.text).map { .stated($0, word.located.span) } ?? .unknown("`\(word.text)`")

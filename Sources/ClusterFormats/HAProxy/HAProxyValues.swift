@@ -4,7 +4,7 @@ internal import Syntax
 /// (configuration manual, src/cfgparse-listen.c, src/server.c).
 enum HAProxyValues {
   private static let time = ValueConstraint("a duration such as 5s") { number(of: $0) != nil }
-  private static let someTime = ValueConstraint("a positive duration such as 2s") {
+  private static let positiveDuration = ValueConstraint("a positive duration such as 2s") {
     number(of: $0).map { $0 > 0 } ?? false
   }
 
@@ -24,7 +24,7 @@ enum HAProxyValues {
     }
   }
 
-  private static let balancing = ValueConstraint(
+  private static let balanceAlgorithm = ValueConstraint(
     "roundrobin, leastconn, source or another algorithm"
   ) {
     let known = [
@@ -33,8 +33,8 @@ enum HAProxyValues {
     ]
     return known.contains(String($0.prefix { $0 != "(" }))
   }
-  private static let lines = [
-    "mode": ValueConstraint.choice("tcp http log spop health"), "balance": balancing,
+  private static let proxyLineConstraints = [
+    "mode": ValueConstraint.choice("tcp http log spop health"), "balance": balanceAlgorithm,
     "hash-type": ValueConstraint.choice("consistent map-based"),
     "tcp-request": ValueConstraint.choice("connection content session inspect-delay"),
     "stats": ValueConstraint.choice(
@@ -43,8 +43,9 @@ enum HAProxyValues {
       show-node show-desc http-request
       """),
   ]
-  private static let ofServers = [
-    "inter": someTime, "fastinter": someTime, "downinter": someTime, "slowstart": time,
+  private static let serverOptionConstraints = [
+    "inter": positiveDuration, "fastinter": positiveDuration, "downinter": positiveDuration,
+    "slowstart": time,
     "fall": number(1...Int.max), "rise": number(1...Int.max), "weight": number(0...256),
     "verify": ValueConstraint.choice("none required"),
     "on-marked-down": ValueConstraint("shutdown-sessions") { $0 == "shutdown-sessions" },
@@ -54,7 +55,8 @@ enum HAProxyValues {
     "observe": ValueConstraint.choice("layer4 layer7"),
     "on-error": ValueConstraint.choice("fastinter fail-check sudden-death mark-down"),
   ]
-  private static let checks = ValueConstraint("expect, send, connect or another step") {
+  private static let checkStepConstraint = ValueConstraint("expect, send, connect or another step")
+  {
     let known = [
       "expect", "send", "connect", "comment", "disable-on-404", "send-state", "set-var",
       "set-var-fmt", "unset-var",
@@ -62,7 +64,7 @@ enum HAProxyValues {
     return known.contains(String($0.prefix { $0 != "(" }))
   }
   /// The options of each health check step, with the number of values that each takes.
-  private static let steps: [String: (names: [String: Int], usual: String)] = [
+  private static let checkStepOptions: [String: (names: [String: Int], usual: String)] = [
     "send": (
       [
         "comment": 1, "meth": 1, "uri": 1, "uri-lf": 1, "ver": 1, "hdr": 2, "body": 1, "body-lf": 1,
@@ -75,15 +77,15 @@ enum HAProxyValues {
       ], "ssl"
     ),
   ]
-  private static let facilities = Set(
+  private static let logFacilities = Set(
     "kern user mail daemon auth syslog lpr news uucp cron auth2 ftp ntp audit alert cron2".split(
       separator: " "
     ).map(String.init) + (0...7).map { "local\($0)" })
-  private static let levels = ValueConstraint.choice(
+  private static let logLevels = ValueConstraint.choice(
     "emerg alert crit err warning notice info debug")
-  private static let expectations = ValueConstraint.choice(
+  private static let expectMatchConstraint = ValueConstraint.choice(
     "status string rstatus rstring string-lf hdr fhdr")
-  private static let statuses = ValueConstraint("status codes such as 200") { text in
+  private static let statusCodeConstraint = ValueConstraint("status codes such as 200") { text in
     !text.isEmpty && text.allSatisfy { $0.isNumber || $0 == "," || $0 == "-" }
   }
   private static let methods = Keywords(
@@ -94,15 +96,16 @@ enum HAProxyValues {
       """)
 
   /// The maximum number of arguments per keyword (`alertif_too_many_args`).
-  private static let most = [
+  private static let maxArgumentCounts = [
     "daemon": 0, "maxconn": 1, "user": 1, "group": 1, "chroot": 1, "pidfile": 1, "nbthread": 1,
     "mode": 1, "retries": 1, "default_backend": 1, "timeout": 2, "httpchk": 4,
   ]
 
   /// Reports an extra argument, as in `retries 3 times`.
-  static func surplus(_ line: HAProxyConfig.Line) -> InputProblem? {
+  static func extraArgumentProblem(_ line: HAProxyConfig.Line) -> InputProblem? {
     let name = line.keyword == "option" ? line.arguments.first?.text : line.keyword
-    guard let most = most[name ?? ""], let word = line.arguments.dropFirst(most).first,
+    guard let maxArgumentCounts = maxArgumentCounts[name ?? ""],
+      let word = line.arguments.dropFirst(maxArgumentCounts).first,
       !line.arguments.contains(where: { ValueConstraint.containsPlaceholder($0.text) })
     else { return nil }
     return InputProblem(
@@ -113,12 +116,12 @@ enum HAProxyValues {
   /// Returns the first problem with the values on a proxy's line.
   static func problem(_ line: HAProxyConfig.Line) -> InputProblem? {
     guard let word = line.words.first else { return nil }
-    if let problem = surplus(line) { return problem }
+    if let problem = extraArgumentProblem(line) { return problem }
     let arguments = Array(line.arguments)
     switch line.keyword {
     case "balance" where arguments.isEmpty: return nil
     case "mode", "balance", "hash-type", "tcp-request", "stats":
-      return lines[line.keyword]?.problem(of: "HAProxy", word, arguments.first)
+      return proxyLineConstraints[line.keyword]?.problem(of: "HAProxy", word, arguments.first)
     case "use_backend" where arguments.count > 1:
       return ValueConstraint.choice("if unless").problem(of: "HAProxy", arguments[0], arguments[1])
     case "acl" where arguments.count > 1:
@@ -131,23 +134,23 @@ enum HAProxyValues {
       return InputProblem("HAProxy requires a port after `bind`, such as `bind *:6443`", word.span)
     case "bind":
       return arguments.first.flatMap { HAProxyAddressCheck.problem(listening: $0) }
-        ?? certificate(arguments)
+        ?? certificateProblem(arguments)
     case "log" where arguments.count < 2:
       return ValueConstraint("global, or an address and a facility") { $0 == "global" }
         .problem(of: "HAProxy", word, arguments.first)
     case "log" where arguments.count == 2:
-      return ValueConstraint("a facility such as local0") { facilities.contains($0) }
+      return ValueConstraint("a facility such as local0") { logFacilities.contains($0) }
         .problem(of: "HAProxy", word, arguments[1])
     case "log":
       // Check the levels after the facility, whatever precedes it.
-      return arguments.firstIndex { facilities.contains($0.text) }.flatMap { place in
+      return arguments.firstIndex { logFacilities.contains($0.text) }.flatMap { place in
         arguments[(place + 1)...].lazy.compactMap {
-          levels.problem(of: "HAProxy", arguments[place], $0)
+          logLevels.problem(of: "HAProxy", arguments[place], $0)
         }.first
       }
     case "http-check":
-      return checks.problem(of: "HAProxy", word, arguments.first) ?? step(arguments)
-        ?? expectation(arguments)
+      return checkStepConstraint.problem(of: "HAProxy", word, arguments.first) ?? step(arguments)
+        ?? expectProblem(arguments)
     case "server" where arguments.count < 2:
       return InputProblem("HAProxy requires a name and an address after `server`", line.span)
     case "server":
@@ -158,10 +161,10 @@ enum HAProxyValues {
 
   /// Returns the problem with a server option's value, if any.
   static func problem(option word: ConfigWord, _ value: ConfigWord?) -> InputProblem? {
-    ofServers[word.text]?.problem(of: "HAProxy", word, value)
+    serverOptionConstraints[word.text]?.problem(of: "HAProxy", word, value)
   }
 
-  private static func certificate(_ words: [ConfigWord]) -> InputProblem? {
+  private static func certificateProblem(_ words: [ConfigWord]) -> InputProblem? {
     let sources: Set<String> = [
       "crt", "crt-list", "default-crt", "strict-sni", "generate-certificates", "ca-sign-file",
     ]
@@ -174,7 +177,7 @@ enum HAProxyValues {
   }
 
   private static func step(_ arguments: [ConfigWord]) -> InputProblem? {
-    guard let name = arguments.first?.text, let step = steps[name] else { return nil }
+    guard let name = arguments.first?.text, let step = checkStepOptions[name] else { return nil }
     var rest = arguments.dropFirst()
     while let word = rest.popFirst() {
       guard let count = step.names[word.text] else {
@@ -190,17 +193,18 @@ enum HAProxyValues {
     return nil
   }
 
-  private static func expectation(_ arguments: [ConfigWord]) -> InputProblem? {
+  private static func expectProblem(_ arguments: [ConfigWord]) -> InputProblem? {
     guard let word = arguments.first, word.text == "expect" else { return nil }
     var rest = arguments.dropFirst()
-    while let option = rest.first, HAProxyExpect.valued.contains(option.text) {
+    while let option = rest.first, HAProxyExpect.optionsWithValue.contains(option.text) {
       rest = rest.dropFirst(2)
     }
     if rest.first?.text == "!" { rest.removeFirst() }
     guard let kind = rest.first, kind.text.hasPrefix("!") else {
-      return expectations.problem(of: "HAProxy", word, rest.first)
+      return expectMatchConstraint.problem(of: "HAProxy", word, rest.first)
         ?? (rest.first?.text == "status"
-          ? statuses.problem(of: "HAProxy", rest[rest.startIndex], rest.dropFirst().first) : nil)
+          ? statusCodeConstraint.problem(
+            of: "HAProxy", rest[rest.startIndex], rest.dropFirst().first) : nil)
         ?? (rest.first?.text.hasSuffix("hdr") == true
           ? nil
           : rest.dropFirst(2).first.map {
@@ -218,7 +222,7 @@ enum HAProxyAddressCheck {
   /// Checks the comma-separated addresses of a `bind` line, each of which needs a port.
   static func problem(listening word: ConfigWord) -> InputProblem? {
     word.text.split(separator: ",").lazy.compactMap { piece -> InputProblem? in
-      guard let address = bare(piece) else { return nil }
+      guard let address = removingFamilyPrefix(piece) else { return nil }
       if let problem = problem(address, word) { return problem }
       guard port(of: address) == nil else { return nil }
       let isPort = address.allSatisfy(\.isNumber)
@@ -234,11 +238,11 @@ enum HAProxyAddressCheck {
       return InputProblem(
         "missing server name before `\(name.text)`; write `server NAME \(name.text)`", name.span)
     }
-    return bare(word.text[...]).flatMap { problem($0, word) }
+    return removingFamilyPrefix(word.text[...]).flatMap { problem($0, word) }
   }
 
   /// Returns the address without its family prefix, or `nil` for a socket or a placeholder.
-  private static func bare(_ text: Substring) -> Substring? {
+  private static func removingFamilyPrefix(_ text: Substring) -> Substring? {
     guard !ValueConstraint.containsPlaceholder(String(text)), !text.hasPrefix("/") else {
       return nil
     }

@@ -75,7 +75,7 @@ struct ClusterSpecReader {
       part.stated.profile = Located(Profile(rawValue: profile.value), profile.span)
     }
     part.stated.levels = spec["failureDomains"]?.texts.map(\.value) ?? []
-    for level in spec["failureDomains"]?.texts ?? [] { checkLevel(level) }
+    for level in spec["failureDomains"]?.texts ?? [] { checkDomainType(level) }
     if let controlPlane = spec["controlPlane"], controlPlane.kind == .mapping {
       readControlPlane(controlPlane, key: spec.entry("controlPlane")?.key)
     }
@@ -161,13 +161,14 @@ struct ClusterSpecReader {
       for item in list.value.items { readNode(item) }
       // If no item could be read, the number of nodes is unknown rather than zero.
       if part.nodes.isEmpty, list.value.count > 0 { part.nodesStatedAt = nil }
-      checkNumbers(in: node, "controlPlane", beside: ("nodes", part.nodes.count, list.key.span))
+      checkCountsMatchList(
+        in: node, "controlPlane", beside: ("nodes", part.nodes.count, list.key.span))
       checkUnique(part.nodes.map { Located($0.name, $0.span) }, "node")
     } else if let (slots, place) = counted(node, "controlPlane") {
       part.nodes = slots.enumerated().map { index, slot in
         var fact = NodeFact(name: "master-\(index + 1)", span: slot.span)
         fact.domains = slot.domains
-        (fact.isCounted, fact.hasPlaceholderName) = (true, true)
+        (fact.hasGeneratedName, fact.hasPlaceholderName) = (true, true)
         return fact
       }
       part.nodesStatedAt = place

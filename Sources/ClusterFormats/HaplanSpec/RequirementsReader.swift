@@ -17,7 +17,7 @@ package struct RequirementsReader {
       survive: survive(node["survive"]),
       duringMaintenance: readMaintenance(node["duringMaintenance"]),
       unavailability: availability(node["availability"]),
-      controllerTakeover: readTakeover(node["controllerTakeover"]),
+      controllerTakeover: readFailoverTime(node["controllerTakeover"]),
       certificatesValidFor: Self.seconds("certificatesValidFor", in: node, &problems),
       dataLoss: Self.seconds("dataLoss", in: node, &problems))
   }
@@ -139,7 +139,7 @@ package struct RequirementsReader {
     return rest < 0 ? nil : Double(rest) / Double(scale) / 100
   }
 
-  private mutating func readTakeover(_ node: DataNode?) -> Located<Int64>? {
+  private mutating func readFailoverTime(_ node: DataNode?) -> Located<Int64>? {
     guard let node else { return nil }
     guard let value = Self.duration(node.text) else {
       problems.report(
@@ -164,14 +164,14 @@ package struct RequirementsReader {
   /// Reads `assumptions`, or returns `nil` if it is not a mapping.
   package mutating func assumptions(_ node: DataNode?) -> Assumptions? {
     guard let node, node.kind == .mapping else { return nil }
-    var classes: [String: Assumptions.Failing] = [:]
-    var elements: [String: [String: Assumptions.Failing]] = [:]
+    var classes: [String: Assumptions.FailureRate] = [:]
+    var elements: [String: [String: Assumptions.FailureRate]] = [:]
     for entry in node.entries where entry.value.kind == .mapping {
       let name = entry.key.text
-      if let failing = readFailing(entry.value, name) { classes[name] = failing }
+      if let failing = readFailureRate(entry.value, name) { classes[name] = failing }
       guard let events = entry.value["events"], events.kind == .mapping else { continue }
       for event in events.entries where event.value.kind == .mapping {
-        if let failing = readFailing(event.value, "\(name).\(event.key.text)") {
+        if let failing = readFailureRate(event.value, "\(name).\(event.key.text)") {
           elements[name, default: [:]][event.key.text] = failing
         }
       }
@@ -181,7 +181,9 @@ package struct RequirementsReader {
 
   /// Reads `{unavailability: 0.001}` or `{mtbf: 180d, mttr: 1h}`. An explicit unavailability takes
   /// precedence. Otherwise it is mttr / (mtbf + mttr), where mtbf is the mean uptime.
-  private mutating func readFailing(_ node: DataNode, _ name: String) -> Assumptions.Failing? {
+  private mutating func readFailureRate(_ node: DataNode, _ name: String) -> Assumptions
+    .FailureRate?
+  {
     let nanosecondsPerHour = 3_600_000_000_000.0
     let repair = node["mttr"].flatMap { Self.duration($0.text) }.map {
       Double($0) / nanosecondsPerHour
@@ -193,7 +195,7 @@ package struct RequirementsReader {
       }
     }
     if let given = node["unavailability"], let value = Double(given.text) {
-      return Assumptions.Failing(unavailability: value, repairHours: repair)
+      return Assumptions.FailureRate(unavailability: value, repairHours: repair)
     }
     guard let up, let repair, up + repair > 0 else {
       if node["mtbf"] != nil || node["mttr"] != nil {
@@ -201,6 +203,6 @@ package struct RequirementsReader {
       }
       return nil
     }
-    return Assumptions.Failing(unavailability: repair / (up + repair), repairHours: repair)
+    return Assumptions.FailureRate(unavailability: repair / (up + repair), repairHours: repair)
   }
 }

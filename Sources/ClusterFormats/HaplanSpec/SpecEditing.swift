@@ -40,21 +40,21 @@ package struct SpecEditing {
     guard !changes.isEmpty else { return [] }
     switch form(of: list) {
     case .items(let items): return edit(items, changes)
-    case .zones(let zones): return level == "zone" ? recount(zones, changes) : nil
-    case .count(let key, let value): return recount(key, value, changes)
+    case .zones(let zones): return level == "zone" ? countEdits(zones, changes) : nil
+    case .count(let key, let value): return countEdits(key, value, changes)
     case nil: return nil
     }
   }
 
   // MARK: Forms
 
-  private enum Form {
+  private enum ListForm {
     case items(DataNode)
     case zones(DataNode)
     case count(key: DataNode, value: DataNode)
   }
 
-  private func form(of list: List) -> Form? {
+  private func form(of list: List) -> ListForm? {
     let container: DataNode?
     let name: String
     switch list {
@@ -75,7 +75,7 @@ package struct SpecEditing {
 
   // MARK: Counts
 
-  private func recount(_ zones: DataNode, _ changes: [Change]) -> [TextEdit]? {
+  private func countEdits(_ zones: DataNode, _ changes: [Change]) -> [TextEdit]? {
     var counts: [(name: String, count: Int)] = zones.entries.map {
       ($0.key.text, $0.value.int() ?? 0)
     }
@@ -107,7 +107,7 @@ package struct SpecEditing {
       edits.append(
         new.count > 0
           ? TextEdit(entry.value.bodySpan, String(new.count))
-          : text.withoutLine(of: entry.key.span.union(entry.value.span).range))
+          : text.removalOfLine(of: entry.key.span.union(entry.value.span).range))
     }
     guard let last = entries.last else { return nil }
     let further = counts.dropFirst(entries.count).map { "\(scalar($0.name)): \($0.count)" }
@@ -115,7 +115,7 @@ package struct SpecEditing {
   }
 
   /// Updates `count: 3`, converting it to `zones: {a: 1, b: 1, c: 1}` if the changes assign zones.
-  private func recount(_ key: DataNode, _ value: DataNode, _ changes: [Change]) -> [TextEdit]? {
+  private func countEdits(_ key: DataNode, _ value: DataNode, _ changes: [Change]) -> [TextEdit]? {
     guard var total = value.int() else { return nil }
     var counts: [(name: String, count: Int)] = []
     for change in changes {
@@ -208,7 +208,7 @@ package struct SpecEditing {
     let indent = text.prefix(of: Int(first.key.span.start)).map {
       $0 == "\t" ? "\t" : " " as Character
     }
-    return text.newLines([String(indent) + entry], below: Int(last.value.span.end))
+    return text.insertionOfLines([String(indent) + entry], below: Int(last.value.span.end))
   }
 
   private func remove(_ item: DataNode) -> [TextEdit] {
@@ -216,7 +216,7 @@ package struct SpecEditing {
     guard text.prefix(of: range.lowerBound).filter({ !$0.isWhitespace }) == "-" else {
       return FlowRemoval(text: text, ranges: [range]).edits
     }
-    return [text.withoutLines(of: range)]
+    return [text.removalOfLines(of: range)]
   }
 
   // MARK: Text
@@ -225,7 +225,7 @@ package struct SpecEditing {
   private func lines(_ entries: [String], behind last: Range<Int>) -> [TextEdit] {
     guard !entries.isEmpty else { return [] }
     let indent = text.prefix(of: last.lowerBound).prefix { $0 == " " || $0 == "\t" }
-    return [text.newLines(entries.map { indent + $0 }, below: last.upperBound)]
+    return [text.insertionOfLines(entries.map { indent + $0 }, below: last.upperBound)]
   }
 
   private func isFlow(_ node: DataNode) -> Bool {

@@ -50,13 +50,13 @@ extension ClusterSpecReader {
       let members = list.value.items.prefix(ClusterSchema.maxListCount).compactMap {
         readMember($0, topology: topology)
       }
-      checkNumbers(in: node, key, beside: ("members", members.count, list.key.span))
+      checkCountsMatchList(in: node, key, beside: ("members", members.count, list.key.span))
       checkExternalNames(members, topology: topology)
-      if topology == .stacked { checkFits(members.count, list.key.span) }
+      if topology == .stacked { checkStackedMemberCount(members.count, list.key.span) }
       return (members, list.key.span)
     }
     guard let (slots, place) = counted(node, key) else { return ([], nil) }
-    if topology == .stacked { checkFits(slots.count, place) }
+    if topology == .stacked { checkStackedMemberCount(slots.count, place) }
     let members = slots.map { slot in
       var fact = MemberFact(span: slot.span)
       fact.domains = slot.domains
@@ -94,7 +94,7 @@ extension ClusterSpecReader {
   }
 
   /// Reports more stacked members than control-plane nodes.
-  private mutating func checkFits(_ count: Int, _ span: Span) {
+  private mutating func checkStackedMemberCount(_ count: Int, _ span: Span) {
     guard part.nodesStatedAt != nil, count > part.nodes.count else { return }
     let nodes =
       part.nodes.count == 1 ? "1 control-plane node" : "\(part.nodes.count) control-plane nodes"

@@ -22,7 +22,7 @@ extension ClusterSpecReader {
 
   private static func flag(_ entry: (key: DataNode, value: DataNode)) -> Flag {
     Flag(
-      name: FlagName.normalise(entry.key.text), value: value(entry.value.text),
+      name: FlagName.normalize(entry.key.text), value: value(entry.value.text),
       nameSpan: entry.key.span,
       valueSpan: entry.value.isNull ? entry.key.span : entry.value.valueSpan,
       entrySpan: entry.key.span.union(entry.value.span))
@@ -47,7 +47,7 @@ extension ClusterSpecReader {
     let nameSpan = Span(item.span.file, start, start + name.utf8.count)
     let rest = String(text.dropFirst(name.count + 1))
     return Flag(
-      name: FlagName.normalise(name), value: isBare ? .text("true") : Self.value(rest),
+      name: FlagName.normalize(name), value: isBare ? .text("true") : Self.value(rest),
       nameSpan: nameSpan,
       valueSpan: isBare
         ? nameSpan : Span(item.span.file, Int(nameSpan.end) + 1, Int(item.valueSpan.end)),
@@ -58,7 +58,7 @@ extension ClusterSpecReader {
     for flag in flags {
       guard case .unknown(let text) = flag.value else { continue }
       part.stated.marks.append(
-        TextMark(kind: .placeholder, span: flag.valueSpan, text: text, isInRunnable: false))
+        TextMark(kind: .placeholder, span: flag.valueSpan, text: text, isInUnitOrManifest: false))
     }
   }
 
@@ -66,7 +66,7 @@ extension ClusterSpecReader {
   mutating func readDomains(_ node: DataNode?) -> [FailureDomain] {
     guard let node, node.kind == .mapping else { return [] }
     return node.entries.compactMap { entry in
-      checkLevel(Located(entry.key.text, entry.key.span))
+      checkDomainType(Located(entry.key.text, entry.key.span))
       let names =
         entry.value.kind == .sequence
         ? entry.value.texts.map(\.value)
@@ -76,7 +76,7 @@ extension ClusterSpecReader {
     }
   }
 
-  mutating func checkLevel(_ level: Located<String>) {
+  mutating func checkDomainType(_ level: Located<String>) {
     guard FailureClass.names.contains(level.value) else { return }
     facts.report(
       "`\(level.value)` is a reserved name and cannot be used as a failure-domain type",
@@ -130,7 +130,7 @@ extension ClusterSpecReader {
   }
 
   /// Reports a `count` or `zones` that conflicts with an explicit list.
-  mutating func checkNumbers(
+  mutating func checkCountsMatchList(
     in node: DataNode, _ key: String, beside list: (name: String, count: Int, span: Span)
   ) {
     let name = "\(key).\(list.name)"
@@ -171,7 +171,7 @@ extension ClusterSpecReader {
       Placeholder.find(in: text.value).contains { !$0.kind.hidesValue }
     }
     part.stated.marks += open.map {
-      TextMark(kind: .placeholder, span: $0.span, text: $0.value, isInRunnable: false)
+      TextMark(kind: .placeholder, span: $0.span, text: $0.value, isInUnitOrManifest: false)
     }
   }
 }

@@ -43,7 +43,7 @@ extension FactReader {
       guard let scalar = scalar(value, "\(name).\(key.text)") else { return nil }
       text = flagValue(scalar)
     }
-    return Flag(FlagName.normalise(key.text), text, in: (key, value))
+    return Flag(FlagName.normalize(key.text), text, in: (key, value))
   }
 
   /// Reports a key with leading dashes, which would become the invalid `----leader-elect`

@@ -4,7 +4,7 @@ internal import Syntax
 /// The hosts in an installer's config, and the nodes and etcd members that they imply.
 struct HostList {
   /// The maximum number of hosts per document.
-  static let mostHosts = 10_000
+  static let maxHosts = 10_000
   /// The maximum number of control-plane and etcd hosts, the same as in other formats.
   static let maxControlPlaneHosts = 1000
 
@@ -13,14 +13,14 @@ struct HostList {
   private(set) var entries: [HostEntry] = []
   private var controlPlaneCount = 0
   /// The first host beyond the limit.
-  private var surplus: Span?
+  private var firstHostOverLimit: Span?
 
   init(field: String) { self.field = field }
 
   mutating func append(_ entry: HostEntry) {
     if entry.isControlPlane || entry.isEtcd { controlPlaneCount += 1 }
-    guard entries.count < Self.mostHosts, controlPlaneCount <= Self.maxControlPlaneHosts else {
-      surplus = surplus ?? entry.place
+    guard entries.count < Self.maxHosts, controlPlaneCount <= Self.maxControlPlaneHosts else {
+      firstHostOverLimit = firstHostOverLimit ?? entry.place
       return
     }
     entries.append(entry)
@@ -30,7 +30,7 @@ struct HostList {
   mutating func add(
     _ quantity: Located<Int>?, named name: String, _ settle: (inout HostEntry) -> Void
   ) -> Bool {
-    guard let quantity, (0...Self.mostHosts).contains(quantity.value) else { return false }
+    guard let quantity, (0...Self.maxHosts).contains(quantity.value) else { return false }
     for number in 0..<quantity.value {
       var entry = HostEntry(place: quantity.span)
       entry.label = Located("\(name)-\(number + 1)", quantity.span)
@@ -43,12 +43,12 @@ struct HostList {
   /// Records the control-plane nodes and the number of workers. `statedAt` is the span of the list,
   /// or `nil` if the list may be incomplete.
   func addNodes(to part: inout ClusterFragment, facts: FactReader, statedAt: Span?) {
-    if let surplus {
+    if let firstHostOverLimit {
       facts.report(
         "\(field) has more than \(Self.maxControlPlaneHosts) control-plane hosts, or more than "
-          + "\(Self.mostHosts) hosts in total", surplus)
+          + "\(Self.maxHosts) hosts in total", firstHostOverLimit)
     }
-    let statedAt = surplus == nil ? statedAt : nil
+    let statedAt = firstHostOverLimit == nil ? statedAt : nil
     var names: Set<String> = []
     for (index, entry) in entries.enumerated() where entry.isControlPlane {
       let fact = node(entry, index)
@@ -65,7 +65,7 @@ struct HostList {
     part.stated.hosts += entries.map { entry in
       var fact = HostFact(list: field, span: entry.place)
       fact.name = entry.name
-      fact.addresses = entry.ownAddresses
+      fact.addresses = entry.exclusiveAddresses
       return fact
     }
   }
@@ -112,7 +112,7 @@ struct HostEntry {
   var addresses: [Located<String>] = []
   /// The addresses that must be unique to this host. Excludes any that hosts share by using
   /// different ports.
-  var ownAddresses: [Located<String>] = []
+  var exclusiveAddresses: [Located<String>] = []
   /// The display name for a host that has no name of its own.
   var label: Located<String>?
   var isControlPlane = false
@@ -129,7 +129,7 @@ struct HostEntry {
     guard let address, Self.isSpecific(address.value) else { return }
     guard !addresses.contains(where: { $0.value == address.value }) else { return }
     addresses.append(address)
-    if isOwn { ownAddresses.append(address) }
+    if isOwn { exclusiveAddresses.append(address) }
   }
 
   /// Returns whether a host identifies one machine, that is, it is neither loopback nor

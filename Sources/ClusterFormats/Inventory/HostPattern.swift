@@ -33,15 +33,15 @@ struct HostPattern {
     var host = text[..<colon]
     if host.hasPrefix("["), host.hasSuffix("]"), host.count > 2 {
       host = host.dropFirst().dropLast()
-      return isName(host) || IPAddress.parse(String(host)) != nil
+      return isHostName(host) || IPAddress.parse(String(host)) != nil
         ? (String(host), port) : (text, nil)
     }
-    return isName(host) ? (String(host), port) : (text, nil)
+    return isHostName(host) ? (String(host), port) : (text, nil)
   }
 
   /// Returns whether the text is dot-separated labels of letters, digits, `_`, `-` and ranges. A
   /// label cannot start with `-`, or end with `_` or `-`.
-  private static func isName(_ text: Substring) -> Bool {
+  private static func isHostName(_ text: Substring) -> Bool {
     var inRange = false
     var isLabelStart = true
     var last: Character = "."
@@ -103,7 +103,7 @@ struct HostPattern {
     if isPadded, begin.count != end.count {
       throw ParseError(message: "the bounds of [\(range.prefix(60))] must have the same length")
     }
-    if let first = letter(begin), let last = letter(end) {
+    if let first = letterIndex(begin), let last = letterIndex(end) {
       guard first <= last else {
         throw ParseError(message: "the range [\(range.prefix(60))] ends before it begins")
       }
@@ -128,7 +128,7 @@ struct HostPattern {
   private static let letters = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ".map(
     String.init)
 
-  private static func letter(_ text: Substring) -> Int? {
+  private static func letterIndex(_ text: Substring) -> Int? {
     letters.firstIndex { $0 == text }
   }
 

@@ -10,20 +10,20 @@ struct INIInventoryReader {
   private(set) var problems: [InputProblem] = []
   private var section = Section.hosts
   private var group = 0
-  /// The hosts of the current section. `listed` has those of earlier sections, because a reopened
+  /// The hosts of the current section. `earlierSectionHosts` has those of earlier sections, because a reopened
   /// group may repeat a host only to set variables.
-  private var own: [String] = []
-  private var listed: [Int: Set<String>] = [:]
+  private var currentSectionHosts: [String] = []
+  private var earlierSectionHosts: [Int: Set<String>] = [:]
   /// The groups that appear only in a `:vars` section.
-  private var undeclared: [Int: Span] = [:]
+  private var undeclaredGroups: [Int: Span] = [:]
 
   static func read(_ file: SourceFile) -> INIInventoryReader {
     var reader = INIInventoryReader(file)
     let start = file.byteOrderMarkLength
     reader.group = reader.inventory.declare("ungrouped", at: Span(file.id, start, start))
     reader.readLines(from: start)
-    reader.checkNames()
-    if let problem = reader.inventory.surplusProblem { reader.problems.append(problem) }
+    reader.checkGroupReferences()
+    if let problem = reader.inventory.hostLimitProblem { reader.problems.append(problem) }
     return reader
   }
 
@@ -60,7 +60,7 @@ struct INIInventoryReader {
         && !(isName && word(line).contains { $0.isNumber || "-.".contains($0) })
     }
     let end = lines.indices.dropFirst(last + 1).first { index in
-      if Self.ends.contains(file.text(lines[index])) { return true }
+      if Self.terminatorLines.contains(file.text(lines[index])) { return true }
       let between = file.bytes[lines[index - 1].upperBound..<lines[index].lowerBound]
       return index > last + 1 && between.count { $0 == 0x0A } > 1
         && lines[(last + 1)..<index].allSatisfy(belongsToInventory)
@@ -70,7 +70,7 @@ struct INIInventoryReader {
   }
 
   /// The lines that end a shell session or a heredoc.
-  private static let ends: Set<String> = ["exit", "logout", "EOF", "EOT", "END"]
+  private static let terminatorLines: Set<String> = ["exit", "logout", "EOF", "EOT", "END"]
 
   private func trimmed(_ range: Range<Int>) -> Range<Int> {
     let text = range.drop { isSpace(file.bytes[$0]) }
@@ -89,7 +89,7 @@ struct INIInventoryReader {
     }
   }
 
-  private mutating func refuse(_ reason: String, _ span: Span) {
+  private mutating func reportSyntaxError(_ reason: String, _ span: Span) {
     problems.append(InputProblem("Ansible rejects this line: \(reason)", span))
   }
 
@@ -110,7 +110,7 @@ struct INIInventoryReader {
       && (rest.isEmpty || file.bytes[rest.lowerBound] == UInt8(ascii: "#"))
     guard isHeader else {
       guard file.bytes[line.upperBound - 1] == UInt8(ascii: "]") else { return false }
-      refuse("a section name cannot contain spaces", file.span(line))
+      reportSyntaxError("a section name cannot contain spaces", file.span(line))
       return true
     }
     let word = file.text(kind)
@@ -119,26 +119,28 @@ struct INIInventoryReader {
     case "children": section = .children
     case "vars": section = .variables
     default:
-      refuse(
+      reportSyntaxError(
         "the section type must be hosts, children or vars, not `\(word.prefix(60))`",
         file.span(kind))
       section = .hosts
     }
-    if !own.isEmpty { listed[group, default: []].formUnion(own) }
-    own = []
+    if !currentSectionHosts.isEmpty {
+      earlierSectionHosts[group, default: []].formUnion(currentSectionHosts)
+    }
+    currentSectionHosts = []
     let isKnown = inventory[file.text(name)] != nil
     group = inventory.declare(file.text(name), at: file.span(name))
     if section != .variables {
-      undeclared[group] = nil
+      undeclaredGroups[group] = nil
     } else if !isKnown {
-      undeclared[group] = file.span(name)
+      undeclaredGroups[group] = file.span(name)
     }
     return true
   }
 
   /// Reports references to undeclared groups, except for placeholders.
-  private mutating func checkNames() {
-    for (_, place) in undeclared.sorted(by: { $0.key < $1.key }) {
+  private mutating func checkGroupReferences() {
+    for (_, place) in undeclaredGroups.sorted(by: { $0.key < $1.key }) {
       let name = file.text(place)
       guard name != "all" else { continue }
       problems.report(
@@ -157,12 +159,12 @@ struct INIInventoryReader {
   // MARK: Lines
 
   private mutating func readHost(_ line: Range<Int>) {
-    guard inventory.surplus == nil else { return }
+    guard inventory.firstHostOverLimit == nil else { return }
     let words: [MappedText]
     do throws(InventoryWords.ParseError) {
       words = try InventoryWords.split(MappedText(file, line))
     } catch {
-      refuse(
+      reportSyntaxError(
         error == .openQuote ? "a closing quote is missing" : "it ends with a backslash",
         file.span(line))
       return
@@ -183,16 +185,17 @@ struct INIInventoryReader {
       return
     }
     if first.string == "---" {
-      return refuse("`---` is YAML syntax, but this is an INI inventory", file.span(line))
+      return reportSyntaxError(
+        "`---` is YAML syntax, but this is an INI inventory", file.span(line))
     }
     let pattern: HostPattern
     do throws(HostPattern.ParseError) {
-      pattern = try HostPattern.read(first.string, limit: inventory.room)
+      pattern = try HostPattern.read(first.string, limit: inventory.remainingHostCapacity)
     } catch {
-      return refuse(error.message, first.span)
+      return reportSyntaxError(error.message, first.span)
     }
-    for name in pattern.names where listed[group]?.contains(name) != true {
-      own.append(name)
+    for name in pattern.names where earlierSectionHosts[group]?.contains(name) != true {
+      currentSectionHosts.append(name)
       inventory.add(host: Located(name, first.span), to: group, port: pattern.port)
     }
     for word in words.dropFirst() {
@@ -209,7 +212,7 @@ struct INIInventoryReader {
   /// Reads a host's `name=value`. Returns false if the word is not an assignment.
   private mutating func readVariable(_ word: MappedText, of hosts: [String]) -> Bool {
     guard let equals = word.bytes.firstIndex(of: UInt8(ascii: "=")) else {
-      refuse(
+      reportSyntaxError(
         "expected name=value after the host, found `\(word.string.prefix(60))`", word.span)
       return false
     }
@@ -223,7 +226,7 @@ struct INIInventoryReader {
 
   private mutating func readVariable(_ line: Range<Int>) {
     guard let equals = file.bytes[line].firstIndex(of: UInt8(ascii: "=")) else {
-      return refuse("expected name=value in a vars section", file.span(line))
+      return reportSyntaxError("expected name=value in a vars section", file.span(line))
     }
     let name = trimmed(line.lowerBound..<equals)
     let value = MappedText(file, trimmed((equals + 1)..<line.upperBound))
@@ -237,7 +240,7 @@ struct INIInventoryReader {
     let end = file.bytes[line].firstIndex(of: UInt8(ascii: "#")) ?? line.upperBound
     let name = trimmed(line.lowerBound..<end)
     guard !name.isEmpty, !file.bytes[name].contains(where: { isSpace($0) || $0 == 0x3A }) else {
-      return refuse("expected a group name in a children section", file.span(line))
+      return reportSyntaxError("expected a group name in a children section", file.span(line))
     }
     inventory.add(child: Located(file.text(name), file.span(name)), to: group)
   }

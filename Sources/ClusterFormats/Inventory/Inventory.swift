@@ -4,7 +4,7 @@ internal import Syntax
 /// Ansible treats equal names as one host.
 struct Inventory {
   /// The maximum number of hosts after expanding ranges, more than Kubernetes supports.
-  static let mostHosts = 100_000
+  static let maxHosts = 100_000
 
   /// A group, merged from all of its definitions.
   struct Group {
@@ -25,16 +25,16 @@ struct Inventory {
   private(set) var ports: [String: Int] = [:]
   private(set) var hostCount = 0
   /// The span of the first host beyond the limit.
-  private(set) var surplus: Span?
+  private(set) var firstHostOverLimit: Span?
 
   /// The number of hosts that can still be added.
-  var room: Int { max(0, Self.mostHosts - hostCount) }
+  var remainingHostCapacity: Int { max(0, Self.maxHosts - hostCount) }
 
   /// The problem to report if hosts were skipped.
-  var surplusProblem: InputProblem? {
-    surplus.map { place in
+  var hostLimitProblem: InputProblem? {
+    firstHostOverLimit.map { place in
       InputProblem(
-        "the inventory has more than \(Self.mostHosts) hosts; the rest were skipped", place)
+        "the inventory has more than \(Self.maxHosts) hosts; the rest were skipped", place)
     }
   }
 
@@ -49,8 +49,8 @@ struct Inventory {
   }
 
   mutating func add(host: Located<String>, to group: Int, port: Int?) {
-    guard room > 0 else {
-      surplus = surplus ?? host.span
+    guard remainingHostCapacity > 0 else {
+      firstHostOverLimit = firstHostOverLimit ?? host.span
       return
     }
     groups[group].hosts.append(host)
@@ -125,7 +125,7 @@ struct Inventory {
   mutating func addGroups(byRolesIn files: VariableFiles) {
     let variables = InventoryVariables(self, files: files)
     let hosts = groups.flatMap(\.hosts).uniqued(by: \.value)
-    for (name, values, group) in Self.roles {
+    for (name, values, group) in Self.roleVariables {
       for host in hosts {
         guard let text = variables.variable(name, of: host.value)?.text,
           values.contains(text.value.lowercased())
@@ -136,14 +136,14 @@ struct Inventory {
   }
 
   /// The role variables of the Ansible roles xanmanning.k3s and geerlingguy.kubernetes.
-  private static let roles = [
+  private static let roleVariables = [
     ("k3s_control_node", ["true", "yes"], "k3s_servers"),
     ("kubernetes_role", ["control_plane", "master"], "kubernetes_control_plane"),
     ("kubernetes_role", ["node"], "kubernetes_node"),
   ]
 
   /// Returns whether the input mentions a role variable.
-  static func hasRoles(_ input: FormatInput) -> Bool {
+  static func mentionsRoleVariable(_ input: FormatInput) -> Bool {
     input.contains("k3s_control_node") || input.contains("kubernetes_role")
   }
 

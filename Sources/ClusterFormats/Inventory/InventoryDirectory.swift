@@ -3,29 +3,31 @@ internal import Syntax
 /// Reads an inventory's sibling files, which Ansible merges when it is given the directory.
 enum InventoryDirectory {
   /// The maximum number of sibling files. Beyond it, the files are treated as separate inventories.
-  private static let mostFiles = 16
+  private static let maxFiles = 16
   /// The file extensions that Ansible ignores (`INVENTORY_IGNORE_EXTS`), plus some unrelated ones.
-  private static let ignored: Set<Substring> = [
+  private static let ignoredExtensions: Set<Substring> = [
     "orig", "bak", "ini", "cfg", "retry", "pyc", "pyo", "md", "sh", "py", "txt", "j2",
   ]
 
   /// Returns the other inventories in the same directory, if it is an inventory directory.
   static func others(beside input: FormatInput) -> [Inventory] {
     let path = input.file.path
-    guard let folder = PathName.folder(of: path), isRead(input.file.name) else { return [] }
+    guard let folder = PathName.folder(of: path), isReadByAnsible(input.file.name) else {
+      return []
+    }
     let entries = input.companionNames(inFolder: folder)
     let isInventory =
       entries.folders.contains { ["group_vars", "host_vars"].contains($0) }
       || folder.split(separator: "/").suffix(2).contains { $0.hasPrefix("inventor") }
-    let names = entries.files.filter { $0 != input.file.name && isRead($0) }
-    guard isInventory, names.count <= mostFiles else { return [] }
+    let names = entries.files.filter { $0 != input.file.name && isReadByAnsible($0) }
+    guard isInventory, names.count <= maxFiles else { return [] }
     return names.compactMap { input.companion("\(folder)/\($0)") }.compactMap(read)
   }
 
-  private static func isRead(_ name: String) -> Bool {
+  private static func isReadByAnsible(_ name: String) -> Bool {
     let steps = name.split(separator: ".", omittingEmptySubsequences: false)
     return !name.hasPrefix(".") && !name.hasSuffix("~")
-      && (steps.count == 1 || !ignored.contains(steps[steps.count - 1]))
+      && (steps.count == 1 || !ignoredExtensions.contains(steps[steps.count - 1]))
   }
 
   /// Returns the inventory in a file, or `nil` if it has another format.

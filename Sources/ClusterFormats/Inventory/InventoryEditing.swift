@@ -33,7 +33,7 @@ package struct InventoryEditing {
       let indent = text.prefix(of: place.lowerBound)
       guard indent.allSatisfy(\.isWhitespace) else { return nil }
       let lines = names.map { "\(indent)\($0)\(isYAML ? ":" : "")" }
-      return text.newLines(lines, below: entry(at: place).upperBound)
+      return text.insertionOfLines(lines, below: entry(at: place).upperBound)
     }
     return edits.isEmpty ? nil : edits
   }
@@ -45,7 +45,7 @@ package struct InventoryEditing {
     guard !places.isEmpty,
       places.allSatisfy({ text.file.text($0) == name && text.prefix(of: $0.lowerBound).isBlank })
     else { return nil }
-    return places.map { text.withoutLines(of: entry(at: $0)) }
+    return places.map { text.removalOfLines(of: entry(at: $0)) }
   }
 
   /// Returns the range of a host's entry, which in YAML includes the indented lines below it.

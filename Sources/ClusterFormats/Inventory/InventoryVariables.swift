@@ -60,7 +60,7 @@ struct InventoryGraph {
 
   private let groups: [Inventory.Group]
   private var parents: [Int: [Int]] = [:]
-  private var holders: [String: [Int]] = [:]
+  private var groupIndicesByHost: [String: [Int]] = [:]
   private var depths: [Int] = []
   /// The `ansible_group_priority` of each group. Ansible ignores it in `group_vars`.
   private let priorities: [Int]
@@ -76,8 +76,8 @@ struct InventoryGraph {
       for child in group.children {
         if let child = indices[child.value] { parents[child, default: []].append(index) }
       }
-      for host in group.hosts where holders[host.value]?.last != index {
-        holders[host.value, default: []].append(index)
+      for host in group.hosts where groupIndicesByHost[host.value]?.last != index {
+        groupIndicesByHost[host.value, default: []].append(index)
       }
     }
     depths = groups.indices.map(depth)
@@ -86,7 +86,7 @@ struct InventoryGraph {
   /// Returns the groups that contain a host, directly or not, from lowest to highest precedence: by
   /// depth below `all`, then by priority, then by name (inventory/helpers.py, `sort_groups`).
   func groups(of host: String) -> [Inventory.Group] {
-    let all = Inventory.reached(from: holders[host] ?? []) { parents[$0] ?? [] }
+    let all = Inventory.reached(from: groupIndicesByHost[host] ?? []) { parents[$0] ?? [] }
     return all.sorted { left, right in
       let ranks = ((depths[left], priorities[left]), (depths[right], priorities[right]))
       return ranks.0 != ranks.1

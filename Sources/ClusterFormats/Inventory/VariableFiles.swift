@@ -13,17 +13,17 @@ final class VariableFiles {
   /// The directories that Ansible reads variables from: the inventory's, and the playbook directory
   /// above an inventory directory.
   private let searchDirectories: [String]
-  private var known: [String: [DataNode]] = [:]
+  private var documentCache: [String: [DataNode]] = [:]
   /// The files that were read.
   private(set) var texts: [FileID: SourceFile] = [:]
-  private var hasFolder: [String: Bool] = [:]
+  private var directoryExistsCache: [String: Bool] = [:]
   private(set) var problems: [InputProblem] = []
   private(set) var missingFacts: [MissingFact] = []
   /// Whether no variables file has been read.
   private(set) var isEmpty = true
 
   /// Every document that was read.
-  var documents: [DataNode] { known.keys.sorted().flatMap { known[$0] ?? [] } }
+  var documents: [DataNode] { documentCache.keys.sorted().flatMap { documentCache[$0] ?? [] } }
 
   /// Whether the inventory mentions Kubernetes, or was passed explicitly and mentions no other
   /// product.
@@ -50,20 +50,20 @@ final class VariableFiles {
       let roles = input.companionNames(inFolder: "\(base)roles").folders
         .map { "\(base)roles/\($0)/tasks" }
       let own = folders + folders.map { "\($0)/tasks" }
-      return ([home] + roles + own).prefix(Self.mostPlays).contains { folder in
+      return ([home] + roles + own).prefix(Self.maxPlaybooks).contains { folder in
         let names = input.companionNames(inFolder: folder).files
         let plays = names.filter { $0.hasSuffix(".yml") || $0.hasSuffix(".yaml") }
-        return plays.prefix(Self.mostPlays).contains { name in
+        return plays.prefix(Self.maxPlaybooks).contains { name in
           let text = input.companion(folder == "." ? name : "\(folder)/\(name)")?.bytes ?? []
-          return Self.installers.contains { ByteSearch.contains($0, in: text) }
+          return Self.installerMarkers.contains { ByteSearch.contains($0, in: text) }
         }
       }
     }
   }()
 
   /// The maximum number of directories searched, and of playbooks in each.
-  private static let mostPlays = 32
-  private static let installers: [StaticString] = [
+  private static let maxPlaybooks = 32
+  private static let installerMarkers: [StaticString] = [
     "kubeadm", "kube-apiserver", "k3s server", "get.k3s.io", "get.rke2.io",
   ]
 
@@ -87,19 +87,19 @@ final class VariableFiles {
       guard exists(folder) else { return [] }
       return names.filter { !$0.contains("/") }.flatMap { name -> [DataNode] in
         let base = "\(folder)/\(name)"
-        if let nodes = known[base] { return nodes }
+        if let nodes = documentCache[base] { return nodes }
         let nodes = files(base).compactMap(read)
-        known[base] = nodes
+        documentCache[base] = nodes
         return nodes
       }
     }
   }
 
   private func exists(_ folder: String) -> Bool {
-    if let answer = hasFolder[folder] { return answer }
+    if let answer = directoryExistsCache[folder] { return answer }
     let entries = input.companionNames(inFolder: folder)
     let answer = !entries.files.isEmpty || !entries.folders.isEmpty
-    hasFolder[folder] = answer
+    directoryExistsCache[folder] = answer
     return answer
   }
 

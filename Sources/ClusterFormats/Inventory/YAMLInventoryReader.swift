@@ -10,13 +10,13 @@ struct YAMLInventoryReader {
   private(set) var problems: [InputProblem] = []
   /// Whether this is the output of `ansible-inventory --list` or a dynamic inventory, which use
   /// lists.
-  private var isPrinted = false
+  private var isInventoryListOutput = false
 
   static func read(_ root: DataNode) -> YAMLInventoryReader {
     var reader = YAMLInventoryReader()
-    reader.isPrinted = root["_meta"] != nil
+    reader.isInventoryListOutput = root["_meta"] != nil
     for entry in root.entries { reader.readGroup(entry.key, entry.value, depth: 0) }
-    if let problem = reader.inventory.surplusProblem { reader.problems.append(problem) }
+    if let problem = reader.inventory.hostLimitProblem { reader.problems.append(problem) }
     return reader
   }
 
@@ -54,15 +54,15 @@ struct YAMLInventoryReader {
   private mutating func readHosts(_ node: DataNode, of group: Int) {
     if node.isNonEmptyScalar { return readHost(node, nil, of: group) }
     for entry in entries(node, "hosts", group) where entry.key.kind == .scalar {
-      readHost(entry.key, isPrinted ? nil : entry.value, of: group)
+      readHost(entry.key, isInventoryListOutput ? nil : entry.value, of: group)
     }
   }
 
   private mutating func readHost(_ key: DataNode, _ node: DataNode?, of group: Int) {
-    guard inventory.surplus == nil else { return }
+    guard inventory.firstHostOverLimit == nil else { return }
     let pattern: HostPattern
     do throws(HostPattern.ParseError) {
-      pattern = try HostPattern.read(key.text, limit: inventory.room)
+      pattern = try HostPattern.read(key.text, limit: inventory.remainingHostCapacity)
     } catch {
       problems.report("Ansible rejects this host: \(error.message)", key.valueSpan)
       return
@@ -84,7 +84,7 @@ struct YAMLInventoryReader {
     key: DataNode, value: DataNode
   )] {
     if node.isNull { return [] }
-    if isPrinted, node.kind == .sequence { return node.children.map { ($0, $0) } }
+    if isInventoryListOutput, node.kind == .sequence { return node.children.map { ($0, $0) } }
     guard node.kind == .mapping else {
       problems.report(
         "\(name) of group \(inventory.groups[group].name.prefix(60)) must be a mapping, or Ansible "

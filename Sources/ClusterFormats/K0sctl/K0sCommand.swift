@@ -31,14 +31,14 @@ struct K0sCommand {
     let root = own.flatMap { YAMLParser.parse($0).documents.first?.root }
     var part = K0sctlReader.controller(
       root?["spec"], at: program.span, single: single?.span, facts)
-    part.flagSets = part.flagSets.map(\.unwritable)
+    part.flagSets = part.flagSets.map(\.readOnlyCopy)
     part.stated.joined = arguments.value(of: "--token-file")
     part.stated.start = Located(
       joins
         ? .joins(port: nil) : single.map { _ in .isSingle(by: "--single") } ?? .startsNewCluster,
       single?.span ?? program.span)
     if let own, own.id != input.file.id { part.includedFiles = [own.id] }
-    facts.give(to: &part)
+    facts.moveMarksAndMissingFacts(to: &part)
     return part
   }
 }

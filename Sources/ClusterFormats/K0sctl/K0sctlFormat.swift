@@ -5,10 +5,10 @@ internal import Syntax
 package enum K0sctlFormat: Format {
   static let group = "k0sctl.k0sproject.io/"
   /// The API group of k0s's own per-controller config.
-  static let ownGroup = "k0s.k0sproject.io/"
+  static let k0sConfigGroup = "k0s.k0sproject.io/"
 
   package static func detect(_ input: FormatInput) -> Detection {
-    guard input.outline.has(anyGroup: [group, ownGroup]) else { return .none }
+    guard input.outline.has(anyGroup: [group, k0sConfigGroup]) else { return .none }
     return input.looksLikeScript ? .possible : .certain
   }
 
@@ -31,7 +31,7 @@ struct K0sctlReader {
     guard root.kind == .mapping, let version = root["apiVersion"]?.text,
       let kind = root["kind"] ?? root["apiVersion"], kind.kind == .scalar
     else { return nil }
-    if version.hasPrefix(K0sctlFormat.ownGroup), kind.text == "ClusterConfig" {
+    if version.hasPrefix(K0sctlFormat.k0sConfigGroup), kind.text == "ClusterConfig" {
       facts.check(root["spec"], by: .k0s, at: "spec")
       return [controller(root["spec"], at: kind.valueSpan, single: nil, facts)]
     }

@@ -37,7 +37,7 @@ extension K3sLayers {
         }
       }
     return ServingNames(
-      extra: isKnown ? values("tls-san") : nil, own: own.map(\.value), isShared: !isRKE2,
+      additionalNames: isKnown ? values("tls-san") : nil, own: own.map(\.value), isShared: !isRKE2,
       span: entries.last?.key.span ?? anchor)
   }
 }

@@ -9,7 +9,7 @@ struct K3sCommand {
   private let arguments: [Word]
   private var isAgent = false
   /// Maps a wrapper's flags to server flags. An empty name means that the flag is ignored.
-  private var renamed: [String: String] = [:]
+  private var serverFlagByWrapperFlag: [String: String] = [:]
 
   /// Returns whether the text may contain a k3s, RKE2 or k0s command.
   static func appears(in bytes: [UInt8]) -> Bool {
@@ -46,7 +46,7 @@ struct K3sCommand {
       arguments += [word, words[index + 1]]
     }
     self.arguments = arguments
-    renamed = ["name": "node-name"]
+    serverFlagByWrapperFlag = ["name": "node-name"]
   }
 
   /// Reads a command that starts a preinstalled server: `systemctl enable --now rke2-server`.
@@ -122,7 +122,7 @@ struct K3sCommand {
     guard words[place + 1].text.string == "install" || isServer else { return nil }
     program = words[place]
     isRKE2 = false
-    renamed = [
+    serverFlagByWrapperFlag = [
       "server": "", "ip": "node-ip", "host": "node-ip", "server-ip": "server",
       "server-host": "server", "cluster": "cluster-init", "datastore": "datastore-endpoint",
     ]
@@ -154,7 +154,7 @@ struct K3sCommand {
     in input: FormatInput, environment: [String: MappedText] = [:], script: ScriptFiles? = nil,
     isTitle: Bool = false
   ) -> ClusterFragment? {
-    var settings = Settings(renamed: renamed)
+    var settings = Settings(serverFlagByWrapperFlag: serverFlagByWrapperFlag)
     for (variable, value) in environment.sorted(by: { $0.key < $1.key }) {
       if let name = Self.variables[variable] { settings.add(name, value, at: value.span) }
     }
@@ -172,22 +172,24 @@ struct K3sCommand {
         || environment["INSTALL_K3S_SKIP_START"] != nil
         || environment["INSTALL_K3S_SKIP_ENABLE"] != nil)
     guard var part = reader.part() else { return nil }
-    part.flagSets = part.flagSets.map(\.unwritable)
+    part.flagSets = part.flagSets.map(\.readOnlyCopy)
     part.kubernetesVersion = version(environment)
-    if program.program != "k3sup" { part.stated.marks += settings.misspelt(tool) }
+    if program.program != "k3sup" { part.stated.marks += settings.misspellingMarks(tool) }
     return part
   }
 
   /// Collects flags and converts them to the equivalent YAML config.
   private struct Settings {
-    let renamed: [String: String]
+    let serverFlagByWrapperFlag: [String: String]
     private var values: [(name: MappedText, values: [MappedText])] = []
     /// Whether an unresolved variable may add more flags.
     private(set) var mayHaveMoreFlags = false
 
-    init(renamed: [String: String]) { self.renamed = renamed }
+    init(serverFlagByWrapperFlag: [String: String]) {
+      self.serverFlagByWrapperFlag = serverFlagByWrapperFlag
+    }
 
-    private static let short = ["s": "server", "t": "token", "c": "config"]
+    private static let shortFlagNames = ["s": "server", "t": "token", "c": "config"]
 
     mutating func read(_ words: [Word]) {
       var rest = words[...]
@@ -203,7 +205,7 @@ struct K3sCommand {
         if equals < text.count {
           add(name, text.slice((equals + 1)..<text.count))
         } else if let next = rest.first, next.text.bytes.first != UInt8(ascii: "-"),
-          name.string != "cluster-init", !K3sCriticalValues.switches.contains(name.string),
+          name.string != "cluster-init", !K3sCriticalValues.booleanSettings.contains(name.string),
           !name.string.hasPrefix("disable-")
         {
           add(name, next.text)
@@ -224,7 +226,7 @@ struct K3sCommand {
 
     private mutating func add(_ name: MappedText, _ value: MappedText) {
       var name = name
-      if let long = renamed[name.string] ?? Self.short[name.string] {
+      if let long = serverFlagByWrapperFlag[name.string] ?? Self.shortFlagNames[name.string] {
         if long.isEmpty { return }
         let place = name.span
         name = MappedText(anchor: place)
@@ -238,14 +240,14 @@ struct K3sCommand {
     }
 
     /// Returns marks for misspelled flags, which make the server exit.
-    func misspelt(_ program: String) -> [TextMark] {
+    func misspellingMarks(_ program: String) -> [TextMark] {
       values.compactMap { entry in
         let name = entry.name.string
         return K3sKeys.topologyKeys.correction(of: name).map { meant in
           TextMark(
             kind: .misspelledFlag(program: program, meant: meant), span: entry.name.span,
             text: name,
-            isInRunnable: true)
+            isInUnitOrManifest: true)
         }
       }
     }

@@ -11,12 +11,12 @@ struct K3sCriticalValues {
   /// The location of a value that is not written anywhere.
   let anchor: Span
 
-  private static let strings = [
+  private static let stringSettings = [
     "cluster-cidr": "10.42.0.0/16", "service-cidr": "10.43.0.0/16",
     "cluster-domain": "cluster.local", "egress-selector-mode": "agent", "flannel-backend": "vxlan",
   ]
   /// The boolean settings, all of which default to false.
-  static let switches = [
+  static let booleanSettings = [
     "disable-cloud-controller", "disable-helm-controller", "disable-network-policy",
     "embedded-registry", "flannel-external-ip", "flannel-ipv6-masq", "secrets-encryption",
     "supervisor-metrics",
@@ -25,10 +25,10 @@ struct K3sCriticalValues {
   /// The effective value of each setting in one canonical spelling. Unknown values are omitted.
   var values: [String: Located<String>] {
     var values: [String: Located<String>] = [:]
-    for (key, standard) in Self.strings { values[key] = list(key, default: standard) }
-    for key in Self.switches {
+    for (key, standard) in Self.stringSettings { values[key] = list(key, default: standard) }
+    for key in Self.booleanSettings {
       guard let entry = layers.entry(key) else {
-        values[key] = assumed("false")
+        values[key] = assumedDefault("false")
         continue
       }
       values[key] = layers.isOn(key).map { Located(String($0), entry.value.span) }
@@ -42,7 +42,7 @@ struct K3sCriticalValues {
     }
   }
 
-  private func assumed(_ value: String?) -> Located<String>? {
+  private func assumedDefault(_ value: String?) -> Located<String>? {
     isComplete ? value.map { Located($0, anchor) } : nil
   }
 
@@ -60,7 +60,7 @@ struct K3sCriticalValues {
 
   private func list(_ key: String, default standard: String?) -> Located<String>? {
     guard let items = items(key) else { return nil }
-    guard let first = items.first else { return assumed(standard) }
+    guard let first = items.first else { return assumedDefault(standard) }
     let texts = items.map { item in
       Self.network(item.value).map { "\($0.address)/\($0.prefix)" }
         ?? IPAddress.parse(item.value)?.description ?? item.value
@@ -70,7 +70,8 @@ struct K3sCriticalValues {
 
   private var serviceLB: Located<String>? {
     guard let items = items("disable") else { return nil }
-    return items.first { $0.value == "servicelb" }?.map { _ in "disabled" } ?? assumed("enabled")
+    return items.first { $0.value == "servicelb" }?.map { _ in "disabled" }
+      ?? assumedDefault("enabled")
   }
 
   /// Returns the default `cluster-dns`: the tenth address of each service CIDR

@@ -8,7 +8,9 @@ enum K3sDefaults {
   /// cluster.
   static func embedded(at span: Span, startsNewCluster: Bool = false) -> [FlagSet] {
     [
-      set(.apiServer, span, [("etcd-servers", "https://127.0.0.1:2379"), refusal] + files),
+      set(
+        .apiServer, span,
+        [("etcd-servers", "https://127.0.0.1:2379"), anonymousAuthDisabled] + files),
       set(.controllerManager, span, []), set(.scheduler, span, []),
       // k3s relaxes etcd's default timings to allow for slow disks.
       FlagSet.derivedMember(
@@ -19,7 +21,9 @@ enum K3sDefaults {
   }
 
   /// Returns the API server flags of a server that has `disable-etcd` set.
-  static func withoutMember(at span: Span) -> FlagSet { set(.apiServer, span, [refusal] + files) }
+  static func withoutMember(at span: Span) -> FlagSet {
+    set(.apiServer, span, [anonymousAuthDisabled] + files)
+  }
 
   /// Returns the flags of a server without embedded etcd. k3s passes external etcd `endpoints`
   /// through unchanged. `isTold` is true if a datastore endpoint is configured.
@@ -30,14 +34,15 @@ enum K3sDefaults {
     let flags = isTold ? [Flag("etcd-servers", servers, at: span)] : []
     return [
       FlagSet(
-        component: .apiServer, flags: flags + [Flag(refusal.0, .text(refusal.1), at: span)],
+        component: .apiServer,
+        flags: flags + [Flag(anonymousAuthDisabled.0, .text(anonymousAuthDisabled.1), at: span)],
         absence: .isUnknown(reason), style: .derived, anchor: span, format: .k3s),
       set(.controllerManager, span, []), set(.scheduler, span, []),
     ]
   }
 
   /// Anonymous auth is disabled, even for `/readyz`.
-  private static let refusal = ("anonymous-auth", "false")
+  private static let anonymousAuthDisabled = ("anonymous-auth", "false")
 
   private static let files = [
     ("etcd-cafile", "/var/lib/rancher/server/tls/etcd/server-ca.crt"),

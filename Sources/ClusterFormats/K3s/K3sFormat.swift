@@ -31,7 +31,7 @@ package enum K3sFormat: Format {
   }
 
   /// The words in a file name that suggest a config shared by all joining servers.
-  private static let several: Set<Substring> = [
+  private static let sharedConfigWords: Set<Substring> = [
     "other", "others", "additional", "further", "subsequent", "remaining", "rest",
   ]
 
@@ -61,7 +61,9 @@ package enum K3sFormat: Format {
       let name = PathName.stem(input.file.path)
       let isTemplate = input.folder.contains("templates/") && input.contains("{{")
       if document["server"] != nil, part.machineHint == nil,
-        isTemplate || name.split(whereSeparator: { !$0.isLetter }).contains(where: several.contains)
+        isTemplate
+          || name.split(whereSeparator: { !$0.isLetter }).contains(
+            where: sharedConfigWords.contains)
       {
         part.stated.isPartialView = true
       }
@@ -116,7 +118,7 @@ struct K3sReader {
     let first = own?.document.entries.first { _ in true }
     guard isServer, let anchor = server ?? first?.key.span else {
       let isDirect = layers.isOn("disable-apiserver-lb") == true
-      return isDirect ? fact("server").map { .ofKubelet(asking: $0, .k3s) } : nil
+      return isDirect ? fact("server").map { .kubeletFragment(asking: $0, .k3s) } : nil
     }
     var part = ClusterFragment(format: .k3s, anchor: anchor, isWhole: false)
     let nodeName = fact("node-name")
@@ -157,7 +159,7 @@ struct K3sReader {
     removeDisabled(from: &part, node)
     addAPIAddresses(to: &part)
     part.stated.upkeep.serverBackups = [layers.backup(at: anchor)].compactMap(\.self)
-    for layer in layers.layers { readers[layer.file.id]?.give(to: &part) }
+    for layer in layers.layers { readers[layer.file.id]?.moveMarksAndMissingFacts(to: &part) }
     return part
   }
 
@@ -212,7 +214,7 @@ struct K3sReader {
       if place == nil, mayJoin || self.server == nil && PathName.isPage(file.path) { return nil }
       return Located(
         isRKE2 || place != nil
-          ? .startsNewCluster : .lacks("cluster-init", isSupposed: !isK3s && !layers.identifiesK3s),
+          ? .startsNewCluster : .lacks("cluster-init", isInferred: !isK3s && !layers.identifiesK3s),
         place ?? anchor
       )
     }
@@ -257,12 +259,14 @@ struct K3sReader {
     if layers.entry("datastore-endpoint") != nil { return readEndpoint(into: &part) }
     let joins = layers.has("server") || mayJoin
     part.stated.start = start(or: part.anchor)
-    part.stated.agreed =
+    part.stated.mustMatchSettings =
       K3sCriticalValues(layers: layers, isRKE2: isRKE2, isComplete: !mayJoin, anchor: part.anchor)
       .values
     // A full token has the CA hash before the secret: K10…::server:secret.
     if let token = layers.entry("token")?.value.located, !Placeholder.isUnknown(token.value) {
-      part.stated.agreed["token"] = token.map { String($0.split(separator: ":").last ?? "") }
+      part.stated.mustMatchSettings["token"] = token.map {
+        String($0.split(separator: ":").last ?? "")
+      }
     }
     // A server with `disable-apiserver` is a dedicated etcd node.
     let starts = ["cluster-init", "disable-apiserver"].contains {
@@ -327,7 +331,7 @@ struct K3sReader {
       node.components.remove(component)
     }
     guard node.components != Component.all else { return }
-    if node.runsEtcdAlone || !node.components.contains(.etcd) { part.topology = nil }
+    if node.runsOnlyEtcd || !node.components.contains(.etcd) { part.topology = nil }
     if !node.components.contains(.etcd), part.memberList == .onEachNode {
       // The API server reaches all members through a local proxy (k3s pkg/etcd/etcdproxy.go).
       node.endpointPolicy = Located(.all, node.span)

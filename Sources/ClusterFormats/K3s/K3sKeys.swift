@@ -5,7 +5,7 @@ internal import Syntax
 /// pkg/cli/cmds).
 enum K3sKeys {
   /// The keys that only a server accepts.
-  static let server = common.union([
+  static let server = commonKeys.union([
     "cluster-init", "datastore-endpoint", "datastore-cafile", "datastore-certfile",
     "datastore-keyfile", "tls-san", "kube-apiserver-arg", "kube-controller-manager-arg",
     "kube-scheduler-arg", "etcd-arg", "kube-cloud-controller-manager-arg",
@@ -20,7 +20,7 @@ enum K3sKeys {
   ])
 
   /// The server keys that other tools' configs also use.
-  private static let common: Set<String> = [
+  private static let commonKeys: Set<String> = [
     "advertise-address", "cluster-cidr", "service-cidr", "cluster-dns", "cluster-domain", "disable",
     "cni", "ingress-controller",
   ]
@@ -32,7 +32,7 @@ enum K3sKeys {
   ]
 
   /// The keys that identify a k3s or RKE2 config.
-  static let identifyingKeys = server.subtracting(common)
+  static let identifyingKeys = server.subtracting(commonKeys)
     .union(["node-external-ip", "kubelet-arg", "protect-kernel-defaults"])
 
   /// The keys that affect the control plane's topology. No other valid key is within two typos of

@@ -13,14 +13,14 @@ struct K3sLayers {
 
   static func layers(of document: DataNode, in input: FormatInput) -> K3sLayers {
     K3sLayers(
-      layers: common(to: input).compactMap(Layer.init)
+      layers: sharedConfigs(to: input).compactMap(Layer.init)
         + [Layer(file: input.file, document: document)]
         + dropIns(in: input.file.path + ".d", input))
   }
 
   /// Returns a shared config such as `common/config.yaml`, if the machine's directory has only
   /// drop-ins.
-  private static func common(to input: FormatInput) -> [SourceFile] {
+  private static func sharedConfigs(to input: FormatInput) -> [SourceFile] {
     guard let folder = PathName.folder(of: input.file.path), folder.hasSuffix("/config.yaml.d"),
       let machine = PathName.folder(of: folder), let above = PathName.folder(of: machine),
       input.companion("\(machine)/config.yaml") == nil
@@ -54,7 +54,8 @@ struct K3sLayers {
     for layer in layers {
       if let entry = layer.document.entry(key) {
         let isCleared =
-          Self.clearable.contains(key) && entry.value.isString && entry.value.text == ""
+          Self.keysClearedByEmptyString.contains(key) && entry.value.isString
+          && entry.value.text == ""
         found = isCleared ? [] : [(layer.file, entry.key, entry.value)]
       }
       if let entry = layer.document.entry(key + "+") {
@@ -72,7 +73,7 @@ struct K3sLayers {
   func has(_ key: String) -> Bool { entry(key) != nil }
 
   /// Keys for which an empty string is the same as no value.
-  private static let clearable: Set<String> = ["datastore-endpoint", "server"]
+  private static let keysClearedByEmptyString: Set<String> = ["datastore-endpoint", "server"]
 
   /// Returns the value of a boolean key, or `nil` if it is absent or not a boolean. Every key becomes
   /// `--key=value`, so a quoted `"true"` counts too (k3s pkg/configfilearg/parser.go).

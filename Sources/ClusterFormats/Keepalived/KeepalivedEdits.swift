@@ -28,10 +28,12 @@ struct KeepalivedEdits {
   /// address replaced throughout.
   private func add(_ new: [BalancerChange.NewBackend]) -> [TextEdit]? {
     func port(_ server: BlockConfig.Directive) -> Int? { server.port.flatMap { Int($0.text) } }
-    let usual = BalancerEditing.usualPort(servers.map(port))
+    let usual = BalancerEditing.mostCommonPort(servers.map(port))
     // If the checks have per-server targets other than the address, a block cannot be copied.
-    let asked = servers.map { Self.asked($0, of: $0.argument?.text ?? "") }.filter { !$0.isEmpty }
-    guard let last = servers.last, Set(asked).count < 2,
+    let healthCheckTargets = servers.map {
+      Self.healthCheckTargets($0, of: $0.argument?.text ?? "")
+    }.filter { !$0.isEmpty }
+    guard let last = servers.last, Set(healthCheckTargets).count < 2,
       let sibling = servers.first(where: { port($0) == usual }), let host = sibling.argument
     else { return nil }
     let end = Int(last.span.end)
@@ -42,14 +44,15 @@ struct KeepalivedEdits {
     let added = new.map {
       prefix + before + $0.host + Self.replace(host.text, in: after, with: $0.host)
     }
-    return [text.newLines(added, below: end)]
+    return [text.insertionOfLines(added, below: end)]
   }
 
   /// Returns the targets of a server's health checks, with the server's own address removed.
-  private static func asked(_ block: BlockConfig.Directive, of host: String) -> String {
+  private static func healthCheckTargets(_ block: BlockConfig.Directive, of host: String) -> String
+  {
     let own = ["misc_path", "connect_ip"].contains(block.name) ? block.argument?.text ?? "" : ""
     return replace(host, in: own, with: "")
-      + (block.children ?? []).map { asked($0, of: host) }.joined()
+      + (block.children ?? []).map { healthCheckTargets($0, of: host) }.joined()
   }
 
   /// Replaces `host` with `new`, except where `host` is part of a longer address.
@@ -72,6 +75,6 @@ struct KeepalivedEdits {
       text.prefix(of: range.lowerBound).allSatisfy(\.isWhitespace),
       text.endsLine(at: range.upperBound)
     else { return nil }
-    return [text.withoutLines(of: range)]
+    return [text.removalOfLines(of: range)]
   }
 }

@@ -27,7 +27,7 @@ package enum KeepalivedFormat: Format {
 struct KeepalivedReader {
   /// The top-level blocks, with misspelled names corrected.
   private let directives: [BlockConfig.Directive]
-  private let misnamed: [InputProblem]
+  private let misspelledBlockProblems: [InputProblem]
   private var facts: FactReader
   /// `vrrp_script` and `vrrp_track_process` blocks by name.
   private var scripts: [String: BlockConfig.Directive] = [:]
@@ -35,8 +35,8 @@ struct KeepalivedReader {
   /// Whether scripts may be defined in other files.
   private let mayIncludeScripts: Bool
   /// The `vrrp_sync_group` blocks and the directives in `global_defs`.
-  private let groups: [BlockConfig.Directive]
-  private let global: [BlockConfig.Directive]
+  private let syncGroups: [BlockConfig.Directive]
+  private let globalDirectives: [BlockConfig.Directive]
   /// `$NAME=value` lines, by name.
   private var variables: [String: String] = [:]
 
@@ -48,8 +48,8 @@ struct KeepalivedReader {
     }
     let resolved = KeepalivedConditions.resolve(flat, path: input.file.path)
     let meant = resolved.map(KeepalivedKeywords.intendedBlockName)
-    let directives = zip(resolved, meant).map { $1.map($0.called) ?? $0 }
-    misnamed = zip(resolved, meant).compactMap { block, name in
+    let directives = zip(resolved, meant).map { $1.map($0.withName) ?? $0 }
+    misspelledBlockProblems = zip(resolved, meant).compactMap { block, name in
       name.map {
         InputProblem(
           "keepalived does not recognize `\(block.name.prefix(60))` and ignores the block; "
@@ -58,8 +58,8 @@ struct KeepalivedReader {
       }
     }
     self.directives = directives
-    groups = directives.filter { $0.name == "vrrp_sync_group" && $0.children != nil }
-    global = directives.filter { $0.name == "global_defs" }.flatMap { $0.children ?? [] }
+    syncGroups = directives.filter { $0.name == "vrrp_sync_group" && $0.children != nil }
+    globalDirectives = directives.filter { $0.name == "global_defs" }.flatMap { $0.children ?? [] }
     facts = FactReader(input, isRunnable: true)
     // A fragment with neither global_defs nor scripts has its scripts in another file.
     mayIncludeScripts =
@@ -80,7 +80,7 @@ struct KeepalivedReader {
 
   /// The problems for lines that keepalived ignores, including `priority: 150` and `priority=150`.
   var misspelt: [InputProblem] {
-    misnamed
+    misspelledBlockProblems
       + directives.problems { block in
         let own = [KeepalivedKeywords.problem(ofBlock: block)].compactMap(\.self)
         if block.name == "virtual_server" {
@@ -140,7 +140,7 @@ struct KeepalivedReader {
     for block in virtualServers { facts.markUnknownSchedulers(in: block) }
     var vrrp = instances.map { instance($0) }
     // An instance that enters FAULT takes its whole sync group with it.
-    for group in groups.map(Self.members) where group.count > 1 {
+    for group in syncGroups.map(Self.members) where group.count > 1 {
       let own = vrrp.indices.filter { group.contains(vrrp[$0].name.value) }
       guard own.contains(where: { vrrp[$0].tracksService }) else { continue }
       for index in own where !vrrp[index].tracksService {
@@ -157,7 +157,7 @@ struct KeepalivedReader {
       if index > 0 { balancers[index].section = balancers[index].vip?.value }
     }
     part.balancers = balancers
-    facts.give(to: &part)
+    facts.moveMarksAndMissingFacts(to: &part)
     return part
   }
 
@@ -177,15 +177,15 @@ struct KeepalivedReader {
       facts.mark(
         Located(line.name, line.nameSpan), .ignoredSetting(why, losesFlags: false))
     }
-    let own = groups.filter { Self.members(of: $0).contains(instance.name.value) }
+    let own = syncGroups.filter { Self.members(of: $0).contains(instance.name.value) }
     if own.contains(where: Self.ignoresWeights) { removeWeightedScripts(of: &instance) }
     for directive in own.flatMap({ $0.children ?? [] }) where directive.name.hasPrefix("track_") {
       read(directive, into: &instance)
     }
     instance.comparesIntervals = isOfVersion2(children, instance)
-    if !checksPasswords(children, instance) { instance.authentication = nil }
-    if let signature = children.last(where: { $0.name == "auth_hmac" }) {
-      instance.authentication = Self.signature(signature)
+    if !usesPassword(children, instance) { instance.authentication = nil }
+    if let hmacAuthentication = children.last(where: { $0.name == "auth_hmac" }) {
+      instance.authentication = Self.hmacAuthentication(hmacAuthentication)
     }
     return instance
   }
@@ -212,11 +212,12 @@ struct KeepalivedReader {
 
   /// Whether keepalived uses the password. VRRPv3, which IPv6 requires, has no authentication, and
   /// strict mode ignores it (`keepalived -t` prints "Ignoring").
-  private func checksPasswords(
+  private func usesPassword(
     _ children: [BlockConfig.Directive], _ instance: VRRPInstance
   ) -> Bool {
     let strict =
-      children.last { $0.name == "strict_mode" } ?? global.last { $0.name == "vrrp_strict" }
+      children.last { $0.name == "strict_mode" }
+      ?? globalDirectives.last { $0.name == "vrrp_strict" }
     let isStrict = strict.map { !["off", "no", "false"].contains($0.argument?.text) } ?? false
     return !isStrict && isOfVersion2(children, instance)
   }
@@ -225,13 +226,13 @@ struct KeepalivedReader {
     _ children: [BlockConfig.Directive], _ instance: VRRPInstance
   ) -> Bool {
     let version =
-      children.last { $0.name == "version" } ?? global.last { $0.name == "vrrp_version" }
+      children.last { $0.name == "version" } ?? globalDirectives.last { $0.name == "vrrp_version" }
     return version?.argument?.text != "3"
       && !instance.addresses.contains { $0.value.contains(":") }
   }
 
   /// Reads `auth_hmac` (keepalived 2.4+). Its two migration modes also accept unsigned adverts.
-  private static func signature(_ block: BlockConfig.Directive) -> Fact<String> {
+  private static func hmacAuthentication(_ block: BlockConfig.Directive) -> Fact<String> {
     let mode = block.last("mode")?.argument?.text ?? "enforce"
     return mode == "enforce"
       ? .stated("HMAC", block.nameSpan) : .unknown("\(mode) accepts unsigned advertisements")

@@ -3,13 +3,13 @@ internal import Syntax
 /// Finds lines that keepalived ignores or misreads because of an unknown keyword or an invalid
 /// value (keepalived/vrrp/vrrp_parser.c).
 enum KeepalivedKeywords {
-  private static let ofFile = Keywords(
+  private static let topLevelKeywords = Keywords(
     "keepalived", " and ignores the block",
     usual:
       "global_defs vrrp_instance vrrp_script vrrp_sync_group virtual_server vrrp_track_process",
     further: "vrrp_track_file virtual_server_group vrrp_track_bfd bfd_instance")
   /// The keywords of `virtual_server` and its nested blocks, keyed by block type.
-  private static let ofServers = [
+  private static let virtualServerKeywords = [
     "virtual_server": Keywords(
       "keepalived", " and ignores the line",
       usual: "delay_loop lb_algo lb_kind protocol real_server persistence_timeout sorry_server",
@@ -27,7 +27,7 @@ enum KeepalivedKeywords {
       "keepalived", " and ignores the line", usual: "path status_code digest virtualhost",
       instead: ["status": "status_code"]),
   ]
-  private static let ofInstances = Keywords(
+  private static let instanceKeywords = Keywords(
     "keepalived", " and ignores the line",
     usual: """
       state interface virtual_router_id priority advert_int authentication virtual_ipaddress \
@@ -45,20 +45,20 @@ enum KeepalivedKeywords {
       "auth_pass": "authentication { auth_pass … }",
       "auth_type": "authentication { auth_type … }",
     ])
-  private static let ofScripts = Keywords(
+  private static let scriptKeywords = Keywords(
     "keepalived", " and ignores the line",
     usual: "script interval timeout weight rise fall user init_fail")
-  private static let ofGlobal = Keywords(
+  private static let globalKeywords = Keywords(
     "keepalived", " and ignores the line",
     usual: """
       router_id script_user enable_script_security vrrp_strict vrrp_version notification_email \
       notification_email_from smtp_server smtp_connect_timeout
       """,
     further: "script_master sorry_server vrrp_script", instead: ["lvs_id": "router_id"])
-  private static let ofAuthentication = Keywords(
+  private static let authenticationKeywords = Keywords(
     "keepalived", " and ignores the line", usual: "auth_type auth_pass")
 
-  private static let above0 = ValueConstraint.number(1...Int.max)
+  private static let positiveInteger = ValueConstraint.number(1...Int.max)
   /// The valid values of each keyword, and what keepalived does with an invalid one.
   private static let values: [String: (form: ValueConstraint, consequence: String)] = [
     "state": (.choice("MASTER BACKUP"), ", so the instance starts as BACKUP"),
@@ -81,15 +81,16 @@ enum KeepalivedKeywords {
     ),
     "garp_master_delay": (.number(0...Int.max), ", and ignores the line"),
     "garp_master_refresh": (.number(0...Int.max), ", and ignores the line"),
-    "garp_master_repeat": (above0, ", and ignores the line"),
+    "garp_master_repeat": (positiveInteger, ", and ignores the line"),
     "protocol": (
       ValueConstraint("TCP, UDP or SCTP") { ["TCP", "UDP", "SCTP"].contains($0.uppercased()) },
       ", and uses UDP instead"
     ),
   ]
-  private static let ofChecks: [String: (form: ValueConstraint, consequence: String)] = [
-    "interval": (above0, ", and uses 1 instead"), "fall": (above0, ", and uses 1 instead"),
-    "rise": (above0, ", and uses 1 instead"),
+  private static let checkConstraints: [String: (form: ValueConstraint, consequence: String)] = [
+    "interval": (positiveInteger, ", and uses 1 instead"),
+    "fall": (positiveInteger, ", and uses 1 instead"),
+    "rise": (positiveInteger, ", and uses 1 instead"),
     "timeout": (.number(0...4294), ", and ignores the line"),
     "weight": (.number(-253...253), ", so the check does not affect the priority"),
   ]
@@ -101,7 +102,7 @@ enum KeepalivedKeywords {
       !ValueConstraint.containsPlaceholder(block.name)
     else { return nil }
     return signs.first { block.last($0.0) != nil }?.1
-      ?? (block.children == nil ? nil : ofFile.correction(of: block.name))
+      ?? (block.children == nil ? nil : topLevelKeywords.correction(of: block.name))
   }
 
   /// Returns the problems in a `virtual_server` that fronts API servers.
@@ -121,7 +122,7 @@ enum KeepalivedKeywords {
     ofServer directive: BlockConfig.Directive, _ parent: String
   ) -> InputProblem? {
     guard let word = directive.words.first else { return nil }
-    if let problem = ofServers[parent]?.problem(word) { return problem }
+    if let problem = virtualServerKeywords[parent]?.problem(word) { return problem }
     if word.text == "protocol", let known = values[word.text] {
       return known.form.problem(of: "keepalived", word, directive.argument, known.consequence)
     }
@@ -148,7 +149,7 @@ enum KeepalivedKeywords {
         "keepalived requires a name after `\(directive.name)`", directive.nameSpan)
     }
     if let missing = missing(in: directive) { return missing }
-    return directive.words.first.flatMap { ofFile.problem($0) }
+    return directive.words.first.flatMap { topLevelKeywords.problem($0) }
   }
 
   /// Reports a missing required keyword, unless an include, variable or typo could explain it.
@@ -159,8 +160,8 @@ enum KeepalivedKeywords {
     guard let names = needs[block.name], let children = block.children,
       !children.contains(where: {
         $0.name.hasPrefix("include") || $0.name.hasPrefix("$") || $0.name.hasPrefix("@")
-          || $0.name.contains { ":=".contains($0) } || ofInstances.problem($0.words[0]) != nil
-          || ofScripts.problem($0.words[0]) != nil && block.name == "vrrp_script"
+          || $0.name.contains { ":=".contains($0) } || instanceKeywords.problem($0.words[0]) != nil
+          || scriptKeywords.problem($0.words[0]) != nil && block.name == "vrrp_script"
       }), let name = names.first(where: { block.last($0) == nil })
     else { return nil }
     return InputProblem(
@@ -170,9 +171,9 @@ enum KeepalivedKeywords {
   static func problem(_ directive: BlockConfig.Directive, in block: String) -> InputProblem? {
     let isScript = block == "vrrp_script"
     guard let word = directive.words.first else { return nil }
-    if block == "global_defs" { return ofGlobal.problem(word) }
-    if let problem = (isScript ? ofScripts : ofInstances).problem(word) { return problem }
-    let known = (isScript ? ofChecks : values)[directive.name]
+    if block == "global_defs" { return globalKeywords.problem(word) }
+    if let problem = (isScript ? scriptKeywords : instanceKeywords).problem(word) { return problem }
+    let known = (isScript ? checkConstraints : values)[directive.name]
     if let known,
       let problem = known.form.problem(
         of: "keepalived", word, directive.argument, known.consequence)
@@ -183,10 +184,11 @@ enum KeepalivedKeywords {
     case "authentication":
       return (directive.children ?? []).lazy.compactMap { child in
         guard let word = child.words.first else { return nil }
-        return ofAuthentication.problem(word)
+        return authenticationKeywords.problem(word)
           ?? values[child.name]?.form.problem(of: "keepalived", word, child.argument)
       }.first
-    case "virtual_ipaddress": return addresses(of: directive) ?? ignoredAddress(in: directive)
+    case "virtual_ipaddress":
+      return addresses(of: directive) ?? ignoredAddressProblem(in: directive)
     case "unicast_peer": return addresses(of: directive)
     default: return nil
     }
@@ -194,7 +196,7 @@ enum KeepalivedKeywords {
 
   /// Reports entries that keepalived ignores: a different IP version than the first address, an
   /// overlong label, or an interface without `dev` (keepalived/vrrp/vrrp_ipaddress.c).
-  private static func ignoredAddress(in block: BlockConfig.Directive) -> InputProblem? {
+  private static func ignoredAddressProblem(in block: BlockConfig.Directive) -> InputProblem? {
     let addresses = (block.children ?? []).filter {
       $0.name.first?.isHexDigit == true || $0.name.hasPrefix(":")
     }

@@ -20,7 +20,7 @@ extension KeepalivedReader {
     var fact = LoadBalancerFact(name: "", span: address.span)
     if let vip = server.argument.flatMap({ known($0) }), IPAddress.parse(vip.value) != nil {
       fact.vip = vip
-      fact.listens = [server.port.map { vip.withPort($0.text) } ?? vip]
+      fact.listenAddresses = [server.port.map { vip.withPort($0.text) } ?? vip]
     }
     var backends: [BackendFact] = []
     for real in server.all("real_server") {
@@ -46,7 +46,7 @@ extension KeepalivedReader {
     real.argument?.span ?? real.nameSpan
   }
 
-  private static let kinds: [(name: String, kind: HealthCheck.Kind?)] = [
+  private static let checkerKinds: [(name: String, kind: HealthCheck.Kind?)] = [
     ("TCP_CHECK", .tcp), ("HTTP_GET", .http), ("SSL_GET", .https), ("MISC_CHECK", nil),
     ("SMTP_CHECK", nil), ("DNS_CHECK", nil), ("BFD_CHECK", nil), ("PING_CHECK", nil),
     ("UDP_CHECK", nil), ("FILE_CHECK", nil),
@@ -59,7 +59,7 @@ extension KeepalivedReader {
     of real: BlockConfig.Directive, in server: BlockConfig.Directive
   ) -> HealthCheck {
     let checkers = (real.children ?? []).filter { child in
-      Self.kinds.contains { $0.name == child.name }
+      Self.checkerKinds.contains { $0.name == child.name }
     }
     guard let checker = checkers.first, checkers.count == 1 else {
       let kind: Fact<HealthCheck.Kind> =
@@ -69,7 +69,7 @@ extension KeepalivedReader {
         kind: kind, interval: .defaulted(60_000), fall: .defaulted(2), rise: .defaulted(1),
         span: Self.place(of: real))
     }
-    let kind = Self.kinds.first { $0.name == checker.name }?.kind
+    let kind = Self.checkerKinds.first { $0.name == checker.name }?.kind
     var check = HealthCheck(
       kind: kind.map { .stated($0, checker.nameSpan) } ?? .unknown("\(checker.name)"),
       interval: seconds("delay_loop", in: [checker, real, server], default: 60_000),
@@ -79,7 +79,7 @@ extension KeepalivedReader {
       "delay_before_retry", in: [checker, real, server],
       default: kind == .http || kind == .https ? 3000 : 1000)
     check.timeout = seconds("connect_timeout", in: [checker, real, server], default: 5000)
-    check.quickest = "delay_loop 1, retry 2, connect_timeout 2"
+    check.fastestDetectionSettings = "delay_loop 1, retry 2, connect_timeout 2"
     if let port = checker.last("connect_port")?.argument { check.port = value(port) { Int($0) } }
     if kind == .http || kind == .https {
       let path = checker.last("url")?.last("path")?.argument

@@ -10,15 +10,16 @@ package enum KindFormat: Format {
   }
 
   package static func read(_ input: FormatInput) -> ReadResult {
-    let isBase = isBase(input)
+    let isKustomizeBase = isKustomizeBase(input)
     return ReadResult(input, detect: .certain) { root, facts in
       guard root["apiVersion"]?.text.hasPrefix(group) == true else { return nil }
-      return KindReader(facts: facts, isBase: isBase).read(root).map { [$0] } ?? []
+      return KindReader(facts: facts, isKustomizeBase: isKustomizeBase).read(root).map { [$0] }
+        ?? []
     }
   }
 
   /// Whether the file is a kustomize base, which needs `metadata` that kind itself rejects.
-  private static func isBase(_ input: FormatInput) -> Bool {
+  private static func isKustomizeBase(_ input: FormatInput) -> Bool {
     input.outline.has(key: "metadata")
       && input.companionNames(inFolder: PathName.folder(of: input.file.path) ?? ".").files.contains
       {
@@ -33,7 +34,7 @@ struct KindReader {
   let facts: FactReader
 
   /// Whether kustomize processes the file before kind reads it.
-  let isBase: Bool
+  let isKustomizeBase: Bool
 
   func read(_ document: DataNode) -> ClusterFragment? {
     let kind = document["kind"]
@@ -43,8 +44,8 @@ struct KindReader {
       return nil
     }
     var part = ClusterFragment(format: .kind, anchor: place, isWhole: true)
-    if !isBase { facts.check(document, by: .kind) }
-    let named = document["name"] ?? (isBase ? document["metadata"]?["name"] : nil)
+    if !isKustomizeBase { facts.check(document, by: .kind) }
+    let named = document["name"] ?? (isKustomizeBase ? document["metadata"]?["name"] : nil)
     part.name = facts.fact(named, "name")
     let name = part.name?.value ?? "kind"
     KubeadmClusterReader.read(
@@ -137,7 +138,7 @@ struct KindReader {
       if !patch.isVerbatim {
         part.flagSets = part.flagSets.map { set in
           let isOfPatch = set.anchor.start >= patch.span.start && set.anchor.end <= patch.span.end
-          return isOfPatch ? set.unwritable : set
+          return isOfPatch ? set.readOnlyCopy : set
         }
       }
     }

@@ -48,7 +48,7 @@ struct KopsClusterReader {
         let name = facts.fact(subnet["name"], "subnets[\(index)].name"),
         let zone = facts.fact(subnet["zone"], "subnets[\(index)].zone")
       else { continue }
-      part.placeNames[name.value] = .zone(zone)
+      part.domainsByName[name.value] = .zone(zone)
       part.stated.additionalDomains.append(.zone(zone))
     }
   }
@@ -68,7 +68,7 @@ struct KopsClusterReader {
     let place = entry?.key.span ?? name?.span ?? cluster.span
     switch name?.value {
     case "events", "leases": readOverride(entry, path, name, place)
-    case "main", nil: readMain(cluster, entry, path, place)
+    case "main", nil: readMainEtcdCluster(cluster, entry, path, place)
     case let other:
       facts.addMissingFact(
         "etcd \(other ?? "")",
@@ -76,7 +76,7 @@ struct KopsClusterReader {
     }
   }
 
-  private mutating func readMain(
+  private mutating func readMainEtcdCluster(
     _ cluster: DataNode, _ entry: (key: DataNode, value: DataNode)?, _ path: String, _ place: Span
   ) {
     part.topology = Located(.stacked, place)

@@ -5,7 +5,7 @@ internal import Syntax
 /// (pkg/apis/kops/componentconfig.go).
 enum KopsFields {
   /// The fields whose flag is not simply the field name in kebab case.
-  private static let irregular: [String: String] = [
+  private static let irregularFlagNames: [String: String] = [
     "logFormat": "logging-format", "logLevel": "v",
     "compactionInterval": "etcd-compaction-interval", "etcdCAFile": "etcd-cafile",
     "etcdCertFile": "etcd-certfile", "etcdKeyFile": "etcd-keyfile",
@@ -22,19 +22,19 @@ enum KopsFields {
   ]
 
   /// The fields that do not correspond to a flag.
-  private static let others: Set<String> = [
+  private static let nonFlagFields: Set<String> = [
     "image", "disableBasicAuth", "appendAdmissionPlugins", "additionalServiceAccountIssuers",
     "cpuRequest", "cpuLimit", "memoryRequest", "memoryLimit", "env", "usePolicyConfigMap",
     "maxPersistentVolumes", "qps", "burst", "leaderElection",
   ]
 
   private static let fields = Dictionary(
-    irregular.map { ($0.value, $0.key) }, uniquingKeysWith: { first, _ in first })
+    irregularFlagNames.map { ($0.value, $0.key) }, uniquingKeysWith: { first, _ in first })
 
   /// Returns the flag that a field sets, if any.
   static func flag(of field: String) -> String? {
-    if let name = irregular[field] { return name }
-    return others.contains(field) ? nil : dashed(field)
+    if let name = irregularFlagNames[field] { return name }
+    return nonFlagFields.contains(field) ? nil : kebabCased(field)
   }
 
   /// Returns the field that sets a flag.
@@ -52,7 +52,7 @@ enum KopsFields {
   private static let acronyms = ["CA", "IP", "TTL", "CIDR", "RBAC", "RC", "GC", "API"]
 
   /// Converts `nodeCIDRMaskSize` to `node-cidr-mask-size`, treating a run of capitals as one word.
-  private static func dashed(_ field: String) -> String {
+  private static func kebabCased(_ field: String) -> String {
     var result = ""
     let letters = Array(field)
     for (index, letter) in letters.enumerated() {

@@ -78,7 +78,7 @@ struct KopsReader {
       part.refersTo = Self.identities(of: name?.value)
     }
     for group in groups { KopsGroupReader.read(group, into: &part, facts: facts) }
-    facts.give(to: &part)
+    facts.moveMarksAndMissingFacts(to: &part)
     return part
   }
 

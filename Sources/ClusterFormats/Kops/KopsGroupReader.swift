@@ -9,7 +9,7 @@ enum KopsGroupReader {
     "Node": .workers,
   ]
   /// The valid roles that are irrelevant to the control plane.
-  private static let others: Set<String> = ["Bastion"]
+  private static let irrelevantRoles: Set<String> = ["Bastion"]
 
   static func read(_ document: DataNode, into part: inout ClusterFragment, facts: FactReader) {
     let place = document["kind"]?.valueSpan ?? document.span
@@ -20,8 +20,8 @@ enum KopsGroupReader {
     let name = facts.fact(metadata?["name"], "metadata.name") ?? Located("unnamed", place)
     var group = MachineGroup(
       name: name, role: role, format: .kops, kind: "InstanceGroup", span: place)
-    group.smallest = facts.number(spec["minSize"], "minSize")
-    group.largest = facts.number(spec["maxSize"], "maxSize")
+    group.minimumSize = facts.number(spec["minSize"], "minSize")
+    group.maximumSize = facts.number(spec["maxSize"], "maxSize")
     group.places = facts.zones(spec["zones"])
     // Subnets determine the zones only if `zones` is empty (pkg/apis/kops/model/utils.go,
     // FindZonesForInstanceGroup).
@@ -37,7 +37,7 @@ enum KopsGroupReader {
   private static func role(of spec: DataNode, facts: FactReader) -> MachineGroup.Role? {
     guard let text = facts.fact(spec["role"], "role") else { return nil }
     if let role = roles[text.value] { return role }
-    if !others.contains(text.value) {
+    if !irrelevantRoles.contains(text.value) {
       facts.report("kOps does not recognize the role `\(text.value.prefix(60))`", text.span)
     }
     return nil
@@ -51,7 +51,7 @@ enum KopsGroupReader {
       if !isKnown { part.nodes.append(node(named: group.name.value, group)) }
     case .apiServers:
       // An autoscaling group counts as its minimum size.
-      guard let size = group.smallest ?? group.largest,
+      guard let size = group.minimumSize ?? group.maximumSize,
         size.value <= ClusterSchema.maxListCount
       else { return }
       for number in 1...max(1, size.value) {
@@ -63,7 +63,7 @@ enum KopsGroupReader {
         part.nodes.append(node)
       }
     case .workers:
-      guard let size = group.smallest, size.value >= 0 else { return }
+      guard let size = group.minimumSize, size.value >= 0 else { return }
       let (sum, isTooMany) = (part.stated.workers?.value ?? 0).addingReportingOverflow(size.value)
       if !isTooMany { part.stated.workers = Located(sum, part.stated.workers?.span ?? size.span) }
     }

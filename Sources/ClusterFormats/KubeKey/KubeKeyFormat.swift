@@ -63,7 +63,7 @@ struct KubeKeyConfig {
     }
     let endpointEntry = kubernetes?.entry("control_plane_endpoint")
     readAPIEndpoint(endpointEntry?.value, at: endpointEntry?.key.span ?? part.anchor, into: &part)
-    facts.give(to: &part)
+    facts.moveMarksAndMissingFacts(to: &part)
     if facts.file.id != part.anchor.file { part.includedFiles.append(facts.file.id) }
   }
 

@@ -58,7 +58,7 @@ struct KubeKeyReader {
         entry.name = name
         entry.place = name.span
         entry.addresses = again.addresses
-        entry.ownAddresses = again.ownAddresses
+        entry.exclusiveAddresses = again.exclusiveAddresses
       }
       list.append(entry)
     }
@@ -129,7 +129,7 @@ struct KubeKeyReader {
     let range = (pieces.last ?? "").prefix { $0 != "]" }
     let bounds = range.split(separator: ":", omittingEmptySubsequences: false).map { Int($0) }
     guard bounds.count == 2, let first = bounds[0], let last = bounds[1], first >= 0, last >= 0,
-      last - first < HostList.mostHosts
+      last - first < HostList.maxHosts
     else {
       facts.report("[\(range.prefix(60))] is not a valid host range", text.span)
       return []

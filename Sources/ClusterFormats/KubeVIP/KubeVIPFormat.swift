@@ -65,7 +65,7 @@ struct KubeVIPReader {
     vip.renewDeadline = seconds(values["vip_renewdeadline"], default: standard?.renewDeadline)
     vip.retryPeriod = seconds(values["vip_retryperiod"], default: standard?.retryPeriod)
     vip.electsLeader = flag(values["vip_leaderelection"])
-    vip.balances = flag(values["lb_enable"])
+    vip.isLoadBalancingEnabled = flag(values["lb_enable"])
     vip.usesBGP = flag(values["bgp_enable"])
     vip.interface = facts.fact(values["vip_interface"], "vip_interface")
     vip.kubeconfig = kubeconfig(of: spec)
@@ -77,7 +77,7 @@ struct KubeVIPReader {
     fact.vip = facts.fact(address, "address")
     if let vip = fact.vip {
       let port = values["port"].map(\.text).flatMap { Int($0) } ?? StandardPort.apiServer
-      fact.listens = [vip.map { HostPort(host: $0, port: port).text }]
+      fact.listenAddresses = [vip.map { HostPort(host: $0, port: port).text }]
     }
     fact.kubeVIP = vip
     var part = ClusterFragment(format: .kubeVIP, anchor: place.valueSpan, isWhole: false)
@@ -85,7 +85,7 @@ struct KubeVIPReader {
     if isOneMachine {
       part.machineHint = facts.fact(spec["nodeName"] ?? pod["status"]?["hostIP"], "nodeName")
     }
-    facts.give(to: &part)
+    facts.moveMarksAndMissingFacts(to: &part)
     return part
   }
 
@@ -102,15 +102,15 @@ struct KubeVIPReader {
       vip_servicesinterface vip_leaseannotations vip_loglevel bgp_peeraddress
       """)
   /// The variables that make kube-vip exit at startup if they do not parse (`ParseEnvironment`).
-  private static let numbers: Set<String> = [
+  private static let numericVariables: Set<String> = [
     "vip_leaseduration", "vip_renewdeadline", "vip_retryperiod", "port", "lb_port",
   ]
-  private static let switches: Set<String> = [
+  private static let booleanVariables: Set<String> = [
     "vip_arp", "vip_leaderelection", "cp_enable", "svc_enable", "svc_election", "lb_enable",
     "bgp_enable", "vip_ddns",
   ]
 
-  private func examine(_ name: DataNode, _ value: DataNode) {
+  private func validateVariables(_ name: DataNode, _ value: DataNode) {
     let text = value.text
     // Skip values such as `\"true\"`, which a shell unescapes first.
     guard value.kind == .scalar, !text.isEmpty, !text.contains("\\"),
@@ -119,10 +119,10 @@ struct KubeVIPReader {
     let word = ConfigWord(text: name.text, span: name.valueSpan)
     if name.text.contains("_"), let problem = Self.names.problem(word) {
       facts.report(problem.message, name.valueSpan)
-    } else if Self.numbers.contains(name.text), Int32(text) == nil {
+    } else if Self.numericVariables.contains(name.text), Int32(text) == nil {
       facts.report(
         "kube-vip expects a number for \(name.text), not `\(text.prefix(60))`", value.span)
-    } else if Self.switches.contains(name.text), GoBool.parse(text) == nil {
+    } else if Self.booleanVariables.contains(name.text), GoBool.parse(text) == nil {
       facts.report(
         "kube-vip expects true or false for \(name.text), not `\(text.prefix(60))`", value.span)
     }
@@ -134,7 +134,7 @@ struct KubeVIPReader {
     for entry in facts.items(container["env"], "env") ?? [] {
       guard let name = entry["name"]?.text, let value = entry["value"] else { continue }
       values[name] = value
-      if let node = entry["name"] { examine(node, value) }
+      if let node = entry["name"] { validateVariables(node, value) }
       if value.kind == .scalar, !value.isNull, !value.isString, !value.isTemplateExpression {
         facts.report(
           "the kubelet requires strings in env; put `\(value.text)` in quotes", value.span)

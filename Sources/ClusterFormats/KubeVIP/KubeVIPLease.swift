@@ -4,7 +4,7 @@ internal import Syntax
 /// Determines the API server from which kube-vip requests its lease (`New` in pkg/manager/manager.go).
 struct KubeVIPLease {
   /// The only release that uses the server in admin.conf instead of the `kubernetes` host alias.
-  private static let ignoresAlias = KubernetesVersion(major: 1, minor: 2, patch: 2)
+  private static let versionIgnoringHostAlias = KubernetesVersion(major: 1, minor: 2, patch: 2)
   private static let mountPaths = ["/etc/kubernetes/admin.conf", "/etc/kubernetes"]
 
   let container: DataNode
@@ -17,12 +17,15 @@ struct KubeVIPLease {
   var server: Located<KubeVIPFact.LeaseServer>? {
     guard let mount = kubeconfigMount else { return setting("KUBERNETES_SERVICE_HOST") }
     if let stated = setting("kubernetes_addr") {
-      return AddressRoles.key(stated.value.address ?? "") == "kubernetes" ? alias : stated
+      return AddressRoles.key(stated.value.address ?? "") == "kubernetes" ? hostAliasServer : stated
     }
     guard environment["k8s_config_file"] == nil else { return nil }
     if let version, let image = container["image"],
       (version.major, version.minor, version.patch)
-        == (Self.ignoresAlias.major, Self.ignoresAlias.minor, Self.ignoresAlias.patch)
+        == (
+          Self.versionIgnoringHostAlias.major, Self.versionIgnoringHostAlias.minor,
+          Self.versionIgnoringHostAlias.patch
+        )
     {
       // The kubeconfigs of k3s and RKE2 point at 127.0.0.1.
       let volume = pod["volumes"]?.children.first { $0["name"]?.text == mount["name"]?.text }
@@ -30,7 +33,8 @@ struct KubeVIPLease {
       return path.hasSuffix("admin.conf") || path == "/etc/kubernetes"
         ? Located(.adminConf, image.valueSpan) : nil
     }
-    return environment["cp_detect"].flatMap { GoBool.parse($0.text) } == true ? nil : alias
+    return environment["cp_detect"].flatMap { GoBool.parse($0.text) } == true
+      ? nil : hostAliasServer
   }
 
   private var kubeconfigMount: DataNode? {
@@ -44,7 +48,7 @@ struct KubeVIPLease {
     return value.map { .address($0, setting: name) }
   }
 
-  private var alias: Located<KubeVIPFact.LeaseServer>? {
+  private var hostAliasServer: Located<KubeVIPFact.LeaseServer>? {
     let entry = pod["hostAliases"]?.children.first { entry in
       entry["hostnames"]?.children.contains { $0.text == "kubernetes" } == true
     }

@@ -31,12 +31,12 @@ struct KubeadmArguments {
     switch node.kind {
     case .mapping:
       if listsArguments, node.count > 0 {
-        reportShape("must be a list of name/value pairs in v1beta4 and later", node)
+        reportWrongShape("must be a list of name/value pairs in v1beta4 and later", node)
       }
       return node.mergedEntries.flatMap(arguments)
     case .sequence:
       if !listsArguments, node.count > 0 {
-        reportShape("must be a mapping\(allowsListValues ? "" : " before v1beta4")", node)
+        reportWrongShape("must be a mapping\(allowsListValues ? "" : " before v1beta4")", node)
         // A list of plain strings is a single mistake, so do not report each item.
         if node.items.allSatisfy({ $0.kind == .scalar }) { return [] }
       }
@@ -49,7 +49,7 @@ struct KubeadmArguments {
   }
 
   /// Reports the wrong shape once per file, since all of its arguments share one API version.
-  private func reportShape(_ fault: String, _ node: DataNode) {
+  private func reportWrongShape(_ fault: String, _ node: DataNode) {
     guard facts.reportedShapeErrors.insert(listsArguments).inserted else { return }
     facts.report("\(name) \(fault)", node.span)
   }
@@ -74,7 +74,7 @@ struct KubeadmArguments {
       facts.report("\(name).\(key.text) must be a string", value.span)
       return nil
     }
-    return Flag(FlagName.normalise(key.text), text, in: (key, value))
+    return Flag(FlagName.normalize(key.text), text, in: (key, value))
   }
 
   private func item(_ item: DataNode) -> Flag? {
@@ -85,7 +85,7 @@ struct KubeadmArguments {
     }
     guard let value = item["value"] else {
       return Flag(
-        name: FlagName.normalise(key.text),
+        name: FlagName.normalize(key.text),
         value: item.count > 1 ? .unknown("the `value` key is misspelled") : .text(""),
         nameSpan: key.valueSpan, valueSpan: key.valueSpan, entrySpan: item.span)
     }

@@ -91,12 +91,12 @@ struct KubeadmClusterReader {
       part.setStacked(at: place)
     }
     if let external {
-      readExternal(external.value)
+      readExternalEtcd(external.value)
     } else {
       part.flagSets.insert(KubeadmDefaults.apiServer(at: place), at: 0)
       part.flagSets.append(KubeadmDefaults.etcd(at: place))
     }
-    if let local { readLocal(local.value) }
+    if let local { readLocalEtcd(local.value) }
     if let tag = facts.known(local?.value["imageTag"], "etcd.local.imageTag"),
       KubernetesVersion.parse(tag.value) != nil
     {
@@ -110,7 +110,7 @@ struct KubeadmClusterReader {
     return (entry.key, entry.value)
   }
 
-  private mutating func readLocal(_ node: DataNode) {
+  private mutating func readLocalEtcd(_ node: DataNode) {
     guard let local = facts.mapping(node, "etcd.local") else { return }
     if let entry = local.entry("extraArgs") {
       addFlags(entry, "etcd.local.extraArgs", .etcd)
@@ -120,7 +120,7 @@ struct KubeadmClusterReader {
         guard text.contains("_"), !Placeholder.isUnknown(text) else { continue }
         facts.mark(Located(text, flag.nameSpan), .refusedArgument(.etcd, .underscores))
       }
-      addServers(entry.key.span)
+      addDefaultEtcdServers(entry.key.span)
     }
     // `extraEnvs` exists since v1beta4, and flags take precedence over it
     // (cmd/kubeadm/app/phases/etcd/local.go, MergeKubeadmEnvVars).
@@ -139,7 +139,7 @@ struct KubeadmClusterReader {
   /// Derives the default `--etcd-servers` from etcd's `advertise-client-urls`, as kubeadm does
   /// (cmd/kubeadm/app/phases/controlplane/manifests.go, getAPIServerCommand). Before v1alpha3,
   /// control-plane nodes could not join, so each had its own configuration and URLs.
-  private mutating func addServers(_ place: Span) {
+  private mutating func addDefaultEtcdServers(_ place: Span) {
     guard version >= .v1alpha3, let set = part.flagSets.last, set.component == .etcd,
       var servers = set.flag("advertise-client-urls")
     else { return }
@@ -150,7 +150,7 @@ struct KubeadmClusterReader {
       at: 0)
   }
 
-  private mutating func readExternal(_ node: DataNode) {
+  private mutating func readExternalEtcd(_ node: DataNode) {
     guard let external = facts.mapping(node, "etcd.external") else { return }
     let isKnown = readEndpoints(external)
     let files = [
@@ -195,7 +195,7 @@ struct KubeadmClusterReader {
     let place = document["kind"]?.valueSpan ?? document.span
     let version =
       document["apiVersion"].flatMap { KubeadmVersion(of: $0.text) }
-      ?? (hasLists(document) ? .v1beta4 : .v1beta3)
+      ?? (hasListArguments(document) ? .v1beta4 : .v1beta3)
     if !usesGoFieldNames {
       KubeadmKeys(facts: facts, version: version).check(document, "ClusterConfiguration")
     }
@@ -217,7 +217,7 @@ struct KubeadmClusterReader {
     }
   }
 
-  static func hasLists(_ document: DataNode) -> Bool {
+  static func hasListArguments(_ document: DataNode) -> Bool {
     ["apiServer", "controllerManager", "scheduler"].contains {
       document[$0]?["extraArgs"]?.kind == .sequence
     }
@@ -232,9 +232,9 @@ enum KubeadmDefaults {
     .derived(
       .apiServer, format: .kubeadm, tool: "kubeadm", at: span,
       known: [
-        ("etcd-cafile", "\(folder)/etcd/ca.crt"),
-        ("etcd-certfile", "\(folder)/apiserver-etcd-client.crt"),
-        ("etcd-keyfile", "\(folder)/apiserver-etcd-client.key"),
+        ("etcd-cafile", "\(pkiDirectory)/etcd/ca.crt"),
+        ("etcd-certfile", "\(pkiDirectory)/apiserver-etcd-client.crt"),
+        ("etcd-keyfile", "\(pkiDirectory)/apiserver-etcd-client.key"),
       ], perMachine: ["advertise-address"])
   }
 
@@ -244,11 +244,12 @@ enum KubeadmDefaults {
       .etcd, format: .kubeadm, tool: "kubeadm", at: span,
       known: [
         ("client-cert-auth", "true"), ("peer-client-cert-auth", "true"),
-        ("cert-file", "\(folder)/etcd/server.crt"), ("key-file", "\(folder)/etcd/server.key"),
-        ("trusted-ca-file", "\(folder)/etcd/ca.crt"),
-        ("peer-cert-file", "\(folder)/etcd/peer.crt"),
-        ("peer-key-file", "\(folder)/etcd/peer.key"),
-        ("peer-trusted-ca-file", "\(folder)/etcd/ca.crt"),
+        ("cert-file", "\(pkiDirectory)/etcd/server.crt"),
+        ("key-file", "\(pkiDirectory)/etcd/server.key"),
+        ("trusted-ca-file", "\(pkiDirectory)/etcd/ca.crt"),
+        ("peer-cert-file", "\(pkiDirectory)/etcd/peer.crt"),
+        ("peer-key-file", "\(pkiDirectory)/etcd/peer.key"),
+        ("peer-trusted-ca-file", "\(pkiDirectory)/etcd/ca.crt"),
       ],
       perMachine: [
         "name", "initial-cluster", "initial-cluster-state", "listen-client-urls",
@@ -256,5 +257,5 @@ enum KubeadmDefaults {
       ])
   }
 
-  private static let folder = "/etc/kubernetes/pki"
+  private static let pkiDirectory = "/etc/kubernetes/pki"
 }

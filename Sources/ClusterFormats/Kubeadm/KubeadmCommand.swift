@@ -7,7 +7,7 @@ struct KubeadmCommand {
   /// The host on which `ssh` runs the command.
   private var host: Located<String>?
   private let place: Span
-  private let isFirst: Bool
+  private let isInit: Bool
   private let arguments: [Located<String>]
 
   /// Returns a copy of the command that runs on `host`.
@@ -34,7 +34,8 @@ struct KubeadmCommand {
     {
       let option = endpoint.map { "--control-plane-endpoint=\($0)" }
       return KubeadmCommand(
-        host: made(in: file).first, place: words[place].span, isFirst: true, arguments: [option])
+        host: controlPlaneNodeNames(in: file).first, place: words[place].span, isInit: true,
+        arguments: [option])
     }
     // Distinguish a command from prose that mentions `kubeadm init`.
     let isRun =
@@ -46,19 +47,19 @@ struct KubeadmCommand {
       !arguments.contains(where: { $0.value.hasPrefix("--dry-run") })
     else { return nil }
     return KubeadmCommand(
-      place: words[place].span, isFirst: task == "init", arguments: arguments)
+      place: words[place].span, isInit: task == "init", arguments: arguments)
   }
 
   /// Returns a command for each control-plane node that joined, according to kubeadm's output.
   static func joined(in file: SourceFile) -> [KubeadmCommand] {
     let isBegun = ByteSearch.contains("has initialized successfully", in: file.bytes)
-    return made(in: file).dropFirst(isBegun ? 1 : 0).map {
-      KubeadmCommand(host: $0, place: $0.span, isFirst: false, arguments: [])
+    return controlPlaneNodeNames(in: file).dropFirst(isBegun ? 1 : 0).map {
+      KubeadmCommand(host: $0, place: $0.span, isInit: false, arguments: [])
     }
   }
 
   /// Returns the node names in output lines like `Marking the node m1 as control-plane`.
-  private static func made(in file: SourceFile) -> [Located<String>] {
+  private static func controlPlaneNodeNames(in file: SourceFile) -> [Located<String>] {
     guard ByteSearch.contains("Marking the node ", in: file.bytes) else { return [] }
     return file.lines.compactMap { line in
       let words = RunningCommand.words(line, file).drop { file.text($0) != "Marking" }
@@ -82,9 +83,9 @@ struct KubeadmCommand {
   {
     // If a machine is initialized again, assume that the earlier attempt was reset.
     let commands = all.indices.filter { index in
-      !all[index].isFirst
+      !all[index].isInit
         || !all[(index + 1)...].contains {
-          $0.isFirst && $0.machine?.value == all[index].machine?.value
+          $0.isInit && $0.machine?.value == all[index].machine?.value
         }
     }.map { all[$0] }
     if let machine, commands.count == 1, commands[0].machine == nil {
@@ -93,12 +94,12 @@ struct KubeadmCommand {
       return [command.part]
     }
     let machines = Set(commands.compactMap(\.machine?.value))
-    let isJoined = !isPage && commands.contains { !$0.isFirst && $0.host != nil }
+    let isJoined = !isPage && commands.contains { !$0.isInit && $0.host != nil }
     if commands.count > 1 || isJoined, machines.count >= commands.count - 1 {
-      return commands.filter { $0.isFirst || $0.machine != nil }.map(\.part)
+      return commands.filter { $0.isInit || $0.machine != nil }.map(\.part)
     }
     let first = commands.filter {
-      $0.isFirst && ($0.machine != nil || !isPage) && $0.value("config") == nil
+      $0.isInit && ($0.machine != nil || !isPage) && $0.value("config") == nil
     }
     return first.count == 1 ? first.map(\.part) : []
   }
@@ -110,18 +111,18 @@ struct KubeadmCommand {
       KubernetesVersion.parse($0.value) == nil ? nil : $0
     }
     part.endpoint = value("control-plane-endpoint")
-    part.flagSets = [KubeadmDefaults.apiServer(at: place).unwritable]
+    part.flagSets = [KubeadmDefaults.apiServer(at: place).readOnlyCopy]
     for component in [Component.controllerManager, .scheduler] {
       part.flagSets.append(
         .derived(component, format: .kubeadm, at: place, known: [("leader-elect", "true")]))
     }
-    if !isFirst { part.stated.joined = Located(arguments.first?.value ?? "", place) }
+    if !isInit { part.stated.joined = Located(arguments.first?.value ?? "", place) }
     let allowsJoining = part.endpoint != nil || value("config") != nil
     part.stated.start = Located(
-      !isFirst
+      !isInit
         ? .joins(port: nil)
         : allowsJoining ? .startsNewCluster : .lacks("--control-plane-endpoint"), place)
-    if isFirst, value("config") == nil {
+    if isInit, value("config") == nil {
       part.setStacked(at: place)
       part.etcdAnchor = place
     }

@@ -28,7 +28,7 @@ struct KubeadmReader {
   let facts: FactReader
   private var part: ClusterFragment?
   /// The first document of each kind that kubeadm allows only once.
-  private var firsts: [KubeadmKind: Span] = [:]
+  private var firstDocumentSpans: [KubeadmKind: Span] = [:]
   /// The spans of all kubeadm documents, including those that contribute no facts.
   private(set) var documents: [Span] = []
   init(facts: FactReader) { self.facts = facts }
@@ -48,7 +48,7 @@ struct KubeadmReader {
       facts.add(parsed.problems)
       for document in parsed.documents { readDocument(document.root) }
       if !entry.value.isVerbatim, let sets = part?.flagSets {
-        part?.flagSets = sets.map(\.unwritable)
+        part?.flagSets = sets.map(\.readOnlyCopy)
       }
     }
   }
@@ -94,13 +94,13 @@ struct KubeadmReader {
     switch kind {
     case .master, .cluster: readCluster(document, kind, version)
     case .initialize:
-      withPart(isWhole: false, anchor: document["kind"]?.valueSpan ?? document.span) {
+      updateFragment(isWhole: false, anchor: document["kind"]?.valueSpan ?? document.span) {
         $0.readKubeadm(initial: document, $1)
       }
     case .join: readJoin(document)
     case .node: facts.skipDocument("NodeConfiguration configures a worker node")
     case .status:
-      withPart(isWhole: false, anchor: document["kind"]?.valueSpan ?? document.span) {
+      updateFragment(isWhole: false, anchor: document["kind"]?.valueSpan ?? document.span) {
         $0.readKubeadm(status: document, $1)
       }
     case .reset, .upgrade: facts.skipDocument("\(kind.rawValue) does not affect the topology")
@@ -121,7 +121,7 @@ struct KubeadmReader {
       return []
     }
     if let member = externalEtcdFragment(part) { part = member }
-    facts.give(to: &part)
+    facts.moveMarksAndMissingFacts(to: &part)
     return [part]
   }
 
@@ -141,7 +141,7 @@ struct KubeadmReader {
     var known = KubeadmVersion(of: apiVersion.text)
     // Assume that `kubeadm.k8s.io/$(VERSION)` is v1beta3 or v1beta4, depending on `extraArgs`.
     if known == nil, facts.isUnknown(Located(apiVersion.text, apiVersion.valueSpan)) {
-      known = KubeadmClusterReader.hasLists(document) ? .v1beta4 : .v1beta3
+      known = KubeadmClusterReader.hasListArguments(document) ? .v1beta4 : .v1beta3
     }
     guard let version = known else {
       let name = apiVersion.text.dropFirst(KubeadmKind.group.count)
@@ -167,7 +167,7 @@ struct KubeadmReader {
   }
 
   /// Updates the file's fragment. A ClusterConfiguration makes the fragment cluster-scoped.
-  private mutating func withPart(
+  private mutating func updateFragment(
     isWhole: Bool, anchor: Span, _ body: (inout ClusterFragment, FactReader) -> Void
   ) {
     var current = part.take() ?? ClusterFragment(format: .kubeadm, anchor: anchor, isWhole: isWhole)
@@ -190,14 +190,14 @@ extension KubeadmReader {
     _ document: DataNode, _ kind: KubeadmKind, _ version: KubeadmVersion
   ) {
     let place = document["kind"]?.valueSpan ?? document.span
-    if let first = firsts[.cluster] {
+    if let first = firstDocumentSpans[.cluster] {
       facts.report(
         "duplicate \(kind.rawValue); kubeadm reads only one per file", place,
         related: [.init("first defined here", first)])
       return
     }
-    firsts[.cluster] = place
-    withPart(isWhole: true, anchor: place) { part, facts in
+    firstDocumentSpans[.cluster] = place
+    updateFragment(isWhole: true, anchor: place) { part, facts in
       KubeadmClusterReader.read(
         document, version: version, anchor: place, into: &part, facts: facts)
       if kind == .master { part.readKubeadm(master: document, facts) }
@@ -219,7 +219,7 @@ extension KubeadmReader {
       facts.skipDocument("JoinConfiguration without controlPlane configures a worker node")
       return
     }
-    withPart(isWhole: false, anchor: place) { part, facts in
+    updateFragment(isWhole: false, anchor: place) { part, facts in
       part.readKubeadm(joining: document, controlPlane: entry.value, facts)
       guard !part.isWhole else { return }
       part.refersTo = [part.endpoint.flatMap(Self.identity)].compactMap(\.self)

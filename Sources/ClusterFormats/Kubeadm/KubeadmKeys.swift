@@ -4,7 +4,7 @@ internal import Syntax
 /// Validates keys against kubeadm's v1beta1 to v1beta4 APIs. kubeadm ignores unknown keys with a
 /// warning (cmd/kubeadm/app/util/config/strict).
 struct KubeadmKeys {
-  private static let known: [String: [String]] = [
+  private static let knownKeys: [String: [String]] = [
     "ClusterConfiguration": """
     apiVersion kind etcd networking kubernetesVersion controlPlaneEndpoint apiServer \
     controllerManager scheduler dns proxy certificatesDir imageRepository useHyperKubeImage \
@@ -57,14 +57,14 @@ struct KubeadmKeys {
   private static let volume = "name hostPath mountPath readOnly pathType"
 
   /// The keys of list items, keyed by the name of the list, wherever it appears.
-  private static let ofItems = [
+  private static let listItemKeys = [
     "extraArgs": "name value", "kubeletExtraArgs": "name value",
     "extraEnvs": "name value valueFrom",
     "taints": "key value effect timeAdded",
   ].mapValues { $0.split(separator: " ").map(String.init) }
 
   /// The keys that moved, with the version that moved them and their new path.
-  private static let moved: [String: (since: KubeadmVersion, place: String)] = [
+  private static let movedKeys: [String: (since: KubeadmVersion, place: String)] = [
     "timeoutForControlPlane": (
       .v1beta4, "InitConfiguration.timeouts.controlPlaneComponentHealthCheck"
     ),
@@ -83,7 +83,7 @@ struct KubeadmKeys {
   ]
 
   /// The version that introduced each newer key.
-  private static let newer: [String: KubeadmVersion] = [
+  private static let introducingVersions: [String: KubeadmVersion] = [
     "certificateValidityPeriod": .v1beta4, "caCertificateValidityPeriod": .v1beta4,
     "encryptionAlgorithm": .v1beta4, "extraEnvs": .v1beta4, "proxy": .v1beta4,
     "disabled": .v1beta4, "timeouts": .v1beta4, "dryRun": .v1beta4, "imagePullSerial": .v1beta4,
@@ -91,7 +91,7 @@ struct KubeadmKeys {
   ]
 
   /// Keys that v1beta3 no longer has.
-  private static let gone: Set<String> = ["useHyperKubeImage", "type"]
+  private static let removedKeys: Set<String> = ["useHyperKubeImage", "type"]
 
   let facts: FactReader
   let version: KubeadmVersion
@@ -102,25 +102,25 @@ struct KubeadmKeys {
   /// intended key is known.
   func check(_ node: DataNode, _ path: String, isItem: Bool = false) {
     for item in node.children { check(item, path, isItem: true) }
-    let own = isItem ? path.fields(at: ".").last.flatMap { Self.ofItems[String($0)] } : nil
-    guard node.kind == .mapping, let keys = own ?? Self.known[path] else { return }
+    let own = isItem ? path.fields(at: ".").last.flatMap { Self.listItemKeys[String($0)] } : nil
+    guard node.kind == .mapping, let keys = own ?? Self.knownKeys[path] else { return }
     if isReadByKubeadm, path == "JoinConfiguration.discovery" { checkDiscovery(node) }
     if isReadByKubeadm, path == "ClusterConfiguration" { checkPodNetwork(node) }
     for entry in node.entries where entry.key.kind == .scalar {
       let key = entry.key.text
       let place = Located(key, entry.key.valueSpan)
-      if let (since, new) = Self.moved[key], version >= since {
+      if let (since, new) = Self.movedKeys[key], version >= since {
         facts.mark(place, .ignoredKey(meant: [new]))
       } else if keys.contains(key) {
-        if isReadByKubeadm, let since = Self.newer[key], version < since {
+        if isReadByKubeadm, let since = Self.introducingVersions[key], version < since {
           facts.mark(place, .keyOfOtherVersion(since: since.rawValue))
-        } else if Self.gone.contains(key), version >= .v1beta3 {
+        } else if Self.removedKeys.contains(key), version >= .v1beta3 {
           facts.mark(place, .keyOfOtherVersion(since: nil))
         }
         if own == nil { checkValue(entry, key) }
         if entry.value.kind != .scalar { check(entry.value, "\(path).\(key)") }
       } else {
-        let meant = meaning(of: key, among: keys)
+        let meant = suggestions(of: key, among: keys)
         if own != nil, node[keys[0]] == nil { continue }
         // `metadata` is harmless, and templates and unusual characters are reported elsewhere.
         let isOdd = isReadByKubeadm && key != "metadata" && key.utf8.allSatisfy(\.isNamePart)
@@ -191,9 +191,9 @@ struct KubeadmKeys {
   }
 
   /// Returns the similarly spelled valid key or, failing that, the paths at which `key` is valid.
-  private func meaning(of key: String, among keys: [String]) -> [String] {
+  private func suggestions(of key: String, among keys: [String]) -> [String] {
     if let near = Spelling.nearest(to: key, among: keys) { return [near] }
-    let places = Self.known.filter { $0.value.contains(key) && !$0.key.hasSuffix("Volumes") }
+    let places = Self.knownKeys.filter { $0.value.contains(key) && !$0.key.hasSuffix("Volumes") }
       .keys.sorted()
     return places.map { "\($0).\(key)" }
   }

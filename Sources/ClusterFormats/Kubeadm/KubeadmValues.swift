@@ -15,7 +15,7 @@ enum KubeadmValues {
           ? nil : .endpoint(hasScheme: text.contains("://"))
       }
     case "taints": return node.kind == .scalar && !node.isNull ? .form(.taint) : nil
-    case _ where forms[key] == .duration && node.int() != nil && !node.isString:
+    case _ where expectedForms[key] == .duration && node.int() != nil && !node.isString:
       return .form(.duration)
     case "bindPort" where node.isString && text != nil: return .form(.number)
     case "advertiseAddress":
@@ -26,14 +26,16 @@ enum KubeadmValues {
       guard node.kind == .sequence else { return nil }
       return node.items.first { _ in true } == nil ? .noEndpoints : nil
     default:
-      guard let form = forms[key] else { return nil }
+      guard let form = expectedForms[key] else { return nil }
       // kubeadm lowercases node names and API server SANs.
       let isLowered = key == "name" || key == "certSANs"
-      return text.flatMap { isOf(form, isLowered ? $0.lowercased() : $0) ? nil : .form(form) }
+      return text.flatMap {
+        matchesForm(form, isLowered ? $0.lowercased() : $0) ? nil : .form(form)
+      }
     }
   }
 
-  private static let forms: [String: RefusedValue.Form] = [
+  private static let expectedForms: [String: RefusedValue.Form] = [
     "certificatesDir": .absolutePath, "dataDir": .absolutePath, "caFile": .absolutePath,
     "caCertPath": .absolutePath,
     "certFile": .absolutePath, "keyFile": .absolutePath, "podSubnet": .network,
@@ -48,7 +50,7 @@ enum KubeadmValues {
     "groups": .tokenGroup,
   ]
 
-  /// The expected types of collections and of scalars that have no entry in `forms`.
+  /// The expected types of collections and of scalars that have no entry in `expectedForms`.
   private static let types = FieldTypes(
     """
     list: certSANs serverCertSANs peerCertSANs extraVolumes extraEnvs bootstrapTokens skipPhases
@@ -60,7 +62,7 @@ enum KubeadmValues {
     """)
 
   /// The keys with custom validation in `fault(in:of:)`.
-  private static let others = [
+  private static let keysWithCustomValidation = [
     "controlPlaneEndpoint", "apiServerEndpoint", "advertiseAddress", "endpoints", "taints",
   ]
 
@@ -68,7 +70,7 @@ enum KubeadmValues {
     "RSA-2048", "RSA-3072", "RSA-4096", "ECDSA-P256", "ECDSA-P384",
   ]
 
-  private static func isOf(_ form: RefusedValue.Form, _ text: String) -> Bool {
+  private static func matchesForm(_ form: RefusedValue.Form, _ text: String) -> Bool {
     switch form {
     case .version: return isVersion(text)
     case .algorithm: return algorithms.contains(text)
@@ -80,7 +82,7 @@ enum KubeadmValues {
       let isHex = text.allSatisfy(\.isHexDigit)
       return text.count < (isHex ? 8 : 48) || text.count == 64 && isHex
     case .token:
-      if text.count < 18, !isCut(token: text) { return true }
+      if text.count < 18, !isTruncated(token: text) { return true }
       // k8s.io/cluster-bootstrap token/api BootstrapTokenPattern.
       let halves = text.fields(at: ".", keepsEmpty: true)
       return halves.map(\.count) == [6, 16]
@@ -113,7 +115,7 @@ enum KubeadmValues {
   /// Returns the value or list items that kubeadm rejects, skipping placeholders.
   static func faults(in node: DataNode, of key: String) -> [(DataNode, RefusedValue)] {
     if let form = types.fault(in: node, of: key) { return [(node, .form(form))] }
-    guard forms[key] != nil || others.contains(key) else { return [] }
+    guard expectedForms[key] != nil || keysWithCustomValidation.contains(key) else { return [] }
     let items = node.kind == .sequence && key != "endpoints" ? Array(node.items) : [node]
     return items.compactMap { item in fault(in: item, of: key).map { (item, $0) } }.filter {
       item, _ in
@@ -122,7 +124,7 @@ enum KubeadmValues {
   }
 
   /// Whether `token` is a truncated token, such as `9a08jv.` or `9a08jv`, rather than a placeholder.
-  private static func isCut(token: String) -> Bool {
+  private static func isTruncated(token: String) -> Bool {
     let halves = token.fields(at: ".", keepsEmpty: true)
     guard halves.count <= 2, let last = halves.last, halves[0].count == 6 else { return false }
     let isAlone = halves.count == 1

@@ -11,7 +11,7 @@ package enum AnsibleInventoryFormat: Format {
       || input.contains(oneOf: "[master", "[Master", "[control", "[Control", "[all")
     {
       if input.looksLikeScript { return .none }
-      return hasSection(input.file) ? .certain : hasDistributionMarkers ? .possible : .none
+      return hasClusterSection(input.file) ? .certain : hasDistributionMarkers ? .possible : .none
     }
     let outline = input.outline
     let groups = others.union(InventoryGroups.controlPlane)
@@ -40,7 +40,7 @@ package enum AnsibleInventoryFormat: Format {
       || isINI && input.contains(oneOf: "k3s", "rke2")
       || input.contains(oneOf: "server:", "servers:", "[server")
         && input.contains(oneOf: "agent:", "agents:", "[agent")
-      || Inventory.hasRoles(input)) && (isINI || input.contains("hosts:"))
+      || Inventory.mentionsRoleVariable(input)) && (isINI || input.contains("hosts:"))
   }
 
   /// Whether the file is an INI inventory. Ungrouped hosts and prose may precede the first section,
@@ -71,7 +71,7 @@ package enum AnsibleInventoryFormat: Format {
     }
     var inventory: Inventory
     var places: [Span] = []
-    if hasSection(input.file)
+    if hasClusterSection(input.file)
       || (declared != nil || hasDistributionMarkers(input)) && isINI(input.file)
     {
       let reader = INIInventoryReader.read(input.file)
@@ -81,7 +81,7 @@ package enum AnsibleInventoryFormat: Format {
       guard let root = input.documents.documents.first?.root, root.kind == .mapping,
         root["apiVersion"] == nil
       else {
-        return broken(input)
+        return syntaxErrorResult(input)
       }
       let reader = YAMLInventoryReader.read(root)
       inventory = reader.inventory
@@ -100,9 +100,9 @@ package enum AnsibleInventoryFormat: Format {
     let misspelt = declared == nil ? inventory.fixMisspelledGroups() : []
     if result.problems.isEmpty { result.problems = misspelt }
     let files = VariableFiles(input)
-    if Inventory.hasRoles(input) { inventory.addGroups(byRolesIn: files) }
+    if Inventory.mentionsRoleVariable(input) { inventory.addGroups(byRolesIn: files) }
     guard let groups = InventoryGroups(inventory, files: files, declared: declared) else {
-      return places.isEmpty ? ReadResult() : broken(input)
+      return places.isEmpty ? ReadResult() : syntaxErrorResult(input)
     }
     result.isRecognized = true
     addClusters(of: inventory, groups: groups, files: files, input: input, to: &result)
@@ -138,7 +138,7 @@ package enum AnsibleInventoryFormat: Format {
   }
 
   /// Returns only the syntax errors of YAML that names a cluster group but yields no cluster.
-  private static func broken(_ input: FormatInput) -> ReadResult {
+  private static func syntaxErrorResult(_ input: FormatInput) -> ReadResult {
     var result = ReadResult()
     if isNamed(input) { result.addSyntaxProblems(of: input, detect: .certain, documents: []) }
     return result
@@ -160,7 +160,7 @@ package enum AnsibleInventoryFormat: Format {
 
   /// Whether an INI file has a control-plane or etcd group plus a second sign of an inventory.
   /// Other programs also have an `[etcd]` section, but with `name = value` settings.
-  private static func hasSection(_ file: SourceFile) -> Bool {
+  private static func hasClusterSection(_ file: SourceFile) -> Bool {
     let name = file.name.lowercased()
     let isNamed = ["inventory", "hosts", ".ini"].contains { name.contains($0) }
     var signs = (isNamed ? 1 : 0) + (ByteSearch.contains("ansible_", in: file.bytes) ? 1 : 0)

@@ -33,9 +33,11 @@ struct InventoryGroups {
   private static let customEtcdNames: Set<String> = [
     "etcd", "etcds", "etcd_cluster", "etcd_node", "etcd_nodes", "etcd_servers", "etcd_hosts",
   ]
-  private static let marks = ["kubernetes", "kube", "k8s", "k3s", "rke2", "rke", "k0s"]
+  private static let kubernetesPrefixes = [
+    "kubernetes", "kube", "k8s", "k3s", "rke2", "rke", "k0s",
+  ]
   /// The words that mark a separate group for the first node.
-  private static let firsts: Set<Substring> = [
+  private static let firstNodeWords: Set<Substring> = [
     "first", "initial", "init", "primary", "main", "bootstrap", "seed", "lead", "leader",
   ]
   private static let others: Set<Substring> = [
@@ -45,25 +47,25 @@ struct InventoryGroups {
   ]
 
   /// The names that may also mean the Ansible control node.
-  private static let operators: Set<String> = [
+  private static let ansibleControlNodeNames: Set<String> = [
     "controller", "controllers", "control_node", "control_nodes",
   ]
 
   /// Returns a group name without its Kubernetes prefix, ordinal words and trailing numbers.
-  private static func bare(_ name: String) -> String {
+  private static func baseGroupName(_ name: String) -> String {
     let name = name.lowercased()
     // `k8s-masters`, `kubemaster`
-    let mark = marks.first(where: name.hasPrefix) ?? ""
+    let mark = kubernetesPrefixes.first(where: name.hasPrefix) ?? ""
     let own = name.dropFirst(mark.count).split { $0 == "-" || $0 == "_" }
     // `k3s_bootstrap` is the first server, and `master1` is equivalent to `master`.
-    if own.count == 1, !mark.isEmpty, own.allSatisfy(firsts.contains) { return "master" }
-    return own.filter { !firsts.contains($0) && !others.contains($0) }
+    if own.count == 1, !mark.isEmpty, own.allSatisfy(firstNodeWords.contains) { return "master" }
+    return own.filter { !firstNodeWords.contains($0) && !others.contains($0) }
       .map { String($0.prefix { !$0.isNumber }) }.filter { !$0.isEmpty }.joined(separator: "_")
   }
 
   /// Returns the control-plane groups in `names`, excluding the Ansible control node's group.
   private static func controlPlaneGroups(_ names: [String], _ inventory: Inventory) -> [String] {
-    let others = names.filter { !operators.contains(bare($0)) }
+    let others = names.filter { !ansibleControlNodeNames.contains(baseGroupName($0)) }
     let haveHosts = others.contains { !inventory.hosts(of: $0).isEmpty }
     return haveHosts
       ? others : names.filter { inventory.hosts(of: $0).map(\.value) != ["localhost"] }
@@ -71,11 +73,11 @@ struct InventoryGroups {
 
   /// Whether `name` is a conventional name for a control-plane group.
   static func isControlPlane(_ name: String) -> Bool {
-    controlPlane.contains(name) || customControlPlaneNames.contains(bare(name))
+    controlPlane.contains(name) || customControlPlaneNames.contains(baseGroupName(name))
   }
 
   static func isWorkers(_ name: String) -> Bool {
-    workers.contains(name) || customWorkerNames.contains(bare(name))
+    workers.contains(name) || customWorkerNames.contains(baseGroupName(name))
   }
 
   /// Whether a group or variable name starts with `k3s` or `rke2`.
@@ -84,8 +86,8 @@ struct InventoryGroups {
   }
 
   /// Whether the first word after the prefix is in `kind`, like `server` in `rke2_server_agents`.
-  private static func isOf(_ kind: Set<String>, _ name: String) -> Bool {
-    kind.contains(bare(name).prefix { $0 != "_" }.lowercased())
+  private static func startsWithRoleWord(_ kind: Set<String>, _ name: String) -> Bool {
+    kind.contains(baseGroupName(name).prefix { $0 != "_" }.lowercased())
   }
 
   let tool: Tool
@@ -123,7 +125,8 @@ struct InventoryGroups {
     tool = words.contains(where: Self.isOfK3s) ? .k3s : .other
     isRKE2 = words.contains { $0.hasPrefix("rke2") }
     controlPlane = []
-    etcd = tool == .k3s ? [] : names.filter { Self.customEtcdNames.contains(Self.bare($0)) }
+    etcd =
+      tool == .k3s ? [] : names.filter { Self.customEtcdNames.contains(Self.baseGroupName($0)) }
     workers = names.filter(Self.isWorkers)
   }
 
@@ -135,7 +138,9 @@ struct InventoryGroups {
     let isNamed = usual.contains { $0.hasPrefix("kube") }
     let variables = isNamed ? [] : inventory.variableNames(files)
     let names = inventory.groups.map(\.name)
-    let servers = names.filter { Self.isControlPlane($0) || Self.isOf(Self.k3sServers, $0) }
+    let servers = names.filter {
+      Self.isControlPlane($0) || Self.startsWithRoleWord(Self.k3sServers, $0)
+    }
     if (isNamed ? [] : names + variables).contains(where: Self.isOfK3s)
       || Self.installsServersAndAgents(servers: servers, groups: names, files: files)
     {
@@ -146,7 +151,7 @@ struct InventoryGroups {
       controlPlane = Self.controlPlaneGroups(
         isAlone && servers.isEmpty ? names : servers, inventory)
       etcd = []
-      workers = names.filter { Self.isWorkers($0) || Self.isOf(Self.k3sAgents, $0) }
+      workers = names.filter { Self.isWorkers($0) || Self.startsWithRoleWord(Self.k3sAgents, $0) }
       isRKE2 = (controlPlane + variables).contains { $0.hasPrefix("rke2") }
       // A variables file has such names too, but no hosts.
       guard controlPlane.contains(where: { !inventory.hosts(of: $0).isEmpty }) else { return nil }
@@ -164,7 +169,8 @@ struct InventoryGroups {
       return
     }
     etcd =
-      isNamed ? known(Self.etcd) : names.filter { Self.customEtcdNames.contains(Self.bare($0)) }
+      isNamed
+      ? known(Self.etcd) : names.filter { Self.customEtcdNames.contains(Self.baseGroupName($0)) }
     if usual.contains("kube_control_plane") || usual.contains("kube-master") {
       tool = .kubespray
     } else if usual.contains("kube_master") {
@@ -187,7 +193,7 @@ struct InventoryGroups {
     servers: [String], groups: [String], files: VariableFiles
   ) -> Bool {
     !servers.contains(where: isControlPlane) && !servers.isEmpty
-      && groups.contains { isOf(k3sAgents, $0) } && files.isBesideInstaller
+      && groups.contains { startsWithRoleWord(k3sAgents, $0) } && files.isBesideInstaller
   }
 
   /// Whether there is evidence of Kubernetes beyond generic group names. Spark and Jenkins also
@@ -215,7 +221,7 @@ struct InventoryGroups {
         && Self.webWords.isDisjoint(with: words) && declared?.covers(name) != false
     }
     let own = names.filter { name in
-      (Self.marks + ["api", "master"]).contains { name.contains($0) }
+      (Self.kubernetesPrefixes + ["api", "master"]).contains { name.contains($0) }
     }
     return own.isEmpty ? names : own
   }

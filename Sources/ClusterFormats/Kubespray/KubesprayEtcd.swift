@@ -6,7 +6,7 @@ extension KubesprayReader {
   mutating func readEtcd() {
     part.etcdAnchor = groups.etcd.compactMap({ inventory[$0]?.span }).first ?? part.anchor
     switch groups.isEtcdDeclared ? .other : groups.tool {
-    case .k3s: return readServers()
+    case .k3s: return readK3sDatastore()
     case .k0s: return part.setStacked(at: part.anchor)
     case .microk8s: return part.setDqlite(at: part.anchor)
     default: break
@@ -32,13 +32,13 @@ extension KubesprayReader {
     if groups.tool != .other {
       // Every API server lists every member (`etcd_access_addresses`).
       part.endpointPolicy = Located(.all, place)
-      addEvents(hosts, place)
+      addEventsCluster(hosts, place)
     }
   }
 
   /// Determines the k3s or RKE2 datastore. With several servers, the playbooks start the first with
   /// `--cluster-init`. A single k3s server uses SQLite.
-  private mutating func readServers() {
+  private mutating func readK3sDatastore() {
     // Agents have a built-in load balancer across all servers (k3s pkg/agent/loadbalancer).
     part.stated.kubeletPath = Located(.everyServer, part.anchor)
     let settings = ["extra_server_args", "server_config_yaml", "k3s_server"].compactMap {
@@ -87,7 +87,7 @@ extension KubesprayReader {
   }
 
   /// Adds the separate etcd cluster for events if `etcd_events_cluster_enabled` is set.
-  private mutating func addEvents(_ hosts: [Located<String>], _ place: Span) {
+  private mutating func addEventsCluster(_ hosts: [Located<String>], _ place: Span) {
     guard groups.tool == .kubespray, let enabled = fact("etcd_events_cluster_enabled"),
       InventoryVariable.bool(enabled.value) == true
     else { return }

@@ -28,7 +28,7 @@ extension KubesprayReader {
   ]
 
   /// The list variables that each set one flag.
-  private static let lists: [(variable: String, component: Component, flag: String)] = [
+  private static let listVariables: [(variable: String, component: Component, flag: String)] = [
     ("kube_feature_gates", .apiServer, "feature-gates"),
     ("kube_apiserver_feature_gates", .apiServer, "feature-gates"),
     ("kube_controller_feature_gates", .controllerManager, "feature-gates"),
@@ -63,7 +63,7 @@ extension KubesprayReader {
         add(flags, component, .mapping(stringsOnly: false), at: variable.nameSpan)
       }
     }
-    for (name, component, flag) in Self.lists {
+    for (name, component, flag) in Self.listVariables {
       guard let variable = clusterVariable(name), let list = variable.collection else { continue }
       let items = list.texts.filter { !InventoryVariable.isExpression($0.value) }
       if let flag = Flag(flag, of: items, at: variable.nameSpan) {
@@ -111,7 +111,7 @@ extension KubesprayReader {
   private mutating func argument(_ key: DataNode, _ node: DataNode) -> Flag? {
     guard key.kind == .scalar, node.isNonEmptyScalar else { return nil }
     let text = value(Located(node.text, node.valueSpan))
-    return Flag(FlagName.normalise(key.text), text, in: (key, node))
+    return Flag(FlagName.normalize(key.text), text, in: (key, node))
   }
 
   /// Reads `etcd_extra_vars`, which holds environment variables like `ETCD_QUOTA_BACKEND_BYTES`.
@@ -122,7 +122,7 @@ extension KubesprayReader {
     var flags: [Flag] = []
     for (key, node) in mapping.entries where key.kind == .scalar && key.text.hasPrefix("ETCD_") {
       guard var flag = argument(key, node) else { continue }
-      flag.name = FlagName.normalise(key.text.dropFirst("ETCD_".count).lowercased())
+      flag.name = FlagName.normalize(key.text.dropFirst("ETCD_".count).lowercased())
       flags.append(flag)
     }
     if !flags.isEmpty { add(flags, .etcd, .namedFields([:]), at: variable.nameSpan) }

@@ -8,10 +8,10 @@ struct KubesprayReader {
   /// `access_ip`, and components bind to `ip`; 2.28 added their IPv6 variants
   /// (roles/network_facts/tasks/main.yaml). The address that Ansible connects to is the fallback.
   private static let addressVariables =
-    stackVariables.flatMap(\.self) + [
+    addressVariablesByIPFamily.flatMap(\.self) + [
       "ansible_host", "ansible_ssh_host",
     ]
-  private static let stackVariables = [["access_ip", "ip"], ["access_ip6", "ip6"]]
+  private static let addressVariablesByIPFamily = [["access_ip", "ip"], ["access_ip6", "ip6"]]
 
   let inventory: Inventory
   let groups: InventoryGroups
@@ -62,7 +62,7 @@ struct KubesprayReader {
     if [.k3s, .other].contains(groups.tool) { readBalancers() }
     part.stated.anonymousAuthDisabledBy = distribution
     part.stated.levels = ["region", "zone"]
-    facts.give(to: &part)
+    facts.moveMarksAndMissingFacts(to: &part)
     part.missingFacts += files.missingFacts
     return part
   }
@@ -218,7 +218,7 @@ struct KubesprayReader {
   /// Returns the addresses that must be unique to a host. If the host has an SSH port, the address
   /// that Ansible connects to may be a shared gateway.
   private func ownAddresses(of host: Located<String>) -> [Located<String>] {
-    let own = Self.stackVariables.compactMap { names in
+    let own = Self.addressVariablesByIPFamily.compactMap { names in
       names.compactMap { known($0, of: host.value) }.last
     }
     let hasPort =

@@ -51,7 +51,7 @@ extension KubesprayReader {
   /// mapping (k3s-io/k3s-ansible, techno-tim/k3s-ansible, xanmanning.k3s,
   /// rancherfederal/rke2-ansible).
   private static let flags = ["extra_server_args", "server_args"]
-  private static let configurations = [
+  private static let configVariables = [
     "server_config_yaml", "k3s_server", "rke2_config", "group_rke2_config",
   ]
 
@@ -69,7 +69,7 @@ extension KubesprayReader {
       let file = variables.file(of: variable) ?? facts.file
       parts.append(K3sCommand(words)?.part(in: FormatInput(file)))
     }
-    for variable in Self.configurations.compactMap(clusterVariable) {
+    for variable in Self.configVariables.compactMap(clusterVariable) {
       let file = variables.file(of: variable) ?? facts.file
       let root =
         variable.collection ?? YAMLParser.parse(text(of: variable), in: file).documents.first?.root

@@ -4,13 +4,17 @@ internal import Syntax
 /// Reads generic machine lists: `nodes` with a role on each entry, or separate `masters` and
 /// `workers`. Custom scripts, Talos tools such as topf, and OpenShift's helper node use them.
 enum ListedMachines {
-  private static let roles = ["role", "type", "node_type", "machine_type"]
-  private static let planes = ["controlplane", "control-plane", "control_plane", "control-node"]
+  private static let roleKeys = ["role", "type", "node_type", "machine_type"]
+  private static let controlPlaneRoleNames = [
+    "controlplane", "control-plane", "control_plane", "control-node",
+  ]
 
-  private static let proxies = ["haproxy", "loadbalancer", "load-balancer", "load_balancer", "lb"]
+  private static let loadBalancerRoleNames = [
+    "haproxy", "loadbalancer", "load-balancer", "load_balancer", "lb",
+  ]
 
   /// Whether the document's outline suggests a machine list.
-  static func mayBe(_ document: FileOutline.Document, in input: FormatInput) -> Bool {
+  static func mayMatch(_ document: FileOutline.Document, in input: FormatInput) -> Bool {
     !document.isObject
       && (document.has("masters") && document.has("workers")
         || document.has("nodes")
@@ -32,15 +36,15 @@ enum ListedMachines {
       entry.name = name ?? ["name", "hostname", "host"].lazy.compactMap { node.known($0) }.first
       entry.add(
         address: ["ip", "address", "ipAddress", "ipaddr"].lazy.compactMap { node.known($0) }.first)
-      let role = roles.lazy.compactMap { node[$0]?.text }.first ?? ""
-      if proxies.contains(role), let name = entry.name ?? entry.addresses.first {
+      let role = roleKeys.lazy.compactMap { node[$0]?.text }.first ?? ""
+      if loadBalancerRoleNames.contains(role), let name = entry.name ?? entry.addresses.first {
         var balancer = LoadBalancerFact(.haproxy, name.value, at: name.span)
         balancer.address = entry.addresses.first
         balancers.append(balancer)
         continue
       }
       entry.isControlPlane =
-        masters != nil || planes.contains(role) || node["controller"]?.bool() == true
+        masters != nil || controlPlaneRoleNames.contains(role) || node["controller"]?.bool() == true
       entry.isEtcd = entry.isControlPlane
       entry.isWorker = !entry.isControlPlane
       entry.domains = HostEntry.domains(node["labels"])

@@ -9,11 +9,11 @@ package enum MachinePoolFormat: Format {
   package static func detect(_ input: FormatInput) -> Detection {
     let isOurs = input.outline.contains { document in
       document.kind == "Cluster" && document.apiVersion.hasPrefix(rancher)
-        || document.has("masters_pool") || isOmni(document) || CountedMachines.mayBe(document)
+        || document.has("masters_pool") || isOmni(document) || CountedMachines.mayMatch(document)
     }
     let isOfJuju = input.outline.has(key: "applications")
     guard isOurs, !isOfJuju || input.contains("kubernetes-control-plane") else {
-      return input.outline.contains { ListedMachines.mayBe($0, in: input) } ? .possible : .none
+      return input.outline.contains { ListedMachines.mayMatch($0, in: input) } ? .possible : .none
     }
     return input.looksLikeScript ? .possible : .certain
   }
@@ -99,7 +99,7 @@ struct MachinePoolReader {
           entry.isWorker = pool["workerRole"]?.bool() == true
         } && isComplete
     }
-    state(list, at: isComplete ? pools.key.span : nil)
+    addNodesAndMembers(list, at: isComplete ? pools.key.span : nil)
     let global = facts.mapping(settings["machineGlobalConfig"], "machineGlobalConfig")
     // A config without a selector applies to every machine.
     let selected = (settings["machineSelectorConfig"]?.children ?? []).filter {
@@ -125,7 +125,7 @@ struct MachinePoolReader {
       entry.isControlPlane = true
       entry.isEtcd = part.stated.otherDatastore == nil
     }
-    state(list, at: isComplete ? part.anchor : nil)
+    addNodesAndMembers(list, at: isComplete ? part.anchor : nil)
     let places = masters["locations"] ?? masters["location"]
     let place = facts.fact(places?.kind == .sequence ? nil : places, "masters_pool.location")
     part.spread(
@@ -148,7 +148,7 @@ struct MachinePoolReader {
       entry.isControlPlane = true
       entry.isEtcd = true
     }
-    state(list, at: isComplete ? pool.key.span : nil)
+    addNodesAndMembers(list, at: isComplete ? pool.key.span : nil)
     // A template describes a single cluster.
     let cluster = facts.input.documents.documents.map(\.root).first {
       $0["kind"]?.text == "Cluster"
@@ -161,7 +161,7 @@ struct MachinePoolReader {
   // MARK: Machines
 
   /// Adds the nodes and etcd members. With stacked etcd, each API server uses its local member.
-  private mutating func state(_ list: HostList, at place: Span?) {
+  private mutating func addNodesAndMembers(_ list: HostList, at place: Span?) {
     list.addNodes(to: &part, facts: facts, statedAt: place)
     list.addMembers(to: &part, statedAt: place)
     guard part.stated.otherDatastore == nil else { return }
@@ -195,7 +195,7 @@ struct CountedMachines {
     etcd: ["applications", "etcd", "num_units"])
 
   /// Whether the document's outline suggests one of these formats.
-  static func mayBe(_ document: FileOutline.Document) -> Bool {
+  static func mayMatch(_ document: FileOutline.Document) -> Bool {
     document.has("applications") && !document.isObject
       || tools.contains {
         $0.kind == document.kind && document.apiVersion.hasPrefix($0.group)

@@ -4,7 +4,7 @@ internal import Syntax
 /// The objects that describe clusters with a managed control plane, whose topology is not visible.
 package enum ManagedFormat: Format {
   /// The provider for each API group and kind.
-  private static let runners: [(group: String, kind: String, runner: String)] = [
+  private static let providers: [(group: String, kind: String, provider: String)] = [
     ("core.gardener.cloud/", "Shoot", "Gardener"),
     ("kamaji.clastix.io/", "TenantControlPlane", "Kamaji"),
     ("eksctl.io/", "ClusterConfig", "EKS"),
@@ -12,22 +12,22 @@ package enum ManagedFormat: Format {
     ("k3k.io/", "Cluster", "k3k"),
   ]
 
-  private static func runner(_ version: String, _ kind: String) -> String? {
-    runners.first { $0.kind == kind && version.hasPrefix($0.group) }?.runner
+  private static func provider(_ version: String, _ kind: String) -> String? {
+    providers.first { $0.kind == kind && version.hasPrefix($0.group) }?.provider
   }
 
   package static func detect(_ input: FormatInput) -> Detection {
-    input.outline.contains { runner($0.apiVersion, $0.kind) != nil } ? .certain : .none
+    input.outline.contains { provider($0.apiVersion, $0.kind) != nil } ? .certain : .none
   }
 
   package static func read(_ input: FormatInput) -> ReadResult {
     ReadResult(input, detect: .certain) { root, facts in
       guard let kind = root["kind"],
-        let runner = runner(root["apiVersion"]?.text ?? "", kind.text)
+        let provider = provider(root["apiVersion"]?.text ?? "", kind.text)
       else { return nil }
       var part = ClusterFragment(format: .managed, anchor: kind.valueSpan, isWhole: true)
       part.name = facts.fact(root["metadata"]?["name"], "metadata.name")
-      part.stated.managedProvider = Located(runner, kind.valueSpan)
+      part.stated.managedProvider = Located(provider, kind.valueSpan)
       return [part]
     }
   }

@@ -30,7 +30,8 @@ struct NginxEdits {
   private func add(_ new: [BalancerChange.NewBackend]) -> [TextEdit]? {
     let used = servers.filter { !$0.words.contains("backup") && !$0.words.contains("down") }
     guard let last = servers.last, let sibling = used.last ?? servers.last,
-      let port = BalancerEditing.usualPort(used.map { $0.endpoint?.port }) ?? sibling.endpoint?.port
+      let port = BalancerEditing.mostCommonPort(used.map { $0.endpoint?.port })
+        ?? sibling.endpoint?.port
     else { return nil }
     let end = Int(last.directive.span.end)
     let prefix = text.prefix(of: Int(last.directive.span.start))
@@ -63,7 +64,7 @@ struct NginxEdits {
     if text.prefix(of: range.lowerBound).allSatisfy(\.isWhitespace),
       text.endsLine(at: range.upperBound)
     {
-      return [text.withoutLine(of: range)]
+      return [text.removalOfLine(of: range)]
     }
     var start = range.lowerBound
     while let byte = text.bytes[safe: start - 1], byte.isBlank { start -= 1 }

@@ -28,7 +28,7 @@ package enum NginxFormat: Format {
     let pools = result.limited(all) { $0.name.span }
     result.problems +=
       source.problems
-      + pools.compactMap(\.firstUnread).prefix(1).map { place in
+      + pools.compactMap(\.firstListenOverLimit).prefix(1).map { place in
         InputProblem(
           "more than \(ClusterSchema.maxListCount) `listen` lines route to one "
             + "upstream; the rest "
@@ -52,7 +52,7 @@ package enum NginxFormat: Format {
       pool.servers.isEmpty
       ? [HostPort.parse(pool.name.value)?.port] : pool.servers.map { port(of: $0.address.value) }
     return APIPorts.isAPIServerPool(
-      targets: targets, binds: pool.listens.compactMap { port(of: $0.value) },
+      targets: targets, binds: pool.listenAddresses.compactMap { port(of: $0.value) },
       names: [pool.name.value])
   }
 
@@ -71,18 +71,18 @@ struct NginxReader {
   mutating func part(of pools: [NginxPool]) -> ClusterFragment {
     var part = ClusterFragment(format: .nginx, anchor: pools[0].name.span, isWhole: false)
     part.balancers = LoadBalancerFact.ofOneFile(pools.map { (balancer(of: $0), $0.name.value) })
-    facts.give(to: &part)
+    facts.moveMarksAndMissingFacts(to: &part)
     return part
   }
 
   private mutating func balancer(of pool: NginxPool) -> LoadBalancerFact {
     var fact = LoadBalancerFact(name: "", span: pool.name.span)
-    fact.listens = pool.listens
+    fact.listenAddresses = pool.listenAddresses
     fact.kind = fact.isNodeLocal ? .nodeLocal : .nginx
     fact.mayHaveMoreBackends = pool.mayHaveMore
     fact.endsTLS = pool.endsTLS
     fact.mismatch = pool.mismatch
-    fact.sharedPlaces = pool.sharedPlaces
+    fact.sharedSettingRanges = pool.sharedSettingRanges
     // ngx_stream_proxy_module: 10 minutes.
     fact.idleTimeout = pool.time("proxy_timeout", default: 600_000)
     var backends: [BackendFact] = []

@@ -22,7 +22,7 @@ enum NginxKeywords {
     "timeout", "roundrobin", "round_robin",
   ]
   /// The `upstream` directives of nginx, NGINX Plus and common third-party modules.
-  private static let ofUpstreams = Keywords(
+  private static let upstreamKeywords = Keywords(
     "nginx", usual: "server least_conn hash random zone keepalive",
     further: """
       ip_hash keepalive_requests keepalive_time keepalive_timeout least_time ntlm queue resolver \
@@ -31,18 +31,18 @@ enum NginxKeywords {
       upsync_lb upsync_dump_path session_sticky dynamic_resolve consistent_hash \
       balancer_by_lua_block balancer_by_lua_file
       """, isExhaustive: true)
-  private static let ofServers = Keywords(
+  private static let serverKeywords = Keywords(
     "nginx",
     usual: """
       max_fails fail_timeout weight backup down max_conns slow_start resolve service route drain
       """)
 
-  private static let ofMain = Keywords(
+  private static let mainKeywords = Keywords(
     "nginx",
     usual: "events stream http worker_processes worker_rlimit_nofile user error_log load_module",
     further: "env pid mail upstream server worker_rlimit_core worker_priority",
     instead: ["worker_connections": "events { worker_connections …; }"])
-  private static let ofEvents = Keywords(
+  private static let eventsKeywords = Keywords(
     "nginx", usual: "worker_connections multi_accept use accept_mutex",
     further: "accept_mutex_delay debug_connection worker_aio_requests")
 
@@ -53,7 +53,7 @@ enum NginxKeywords {
     let isHTTP = blocks.contains { !$0.all("location").isEmpty }
     if isWhole {
       found += blocks.lazy.compactMap(ofMainBlock).prefix(SyntaxLimits.problems)
-      found += [withoutEvents(blocks)].compactMap(\.self)
+      found += [missingEventsProblem(blocks)].compactMap(\.self)
     }
     for block in blocks {
       let around = isWhole ? block.children ?? [] : blocks
@@ -69,11 +69,11 @@ enum NginxKeywords {
   }
 
   /// Reports a main configuration, detected by its process settings, that has no `events` block.
-  private static func withoutEvents(_ blocks: [BlockConfig.Directive]) -> InputProblem? {
+  private static func missingEventsProblem(_ blocks: [BlockConfig.Directive]) -> InputProblem? {
     let own = ["worker_processes", "user", "pid", "load_module", "worker_rlimit_nofile"]
     let isMeant = blocks.contains { block in
       ["events", "include"].contains(block.name) || block.words.contains { $0.text == "events" }
-        || ofMain.correction(of: block.name) == "events"
+        || mainKeywords.correction(of: block.name) == "events"
     }
     guard !isMeant, let place = blocks.first(where: { own.contains($0.name) }) else {
       return nil
@@ -82,17 +82,19 @@ enum NginxKeywords {
   }
 
   private static func ofMainBlock(_ directive: BlockConfig.Directive) -> InputProblem? {
-    if let problem = NginxValues.withoutSemicolon(directive) { return problem }
+    if let problem = NginxValues.missingSemicolonProblem(directive) { return problem }
     if directive.name == "events" {
       return directive.children?.lazy
-        .compactMap { NginxValues.withoutSemicolon($0) ?? ofEvents.problem($0.words[0]) }.first
+        .compactMap {
+          NginxValues.missingSemicolonProblem($0) ?? eventsKeywords.problem($0.words[0])
+        }.first
     }
     if directive.name == "error_log" { return NginxValues.level(of: directive) }
     if directive.name == "worker_processes" {
       return ValueConstraint("a number or auto") { $0 == "auto" || Int($0) != nil }
         .problem(of: "nginx", directive.words[0], directive.argument)
     }
-    return directive.words.first.flatMap { ofMain.problem($0) }
+    return directive.words.first.flatMap { mainKeywords.problem($0) }
   }
 
   private static func collect(
@@ -102,9 +104,9 @@ enum NginxKeywords {
     for directive in list where found.count < SyntaxLimits.problems {
       let misspelt =
         misspelt(directive)
-        ?? (parent == "upstream" ? parameter(of: directive) : nil)
+        ?? (parent == "upstream" ? parameterProblem(of: directive) : nil)
       if let problem = misspelt ?? NginxValues.problem(directive, in: parent, place)
-        ?? (parent == "upstream" ? ofUpstreams.problem(directive.words[0]) : nil)
+        ?? (parent == "upstream" ? upstreamKeywords.problem(directive.words[0]) : nil)
       {
         found.append(problem)
       }
@@ -129,15 +131,15 @@ enum NginxKeywords {
   }
 
   /// Reports an unknown `server` parameter, or a parameter written as a separate directive.
-  private static func parameter(of server: BlockConfig.Directive) -> InputProblem? {
+  private static func parameterProblem(of server: BlockConfig.Directive) -> InputProblem? {
     guard server.name == "server" else {
-      return ofServers.has(server.name)
+      return serverKeywords.has(server.name)
         ? InputProblem(
           "nginx allows `\(server.name)` only on a `server` line, such as `server m1:6443 "
             + "\(server.words.map(\.text).joined(separator: "="));`", server.nameSpan) : nil
     }
     return server.arguments.dropFirst().lazy.compactMap { word in
-      ofServers.problem(word, word.text.split(separator: "=").first.map(String.init))
+      serverKeywords.problem(word, word.text.split(separator: "=").first.map(String.init))
     }.first
   }
 }

@@ -3,32 +3,33 @@ internal import Syntax
 /// An nginx configuration with its `include` directives expanded from nearby files.
 struct NginxSource {
   /// The maximum number of included files. nginx itself has no limit.
-  private static let mostIncludes = 64
+  private static let maxIncludes = 64
 
   private(set) var directives: [BlockConfig.Directive] = []
   private(set) var problems: [InputProblem] = []
   /// The files that were included.
   private(set) var includedFiles: [FileID] = []
   private let input: FormatInput
-  private var includesLeft = NginxSource.mostIncludes
+  private var includesLeft = NginxSource.maxIncludes
 
   init(_ input: FormatInput) {
     self.input = input
     let config = BlockConfig(input.file, .nginx)
     problems = config.problems
-    directives = expanded(config.directives, depth: 0)
+    directives = expandingIncludes(config.directives, depth: 0)
     recoverMissingBraces()
     if !directives.contains(where: { $0.name == "stream" }) { findMainBlocks() }
   }
 
-  private static let main = ["stream", "http"]
-  private static let known = main + ["server", "upstream", "mail", "events", "map", "geo"]
+  private static let proxyBlockNames = ["stream", "http"]
+  private static let knownBlockNames =
+    proxyBlockNames + ["server", "upstream", "mail", "events", "map", "geo"]
 
   /// Recovers from a missing brace, as in `stream upstream api {`, by keeping the inner block.
   private mutating func recoverMissingBraces() {
     directives = directives.map { block in
       let words = block.words
-      guard block.children != nil, Self.main.contains(block.name),
+      guard block.children != nil, Self.proxyBlockNames.contains(block.name),
         let place = words.lastIndex(where: { ["upstream", "server"].contains($0.text) })
       else { return block }
       problems.append(InputProblem("missing brace after `\(block.name)`", block.nameSpan))
@@ -42,28 +43,28 @@ struct NginxSource {
   private mutating func findMainBlocks() {
     directives = directives.flatMap { block -> [BlockConfig.Directive] in
       let children = block.children ?? []
-      let inner = children.filter { Self.main.contains($0.name) && $0.children != nil }
-      if let first = inner.first, Self.main.contains(block.name), problems.isEmpty {
+      let inner = children.filter { Self.proxyBlockNames.contains($0.name) && $0.children != nil }
+      if let first = inner.first, Self.proxyBlockNames.contains(block.name), problems.isEmpty {
         problems.report(
           "nginx will not start with `\(first.name)` inside `\(block.name)`; move it to "
             + "the top level, "
             + "or to a file that is included there", first.nameSpan)
       }
       guard inner.isEmpty else {
-        let rest = children.filter { !Self.main.contains($0.name) || $0.children == nil }
+        let rest = children.filter { !Self.proxyBlockNames.contains($0.name) || $0.children == nil }
         return [.init(words: block.words, children: rest, span: block.span)] + inner
       }
-      if Self.main.contains(block.name) { return [block] }
+      if Self.proxyBlockNames.contains(block.name) { return [block] }
       let hasPools = children.contains {
         ["upstream", "server"].contains($0.name) && $0.children != nil
       }
-      guard hasPools, !Self.known.contains(block.name) else { return [block] }
+      guard hasPools, !Self.knownBlockNames.contains(block.name) else { return [block] }
       let isHTTP = children.contains { !$0.all("location").isEmpty }
       let name = isHTTP ? "http" : "stream"
       problems.report(
         "nginx does not recognize `\(block.name.prefix(60))`; did you mean `\(name)`?",
         block.nameSpan)
-      return [block.called(name)]
+      return [block.withName(name)]
     }
   }
 
@@ -80,7 +81,7 @@ struct NginxSource {
   }
 
   /// Returns the directives with each resolvable `include` replaced by the included directives.
-  private mutating func expanded(
+  private mutating func expandingIncludes(
     _ directives: [BlockConfig.Directive], in block: String = "", depth: Int
   ) -> [BlockConfig.Directive] {
     guard depth < ConfigLimits.depth else { return directives }
@@ -92,20 +93,20 @@ struct NginxSource {
           .filter { file, directives in
             let isThere = PathName.folder(of: file.path).map(PathName.base) == folder
             return Self.isAllowed(directives, in: block)
-              && (isThere || !directives.contains { Self.main.contains($0.name) })
+              && (isThere || !directives.contains { Self.proxyBlockNames.contains($0.name) })
           }
         if files.isEmpty { result.append(directive) }
         for (file, directives) in files where includesLeft > 0 {
           includesLeft -= 1
           includedFiles.append(file.id)
-          result += expanded(directives, in: block, depth: depth + 1)
+          result += expandingIncludes(directives, in: block, depth: depth + 1)
         }
       } else if let children = directive.children {
         result.append(
           BlockConfig.Directive(
             words: directive.words,
-            children: expanded(
-              children, in: Self.main.contains(directive.name) ? directive.name : block,
+            children: expandingIncludes(
+              children, in: Self.proxyBlockNames.contains(directive.name) ? directive.name : block,
               depth: depth + 1), span: directive.span))
       } else {
         result.append(directive)
@@ -135,7 +136,9 @@ struct NginxSource {
         guard place.hasSuffix("/") || place.isEmpty else { continue }
         let found = input.companionsInDirectory(
           place.isEmpty ? "." : String(place.dropLast()), String(path[path.index(after: star)...]))
-        let others = found.filter { $0.path != input.file.path && !Self.isForeign($0, pattern) }
+        let others = found.filter {
+          $0.path != input.file.path && !Self.shouldSkipInclude($0, pattern)
+        }
         if !others.isEmpty { return others }
       } else if let file = input.companion(path), file.path != input.file.path {
         return [file]
@@ -146,7 +149,7 @@ struct NginxSource {
 
   /// Whether a matched file should be skipped: module directories contain only `load_module`, and a
   /// flat copy of a machine's files may also contain keepalived.conf.
-  private static func isForeign(_ file: SourceFile, _ pattern: String) -> Bool {
+  private static func shouldSkipInclude(_ file: SourceFile, _ pattern: String) -> Bool {
     pattern.split(separator: "/").dropLast().last?.hasPrefix("modules") == true
       || KeepalivedFormat.detect(FormatInput(file)) != .none
   }

@@ -7,9 +7,9 @@ struct NginxPool {
   let name: Located<String>
   let servers: [NginxServer]
   /// The `host:port` of each `listen` directive that routes to the pool.
-  let listens: [Located<String>]
+  let listenAddresses: [Located<String>]
   /// The first `listen` directive beyond the limit.
-  let firstUnread: Span?
+  let firstListenOverLimit: Span?
   /// The directives that affect health checks and timeouts.
   let settings: NginxSettings
   /// Whether more backends may come from DNS, a variable or another file.
@@ -22,7 +22,7 @@ struct NginxPool {
   /// Whether no `server` block routes to the pool.
   let isUnused: Bool
   /// The spans of outer settings that other `server` blocks share.
-  let sharedPlaces: [Span]
+  let sharedSettingRanges: [Span]
 }
 
 /// One `server` of an upstream.
@@ -57,13 +57,15 @@ struct NginxSettings {
   /// The value of each directive, from the innermost block that sets it.
   private(set) var values: [String: ConfigWord] = [:]
   /// The active health check: `health_check` (NGINX Plus) or `check` (the upstream check module).
-  var active: BlockConfig.Directive?
+  var activeHealthCheck: BlockConfig.Directive?
 
   /// Adds the settings of an outer block, without overriding those of inner blocks.
   mutating func add(_ directives: [BlockConfig.Directive]) {
     for directive in directives where directive.children == nil {
       if values[directive.name] == nil { values[directive.name] = directive.argument }
-      if directive.name == "health_check", active == nil { active = directive }
+      if directive.name == "health_check", activeHealthCheck == nil {
+        activeHealthCheck = directive
+      }
     }
   }
 }
@@ -94,16 +96,16 @@ struct NginxPools {
   private let scope: [BlockConfig.Directive]
   private let isHTTP: Bool
   /// The simple directives of the enclosing block, which every `server` block inherits.
-  private let outer: [BlockConfig.Directive]
+  private let inheritedDirectives: [BlockConfig.Directive]
 
   init(_ scope: [BlockConfig.Directive], isHTTP: Bool) {
     self.scope = scope
     self.isHTTP = isHTTP
-    outer = scope.filter { $0.children == nil }
+    inheritedDirectives = scope.filter { $0.children == nil }
   }
 
   /// A `proxy_pass` target and the blocks that contain it.
-  private struct Pass {
+  private struct ProxyPass {
     let target: Located<String>
     let isTLS: Bool
     let server: BlockConfig.Directive
@@ -136,15 +138,17 @@ struct NginxPools {
 
   /// Builds a pool. Without an upstream, `name` is an address, as in `proxy_pass 10.0.0.1:6443`.
   private func pool(
-    _ name: Located<String>, _ upstream: BlockConfig.Directive?, _ passes: [Pass],
+    _ name: Located<String>, _ upstream: BlockConfig.Directive?, _ passes: [ProxyPass],
     isUnused: Bool = false
   ) -> NginxPool {
     let children = upstream?.children ?? []
     var settings = settings(of: passes)
     settings.add(children)
-    if let check = children.last(where: { $0.name == "check" }) { settings.active = check }
+    if let check = children.last(where: { $0.name == "check" }) {
+      settings.activeHealthCheck = check
+    }
     let own = children.filter { $0.children == nil }.flatMap(\.servers)
-    let listeners = listens(of: passes)
+    let listeners = listenAddresses(of: passes)
     let isHidden =
       own.contains { $0.words.contains { $0.text == "resolve" } }
       || children.contains { $0.name == "include" } || name.value.contains("$")
@@ -152,34 +156,35 @@ struct NginxPools {
       server.name == "server" && !passes.contains { $0.server.span == server.span }
     }
     return NginxPool(
-      name: name, servers: own.compactMap(NginxServer.init), listens: listeners.read,
-      firstUnread: listeners.firstUnread, settings: settings, mayHaveMore: isHidden,
+      name: name, servers: own.compactMap(NginxServer.init), listenAddresses: listeners.read,
+      firstListenOverLimit: listeners.firstListenOverLimit, settings: settings,
+      mayHaveMore: isHidden,
       isTLS: passes.contains(where: \.isTLS),
       endsTLS: isHTTP ? passes.first?.target : tls(of: passes).first?.located,
       mismatch: mismatch(passes), isUnused: isUnused,
-      sharedPlaces: others.isEmpty ? [] : outer.map(\.span))
+      sharedSettingRanges: others.isEmpty ? [] : inheritedDirectives.map(\.span))
   }
 
-  private func passes(of server: BlockConfig.Directive) -> [Pass] {
+  private func passes(of server: BlockConfig.Directive) -> [ProxyPass] {
     // A location that only exposes a health endpoint does not balance API traffic.
     let checks = ["/healthz", "/livez", "/readyz"]
     let locations = server.all("location").filter { location in
       !checks.contains { location.words.last?.text.hasPrefix($0) == true }
     }
     let places = [nil] + locations.map { $0 as BlockConfig.Directive? }
-    return places.flatMap { location -> [Pass] in
+    return places.flatMap { location -> [ProxyPass] in
       guard let pass = (location ?? server).last("proxy_pass"), let word = pass.argument else {
         return []
       }
       let set = ((location?.children ?? []) + (server.children ?? [])).last {
         $0.name == "set" && $0.words.count == 3 && $0.words[1].text == word.text
       }?.words[2]
-      return mapped(set ?? word).map { self.pass($0, server, location) }
+      return possibleValues(set ?? word).map { self.pass($0, server, location) }
     }
   }
 
   /// Returns the possible values of a `map` variable, or else the word itself.
-  private func mapped(_ word: ConfigWord) -> [ConfigWord] {
+  private func possibleValues(_ word: ConfigWord) -> [ConfigWord] {
     guard word.text.hasPrefix("$"),
       let map = scope.last(where: {
         $0.name == "map" && $0.children != nil && $0.words.last?.text == word.text
@@ -191,7 +196,7 @@ struct NginxPools {
 
   private func pass(
     _ word: ConfigWord, _ server: BlockConfig.Directive, _ location: BlockConfig.Directive?
-  ) -> Pass {
+  ) -> ProxyPass {
     var target = word.located
     var isTLS = server.last("proxy_ssl")?.argument?.text == "on"
     if isHTTP, let scheme = ["https://", "http://"].first(where: target.value.hasPrefix) {
@@ -200,18 +205,18 @@ struct NginxPools {
       let start = Int(target.span.start) + scheme.utf8.count
       target = Located(String(host), Span(target.span.file, start, start + host.utf8.count))
     }
-    return Pass(target: target, isTLS: isTLS, server: server, location: location)
+    return ProxyPass(target: target, isTLS: isTLS, server: server, location: location)
   }
 
   /// Returns the `ssl` parameters of the `listen` directives.
-  private func tls(of passes: [Pass]) -> [ConfigWord] {
+  private func tls(of passes: [ProxyPass]) -> [ConfigWord] {
     passes.flatMap { $0.server.all("listen") }
       .compactMap { $0.arguments.first { $0.text == "ssl" } }
   }
 
   /// Returns a TLS or PROXY protocol mismatch if it affects every listener. Before nginx 1.25,
   /// `ssl on` enabled TLS on all of a server's listeners.
-  private func mismatch(_ passes: [Pass]) -> Located<ConnectionFault>? {
+  private func mismatch(_ passes: [ProxyPass]) -> Located<ConnectionFault>? {
     let headers = passes.compactMap { $0.server.last("proxy_protocol") }
       .filter { $0.argument?.text == "on" }
     if !isHTTP, let header = headers.first, headers.count == passes.count {
@@ -234,20 +239,20 @@ struct NginxPools {
       mismatch, wrapping ?? (isHTTP ? first.target.span : tls.first?.span ?? first.target.span))
   }
 
-  private func settings(of passes: [Pass]) -> NginxSettings {
+  private func settings(of passes: [ProxyPass]) -> NginxSettings {
     var settings = NginxSettings()
     if let pass = passes.first {
       settings.add(pass.location?.children ?? [])
       settings.add(pass.server.children ?? [])
     }
-    settings.add(outer)
+    settings.add(inheritedDirectives)
     return settings
   }
 
   /// Normalizes `listen 6443`, `listen 127.0.0.1:6443` and `listen [::]:6443` to `host:port`.
-  private func listens(
-    of passes: [Pass]
-  ) -> (read: [Located<String>], firstUnread: Span?) {
+  private func listenAddresses(
+    of passes: [ProxyPass]
+  ) -> (read: [Located<String>], firstListenOverLimit: Span?) {
     var found: [Located<String>] = []
     for listen in passes.map(\.server).uniqued(by: \.span).flatMap({ $0.all("listen") }) {
       guard let word = listen.argument, !word.text.hasPrefix("unix:") else { continue }
@@ -268,7 +273,7 @@ extension NginxPool {
   /// `max_fails` (1) within `fail_timeout` (10 s), each taking up to `proxy_connect_timeout` (60 s).
   /// See ngx_stream_upstream_module and ngx_stream_proxy_module.
   func healthCheck(of server: NginxServer) -> HealthCheck {
-    if let active = settings.active { return check(active) }
+    if let activeHealthCheck = settings.activeHealthCheck { return check(activeHealthCheck) }
     let fall: Fact<Int> =
       server.parameters["max_fails"].map { parameter in
         Int(parameter.value).map { .stated($0, parameter.span) } ?? .unknown("`\(parameter.value)`")
@@ -283,7 +288,7 @@ extension NginxPool {
     var check = HealthCheck(
       kind: kind, interval: time("proxy_connect_timeout", default: 60_000), fall: fall,
       rise: .defaulted(1), span: server.directive.span)
-    check.quickest = "proxy_connect_timeout 2s"
+    check.fastestDetectionSettings = "proxy_connect_timeout 2s"
     return check
   }
 
@@ -294,10 +299,12 @@ extension NginxPool {
   /// Reads an active check: `health_check interval=5 fails=1 passes=1 uri=/` in NGINX Plus
   /// (ngx_stream_upstream_hc_module), or `check interval=3000 fall=5 rise=2 timeout=1000 type=tcp`
   /// in the upstream check module, which uses milliseconds.
-  private func check(_ active: BlockConfig.Directive) -> HealthCheck {
-    let isModule = active.name == "check"
+  private func check(_ activeHealthCheck: BlockConfig.Directive) -> HealthCheck {
+    let isModule = activeHealthCheck.name == "check"
     var values: [String: Located<String>] = [:]
-    for (name, value) in active.arguments.compactMap(\.assignment) { values[name] = value }
+    for (name, value) in activeHealthCheck.arguments.compactMap(\.assignment) {
+      values[name] = value
+    }
     func fact<Value>(
       _ name: String, _ standard: Value, _ parse: (String) -> Value?
     ) -> Fact<Value> {
@@ -311,13 +318,15 @@ extension NginxPool {
       default: values["uri"] == nil ? .tcp : isTLS ? .https : .http
       }
     var check = HealthCheck(
-      kind: .stated(kind, active.span),
+      kind: .stated(kind, activeHealthCheck.span),
       interval: fact("interval", isModule ? 30_000 : 5000) {
         isModule ? Int64($0) : NginxTime.milliseconds($0)
       },
       fall: fact(isModule ? "fall" : "fails", isModule ? 5 : 1) { Int($0) },
-      rise: fact(isModule ? "rise" : "passes", isModule ? 2 : 1) { Int($0) }, span: active.span)
-    check.quickest = isModule ? "interval=1000 fall=3 timeout=2000" : "interval=1s fails=3"
+      rise: fact(isModule ? "rise" : "passes", isModule ? 2 : 1) { Int($0) },
+      span: activeHealthCheck.span)
+    check.fastestDetectionSettings =
+      isModule ? "interval=1000 fall=3 timeout=2000" : "interval=1s fails=3"
     check.timeout =
       isModule
       ? fact("timeout", 1000) { Int64($0) } : time("health_check_timeout", default: 5000)

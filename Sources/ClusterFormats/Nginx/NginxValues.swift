@@ -9,29 +9,31 @@ enum NginxValues {
     return !digits.isEmpty && units.contains(String(text.dropFirst(digits.count)))
   }
   private static let count = ValueConstraint.number(0...Int.max)
-  private static let switches = ValueConstraint.choice("on off")
+  private static let onOffConstraint = ValueConstraint.choice("on off")
   private static let network = ValueConstraint("an address, a network or `all`") { text in
     ["all", "unix:"].contains(text) || IPAddress.parse(text) != nil
       || IPAddress.hostBits(ofNetwork: text) != nil
   }
-  private static let ofDirectives = [
-    "proxy_connect_timeout": time, "proxy_timeout": time, "proxy_ssl": switches, "allow": network,
+  private static let directiveConstraints = [
+    "proxy_connect_timeout": time, "proxy_timeout": time, "proxy_ssl": onOffConstraint,
+    "allow": network,
     "deny": network,
   ]
   /// The `stream` directives whose syntax differs in `http`.
-  private static let ofStreams = [
-    "proxy_next_upstream": switches, "proxy_protocol": switches, "ssl_preread": switches,
-    "proxy_socket_keepalive": switches, "tcp_nodelay": switches,
+  private static let streamDirectiveConstraints = [
+    "proxy_next_upstream": onOffConstraint, "proxy_protocol": onOffConstraint,
+    "ssl_preread": onOffConstraint,
+    "proxy_socket_keepalive": onOffConstraint, "tcp_nodelay": onOffConstraint,
   ]
-  private static let ofServers = [
+  private static let serverParameterConstraints = [
     "max_fails": count, "max_conns": count, "weight": ValueConstraint.number(1...Int.max),
     "fail_timeout": time, "slow_start": time,
   ]
-  private static let bare: Set<String> = ["backup", "down", "resolve", "drain"]
+  private static let valuelessParameters: Set<String> = ["backup", "down", "resolve", "drain"]
   /// The additional `server` parameters of NGINX Plus and nginx forks.
-  private static let named: Set<String> = ["route", "service", "sid", "id"]
+  private static let vendorParameters: Set<String> = ["route", "service", "sid", "id"]
   /// The `http` directives that are often copied into `stream`.
-  private static let ofHTTP: Set<String> = [
+  private static let httpOnlyDirectives: Set<String> = [
     "server_name", "location", "ip_hash", "proxy_read_timeout", "proxy_send_timeout",
     "proxy_set_header", "proxy_http_version", "proxy_redirect", "keepalive_timeout", "keepalive",
     "proxy_buffering", "proxy_buffers", "proxy_busy_buffers_size", "proxy_cache",
@@ -42,7 +44,7 @@ enum NginxValues {
     "gzip", "server_tokens", "default_type", "types",
   ]
   /// The log format variables that exist only in `http`.
-  private static let variables: Set<String> = [
+  private static let httpOnlyVariables: Set<String> = [
     "request", "body_bytes_sent", "remote_user", "request_time", "request_length", "request_method",
     "request_uri", "uri", "host", "scheme", "upstream_response_time", "upstream_status",
   ]
@@ -52,17 +54,17 @@ enum NginxValues {
   }
 
   /// The directive names that are never arguments, and so reveal a missing semicolon.
-  private static let starts: Set<String> = [
+  private static let directiveOnlyNames: Set<String> = [
     "listen", "proxy_pass", "proxy_timeout", "proxy_connect_timeout", "least_conn", "server_name",
     "ssl_certificate", "allow", "deny", "events", "stream", "http", "worker_processes", "error_log",
     "worker_rlimit_nofile", "worker_connections", "multi_accept", "use", "include",
   ]
 
-  static func withoutSemicolon(
+  static func missingSemicolonProblem(
     _ directive: BlockConfig.Directive, in parent: String = ""
   ) -> InputProblem? {
     directive.arguments.first {
-      starts.contains($0.text) || parent == "upstream" && $0.text == "server"
+      directiveOnlyNames.contains($0.text) || parent == "upstream" && $0.text == "server"
     }.map { InputProblem("missing semicolon before `\($0.text)`", $0.span) }
   }
 
@@ -82,13 +84,15 @@ enum NginxValues {
     let isHTTP = place.isHTTP
     guard let word = directive.words.first else { return nil }
     let arguments = Array(directive.arguments)
-    if word.text != "random", let problem = withoutSemicolon(directive, in: parent) {
+    if word.text != "random", let problem = missingSemicolonProblem(directive, in: parent) {
       return problem
     }
-    if !isHTTP, ofHTTP.contains(word.text) {
+    if !isHTTP, httpOnlyDirectives.contains(word.text) {
       return InputProblem("nginx allows `\(word.text)` only in `http`, not in `stream`", word.span)
     }
-    if let form = ofDirectives[word.text] ?? (isHTTP ? nil : ofStreams[word.text]) {
+    if let form = directiveConstraints[word.text]
+      ?? (isHTTP ? nil : streamDirectiveConstraints[word.text])
+    {
       return form.problem(of: "nginx", word, arguments.first)
         ?? arguments.dropFirst().first.map {
           InputProblem(
@@ -109,20 +113,22 @@ enum NginxValues {
         of: "nginx", word, arguments[1])
     case ("error_log", _): return level(of: directive)
     case ("server", _), ("location", _), ("stream", _), ("http", _):
-      return repeated(directive)
-        ?? (isHTTP || word.text != "server" ? nil : incomplete(directive, isWhole: place.isWhole))
+      return duplicateDirectiveProblem(directive)
+        ?? (isHTTP || word.text != "server"
+          ? nil : incompleteServerProblem(directive, isWhole: place.isWhole))
     case ("least_conn", _) where !arguments.isEmpty:
       return InputProblem("nginx does not allow arguments after `least_conn`", arguments[0].span)
     case ("access_log", _) where !isHTTP && place.isWhole && arguments.first?.text != "off":
       return accessLogProblem(word, arguments, formats: place.formats)
     case ("log_format", _) where !isHTTP: return httpVariableProblem(in: arguments)
-    case ("listen", "server"): return listen(arguments, isHTTP: isHTTP)
+    case ("listen", "server"): return listenProblem(arguments, isHTTP: isHTTP)
     case ("proxy_pass", "server") where isHTTP:
       return InputProblem(
         "in `http`, nginx allows `proxy_pass` only in a `location`; use `stream` to proxy "
           + "TCP connections",
         word.span)
-    case ("proxy_pass", _): return isHTTP ? nil : arguments.first.flatMap { target($0, place) }
+    case ("proxy_pass", _):
+      return isHTTP ? nil : arguments.first.flatMap { proxyTargetProblem($0, place) }
     default: return nil
     }
   }
@@ -147,7 +153,7 @@ enum NginxValues {
   private static func httpVariableProblem(in arguments: [ConfigWord]) -> InputProblem? {
     arguments.lazy.compactMap { word in
       word.text.split(separator: "$").lazy.map { $0.drop { $0 == "{" }.prefix(while: isName) }
-        .first { variables.contains(String($0)) || $0.hasPrefix("http_") }.map {
+        .first { httpOnlyVariables.contains(String($0)) || $0.hasPrefix("http_") }.map {
           InputProblem("nginx defines `$\($0)` only in `http`, not in `stream`", word.span)
         }
     }.first
@@ -166,26 +172,28 @@ enum NginxValues {
     return arguments.dropFirst().lazy.compactMap { word -> InputProblem? in
       let parts = word.text.split(separator: "=", maxSplits: 1, omittingEmptySubsequences: false)
       let name = String(parts[0])
-      if ValueConstraint.containsPlaceholder(word.text) || bare.contains(word.text) { return nil }
+      if ValueConstraint.containsPlaceholder(word.text) || valuelessParameters.contains(word.text) {
+        return nil
+      }
       guard parts.count == 2 else {
         return InputProblem(
           "nginx does not recognize the parameter `\(word.text.prefix(60))` here", word.span)
       }
       let value = String(parts[1])
-      guard let form = ofServers[name] else {
-        return named.contains(name)
+      guard let form = serverParameterConstraints[name] else {
+        return vendorParameters.contains(name)
           ? nil
           : InputProblem(
             "nginx does not recognize the parameter `\(name.prefix(60))` here", word.span)
       }
-      if form.takes(value) { return nil }
+      if form.acceptsValue(value) { return nil }
       return InputProblem(
         "nginx expects \(form.name) for `\(name)`, not `\(value.prefix(60))`", word.span)
     }.first
   }
 
-  /// Reports a stream server without `listen` or `proxy_pass`, unless a typo or include may hide it.
-  private static func incomplete(
+  /// Reports a stream server without `listenProblem` or `proxy_pass`, unless a typo or include may hide it.
+  private static func incompleteServerProblem(
     _ server: BlockConfig.Directive, isWhole: Bool
   ) -> InputProblem? {
     let others = ["proxy_pass", "return", "pass", "include", "js_preread"]
@@ -203,19 +211,19 @@ enum NginxValues {
   }
 
   /// The directives that may appear at most once in a block.
-  private static let single: Set<String> = [
+  private static let singleUseDirectives: Set<String> = [
     "proxy_pass", "proxy_timeout", "proxy_connect_timeout", "proxy_next_upstream", "proxy_ssl",
     "proxy_protocol", "proxy_buffer_size", "proxy_bind", "tcp_nodelay", "preread_timeout",
     "ssl_preread", "proxy_read_timeout", "proxy_send_timeout", "upstream",
   ]
 
-  private static func repeated(_ block: BlockConfig.Directive) -> InputProblem? {
+  private static func duplicateDirectiveProblem(_ block: BlockConfig.Directive) -> InputProblem? {
     var seen: Set<[String]> = []
     let children = block.children ?? []
     // A duplicate from another file may belong to another machine.
     let twice = children.first { child in
       let words = child.name == "upstream" ? child.words.map(\.text) : [child.name]
-      return single.contains(child.name) && !seen.insert(words).inserted
+      return singleUseDirectives.contains(child.name) && !seen.insert(words).inserted
         && child.span.file == block.span.file
     }
     if let twice {
@@ -234,7 +242,7 @@ enum NginxValues {
   }
 
   /// Validates a stream's `proxy_pass` target: an upstream name, or an address with a port.
-  private static func target(_ word: ConfigWord, _ place: Context) -> InputProblem? {
+  private static func proxyTargetProblem(_ word: ConfigWord, _ place: Context) -> InputProblem? {
     let text = word.text
     let host = text.split(separator: ":").first.map(String.init) ?? text
     if ValueConstraint.containsPlaceholder(text) || place.upstreams.contains(text) { return nil }
@@ -249,13 +257,13 @@ enum NginxValues {
         + (meant.map { "; did you mean `\($0)`?" } ?? ""), word.span)
   }
 
-  private static let ofListen: Set<String> = [
+  private static let listenParameters: Set<String> = [
     "ssl", "udp", "proxy_protocol", "deferred", "bind", "reuseport", "default_server", "default",
     "http2", "quic", "spdy", "multipath", "backlog", "rcvbuf", "sndbuf", "ipv6only",
     "so_keepalive", "setfib", "fastopen", "accept_filter",
   ]
 
-  private static func listen(_ arguments: [ConfigWord], isHTTP: Bool) -> InputProblem? {
+  private static func listenProblem(_ arguments: [ConfigWord], isHTTP: Bool) -> InputProblem? {
     guard let place = arguments.first else { return nil }
     let isPort = place.text.allSatisfy(\.isNumber)
     if isPort, !(1...65535).contains(Int(place.text) ?? 0) {
@@ -264,7 +272,7 @@ enum NginxValues {
     }
     if !isPort, let problem = address(place, needsPort: false) { return problem }
     return arguments.dropFirst().first {
-      !ofListen.contains(String($0.text.prefix { $0 != "=" }))
+      !listenParameters.contains(String($0.text.prefix { $0 != "=" }))
         && !ValueConstraint.containsPlaceholder($0.text)
         || !isHTTP && ["http2", "quic", "spdy"].contains($0.text)
     }.map {

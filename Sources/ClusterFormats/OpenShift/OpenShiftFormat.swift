@@ -50,12 +50,12 @@ package enum OpenShiftFormat: Format {
 /// (installer pkg/types/installconfig.go).
 struct InstallConfigReader {
   /// The platforms on which the installer creates a cloud load balancer.
-  private static let clouds: Set<String> = [
+  private static let cloudPlatforms: Set<String> = [
     "aws", "azure", "gcp", "ibmcloud", "powervs", "alibabacloud",
   ]
   /// Platforms on which each control-plane machine runs keepalived and haproxy
   /// (machine-config-operator templates/common/on-prem).
-  private static let onPremises: Set<String> = [
+  private static let onPremisesPlatforms: Set<String> = [
     "baremetal", "vsphere", "openstack", "nutanix", "ovirt",
   ]
 
@@ -128,10 +128,10 @@ struct InstallConfigReader {
     }
     for platform in document["platform"]?.mergedEntries ?? [] {
       let kind = platform.key.text
-      if Self.clouds.contains(kind) {
+      if Self.cloudPlatforms.contains(kind) {
         part.balancers = [LoadBalancerFact(.cloud, "api-load-balancer", at: platform.key.span)]
         part.stated.balancersStatedAt = platform.key.span
-      } else if Self.onPremises.contains(kind) {
+      } else if Self.onPremisesPlatforms.contains(kind) {
         addVIP(of: platform.value)
       }
     }

@@ -4,7 +4,9 @@ internal import Syntax
 /// Distinguishes load balancer pools of API servers from other pools, by port and name.
 enum APIPorts {
   /// The common API ports other than 6443. Other services use them too, so a name must confirm it.
-  private static let others: Set<Int> = [443, 5443, 7443, 8443, 9443, 10443, 16443, 60443, 8383]
+  private static let alternativePorts: Set<Int> = [
+    443, 5443, 7443, 8443, 9443, 10443, 16443, 60443, 8383,
+  ]
   /// The ports of other cluster services: OpenShift's machine config server, the RKE2 supervisor,
   /// konnectivity, etcd and HTTP.
   private static let otherServicePorts: Set<Int> = [
@@ -19,8 +21,8 @@ enum APIPorts {
     if binds.contains(StandardPort.apiServer) { return true }
     let isLikely =
       stated.isEmpty
-      ? binds.contains(where: others.contains)
-      : !stated.isDisjoint(with: others)
+      ? binds.contains(where: alternativePorts.contains)
+      : !stated.isDisjoint(with: alternativePorts)
     return isLikely && names.contains(where: isName)
   }
 

@@ -31,7 +31,7 @@ final class FactReader {
   }
 
   /// Moves the marks and missing facts collected so far into a fragment.
-  func give(to part: inout ClusterFragment) {
+  func moveMarksAndMissingFacts(to part: inout ClusterFragment) {
     part.stated.marks += takeMarks()
     part.missingFacts += missingFacts
     missingFacts = []
@@ -79,7 +79,7 @@ final class FactReader {
   func mapping(_ node: DataNode?, _ name: @autoclosure () -> String) -> DataNode? {
     guard let node, !node.isNull else { return nil }
     if node.kind == .mapping { return node }
-    reportKind(node, name(), "a mapping")
+    reportWrongType(node, name(), "a mapping")
     return nil
   }
 
@@ -87,7 +87,7 @@ final class FactReader {
   func items(_ node: DataNode?, _ name: @autoclosure () -> String) -> [DataNode]? {
     guard let node, !node.isNull else { return nil }
     if node.kind == .sequence { return Array(node.items) }
-    reportKind(node, name(), "a list")
+    reportWrongType(node, name(), "a list")
     return nil
   }
 
@@ -95,7 +95,7 @@ final class FactReader {
   func scalar(_ node: DataNode?, _ name: @autoclosure () -> String) -> Located<String>? {
     guard let node, !node.isNull else { return nil }
     guard node.kind == .scalar else {
-      reportKind(node, name(), "a single value")
+      reportWrongType(node, name(), "a single value")
       return nil
     }
     return node.text.isEmpty ? nil : Located(node.text, node.valueSpan)
@@ -158,12 +158,12 @@ final class FactReader {
     marks.append(
       TextMark(
         kind: kind, span: text.span, text: PlaceholderWords.written(text.value),
-        isInRunnable: isRunnable))
+        isInUnitOrManifest: isRunnable))
   }
 
   /// Reports a node of the wrong type. An unquoted `{{ x }}` parses as a mapping, but is treated as
   /// a placeholder.
-  private func reportKind(_ node: DataNode, _ name: String, _ expected: String) {
+  private func reportWrongType(_ node: DataNode, _ name: String, _ expected: String) {
     if node.isTemplateExpression {
       _ = isUnknown(Located(file.text(node.span), node.span))
       addMissingFact(name, "\(name) is an unresolved placeholder", node.span)

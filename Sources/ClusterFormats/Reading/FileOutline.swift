@@ -5,7 +5,7 @@ internal import Syntax
 /// scalar, or a `kind` whose value is on the next line), so the reader has the final say.
 package struct FileOutline: Sendable {
   /// The maximum number of keys kept per file, far more than any real file has.
-  static let mostKeys = 100_000
+  static let maxKeys = 100_000
 
   /// The top level of one document.
   package struct Document: Sendable {
@@ -16,7 +16,7 @@ package struct FileOutline: Sendable {
     /// Whether this is truncated kubectl output: a list without the `kind` that kubectl prints last.
     var isCut = false
     let bytes: [UInt8]
-    var keyPlaces: [Range<Int>] = []
+    var keyRanges: [Range<Int>] = []
 
     init(of bytes: [UInt8]) { self.bytes = bytes }
 
@@ -25,13 +25,13 @@ package struct FileOutline: Sendable {
 
     /// The top-level keys in source order, without quotes.
     package var keys: [String] {
-      keyPlaces.map { String(decoding: bytes[$0], as: UTF8.self) }
+      keyRanges.map { String(decoding: bytes[$0], as: UTF8.self) }
     }
 
     /// Whether the document has this top-level key.
     package func has(_ key: String) -> Bool {
       let length = key.utf8.count
-      return keyPlaces.contains { place in
+      return keyRanges.contains { place in
         place.count == length && ByteSearch.isEqual(bytes, place, key)
       }
     }

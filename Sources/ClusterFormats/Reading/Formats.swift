@@ -37,12 +37,12 @@ package enum Formats {
   ]
 
   /// Returns the formats that apply to this kind of file.
-  static func asked(about input: FormatInput) -> [any Format.Type] {
+  static func applicableFormats(about input: FormatInput) -> [any Format.Type] {
     all.filter { _, material in
       switch material {
       case .all: !input.isShellScript
       case .objects:
-        (input.hasObjects || Kustomization.isOne(input)) && !input.isShellScript
+        (input.hasObjects || Kustomization.isKustomization(input)) && !input.isShellScript
       case .others: !input.hasObjects || input.looksLikeScript
       }
     }.map { $0.format }
@@ -62,26 +62,28 @@ package enum Formats {
 
   private static func readText(_ input: FormatInput) -> ReadResult {
     if !input.isPage, let conflict = MergeConflict(in: input.file) {
-      var result = readWhole(input.with(conflict.oneSide))
+      var result = readWholeFile(input.with(conflict.oneSide))
       if result.isRecognized { result.problems = [conflict.problem] }
       return result
     }
-    if let plain = LookalikeCharacters.withoutMarks(input.file) ?? PlaceholderWords.joined(input)
-      ?? OutputCleaner.withoutSopsMetadata(input.file) ?? TerraformScripts.filled(input)
+    if let plain = LookalikeCharacters.removingByteOrderMarks(input.file)
+      ?? PlaceholderWords.joined(input)
+      ?? OutputCleaner.withoutSopsMetadata(input.file)
+      ?? TerraformScripts.maskingTemplateExpressions(input)
     {
       return readText(input.with(plain))
     }
-    if let text = PastedText.patched(input.file) { return readText(input.with(text)) }
+    if let text = PastedText.newSideOfDiff(input.file) { return readText(input.with(text)) }
     if !input.isPage,
-      let text = PastedText.quotation(in: input.file, isAll: false)
-        ?? PastedText.withoutFrame(input.file)
+      let text = PastedText.quotedEmailText(in: input.file, isAll: false)
+        ?? PastedText.removingTitleAndTrailer(input.file)
     {
       let text = input.with(text)
-      var plain = readWhole(text)
-      if !plain.isValid { plain = readPaste(text, insteadOf: plain) ?? plain }
+      var plain = readWholeFile(text)
+      if !plain.isValid { plain = readPastedText(text, insteadOf: plain) ?? plain }
       if plain.isValid { return plain }
     }
-    var result = readWhole(input)
+    var result = readWholeFile(input)
     if result.exceedsLimit { return result }
     if !input.isPage, let text = OutputCleaner.of(input.file, insteadOf: result) {
       let plain = readText(input.with(text))
@@ -93,7 +95,8 @@ package enum Formats {
       if result.isRecognized { result.problems += [problem].compactMap(\.self) }
       return result
     }
-    return readPaste(input, insteadOf: result) ?? LookalikeCharacters.explain(result, of: input)
+    return readPastedText(input, insteadOf: result)
+      ?? LookalikeCharacters.explain(result, of: input)
   }
 
   /// Reads the concatenated output of several `kubectl get -o yaml` commands.
@@ -106,7 +109,7 @@ package enum Formats {
     else { return nil }
     var result = ReadResult()
     for (start, end) in zip(starts, starts.dropFirst() + [input.file.bytes.count]) {
-      result.merge(readWhole(input.with(input.file.excerpt(start..<end))))
+      result.merge(readWholeFile(input.with(input.file.excerpt(start..<end))))
     }
     return result.isLiveOutput ? result : nil
   }
@@ -119,7 +122,7 @@ package enum Formats {
     var result = result
     if result.isRecognized {
       addCodeBlocks(to: &result, of: input)
-    } else if let paste = readPaste(input, insteadOf: ReadResult()) {
+    } else if let paste = readPastedText(input, insteadOf: ReadResult()) {
       result = paste
     }
     PastedCommand.note(in: &result.parts, of: input.file)
@@ -135,23 +138,23 @@ package enum Formats {
     for text in PastedText.texts(of: input.file) {
       let range = (text.file.bytes.firstIndex { $0 > 0x20 } ?? 0)..<text.file.bytes.count
       if result.parts.contains(where: { range.contains(Int($0.anchor.start)) }) { continue }
-      let found = readWhole(input.with(text.file, printedBy: text.command))
+      let found = readWholeFile(input.with(text.file, printedBy: text.command))
       if found.problems.isEmpty { result.parts += found.parts.filter { $0.isLive || $0.isWhole } }
     }
   }
 
   /// Reads the texts between the prompts, fences and titles of a paste. Returns `nil` for scripts,
   /// and if the result is no better than reading the file as a whole.
-  private static func readPaste(
+  private static func readPastedText(
     _ input: FormatInput, insteadOf whole: ReadResult
   ) -> ReadResult? {
     guard !input.file.bytes.starts(with: "#!".utf8), !input.isShellScript,
       RelevanceKeywords.appear(in: input.file, input.file.bytes.indices)
     else { return nil }
-    if let quotation = PastedText.quotation(in: input.file) {
-      let input = input.with(quotation)
-      let quoted = readWhole(input)
-      return quoted.isValid ? quoted : readPaste(input, insteadOf: whole)
+    if let quotedEmailText = PastedText.quotedEmailText(in: input.file) {
+      let input = input.with(quotedEmailText)
+      let quoted = readWholeFile(input)
+      return quoted.isValid ? quoted : readPastedText(input, insteadOf: whole)
     }
     var texts = PastedText.texts(of: input.file)
     if texts.isEmpty, input.isPage, let text = PastedText.page(input.file) { texts = [(text, nil)] }
@@ -160,7 +163,7 @@ package enum Formats {
     if texts.isEmpty { result = readDocument(in: input) ?? result }
     for text in texts {
       let text = input.with(text.file, printedBy: text.command)
-      var part = readWhole(text)
+      var part = readWholeFile(text)
       if !part.isValid { part = readDocument(in: text) ?? part }
       if part.isRecognized { result.merge(part) }
     }
@@ -174,7 +177,7 @@ package enum Formats {
       let excerpt = input.file.excerpt(range)
       let block = PastedText.withoutIndentation(excerpt)
       let text = input.with(block ?? excerpt)
-      let result = readWhole(text)
+      let result = readWholeFile(text)
       let isWhole = isWellFormed(text.documents) || block != nil && result.problems.isEmpty
       return result.isRecognized && isWhole ? result : nil
     }.first
@@ -186,9 +189,9 @@ package enum Formats {
       && documents.documents.allSatisfy { $0.root.kind == .mapping || $0.root.isPlaybook }
   }
 
-  private static func readWhole(_ input: FormatInput) -> ReadResult {
+  private static func readWholeFile(_ input: FormatInput) -> ReadResult {
     var result = ReadResult()
-    var formats = asked(about: input).filter { $0.detect(input) != .none }
+    var formats = applicableFormats(about: input).filter { $0.detect(input) != .none }
     if formats.contains(where: { $0 == CloudInitFormat.self }) {
       result = CloudInitFormat.read(input)
       // A cloud-init file embeds other files, so no other format should read it directly.
@@ -255,7 +258,7 @@ package enum Formats {
   /// Whether any format detects the file with certainty, regardless of what reading it yields.
   package static func isCertain(_ input: FormatInput) -> Bool {
     !input.isPage && !input.looksLikeScript
-      && asked(about: input).contains { $0.detect(input) == .certain }
+      && applicableFormats(about: input).contains { $0.detect(input) == .certain }
   }
 }
 

@@ -19,7 +19,7 @@ struct KeyTable {
 
   private let program: String
   private let consequence: String
-  private var places: [String: Keywords] = [:]
+  private var keywordsByPath: [String: Keywords] = [:]
   private var choices: [String: ValueConstraint] = [:]
   private var types: [FieldTypes] = []
 
@@ -49,7 +49,7 @@ struct KeyTable {
   private mutating func add(_ keys: String, at head: String) {
     let place = head.filter { $0 != "!" && $0 != "?" }
     let words = keys.split(separator: " ").map { $0.fields(at: "=").map(String.init) }
-    places[place] = Keywords(
+    keywordsByPath[place] = Keywords(
       program, consequence, usual: words.map { $0[0] }.joined(separator: " "),
       isExhaustive: head.hasSuffix("!"), maxTypos: head.hasSuffix("?") ? 2 : .max)
     for word in words where word.count > 1 {
@@ -57,19 +57,19 @@ struct KeyTable {
       guard word[1].contains("|") else { continue }
       let choice = ValueConstraint.choice(word[1].replacing("|", with: " "))
       choices["\(place).\(word[0])"] = ValueConstraint(choice.name) { text in
-        text.split(separator: ",").allSatisfy { choice.takes(String($0)) }
+        text.split(separator: ",").allSatisfy { choice.acceptsValue(String($0)) }
       }
     }
   }
 
   /// Returns the value for `key` or for a misspelling of it.
   func value(of key: String, in node: DataNode, at place: String) -> DataNode? {
-    places[place]?.value(of: key, in: node)
+    keywordsByPath[place]?.value(of: key, in: node)
   }
 
   /// Returns the unknown keys and invalid values at and below the path `place`.
   func problems(in node: DataNode?, at place: String = "") -> [InputProblem] {
-    guard let node, let known = places[place] else { return [] }
+    guard let node, let known = keywordsByPath[place] else { return [] }
     if node.kind == .sequence { return node.children.problems { problems(in: $0, at: place) } }
     return node.entries.problems { key, value in
       // sops removes its metadata before the tool reads the file.

@@ -31,14 +31,16 @@ enum KindSpelling {
     guard !input.isPage, !input.looksLikeJSON,
       input.outline.contains(where: {
         $0.kind.isEmpty
-          ? isOurs($0.apiVersion)
-          : meant(by: $0.kind, $0.apiVersion) != nil
+          ? isSupportedGroup($0.apiVersion)
+          : intendedKind(by: $0.kind, $0.apiVersion) != nil
             || $0.apiVersion.isEmpty && isKubeadmKind($0.kind)
       }), !input.looksLikeScript
     else { return [] }
     return input.documents.documents.compactMap { document in
       guard let kind = document.root["kind"] else {
-        guard let version = document.root["apiVersion"], isOurs(version.text) else { return nil }
+        guard let version = document.root["apiVersion"], isSupportedGroup(version.text) else {
+          return nil
+        }
         return InputProblem(
           "this document has an `apiVersion`, but `kind` is missing", version.valueSpan)
       }
@@ -46,13 +48,13 @@ enum KindSpelling {
         return isKubeadmKind(kind.text)
           ? InputProblem("`apiVersion` is missing, and kubeadm requires it", kind.valueSpan) : nil
       }
-      guard let meant = meant(by: kind.text, version.text) else { return nil }
+      guard let intendedKind = intendedKind(by: kind.text, version.text) else { return nil }
       return InputProblem(
-        "kind must be \(meant), not `\(kind.text.prefix(60))`", kind.valueSpan)
+        "kind must be \(intendedKind), not `\(kind.text.prefix(60))`", kind.valueSpan)
     }
   }
 
-  private static func isOurs(_ version: String) -> Bool {
+  private static func isSupportedGroup(_ version: String) -> Bool {
     groups.contains { $0.contains("/") && version.hasPrefix($0) }
   }
 
@@ -67,7 +69,7 @@ enum KindSpelling {
     return (groups + ["haplan.dev/"]).contains { $0.contains("/") && line.contains($0) }
   }
 
-  private static func meant(by kind: String, _ version: String) -> String? {
+  private static func intendedKind(by kind: String, _ version: String) -> String? {
     guard kind.utf8.count < 64, kinds[kind.lowercased()] != kind else { return nil }
     // k0sctl compares kinds case-insensitively.
     if version.hasPrefix(K0sctlFormat.group), kinds[kind.lowercased()] != nil { return nil }
@@ -76,9 +78,9 @@ enum KindSpelling {
       let value = (0xFF01...0xFF5E).contains(scalar.value) ? scalar.value - 0xFEE0 : scalar.value
       return UnicodeScalar(value).flatMap { $0.properties.isAlphabetic ? Character($0) : nil }
     }
-    guard let meant = kinds[String(letters).lowercased()], meant != kind,
+    guard let intendedKind = kinds[String(letters).lowercased()], intendedKind != kind,
       groups.contains(where: version.hasPrefix)
     else { return nil }
-    return meant
+    return intendedKind
   }
 }

@@ -92,8 +92,8 @@ extension LoadBalancerFact {
 
   /// Whether the load balancer listens only on loopback addresses, as a per-node proxy does.
   var isNodeLocal: Bool {
-    !listens.isEmpty
-      && listens.allSatisfy { listen in
+    !listenAddresses.isEmpty
+      && listenAddresses.allSatisfy { listen in
         guard let host = HostPort.parse(listen.value)?.host else { return false }
         return host == "localhost" || host == "::1" || host.hasPrefix("127.")
       }

@@ -4,7 +4,7 @@ internal import Syntax
 /// insert into copied text. No config format accepts them.
 enum LookalikeCharacters {
   /// Returns a lookalike's description and its ASCII equivalent.
-  private static func meaning(of scalar: Unicode.Scalar) -> (name: String, plain: String)? {
+  private static func lookalikeInfo(of scalar: Unicode.Scalar) -> (name: String, plain: String)? {
     switch scalar.value {
     case 0xA0, 0x202F: ("a non-breaking space", " ")
     case 0x2000...0x200A, 0x205F, 0x3000: ("a Unicode space", " ")
@@ -22,7 +22,7 @@ enum LookalikeCharacters {
 
   /// Replaces the byte order marks that concatenated files leave after `---`, which YAML allows,
   /// with empty comments. Returns `nil` if there are none.
-  static func withoutMarks(_ file: SourceFile) -> SourceFile? {
+  static func removingByteOrderMarks(_ file: SourceFile) -> SourceFile? {
     guard ByteSearch.contains("---\n\u{FEFF}", in: file.bytes) else { return nil }
     var bytes = file.bytes
     let mark = Array("---\n\u{FEFF}".utf8)
@@ -44,9 +44,10 @@ enum LookalikeCharacters {
         let line = lines.position(of: Int(span.start)).line
         let range =
           lines.range(ofLine: max(1, line - 1)).lowerBound..<lines.range(ofLine: line).upperBound
-        return self.problem(in: file, range) ?? hiddenColon(in: file, range.lowerBound) ?? problem
+        return self.problem(in: file, range) ?? spaceAfterColonProblem(in: file, range.lowerBound)
+          ?? problem
       }
-    } else if mayHide(input),
+    } else if mayHideDocument(input),
       let problem = problem(in: file, file.byteOrderMarkLength..<file.bytes.count),
       let meant = meant(by: file),
       !Formats.isCertain(input) && Formats.isCertain(input.with(meant))
@@ -66,7 +67,7 @@ enum LookalikeCharacters {
       guard let start = text.firstIndex(where: { $0 > 0x20 }), text[start] >= 0x80,
         text.contains(0x3A),
         let first = file.text(start..<line.upperBound).unicodeScalars.first,
-        meaning(of: first)?.plain == " "
+        lookalikeInfo(of: first)?.plain == " "
       else { return nil }
       return problem(in: file, start..<start + UTF8.width(first))
     }.first
@@ -74,7 +75,7 @@ enum LookalikeCharacters {
 
   /// Whether a lookalike could be hiding a supported document. An ASCII `kind` and `apiVersion`
   /// rule that out.
-  private static func mayHide(_ input: FormatInput) -> Bool {
+  private static func mayHideDocument(_ input: FormatInput) -> Bool {
     let isOther = input.outline.contains {
       !$0.kind.isEmpty && !$0.apiVersion.isEmpty
         && ($0.kind + $0.apiVersion).utf8.allSatisfy { $0 < 0x80 }
@@ -84,7 +85,7 @@ enum LookalikeCharacters {
 
   /// Reports an earlier non-breaking space after a colon. YAML treats both as part of the key and
   /// fails only on a later line.
-  private static func hiddenColon(in file: SourceFile, _ end: Int) -> InputProblem? {
+  private static func spaceAfterColonProblem(in file: SourceFile, _ end: Int) -> InputProblem? {
     let bytes = file.bytes
     guard ByteSearch.contains(":\u{A0}", in: bytes) else { return nil }
     let colon = bytes.indices.prefix(end).last { place in
@@ -98,7 +99,7 @@ enum LookalikeCharacters {
     var place = range.lowerBound
     for scalar in file.text(range).unicodeScalars {
       let width = UTF8.width(scalar)
-      if let (name, plain) = meaning(of: scalar) {
+      if let (name, plain) = lookalikeInfo(of: scalar) {
         let remedy =
           plain.isEmpty || plain == "\n" ? "delete it" : "replace it with the ASCII equivalent"
         return InputProblem(
@@ -116,7 +117,7 @@ enum LookalikeCharacters {
     var text = ""
     var isChanged = false
     for scalar in file.text(file.byteOrderMarkLength..<file.bytes.count).unicodeScalars {
-      if let (_, plain) = meaning(of: scalar) {
+      if let (_, plain) = lookalikeInfo(of: scalar) {
         text += plain
         isChanged = true
       } else {

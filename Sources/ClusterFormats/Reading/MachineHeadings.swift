@@ -12,9 +12,10 @@ struct MachineHeadings {
     let lines = Array(file.lines.lazy.filter { !$0.isEmpty }.prefix(20_000))
     for (line, next) in zip(lines, lines.dropFirst()) where line.count < 300 {
       let isAbove = file.bytes[line.lowerBound] > 0x20 && file.bytes[next.lowerBound] > 0x20
-      let written = isAbove ? Self.written(line, file) : nil
-      if areWritten, written == nil { continue }
-      all[line.lowerBound] = Self.printed(line, file).map { ($0, "") } ?? written
+      let handwrittenHeading = isAbove ? Self.handwrittenHeading(line, file) : nil
+      if areWritten, handwrittenHeading == nil { continue }
+      all[line.lowerBound] =
+        Self.hostInCommandOutput(line, file).map { ($0, "") } ?? handwrittenHeading
     }
     let kinds = Dictionary(grouping: all.values, by: \.kind)
       .mapValues { Set($0.map(\.name.value)).count }
@@ -32,13 +33,15 @@ struct MachineHeadings {
     lazy var headings = MachineHeadings(in: input.file)
     for index in parts.indices where parts[index].isPerMachine {
       let isUnnamed = parts[index].machineHint.map { IPAddress.parse($0.value) != nil } ?? true
-      guard isUnnamed, parts[index].machineStated == nil else { continue }
-      parts[index].machineStated = headings.machine(above: Int(parts[index].anchor.start))
+      guard isUnnamed, parts[index].explicitMachine == nil else { continue }
+      parts[index].explicitMachine = headings.machine(above: Int(parts[index].anchor.start))
     }
   }
 
   /// Returns the host in `$ ssh root@m1 cat …`, `m1 | CHANGED | rc=0 >>` or `root@m1:~#`.
-  private static func printed(_ line: Range<Int>, _ file: SourceFile) -> Located<String>? {
+  private static func hostInCommandOutput(_ line: Range<Int>, _ file: SourceFile) -> Located<
+    String
+  >? {
     let words = RunningCommand.words(line, file).prefix(8).map(file.located)
     if words.count > 3, words[1].value == "|", words.last?.value == ">>" { return words[0] }
     let host = words.drop { $0.value != "ssh" }.dropFirst().first { !$0.value.hasPrefix("-") }
@@ -46,7 +49,7 @@ struct MachineHeadings {
   }
 
   /// Parses a handwritten heading: a name with optional punctuation, a label and a file path.
-  private static func written(
+  private static func handwrittenHeading(
     _ line: Range<Int>, _ file: SourceFile
   ) -> (name: Located<String>, kind: String)? {
     // Most lines are sentences.

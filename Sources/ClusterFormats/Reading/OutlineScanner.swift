@@ -9,9 +9,9 @@ struct OutlineScanner {
   private var place: Int
   private var documents: [FileOutline.Document] = []
   private var current: FileOutline.Document
-  private var keysLeft = FileOutline.mostKeys
+  private var keysLeft = FileOutline.maxKeys
   /// The indentation of the document's top-level keys, or `nil` before the first key.
-  private var margin: Int?
+  private var topLevelIndent: Int?
 
   /// Creates a scanner. `bytes` must be the storage of `source`, which the outline retains.
   init(_ bytes: UnsafeBufferPointer<UInt8>, _ range: Range<Int>, of source: [UInt8]) {
@@ -45,11 +45,11 @@ struct OutlineScanner {
       current.kind = "List"
       current.isCut = true
     }
-    if !current.keyPlaces.isEmpty, documents.count < SyntaxLimits.documents {
+    if !current.keyRanges.isEmpty, documents.count < SyntaxLimits.documents {
       documents.append(current)
     }
     current = FileOutline.Document(of: source)
-    margin = nil
+    topLevelIndent = nil
   }
 
   private mutating func readLine(_ start: Int, _ lineEnd: Int) {
@@ -57,25 +57,25 @@ struct OutlineScanner {
     while first < lineEnd, bytes[first] == 0x20 { first += 1 }
     guard first < lineEnd else { return }
     let indent = first - start
-    if let margin, indent > margin { return }
+    if let topLevelIndent, indent > topLevelIndent { return }
     switch bytes[first] {
     case 0x09, 0x0D, UInt8(ascii: "#"): return
     case UInt8(ascii: "-") where indent == 0 && starts(with: "---", first):
       finish()
       var rest = first + 3
       skipSpaces(&rest, lineEnd)
-      if rest < lineEnd { readTop(rest, lineEnd) }
+      if rest < lineEnd { readTopLevelLine(rest, lineEnd) }
     case UInt8(ascii: ".") where indent == 0 && starts(with: "...", first): finish()
     case UInt8(ascii: "%") where indent == 0: return
     default:
-      if !isTemplate(first) { margin = indent }
-      readTop(first, lineEnd)
+      if !isTemplate(first) { topLevelIndent = indent }
+      readTopLevelLine(first, lineEnd)
     }
   }
 
-  private mutating func readTop(_ start: Int, _ lineEnd: Int) {
+  private mutating func readTopLevelLine(_ start: Int, _ lineEnd: Int) {
     guard bytes[start] == UInt8(ascii: "{") else { return readKey(start, lineEnd) }
-    guard !isTemplate(start), current.keyPlaces.isEmpty else { return }
+    guard !isTemplate(start), current.keyRanges.isEmpty else { return }
     place = start
     readFlow()
   }
@@ -112,11 +112,11 @@ struct OutlineScanner {
       case 0x09, 0x0A, 0x0D, 0x20: break
       case UInt8(ascii: "\""):
         let close = stringEnd(place)
-        if isKeyNext { readKey(place, min(close + Self.longestValue, end)) }
+        if isKeyNext { readKey(place, min(close + Self.maxValueLookahead, end)) }
         isKeyNext = false
         place = close
       default:
-        if isKeyNext { readKey(place, min(place + Self.longestValue, end)) }
+        if isKeyNext { readKey(place, min(place + Self.maxValueLookahead, end)) }
         isKeyNext = false
       }
       place += 1
@@ -124,7 +124,7 @@ struct OutlineScanner {
   }
 
   /// The number of bytes after a flow key in which to look for its value.
-  private static let longestValue = 96
+  private static let maxValueLookahead = 96
 
   /// Returns the offset of the string's closing quote.
   private func stringEnd(_ start: Int) -> Int {
@@ -139,8 +139,8 @@ struct OutlineScanner {
   private mutating func readKey(_ start: Int, _ limit: Int) {
     guard keysLeft > 0, let (key, colon) = key(start, limit), !key.isEmpty else { return }
     keysLeft -= 1
-    if current.keyPlaces.isEmpty { current.keyPlaces.reserveCapacity(16) }
-    current.keyPlaces.append(key)
+    if current.keyRanges.isEmpty { current.keyRanges.reserveCapacity(16) }
+    current.keyRanges.append(key)
     if key.count == 4, starts(with: "kind", key.lowerBound) {
       current.kind = scalar(colon + 1, limit)
     } else if key.count == 10, starts(with: "apiVersion", key.lowerBound) {
@@ -182,13 +182,13 @@ struct OutlineScanner {
       last = ByteSearch.firstIndex(of: bytes[first], in: bytes, first + 1..<limit) ?? limit
       first += 1
     } else {
-      while last < limit, !endsPlain(bytes[last]) { last += 1 }
+      while last < limit, !endsPlainScalar(bytes[last]) { last += 1 }
       while last > first, bytes[last - 1].isWhitespace { last -= 1 }
     }
     return String(decoding: UnsafeBufferPointer(rebasing: bytes[first..<last]), as: UTF8.self)
   }
 
-  private func endsPlain(_ byte: UInt8) -> Bool {
+  private func endsPlainScalar(_ byte: UInt8) -> Bool {
     switch byte {
     case UInt8(ascii: "#"), UInt8(ascii: ","), UInt8(ascii: "}"), 0x0A: true
     default: false

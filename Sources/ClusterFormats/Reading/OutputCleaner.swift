@@ -5,16 +5,17 @@ internal import Syntax
 /// escape sequences. Byte offsets are preserved.
 enum OutputCleaner {
   /// The maximum number of lines before the prefixed output starts.
-  private static let longestHead = 8
+  private static let maxLeadingLines = 8
 
   /// Returns a cleaned text to read instead of the one that gave `result`, or `nil` if it is clean.
   static func of(_ file: SourceFile, insteadOf result: ReadResult) -> SourceFile? {
     if let text = withoutLinePrefixes(file) { return text }
     let isQuoted = result.parts.contains { part in part.nodes.contains { $0.name.hasPrefix(">") } }
-    if isQuoted { return PastedText.quotation(in: file) }
+    if isQuoted { return PastedText.quotedEmailText(in: file) }
     // In a recorded session, the shell's bracketed-paste sequence directly precedes the output.
     let isSession = ByteSearch.contains("\u{1B}[?2004", in: file.bytes)
-    return result.isRecognized && result.problems.isEmpty && !isSession ? nil : withoutEscapes(file)
+    return result.isRecognized && result.problems.isEmpty && !isSession
+      ? nil : removingANSIEscapes(file)
   }
 
   /// Blanks out the `sops:` metadata of an encrypted file, or returns `nil` if there is none.
@@ -43,14 +44,14 @@ enum OutputCleaner {
     var lines = 0
     for line in file.lines where file.bytes[line].contains(where: { $0 > 0x20 }) {
       lines += 1
-      let lead = lead(of: file.bytes[line])
-      if lead == nil || last.map({ !isLike($0, lead ?? []) }) ?? false {
+      let linePrefix = linePrefix(of: file.bytes[line])
+      if linePrefix == nil || last.map({ !prefixesMatch($0, linePrefix ?? []) }) ?? false {
         most = leads.count > most.count ? leads : most
         leads = []
       }
-      if let lead { leads.append(lead.startIndex..<lead.endIndex) }
-      if max(leads.count, most.count) < 2, lines > longestHead { return nil }
-      last = lead
+      if let linePrefix { leads.append(linePrefix.startIndex..<linePrefix.endIndex) }
+      if max(leads.count, most.count) < 2, lines > maxLeadingLines { return nil }
+      last = linePrefix
     }
     if leads.count < 2, most.count * 2 > lines { leads = most }
     guard leads.count > 1, let first = leads.first else { return nil }
@@ -58,7 +59,7 @@ enum OutputCleaner {
   }
 
   /// Returns a prefix like `m1: `, `m1 | `, `2026-02-03T10:11:12Z `, `[10:11] ` or that of `cat -n`.
-  private static func lead(of line: ArraySlice<UInt8>) -> ArraySlice<UInt8>? {
+  private static func linePrefix(of line: ArraySlice<UInt8>) -> ArraySlice<UInt8>? {
     let word = line.drop { $0 == 0x20 }.prefix { $0 > 0x20 }
     let rest = line[word.endIndex...]
     guard let first = word.first, let end = word.last, let blank = rest.first else { return nil }
@@ -74,7 +75,7 @@ enum OutputCleaner {
   }
 
   /// Whether two prefixes match. Those of equal length that contain digits count as equal.
-  private static func isLike(_ one: ArraySlice<UInt8>, _ other: ArraySlice<UInt8>) -> Bool {
+  private static func prefixesMatch(_ one: ArraySlice<UInt8>, _ other: ArraySlice<UInt8>) -> Bool {
     one.elementsEqual(other)
       || one.count == other.count && [one, other].allSatisfy { $0.contains(where: \.isDigit) }
   }
@@ -82,7 +83,7 @@ enum OutputCleaner {
   // MARK: Terminals
 
   /// Blanks out ANSI escape sequences. A carriage return before any text becomes a line break.
-  private static func withoutEscapes(_ file: SourceFile) -> SourceFile? {
+  private static func removingANSIEscapes(_ file: SourceFile) -> SourceFile? {
     let escape: UInt8 = 0x1B
     guard ByteSearch.firstIndex(of: escape, in: file.bytes) != nil else { return nil }
     var bytes = file.bytes

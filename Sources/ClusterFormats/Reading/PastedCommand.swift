@@ -17,16 +17,16 @@ struct PastedCommand {
     (self.place, self.context, self.selector) = (place, context, selector)
   }
 
-  private static let mostLines = 20_000
-  private static let longestLine = 500
-  private static let marks: [StaticString] = [
+  private static let maxLines = 20_000
+  private static let maxLineLength = 500
+  private static let commandMarkers: [StaticString] = [
     "--context", "use-context", "kubectx ", "--kubeconfig", "KUBECONFIG=", " -l ", "selector",
     "get no",
   ]
 
   /// Applies each command's context and filters to the fragments read from its output.
   static func note(in parts: inout [ClusterFragment], of file: SourceFile) {
-    guard parts.contains(where: \.isLive), marks.contains(where: file.bytes.contains),
+    guard parts.contains(where: \.isLive), commandMarkers.contains(where: file.bytes.contains),
       !file.looksLikeJSON
     else { return }
     let commands = all(in: file)
@@ -54,7 +54,7 @@ struct PastedCommand {
   private static func all(in file: SourceFile) -> [PastedCommand] {
     var commands: [PastedCommand] = []
     var standing: Located<String>?
-    for line in file.lines.prefix(mostLines) where line.count < longestLine {
+    for line in file.lines.prefix(maxLines) where line.count < maxLineLength {
       let words = RunningCommand.words(line, file).map(file.located)
       let configuration = words.value(of: "--kubeconfig") ?? words.value(of: "KUBECONFIG")
       let context = words.value(of: "--context") ?? configuration?.map(PathName.stem)

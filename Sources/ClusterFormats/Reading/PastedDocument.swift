@@ -6,7 +6,7 @@ enum PastedDocument {
   private enum Line { case key, bracket, other }
 
   /// The maximum number of candidate start positions.
-  private static let mostStarts = 3
+  private static let maxStartCandidates = 3
 
   /// Returns the candidate ranges of the document, best first, or none if nothing surrounds it.
   static func ranges(in file: SourceFile) -> [Range<Int>] {
@@ -71,7 +71,7 @@ enum PastedDocument {
     from starts: [(place: Int, isJSON: Bool)], yamlEnd: Int, jsonEnd: Int, in file: SourceFile
   ) -> [Range<Int>] {
     let top = file.lines.first { !isBlank($0, in: file) }?.lowerBound ?? 0
-    return starts.prefix(mostStarts).compactMap { start -> Range<Int>? in
+    return starts.prefix(maxStartCandidates).compactMap { start -> Range<Int>? in
       let end = start.isJSON ? jsonEnd : yamlEnd
       return start.place < end && (start.place > top || end < file.bytes.count)
         ? start.place..<end : nil
@@ -90,7 +90,7 @@ enum PastedDocument {
     file.bytes[line].allSatisfy { $0 <= 0x20 }
   }
 
-  private static let notices = ["error: ", "Error ", "Warning: "]
+  private static let messagePrefixes = ["error: ", "Error ", "Warning: "]
 
   /// Classifies an unindented line.
   private static func kind(of line: ArraySlice<UInt8>) -> Line {
@@ -99,7 +99,9 @@ enum PastedDocument {
     let isWord = line.dropFirst().first.map { $0.isLetter || $0 == UInt8(ascii: "/") } ?? false
     if "{}[]".utf8.contains(first) { return isWord ? .other : .bracket }
     // Skip horizontal rules and kubectl's errors and warnings.
-    if line.starts(with: "----".utf8) || notices.contains(where: { line.starts(with: $0.utf8) }) {
+    if line.starts(with: "----".utf8)
+      || messagePrefixes.contains(where: { line.starts(with: $0.utf8) })
+    {
       return .other
     }
     if "#-\"'".utf8.contains(first) { return .key }
@@ -111,7 +113,7 @@ enum PastedDocument {
 
   /// Whether a line looks like a mistyped key, which makes it part of a broken document.
   static func looksLikeMistypedKey(_ text: String) -> Bool {
-    if notices.contains(where: text.hasPrefix) { return false }
+    if messagePrefixes.contains(where: text.hasPrefix) { return false }
     // `//` does not start a comment in YAML.
     if text.hasPrefix("//") { return true }
     let words = text.split { $0 == " " || $0 == "\r" }

@@ -4,15 +4,15 @@ internal import Syntax
 /// commands, code fences and titles such as `Output:`.
 enum PastedText {
   /// The maximum number of texts in one paste.
-  private static let most = 32
+  private static let maxTexts = 32
   /// The number of bytes within which the first separator must appear.
-  private static let longestHead = 1 << 14
-  private static let mostLines = 20_000
+  private static let maxFirstSeparatorOffset = 1 << 14
+  private static let maxLines = 20_000
   /// The commands that are recognized without a prompt.
-  private static let programs: Set<String> = [
+  private static let promptlessCommands: Set<String> = [
     "kubectl", "oc", "etcdctl", "cat", "cd", "ssh", "export", "talosctl", "k0s", "docker", "crictl",
   ]
-  private static let readers: Set<String> = ["cat", "less", "more", "head", "tail"]
+  private static let fileViewerCommands: Set<String> = ["cat", "less", "more", "head", "tail"]
 
   /// Returns each text in a paste, at its original offsets, with the command that printed it.
   /// Returns no texts if the file is not a paste.
@@ -22,14 +22,14 @@ enum PastedText {
       PathName.isPage(file.name)
       ? [:] : MachineHeadings(in: file, areWritten: true).all.filter { !$1.kind.isEmpty }
     guard !machines.isEmpty || !beginsWithKey(file) else { return [] }
-    var texts: [(range: Range<Int>, border: Separator?)] = []
+    var texts: [(range: Range<Int>, parseSeparator: Separator?)] = []
     var start = file.byteOrderMarkLength
     var last: Separator?
     var isFirst = true
     var place = start
     var lines = 0
-    while place < file.bytes.count, texts.count < most, lines < mostLines,
-      last != nil || place < longestHead
+    while place < file.bytes.count, texts.count < maxTexts, lines < maxLines,
+      last != nil || place < maxFirstSeparatorOffset
     {
       lines += 1
       let end = ByteSearch.firstIndex(of: 0x0A, in: file.bytes, from: place) ?? file.bytes.count
@@ -39,14 +39,15 @@ enum PastedText {
         texts.append((start..<fence, last))
         start = min(end + 1, file.bytes.count)
         last = Separator()
-      } else if let border = machines[place].map({ _ in Separator() })
+      } else if let parseSeparator = machines[place].map({ _ in Separator() })
         ?? (continues || mayBeSeparator(line, isFirst: isFirst)
-          ? border(String(decoding: line, as: UTF8.self), continues: continues, isFirst: isFirst)
+          ? parseSeparator(
+            String(decoding: line, as: UTF8.self), continues: continues, isFirst: isFirst)
           : nil)
       {
         texts.append((start..<place, last))
-        start = border.length.map { place + $0 } ?? min(end + 1, file.bytes.count)
-        if continues { last?.continues = border.continues } else { last = border }
+        start = parseSeparator.length.map { place + $0 } ?? min(end + 1, file.bytes.count)
+        if continues { last?.continues = parseSeparator.continues } else { last = parseSeparator }
         isFirst = true
       } else {
         isFirst = isFirst && line.allSatisfy(isBlank)
@@ -55,11 +56,13 @@ enum PastedText {
     }
     guard let last else { return [] }
     texts.append((start..<file.bytes.count, last))
-    return texts.filter { RelevanceKeywords.appear(in: file, $0.range) }.map { range, border in
+    return texts.filter { RelevanceKeywords.appear(in: file, $0.range) }.map {
+      range, parseSeparator in
       // Drop the page's extension so that its code blocks are not treated as pages.
-      let name = border?.file ?? (PathName.isPage(file.name) ? PathName.stem(file.name) : nil)
+      let name =
+        parseSeparator?.file ?? (PathName.isPage(file.name) ? PathName.stem(file.name) : nil)
       let path = name.map { (PathName.folder(of: file.path) ?? ".") + "/" + PathName.base($0) }
-      return (file.excerpt(range, path: path), border?.command)
+      return (file.excerpt(range, path: path), parseSeparator?.command)
     }
   }
 
@@ -73,7 +76,7 @@ enum PastedText {
 
   /// Returns the text quoted with `>` in an email, if any. If `isAll` is false, returns `nil` when
   /// the unquoted lines may also be relevant.
-  static func quotation(in file: SourceFile, isAll: Bool = true) -> SourceFile? {
+  static func quotedEmailText(in file: SourceFile, isAll: Bool = true) -> SourceFile? {
     guard ByteSearch.contains("> ", in: file.bytes) else { return nil }
     func isQuoted(_ line: Range<Int>) -> Bool { file.bytes[line].first == UInt8(ascii: ">") }
     let lines = file.lines.filter(isQuoted)
@@ -85,7 +88,7 @@ enum PastedText {
   }
 
   /// Returns the new side of a unified diff, or `nil` if the file is not a diff.
-  static func patched(_ file: SourceFile) -> SourceFile? {
+  static func newSideOfDiff(_ file: SourceFile) -> SourceFile? {
     guard ByteSearch.contains("\n@@ -", in: file.bytes) else { return nil }
     let lines = Array(file.lines.drop { !file.bytes[$0].starts(with: "@@ -".utf8) })
     return text(
@@ -123,7 +126,7 @@ enum PastedText {
   /// Blanks out a leading title (`hosts.ini:`, `Our cluster:`, `--> cluster.yml`) and a trailing
   /// email signature, or returns `nil` if there is neither. No document starts with a valueless key
   /// that contains spaces or a path.
-  static func withoutFrame(_ file: SourceFile) -> SourceFile? {
+  static func removingTitleAndTrailer(_ file: SourceFile) -> SourceFile? {
     var frame: [Range<Int>] = []
     let isFilled = { (line: Range<Int>) in !file.bytes[line].allSatisfy(isBlank) }
     if let title = file.lines.first(where: isFilled), title.count < 200,
@@ -153,7 +156,7 @@ enum PastedText {
       !name.contains(" ") && next.first != 0x20 && name.dropFirst().contains { "./".contains($0) }
     let isObject = ["apiVersion:", "---", "["].contains { next.starts(with: $0.utf8) }
     // The fish prompt looks like `> cat hosts.ini`.
-    let isReading = readers.contains(String(name.prefix { $0 != " " }))
+    let isReading = fileViewerCommands.contains(String(name.prefix { $0 != " " }))
     return isPath || isReading || bare.hasSuffix(":") && (isObject || name.contains(" "))
   }
 
@@ -191,7 +194,7 @@ enum PastedText {
   }
 
   private static let firstLetters = Set(
-    (programs + ["sudo", "ETCDCTL_"]).compactMap(\.utf8.first))
+    (promptlessCommands + ["sudo", "ETCDCTL_"]).compactMap(\.utf8.first))
 
   /// A separator line between texts. `continues` is set if it continues on the next line, and `file`
   /// is the file that its command prints.
@@ -204,7 +207,7 @@ enum PastedText {
 
   }
 
-  private static func border(_ line: String, continues: Bool, isFirst: Bool) -> Separator? {
+  private static func parseSeparator(_ line: String, continues: Bool, isFirst: Bool) -> Separator? {
     let text = line.trimmed
     if continues { return Separator(continues: text.hasSuffix("\\")) }
     if text.hasPrefix("```") || text.hasPrefix("~~~") {
@@ -218,7 +221,7 @@ enum PastedText {
     if isHeading(text) { return Separator() }
     if let command = command(in: text) {
       let words = command.split(separator: " ").map(String.init)
-      let isReading = words.contains { readers.contains($0) }
+      let isReading = words.contains { fileViewerCommands.contains($0) }
       return Separator(
         continues: command.hasSuffix("\\"),
         file: isReading ? words.last { !$0.hasPrefix("-") && $0.contains("/") } : nil,
@@ -248,7 +251,7 @@ enum PastedText {
         || text[end] == "$" && head.last?.isWhitespace == false && !head.contains("^")
           && head.split(separator: " ").count == 2
           && (rest.trimmed.isEmpty
-            || programs.contains(String(rest.split(separator: " ").first ?? "")))
+            || promptlessCommands.contains(String(rest.split(separator: " ").first ?? "")))
       if isPrompt, !head.contains(": "), !head.contains("="),
         rest.isEmpty || rest.hasPrefix(" ") || isOfWindows
       {
@@ -256,7 +259,8 @@ enum PastedText {
       }
     }
     let words = text.split(separator: " ").drop { $0 == "sudo" || $0.hasPrefix("ETCDCTL_") }
-    guard words.count > 1, let program = words.first, programs.contains(String(program)) else {
+    guard words.count > 1, let program = words.first, promptlessCommands.contains(String(program))
+    else {
       return nil
     }
     return text

@@ -3,7 +3,7 @@ internal import Syntax
 /// Rewrites placeholders as single words of the same length, for formats that split at spaces and
 /// braces. This covers `{{ ip }}`, `<internal ip>`, `{NAME}` and, in .cfg and .conf files, `#NAME#`.
 enum PlaceholderWords {
-  private static let longest = 100
+  private static let maxPlaceholderLength = 100
 
   /// Returns the rewritten file, or `nil` if it has no such placeholder or has template control flow.
   static func joined(_ input: FormatInput) -> SourceFile? {
@@ -18,7 +18,7 @@ enum PlaceholderWords {
       var place = line.lowerBound
       while place < line.upperBound {
         let isMark = (isSettings ? "{<#" : "{<").utf8.contains(bytes[place])
-        let end = min(line.upperBound, place + longest)
+        let end = min(line.upperBound, place + maxPlaceholderLength)
         place = (isMark ? join(&bytes, place..<end) : nil) ?? place + 1
       }
     }

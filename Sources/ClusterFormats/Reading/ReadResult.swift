@@ -51,7 +51,7 @@ package struct ReadResult: Sendable {
       places.append(root.span)
       parts += found
       if let tool, !found.isEmpty { facts.check(root, by: tool) }
-      if !found.isEmpty { facts.give(to: &parts[parts.count - 1]) }
+      if !found.isEmpty { facts.moveMarksAndMissingFacts(to: &parts[parts.count - 1]) }
     }
     self.init(parts: parts, of: places, facts, detect: detect)
   }

@@ -4,11 +4,11 @@ internal import Syntax
 struct ValueConstraint: Sendable {
   /// The description used in messages, such as "a duration such as 5s".
   let name: String
-  let takes: @Sendable (String) -> Bool
+  let acceptsValue: @Sendable (String) -> Bool
 
-  init(_ name: String, takes: @escaping @Sendable (String) -> Bool) {
+  init(_ name: String, acceptsValue: @escaping @Sendable (String) -> Bool) {
     self.name = name
-    self.takes = takes
+    self.acceptsValue = acceptsValue
   }
 
   /// Returns a constraint that accepts any of the space-separated `words`.
@@ -37,7 +37,7 @@ struct ValueConstraint: Sendable {
       return InputProblem(
         "\(program) expects \(name) after `\(word.text)`\(consequence)", word.span)
     }
-    guard !takes(value.text), !Self.containsPlaceholder(value.text) else { return nil }
+    guard !acceptsValue(value.text), !Self.containsPlaceholder(value.text) else { return nil }
     return InputProblem(
       "\(program) expects \(name) for `\(word.text)`, not `\(value.text.prefix(60))`\(consequence)",
       value.span)

@@ -111,10 +111,10 @@ package enum ClusterSchema {
   private static let apiServer = Shape.object(
     "kube-apiserver settings.", [flags(flagForms, "shutdown-delay-duration", "15s")])
 
-  private static let nodeElector = Shape.object(
+  private static let nodeLeaderElectedComponent = Shape.object(
     "kube-controller-manager or kube-scheduler settings for one node.", [leaseFlags])
 
-  private static let elector = Shape.object(
+  private static let leaderElectedComponent = Shape.object(
     "kube-controller-manager or kube-scheduler settings for all nodes.",
     [
       .init(
@@ -140,8 +140,10 @@ package enum ClusterSchema {
         "etcdEndpoints", .choice(EndpointPolicy.allCases.map(\.rawValue)),
         "Overrides `controlPlane.etcdEndpoints` for this node."),
       .init("apiServer", apiServer, "kube-apiserver overrides for this node."),
-      .init("controllerManager", nodeElector, "kube-controller-manager overrides for this node."),
-      .init("scheduler", nodeElector, "kube-scheduler overrides for this node."),
+      .init(
+        "controllerManager", nodeLeaderElectedComponent,
+        "kube-controller-manager overrides for this node."),
+      .init("scheduler", nodeLeaderElectedComponent, "kube-scheduler overrides for this node."),
     ])
 
   static let controlPlane = Shape.object(
@@ -163,8 +165,9 @@ package enum ClusterSchema {
         "The etcd members that each API server uses, unless --etcd-servers is set."),
       .init("apiServer", apiServer, "kube-apiserver settings for all nodes."),
       .init(
-        "controllerManager", elector, "kube-controller-manager settings for all nodes."),
-      .init("scheduler", elector, "kube-scheduler settings for all nodes."),
+        "controllerManager", leaderElectedComponent,
+        "kube-controller-manager settings for all nodes."),
+      .init("scheduler", leaderElectedComponent, "kube-scheduler settings for all nodes."),
     ])
 
   private static func urls(_ port: Int) -> Shape {
@@ -188,7 +191,7 @@ package enum ClusterSchema {
       domains(of: "member"),
     ])
 
-  private static let membership: [ObjectShape.Key] = [
+  private static let membershipKeys: [ObjectShape.Key] = [
     .init(
       "topology", .choice(topologies), isRequired: true,
       "Whether etcd runs on the control-plane nodes (stacked) or on its own hosts (external)."),
@@ -204,11 +207,11 @@ package enum ClusterSchema {
     [
       .init("name", .text(example: "events"), isRequired: true, "Name of the etcd cluster."),
       .init("resources", .list(of: .text(example: "/events")), "The resources that it stores."),
-    ] + membership)
+    ] + membershipKeys)
 
   static let etcd = Shape.object(
     "The main etcd cluster.",
-    membership + [
+    membershipKeys + [
       flags("Command-line flags for all members.", "election-timeout", "2500"),
       backup,
       .init("overrides", .list(of: override), "Separate etcd clusters for some resources."),
@@ -297,7 +300,7 @@ package enum ClusterSchema {
         "controllerTakeover", .text(example: "30s"), "Maximum time for a leader failover."),
     ] + upkeepRequirements)
 
-  private static let failing: [ObjectShape.Key] = [
+  private static let failureRateKeys: [ObjectShape.Key] = [
     .init("unavailability", .fraction, "Fraction of the time spent down."),
     .init("mtbf", .text(example: "180d"), "Mean uptime between failures. Requires `mttr`."),
     .init("mttr", .text(example: "1h"), "Mean time to repair."),
@@ -307,11 +310,12 @@ package enum ClusterSchema {
   package static let assumptions = Shape.map(
     of: .object(
       "The failure rate of each machine, component or failure domain of one type.",
-      failing + [
+      failureRateKeys + [
         .init(
           "events",
           .map(
-            of: .object("The failure rate of one machine, component or failure domain.", failing),
+            of: .object(
+              "The failure rate of one machine, component or failure domain.", failureRateKeys),
             keys: "name"),
           "Overrides for individual machines, components or failure domains.",
           example: "{cp-1: {unavailability: 0.01}}")

@@ -4,7 +4,7 @@ package import Syntax
 package struct ShapeCheck {
   private var problems: [InputProblem] = []
   /// The key whose value is being compared, and its path.
-  private var current: (key: ObjectShape.Key, name: String)?
+  private var currentKey: (key: ObjectShape.Key, name: String)?
 
   /// Returns the mismatches in document order.
   package static func problems(of node: DataNode, shape: Shape, name: String) -> [InputProblem] {
@@ -44,7 +44,7 @@ package struct ShapeCheck {
         continue
       }
       let path = name.isEmpty ? key : "\(name).\(key)"
-      current = (known, path)
+      currentKey = (known, path)
       compare(entry.value, known.shape, path, depth: depth + 1)
     }
     for key in object.keys where key.isRequired && node[key.name] == nil {
@@ -99,7 +99,7 @@ package struct ShapeCheck {
   private func matches(_ node: DataNode, _ shape: Shape) -> Bool {
     guard node.kind == .scalar, !node.isNull else { return false }
     return switch shape {
-    case .text: !node.text.isEmpty && !node.text.unicodeScalars.contains(where: isControl)
+    case .text: !node.text.isEmpty && !node.text.unicodeScalars.contains(where: isControlCharacter)
     case .integer(let range): node.int().map(range.contains) ?? false
     case .fraction: Double(node.text).map { (0...1).contains($0) } ?? false
     case .number: Double(node.text) != nil
@@ -110,7 +110,7 @@ package struct ShapeCheck {
     }
   }
 
-  private func isControl(_ scalar: Unicode.Scalar) -> Bool {
+  private func isControlCharacter(_ scalar: Unicode.Scalar) -> Bool {
     scalar.value < 0x20 || (0x7F..<0xA0).contains(scalar.value)
   }
 
@@ -128,8 +128,8 @@ package struct ShapeCheck {
     {
       return "; did you mean `\(word)`?"
     }
-    guard let current, current.name == name else { return "" }
-    return Self.example(of: current.key)
+    guard let currentKey, currentKey.name == name else { return "" }
+    return Self.example(of: currentKey.key)
   }
 
   private static func words(of shape: Shape) -> [String] {

@@ -23,9 +23,9 @@ package enum SealosFormat: Format {
         SealosReader.addSettings(
           of: renamed ?? root, to: &result.parts[0], facts: facts, usesGoFieldNames: renamed != nil)
         guard renamed != nil else { continue }
-        result.parts[0].flagSets = result.parts[0].flagSets.map(\.unwritable)
+        result.parts[0].flagSets = result.parts[0].flagSets.map(\.readOnlyCopy)
       }
-      facts.give(to: &result.parts[0])
+      facts.moveMarksAndMissingFacts(to: &result.parts[0])
       result.problems += facts.problems
     }
     return result

@@ -8,7 +8,7 @@ package enum StaticPodFormat: Format {
     let isPod = input.outline.has(kind: "Pod", of: "v1")
     let isList = ["List", "PodList"].contains { input.outline.has(kind: $0, of: "v1") }
     let mayContainPods =
-      isPod || isList || input.outline.contains(where: isBare)
+      isPod || isList || input.outline.contains(where: isObjectWithoutKind)
     guard mayContainPods, input.contains("container"), ComponentNames.appear(in: input.file.bytes)
     else { return .none }
     let isCertain =
@@ -17,7 +17,7 @@ package enum StaticPodFormat: Format {
   }
 
   /// Whether the document is an object that a tool saved without its `kind`.
-  private static func isBare(_ document: FileOutline.Document) -> Bool {
+  private static func isObjectWithoutKind(_ document: FileOutline.Document) -> Bool {
     document.kind.isEmpty && document.has("spec") && document.has("metadata")
   }
 
@@ -27,8 +27,8 @@ package enum StaticPodFormat: Format {
       documents: StaticPodReader.read)
     if !result.parts.isEmpty {
       let place = result.parts[0].anchor
-      result.parts[0].stated.marks += copies(of: input).map {
-        TextMark(kind: .manifestCopy, span: place, text: $0, isInRunnable: true)
+      result.parts[0].stated.marks += backupCopies(of: input).map {
+        TextMark(kind: .manifestCopy, span: place, text: $0, isInUnitOrManifest: true)
       }
     }
     if !result.parts.isEmpty, input.contains("kube-proxy:") {
@@ -40,7 +40,7 @@ package enum StaticPodFormat: Format {
 
   /// Returns the names of backup copies next to a manifest. The kubelet runs them too, regardless
   /// of their extension (pkg/kubelet/config/file.go, extractFromDir).
-  private static func copies(of input: FormatInput) -> [String] {
+  private static func backupCopies(of input: FormatInput) -> [String] {
     guard let folder = PathName.folder(of: input.file.path), folder.hasSuffix("manifests") else {
       return []
     }
@@ -66,16 +66,18 @@ package enum StaticPodFormat: Format {
 /// Reads pods that run control-plane components.
 enum StaticPodReader {
   private static let keys = Keywords("the kubelet", " and ignores it", usual: "command args")
-  private static let ofPods = Keywords(
+  private static let podKeywords = Keywords(
     "the kubelet", " and ignores it", usual: "containers initContainers ephemeralContainers")
 
   /// Returns the fragment for the pod's node, or `nil` if the pod runs no component. `kind` and
   /// `apiVersion` are optional because some tools omit them.
   static func read(_ pod: DataNode, _ facts: FactReader) -> [ClusterFragment]? {
-    guard isText(pod["apiVersion"], "v1"), isText(pod["kind"], "Pod") else { return nil }
+    guard isAbsentOrEqual(pod["apiVersion"], "v1"), isAbsentOrEqual(pod["kind"], "Pod") else {
+      return nil
+    }
     var part: ClusterFragment?
     var faults: [InputProblem] = []
-    let containers = pod["spec"].flatMap { ofPods.value(of: "containers", in: $0) }
+    let containers = pod["spec"].flatMap { podKeywords.value(of: "containers", in: $0) }
     for container in containers?.children ?? [] {
       // Use a separate reader so that problems in unrelated containers are not reported.
       let own = FactReader(facts.input, isRunnable: true)
@@ -98,11 +100,11 @@ enum StaticPodReader {
       guard layers.isPrimaryComponent else { continue }
       var current = part ?? ClusterFragment(format: .staticPod, anchor: set.anchor, isWhole: false)
       ComponentFacts.add(layers, to: &current)
-      own.give(to: &current)
+      own.moveMarksAndMissingFacts(to: &current)
       facts.add(own.problems)
       part = current
     }
-    if part != nil { facts.add(ofPods.problems(inKeysOf: pod["spec"])) }
+    if part != nil { facts.add(podKeywords.problems(inKeysOf: pod["spec"])) }
     guard var part else {
       facts.add(faults)
       return faults.isEmpty ? nil : []
@@ -115,7 +117,7 @@ enum StaticPodReader {
     }
     // Only a running pod names its node. For a manifest, the node is inferred from the flags.
     part.machineHint = facts.fact(pod["status"]?["hostIP"], "hostIP") ?? part.machineHint
-    part.machineStated = facts.fact(pod["spec"]?["nodeName"], "nodeName")
+    part.explicitMachine = facts.fact(pod["spec"]?["nodeName"], "nodeName")
     let isReady = pod["status"]?["conditions"]?.children.contains {
       $0["type"]?.text == "Ready" && $0["status"]?.text == "True"
     }
@@ -124,7 +126,7 @@ enum StaticPodReader {
   }
 
   /// Whether a field is absent or equal to `text`.
-  private static func isText(_ node: DataNode?, _ text: String) -> Bool {
+  private static func isAbsentOrEqual(_ node: DataNode?, _ text: String) -> Bool {
     node.map { $0.isNull || $0.textEquals(text) } ?? true
   }
 }

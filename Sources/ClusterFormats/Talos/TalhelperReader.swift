@@ -56,7 +56,7 @@ struct TalhelperReader {
       let own = layer(node["patches"], "nodes[\(index)].patches")
       let inherits = node["overridePatches"]?.bool() != true
       var base = isRecent ? TalosSettings.generated : TalosSettings()
-      base.domains = HostEntry.domains(Self.inherited("nodeLabels", node, shared))
+      base.domains = HostEntry.domains(Self.nodeOrGroupValue("nodeLabels", node, shared))
       let layers = (inherits ? [isPlane ? group : ofWorkers] : []) + [own, global]
       let settings = layers.reduce(base) { $0.overridden(by: $1.settings) }
       if isPlane {
@@ -64,7 +64,7 @@ struct TalhelperReader {
         entries.append(Entry(names: names, own: own, inherits: inherits, settings: settings))
       } else {
         workers += repeatElement(
-          (span: node.span, settings: settings), count: max(1, fleetAddresses(of: node).count))
+          (span: node.span, settings: settings), count: max(1, replicaAddresses(of: node).count))
         if let name = node.located("hostname") { part.stated.workerNames.insert(name.value) }
       }
     }
@@ -108,19 +108,21 @@ struct TalhelperReader {
         ? nil
         : FlagSet(
           component: set.component, flags: flags, style: set.style, anchor: set.anchor,
-          format: set.format, areFlags: set.areFlags)
+          format: set.format, arePassedAsFlags: set.arePassedAsFlags)
     }
     let isShared = entries.allSatisfy(\.inherits)
     return (isShared ? group.flagSets : []) + global.flagSets
       + entries.flatMap { entry -> [FlagSet] in
-        let inherited = entry.inherits && !isShared ? group.flagSets : []
-        let sets = (inherited + entry.own.flagSets).compactMap(surviving)
+        let nodeOrGroupValue = entry.inherits && !isShared ? group.flagSets : []
+        let sets = (nodeOrGroupValue + entry.own.flagSets).compactMap(surviving)
         return entry.names.flatMap { name in sets.map { $0.on(machine: name) } }
       }
   }
 
   /// Returns a node's own value for a key, or else its group's. talhelper does not merge the two.
-  private static func inherited(_ key: String, _ node: DataNode, _ group: DataNode?) -> DataNode? {
+  private static func nodeOrGroupValue(_ key: String, _ node: DataNode, _ group: DataNode?)
+    -> DataNode?
+  {
     node[key].flatMap { $0.isNull ? nil : $0 } ?? group?[key]
   }
 
@@ -149,7 +151,7 @@ struct TalhelperReader {
 
   /// Returns the addresses of an entry with `ignoreHostname`, each of which is a separate machine
   /// (docs/guides.md, Generate single config file for multiple nodes).
-  private func fleetAddresses(of node: DataNode) -> [Located<String>] {
+  private func replicaAddresses(of node: DataNode) -> [Located<String>] {
     guard node["ignoreHostname"]?.bool() == true, let value = node["ipAddress"],
       value.isNonEmptyScalar
     else { return [] }
@@ -165,17 +167,18 @@ struct TalhelperReader {
   private func machines(of node: DataNode, _ index: Int) -> [Machine] {
     let host = facts.fact(node["hostname"], "nodes[\(index)].hostname")
     let address = facts.fact(node["ipAddress"], "nodes[\(index)].ipAddress")
-    let fleetAddresses = fleetAddresses(of: node)
-    guard fleetAddresses.count > 1 else {
+    let replicaAddresses = replicaAddresses(of: node)
+    guard replicaAddresses.count > 1 else {
       let first = address?.map { String($0.prefix { $0 != "," }) }
       return [Machine(host: host, address: first)]
     }
-    guard fleetAddresses.count <= ClusterSchema.maxListCount else {
+    guard replicaAddresses.count <= ClusterSchema.maxListCount else {
       facts.report(
-        "ipAddress lists more than \(ClusterSchema.maxListCount) machines", fleetAddresses[0].span)
+        "ipAddress lists more than \(ClusterSchema.maxListCount) machines", replicaAddresses[0].span
+      )
       return []
     }
-    return fleetAddresses.map {
+    return replicaAddresses.map {
       Machine(host: nil, address: Placeholder.isUnknown($0.value) ? nil : $0)
     }
   }
@@ -200,7 +203,7 @@ struct TalhelperReader {
     own.name = machine.host
     own.addresses = [fact.address].compactMap(\.self)
     part.stated.hosts.append(own)
-    let interfaces = Self.inherited("networkInterfaces", node, shared)
+    let interfaces = Self.nodeOrGroupValue("networkInterfaces", node, shared)
     for (number, item) in (facts.items(interfaces, "networkInterfaces") ?? []).enumerated() {
       let path = "networkInterfaces[\(number)].vip.ip"
       guard let vip = facts.fact(item["vip"]?["ip"], path) else { continue }

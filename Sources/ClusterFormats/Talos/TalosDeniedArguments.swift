@@ -4,7 +4,7 @@ internal import Syntax
 /// The `extraArgs` that Talos rejects because it sets them itself
 /// (internal/app/machined/pkg/controllers/k8s/control_plane_final.go, system/services/etcd.go).
 enum TalosDeniedArguments {
-  private static let always: [Component: Set<String>] = [
+  private static let alwaysDenied: [Component: Set<String>] = [
     .apiServer: [
       "etcd-servers", "etcd-cafile", "etcd-certfile", "etcd-keyfile", "client-ca-file",
       "requestheader-client-ca-file", "proxy-client-cert-file", "proxy-client-key-file",
@@ -25,7 +25,7 @@ enum TalosDeniedArguments {
   ]
 
   /// Arguments that Talos 1.14 rejects, and that earlier releases may accept.
-  private static let recent: [Component: Set<String>] = [
+  private static let deniedSince114: [Component: Set<String>] = [
     .apiServer: ["tls-min-version", "authorization-config"],
     .etcd: [
       "feature-gates", "tls-min-version", "watch-progress-notify-interval",
@@ -44,8 +44,8 @@ enum TalosDeniedArguments {
   static func contains(
     _ name: String, of component: Component, isInDocument: Bool, isRecent: Bool
   ) -> Bool {
-    always[component]?.contains(name) == true
-      || (isRecent || isInDocument) && recent[component]?.contains(name) == true
+    alwaysDenied[component]?.contains(name) == true
+      || (isRecent || isInDocument) && deniedSince114[component]?.contains(name) == true
       || isInDocument && component == .apiServer && documentPrefixes.contains(where: name.hasPrefix)
   }
 

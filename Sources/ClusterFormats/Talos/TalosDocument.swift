@@ -20,9 +20,9 @@ struct TalosDocument {
   var isRecent = false
 
   private var kind: String { root["kind"]?.text ?? "" }
-  private var isMain: Bool { kind.isEmpty }
-  private var machine: DataNode? { isMain ? facts.mapping(root["machine"], "machine") : nil }
-  private var cluster: DataNode? { isMain ? facts.mapping(root["cluster"], "cluster") : nil }
+  private var isMainConfig: Bool { kind.isEmpty }
+  private var machine: DataNode? { isMainConfig ? facts.mapping(root["machine"], "machine") : nil }
+  private var cluster: DataNode? { isMainConfig ? facts.mapping(root["cluster"], "cluster") : nil }
 
   /// Whether `root` is an additional document rather than the main one.
   static func isAdditionalDocument(_ root: DataNode) -> Bool {
@@ -33,21 +33,21 @@ struct TalosDocument {
   /// rejects duplicate settings anyway.
   func read(into part: inout ClusterFragment) {
     let base = kind == "KubeClusterConfig" ? root : cluster
-    if isMain {
+    if isMainConfig {
       Self.mark(version: root["machine"]?["install"]?.located("image"), facts)
     }
     part.name = part.name ?? facts.fact(base?["clusterName"], "clusterName")
     let plane = facts.mapping(cluster?["controlPlane"], "cluster.controlPlane")
-    let endpoint = isMain ? plane?["endpoint"] : base?["endpoint"]
+    let endpoint = isMainConfig ? plane?["endpoint"] : base?["endpoint"]
     part.endpoint =
       part.endpoint
       ?? TalosEndpoint.read(
-        endpoint, isMain ? "cluster.controlPlane.endpoint" : "endpoint", facts: facts)
+        endpoint, isMainConfig ? "cluster.controlPlane.endpoint" : "endpoint", facts: facts)
     part.kubernetesVersion = part.kubernetesVersion ?? version
     readNetwork(into: &part)
     addFlags(to: &part)
     readImages(into: &part)
-    let kubelet = isMain ? root["machine"]?["kubelet"] : kind == "KubeletConfig" ? root : nil
+    let kubelet = isMainConfig ? root["machine"]?["kubelet"] : kind == "KubeletConfig" ? root : nil
     facts.markKubelet(flags: kubelet?["extraArgs"])
     facts.markKubelet(gates: kubelet?["extraConfig"]?["featureGates"])
   }
@@ -78,7 +78,7 @@ struct TalosDocument {
       part.stated.versions.append(RunningVersion(.kubelet, of: name, version))
     }
     for (kind, key, component) in Self.components {
-      let own = isMain ? cluster?[key] : self.kind == kind ? root : nil
+      let own = isMainConfig ? cluster?[key] : self.kind == kind ? root : nil
       ConfigurationVersions.mark(own?["auditPolicy"] ?? own?["config"], facts)
       let image = own?.located("image")
       guard let version = ContainerReader.version(in: image, of: component.program) else {
@@ -139,15 +139,15 @@ struct TalosDocument {
   /// Adds the `extraArgs` of each component, and marks those that Talos rejects.
   func addFlags(to part: inout ClusterFragment) {
     for (kind, key, component) in Self.components {
-      let path = isMain ? "cluster.\(key)" : kind
-      let own = isMain ? facts.mapping(cluster?[key], path) : self.kind == kind ? root : nil
+      let path = isMainConfig ? "cluster.\(key)" : kind
+      let own = isMainConfig ? facts.mapping(cluster?[key], path) : self.kind == kind ? root : nil
       guard let entry = own?.entry("extraArgs") else { continue }
       KubeadmArguments(
         facts: facts, name: "\(path).extraArgs", listsArguments: false, allowsListValues: true
       ).add(entry, of: component, to: &part)
       for (key, _) in entry.value.entries
       where TalosDeniedArguments.contains(
-        key.text, of: component, isInDocument: !isMain, isRecent: isRecent)
+        key.text, of: component, isInDocument: !isMainConfig, isRecent: isRecent)
       {
         facts.mark(
           Located(key.text, key.valueSpan), .refusedArgument(component, .settled(by: "Talos")))
@@ -159,7 +159,7 @@ struct TalosDocument {
 /// Reads a Talos machine config: the main document and any additional ones.
 enum TalosMachineReader {
   /// The control-plane machine types. Early versions used `init` for the first node.
-  private static let types: Set<String> = ["controlplane", "init"]
+  private static let controlPlaneTypes: Set<String> = ["controlplane", "init"]
 
   /// Reads the `extraArgs` in a standalone patch for control-plane machine configs.
   static func read(patch root: DataNode, facts: FactReader) -> ClusterFragment? {
@@ -185,7 +185,7 @@ enum TalosMachineReader {
     let type = facts.fact(machine?["type"], "machine.type")
     // Workers had the type `join` until Talos 0.13.
     guard let type, !["worker", "join"].contains(type.value) else { return nil }
-    if !types.contains(type.value) {
+    if !controlPlaneTypes.contains(type.value) {
       facts.report(
         "Talos does not recognize the machine type `\(type.value.prefix(60))`", type.span)
       let isMeant = ["control", "master"].contains(where: type.value.lowercased().contains)

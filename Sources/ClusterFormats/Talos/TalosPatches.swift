@@ -55,7 +55,7 @@ struct TalosPatches {
       for item in root.items { settings.apply(operation: item) }
     }
     if !isWritable {
-      part.flagSets = part.flagSets[..<known] + part.flagSets[known...].map(\.unwritable)
+      part.flagSets = part.flagSets[..<known] + part.flagSets[known...].map(\.readOnlyCopy)
     }
   }
 }

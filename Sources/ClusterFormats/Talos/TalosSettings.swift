@@ -13,19 +13,20 @@ struct TalosSettings {
   private var isEnabled: [Component: Bool] = [:]
   private var hasAPIServerDocument = false
   /// The access that a KubeAuthenticationConfig grants.
-  private var statedAccess: HealthAccess?
+  private var explicitHealthAccess: HealthAccess?
 
-  private static let electors: [(kind: String, key: String, component: Component)] = [
-    ("KubeControllerManagerConfig", "controllerManager", .controllerManager),
-    ("KubeSchedulerConfig", "scheduler", .scheduler),
-  ]
+  private static let leaderElectedComponents: [(kind: String, key: String, component: Component)] =
+    [
+      ("KubeControllerManagerConfig", "controllerManager", .controllerManager),
+      ("KubeSchedulerConfig", "scheduler", .scheduler),
+    ]
   private static let healthPaths: Set<String> = ["/livez", "/readyz", "/healthz"]
 
   /// Returns the settings that Talos 1.14 and later generate for a control-plane node
   /// (pkg/machinery/config/types/k8s/authentication.go, DefaultAuthenticationConfig).
   static var generated: TalosSettings {
     var settings = TalosSettings()
-    (settings.hasAPIServerDocument, settings.statedAccess) = (true, .open)
+    (settings.hasAPIServerDocument, settings.explicitHealthAccess) = (true, .open)
     return settings
   }
 
@@ -34,7 +35,9 @@ struct TalosSettings {
 
   /// Talos passes `--anonymous-auth=false` unless the machine has a KubeAPIServerConfig, in which case
   /// the KubeAuthenticationConfig decides (controllers/k8s/control_plane_final.go).
-  var healthAccess: HealthAccess { hasAPIServerDocument ? statedAccess ?? .unknown : .closed }
+  var healthAccess: HealthAccess {
+    hasAPIServerDocument ? explicitHealthAccess ?? .unknown : .closed
+  }
 
   /// Applies one document of a machine config or of a strategic merge patch.
   mutating func apply(_ root: DataNode) {
@@ -45,7 +48,7 @@ struct TalosSettings {
       let machine = root["machine"]
       hasKubePrism = machine?["features"]?["kubePrism"]?["enabled"]?.bool() ?? hasKubePrism
       override(HostEntry.domains(machine?["nodeLabels"]))
-      for (_, key, component) in Self.electors {
+      for (_, key, component) in Self.leaderElectedComponents {
         guard let isOff = machine?["controlPlane"]?[key]?["disabled"]?.bool() else { continue }
         isEnabled[component] = !isOff
       }
@@ -53,9 +56,10 @@ struct TalosSettings {
     case "KubeNodeConfig": override(HostEntry.domains(root["labels"]))
     case "KubeAPIServerConfig": hasAPIServerDocument = !isDeleted
     case "KubeAuthenticationConfig":
-      statedAccess = isDeleted ? .unknown : root["configuration"].map(Self.access) ?? statedAccess
+      explicitHealthAccess =
+        isDeleted ? .unknown : root["configuration"].map(Self.access) ?? explicitHealthAccess
     default:
-      guard let elector = Self.electors.first(where: { $0.kind == kind }),
+      guard let elector = Self.leaderElectedComponents.first(where: { $0.kind == kind }),
         let isOn = root["enabled"]?.bool()
       else { return }
       isEnabled[elector.component] = isOn
@@ -79,7 +83,7 @@ struct TalosSettings {
     result.override(later.domains)
     result.isEnabled.merge(later.isEnabled) { $1 }
     result.hasAPIServerDocument = hasAPIServerDocument || later.hasAPIServerDocument
-    result.statedAccess = later.statedAccess ?? statedAccess
+    result.explicitHealthAccess = later.explicitHealthAccess ?? explicitHealthAccess
     return result
   }
 

@@ -63,7 +63,7 @@ extension TerraformReader {
   }
 
   /// The fastest settings that CreateTargetGroup allows.
-  private static let quickest = "interval = 5, timeout = 2, unhealthy_threshold = 2"
+  private static let fastestDetectionSettings = "interval = 5, timeout = 2, unhealthy_threshold = 2"
 
   private func check(of group: TerraformResource) -> HealthCheck {
     guard let block = group.body.all("health_check").first else {
@@ -73,12 +73,12 @@ extension TerraformReader {
           ? .unknown("the health check uses the target group's protocol") : .defaulted(.tcp),
         interval: .defaulted(30_000), fall: .defaulted(2), rise: .defaulted(5),
         span: group.name.span)
-      check.quickest = Self.quickest
+      check.fastestDetectionSettings = Self.fastestDetectionSettings
       return check
     }
     let check = TerraformCheck(
-      body: block.body, span: block.type.span, standardInterval: 30, standardFall: 3,
-      standardRise: 3, quickest: Self.quickest)
+      body: block.body, span: block.type.span, defaultInterval: 30, defaultFall: 3,
+      defaultRise: 3, fastestDetectionSettings: Self.fastestDetectionSettings)
     var result = check.healthCheck(kind: check.kind(default: .http))
     result.failsOpen = true
     return result
@@ -107,8 +107,8 @@ extension TerraformReader {
   /// Reads a health check whose target has the form `HTTPS:6443/readyz`.
   private func classicCheck(_ block: HCLBody.Block) -> HealthCheck {
     let check = TerraformCheck(
-      body: block.body, span: block.type.span, standardInterval: 30, standardFall: 2,
-      standardRise: 10, quickest: Self.quickest)
+      body: block.body, span: block.type.span, defaultInterval: 30, defaultFall: 2,
+      defaultRise: 10, fastestDetectionSettings: Self.fastestDetectionSettings)
     guard let target = block.body["target"]?.text,
       let colon = target.value.firstIndex(of: ":")
     else { return check.healthCheck(kind: .unknown("Terraform computes the health check target")) }

@@ -14,18 +14,18 @@ struct TerraformCheck {
   var fall = "unhealthy_threshold"
   var rise = "healthy_threshold"
   var timeout = "timeout"
-  let standardInterval: Int64
-  let standardFall: Int
-  let standardRise: Int
+  let defaultInterval: Int64
+  let defaultFall: Int
+  let defaultRise: Int
   /// The fastest settings that the service allows.
-  let quickest: String
+  let fastestDetectionSettings: String
 
   /// Returns the health check. Pass `kind` if no protocol attribute determines it.
   func healthCheck(kind: Fact<HealthCheck.Kind>? = nil) -> HealthCheck {
     var check = HealthCheck(
       kind: kind ?? self.kind(default: .tcp),
-      interval: seconds(interval, default: standardInterval),
-      fall: count(fall, standardFall), rise: count(rise, standardRise),
+      interval: seconds(interval, default: defaultInterval),
+      fall: count(fall, defaultFall), rise: count(rise, defaultRise),
       span: span)
     if check.kind.value == .http || check.kind.value == .https {
       check.path = body[path]?.textFact ?? .defaulted("/")
@@ -37,7 +37,7 @@ struct TerraformCheck {
     }
     if let method = body["http_method"] { check.method = method.textFact }
     if let port = body[port], port.text?.value != "traffic-port" { check.port = port.intFact }
-    check.quickest = quickest
+    check.fastestDetectionSettings = fastestDetectionSettings
     if body[timeout] != nil { check.timeout = seconds(timeout, default: 0) }
     return check
   }

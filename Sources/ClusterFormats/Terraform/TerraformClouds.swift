@@ -15,8 +15,8 @@ extension TerraformReader {
         fact.check = TerraformCheck(
           body: probe.body, span: probe.name.span, path: "request_path",
           interval: "interval_in_seconds", fall: "probe_threshold", rise: "probe_threshold",
-          standardInterval: 15, standardFall: 1, standardRise: 1,
-          quickest: "interval_in_seconds = 5, probe_threshold = 2"
+          defaultInterval: 15, defaultFall: 1, defaultRise: 1,
+          fastestDetectionSettings: "interval_in_seconds = 5, probe_threshold = 2"
         ).healthCheck()
       }
       return fact
@@ -32,7 +32,8 @@ extension TerraformReader {
       "google_compute_target_pool")
     let forwardingRules = Dictionary(
       grouping: resources.all(
-        "google_compute_forwarding_rule", "google_compute_global_forwarding_rule"), by: leadsTo)
+        "google_compute_forwarding_rule", "google_compute_global_forwarding_rule"),
+      by: backendService)
     return services.compactMap { service in
       let references = (service.body["health_checks"]?.items ?? []).compactMap(\.reference)
       let check = references.lazy.compactMap(TerraformResources.address)
@@ -58,7 +59,7 @@ extension TerraformReader {
   }
 
   /// Returns the backend service of a forwarding rule, following at most one proxy.
-  private func leadsTo(_ door: TerraformResource) -> String {
+  private func backendService(_ door: TerraformResource) -> String {
     let target = door.target("backend_service") ?? door.target("target") ?? ""
     return resources[target]?.target("backend_service") ?? target
   }
@@ -79,8 +80,8 @@ extension TerraformReader {
     guard let found else { return nil }
     var result = TerraformCheck(
       body: check.body, span: found.block.type.span, interval: "check_interval_sec",
-      timeout: "timeout_sec", standardInterval: 5, standardFall: 2, standardRise: 2,
-      quickest: "check_interval_sec = 2, timeout_sec = 2, unhealthy_threshold = 3"
+      timeout: "timeout_sec", defaultInterval: 5, defaultFall: 2, defaultRise: 2,
+      fastestDetectionSettings: "check_interval_sec = 2, timeout_sec = 2, unhealthy_threshold = 3"
     ).healthCheck(kind: .stated(found.kind, found.block.type.span))
     if found.kind == .http || found.kind == .https {
       result.path = found.block.body["request_path"]?.textFact ?? .defaulted("/")
@@ -121,8 +122,9 @@ extension TerraformReader {
         rise: .defaulted(1), span: service.name.span)
     }
     let check = TerraformCheck(
-      body: block.body, span: block.type.span, fall: "retries", standardInterval: 15,
-      standardFall: 3, standardRise: 1, quickest: "interval = 3, timeout = 2, retries = 3")
+      body: block.body, span: block.type.span, fall: "retries", defaultInterval: 15,
+      defaultFall: 3, defaultRise: 1,
+      fastestDetectionSettings: "interval = 3, timeout = 2, retries = 3")
     guard let http = block.body.all("http").first, check.kind(default: .tcp).value == .http else {
       return check.healthCheck()
     }
@@ -163,9 +165,9 @@ extension TerraformReader {
       if let block = lb.body.all("healthcheck").first {
         fact.check = TerraformCheck(
           body: block.body, span: block.type.span, interval: "check_interval_seconds",
-          timeout: "response_timeout_seconds", standardInterval: 10, standardFall: 3,
-          standardRise: 5,
-          quickest:
+          timeout: "response_timeout_seconds", defaultInterval: 10, defaultFall: 3,
+          defaultRise: 5,
+          fastestDetectionSettings:
             "check_interval_seconds = 3, response_timeout_seconds = 3, unhealthy_threshold = 2"
         ).healthCheck()
       }
@@ -211,8 +213,9 @@ extension TerraformReader {
     // `max_retries` is the healthy threshold (octavia api/root_controller, HealthMonitor).
     return TerraformCheck(
       body: monitor.body, span: monitor.name.span, proto: "type", path: "url_path",
-      interval: "delay", fall: "max_retries_down", rise: "max_retries", standardInterval: 5,
-      standardFall: 3, standardRise: 3, quickest: "delay = 2, timeout = 2, max_retries_down = 3"
+      interval: "delay", fall: "max_retries_down", rise: "max_retries", defaultInterval: 5,
+      defaultFall: 3, defaultRise: 3,
+      fastestDetectionSettings: "delay = 2, timeout = 2, max_retries_down = 3"
     ).healthCheck()
   }
 }

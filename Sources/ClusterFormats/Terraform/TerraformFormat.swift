@@ -28,7 +28,8 @@ package enum TerraformFormat: Format {
       return TerraformWorkspace(alone: input.file).results[id] ?? ReadResult()
     }
     let directory = TerraformLoader.directory(of: input.file)
-    guard !input.isNamed, input.terraform?.countedDirectories.contains(directory) == true else {
+    guard !input.isNamed, input.terraform?.directoriesWithNodeCount.contains(directory) == true
+    else {
       return TerraformState.read(input)
     }
     var result = ReadResult()
@@ -45,7 +46,7 @@ extension ReadResult {
     let balancers = limited(TerraformReader(resources: resources).balancers, place: \.span)
     guard !balancers.isEmpty else { return }
     isRecognized = true
-    problems += resources.repeats.prefix(SyntaxLimits.problems).map {
+    problems += resources.duplicateResources.prefix(SyntaxLimits.problems).map {
       InputProblem("\($0.address) is defined twice, which Terraform rejects", $0.name.span)
     }
     for first in balancers.uniqued(by: \.span.file) {
@@ -88,7 +89,7 @@ struct TerraformReader {
   /// Returns a load balancer named after its resource.
   func balancer(_ resource: TerraformResource, port: Located<Int>?) -> LoadBalancerFact {
     var fact = LoadBalancerFact(.cloud, resource.name.value, at: resource.name.span)
-    if let port { fact.listens = [Located(":\(port.value)", port.span)] }
+    if let port { fact.listenAddresses = [Located(":\(port.value)", port.span)] }
     return fact
   }
 

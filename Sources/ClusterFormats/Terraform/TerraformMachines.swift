@@ -9,18 +9,18 @@ struct TerraformMachines {
   private enum Role { case controlPlane, etcd, balancer }
 
   /// The words that follow the role in the name of a machine list, as in `master_nodes`.
-  private static let lists = [
+  private static let listSuffixes = [
     "s", "nodes", "vms", "machines", "hosts", "instances", "servers", "ips", "nodeips", "nodepools",
   ]
   /// Words that distinguish the node that bootstraps a cluster from the nodes that join it.
-  private static let ordinals = ["first", "initial", "additional", "other", "join"]
-  private static let counts = ["s", "nodes", "instances", "size", "replicas"]
+  private static let bootstrapOrderWords = ["first", "initial", "additional", "other", "join"]
+  private static let countSuffixes = ["s", "nodes", "instances", "size", "replicas"]
   private static let roles = ["machine_type", "node_type", "k3s_type", "role", "node_role", "type"]
   /// The suffixes of resource types that create machines.
   private static let machines = [
     "instance", "server", "vm", "qemu", "domain", "machine", "droplet", "instance_v2",
   ]
-  private static let levels = [
+  private static let domainAttributeNames = [
     "location": "zone", "zone": "zone", "availability_zone": "zone", "host_node": "hypervisor",
     "target_node": "hypervisor", "proxmox_node": "hypervisor", "pve_node": "hypervisor",
   ]
@@ -74,12 +74,14 @@ struct TerraformMachines {
 
   /// Returns the cluster that the machine resources of a configuration create.
   func created(in body: HCLBody) -> ClusterFragment? {
-    words.mayHaveMachines ? made(by: body.all("resource")) ?? marker(in: body) : nil
+    words.mayHaveMachines ? createdCluster(by: body.all("resource")) ?? marker(in: body) : nil
   }
 
   /// Returns the cluster of the resource instances in a state or plan, which lists them all.
   func existing(_ instances: [HCLBody.Block]) -> ClusterFragment? {
-    func list(_ role: Role) -> HostList { made(by: instances, for: role, isState: true).list }
+    func list(_ role: Role) -> HostList {
+      createdCluster(by: instances, for: role, isState: true).list
+    }
     let nodes = list(.controlPlane)
     return nodes.entries.first.map {
       part(of: nodes, list(.etcd), list(.balancer), isComplete: true, at: $0.place, from: $0.place)
@@ -93,23 +95,24 @@ struct TerraformMachines {
 
   /// Returns the cluster created by resources that are named after the control plane. Its size is
   /// unknown if the count is computed or if the resource looks like one node of several.
-  private func made(by resources: [HCLBody.Block]) -> ClusterFragment? {
-    let (controlPlaneNodes, isCountUnknown) = made(by: resources, for: .controlPlane)
-    let etcd = made(by: resources, for: .etcd)
+  private func createdCluster(by resources: [HCLBody.Block]) -> ClusterFragment? {
+    let (controlPlaneNodes, isCountUnknown) = createdCluster(by: resources, for: .controlPlane)
+    let etcd = createdCluster(by: resources, for: .etcd)
     guard let first = controlPlaneNodes.entries.first else { return nil }
     let label = first.label?.value ?? ""
     let isOne =
       controlPlaneNodes.entries.count == 1
-      && (label.contains(where: \.isNumber) || Self.ordinals.contains(where: label.contains))
+      && (label.contains(where: \.isNumber)
+        || Self.bootstrapOrderWords.contains(where: label.contains))
     return isCountUnknown || isOne || etcd.isCountUnknown
       ? marker(at: first.place)
       : part(
-        of: controlPlaneNodes, etcd.list, made(by: resources, for: .balancer).list,
+        of: controlPlaneNodes, etcd.list, createdCluster(by: resources, for: .balancer).list,
         isComplete: true,
         at: first.place, from: first.place)
   }
 
-  private func made(
+  private func createdCluster(
     by resources: [HCLBody.Block], for role: Role, isState: Bool = false
   ) -> (list: HostList, isCountUnknown: Bool) {
     var list = HostList(field: "resource")
@@ -121,7 +124,8 @@ struct TerraformMachines {
         let rest = kind(of: label.value, for: role)?.filter(\.isLetter)
       else { continue }
       // `master_bootstrap` may be one more node, but `jenkins_master` is not.
-      guard Self.areMachines(rest) || Self.ordinals.contains(where: rest.contains) else {
+      guard Self.refersToMachines(rest) || Self.bootstrapOrderWords.contains(where: rest.contains)
+      else {
         isCountUnknown = true
         continue
       }
@@ -149,8 +153,8 @@ struct TerraformMachines {
   }
 
   /// Whether the rest of a name, without the role, refers to machines (`controlPlaneNodes`, `master_node`).
-  private static func areMachines(_ rest: String) -> Bool {
-    [rest, rest + "s"].contains(where: lists.contains)
+  private static func refersToMachines(_ rest: String) -> Bool {
+    [rest, rest + "s"].contains(where: listSuffixes.contains)
   }
 
   /// Returns a marker for a control plane of unknown size.
@@ -212,7 +216,7 @@ struct TerraformMachines {
       part.stated.countSource?.subject = "Terraform value \(setting.key.value)"
     } else {
       part.stated.countSource?.subject = "a Terraform variable"
-      part.stated.countSource?.doubts = ["guessed from its name or description"]
+      part.stated.countSource?.caveats = ["guessed from its name or description"]
     }
     return part
   }
@@ -273,7 +277,7 @@ struct TerraformMachines {
       let number = machines.count > 1 ? "-\(index + 1)" : ""
       let kind = role == .controlPlane ? "control-plane" : role == .etcd ? "etcd" : "lb"
       let label = (name?.value.text ?? machine.key)?.value ?? "\(kind)\(number)"
-      let pool = fields.last(where: Self.isCount)?.value
+      let pool = fields.last(where: Self.isPoolSizeField)?.value
       let count = pool.map { $0.int?.value } ?? machine.value.int?.value ?? 1
       let isKnown = list.add(count.map { Located($0, place) }, named: label) { entry in
         if count == 1, name != nil || machine.key != nil || machines.count > 1 {
@@ -288,7 +292,7 @@ struct TerraformMachines {
 
   private func domains(_ fields: [Setting]) -> [FailureDomain] {
     fields.compactMap { field in
-      guard let level = Self.levels[field.key.value] else { return nil }
+      guard let level = Self.domainAttributeNames[field.key.value] else { return nil }
       return field.value.text.map { FailureDomain(level: level, names: [$0.value], span: $0.span) }
     }
   }
@@ -310,7 +314,7 @@ struct TerraformMachines {
   }
 
   /// Whether a field gives the size of a pool.
-  private static func isCount(_ field: Setting) -> Bool {
+  private static func isPoolSizeField(_ field: Setting) -> Bool {
     ["count", "node_count", "instance_count", "server_count"].contains(field.key.value)
   }
 
@@ -323,15 +327,15 @@ struct TerraformMachines {
     let name =
       isServers ? setting.key.value.replacing("server", with: "master") : setting.key.value
     guard let rest = kind(of: name, for: role) else { return false }
-    if case .object(let fields, _) = setting.value, fields.contains(where: Self.isCount) {
+    if case .object(let fields, _) = setting.value, fields.contains(where: Self.isPoolSizeField) {
       // Also match names like `controlplane_node_group_defaults`.
-      return Self.areMachines(rest) || rest.hasPrefix("nodegroup")
+      return Self.refersToMachines(rest) || rest.hasPrefix("nodegroup")
     }
-    guard setting.value.int != nil else { return Self.lists.contains(rest) }
+    guard setting.value.int != nil else { return Self.listSuffixes.contains(rest) }
     // Match names like `number_of_master_nodes` and `master_nodes_count`.
     let counted = ["number", "num", "count"].reduce(rest) { $0.replacing($1, with: "") }
-    return Self.counts.contains(rest)
-      || counted != rest && Self.areMachines(counted.replacing("of", with: ""))
+    return Self.countSuffixes.contains(rest)
+      || counted != rest && Self.refersToMachines(counted.replacing("of", with: ""))
   }
 
   /// Whether a machine's field marks it as a control-plane node.
@@ -349,11 +353,13 @@ struct TerraformMachines {
   private func machines(_ value: HCLValue) -> [(key: Located<String>?, value: HCLValue)] {
     switch value {
     case .list(let items, _): return items.map { (nil, $0) }
-    case .object(let fields, _) where fields.contains(where: Self.isCount):
+    case .object(let fields, _) where fields.contains(where: Self.isPoolSizeField):
       return [(nil, value)]
     case .object(let entries, _):
-      let areMachines = entries.allSatisfy { if case .object = $0.value { true } else { false } }
-      return areMachines ? entries.map { ($0.key, $0.value) } : []
+      let refersToMachines = entries.allSatisfy {
+        if case .object = $0.value { true } else { false }
+      }
+      return refersToMachines ? entries.map { ($0.key, $0.value) } : []
     default: return (value.int?.value ?? 0) > 0 ? [(nil, value)] : []
     }
   }

@@ -37,7 +37,7 @@ struct TerraformResource {
 /// The resources of one module.
 struct TerraformResources {
   /// The resources with a duplicate address. Terraform rejects them, so lookups skip them.
-  let repeats: [TerraformResource]
+  let duplicateResources: [TerraformResource]
   private let byType: [String: [TerraformResource]]
   private let byAddress: [String: TerraformResource]
 
@@ -49,7 +49,7 @@ struct TerraformResources {
     }
     var addresses: Set<String> = []
     let parts = Dictionary(grouping: all) { addresses.insert($0.address).inserted }
-    repeats = parts[false] ?? []
+    duplicateResources = parts[false] ?? []
     byType = Dictionary(grouping: parts[true] ?? [], by: \.type)
     byAddress = Dictionary((parts[true] ?? []).map { ($0.address, $0) }) { first, _ in first }
   }

@@ -97,7 +97,7 @@ final class TerraformRoot {
       }
     }
     let counted = found.filter { !$0.nodes.isEmpty }
-    guard counted.isEmpty else { return counted.map { $0.notingDefault(in: module) } }
+    guard counted.isEmpty else { return counted.map { $0.markingDefaultCount(in: module) } }
     var made = machines.created(in: body) ?? found.first
     if made?.name == nil { made?.name = label }
     return [made].compactMap(\.self)
@@ -127,16 +127,16 @@ extension ClusterFragment {
   var countOrigin: Span? { nodesStatedAt ?? nodes.first?.span }
 
   /// Returns the part, marked if its count is the default of one of the module's variables.
-  fileprivate func notingDefault(in module: TerraformModule) -> ClusterFragment {
+  fileprivate func markingDefaultCount(in module: TerraformModule) -> ClusterFragment {
     let doubt = "a variable's default"
-    guard let place = nodesStatedAt, stated.countSource?.doubts.contains(doubt) != true,
+    guard let place = nodesStatedAt, stated.countSource?.caveats.contains(doubt) != true,
       module.body.all("variable").contains(where: {
         $0.body["default"]?.span.overlaps(place) == true
       })
     else { return self }
     var part = self
-    part.stated.countSource = stated.countSource ?? CountSource(nil, at: place, doubts: [])
-    part.stated.countSource?.doubts.append(doubt)
+    part.stated.countSource = stated.countSource ?? CountSource(nil, at: place, caveats: [])
+    part.stated.countSource?.caveats.append(doubt)
     return part
   }
 }

@@ -16,7 +16,7 @@ struct TerraformScope {
   private var variables: [String: HCLValue] = [:]
   private var locals: [String: HCLValue] = [:]
 
-  private static let mostDepth = 48
+  private static let maxDepth = 48
 
   /// - Parameters:
   ///   - arguments: The assigned values; later ones take precedence.
@@ -52,7 +52,7 @@ struct TerraformScope {
 
   private func evaluate(_ value: HCLValue, depth: Int) -> HCLValue {
     budget.steps -= 1
-    guard budget.steps > 0, depth < Self.mostDepth else { return .unknown(value.span) }
+    guard budget.steps > 0, depth < Self.maxDepth else { return .unknown(value.span) }
     switch value {
     case .string, .number, .bool: return value
     case .list(let items, let span):
@@ -89,7 +89,7 @@ struct TerraformScope {
   /// Returns the value of an expression without whitespace, or `nil` if it is not supported.
   private func expression(_ text: Substring, at span: Span, depth: Int) -> HCLValue? {
     func operand(_ text: Substring) -> HCLValue? { expression(text, at: span, depth: depth + 1) }
-    guard depth < Self.mostDepth else { return nil }
+    guard depth < Self.maxDepth else { return nil }
     if Int(text) != nil { return .number(Located(String(text), span)) }
     if text == "[]" { return .list([], span) }
     if text == "{}" { return .object([], span) }

@@ -10,13 +10,13 @@ enum TerraformScripts {
     else { return nil }
     let parsed = HCLFile(input.file)
     var parts: [ClusterFragment] = []
-    var files = EmbeddedFiles(of: withoutExpressions(input.file))
+    var files = EmbeddedFiles(of: maskingInterpolations(input.file))
     let folder = PathName.folder(of: input.file.path).map { "\($0)/" } ?? ""
     for resource in parsed.body.blocks where ["resource", "data"].contains(resource.type.value) {
       guard let name = resource.labels.last else { continue }
       let runs = resource.body.all("provisioner")
       let commands = runs.compactMap { $0.body["inline"]?.items }
-        .map { $0.compactMap { quoted($0, in: input.file) } }
+        .map { $0.compactMap { spanInsideQuotes($0, in: input.file) } }
       // Heredocs with neither a `#` header nor a provisioner are plain files, not scripts.
       let texts = parsed.heredocs.filter { text in
         resource.span.range.contains(text.range.lowerBound)
@@ -59,7 +59,7 @@ enum TerraformScripts {
   }
 
   /// Returns the span between a string's quotes, even if it contains interpolations.
-  private static func quoted(_ value: HCLValue, in file: SourceFile) -> Span? {
+  private static func spanInsideQuotes(_ value: HCLValue, in file: SourceFile) -> Span? {
     let range = value.span.range
     guard value.text == nil, range.count > 1 else { return value.text?.span }
     return file.bytes[range.lowerBound] == 0x22 ? file.span(range.dropFirst().dropLast()) : nil
@@ -67,13 +67,13 @@ enum TerraformScripts {
 
   /// Masks the expressions in a shell script that is a Terraform template, detected by calls like
   /// `${join(",", names)}`. Returns `nil` for other files.
-  static func filled(_ input: FormatInput) -> SourceFile? {
+  static func maskingTemplateExpressions(_ input: FormatInput) -> SourceFile? {
     input.ending == "sh" && input.contains(oneOf: "${join(", "${jsonencode(")
-      ? withoutExpressions(input.file) : nil
+      ? maskingInterpolations(input.file) : nil
   }
 
   /// Turns each interpolation, such as `${count.index == 0 ? "a" : "b"}`, into a single word.
-  private static func withoutExpressions(_ file: SourceFile) -> SourceFile {
+  private static func maskingInterpolations(_ file: SourceFile) -> SourceFile {
     var bytes = file.bytes
     var isInExpression = false
     for place in bytes.indices.dropFirst(2) {

@@ -9,7 +9,7 @@ package struct TerraformWorkspace: Sendable {
   /// For each input that has a result, the other files that contributed to it.
   private(set) var contributors: [FileID: Set<FileID>] = [:]
   /// The directories whose configuration gives a number of control-plane machines.
-  private(set) var countedDirectories: Set<String> = []
+  private(set) var directoriesWithNodeCount: Set<String> = []
 
   /// Reads the modules that `inputs` belong to; `companions` provides their remaining files.
   package init(inputs: [SourceFile], companions: (any Companions)?) {
@@ -43,7 +43,7 @@ package struct TerraformWorkspace: Sendable {
     let root = TerraformRoot(module, inputs: ids, facts: facts, loader: loader)
     var found = ReadResult(parts: isRoot ? root.clusters() : [])
     if found.parts.contains(where: { $0.nodesStatedAt != nil }) {
-      countedDirectories.insert(module.directory)
+      directoriesWithNodeCount.insert(module.directory)
     }
     found.addBalancers(of: root.resources(isRoot: isRoot))
     // A fact belongs to the file that states it, unless only another file was passed.
@@ -57,7 +57,8 @@ package struct TerraformWorkspace: Sendable {
     }
     var problems = found.problems + facts.problems
     let balancerFiles = Set(found.parts.flatMap(\.balancers).map(\.span.file))
-    for file in inputs where balancerFiles.contains(file.id) || hidesFacts(file, of: module) {
+    for file in inputs
+    where balancerFiles.contains(file.id) || unparsedTextMayHaveFacts(file, of: module) {
       problems += module.problems[file.id] ?? []
     }
     for problem in problems {
@@ -71,7 +72,7 @@ package struct TerraformWorkspace: Sendable {
   }
 
   /// Returns whether the part of a file that could not be parsed may describe the control plane.
-  private func hidesFacts(_ file: SourceFile, of module: TerraformModule) -> Bool {
+  private func unparsedTextMayHaveFacts(_ file: SourceFile, of module: TerraformModule) -> Bool {
     guard module.problems[file.id]?.isEmpty == false else { return false }
     let words = TerraformWords([file])
     if module.truncated.contains(file.id) { return words.mayHaveMachines || words.mayHaveBalancer }

@@ -18,7 +18,7 @@ extension FormatInput {
     let folders = ancestorDirectories
     let whole = steps.count < 2 ? [] : folders.map { $0 + steps.joined(separator: "/") }
     let beside = folders.prefix(2).flatMap { folder in
-      ["\(folder)\(name)"] + Self.subfolders.map { "\(folder)\($0)/\(name)" }
+      ["\(folder)\(name)"] + Self.commonSubdirectories.map { "\(folder)\($0)/\(name)" }
     }
     for path in whole + beside where path != file.path {
       if let found = companion(path) { return found }
@@ -42,7 +42,7 @@ extension FormatInput {
   private static let maxAncestors = 6
 
   /// The common directory names under which copies of a machine's files are sorted.
-  private static let subfolders = [
+  private static let commonSubdirectories = [
     "etcd", "kubernetes", "systemd", "manifests", "etc", "env", "environment", "conf", "config",
     "default", "sysconfig", "pki", "ssl", "certs", "cfg",
   ]

@@ -9,7 +9,7 @@ struct UnitFaults {
   /// The problems that can prevent the unit or its program from starting.
   private(set) var refused: [InputProblem] = []
   /// Whether one of those problems certainly does.
-  private(set) var isStopped = false
+  private(set) var certainlyFailsToStart = false
   /// The lines that systemd ignores without rejecting the unit.
   private(set) var ignored: [TextMark] = []
 
@@ -31,7 +31,7 @@ struct UnitFaults {
         line.span)
     }
     let own = unit.entries("Service", "ExecStart").filter { Self.runsComponent($0.value.string) }
-    guard !own.isEmpty else { return readMisplaced() }
+    guard !own.isEmpty else { return checkMisplacedExecStart() }
     let type = unit.entries("Service", "Type").last?.value
     for entry in own { checkCommand(entry, serviceType: type) }
     for entry in unit.sections.flatMap(\.entries)
@@ -50,13 +50,13 @@ struct UnitFaults {
     let commands = ExecCommand.read(entry).commands
     guard let words = commands.first?.words else { return }
     let program = words[0].text.string
-    if let type, Self.waitsForever(type.string, program.split(separator: "/").last ?? "") {
+    if let type, Self.startupNeverCompletes(type.string, program.split(separator: "/").last ?? "") {
       add(
         "with this `Type=`, systemd waits for a startup event that never happens, then "
           + "stops the service",
         type.span)
     }
-    if Self.isVariable(program) {
+    if Self.isShellAssignment(program) {
       add(
         "systemd does not run `ExecStart=` in a shell; set this variable with `Environment=`",
         words[0].span)
@@ -87,7 +87,7 @@ struct UnitFaults {
 
   private mutating func add(_ message: String, _ span: Span) {
     refused.append(InputProblem(message, span))
-    isStopped = true
+    certainlyFailsToStart = true
   }
 
   private mutating func ignore(_ what: String, _ span: Span, losesFlags: Bool = false) {
@@ -98,7 +98,7 @@ struct UnitFaults {
   static func mark(_ what: String, _ span: Span, losesFlags: Bool) -> TextMark {
     TextMark(
       kind: .ignoredSetting("systemd \(what)", losesFlags: losesFlags), span: span, text: "",
-      isInRunnable: true)
+      isInUnitOrManifest: true)
   }
 
   /// Checks the sections, keys and values of a unit or drop-in.
@@ -153,7 +153,7 @@ struct UnitFaults {
   }
 
   /// The valid values of each key. systemd ignores any other (systemd.service(5), systemd.exec(5)).
-  private static let forms: [String: ValueConstraint] = [
+  private static let valueConstraints: [String: ValueConstraint] = [
     "After": units, "Before": units, "Wants": units, "Requires": units, "BindsTo": units,
     "PartOf": units, "RestartSec": time, "TimeoutStartSec": time, "TimeoutStopSec": time,
     "TimeoutSec": time, "StartLimitIntervalSec": time, "WatchdogSec": time, "LimitNOFILE": limit,
@@ -168,7 +168,7 @@ struct UnitFaults {
 
   private mutating func read(_ entry: UnitFile.Entry, _ known: Keywords) {
     let (key, value) = (entry.key, entry.value.string)
-    if let form = Self.forms[key], !entry.isReset, !form.takes(value),
+    if let form = Self.valueConstraints[key], !entry.isReset, !form.acceptsValue(value),
       !ValueConstraint.containsPlaceholder(value),
       entry.section == "Unit" || entry.section == "Service"
     {
@@ -191,10 +191,10 @@ struct UnitFaults {
       return
     }
     switch key {
-    case "Restart" where !entry.isReset && !Self.restarts.contains(value):
+    case "Restart" where !entry.isReset && !Self.restartPolicies.contains(value):
       ignore(
         "ignores this value because `Restart=` must be one of "
-          + "\(Self.restarts.joined(separator: ", "))",
+          + "\(Self.restartPolicies.joined(separator: ", "))",
         entry.value.span)
     case "User" where value.contains(":"), "Group" where value.contains(":"):
       add("systemd rejects the unit because `\(key)=` must be a single name", entry.value.span)
@@ -233,7 +233,7 @@ struct UnitFaults {
     "exec", "cd", "export", "source", "eval", "ulimit",
   ]
 
-  private static let restarts = [
+  private static let restartPolicies = [
     "no", "always", "on-success", "on-failure", "on-abnormal", "on-abort", "on-watchdog",
   ]
 
@@ -269,7 +269,7 @@ struct UnitFaults {
   }
 
   /// Reports an `ExecStart=` that is misspelled or outside the [Service] section.
-  private mutating func readMisplaced() {
+  private mutating func checkMisplacedExecStart() {
     for section in unit.sections {
       for entry in section.entries
       where Self.isMeantToStart(entry.key) && Self.runsComponent(entry.value.string) {
@@ -310,7 +310,7 @@ struct UnitFaults {
   }
 
   /// Whether a word is a shell-style `NAME=value` assignment.
-  private static func isVariable(_ word: String) -> Bool {
+  private static func isShellAssignment(_ word: String) -> Bool {
     let name = word.prefix { $0 != "=" }
     return name.count < word.count && name.first?.isLetter == true
       && name.utf8.allSatisfy(\.isNamePart)
@@ -328,7 +328,7 @@ struct UnitFaults {
 
   /// Whether startup never completes with this `Type=`. No component forks, and the controller
   /// manager and scheduler never call sd_notify.
-  private static func waitsForever(_ type: String, _ program: Substring) -> Bool {
+  private static func startupNeverCompletes(_ type: String, _ program: Substring) -> Bool {
     type == "forking" && UnitFile.controlPlanePrograms.contains(String(program))
       || type.hasPrefix("notify")
         && ["kube-controller-manager", "kube-scheduler"].contains(program)

@@ -11,9 +11,9 @@ struct UnitReader {
 
   /// The limits on entries per key, units per file and variables per unit. Memory use grows with
   /// their product, because each command holds all variables.
-  private static let mostEntries = 100
-  private static let mostUnits = 1000
-  private static let mostVariables = 2000
+  private static let maxEntries = 100
+  private static let maxUnits = 1000
+  private static let maxVariables = 2000
   private var unitCount = 0
   /// The lines of the current unit that systemd ignores.
   private var ignored: [TextMark] = []
@@ -34,11 +34,11 @@ struct UnitReader {
 
   private mutating func readUnit(_ text: MappedText) -> [ClusterFragment] {
     unitCount += 1
-    guard unitCount <= Self.mostUnits else { return [] }
+    guard unitCount <= Self.maxUnits else { return [] }
     let units = [UnitFile(text)] + input.dropIns.map { UnitFile(MappedText($0)) }
-    let commands = Self.effective(units, "ExecStart")
+    let commands = Self.effectiveEntries(units, "ExecStart")
     // A second command is not another machine; systemd rejects the unit.
-    let isOneshot = Self.effective(units, "Type").last?.value.string == "oneshot"
+    let isOneshot = Self.effectiveEntries(units, "Type").last?.value.string == "oneshot"
     let second = isOneshot ? nil : commands.dropFirst().first
     let faults = UnitFaults(in: units[0], dropIns: Array(units.dropFirst()), second: second)
     problems += faults.refused
@@ -52,7 +52,7 @@ struct UnitReader {
       }
       return parts
     }
-    if faults.isStopped { parts[0].flagSets = parts[0].flagSets.map(\.refused) }
+    if faults.certainlyFailsToStart { parts[0].flagSets = parts[0].flagSets.map(\.refused) }
     parts[0].stated.marks += ignored
     return parts
   }
@@ -60,16 +60,16 @@ struct UnitReader {
   private mutating func limited(
     _ entries: [UnitFile.Entry], _ key: String
   ) -> ArraySlice<UnitFile.Entry> {
-    if entries.count > Self.mostEntries {
-      let place = entries[Self.mostEntries].value.span
-      problems.report("more than \(Self.mostEntries) \(key) lines; the rest were skipped", place)
+    if entries.count > Self.maxEntries {
+      let place = entries[Self.maxEntries].value.span
+      problems.report("more than \(Self.maxEntries) \(key) lines; the rest were skipped", place)
     }
-    return entries.prefix(Self.mostEntries)
+    return entries.prefix(Self.maxEntries)
   }
 
   /// Returns the effective entries for a key across a unit and its drop-ins. An empty value resets
   /// the list, and misspelled environment keys are read as intended.
-  private static func effective(_ units: [UnitFile], _ key: String) -> [UnitFile.Entry] {
+  private static func effectiveEntries(_ units: [UnitFile], _ key: String) -> [UnitFile.Entry] {
     var entries: [UnitFile.Entry] = []
     // `Exec=` of Podman's units is the command in the container (podman-systemd.unit).
     let sections = units.flatMap(\.sections).filter { ["Service", "Container"].contains($0.name) }
@@ -89,18 +89,18 @@ struct UnitReader {
     /// The variables with unknown values, including passed-through and unset ones.
     var unknownNames: Set<String> = []
     /// The line breaks that cut a value short although more flags follow.
-    var cuts: [Located<String>] = []
+    var truncatingLineBreaks: [Located<String>] = []
     /// The environment files that are not in the input and may set any variable.
     var missingFiles: [String] = []
 
     var texts: [String: MappedText] { values.mapValues(\.value) }
 
     /// The first variable beyond the limit.
-    private(set) var firstUnread: Span?
+    private(set) var firstVariableOverLimit: Span?
 
     mutating func set(_ assignment: EnvironmentAssignment) {
-      guard values.count < UnitReader.mostVariables || values[assignment.name] != nil else {
-        firstUnread = firstUnread ?? assignment.span
+      guard values.count < UnitReader.maxVariables || values[assignment.name] != nil else {
+        firstVariableOverLimit = firstVariableOverLimit ?? assignment.span
         return
       }
       values[assignment.name] = assignment
@@ -117,12 +117,12 @@ struct UnitReader {
   /// override `Environment=` (systemd.exec(5)).
   private mutating func environment(of units: [UnitFile]) -> Environment {
     var environment = Environment()
-    for entry in Self.effective(units, "Environment") {
+    for entry in Self.effectiveEntries(units, "Environment") {
       let found = EnvironmentAssignment.read(entry)
       for assignment in found.known { environment.set(assignment) }
       for name in found.unknownNames { environment.forget(name) }
     }
-    for entry in limited(Self.effective(units, "EnvironmentFile"), "EnvironmentFile") {
+    for entry in limited(Self.effectiveEntries(units, "EnvironmentFile"), "EnvironmentFile") {
       let path = expandingSpecifiers(entry.value.string)
       let bare = path.hasPrefix("-") ? String(path.dropFirst()) : path
       // Paths that start with `%h`, `{{ x }}` or `$X` may be absolute after substitution.
@@ -138,7 +138,7 @@ struct UnitReader {
           environment.set(assignment)
           guard assignment.isCut else { continue }
           let end = Int(assignment.span.end)
-          environment.cuts.append(file.located((end - 1)..<end))
+          environment.truncatingLineBreaks.append(file.located((end - 1)..<end))
         }
         for line in file.bytes.split(separator: 0x0A) where line.starts(with: "export ".utf8) {
           let place = Span(file.id, line.startIndex, line.startIndex + 6)
@@ -149,8 +149,8 @@ struct UnitReader {
         environment.missingFiles.append(bare)
       }
     }
-    if let place = environment.firstUnread {
-      problems.report("more than \(Self.mostVariables) variables; the rest were skipped", place)
+    if let place = environment.firstVariableOverLimit {
+      problems.report("more than \(Self.maxVariables) variables; the rest were skipped", place)
     }
     // `PassEnvironment=` has the lowest precedence (systemd.exec(5)).
     for name in Self.names(units, "PassEnvironment") where environment.values[name] == nil {
@@ -176,7 +176,7 @@ struct UnitReader {
 
   /// Returns the variable names in a setting, dropping any `=value`.
   private static func names(_ units: [UnitFile], _ key: String) -> [String] {
-    effective(units, key).flatMap { $0.value.string.split(separator: " ") }
+    effectiveEntries(units, key).flatMap { $0.value.string.split(separator: " ") }
       .map { String($0.prefix { $0 != "=" }) }
   }
 
@@ -186,7 +186,7 @@ struct UnitReader {
     for exec in ExecCommand.read(entry, environment: environment.texts).commands {
       let words =
         Array(exec.words.prefix(1))
-        + exec.arguments.filter { !Self.isDropped($0, environment, of: exec.words) }
+        + exec.arguments.filter { !Self.isDroppedBySystemd($0, environment, of: exec.words) }
       if let server = K3sCommand(words) {
         return server.part(in: input, environment: environment.texts)
       }
@@ -208,7 +208,7 @@ struct UnitReader {
     let facts = FactReader(input, isRunnable: true)
     for word in command.words {
       for unknown in word.unknowns where isUnresolved(unknown, environment) {
-        if let meant = Self.other(than: unknown, in: environment, command.words) {
+        if let meant = Self.likelyIntendedVariable(than: unknown, in: environment, command.words) {
           let message = "this variable is not set and expands to nothing; did you mean $\(meant)?"
           problems.append(InputProblem(message, unknown.span))
         } else {
@@ -235,7 +235,7 @@ struct UnitReader {
     let isLost = ignored.contains { mark in
       if case .ignoredSetting(_, losesFlags: true) = mark.kind { true } else { false }
     }
-    if isLost || !environment.cuts.isEmpty {
+    if isLost || !environment.truncatingLineBreaks.isEmpty {
       set = set.withAbsence(.isUnknown("systemd ignores some of the unit's environment variables"))
     }
     let variables =
@@ -248,11 +248,11 @@ struct UnitReader {
     part.includedFiles += environment.files.filter { $0 != file.id }
     let ends: [(UnitFile.Break.Cause, Located<String>)] =
       breaks.map { ($0.cause, Located(file.text($0.span), $0.span)) }
-      + environment.cuts.map { (.noBackslash, $0) }
+      + environment.truncatingLineBreaks.map { (.noBackslash, $0) }
     part.stated.marks += ends.map { cause, end in
       TextMark(
         kind: .commandBreak(command.component, cause), span: end.span, text: end.value,
-        group: commandNumber, isInRunnable: true)
+        group: commandNumber, isInUnitOrManifest: true)
     }
     part.missingFacts += missingFileGaps(environment, set)
     commandNumber += 1
@@ -261,11 +261,12 @@ struct UnitReader {
 
   /// Whether a word is a lone variable that no environment file sets, which systemd drops
   /// (systemd.service, command lines).
-  private static func isDropped(
+  private static func isDroppedBySystemd(
     _ word: Word, _ environment: Environment, of words: [Word]
   ) -> Bool {
     guard word.unknowns.count == 1, let unknown = word.unknowns.first,
-      case .variable(let name) = unknown.kind, other(than: unknown, in: environment, words) == nil
+      case .variable(let name) = unknown.kind,
+      likelyIntendedVariable(than: unknown, in: environment, words) == nil
     else { return false }
     return word.text.string == "$\(name)" && !environment.files.isEmpty
       && environment.missingFiles.isEmpty && !environment.unknownNames.contains(name)
@@ -273,7 +274,7 @@ struct UnitReader {
 
   /// Returns the likely intended variable: the only one that holds flags, if the command's sole
   /// argument is an undefined variable.
-  private static func other(
+  private static func likelyIntendedVariable(
     than unknown: UnknownPart, in environment: Environment, _ words: [Word]
   ) -> String? {
     guard case .variable = unknown.kind, !environment.files.isEmpty else { return nil }

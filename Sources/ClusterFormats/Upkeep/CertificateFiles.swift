@@ -3,9 +3,9 @@ internal import Syntax
 
 /// Reads the PEM files and kubeconfigs that one machine's components use.
 struct CertificateFiles {
-  private typealias Use = (flag: String, keyFlag: String, role: Certificate.Role)
+  private typealias CertificateFlag = (flag: String, keyFlag: String, role: Certificate.Role)
 
-  private static let uses: [Component: [Use]] = [
+  private static let certificateFlags: [Component: [CertificateFlag]] = [
     .apiServer: [
       ("tls-cert-file", "tls-private-key-file", .apiServer),
       ("etcd-certfile", "etcd-keyfile", .etcdClient), ("client-ca-file", "", .ca),
@@ -34,7 +34,7 @@ struct CertificateFiles {
     if part.format == .k3s { readK3s(at: part.anchor) }
     for set in part.flagSets where !set.isRunning {
       if set.component.electsLeader { readKubeconfig(of: set) }
-      for use in Self.uses[set.component] ?? [] {
+      for use in Self.certificateFlags[set.component] ?? [] {
         // A file that also holds the private key is not opened.
         guard let flag = set.flag(use.flag), let path = flag.text,
           path != set.flag(use.keyFlag)?.text, let file = find(path)

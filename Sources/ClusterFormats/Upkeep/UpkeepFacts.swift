@@ -6,7 +6,7 @@ enum UpkeepFacts {
   static func add(to result: inout ReadResult, of input: FormatInput) {
     guard !result.parts.isEmpty, !input.isPage else { return }
     for (index, part) in result.parts.enumerated()
-    where input.isFile && part.isPerMachine && !part.isLive && part.machineStated == nil {
+    where input.isFile && part.isPerMachine && !part.isLive && part.explicitMachine == nil {
       let files = CertificateFiles(of: part, input)
       result.parts[index].stated.upkeep.certificates += files.certificates
       result.problems += files.problems
@@ -16,14 +16,15 @@ enum UpkeepFacts {
     }
     if input.hasObjects, input.contains("startedAt") {
       let objects = input.documents.documents.flatMap(\.root.objects)
-      result.parts[result.parts.count - 1].stated.upkeep.certificates += loopbacks(in: objects)
+      result.parts[result.parts.count - 1].stated.upkeep.certificates += loopbackCertificates(
+        in: objects)
     }
   }
 
   /// Returns the certificate that each running API server created for its own client at startup. It lasts
   /// one year, and three from 1.33 (k8s.io/apiserver pkg/server/options/serving_with_loopback.go).
-  private static func loopbacks(in objects: [DataNode]) -> [Certificate] {
-    lazy var newest = objects.flatMap(times).max()
+  private static func loopbackCertificates(in objects: [DataNode]) -> [Certificate] {
+    lazy var newest = objects.flatMap(updateTimes).max()
     return objects.compactMap { object in
       guard let pod = ComponentPod(object), pod.component == .apiServer,
         let status = object["status"]?["containerStatuses"]?.children.first(where: {
@@ -42,7 +43,7 @@ enum UpkeepFacts {
   }
 
   /// Returns the times at which an object was last updated.
-  private static func times(of object: DataNode) -> [Int] {
+  private static func updateTimes(of object: DataNode) -> [Int] {
     let conditions = (object["status"]?["conditions"]?.children ?? []).flatMap {
       [$0["lastHeartbeatTime"], $0["lastTransitionTime"]]
     }

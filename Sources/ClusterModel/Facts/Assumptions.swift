@@ -1,7 +1,7 @@
 /// The failure rates that the user assumes. They are used only to compute availability.
 public struct Assumptions: Sendable {
   /// The failure rate of one element.
-  public struct Failing: Sendable, Hashable {
+  public struct FailureRate: Sendable, Hashable {
     /// The fraction of time that the element is down, from 0 to 1.
     public let unavailability: Double
     /// The mean time to repair in hours, if given.
@@ -14,17 +14,17 @@ public struct Assumptions: Sendable {
   }
 
   /// The default rate of each failure class.
-  public let classes: [String: Failing]
+  public let classes: [String: FailureRate]
   /// The rates of individual elements, keyed by class and name. They override the class default.
-  public let elements: [String: [String: Failing]]
+  public let elements: [String: [String: FailureRate]]
 
-  public init(classes: [String: Failing], elements: [String: [String: Failing]]) {
+  public init(classes: [String: FailureRate], elements: [String: [String: FailureRate]]) {
     self.classes = classes
     self.elements = elements
   }
 
   /// Returns the failure rate of an element, or `nil` if it never fails.
-  public func failing(of className: String, _ name: String) -> Failing? {
+  public func failing(of className: String, _ name: String) -> FailureRate? {
     elements[className]?[name] ?? classes[className]
   }
 }

@@ -79,7 +79,7 @@ public struct ClusterObjects: Sendable {
   }
 
   /// Returns whether these objects add anything to the webhooks and KMS providers among `all`.
-  public func matter(among all: ClusterObjects) -> Bool {
+  public func areRelevant(among all: ClusterObjects) -> Bool {
     !webhooks.isEmpty || hasInvalidWebhook || !kmsProviders.isEmpty
       || !all.webhooks.isEmpty && !(namespaces.isEmpty && endpoints.isEmpty && nodeDomains.isEmpty)
       || all.kmsProviders.contains { provider in socketHosts.contains { $0.serves(provider.socket) }

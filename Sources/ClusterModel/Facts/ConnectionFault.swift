@@ -23,7 +23,7 @@ public enum ConnectionFault: Hashable, Sendable {
   case neverRouted
 
   /// Whether the fault is in the listener or the routing rather than in TLS.
-  public var isClosed: Bool {
+  public var blocksConnections: Bool {
     [.listensElsewhere, .refused, .hasNoRoute, .hasNoListener, .neverRouted].contains(self)
   }
 

@@ -40,7 +40,7 @@ public final class FlagSet: Sendable {
     /// The flags are derived from other fields, and haplan cannot edit them.
     case derived
 
-    fileprivate var isOfFlags: Bool {
+    fileprivate var isFlagStyle: Bool {
       switch self {
       case .environment, .variableList, .configurationFields, .namedFields, .derived: false
       case .commandLine, .argumentList, .assignmentList, .mapping, .nameValueList: true
@@ -69,7 +69,7 @@ public final class FlagSet: Sendable {
   /// The version of the component, if its image tag shows it.
   public let version: Located<String>?
   /// Whether the component receives these settings as flags, even if haplan cannot edit them.
-  public let areFlags: Bool
+  public let arePassedAsFlags: Bool
   /// Whether the component was seen running with these flags, which proves that it accepts them.
   public let isRunning: Bool
   /// Whether the launcher, such as systemd, refuses to start the component.
@@ -80,7 +80,7 @@ public final class FlagSet: Sendable {
   public init(
     component: Component, machines: Machines = .all, flags: [Flag], absence: Absence = .isDefault,
     style: Style, anchor: Span, format: FormatName, version: Located<String>? = nil,
-    areFlags: Bool? = nil, isRunning: Bool = false, isRefused: Bool = false
+    arePassedAsFlags: Bool? = nil, isRunning: Bool = false, isRefused: Bool = false
   ) {
     self.component = component
     self.machines = machines
@@ -90,7 +90,7 @@ public final class FlagSet: Sendable {
     self.anchor = anchor
     self.format = format
     self.version = version
-    self.areFlags = areFlags ?? style.isOfFlags
+    self.arePassedAsFlags = arePassedAsFlags ?? style.isFlagStyle
     self.isRunning = isRunning
     self.isRefused = isRefused
     lengths = NameLengths(flags)
@@ -115,7 +115,7 @@ public final class FlagSet: Sendable {
   public var withoutLast: FlagSet { copy(flags: flags.dropLast()) }
 
   /// A copy that haplan does not edit, for flags that are embedded in a string of another file.
-  public var unwritable: FlagSet { copy(style: .derived) }
+  public var readOnlyCopy: FlagSet { copy(style: .derived) }
 
   /// A copy for a component that was seen running.
   public var running: FlagSet { copy(isRunning: true) }
@@ -133,13 +133,14 @@ public final class FlagSet: Sendable {
     FlagSet(
       component: component, machines: machines ?? self.machines, flags: flags ?? self.flags,
       absence: absence ?? self.absence, style: style ?? self.style, anchor: anchor, format: format,
-      version: version ?? self.version, areFlags: areFlags, isRunning: isRunning ?? self.isRunning,
+      version: version ?? self.version, arePassedAsFlags: arePassedAsFlags,
+      isRunning: isRunning ?? self.isRunning,
       isRefused: isRefused ?? self.isRefused)
   }
 
   /// The kube-apiserver flags that accumulate when repeated: pflag's StringSlice, and maps
   /// (pkg/server/options, component-base/cli/flag).
-  private static let lists: Set<String> = [
+  private static let accumulatingFlags: Set<String> = [
     "etcd-servers", "etcd-servers-overrides", "enable-admission-plugins",
     "disable-admission-plugins", "authorization-mode", "feature-gates", "runtime-config",
   ]
@@ -154,7 +155,7 @@ public final class FlagSet: Sendable {
     guard let place else { return nil }
     let last = flags[place]
     guard component == .apiServer, flags[..<place].contains(where: { $0.name == name }),
-      Self.lists.contains(name)
+      Self.accumulatingFlags.contains(name)
     else { return last }
     let parts = flags.filter { $0.name == name }
     let unknown = parts.first { $0.text == nil }?.value

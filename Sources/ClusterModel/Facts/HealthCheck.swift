@@ -49,7 +49,7 @@ public struct HealthCheck: Sendable {
   public var timeout: Fact<Int64>?
   /// The settings for the fastest failure detection, in the load balancer's own syntax; empty if
   /// there are none.
-  public var quickest = ""
+  public var fastestDetectionSettings = ""
   /// The location of the check, or the nearest location if it is implicit.
   public var span: Span
 
@@ -72,14 +72,15 @@ public struct HealthCheck: Sendable {
     guard let kind = kind.value, kind != .none, let interval = interval.value,
       let fall = fall.value,
       let retry = retryInterval.map(\.value) ?? interval, let wait = timeout.map(\.value) ?? 0,
-      fall > 0, [interval, retry, wait].allSatisfy({ 0...Self.longest ~= $0 }), fall <= Self.most
+      fall > 0, [interval, retry, wait].allSatisfy({ 0...Self.maximumDuration ~= $0 }),
+      fall <= Self.maximumCount
     else { return nil }
     return interval + wait + (retry + wait) * Int64(fall - 1)
   }
 
   /// The largest plausible time and count. Values within these limits cannot overflow.
-  private static let longest: Int64 = 1_000_000_000_000
-  private static let most = 1_000_000
+  private static let maximumDuration: Int64 = 1_000_000_000_000
+  private static let maximumCount = 1_000_000
 
   /// Whether the config sets any of the values that determine `detection`.
   public var isTimingStated: Bool {

@@ -44,9 +44,9 @@ public final class Invocation: Sendable {
 
   /// Whether this is an etcd member that is configured with no peers. With an empty data directory,
   /// it bootstraps a single-member cluster (embed/config.go, InitialClusterFromName).
-  public var startsAlone: Bool {
+  public var hasNoPeers: Bool {
     let isOfVariables = sets.allSatisfy { $0.style == .environment }
-    return component == .etcd && machine != nil && (incompleteness == nil || isOfVariables)
+    return component == .etcd && machine != nil && (incompletenessReason == nil || isOfVariables)
       && sets.allSatisfy { set in
         // A pod may get its peers from environment variables.
         (set.isCommandLine || set.format == .etcdConfig)
@@ -69,7 +69,7 @@ public final class Invocation: Sendable {
   }
 
   /// The reason why flags may be missing; `nil` if an absent flag means its default.
-  public var incompleteness: String? {
+  public var incompletenessReason: String? {
     for set in sets {
       if case .isUnknown(let reason) = set.absence { return reason }
     }
@@ -103,7 +103,7 @@ public final class Invocation: Sendable {
     _ name: String, default standard: Value, parse: (String) -> Value?
   ) -> Fact<Value> {
     guard let (flag, _) = flag(name) else {
-      return incompleteness.map { .unknown($0) } ?? .defaulted(standard)
+      return incompletenessReason.map { .unknown($0) } ?? .defaulted(standard)
     }
     switch flag.value {
     case .unknown(let reason): return .unknown(reason)

@@ -26,7 +26,7 @@ public struct KubeVIPFact: Sendable {
   /// VIP.
   public var electsLeader: Fact<Bool> = .defaulted(false)
   /// `lb_enable`: the leader spreads connections over all API servers by IPVS.
-  public var balances: Fact<Bool> = .defaulted(false)
+  public var isLoadBalancingEnabled: Fact<Bool> = .defaulted(false)
   /// `bgp_enable`.
   public var usesBGP: Fact<Bool> = .defaulted(false)
   public var interface: Located<String>?

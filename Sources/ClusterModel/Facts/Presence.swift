@@ -11,7 +11,7 @@ public struct Presence: Sendable {
   /// The record of the live query; `nil` for a saved dump.
   public var query: LiveQuery?
   /// The installer that promotes etcd learners by itself, such as Talos.
-  public var promoter: String?
+  public var learnerPromoter: String?
   /// Whether the datastore runs as part of the node's own service, so that a Ready node vouches for it.
   public var embedsDatastore = false
 

@@ -6,8 +6,8 @@ public enum ServerStart: Sendable, Equatable {
   /// The server joins another server, on this port if one is given.
   case joins(port: Int?)
   /// The server bootstraps a cluster that cannot be joined, because it lacks an option such as
-  /// `cluster-init`. `isSupposed` is set if the server may not need the option.
-  case lacks(String, isSupposed: Bool = false)
+  /// `cluster-init`. `isInferred` is set if the server may not need the option.
+  case lacks(String, isInferred: Bool = false)
   /// The server bootstraps a single-node cluster because of an option such as `--single`.
   case isSingle(by: String)
   /// The server cannot join, because this setting differs from that of the server it joins.

@@ -37,7 +37,7 @@ public struct StatedFacts: Sendable {
   /// can join.
   public var start: Located<ServerStart>?
   /// The settings that must match those of the bootstrap server. Only fragments set this.
-  public var agreed: [String: Located<String>] = [:]
+  public var mustMatchSettings: [String: Located<String>] = [:]
   /// The servers that are not in the same cluster as the others.
   public var separate: [SeparateServer] = []
   /// The current outages; `nil` if the input has no live state.
@@ -53,11 +53,11 @@ public struct StatedFacts: Sendable {
   /// The failure domains available for new machines, because they contain workers or subnets.
   public var additionalDomains: [FailureDomain] = []
   /// The machines whose API servers have an identity lease.
-  public var leasing: [Located<String>] = []
+  public var leaseHolders: [Located<String>] = []
   /// The running versions that do not come from a command line.
   public var versions: [RunningVersion] = []
   /// The etcd endpoints that responded to a cluster-wide query.
-  public var answering: [Located<String>] = []
+  public var respondingEndpoints: [Located<String>] = []
   /// The current etcd leader. Until it is matched to a member, this is the leader's endpoint.
   public var leader: Located<String>?
   /// The keys that the API servers must have in common.

@@ -46,13 +46,13 @@ public struct TextMark: Sendable, Hashable {
   /// For `commandBreak`, the index of the command in the file. Each command gets one finding.
   public let group: Int
   /// Whether the text is in a unit or manifest, which a machine runs verbatim.
-  public let isInRunnable: Bool
+  public let isInUnitOrManifest: Bool
 
-  public init(kind: Kind, span: Span, text: String, group: Int = 0, isInRunnable: Bool) {
+  public init(kind: Kind, span: Span, text: String, group: Int = 0, isInUnitOrManifest: Bool) {
     self.kind = kind
     self.span = span
     self.text = text
     self.group = group
-    self.isInRunnable = isInRunnable
+    self.isInUnitOrManifest = isInUnitOrManifest
   }
 }

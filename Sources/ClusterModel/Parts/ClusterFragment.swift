@@ -39,7 +39,7 @@ public struct ClusterFragment: Sendable {
   public var refersTo: [String] = []
   /// The machine that the document names explicitly, such as a live pod's `spec.nodeName`. It takes
   /// precedence over the directory.
-  public var machineStated: Located<String>?
+  public var explicitMachine: Located<String>?
   /// An advertised address or node name from the document. It identifies the machine if the
   /// directory does not, and matches the machine to a declared node.
   public var machineHint: Located<String>?
@@ -73,7 +73,7 @@ public struct ClusterFragment: Sendable {
   /// The groups that provision machines. A node may name one as its group.
   public var machineGroups: [MachineGroup] = []
   /// The failure domains behind names that machine groups use, such as the zone of a kOps subnet.
-  public var placeNames: [String: FailureDomain] = [:]
+  public var domainsByName: [String: FailureDomain] = [:]
   public var sources: [SourceFact] = []
   /// The environment and config files that were read into this fragment. They contribute no
   /// fragments of their own.
@@ -89,20 +89,20 @@ public struct ClusterFragment: Sendable {
 
   /// Whether `topology` determines where the etcd members run. For kubeadm, external etcd means
   /// only that kubeadm does not manage it, so it may still run on the control-plane nodes.
-  public var placesMembers: Bool {
+  public var determinesMemberPlacement: Bool {
     topology.map { $0.value == .stacked || format != .kubeadm && format != .clusterAPI } ?? false
   }
 
   /// Whether the fragment describes a single machine.
   public var isPerMachine: Bool {
     !isWhole
-      && (machineHint != nil || machineStated != nil || !flagSets.isEmpty || !roles.isEmpty
+      && (machineHint != nil || explicitMachine != nil || !flagSets.isEmpty || !roles.isEmpty
         || stated.kubeletServer != nil)
   }
 
   /// Whether the fragment declares intended state, as a spec or an inventory does. Files that
   /// components load, and live output, take precedence over such a fragment.
-  public var isDescription: Bool {
+  public var declaresIntendedState: Bool {
     isWhole || format == .kubeadm || !identities.isEmpty || !refersTo.isEmpty
   }
 

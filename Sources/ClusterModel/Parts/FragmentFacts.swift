@@ -16,7 +16,7 @@ public struct NodeFact: Sendable {
   public var otherAddresses: [Located<String>] = []
   /// Whether the name is generated because the document gives only a count. Machines that are found
   /// replace such nodes.
-  public var isCounted = false
+  public var hasGeneratedName = false
   /// Whether the name differs from the real machine name, because the document has only a group or
   /// an index.
   public var hasPlaceholderName = false
@@ -38,7 +38,7 @@ public struct NodeFact: Sendable {
 
 extension NodeFact {
   /// Whether etcd is the only component on the node.
-  public var runsEtcdAlone: Bool { components.count == 1 && components.contains(.etcd) }
+  public var runsOnlyEtcd: Bool { components.count == 1 && components.contains(.etcd) }
 
   /// All known addresses, with the primary one first.
   public var addresses: [Located<String>] {

@@ -12,7 +12,7 @@ public struct LoadBalancerFact: Sendable {
   public var address: Located<String>?
   public var vip: Located<String>?
   /// The listen addresses as `host:port`. An empty host means all addresses.
-  public var listens: [Located<String>] = []
+  public var listenAddresses: [Located<String>] = []
   public var domains: [FailureDomain] = []
   /// The backends; `nil` if the file does not list them.
   public var backends: Located<[BackendFact]>?
@@ -30,7 +30,7 @@ public struct LoadBalancerFact: Sendable {
   /// The shorter of the client and server idle timeouts in milliseconds; `nil` if it is unknown.
   public var idleTimeout: Fact<Int64>?
   /// The ranges of settings that also apply to services other than the API.
-  public var sharedPlaces: [Span] = []
+  public var sharedSettingRanges: [Span] = []
   /// The keepalived instances on the machine.
   public var vrrp: [VRRPInstance] = []
   /// The leader election settings of kube-vip.

@@ -74,7 +74,7 @@ extension ClusterFragment {
   /// The rank of this part among the sources of its cluster.
   public var precedence: Precedence {
     Precedence(
-      isLive ? .observed : isDescription ? .declared : .configured, limit: provenance.limit)
+      isLive ? .observed : declaresIntendedState ? .declared : .configured, limit: provenance.limit)
   }
 
   /// How far the part can be trusted.

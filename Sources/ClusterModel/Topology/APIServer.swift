@@ -55,7 +55,7 @@ public struct EtcdServers: Sendable {
   }
 
   /// Whether the list has an unresolved host name, which may reach additional members.
-  public var hasUnresolvedHost: Bool { endpoints.contains(where: \.isOpen) }
+  public var hasUnresolvedHost: Bool { endpoints.contains(where: \.isUnresolved) }
 
   /// The sorted, unique indices of the members that the list reaches.
   public var members: [Int] { Array(Set(endpoints.compactMap(\.member))).sorted() }
@@ -67,11 +67,11 @@ public struct EtcdEndpoint: Sendable {
   /// The index of the member that the endpoint reaches; `nil` if none matches.
   public let member: Int?
   /// Whether the host is a name that no file resolves, so that it may reach any member.
-  public let isOpen: Bool
+  public let isUnresolved: Bool
 
-  public init(text: Located<String>, member: Int?, isOpen: Bool = false) {
+  public init(text: Located<String>, member: Int?, isUnresolved: Bool = false) {
     self.text = text
     self.member = member
-    self.isOpen = isOpen
+    self.isUnresolved = isUnresolved
   }
 }

@@ -76,7 +76,7 @@ extension Cluster {
     case .unknown:
       // A lone load balancer is often named after the endpoint, so its name proves nothing.
       guard Set(candidates.map { balancers[$0].machineName }).count > 1 else { return [] }
-      return candidates.filter { HostName.areOne(balancers[$0].machineName, host) }
+      return candidates.filter { HostName.areEquivalent(balancers[$0].machineName, host) }
     }
   }
 

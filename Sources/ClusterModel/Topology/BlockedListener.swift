@@ -49,7 +49,7 @@ extension Cluster {
       if balancer.kind == .kubeVIP { return false }
       let backends = balancer.listedBackends
       return balancer.node == server.node && balancer.node != nil
-        && balancer.listens.contains { $0.value.hasSuffix(":\(port)") }
+        && balancer.listenAddresses.contains { $0.value.hasSuffix(":\(port)") }
         && (backends.isEmpty
           || backends.contains { HostPort.parse($0.text.value)?.port != port })
     }
@@ -57,7 +57,7 @@ extension Cluster {
 
   /// Returns the reason why a backend's address does not reach its API server, if there is one.
   public func blockedListener(of backend: Backend) -> BlockedListener? {
-    guard let server = backend.apiServer, !backend.isSupposed,
+    guard let server = backend.apiServer, !backend.isInferred,
       let door = HostPort.parse(backend.text.value), let port = door.port
     else { return nil }
     return blockedListener(of: server, at: door.host, port)

@@ -5,7 +5,7 @@ extension Cluster {
   public var certificates: [Certificate] { stated.upkeep.certificates }
 
   /// The etcd members whose database has reached 80% of the quota, the fullest first.
-  public var crowdedDatabases: [EtcdDatabase] {
+  public var nearlyFullDatabases: [EtcdDatabase] {
     stated.upkeep.databases.filter { $0.percent >= 80 }.sorted { $0.percent > $1.percent }
   }
 
@@ -87,7 +87,7 @@ extension Cluster {
       all.append(dependency)
     }
     return all
-      + crowdedDatabases.map { database in
+      + nearlyFullDatabases.map { database in
         var dependency = Dependency(.etcdSpace, name: database.member, at: database.span)
         dependency.dependents = [Service.apiWrite, .nodeHeartbeats, .scheduling, .reconciliation]
           .map { .service($0) }
@@ -139,12 +139,12 @@ extension Cluster {
   /// The results of the requirements on certificates and backups.
   public var upkeepRequirements: [UpkeepRequirement] {
     [
-      stated.requirements?.certificatesValidFor.map(validity),
+      stated.requirements?.certificatesValidFor.map(certificateValidityResult),
       stated.requirements?.dataLoss.map(dataLoss),
     ].compactMap(\.self)
   }
 
-  private func validity(_ limit: Located<Int>) -> UpkeepRequirement {
+  private func certificateValidityResult(_ limit: Located<Int>) -> UpkeepRequirement {
     func result(_ isMet: Bool?, _ detail: String, _ help: String) -> UpkeepRequirement {
       UpkeepRequirement(
         key: "certificatesValidFor", limit: limit.map(Timestamp.duration), isMet: isMet,

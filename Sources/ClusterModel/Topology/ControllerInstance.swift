@@ -15,16 +15,16 @@ public struct ControllerInstance: Sendable {
   public let path: Path
   /// The index of the API server on another machine that the instance connects to, if any. It
   /// overrides `path`.
-  public let foreignServer: Int?
+  public let remoteAPIServer: Int?
 
   public init(
-    name: String, node: Int?, invocation: Invocation, path: Path, foreignServer: Int? = nil
+    name: String, node: Int?, invocation: Invocation, path: Path, remoteAPIServer: Int? = nil
   ) {
     self.name = name
     self.node = node
     self.invocation = invocation
     self.path = path
-    self.foreignServer = foreignServer
+    self.remoteAPIServer = remoteAPIServer
   }
 }
 
@@ -32,7 +32,7 @@ extension Cluster {
   /// Returns the index of the only API server that an instance connects to, or `nil` if it uses the
   /// endpoint or has no API server.
   public func server(of elector: ControllerInstance) -> Int? {
-    if let server = elector.foreignServer { return server }
+    if let server = elector.remoteAPIServer { return server }
     return elector.path == .local ? apiServers.firstIndex { $0.name == elector.name } : nil
   }
 }

@@ -78,7 +78,7 @@ public final class EtcdCluster: Sendable {
   public var quorum: Int { Self.quorum(of: voters.count) }
 
   /// The number of voting members that can fail, besides those that are already missing.
-  public var tolerance: Int { max(0, voters.count(where: \.isThere) - quorum) }
+  public var tolerance: Int { max(0, voters.count(where: \.canVote) - quorum) }
 
   /// The location that gives the number of members.
   public var statedAt: Span {

@@ -24,9 +24,9 @@ public enum AnonymousAccess: Hashable, Sendable, CaseIterable {
   case unknown
 
   /// The public paths (plugin/pkg/auth/authorizer/rbac/bootstrappolicy/policy.go).
-  private static let paths: Set<String> = ["/readyz", "/livez", "/healthz", "/version"]
+  private static let publicPaths: Set<String> = ["/readyz", "/livez", "/healthz", "/version"]
   /// The discovery paths, which are public in OpenShift and in clusters created before 1.14.
-  private static let discovery = ["/api", "/openapi", "/swagger"]
+  private static let discoveryPaths = ["/api", "/openapi", "/swagger"]
   /// The paths that k3s serves itself without authentication (pkg/server/router.go).
   fileprivate static let k3s: Set<String> = ["/ping", "/cacerts"]
 
@@ -46,12 +46,12 @@ public enum AnonymousAccess: Hashable, Sendable, CaseIterable {
     guard let method, let path else { return [200, 403] }
     guard method.lowercased() == "get" else { return [403] }
     let bare = String(path.prefix { $0 != "?" })
-    if paths.contains(bare) { return [200] }
+    if publicPaths.contains(bare) { return [200] }
     // Go's server refuses a target that is neither a path nor a URL.
     if !bare.hasPrefix("/"), !bare.contains(where: { "%:*$".contains($0) }) { return [400] }
     let isCertain =
       bare.hasPrefix("/") && !bare.contains("%") && bare != "/version/"
-      && !(isOpenShift && discovery.contains(where: bare.hasPrefix))
+      && !(isOpenShift && discoveryPaths.contains(where: bare.hasPrefix))
     return isCertain ? [403] : [200, 403]
   }
 }
@@ -104,7 +104,7 @@ extension Cluster {
     let failsOpen = backends.contains { balancer.check(of: $0)?.failsOpen == true }
     let used = passing.isEmpty && failsOpen ? backends : passing
     let known = used.compactMap(\.apiServer).filter(apiServers.indices.contains)
-    return known.isEmpty && used.contains(where: mayBeAny) ? Array(apiServers.indices) : known
+    return known.isEmpty && used.contains(where: mayBeAPIServer) ? Array(apiServers.indices) : known
   }
 
   /// Returns the check of a keepalived script that always fails and keeps every machine from
@@ -116,7 +116,7 @@ extension Cluster {
 
   /// Returns whether an unmatched backend may still be an API server. A host name can resolve to
   /// any machine, and an IP address can belong to a node whose address is unknown.
-  private func mayBeAny(_ backend: Backend) -> Bool {
+  private func mayBeAPIServer(_ backend: Backend) -> Bool {
     guard backend.apiServer == nil, !backend.fact.isBootstrap else { return false }
     if IPAddress.parse(backend.fact.host) == nil { return backend.fact.host != "localhost" }
     return backend.isAddress
@@ -160,13 +160,15 @@ extension Cluster {
   private func access(ofUntold backend: Backend?) -> AnonymousAccess {
     if stated.anonymousAuthDisabledBy != nil { return .closed }
     // A truncated config identifies the distribution, but may have overridden its default.
-    if !Self.shutting.isDisjoint(with: formats) { return .either }
+    if !Self.formatsDenyingAnonymous.isDisjoint(with: formats) { return .either }
     // Until RBAC is enabled, MicroK8s uses AlwaysAllow, which rejects anonymous requests.
     let port = backend.flatMap { HostPort.parse($0.text.value)?.port }
     return backend?.fact.access ?? (port == Self.microK8sPort ? .either : .open)
   }
 
-  private static let shutting: Set<FormatName> = [.k0sctl, .k3s, .kops, .rke, .talos]
+  private static let formatsDenyingAnonymous: Set<FormatName> = [
+    .k0sctl, .k3s, .kops, .rke, .talos,
+  ]
 
   /// Returns whether flags, rather than the distribution's default, determine anonymous access.
   private func isAccessSetByFlags(of backend: Backend? = nil) -> Bool {
@@ -202,7 +204,7 @@ extension Cluster {
     }
     let hasConfiguration = invocation.flag("authentication-config") != nil
     guard let (flag, set) = invocation.flag("anonymous-auth") else {
-      return hasConfiguration || hidesFlags(invocation) ? .either : .open
+      return hasConfiguration || hasUnreadableFlags(invocation) ? .either : .open
     }
     guard let isOpen = flag.text.flatMap(GoBool.parse) else { return .either }
     // The authentication config may override the installer's own setting.
@@ -212,7 +214,7 @@ extension Cluster {
 
   /// Returns whether a command line has flags that could not be read. An installer's config does
   /// not count, because its reader fills in the installer's defaults.
-  private func hidesFlags(_ invocation: Invocation) -> Bool {
+  private func hasUnreadableFlags(_ invocation: Invocation) -> Bool {
     invocation.layers.contains { layer in
       guard flagSets.indices.contains(layer), case .isUnknown = flagSets[layer].absence else {
         return false

@@ -39,7 +39,7 @@ public struct LoadBalancer: Sendable {
   public private(set) var address: Located<String>?
   public let vip: Located<String>?
   /// The listen addresses as `host:port`. An empty host means all addresses.
-  public let listens: [Located<String>]
+  public let listenAddresses: [Located<String>]
   public private(set) var domains: [FailureDomain]
   public private(set) var backends: Backends
   /// Whether the list of backends is complete.
@@ -55,7 +55,7 @@ public struct LoadBalancer: Sendable {
   /// The idle timeout in milliseconds.
   public let idleTimeout: Fact<Int64>?
   /// The ranges of settings that also apply to services other than the API.
-  private let sharedPlaces: [Span]
+  private let sharedSettingRanges: [Span]
   /// The keepalived instances on its machine.
   public private(set) var vrrp: [VRRPInstance]
   /// The leader election settings of kube-vip.
@@ -82,7 +82,7 @@ public struct LoadBalancer: Sendable {
     self.node = node
     address = fact.address
     vip = fact.vip
-    listens = fact.listens
+    listenAddresses = fact.listenAddresses
     domains = fact.domains
     self.backends = backends
     hasAllBackends = !fact.mayHaveMoreBackends
@@ -93,7 +93,7 @@ public struct LoadBalancer: Sendable {
     mismatch = wantsTLS ? fact.mismatch : nil
     routeFault = wantsTLS ? fact.routeFault : nil
     idleTimeout = fact.idleTimeout
-    sharedPlaces = fact.sharedPlaces
+    sharedSettingRanges = fact.sharedSettingRanges
     vrrp = fact.vrrp
     kubeVIP = fact.kubeVIP
     span = fact.span
@@ -107,7 +107,7 @@ public struct LoadBalancer: Sendable {
   }
 
   /// Returns a replica with a new name. If `node` is `nil`, it runs on a dedicated machine.
-  public func another(
+  public func replica(
     named name: String, on node: Int?, in domains: [FailureDomain]
   ) -> LoadBalancer {
     var other = standing(in: domains)
@@ -124,7 +124,7 @@ public struct LoadBalancer: Sendable {
   public var isRefused: Bool { mismatch?.value == .refused }
 
   /// Returns a copy without the config and timing faults that prevent startup.
-  public func starting() -> LoadBalancer {
+  public func withoutStartupFaults() -> LoadBalancer {
     var other = self
     if kubeVIP?.isRefused == true { other.kubeVIP = nil }
     if isRefused { other.mismatch = nil }
@@ -132,7 +132,7 @@ public struct LoadBalancer: Sendable {
   }
 
   /// Returns this load balancer with kube-vip requesting its lease from the local API server.
-  public func leasingLocally() -> LoadBalancer {
+  public func usingLocalLease() -> LoadBalancer {
     var other = self
     other.kubeVIP?.leaseServer = nil
     return other
@@ -148,7 +148,7 @@ public struct LoadBalancer: Sendable {
         var fact = backend.fact
         (fact.isDisabled, fact.check) = (false, nil)
         fact.text = fact.text.map { _ in backend.fact.host }
-        return Backend(fact, apiServer: backend.apiServer, isSupposed: backend.isSupposed)
+        return Backend(fact, apiServer: backend.apiServer, isInferred: backend.isInferred)
       }, list: list)
     return other
   }
@@ -161,7 +161,7 @@ public struct LoadBalancer: Sendable {
       let left = backends.filter { $0.apiServer == nil || apiServers[$0.apiServer] != nil }
       other.backends = .stated(
         left.map {
-          Backend($0.fact, apiServer: apiServers[$0.apiServer], isSupposed: $0.isSupposed)
+          Backend($0.fact, apiServer: apiServers[$0.apiServer], isInferred: $0.isInferred)
         }, list: list)
     }
     return other
@@ -198,7 +198,7 @@ public struct LoadBalancer: Sendable {
 
   /// Returns whether an edit at `place` would also affect services other than the API.
   public func isShared(_ place: Span) -> Bool {
-    sharedPlaces.contains { shared in
+    sharedSettingRanges.contains { shared in
       shared.file == place.file && shared.start <= place.start && place.end <= shared.end
     }
   }
@@ -223,12 +223,12 @@ public struct Backend: Sendable {
   /// The index of the matching API server, if there is one.
   public let apiServer: Int?
   /// Whether the API server was matched by elimination rather than by name or address.
-  public let isSupposed: Bool
+  public let isInferred: Bool
 
-  public init(_ fact: BackendFact, apiServer: Int?, isSupposed: Bool = false) {
+  public init(_ fact: BackendFact, apiServer: Int?, isInferred: Bool = false) {
     self.fact = fact
     self.apiServer = apiServer
-    self.isSupposed = isSupposed
+    self.isInferred = isInferred
   }
 
   /// Whether the host is an IP address that identifies one machine. A name may be an alias, and a

@@ -19,15 +19,15 @@ public struct MachineGroup: Sendable {
   public let kind: String
   /// The number of machines, if it is fixed.
   public var size: Located<Int>?
-  /// The minimum size of a scaling group. `largest` is the maximum.
-  public var smallest: Located<Int>?
-  public var largest: Located<Int>?
+  /// The minimum size of a scaling group. `maximumSize` is the maximum.
+  public var minimumSize: Located<Int>?
+  public var maximumSize: Located<Int>?
   /// The number of machines beyond `size` that a rollout may create.
   public var maxSurge: Located<String>?
   /// The known failure domains in which machines may start.
   public var places: [FailureDomain] = []
   /// The names, such as kOps subnets, that another document must resolve to failure domains
-  /// (`ClusterFragment.placeNames`).
+  /// (`ClusterFragment.domainsByName`).
   public var unresolved: [Located<String>] = []
   public var span: Span
 

@@ -15,7 +15,7 @@ public final class Member: Sendable {
   /// Whether the member has ever started. Live output can list a member that was only added.
   public let isStarted: Bool
   /// Whether etcd still counts the member, although its machine no longer exists.
-  public let isGone: Bool
+  public let isMachineGone: Bool
   /// The hexadecimal member ID, if live output shows it.
   public let id: String?
   /// The member's own failure domains, in addition to those of its node.
@@ -27,7 +27,7 @@ public final class Member: Sendable {
   public init(
     name: String, isNameStated: Bool, clientURLs: [Located<String>], peerURLs: [Located<String>],
     listenURLs: [Located<String>] = [], node: Int?, isLearner: Bool, isStarted: Bool = true,
-    isGone: Bool = false,
+    isMachineGone: Bool = false,
     id: String? = nil, domains: [FailureDomain], span: Span,
     statedNode: Located<String>? = nil
   ) {
@@ -39,7 +39,7 @@ public final class Member: Sendable {
     self.node = node
     self.isLearner = isLearner
     self.isStarted = isStarted
-    self.isGone = isGone
+    self.isMachineGone = isMachineGone
     self.id = id
     self.domains = domains
     self.span = span
@@ -56,5 +56,5 @@ public final class Member: Sendable {
 
   /// Whether the member can vote. One that never started or is gone still counts toward quorum
   /// size.
-  public var isThere: Bool { isStarted && !isGone }
+  public var canVote: Bool { isStarted && !isMachineGone }
 }

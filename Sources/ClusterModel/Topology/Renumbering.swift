@@ -2,11 +2,11 @@ public import Syntax
 
 /// A map from old to new indices after some items were removed from a list.
 public struct Renumbering: Sendable {
-  private let numbers: [Int?]
+  private let newIndices: [Int?]
 
   public init(count: Int, without gone: Set<Int>) {
     var next = 0
-    numbers = (0..<count).map { index in
+    newIndices = (0..<count).map { index in
       guard !gone.contains(index) else { return nil }
       defer { next += 1 }
       return next
@@ -15,7 +15,7 @@ public struct Renumbering: Sendable {
 
   /// Returns the new index, or `nil` if the item was removed or `old` is `nil`.
   public subscript(old: Int?) -> Int? {
-    old.flatMap { numbers.indices.contains($0) ? numbers[$0] : nil }
+    old.flatMap { newIndices.indices.contains($0) ? newIndices[$0] : nil }
   }
 }
 
@@ -39,7 +39,7 @@ extension Member {
     Member(
       name: name, isNameStated: isNameStated, clientURLs: keepsAddresses ? clientURLs : [],
       peerURLs: keepsAddresses ? peerURLs : [], listenURLs: keepsAddresses ? listenURLs : [],
-      node: node, isLearner: isLearner, isStarted: isStarted, isGone: isGone,
+      node: node, isLearner: isLearner, isStarted: isStarted, isMachineGone: isMachineGone,
       id: keepsAddresses ? id : nil, domains: domains, span: span, statedNode: statedNode)
   }
 
@@ -48,7 +48,8 @@ extension Member {
     Member(
       name: name, isNameStated: isNameStated, clientURLs: clientURLs ?? self.clientURLs,
       peerURLs: peerURLs, listenURLs: listenURLs, node: node,
-      isLearner: isLearner ?? self.isLearner, isStarted: isStarted, isGone: isGone, id: id,
+      isLearner: isLearner ?? self.isLearner, isStarted: isStarted, isMachineGone: isMachineGone,
+      id: id,
       domains: domains, span: span, statedNode: statedNode)
   }
 }

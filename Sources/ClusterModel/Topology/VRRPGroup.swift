@@ -81,7 +81,7 @@ extension Cluster {
 
   /// Returns the failover behavior of a load balancer, or `nil` if it shares no VIP with another
   /// machine.
-  public func hold(of balancer: LoadBalancer) -> VRRPHold? {
+  public func vrrpHold(of balancer: LoadBalancer) -> VRRPHold? {
     if balancer.vrrp.isEmpty || balancer.isKernelBased { return nil }
     let own = Set(balancer.vrrp.map(\.name.span))
     for group in vrrpGroups where group.members.count > 1 {
@@ -109,7 +109,7 @@ public struct VRRPHold: Sendable {
   public let priority: Int?
   /// Whether the machine takes the VIP from a lower-priority peer.
   public let preempts: Bool
-  public let withoutProxy: Loss
+  public let onProxyFailure: Loss
 
   init(_ address: String, _ instance: VRRPInstance) {
     self.address = address
@@ -118,14 +118,14 @@ public struct VRRPHold: Sendable {
     let weights = instance.scripts.map(\.weight.value)
     if instance.isIncomplete || instance.tracksNonScripts || weights.contains(where: { $0 == nil })
     {
-      withoutProxy = .givesUp
+      onProxyFailure = .givesUp
     } else if weights.contains(0), priority != VRRPInstance.ownerPriority {
-      withoutProxy = .givesUp
+      onProxyFailure = .givesUp
     } else {
       // It is unknown which script tracks the proxy, so assume the one with the largest weight.
       let cost = weights.compactMap { $0?.magnitude }.max() ?? 0
       let fall = Int(min(cost, UInt(VRRPInstance.ownerPriority)))
-      withoutProxy = .keeps(
+      onProxyFailure = .keeps(
         priority: priority.map { $0 == VRRPInstance.ownerPriority ? $0 : max(1, $0 - fall) })
     }
   }
@@ -133,15 +133,15 @@ public struct VRRPHold: Sendable {
   /// Returns whether `other` holds the VIP while this machine is up but its proxy is down, either
   /// because it already did or because it preempts.
   public func yields(to other: VRRPHold) -> Bool {
-    guard case .keeps(let left) = withoutProxy else { return true }
+    guard case .keeps(let left) = onProxyFailure else { return true }
     guard let left, let priority, let rival = other.priority else { return false }
     return rival > priority || (other.preempts && rival > left)
   }
 
   /// Returns whether this machine wins the VIP over `other` when both proxies are down.
-  public func outlasts(_ other: VRRPHold) -> Bool {
-    guard case .keeps(let own?) = withoutProxy else { return false }
-    guard case .keeps(let rival) = other.withoutProxy else { return true }
+  public func winsVIP(_ other: VRRPHold) -> Bool {
+    guard case .keeps(let own?) = onProxyFailure else { return false }
+    guard case .keeps(let rival) = other.onProxyFailure else { return true }
     return rival.map { $0 <= own } ?? false
   }
 }

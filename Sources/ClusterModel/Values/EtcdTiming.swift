@@ -7,19 +7,19 @@ public struct EtcdTiming: Sendable {
   /// The flag for the election timeout in milliseconds.
   public static let electionFlag = "election-timeout"
   /// The default heartbeat interval in milliseconds (server/embed/config.go, `TickMs`).
-  public static let standardHeartbeat: Int64 = 100
+  public static let defaultHeartbeat: Int64 = 100
   /// The default election timeout in milliseconds (server/embed/config.go, `ElectionMs`).
-  public static let standardElection: Int64 = 1_000
+  public static let defaultElectionTimeout: Int64 = 1_000
   /// The maximum election timeout in milliseconds (server/embed/config.go, `maxElectionMs`).
-  public static let longestElection: Int64 = 50_000
+  public static let maximumElectionTimeout: Int64 = 50_000
   /// The minimum ratio of election timeout to heartbeat interval (server/embed/config.go,
   /// `Validate`).
-  public static let fewestHeartbeats: Int64 = 5
+  public static let minimumHeartbeatRatio: Int64 = 5
   /// The longest plausible round trip in milliseconds. A longer heartbeat interval is probably a
   /// typo.
-  public static let longestHeartbeat: Int64 = 500
+  public static let maximumPlausibleHeartbeat: Int64 = 500
   /// The ratio that etcd's tuning guide recommends and its defaults use.
-  public static let advisedHeartbeats: Int64 = 10
+  public static let recommendedHeartbeatRatio: Int64 = 10
 
   /// The heartbeat interval in milliseconds.
   public let heartbeat: Fact<Int64>
@@ -27,8 +27,8 @@ public struct EtcdTiming: Sendable {
   public let election: Fact<Int64>
 
   public init(_ invocation: Invocation) {
-    heartbeat = Self.value(of: Self.heartbeatFlag, in: invocation, Self.standardHeartbeat)
-    election = Self.value(of: Self.electionFlag, in: invocation, Self.standardElection)
+    heartbeat = Self.value(of: Self.heartbeatFlag, in: invocation, Self.defaultHeartbeat)
+    election = Self.value(of: Self.electionFlag, in: invocation, Self.defaultElectionTimeout)
   }
 
   /// Returns a timing. With `--config-file`, etcd ignores all other flags.

@@ -9,14 +9,14 @@ public enum FailureClass: Hashable, Sendable {
   case dependency(Dependency.Kind)
 
   /// The built-in class names in report order. A failure domain level cannot use any of them.
-  public static let names = named.map(\.name)
-  private static let named: [FailureClass] = [
+  public static let names = builtIn.map(\.name)
+  private static let builtIn: [FailureClass] = [
     .node, .etcdMember, .apiServer, .controllerManager, .scheduler, .loadBalancer, .machine,
   ]
 
   public init(_ name: String) {
     self =
-      Self.named.first { $0.name == name } ?? Dependency.Kind(rawValue: name).map(Self.dependency)
+      Self.builtIn.first { $0.name == name } ?? Dependency.Kind(rawValue: name).map(Self.dependency)
       ?? .domain(name)
   }
 

@@ -35,7 +35,7 @@ public enum HostName {
   }
 
   /// Returns whether two names refer to the same machine. One of them may lack the domain.
-  public static func areOne(_ one: String, _ other: String) -> Bool {
+  public static func areEquivalent(_ one: String, _ other: String) -> Bool {
     let (one, other) = (key(one), key(other))
     return one == other || label(one) == other || label(other) == one
   }

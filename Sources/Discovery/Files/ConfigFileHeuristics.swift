@@ -6,7 +6,7 @@ package enum ConfigFileHeuristics {
   private static let fileExtensions: Set<String> = [
     "yaml", "yml", "json", "cfg", "conf", "service", "ini", "env",
   ]
-  private static let subjects = [
+  private static let controlPlaneKeywords = [
     "kube", "etcd", "haproxy", "keepalived", "k0s", "k3s", "rke", "inventory", "nodes", "cluster",
     "hosts",
   ]
@@ -15,7 +15,7 @@ package enum ConfigFileHeuristics {
   package static func isName(_ name: String) -> Bool {
     let steps = name.lowercased().split(separator: ".").map(String.init)
     guard steps.count > 1, let last = steps.last else { return false }
-    return fileExtensions.contains(last) && subjects.contains(where: steps[0].hasPrefix)
+    return fileExtensions.contains(last) && controlPlaneKeywords.contains(where: steps[0].hasPrefix)
       && !["kubeconfig", "clusterissuer", "clusterrole"].contains(where: steps[0].hasPrefix)
   }
 
@@ -29,7 +29,9 @@ package enum ConfigFileHeuristics {
     if isName(name) {
       // The k3s installer leaves an empty environment file.
       if bytes.isEmpty, !name.hasSuffix(".env") { return "is empty" }
-      if let mark = marks.first(where: { bytes.starts(with: $0.mark.utf8) }) { return mark.reason }
+      if let mark = foreignContentPrefixes.first(where: { bytes.starts(with: $0.mark.utf8) }) {
+        return mark.reason
+      }
     }
     let isEncrypted = encryptionPrefixes.contains { bytes.starts(with: $0.utf8) }
     guard isBinary && TextEncoding.utf8(bytes) == nil || isEncrypted, isName(name),
@@ -39,7 +41,7 @@ package enum ConfigFileHeuristics {
   }
 
   /// The prefixes of other content that is often saved under a config file's name by mistake.
-  private static let marks: [(mark: String, reason: String)] = [
+  private static let foreignContentPrefixes: [(mark: String, reason: String)] = [
     ("<!DOCTYPE", "is an HTML page"), ("<!doctype", "is an HTML page"),
     ("<html", "is an HTML page"),
     ("{\\rtf", "is rich text (RTF), not plain text"), ("404", "contains an HTTP 404 error message"),

@@ -58,7 +58,7 @@ package struct InputGatherer {
     guard let configuration = finder.configuration(inFolder: root), !configuration.clusters.isEmpty
     else { return }
     let top = finder.absolute(root)
-    list.declaringScans.append((top, configuration))
+    list.scansWithDeclaredClusters.append((top, configuration))
     for listed in configuration.clusters.flatMap(\.paths) {
       let absolute = finder.absolute(configuration.path(of: listed.value))
       guard absolute.hasPrefix("\(top)/") else { continue }
@@ -80,7 +80,7 @@ package struct InputGatherer {
   private mutating func add(_ path: String, standardInputName: String) {
     if path == "-" {
       do throws(System.Failure) {
-        take(standardInputName, .named, try InputText.read(descriptor: 0))
+        addFile(standardInputName, .named, try InputText.read(descriptor: 0))
       } catch {
         list.unreadable.append((standardInputName, error.message))
       }
@@ -90,7 +90,7 @@ package struct InputGatherer {
       let folder = Self.trimmed(path)
       overridesExclude =
         finder.configuration(inFolder: folder)?.excludes(allOf: finder.absolute(folder)) ?? false
-      scan(folder, root: folder, depth: 0, ignores: ignoresAbove(folder))
+      scan(folder, root: folder, depth: 0, ignores: parentIgnores(folder))
       addDeclaredPaths(below: folder)
     } else {
       read(path, .named)
@@ -100,7 +100,7 @@ package struct InputGatherer {
   private mutating func queryCluster(_ path: String) {
     do throws(System.Failure) {
       let cluster = try LiveCluster.read(path, live)
-      take(cluster.path, .named, InputText(bytes: cluster.bytes))
+      addFile(cluster.path, .named, InputText(bytes: cluster.bytes))
       list.notices += cluster.notices
     } catch {
       list.unreadable.append((path, error.message))
@@ -113,14 +113,14 @@ package struct InputGatherer {
       if System.Temporary.isName(PathName.base(path)) {
         throw System.Failure(message: "is a temporary file from an interrupted run: delete it")
       }
-      take(path, origin, try InputText.read(path))
+      addFile(path, origin, try InputText.read(path))
     } catch {
       seen.insert(path)
       list.unreadable.append((path, error.message))
     }
   }
 
-  private mutating func take(
+  private mutating func addFile(
     _ path: String, _ origin: InputList.Origin, _ text: InputText, copy: Copy? = nil,
     isLink: Bool = false
   ) {
@@ -158,7 +158,7 @@ package struct InputGatherer {
       })
     func isCopy(_ file: Found) -> Bool {
       guard let copy = file.copy, !machines.contains(copy.path) else { return false }
-      guard copy.isStored else { return true }
+      guard copy.isCopyIfNameInUse else { return true }
       let name = PathName.base(file.path)
       return [name, PathClassifier.nameInUse(name)].contains(where: names.contains)
     }
@@ -245,7 +245,7 @@ package struct InputGatherer {
         scan(
           path, root: root, depth: depth + 1, ignores: ignores,
           copy: copy
-            ?? (PathClassifier.isArchive(name) ? Copy(path: path, isStored: true) : nil))
+            ?? (PathClassifier.isArchive(name) ? Copy(path: path, isCopyIfNameInUse: true) : nil))
       case .file: visit(path, name, root: root, ignores, copy)
       case .link where System.kind(of: path) == .file:
         visit(path, name, root: root, ignores, copy, isLink: true)
@@ -302,7 +302,7 @@ package struct InputGatherer {
       if copy == nil, let reason = ConfigFileHeuristics.reason(path, bytes, isBinary: isBinary) {
         list.unreadableInScan.append((path, reason))
       }
-      if isBinary ? TextEncoding.utf8(bytes) == nil : SourceCodeDetector.isProgram(name, bytes) {
+      if isBinary ? TextEncoding.utf8(bytes) == nil : SourceCodeDetector.isSourceCode(name, bytes) {
         return
       }
       if ScriptLimit.isExceeded(
@@ -310,7 +310,7 @@ package struct InputGatherer {
       {
         throw System.Failure(message: ScriptLimit.reason)
       }
-      take(path, .scanned(folder: root), text, copy: copy, isLink: isLink)
+      addFile(path, .scanned(folder: root), text, copy: copy, isLink: isLink)
     } catch {
       if copy == nil { list.unreadableInScan.append((path, error.message)) }
     }
@@ -352,7 +352,7 @@ package struct InputGatherer {
   }
 
   /// Returns the .gitignore files of a relative path's parents, up to the current directory.
-  private func ignoresAbove(_ folder: String) -> [Ignores] {
+  private func parentIgnores(_ folder: String) -> [Ignores] {
     guard !folder.hasPrefix("/"), folder != ".", !folder.hasPrefix("..") else { return [] }
     return PathName.ancestorDirectories(from: folder).dropFirst().reversed().compactMap(readIgnores)
   }

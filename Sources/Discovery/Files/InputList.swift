@@ -56,7 +56,7 @@ package struct InputList: Sendable {
   package var faults: [ConfigurationFinder.Fault] = []
 
   /// The scanned directories, as absolute paths, whose config declares clusters.
-  package var declaringScans: [(root: String, configuration: Configuration)] = []
+  package var scansWithDeclaredClusters: [(root: String, configuration: Configuration)] = []
 
   package init() {}
 

@@ -12,7 +12,7 @@ internal import SystemCalls
 /// The text of an input. An input over the size limit is streamed through `ListFilter`.
 struct InputText {
   /// The maximum size of a streamed input. A dump of 5,000 nodes and 150,000 pods has about 1.5 GB.
-  static let streamBytes = 16 << 30
+  static let maxStreamBytes = 16 << 30
 
   let bytes: [UInt8]
   /// The original positions, if the input was filtered.
@@ -40,7 +40,7 @@ struct InputText {
 
   /// Reads the parts that `next` returns, up to an empty one.
   static func read(
-    limit: Int = SyntaxLimits.fileBytes, streamLimit: Int = streamBytes,
+    limit: Int = SyntaxLimits.fileBytes, streamLimit: Int = maxStreamBytes,
     next: () throws(System.Failure) -> [UInt8]
   ) throws(System.Failure) -> InputText {
     var part: [UInt8] = []

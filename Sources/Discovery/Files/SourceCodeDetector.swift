@@ -18,7 +18,7 @@ package enum SourceCodeDetector {
     """.fields(at: " "))
 
   /// File names that identify a file without an extension.
-  private static let names: Set<Substring> = [
+  private static let extensionlessNames: Set<Substring> = [
     "Makefile", "GNUmakefile", "makefile", "Dockerfile", "Containerfile", "Jenkinsfile",
     "Vagrantfile",
     "Rakefile", "Gemfile", "Tiltfile", "Earthfile", "Justfile", "justfile", "BUILD", "WORKSPACE",
@@ -28,30 +28,30 @@ package enum SourceCodeDetector {
   /// Returns whether a file name identifies source code or a related file.
   package static func isName(_ name: String) -> Bool {
     let parts = name.fields(at: ".", keepsEmpty: true)
-    return names.contains(parts[0])
+    return extensionlessNames.contains(parts[0])
       || parts.count > 1 && fileExtensions.contains(parts[parts.count - 1][...])
       || parts.count > 1 && fileExtensions.contains(Substring(parts[parts.count - 1].lowercased()))
   }
 
   /// The file extensions of config, documentation and shell scripts.
-  private static let texts: Set<String> = [
+  private static let textExtensions: Set<String> = [
     "yaml", "yml", "json", "cfg", "conf", "ini", "env", "service", "tf", "sh", "bash", "txt",
     "text",
     "org", "log", "md", "markdown", "mdx", "rst", "adoc", "asciidoc", "wiki", "textile",
   ]
   /// The openings of multiline string literals.
-  private static let strings: [StaticString] = [
+  private static let multilineStringOpeners: [StaticString] = [
     "= '''\n", "(\"\"\"\n", "= \"\"\"\n", "= `\n", "(`\n",
   ]
 
   /// Returns whether a file is source code: it has the shebang of an interpreter other than a
   /// shell, a code generator's notice, or a multiline string literal.
-  package static func isProgram(_ name: String, _ bytes: [UInt8]) -> Bool {
+  package static func isSourceCode(_ name: String, _ bytes: [UInt8]) -> Bool {
     if bytes.starts(with: "#!".utf8) { return isScript(bytes) }
     let fileExtension = name.fields(at: ".").dropFirst().last?.lowercased()
-    guard let fileExtension, !texts.contains(fileExtension) else { return false }
+    guard let fileExtension, !textExtensions.contains(fileExtension) else { return false }
     return isGeneratedCode(bytes) && fileExtension != "tfvars"
-      || strings.contains { ByteSearch.contains($0, in: bytes) }
+      || multilineStringOpeners.contains { ByteSearch.contains($0, in: bytes) }
   }
 
   /// Returns whether the first 2 KiB have a code generator's notice. Config is often generated too, so

@@ -16,7 +16,8 @@ package enum TextEncoding {
     {
       return utf8(Array(bytes[..<zero])) ?? Array(bytes[..<zero])
     }
-    guard let (width, isBig, start) = form(of: bytes), (bytes.count - start) % width == 0 else {
+    guard let (width, isBig, start) = detectEncoding(of: bytes), (bytes.count - start) % width == 0
+    else {
       return nil
     }
     var units: [UInt32] = []
@@ -39,7 +40,7 @@ package enum TextEncoding {
 
   /// Returns the code unit size, the byte order and the start of the text. Without a byte order
   /// mark, they are inferred from the zeros in the first characters (YAML 1.2, section 5.2).
-  private static func form(of bytes: [UInt8]) -> (width: Int, isBig: Bool, start: Int)? {
+  private static func detectEncoding(of bytes: [UInt8]) -> (width: Int, isBig: Bool, start: Int)? {
     guard bytes.count >= 4 else { return nil }
     return switch (bytes[0], bytes[1], bytes[2], bytes[3]) {
     case (0xFF, 0xFE, 0, 0): (4, false, 4)

@@ -25,9 +25,10 @@ struct Kubectl {
   /// Sends the requests in parallel, and returns their responses in the same order.
   func get(_ requests: [LiveRequest], seconds: Int = .max) -> [Response] {
     let seconds = timeout(min(seconds, options.seconds))
-    return System.run(sideBySide: requests.map { prefix + $0.words }, seconds: seconds).map {
-      Self.response($0, seconds: seconds)
-    }
+    return System.run(sideBySide: requests.map { prefix + $0.kubectlArguments }, seconds: seconds)
+      .map {
+        Self.response($0, seconds: seconds)
+      }
   }
 
   /// Returns the timeout, shortened to the deadline if there is one.

@@ -9,19 +9,20 @@ struct LeaseWatch {
   let kubectl: Kubectl
   let options: LiveOptions
 
-  private static let window = LiveQuery.Watch.seconds * 1000
+  private static let windowMilliseconds = LiveQuery.Watch.seconds * 1000
   private static let pauseMilliseconds = 1000
   /// A poll that hangs on a dead API server is abandoned after this many seconds.
-  private static let pollSeconds = 5
+  private static let pollTimeoutSeconds = 5
   /// The watch gives up after this many milliseconds if polls keep failing.
-  private static let limit = 2 * window
+  private static let timeoutMilliseconds = 2 * windowMilliseconds
 
   /// Returns the result of the watch, or the error that prevented the first reading.
   func run() -> Result<LiveQuery.Watch, System.Failure> {
     defer { options.progress?(nil) }
     let result = renewTimes(seconds: .max).map(watch)
     // One second of the deadline is left for the snapshot.
-    let pause = min(options.settledAt, (options.deadline ?? .max) - 1000) - System.milliseconds
+    let pause =
+      min(options.earliestWatchEnd, (options.deadline ?? .max) - 1000) - System.milliseconds
     if case .success = result, pause > 0 {
       options.progress?("waiting for readiness probes to catch up")
       System.sleep(milliseconds: pause)
@@ -31,7 +32,7 @@ struct LeaseWatch {
 
   private func watch(from baseline: [[String]: Renewal]) -> LiveQuery.Watch {
     let start = System.milliseconds
-    let end = min(start + Self.limit, options.deadline ?? .max)
+    let end = min(start + Self.timeoutMilliseconds, options.deadline ?? .max)
     let awaited = options.awaitedLeases.filter { host in
       baseline.values.contains { $0.host == host }
     }
@@ -45,9 +46,9 @@ struct LeaseWatch {
       options.progress?(
         "waiting for the API servers on \(pending.joined(separator: ", ")) to renew their leases "
           + "(\((sent - start) / 1000) s)")
-      if case .success(let leases) = renewTimes(seconds: Self.pollSeconds) {
+      if case .success(let leases) = renewTimes(seconds: Self.pollTimeoutSeconds) {
         renewed.formUnion(leases.filter { baseline[$0.key] != $0.value }.map(\.value.host))
-        if sent - start >= Self.window {
+        if sent - start >= Self.windowMilliseconds {
           return LiveQuery.Watch(renewed: renewed, isComplete: true)
         }
       }

@@ -100,7 +100,8 @@ struct LiveCluster {
     guard !hosts.isEmpty else { return }
     for object in objects(in: kubectl.get([.remainingNodes])[0], to: .remainingNodes) {
       let fields = object.fields
-      let isHost = fields.hosts.contains { own in hosts.contains { HostName.areOne(own, $0) } }
+      let isHost = fields.hosts.contains { own in hosts.contains { HostName.areEquivalent(own, $0) }
+      }
       if isHost, !fields.hosts.prefix(1).contains(where: hasNode) {
         workers.append((object, fields))
       }
@@ -125,7 +126,7 @@ struct LiveCluster {
   }
 
   private func hasNode(_ host: String) -> Bool {
-    (entries + workers).contains { $0.fields.hosts.contains { HostName.areOne($0, host) } }
+    (entries + workers).contains { $0.fields.hosts.contains { HostName.areEquivalent($0, host) } }
   }
 
   private mutating func add(_ objects: [LiveObject]) {

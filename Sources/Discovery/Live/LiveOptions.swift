@@ -15,7 +15,7 @@ package struct LiveOptions: Sendable {
   /// The hosts whose identity leases are watched for a renewal before the cluster is read.
   package var awaitedLeases: [String] = []
   /// The value of `System.milliseconds` before which the lease watch does not end, unless `deadline` is near.
-  package var settledAt = 0
+  package var earliestWatchEnd = 0
   /// Receives a status line during the lease watch, and `nil` when it ends.
   package var progress: (@Sendable (String?) -> Void)?
 

@@ -31,7 +31,7 @@ struct LiveRequest: Sendable {
   var condition = Condition.always
 
   /// The arguments for kubectl.
-  var words: [String] {
+  var kubectlArguments: [String] {
     (namespace.map { ["--namespace", $0] } ?? []) + ["get", resource] + arguments
       + (resource == "--raw" ? [] : ["--output", "json"])
   }
@@ -54,7 +54,7 @@ struct LiveRequest: Sendable {
 }
 
 extension LiveRequest {
-  private static let everything = Role.topology(affects: [.etcdMember, .apiServer])
+  private static let wholeTopologyRole = Role.topology(affects: [.etcdMember, .apiServer])
   private static let rolePrefix = "node-role.kubernetes.io/"
   private static let controlPlane = rolePrefix + "control-plane"
 
@@ -103,7 +103,8 @@ extension LiveRequest {
 
   /// Any one node. It identifies the distribution when the control plane has no nodes.
   static let sampleNode = LiveRequest(
-    subject: "the nodes", resource: "--raw", arguments: ["/api/v1/nodes?limit=1"], role: everything)
+    subject: "the nodes", resource: "--raw", arguments: ["/api/v1/nodes?limit=1"],
+    role: wholeTopologyRole)
 
   /// Every other node. The API cannot select nodes by address, so haplan filters the list itself.
   static let remainingNodes = LiveRequest(
@@ -113,18 +114,18 @@ extension LiveRequest {
   static func node(named name: String) -> LiveRequest {
     LiveRequest(
       subject: "node \(name)", resource: "node", arguments: [name, "--ignore-not-found"],
-      role: everything)
+      role: wholeTopologyRole)
   }
 
   private static func nodes(_ selector: String) -> LiveRequest {
     LiveRequest(
       subject: "the control-plane nodes", resource: "nodes", arguments: ["--selector", selector],
-      role: everything)
+      role: wholeTopologyRole)
   }
 
   private static func pods(_ selector: String) -> LiveRequest {
     LiveRequest(
       subject: "the control-plane pods", resource: "pods", namespace: "kube-system",
-      arguments: ["--selector", selector], role: everything)
+      arguments: ["--selector", selector], role: wholeTopologyRole)
   }
 }

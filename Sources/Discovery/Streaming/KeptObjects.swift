@@ -9,31 +9,35 @@ struct KeptObjects {
   mutating func selection(of object: RawNode) -> FieldSelection {
     guard let metadata = object["metadata"], let name = metadata["name"] else { return .keep }
     switch object["kind"]?.text ?? Self.impliedKind(of: object) {
-    case "Node": return Self.hasControlPlaneRole(metadata) ? Self.whole : Self.worker
-    case "Pod": return isUsed(pod: object, name: name) ? Self.whole : .drop
+    case "Node":
+      return Self.hasControlPlaneRole(metadata) ? Self.controlPlaneFields : Self.workerFields
+    case "Pod": return isUsed(pod: object, name: name) ? Self.controlPlaneFields : .drop
     case "Namespace": return Self.namespace
     case "EndpointSlice": return Self.endpointSlice
-    case "Endpoints": return name.matches("kubernetes") ? Self.whole : .drop
-    case "ConfigMap": return name.matches("kubeadm-config", "etcd-endpoints") ? Self.whole : .drop
-    case "Lease": return metadata["namespace"]?.matches("kube-system") == false ? .drop : Self.whole
+    case "Endpoints": return name.matches("kubernetes") ? Self.controlPlaneFields : .drop
+    case "ConfigMap":
+      return name.matches("kubeadm-config", "etcd-endpoints") ? Self.controlPlaneFields : .drop
+    case "Lease":
+      return metadata["namespace"]?.matches("kube-system") == false
+        ? .drop : Self.controlPlaneFields
     case nil, "DaemonSet", "ComponentStatus", "MutatingWebhookConfiguration",
       "ValidatingWebhookConfiguration", "ETCDSnapshotFile", "EtcdMember", "Etcd", "ClusterOperator":
-      return Self.whole
+      return Self.controlPlaneFields
     default:
       let isClusterAPI = object["apiVersion"]?.contains(anyOf: ["cluster.x-k8s.io/"]) == true
-      return isClusterAPI ? Self.whole : .drop
+      return isClusterAPI ? Self.controlPlaneFields : .drop
     }
   }
 
   // MARK: Fields
 
-  private static let whole: FieldSelection = [
+  private static let controlPlaneFields: FieldSelection = [
     "metadata": ["managedFields": .drop, "*": .keep],
     "status": ["images": .drop, "*": .keep],
     "*": .keep,
   ]
 
-  private static let worker: FieldSelection = .compact([
+  private static let workerFields: FieldSelection = .compact([
     "apiVersion": .keep, "kind": .keep, "metadata": identity,
     "spec": ["taints": .keep, "unschedulable": .keep],
     "status": [

@@ -17,7 +17,7 @@ struct ListFilter {
   private var objects = KeptObjects()
   /// The bytes that have arrived and are not yet kept or dropped.
   private var pending: [UInt8] = []
-  private var nextScan: Int
+  private var nextScanThreshold: Int
   private var isJSON: Bool?
   private var isInItems = false
   private var hasItems = false
@@ -33,16 +33,16 @@ struct ListFilter {
   init(limit: Int, batch: Int = 1 << 18) {
     self.limit = limit
     self.batch = batch
-    nextScan = batch
+    nextScanThreshold = batch
   }
 
   mutating func append(_ bytes: [UInt8]) throws(Failure) {
     pending += bytes
-    guard pending.count >= nextScan else { return }
+    guard pending.count >= nextScanThreshold else { return }
     try scan(isLast: false)
     guard pending.count <= limit else { throw .tooLarge }
     // Waiting for twice the remainder keeps the rescans of a large item linear.
-    nextScan = 2 * pending.count + batch
+    nextScanThreshold = 2 * pending.count + batch
   }
 
   mutating func finish() throws(Failure) {
@@ -58,7 +58,7 @@ struct ListFilter {
       let raw = RawBytes(bytes: bytes)
       let first = raw.skippingWhitespace(from: bytes.starts(with: [0xEF, 0xBB, 0xBF]) ? 3 : 0)
       if isJSON == nil, first + 3 < raw.count || isLast {
-        isJSON = raw.has("{", at: first) || raw.has("[", at: first)
+        isJSON = raw.hasText("{", at: first) || raw.hasText("[", at: first)
       }
       while let isJSON, used < raw.count, !isOverLimit {
         let next =
@@ -87,18 +87,18 @@ struct ListFilter {
   private mutating func keepJSON(_ raw: RawBytes, from start: Int, isLast: Bool) -> Int? {
     var offset = start
     while offset < raw.count, !isInItems {
-      if raw.has("\"", at: offset) {
+      if raw.hasText("\"", at: offset) {
         guard let end = raw.endOfString(at: offset) ?? (isLast ? raw.count : nil) else { break }
         isAfterItemsKey = raw.matches(offset..<end, "\"items\"")
         offset = end
         continue
       }
       // `jq .items` prints the array alone.
-      if raw.has("[", at: offset), depth == 0 || depth == 1 && isAfterItemsKey {
+      if raw.hasText("[", at: offset), depth == 0 || depth == 1 && isAfterItemsKey {
         (isInItems, hasSeenItem, hasKeptItem) = (true, false, false)
       }
-      if raw.has("[", at: offset) || raw.has("{", at: offset) { depth += 1 }
-      if raw.has("]", at: offset) || raw.has("}", at: offset) { depth -= 1 }
+      if raw.hasText("[", at: offset) || raw.hasText("{", at: offset) { depth += 1 }
+      if raw.hasText("]", at: offset) || raw.hasText("}", at: offset) { depth -= 1 }
       offset += 1
     }
     text.append(start..<offset, of: raw)
@@ -109,14 +109,14 @@ struct ListFilter {
     _ raw: RawBytes, from start: Int, isMalformed: inout Bool
   ) -> Int? {
     let mark = raw.skippingWhitespace(from: start)
-    if raw.has("]", at: mark) {
+    if raw.hasText("]", at: mark) {
       isInItems = false
       return start
     }
     let lead = hasSeenItem ? mark + 1 : start
     let first = raw.skippingWhitespace(from: lead)
     guard first < raw.count else { return nil }
-    if hasSeenItem && !raw.has(",", at: mark) || !raw.has("{", at: first) {
+    if hasSeenItem && !raw.hasText(",", at: mark) || !raw.hasText("{", at: first) {
       // An array of other values is not a List, so it is kept as it is.
       (isMalformed, isInItems) = (hasSeenItem, hasSeenItem)
       return hasSeenItem ? nil : start
@@ -146,7 +146,7 @@ struct ListFilter {
   private mutating func filterYAMLItem(_ raw: RawBytes, from start: Int, isLast: Bool) -> Int? {
     let line = raw.contentLine(from: start)
     guard isLast || (line?.content ?? raw.count) + 1 < raw.count else { return nil }
-    guard let line, raw.isDash(at: line.content) else {
+    guard let line, raw.startsSequenceEntry(at: line.content) else {
       isInItems = false
       return start
     }

@@ -11,7 +11,9 @@ struct RawBytes {
 
   func prefix(_ end: Int) -> RawBytes { RawBytes(bytes: .init(rebasing: bytes[..<end])) }
 
-  func has(_ byte: Unicode.Scalar, at offset: Int) -> Bool { self[offset] == UInt8(ascii: byte) }
+  func hasText(_ byte: Unicode.Scalar, at offset: Int) -> Bool {
+    self[offset] == UInt8(ascii: byte)
+  }
 
   func text(_ range: Range<Int>) -> String {
     String(decoding: UnsafeBufferPointer(rebasing: bytes[range]), as: UTF8.self)
@@ -61,10 +63,10 @@ struct RawBytes {
 
   /// Returns the end of the JSON value at an offset, or `nil` if it is incomplete.
   func endOfValue(at start: Int) -> Int? {
-    if has("\"", at: start) { return endOfString(at: start) }
-    guard has("{", at: start) || has("[", at: start) else {
+    if hasText("\"", at: start) { return endOfString(at: start) }
+    guard hasText("{", at: start) || hasText("[", at: start) else {
       return (min(start, count)..<count).first {
-        bytes[$0] <= 0x20 || has(",", at: $0) || has("]", at: $0) || has("}", at: $0)
+        bytes[$0] <= 0x20 || hasText(",", at: $0) || hasText("]", at: $0) || hasText("}", at: $0)
       }
     }
     var (offset, depth) = (start, 0)
@@ -97,10 +99,12 @@ struct RawBytes {
   }
 
   /// Returns whether only a comment or a line break follows an offset.
-  func isLineEnd(at offset: Int) -> Bool { self[offset] < 0x20 || has("#", at: offset) }
+  func isLineEnd(at offset: Int) -> Bool { self[offset] < 0x20 || hasText("#", at: offset) }
 
   /// Returns whether a block sequence entry starts at an offset.
-  func isDash(at offset: Int) -> Bool { has("-", at: offset) && self[offset + 1] <= 0x20 }
+  func startsSequenceEntry(at offset: Int) -> Bool {
+    hasText("-", at: offset) && self[offset + 1] <= 0x20
+  }
 
   /// Returns the first line with content from the line at `start` on, and the offset of that content.
   func contentLine(from start: Int) -> (start: Int, content: Int)? {
@@ -119,7 +123,9 @@ struct RawBytes {
     var offset = start
     while let line = contentLine(from: nextLine(after: offset)) {
       let indentation = line.content - line.start
-      if indentation < column || indentation == column && !(isKey && isDash(at: line.content)) {
+      if indentation < column
+        || indentation == column && !(isKey && startsSequenceEntry(at: line.content))
+      {
         return line.start
       }
       offset = line.content

@@ -26,7 +26,9 @@ struct RawNode {
 
   var isJSON: Bool { if case .json = style { true } else { false } }
 
-  private var isSequence: Bool { isJSON ? raw.has("[", at: start) : raw.isDash(at: start) }
+  private var isSequence: Bool {
+    isJSON ? raw.hasText("[", at: start) : raw.startsSequenceEntry(at: start)
+  }
 
   /// The entries of a mapping or the elements of a sequence. A scalar has none.
   var members: some Sequence<Member> {
@@ -66,12 +68,12 @@ struct RawNode {
   }
 
   private var scalar: Range<Int> {
-    if raw.has("\"", at: start) {
+    if raw.hasText("\"", at: start) {
       return raw.endOfString(at: start).map { start + 1..<$0 - 1 } ?? start..<start
     }
-    let first = raw.has("'", at: start) ? start + 1 : start
+    let first = raw.hasText("'", at: start) ? start + 1 : start
     var end = first
-    while raw[end] >= 0x20, !raw.has("'", at: end), !raw.has("#", at: end) { end += 1 }
+    while raw[end] >= 0x20, !raw.hasText("'", at: end), !raw.hasText("#", at: end) { end += 1 }
     while end > first, raw[end - 1] == 0x20 { end -= 1 }
     return first..<end
   }
@@ -80,7 +82,7 @@ struct RawNode {
     switch style {
     case .inline: return nil
     case .json:
-      return raw.has("{", at: start) || isSequence ? jsonMember(at: start + 1) : nil
+      return raw.hasText("{", at: start) || isSequence ? jsonMember(at: start + 1) : nil
     case .block(let column):
       guard isSequence || !"{[&*!|>".utf8.contains(raw[start]) && colon(after: start) != nil else {
         return nil
@@ -96,10 +98,12 @@ struct RawNode {
     let end = end(of: last)
     guard case .block(let column) = style else {
       let next = raw.skippingWhitespace(from: end)
-      return raw.has(",", at: next) ? jsonMember(at: next + 1) : nil
+      return raw.hasText(",", at: next) ? jsonMember(at: next + 1) : nil
     }
     let content = raw.skippingSpaces(from: end)
-    guard content < raw.count, content - end == column, raw.isDash(at: content) == isSequence else {
+    guard content < raw.count, content - end == column,
+      raw.startsSequenceEntry(at: content) == isSequence
+    else {
       return nil
     }
     return blockMember(at: content, from: end, column)
@@ -109,13 +113,13 @@ struct RawNode {
     var first = raw.skippingWhitespace(from: offset)
     var key = first..<first
     if !isSequence {
-      guard raw.has("\"", at: first), let end = raw.endOfString(at: first) else { return nil }
+      guard raw.hasText("\"", at: first), let end = raw.endOfString(at: first) else { return nil }
       let colon = raw.skippingWhitespace(from: end)
-      guard raw.has(":", at: colon) else { return nil }
+      guard raw.hasText(":", at: colon) else { return nil }
       key = first + 1..<end - 1
       first = raw.skippingWhitespace(from: colon + 1)
     }
-    guard first < raw.count, !raw.has("]", at: first) else { return nil }
+    guard first < raw.count, !raw.hasText("]", at: first) else { return nil }
     return Member(start: offset, key: key, value: RawNode(raw: raw, start: first, style: .json))
   }
 
@@ -132,7 +136,7 @@ struct RawNode {
     } else if let line = raw.contentLine(from: raw.nextLine(after: next)) {
       let indentation = line.content - line.start
       if indentation > column
-        || indentation == column && !isSequence && raw.isDash(at: line.content)
+        || indentation == column && !isSequence && raw.startsSequenceEntry(at: line.content)
       {
         value = RawNode(raw: raw, start: line.content, style: .block(column: indentation))
       }
@@ -144,7 +148,7 @@ struct RawNode {
   private func colon(after content: Int) -> Int? {
     var offset = content
     while raw[offset] >= 0x20 {
-      if raw.has(":", at: offset), raw[offset + 1] <= 0x20 { return offset }
+      if raw.hasText(":", at: offset), raw[offset + 1] <= 0x20 { return offset }
       offset += 1
     }
     return nil

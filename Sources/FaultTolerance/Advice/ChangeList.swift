@@ -5,7 +5,7 @@ struct ChangeList {
   /// The changes to load balancers, then to etcd members, then to control-plane nodes.
   private(set) var changes: [TopologyChange] = []
   private let layout: MachineLayout
-  private let further: [TopologyChange.Target]
+  private let newDomains: [TopologyChange.Target]
   /// The existing machine names, keyed by type.
   private var names: [MachineType: [String]] = [:]
 
@@ -13,7 +13,7 @@ struct ChangeList {
     self.layout = layout
     let count = (spread.loads.first?.count ?? 0) - layout.places.count
     let domains = layout.level == nil ? [] : layout.places.filter { $0.count == 1 }.map { $0[0] }
-    further =
+    newDomains =
       count > 0 ? NameGenerator.domains(count, besides: domains, layout.level ?? "") : []
     for machine in layout.machines { names[machine.type, default: []].append(machine.name) }
     let order = layout.types.indices.sorted {
@@ -44,7 +44,7 @@ struct ChangeList {
         leaving.removeFirst()
         changes.append(.move(machine(number), from: name(of: number) ?? "", to: target))
       } else if let model = layout.model(of: type) {
-        changes.append(.add(new(type, like: model), to: target(place)))
+        changes.append(.add(newMachine(type, like: model), to: target(place)))
       }
     }
     changes += leaving.map { .remove(machine($0), from: name(of: $0)) }
@@ -57,7 +57,7 @@ struct ChangeList {
 
   private func target(_ place: Int) -> TopologyChange.Target? {
     guard layout.level != nil else { return nil }
-    guard place < layout.places.count else { return further[place - layout.places.count] }
+    guard place < layout.places.count else { return newDomains[place - layout.places.count] }
     return .init(name: layout.places[place][0], isNew: false, isNamed: true)
   }
 
@@ -66,7 +66,7 @@ struct ChangeList {
     return .init(kind: machine.type.kind, name: machine.name, span: machine.span, number: number)
   }
 
-  private mutating func new(_ type: MachineType, like model: Int) -> TopologyChange.Machine {
+  private mutating func newMachine(_ type: MachineType, like model: Int) -> TopologyChange.Machine {
     let taken = layout.cluster.stated.workerNames.union(names.values.joined())
     let made =
       switch type.kind {

@@ -14,7 +14,7 @@ package struct Improvement: Sendable {
     package let voters: [Int]
 
     /// The number of changes that require work.
-    package var count: Int { changes.count(where: \.isWork) }
+    package var count: Int { changes.count(where: \.requiresWork) }
     /// Whether the option needs new failure domains.
     package var addsDomains: Bool { changes.contains { $0.target?.isNew ?? false } }
   }
@@ -27,9 +27,9 @@ package struct Improvement: Sendable {
   /// The best option; `nil` if none was found.
   package let best: Option?
   /// Whether the search proved that no smaller set of supported changes meets the goals.
-  package let isProven: Bool
+  package let isProvenMinimal: Bool
   /// Whether there are too few failure domains, regardless of the number of machines.
-  package let isHopeless: Bool
+  package let hasTooFewDomains: Bool
   private let search: ImprovementSearch
 
   /// Runs the search.
@@ -39,9 +39,9 @@ package struct Improvement: Sendable {
     let layout = MachineLayout(cluster, level: level)
     domains = layout.places.count { $0 != [""] }
     var search = ImprovementSearch(layout, goals)
-    isHopeless = search.isHopeless
+    hasTooFewDomains = search.hasTooFewDomains
     best = search.first(besides: nil)
-    isProven = search.isComplete
+    isProvenMinimal = search.isComplete
     self.search = search
   }
 
@@ -81,7 +81,7 @@ extension Assessment {
     guard status(of: .controlPlane) == .works, cluster.isControlPlaneComplete,
       cluster.etcd.isComplete
     else { return onceStarted?.improvement }
-    return ownGoals.map { Improvement(cluster, $0) }
+    return implicitGoals.map { Improvement(cluster, $0) }
   }
 }
 

@@ -35,24 +35,27 @@ extension Assessment {
 
   /// The requirements that are not met. If all are, the goal is to remove the single points of failure
   /// that the summary reports.
-  package var ownGoals: ImprovementGoals? {
+  package var implicitGoals: ImprovementGoals? {
     if let requirements = cluster.stated.requirements {
       let limit = requirements.unavailability?.value
       let isDownTooLong = limit.map { (unavailability(of: .apiWrite) ?? 0) > $0 } ?? false
       let own = goals(
-        requirements.allSurvived, unavailability: isDownTooLong ? limit : nil, isRequirement: true)
+        requirements.allFailuresToSurvive, unavailability: isDownTooLong ? limit : nil,
+        isRequirement: true)
       if let own { return own }
     }
     var asked: [Requirements.Survive] = []
     if tolerance(of: .controlPlane, against: .machine)?.figures?.guaranteed == 0 {
-      asked.append(Self.one(.machine, 1))
+      asked.append(Self.singleFailureGoal(.machine, 1))
     }
-    if let level = fatalLevel { asked.append(Self.one(.domain(level), 1)) }
+    if let level = levelWithSinglePointOfFailure {
+      asked.append(Self.singleFailureGoal(.domain(level), 1))
+    }
     return asked.isEmpty ? nil : goals(asked, unavailability: nil, isRequirement: false)
   }
 
   /// The first failure-domain type with a single point of failure, in the order of the summary.
-  package var fatalLevel: String? {
+  package var levelWithSinglePointOfFailure: String? {
     let main = cluster.mainLevel
     return ([main].compactMap(\.self) + cluster.levels.filter { $0 != main }).first { level in
       guard let row = tolerance(of: .controlPlane, against: .domain(level)) else { return false }
@@ -67,8 +70,8 @@ extension Assessment {
     return classes.map { failureClass in
       guard let row = tolerance(of: .controlPlane, against: failureClass), !row.isUpperBound,
         let count = row.figures?.guaranteed, count < row.total
-      else { return Self.one(failureClass, 1) }
-      return Self.one(failureClass, max(1, count))
+      else { return Self.singleFailureGoal(failureClass, 1) }
+      return Self.singleFailureGoal(failureClass, max(1, count))
     }
   }
 
@@ -86,7 +89,9 @@ extension Assessment {
     [.machine] + (cluster.mainLevel.map { [.domain($0)] } ?? [])
   }
 
-  private static func one(_ failureClass: FailureClass, _ count: Int) -> Requirements.Survive {
+  private static func singleFailureGoal(_ failureClass: FailureClass, _ count: Int)
+    -> Requirements.Survive
+  {
     .init(
       failures: [.init(className: failureClass.name, count: count)], service: .controlPlane,
       span: Span(FileID(0), 0, 0))
@@ -109,7 +114,7 @@ extension Assessment {
       if let row = tolerance(of: .controlPlane, against: failureClass),
         let count = row.figures?.guaranteed, count > 0, count < row.total, !row.isUpperBound
       {
-        kept.append(Self.one(failureClass, count))
+        kept.append(Self.singleFailureGoal(failureClass, count))
       }
     }
     return ImprovementGoals(
@@ -129,7 +134,7 @@ extension Assessment {
 extension Requirements {
   /// All failures to survive, including during maintenance, when a drained node is one more
   /// failure.
-  package var allSurvived: [Survive] {
+  package var allFailuresToSurvive: [Survive] {
     survive
       + [duringMaintenance].compactMap(\.self).map { entry in
         let drained = Failures(className: FailureClass.node.name, count: 1)

@@ -5,7 +5,7 @@ internal import Syntax
 /// assessed, best first, until one meets every goal.
 struct ImprovementSearch: Sendable {
   /// The most changes to consider. Anything larger is a redesign, for which there is `plan`.
-  private static let mostChanges = 12
+  private static let maxChanges = 12
   /// The most candidates to assess for the best option, and for the alternative.
   private static let (mostAssessed, mostBeside) = (150, 24)
 
@@ -24,9 +24,9 @@ struct ImprovementSearch: Sendable {
 
   /// Whether the failure domains that may be lost always contain at least half of the voting
   /// members.
-  var isHopeless: Bool {
+  var hasTooFewDomains: Bool {
     let count = layout.places.count { $0 != [""] }
-    return count > 0 && test.mostDomains > 0 && count <= 2 * test.mostDomains
+    return count > 0 && test.maxDomainsLost > 0 && count <= 2 * test.maxDomainsLost
   }
 
   private static func settings(of cluster: Cluster) -> [TopologyChange] {
@@ -55,7 +55,9 @@ struct ImprovementSearch: Sendable {
       settings.append(.fixBalancers(shut.map(\.name), isShut: isWhole))
     }
     if cluster.soleVIPHolder != nil { settings.append(.holdVIPOnEveryNode) }
-    if (cluster.schedulers + cluster.controllerManagers).contains(where: { $0.foreignServer != nil }
+    if (cluster.schedulers + cluster.controllerManagers).contains(where: {
+      $0.remoteAPIServer != nil
+    }
     ) {
       settings.append(.useLocalAPIServers)
     }
@@ -78,7 +80,7 @@ struct ImprovementSearch: Sendable {
   /// Returns the best option, or the best one of a different kind than `other`.
   mutating func first(besides other: Improvement.Option?) -> Improvement.Option? {
     // Promoting an existing learner is the least work.
-    let learners = layout.cluster.etcd.members.filter { $0.isLearner && $0.isThere }.map(\.name)
+    let learners = layout.cluster.etcd.members.filter { $0.isLearner && $0.canVote }.map(\.name)
     if other == nil, !learners.isEmpty, let option = option([.promote(learners)]) { return option }
     let idle = layout.nodesWithoutEtcdMember
     let members = layout.cluster.etcd.members
@@ -88,10 +90,10 @@ struct ImprovementSearch: Sendable {
       if let option = option([seat]) ?? option(gone + [seat]) { return option }
     }
     let mayAddDomains = !(other?.addsDomains ?? false)
-    if !mayAddDomains, isHopeless { return nil }
+    if !mayAddDomains, hasTooFewDomains { return nil }
     var spreads = SpreadSearch(layout, test, mayAddDomains: mayAddDomains)
     var assessed = 0
-    let most = other.map { mayAddDomains ? $0.count + 1 : Self.mostChanges } ?? Self.mostChanges
+    let most = other.map { mayAddDomains ? $0.count + 1 : Self.maxChanges } ?? Self.maxChanges
     for count in 0...most {
       for draft in drafts(count, &spreads) {
         guard assessed < (other == nil ? Self.mostAssessed : Self.mostBeside) else {
@@ -138,7 +140,7 @@ struct ImprovementSearch: Sendable {
 
   /// Returns the actions and machine kinds of the changes, without names.
   private static func kinds(_ changes: [TopologyChange]) -> [String] {
-    changes.filter(\.isWork).map { $0.action + ($0.machine?.kind.rawValue ?? "") }.sorted()
+    changes.filter(\.requiresWork).map { $0.action + ($0.machine?.kind.rawValue ?? "") }.sorted()
   }
 
   // MARK: Evaluation
@@ -153,7 +155,7 @@ struct ImprovementSearch: Sendable {
 
   /// Returns whether every change in the option is necessary.
   private func isMinimal(_ option: Improvement.Option) -> Bool {
-    option.changes.indices.filter { option.changes[$0].isWork }.allSatisfy { index in
+    option.changes.indices.filter { option.changes[$0].requiresWork }.allSatisfy { index in
       var fewer = option.changes
       fewer.remove(at: index)
       return self.option(fewer) == nil
@@ -162,7 +164,7 @@ struct ImprovementSearch: Sendable {
 
   func needsWitnessAlone(_ option: Improvement.Option) -> Bool {
     let new = Set(
-      option.changes.filter(\.isWork).compactMap(\.target).filter(\.isNew).map(\.name))
+      option.changes.filter(\.requiresWork).compactMap(\.target).filter(\.isNew).map(\.name))
     guard let level = layout.level, !new.isEmpty else { return false }
     let cluster = option.cluster
     let witnesses = Set(

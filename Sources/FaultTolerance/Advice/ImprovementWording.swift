@@ -18,17 +18,17 @@ package struct ImprovementWording {
   /// The changes as one imperative: `move master-2 to a third zone and lb-2 to zone b`.
   package var advice: String {
     let changes = option.changes.filter {
-      $0.isWork || $0.machine == nil || improvement.domains > 0
+      $0.requiresWork || $0.machine == nil || improvement.domains > 0
     }
     var clauses = changes.filter { $0.machine == nil }.map(step)
     var mentioned: Set<TopologyChange.Target> = []
     for action in ["move", "add", "remove", "place"] {
       let objects = Self.groups(changes.filter { $0.action == action }).map { group in
-        object(of: group, mentioned: &mentioned)
+        objectPhrase(of: group, mentioned: &mentioned)
       }
       if !objects.isEmpty { clauses.append("\(action) \(Self.joined(objects))") }
     }
-    if !spreads.isEmpty { clauses.append("spread \(Self.joined(spreads))") }
+    if !distributionPhrases.isEmpty { clauses.append("spread \(Self.joined(distributionPhrases))") }
     return Self.joined(clauses)
   }
 
@@ -69,7 +69,7 @@ package struct ImprovementWording {
   }
 
   /// Returns the words after the verb for changes that share an action and a destination.
-  private func object(
+  private func objectPhrase(
     of group: [TopologyChange], mentioned: inout Set<TopologyChange.Target>
   ) -> String {
     let machines = group.compactMap(\.machine)
@@ -92,7 +92,7 @@ package struct ImprovementWording {
       kinds.uniqued.map { kind in
         let count = kinds.count { $0 == kind }
         guard count == 1 else { return Words.counted(count, Self.noun(kind)) }
-        guard !isPlaced else { return Self.indefinite(kind) }
+        guard !isPlaced else { return Self.withIndefiniteArticle(kind) }
         let ordinal = kind == .master ? Self.ordinal(option.cluster.controlPlaneNodes.count) : nil
         return "\(ordinal.map { "a \($0)" } ?? "another") \(Self.noun(kind))"
       })
@@ -106,7 +106,7 @@ package struct ImprovementWording {
     }
   }
 
-  private static func indefinite(_ kind: TopologyChange.Kind) -> String {
+  private static func withIndefiniteArticle(_ kind: TopologyChange.Kind) -> String {
     "\(kind == .etcdMember ? "an" : "a") \(noun(kind))"
   }
 
@@ -127,7 +127,7 @@ package struct ImprovementWording {
   }
 
   /// The phrases for distributing the existing machines, if the input names no failure domains.
-  private var spreads: [String] {
+  private var distributionPhrases: [String] {
     guard improvement.domains == 0 else { return [] }
     // Control-plane nodes and etcd machines form one quorum, so they are counted together.
     return [[TopologyChange.Kind.master, .etcdMember], [.balancer]].compactMap { kinds in
@@ -193,7 +193,7 @@ package struct ImprovementWording {
   /// Returns a sentence that says there are too few failure domains, if that is so.
   package static func limit(of improvement: Improvement) -> String? {
     let level = improvement.level ?? ""
-    guard improvement.isHopeless else { return nil }
+    guard improvement.hasTooFewDomains else { return nil }
     let fallen =
       improvement.goals.unmet.flatMap(\.failures)
       .filter { $0.className == improvement.level }.map(\.count).max() ?? 1

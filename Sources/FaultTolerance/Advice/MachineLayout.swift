@@ -25,7 +25,7 @@ struct MachineLayout {
   let places: [[String]]
   /// The machine types that exist or can be added.
   private(set) var types: [MachineType] = []
-  private(set) var addable: Set<MachineType> = []
+  private(set) var addableTypes: Set<MachineType> = []
   private(set) var machines: [Machine] = []
   /// The indices of the members that count toward quorum size but are missing.
   let gone: [Int]
@@ -42,31 +42,32 @@ struct MachineLayout {
     self.level = level
     clientBalancers = Self.clientBalancers(of: cluster)
     backends = clientBalancers.map { cluster.apiServers(behind: cluster.balancers[$0]) }
-    gone = cluster.etcd.members.indices.filter { !cluster.etcd.members[$0].isThere }
+    gone = cluster.etcd.members.indices.filter { !cluster.etcd.members[$0].canVote }
     places = level.map { Self.places(of: cluster, at: $0) } ?? [[""]]
     addMachines()
-    addable = usualTypes
-    types = Set(machines.map(\.type)).union(addable).sorted {
+    addableTypes = standardTypes
+    types = Set(machines.map(\.type)).union(addableTypes).sorted {
       $0.rank.lexicographicallyPrecedes($1.rank)
     }
   }
 
   /// The standard machine type for each kind that the cluster has.
-  private var usualTypes: Set<MachineType> {
+  private var standardTypes: Set<MachineType> {
     var types: Set<MachineType> = []
-    let masters = machines.filter { $0.type.kind == .master && $0.type.serves }
+    let masters = machines.filter { $0.type.kind == .master && $0.type.runsAPIServer }
     if !masters.isEmpty {
       // A new control-plane node runs whatever all existing ones run.
       types.insert(
         MachineType(
-          kind: .master, votes: masters.contains { $0.type.votes }, serves: true,
-          balances: masters.allSatisfy { $0.type.balances }))
+          kind: .master, runsVotingMember: masters.contains { $0.type.runsVotingMember },
+          runsAPIServer: true,
+          runsLoadBalancer: masters.allSatisfy { $0.type.runsLoadBalancer }))
     }
     if machines.contains(where: { $0.type.kind == .etcdMember }) {
-      types.insert(MachineType(kind: .etcdMember, votes: true))
+      types.insert(MachineType(kind: .etcdMember, runsVotingMember: true))
     }
-    if machines.contains(where: { $0.type.balances }) {
-      types.insert(MachineType(kind: .balancer, balances: true))
+    if machines.contains(where: { $0.type.runsLoadBalancer }) {
+      types.insert(MachineType(kind: .balancer, runsLoadBalancer: true))
     }
     return types
   }
@@ -74,10 +75,10 @@ struct MachineLayout {
   /// The control-plane nodes without an etcd member in a stacked cluster, starting with those whose
   /// failure domain has the fewest members.
   var nodesWithoutEtcdMember: [String] {
-    let masters = machines.filter { $0.type.kind == .master && $0.type.serves }
-    guard masters.contains(where: \.type.votes) else { return [] }
+    let masters = machines.filter { $0.type.kind == .master && $0.type.runsAPIServer }
+    guard masters.contains(where: \.type.runsVotingMember) else { return [] }
     func members(beside machine: Machine) -> Int {
-      machines.count { $0.type.votes && $0.place == machine.place }
+      machines.count { $0.type.runsVotingMember && $0.place == machine.place }
     }
     let idle = masters.filter(\.members.isEmpty).map { (count: members(beside: $0), name: $0.name) }
     return idle.sorted {
@@ -106,8 +107,8 @@ struct MachineLayout {
     let exact = machines.firstIndex { $0.type == type }
     return exact
       ?? machines.firstIndex { machine in
-        machine.type.kind == type.kind && machine.type.serves == type.serves
-      } ?? machines.firstIndex { type.balances && $0.type.balances }
+        machine.type.kind == type.kind && machine.type.runsAPIServer == type.runsAPIServer
+      } ?? machines.firstIndex { type.runsLoadBalancer && $0.type.runsLoadBalancer }
   }
 
   // MARK: Gathering
@@ -136,11 +137,11 @@ struct MachineLayout {
   private mutating func addMachines() {
     for index in cluster.nodes.indices { add(node: index) }
     let members = cluster.etcd.members
-    for index in members.indices where members[index].node == nil && members[index].isThere {
+    for index in members.indices where members[index].node == nil && members[index].canVote {
       let member = members[index]
       machines.append(
         Machine(
-          type: MachineType(kind: .etcdMember, votes: !member.isLearner),
+          type: MachineType(kind: .etcdMember, runsVotingMember: !member.isLearner),
           name: member.name, span: span(member.domains) ?? member.span, node: nil,
           members: [index], balancers: [], place: place(member.domains)))
     }
@@ -155,7 +156,8 @@ struct MachineLayout {
       machines.append(
         Machine(
           type: MachineType(
-            kind: .balancer, balances: true, wiring: isUsual(balancer: index) ? 0 : index + 1),
+            kind: .balancer, runsLoadBalancer: true,
+            wiring: hasStandardWiring(balancer: index) ? 0 : index + 1),
           name: balancer.program?.name ?? balancer.name,
           span: span(balancer.domains) ?? balancer.span, node: nil, members: [],
           balancers: together, place: place(balancer.domains)))
@@ -165,19 +167,22 @@ struct MachineLayout {
   private mutating func add(node index: Int) {
     let node = cluster.nodes[index]
     let members = cluster.etcd.members.indices.filter {
-      cluster.etcd.members[$0].node == index && cluster.etcd.members[$0].isThere
+      cluster.etcd.members[$0].node == index && cluster.etcd.members[$0].canVote
     }
     let servers = cluster.apiServers.indices.filter { cluster.apiServers[$0].node == index }
     let balancers = clientBalancers.filter { cluster.balancers[$0].node == index }
     guard node.isControlPlane || !members.isEmpty || !balancers.isEmpty else { return }
     let domains = node.domains + members.flatMap { cluster.etcd.members[$0].domains }
-    let isUsual = servers.allSatisfy(isUsual(server:)) && balancers.allSatisfy(isUsual(balancer:))
+    let hasStandardWiring =
+      servers.allSatisfy(hasStandardWiring(server:))
+      && balancers.allSatisfy(hasStandardWiring(balancer:))
     machines.append(
       Machine(
         type: MachineType(
           kind: node.isControlPlane ? .master : members.isEmpty ? .balancer : .etcdMember,
-          votes: members.contains { !cluster.etcd.members[$0].isLearner },
-          serves: !servers.isEmpty, balances: !balancers.isEmpty, wiring: isUsual ? 0 : index + 1),
+          runsVotingMember: members.contains { !cluster.etcd.members[$0].isLearner },
+          runsAPIServer: !servers.isEmpty, runsLoadBalancer: !balancers.isEmpty,
+          wiring: hasStandardWiring ? 0 : index + 1),
         name: node.name, span: group(of: node) ?? span(domains) ?? node.span, node: index,
         members: members, balancers: balancers, place: place(domains)))
   }
@@ -190,7 +195,7 @@ struct MachineLayout {
 
   /// Returns whether an API server starts, is behind every load balancer, and lists either its
   /// local member or all members.
-  private func isUsual(server: Int) -> Bool {
+  private func hasStandardWiring(server: Int) -> Bool {
     let members = cluster.etcd.members
     let listed = cluster.apiServers[server].servers.members
     let own = members.indices.filter {
@@ -201,7 +206,7 @@ struct MachineLayout {
       && (listed == own || listed.count == members.count)
   }
 
-  private func isUsual(balancer: Int) -> Bool {
+  private func hasStandardWiring(balancer: Int) -> Bool {
     cluster.apiServers(behind: cluster.balancers[balancer]).count == cluster.apiServers.count
   }
 

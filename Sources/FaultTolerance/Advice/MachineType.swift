@@ -2,16 +2,18 @@
 struct MachineType: Hashable {
   let kind: TopologyChange.Kind
   /// Whether the machine runs a voting member of the main etcd cluster.
-  var votes = false
+  var runsVotingMember = false
   /// Whether the machine runs an API server and its controllers.
-  var serves = false
+  var runsAPIServer = false
   /// Whether the machine runs a client-facing load balancer.
-  var balances = false
+  var runsLoadBalancer = false
   /// A value that distinguishes machines with nonstandard connections; 0 for standard ones.
   var wiring = 0
 
   /// The search order: voting members, then API servers, because their counts prune the most.
-  var rank: [Int] { [votes ? 0 : 1, serves ? 0 : 1, balances ? 0 : 1, wiring] }
+  var rank: [Int] {
+    [runsVotingMember ? 0 : 1, runsAPIServer ? 0 : 1, runsLoadBalancer ? 0 : 1, wiring]
+  }
 
   /// The relative effort of changing one machine of this type.
   var weight: Int {

@@ -25,7 +25,7 @@ enum NameGenerator {
     var names = names
     return (0..<count).map { _ in
       let isLettered = names.allSatisfy { $0.utf8.count == 1 && letter($0) != nil }
-      let name = letterAfter(names) ?? next(after: names) ?? free(level, besides: names)
+      let name = letterAfter(names) ?? next(after: names) ?? unusedName(level, besides: names)
       names.append(name)
       return TopologyChange.Target(name: name, isNew: true, isNamed: isLettered)
     }
@@ -48,7 +48,7 @@ enum NameGenerator {
     return byte
   }
 
-  private static func free(_ level: String, besides names: [String]) -> String {
+  private static func unusedName(_ level: String, besides names: [String]) -> String {
     var number = names.count + 1
     while names.contains("\(level)-\(number)") { number += 1 }
     return "\(level)-\(number)"

@@ -10,9 +10,9 @@ struct Spread {
 /// pass `SpreadTest`. Equivalent failure domains are filled in order to skip symmetric results.
 struct SpreadSearch {
   /// The most search steps, including partial distributions.
-  static let mostSteps = 400_000
+  static let maxSteps = 400_000
   /// The most new failure domains.
-  static let mostNew = 7
+  static let maxNewDomains = 7
 
   let layout: MachineLayout
   let test: SpreadTest
@@ -20,9 +20,9 @@ struct SpreadSearch {
   /// Whether the search finished within its step limit.
   private(set) var isComplete = true
   private var steps = 0
-  private let start: [[Int]]
+  private let initialLoads: [[Int]]
   /// The number of machines of each type whose failure domain is unknown.
-  private let nowhere: [Int]
+  private let unplacedCounts: [Int]
   /// The index of the last machine type that contributes to each need.
   private let lastType: [SpreadTest.Need: Int]
 
@@ -36,8 +36,8 @@ struct SpreadSearch {
     self.layout = layout
     self.test = test
     self.mayAddDomains = mayAddDomains
-    start = layout.loads()
-    nowhere = layout.types.map { type in
+    initialLoads = layout.loads()
+    unplacedCounts = layout.types.map { type in
       layout.machines.count { $0.type == type && $0.place == nil }
     }
     var last: [SpreadTest.Need: Int] = [:]
@@ -49,9 +49,9 @@ struct SpreadSearch {
 
   private static func counts(_ type: MachineType, for need: SpreadTest.Need) -> Bool {
     switch need {
-    case .votes: type.votes
-    case .serves: type.serves
-    case .balances: type.balances
+    case .runsVotingMember: type.runsVotingMember
+    case .runsAPIServer: type.runsAPIServer
+    case .runsLoadBalancer: type.runsLoadBalancer
     }
   }
 
@@ -60,9 +60,9 @@ struct SpreadSearch {
   mutating func spreads(changes: Int, gone: Int) -> [Spread] {
     let further =
       layout.level == nil || !mayAddDomains
-      ? 0 : min(Self.mostNew, changes + nowhere.reduce(0, +))
-    loads = start.map { $0 + Array(repeating: 0, count: further) }
-    groups = alike(further)
+      ? 0 : min(Self.maxNewDomains, changes + unplacedCounts.reduce(0, +))
+    loads = initialLoads.map { $0 + Array(repeating: 0, count: further) }
+    groups = equivalenceGroups(further)
     self.gone = gone
     found = []
     place(type: 0, place: 0, come: 0, go: 0, left: changes)
@@ -70,12 +70,12 @@ struct SpreadSearch {
   }
 
   /// Returns the equivalence group of each failure domain.
-  private func alike(_ further: Int) -> [Int] {
+  private func equivalenceGroups(_ further: Int) -> [Int] {
     var numbers: [[Int]: Int] = [:]
     let old = layout.places.indices.map { place in
       // A location with redundant feeds is equivalent to no other.
       let own = layout.places[place].count > 1 ? [place] : []
-      let key = start.map { $0[place] } + own
+      let key = initialLoads.map { $0[place] } + own
       let number = numbers[key] ?? numbers.count
       numbers[key] = number
       return number
@@ -85,7 +85,7 @@ struct SpreadSearch {
 
   private mutating func place(type: Int, place index: Int, come: Int, go: Int, left: Int) {
     steps += 1
-    guard steps < Self.mostSteps else {
+    guard steps < Self.maxSteps else {
       isComplete = false
       return
     }
@@ -94,13 +94,13 @@ struct SpreadSearch {
       return
     }
     guard index < groups.count else { return finishType(type, come: come, go: go, left: left) }
-    let old = index < layout.places.count ? start[type][index] : 0
+    let old = index < layout.places.count ? initialLoads[type][index] : 0
     // Machines are never added to a location with redundant feeds.
     let isOpen = index >= layout.places.count || layout.places[index].count == 1
-    let most = isOpen ? old + left + nowhere[type] : old
+    let most = isOpen ? old + left + unplacedCounts[type] : old
     for load in stride(from: most, through: max(0, old - left), by: -1) {
       let (more, less) = (come + max(0, load - old), go + max(0, old - load))
-      guard max(more - nowhere[type], less) <= left else { continue }
+      guard max(more - unplacedCounts[type], less) <= left else { continue }
       loads[type][index] = load
       if isInOrder(type, index) {
         place(type: type, place: index + 1, come: more, go: less, left: left)
@@ -112,9 +112,9 @@ struct SpreadSearch {
   /// Completes one machine type. An arrival in one domain and a departure from another are one
   /// move.
   private mutating func finishType(_ type: Int, come: Int, go: Int, left: Int) {
-    let added = come - nowhere[type]
+    let added = come - unplacedCounts[type]
     let changes = added >= 0 ? max(added, go) : go - added
-    guard changes <= left, added <= go || layout.addable.contains(layout.types[type]) else {
+    guard changes <= left, added <= go || layout.addableTypes.contains(layout.types[type]) else {
       return
     }
     for need in SpreadTest.Need.allCases where lastType[need] == type {
@@ -151,13 +151,13 @@ struct SpreadSearch {
     for (index, type) in layout.types.enumerated() {
       machines += loads[index].reduce(0, +)
       for place in groups.indices {
-        let before = place < old ? start[index][place] : 0
+        let before = place < old ? initialLoads[index][place] : 0
         weight += abs(loads[index][place] - before) * type.weight
       }
     }
     return [
       further.count { $0 > 0 }, further.reduce(0, +), machines, weight,
-      counts(for: .votes).max() ?? 0,
+      counts(for: .runsVotingMember).max() ?? 0,
     ] + loads.flatMap { $0.map { -$0 } }
   }
 }

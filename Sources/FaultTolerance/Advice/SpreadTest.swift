@@ -4,21 +4,21 @@ internal import ClusterModel
 /// necessary but not sufficient, because it ignores how the machines are connected.
 struct SpreadTest {
   /// The resources that must remain: an etcd quorum, an API server and a load balancer.
-  enum Need: CaseIterable { case votes, serves, balances }
+  enum Need: CaseIterable { case runsVotingMember, runsAPIServer, runsLoadBalancer }
 
   private struct Losses {
     var domains = 0
     /// The individual failures that affect each need, in addition to the lost domains.
-    var single: [Need: Int] = [:]
+    var individualFailures: [Need: Int] = [:]
   }
 
   private let losses: [(needs: Set<Need>, losses: Losses)]
   /// Whether each location fails with a single domain. Redundant feeds are assumed never to fail.
-  private let isSimple: [Bool]
+  private let failsWithSingleDomain: [Bool]
 
   init(_ goals: [Requirements.Survive], _ layout: MachineLayout) {
-    isSimple = layout.places.map { $0.count == 1 }
-    let isOnNodes = layout.machines.allSatisfy { !$0.type.balances || $0.node != nil }
+    failsWithSingleDomain = layout.places.map { $0.count == 1 }
+    let isOnNodes = layout.machines.allSatisfy { !$0.type.runsLoadBalancer || $0.node != nil }
     losses = goals.map { goal in
       var losses = Losses()
       var (machines, nodes, balancers) = (0, 0, 0)
@@ -26,28 +26,28 @@ struct SpreadTest {
         switch failure.failureClass {
         case .node: nodes += failure.count
         case .machine: machines += failure.count
-        case .etcdMember: losses.single[.votes, default: 0] += failure.count
-        case .apiServer: losses.single[.serves, default: 0] += failure.count
+        case .etcdMember: losses.individualFailures[.runsVotingMember, default: 0] += failure.count
+        case .apiServer: losses.individualFailures[.runsAPIServer, default: 0] += failure.count
         case .loadBalancer: balancers += failure.count
         case .controllerManager, .scheduler: break
         case .dependency: break
         case .domain(let level): if level == layout.level { losses.domains += failure.count }
         }
       }
-      losses.single[.votes, default: 0] += nodes + machines
-      losses.single[.serves, default: 0] += nodes + machines
-      losses.single[.balances] = balancers + machines + (isOnNodes ? nodes : 0)
+      losses.individualFailures[.runsVotingMember, default: 0] += nodes + machines
+      losses.individualFailures[.runsAPIServer, default: 0] += nodes + machines
+      losses.individualFailures[.runsLoadBalancer] = balancers + machines + (isOnNodes ? nodes : 0)
       return (Self.needs(of: goal.service, layout), losses)
     }
   }
 
   private static func needs(of service: Service, _ layout: MachineLayout) -> Set<Need> {
-    let door: Set<Need> = layout.needsBalancer ? [.balances] : []
+    let door: Set<Need> = layout.needsBalancer ? [.runsLoadBalancer] : []
     return switch service {
-    case .etcdQuorum: [.votes]
+    case .etcdQuorum: [.runsVotingMember]
     // Kubelets and controllers may bypass the load balancer.
-    case .nodeHeartbeats, .scheduling, .reconciliation: [.votes, .serves]
-    case .apiWrite, .controlPlane: door.union([.votes, .serves])
+    case .nodeHeartbeats, .scheduling, .reconciliation: [.runsVotingMember, .runsAPIServer]
+    case .apiWrite, .controlPlane: door.union([.runsVotingMember, .runsAPIServer])
     }
   }
 
@@ -57,13 +57,14 @@ struct SpreadTest {
     let total = counts.reduce(0, +)
     return losses.allSatisfy { entry in
       guard entry.needs.contains(need) else { return true }
-      let falling = zip(counts, isSimple + Array(repeating: true, count: counts.count)).filter(\.1)
+      let falling = zip(counts, failsWithSingleDomain + Array(repeating: true, count: counts.count))
+        .filter(\.1)
       let fallen = falling.map(\.0).sorted(by: >).prefix(entry.losses.domains).reduce(0, +)
-      let left = total - fallen - (entry.losses.single[need] ?? 0)
-      return left >= (need == .votes ? EtcdCluster.quorum(of: total + gone) : 1)
+      let left = total - fallen - (entry.losses.individualFailures[need] ?? 0)
+      return left >= (need == .runsVotingMember ? EtcdCluster.quorum(of: total + gone) : 1)
     }
   }
 
   /// The most failure domains that any goal loses at once.
-  var mostDomains: Int { losses.map(\.losses.domains).max() ?? 0 }
+  var maxDomainsLost: Int { losses.map(\.losses.domains).max() ?? 0 }
 }

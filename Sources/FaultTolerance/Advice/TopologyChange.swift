@@ -104,7 +104,7 @@ package enum TopologyChange: Sendable, Hashable {
   }
 
   /// Whether the change requires work. Declaring where a machine runs does not.
-  package var isWork: Bool {
+  package var requiresWork: Bool {
     switch self {
     case .place, .house: false
     default: true

@@ -22,7 +22,7 @@ extension TopologyEditor {
     let like = balancers[index]
     let places =
       node == nil ? places(target, like: like.domains, named: name, like.span) : []
-    balancers.append(like.another(named: name, on: node, in: places))
+    balancers.append(like.replica(named: name, on: node, in: places))
   }
 
   private mutating func addMember(
@@ -103,7 +103,7 @@ extension TopologyEditor {
       return electors + [
         ControllerInstance(
           name: name, node: index, invocation: first.invocation, path: first.path,
-          foreignServer: first.foreignServer)
+          remoteAPIServer: first.remoteAPIServer)
       ]
     }
     controllerManagers = joined(controllerManagers)

@@ -14,11 +14,11 @@ struct TopologyEditor {
   var schedulers: [ControllerInstance]
   var balancers: [LoadBalancer]
   private var sharesEndpoint = false
-  private var startsAll = false
+  private var fixesStartupFailures = false
   private var usesLocalAPIServers = false
-  private var goneNodes: Set<Int> = []
-  private var goneMembers: Set<Int> = []
-  private var goneBalancers: Set<Int> = []
+  private var removedNodes: Set<Int> = []
+  private var removedMembers: Set<Int> = []
+  private var removedBalancers: Set<Int> = []
 
   var cluster: Cluster { layout.cluster }
 
@@ -40,17 +40,17 @@ struct TopologyEditor {
     var editor = TopologyEditor(layout)
     editor.keepsAddresses = keepsAddresses
     // Change machines first, so that endpoint and backend lists include the new ones.
-    for change in changes where change.machine != nil && !editor.make(change) { return nil }
-    for change in changes where change.machine == nil && !editor.make(change) { return nil }
+    for change in changes where change.machine != nil && !editor.applyChange(change) { return nil }
+    for change in changes where change.machine == nil && !editor.applyChange(change) { return nil }
     return editor.result
   }
 
-  private mutating func make(_ change: TopologyChange) -> Bool {
+  private mutating func applyChange(_ change: TopologyChange) -> Bool {
     switch change {
     case .start:
-      startsAll = true
+      fixesStartupFailures = true
       apiServers = apiServers.map(cluster.afterEtcdStarts)
-      balancers = balancers.map { $0.starting() }
+      balancers = balancers.map { $0.withoutStartupFaults() }
     case .house: assignDedicatedMachines()
     case .seat(let masters): for master in masters { addMember(onMaster: master) }
     case .completeBackends: completeBackends()
@@ -59,19 +59,19 @@ struct TopologyEditor {
     case .holdVIPOnEveryNode:
       guard let holder = cluster.soleVIPHolder else { return false }
       for index in nodes.indices where nodes[index].isControlPlane && index != holder.node {
-        balancers.append(holder.another(named: nodes[index].name, on: index, in: []))
+        balancers.append(holder.replica(named: nodes[index].name, on: index, in: []))
       }
     case .listMembers: listMembers()
     case .useLocalAPIServers: usesLocalAPIServers = true
-    case .leaseLocally: balancers = balancers.map { $0.leasingLocally() }
+    case .leaseLocally: balancers = balancers.map { $0.usingLocalLease() }
     case .shareEndpoint: sharesEndpoint = true
     case .promote(let names):
       members = members.map { names.contains($0.name) ? $0.with(isLearner: false) : $0 }
     case .forget(let name):
       guard let index = members.firstIndex(where: { $0.name == name }) else { return false }
-      goneMembers.insert(index)
-    case .place(let machine, let target): stand(machine.number, in: target, isMoved: false)
-    case .move(let machine, _, let target): stand(machine.number, in: target, isMoved: true)
+      removedMembers.insert(index)
+    case .place(let machine, let target): placeMachine(machine.number, in: target, isMoved: false)
+    case .move(let machine, _, let target): placeMachine(machine.number, in: target, isMoved: true)
     case .remove(let machine, _): remove(layout.machines[machine.number])
     case .add(let machine, let target): return add(machine, to: target)
     }
@@ -80,7 +80,7 @@ struct TopologyEditor {
 
   // MARK: Moving
 
-  private mutating func stand(
+  private mutating func placeMachine(
     _ number: Int, in target: TopologyChange.Target, isMoved: Bool
   ) {
     let machine = layout.machines[number]
@@ -163,15 +163,15 @@ struct TopologyEditor {
   // MARK: Removing
 
   private mutating func remove(_ machine: MachineLayout.Machine) {
-    if let node = machine.node { goneNodes.insert(node) }
-    goneMembers.formUnion(machine.members)
-    goneBalancers.formUnion(machine.balancers)
+    if let node = machine.node { removedNodes.insert(node) }
+    removedMembers.formUnion(machine.members)
+    removedBalancers.formUnion(machine.balancers)
   }
 
   private var result: Cluster {
-    let nodeNumbers = Renumbering(count: nodes.count, without: goneNodes)
-    let memberNumbers = Renumbering(count: members.count, without: goneMembers)
-    let isGone = { (node: Int?) in node.map { goneNodes.contains($0) } ?? false }
+    let nodeNumbers = Renumbering(count: nodes.count, without: removedNodes)
+    let memberNumbers = Renumbering(count: members.count, without: removedMembers)
+    let isGone = { (node: Int?) in node.map { removedNodes.contains($0) } ?? false }
     let goneServers = Set(apiServers.indices.filter { isGone(apiServers[$0].node) })
     let serverNumbers = Renumbering(count: apiServers.count, without: goneServers)
     func left(_ electors: [ControllerInstance]) -> [ControllerInstance] {
@@ -179,7 +179,7 @@ struct TopologyEditor {
         ControllerInstance(
           name: elector.name, node: nodeNumbers[elector.node], invocation: elector.invocation,
           path: elector.path,
-          foreignServer: usesLocalAPIServers ? nil : serverNumbers[elector.foreignServer])
+          remoteAPIServer: usesLocalAPIServers ? nil : serverNumbers[elector.remoteAPIServer])
       }
     }
     func left(_ members: [Member], without gone: Set<Int>) -> [Member] {
@@ -191,7 +191,7 @@ struct TopologyEditor {
     let servers = apiServers.indices.filter { !goneServers.contains($0) }.map { index in
       let server = apiServers[index]
       let endpoints = server.servers.endpoints.filter { endpoint in
-        endpoint.member.map { !goneMembers.contains($0) } ?? true
+        endpoint.member.map { !removedMembers.contains($0) } ?? true
       }.map { EtcdEndpoint(text: $0.text, member: memberNumbers[$0.member]) }
       return APIServer(
         name: server.name, node: nodeNumbers[server.node], invocation: server.invocation,
@@ -201,17 +201,17 @@ struct TopologyEditor {
     if sharesEndpoint { stated.isEndpointShared = true }
     if sharesEndpoint, stated.hasKubeletsOnOneMachine { stated.kubeletPath = nil }
     return cluster.with(
-      nodes: nodes.indices.filter { !goneNodes.contains($0) }.map { nodes[$0] },
-      etcd: cluster.etcd.with(left(members, without: goneMembers)),
+      nodes: nodes.indices.filter { !removedNodes.contains($0) }.map { nodes[$0] },
+      etcd: cluster.etcd.with(left(members, without: removedMembers)),
       overrides: cluster.overrides.map { $0.with(left($0.members, without: [])) },
       apiServers: servers, controllerManagers: left(controllerManagers),
       schedulers: left(schedulers),
       balancers: balancers.indices.filter { index in
-        !goneBalancers.contains(index) && !isGone(balancers[index].node)
+        !removedBalancers.contains(index) && !isGone(balancers[index].node)
       }.map { balancers[$0].renumbered(nodes: nodeNumbers, apiServers: serverNumbers) },
       levels: layout.level.map { level in
         cluster.levels.contains(level) ? cluster.levels : cluster.levels + [level]
-      }, refused: startsAll ? [] : nil, stated: stated,
+      }, refused: fixesStartupFailures ? [] : nil, stated: stated,
       endpointNode: { sharesEndpoint ? nil : nodeNumbers[$0] })
   }
 }

@@ -74,7 +74,7 @@ extension Assessment {
   }
 
   /// Returns an element's failure rate. For a node, the `node` rate overrides the `machine` rate.
-  private func failing(of element: Element) -> Assumptions.Failing? {
+  private func failing(of element: Element) -> Assumptions.FailureRate? {
     let found = cluster.stated.assumptions?.failing(of: element.failureClass.name, element.name)
     guard found == nil, element.failureClass == .node else { return found }
     return cluster.stated.assumptions?.failing(of: FailureClass.machine.name, element.name)

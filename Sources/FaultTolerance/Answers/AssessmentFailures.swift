@@ -15,9 +15,10 @@ extension Assessment {
   package func afterFailing(
     _ elements: [Element], suspectingUnplaced: Bool = false
   ) -> [Service: ServiceStatus] {
-    let suspects = suspectingUnplaced ? suspects(withFailing: elements) : nil
+    let possiblyFailedElements =
+      suspectingUnplaced ? possiblyFailedElements(withFailing: elements) : nil
     let (model, states) =
-      suspects.map { ($0.remaining.model, $0.remaining.states) }
+      possiblyFailedElements.map { ($0.remaining.model, $0.remaining.states) }
       ?? (model, model.formulas.states(failed: events(of: elements)))
     return Dictionary(
       uniqueKeysWithValues: Service.allCases.map { ($0, model.status(of: $0, in: states)) })
@@ -66,7 +67,7 @@ extension Assessment {
   ) -> [Element]? {
     guard case .when(let formula)? = model.failing[service] else { return nil }
     let limits = FailureLimits(failures, model.classes)
-    guard limits.events.count <= Self.mostElements else { return nil }
+    guard limits.events.count <= Self.maxQueryElements else { return nil }
     do {
       let diagram = try DecisionDiagram(
         model.formulas, root: formula, order: model.inOrder(limits.events))

@@ -3,9 +3,9 @@ internal import Reliability
 
 extension Assessment {
   /// The most elements in one query. Larger queries would take seconds.
-  static let mostElements = 256
+  static let maxQueryElements = 256
   static let budgetReason =
-    "the cluster is too large for an exact answer (budget: \(mostElements) components, "
+    "the cluster is too large for an exact answer (budget: \(maxQueryElements) components, "
     + "\(BudgetExceeded.standardNodeBudget) decision diagram nodes)"
 
   /// The reason why machine failures cannot be evaluated, if there is one.

@@ -31,7 +31,7 @@ extension Assessment {
     than figures: ToleranceRow.Figures, of service: Service, against elements: ElementClass
   ) -> Bool {
     guard model.unplaced[elements.failureClass.name] != nil else { return false }
-    guard let diagram = worstDiagram(of: service, against: elements) else { return true }
+    guard let diagram = worstCaseDiagram(of: service, against: elements) else { return true }
     let least = diagram.smallestCut().map { $0 - 1 } ?? elements.elements.count
     return least < figures.guaranteed || (diagram.largestSurvived() ?? 0) < figures.bestCase
   }

@@ -3,7 +3,7 @@ internal import Syntax
 
 extension Assessment {
   /// The missing facts and resulting assumptions, followed by any query that exceeded the budget.
-  package var unknowns: [MissingFact] { assessedMissingFacts + budgetGaps }
+  package var unknowns: [MissingFact] { assessedMissingFacts + exceededBudgetFacts }
 
   /// The cluster's own missing facts, followed by those that the assessment finds.
   package var assessedMissingFacts: [MissingFact] {
@@ -15,9 +15,10 @@ extension Assessment {
     if cluster.stated.managedProvider != nil, cluster.nodes.isEmpty { return missingFacts }
     var seen = Set(missingFacts.map { "\($0.about) \($0.fact)" })
     let found =
-      countGaps + [endpointGap, missingClientAccessFact, releaseGap].compactMap(\.self)
+      missingCountFacts
+      + [missingEndpointFact, missingClientAccessFact, missingVersionFact].compactMap(\.self)
       + (unknownMachinesReason.map { [gap("machines", $0, at: cluster.etcd.anchor)] } ?? [])
-      + levelGaps
+      + missingDomainFacts
     for gap in found where seen.insert("\(gap.about) \(gap.fact)").inserted {
       missingFacts.append(gap)
     }
@@ -30,7 +31,7 @@ extension Assessment {
     MissingFact(about: about, fact: fact, message: message, span: span ?? cluster.anchor)
   }
 
-  private var countGaps: [MissingFact] {
+  private var missingCountFacts: [MissingFact] {
     var missingFacts: [MissingFact] = []
     if !cluster.isControlPlaneComplete {
       missingFacts.append(gap("count", "the number of control-plane nodes is unknown"))
@@ -50,7 +51,7 @@ extension Assessment {
   }
 
   /// The missing fact about the API servers' etcd endpoints, if they are assumed or unknown.
-  private var endpointGap: MissingFact? {
+  private var missingEndpointFact: MissingFact? {
     if cluster.datastoreName != nil { return nil }
     for server in cluster.apiServers {
       switch server.servers.source {
@@ -109,7 +110,7 @@ extension Assessment {
     }
   }
 
-  private var releaseGap: MissingFact? {
+  private var missingVersionFact: MissingFact? {
     guard !cluster.overrides.isEmpty, cluster.version == nil else { return nil }
     let names = cluster.overrides.map(\.title).joined(separator: ", ")
     return gap(
@@ -119,7 +120,7 @@ extension Assessment {
   }
 
   /// The missing failure domains that could lower a tolerance figure.
-  private var levelGaps: [MissingFact] {
+  private var missingDomainFacts: [MissingFact] {
     cluster.levels.flatMap { level -> [MissingFact] in
       guard let unplaced = model.unplaced[level] else { return [] }
       let services = [.controlPlane] + Service.allCases
@@ -137,7 +138,7 @@ extension Assessment {
     }
   }
 
-  private var budgetGaps: [MissingFact] {
+  private var exceededBudgetFacts: [MissingFact] {
     for service in Service.allCases {
       let rows = tolerance(of: service).filter { $0.reason == Self.budgetReason }
       guard let row = rows.first else { continue }

@@ -9,7 +9,7 @@ final class ClassToleranceCache {
   /// The shared diagrams; `nil` once they exceed the budget together. Each formula is then built
   /// separately, so that results do not depend on the order of queries.
   private var diagrams: FormulaDiagrams?
-  private var answers: [Int: ClassTolerance?] = [:]
+  private var resultsByDiagram: [Int: ClassTolerance?] = [:]
 
   init(_ model: SystemModel, _ events: [Int]) {
     self.model = model
@@ -18,12 +18,14 @@ final class ClassToleranceCache {
   }
 
   /// Returns the result for a formula, or `nil` if the diagram or its cut sets exceed the budget.
-  func answer(to formula: Formula) -> ClassTolerance? {
-    guard let number = number(of: formula) else { return diagram(of: formula).flatMap(answer) }
-    if let known = answers[Int(number)] { return known }
-    let answer = diagrams.map { $0.diagram(number) }.flatMap(answer)
-    answers[Int(number)] = .some(answer)
-    return answer
+  func cachedTolerance(to formula: Formula) -> ClassTolerance? {
+    guard let number = number(of: formula) else {
+      return diagram(of: formula).flatMap(cachedTolerance)
+    }
+    if let known = resultsByDiagram[Int(number)] { return known }
+    let cachedTolerance = diagrams.map { $0.diagram(number) }.flatMap(cachedTolerance)
+    resultsByDiagram[Int(number)] = .some(cachedTolerance)
+    return cachedTolerance
   }
 
   /// Returns the decision diagram of a formula, or `nil` if it exceeds the budget.
@@ -38,7 +40,7 @@ final class ClassToleranceCache {
     return number
   }
 
-  private func answer(by diagram: DecisionDiagram) -> ClassTolerance? {
+  private func cachedTolerance(by diagram: DecisionDiagram) -> ClassTolerance? {
     guard let cuts = try? diagram.minimalCutSets().count else { return nil }
     return ClassTolerance(
       weakestCut: diagram.firstSmallestCut(inOrder: events), bestCase: diagram.largestSurvived(),

@@ -32,15 +32,16 @@ enum ClientPath {
     // A partial list of load balancers would understate the redundancy. Use it only if all the
     // known ones are broken.
     guard cluster.stated.balancersStatedAt != nil, !all.isEmpty else {
-      let isShut = !shared.isEmpty && shared.allSatisfy { Self.isShut($0, cluster) }
-      self = isShut ? .balancers(shared) : .open(Self.known(shared, cluster))
+      let routesToNoServer =
+        !shared.isEmpty && shared.allSatisfy { Self.routesToNoServer($0, cluster) }
+      self = routesToNoServer ? .balancers(shared) : .open(Self.known(shared, cluster))
       return
     }
     self = Self.failoverGroup(shared.isEmpty ? all : shared, cluster)
   }
 
   /// Returns the known working load balancers, if the list may be incomplete.
-  static func knownPortion(of cluster: Cluster) -> ClientPath? {
+  static func knownWorkingBalancers(of cluster: Cluster) -> ClientPath? {
     guard case .open = ClientPath(of: cluster) else { return nil }
     let known = cluster.balancers.indices.filter {
       cluster.balancers[$0].kind != .nodeLocal
@@ -50,7 +51,7 @@ enum ClientPath {
   }
 
   /// Returns whether a load balancer routes to none of its API servers even when they are healthy.
-  private static func isShut(_ balancer: Int, _ cluster: Cluster) -> Bool {
+  private static func routesToNoServer(_ balancer: Int, _ cluster: Cluster) -> Bool {
     let balancer = cluster.balancers[balancer]
     return !cluster.apiServers.isEmpty && balancer.routesToAPIServer(evenDisabled: true)
       && cluster.apiServers(behind: balancer).isEmpty

@@ -21,7 +21,7 @@ final class SystemModel {
   /// The healthy API servers that each load balancer routes to.
   let backends: [[Int]]
   /// The indices of the override clusters that API servers need in order to be ready.
-  let neededOverrides: [Int]
+  let requiredOverrides: [Int]
   var formulas = FailureModel()
   var failing: [Service: Failing] = [:]
   /// The reason why machine failures cannot be counted, for each affected service.
@@ -48,7 +48,7 @@ final class SystemModel {
   /// The elements that are already down.
   let gone: Set<Element>
   /// The condition that any domain has failed, for each worst-case level.
-  private var suspectDown: [String: Formula] = [:]
+  private var anyDomainDown: [String: Formula] = [:]
   /// The variable order for decision diagrams.
   private(set) lazy var order = inventory.order(of: cluster)
   /// The classes with elements that can still fail, in report order.
@@ -68,10 +68,10 @@ final class SystemModel {
     clientPath = ClientPath(of: cluster)
     kubeletClientPath = ClientPath.ofKubelets(in: cluster) ?? clientPath
     backends = cluster.balancers.map(cluster.apiServers(behind:))
-    neededOverrides = cluster.needsOverrides ? Array(cluster.overrides.indices) : []
+    requiredOverrides = cluster.needsOverrides ? Array(cluster.overrides.indices) : []
     for level in suspectLevels {
       let events = inventory.domains[level].map { $0.values.sorted() } ?? []
-      suspectDown[level] = formulas.any(of: events.map { formulas.event($0) })
+      anyDomainDown[level] = formulas.any(of: events.map { formulas.event($0) })
     }
     buildMachines()
     buildServers()
@@ -97,7 +97,7 @@ final class SystemModel {
 
   /// Records the levels at which an element has no failure domain, and returns its worst-case
   /// condition. A component on a control-plane node is covered by that node.
-  private func suspects(
+  private func worstCaseCondition(
     _ event: Int, _ span: Span, own: [FailureDomain], node: Int? = nil
   ) -> Formula {
     let host = node.map { cluster.nodes[$0] }
@@ -105,7 +105,7 @@ final class SystemModel {
     let places = own + (host?.domains ?? [])
     let missing = cluster.levels.filter { level in !places.contains { $0.level == level } }
     for level in missing { unplaced[level, default: []].append((events[event], span)) }
-    return formulas.any(of: missing.compactMap { suspectDown[$0] })
+    return formulas.any(of: missing.compactMap { anyDomainDown[$0] })
   }
 
   /// Returns the condition that a node is down, which is never true for an unknown node.
@@ -114,19 +114,21 @@ final class SystemModel {
   private func buildMachines() {
     nodesDown = zip(cluster.nodes, inventory.nodes).map { node, event in
       // An external member's machine is checked with the member, which may have its own domains.
-      let suspect = node.isControlPlane ? suspects(event, node.span, own: node.domains) : .never
+      let suspect =
+        node.isControlPlane ? worstCaseCondition(event, node.span, own: node.domains) : .never
       return formulas.any(of: [failed(event), down(node.domains), suspect])
     }
     for host in cluster.dependencyHosts {
       guard let event = inventory.workers[host.name] else { continue }
-      let suspect = suspects(event, cluster.dependencies[host.dependency].span, own: host.domains)
+      let suspect = worstCaseCondition(
+        event, cluster.dependencies[host.dependency].span, own: host.domains)
       workersDown[host.name] = formulas.any(of: [failed(event), down(host.domains), suspect])
     }
     dependenciesDown = cluster.dependencies.indices.map { down(dependency: $0) }
     membersDown = zip(cluster.etcdClusters, inventory.members).map { etcd, events in
-      zip(etcd.members, events).map(downMember)
+      zip(etcd.members, events).map(memberDownCondition)
     }
-    balancerHostsDown = cluster.balancers.indices.map { downHost(ofBalancer: $0) }
+    balancerHostsDown = cluster.balancers.indices.map { hostDownCondition(ofBalancer: $0) }
     balancersDown = cluster.balancers.indices.map { index in
       let event = inventory.balancers[index].map { failed($0) } ?? .never
       let isRefused = cluster.balancers[index].kubeVIP?.isRefused == true
@@ -134,22 +136,23 @@ final class SystemModel {
     }
   }
 
-  private func downMember(_ member: Member, _ event: Int) -> Formula {
+  private func memberDownCondition(_ member: Member, _ event: Int) -> Formula {
     // A missing member still counts toward quorum size.
-    guard member.isThere, cluster.starts(member) else { return .always }
-    let suspect = suspects(event, member.span, own: member.domains, node: member.node)
+    guard member.canVote, cluster.starts(member) else { return .always }
+    let suspect = worstCaseCondition(event, member.span, own: member.domains, node: member.node)
     return formulas.any(of: [
       failed(event), down(node: member.node), down(member.domains), suspect,
       lacksDependency(.etcd, name: member.name, node: member.node),
     ])
   }
 
-  private func downHost(ofBalancer index: Int) -> Formula {
+  private func hostDownCondition(ofBalancer index: Int) -> Formula {
     let balancer = cluster.balancers[index]
     guard let event = inventory.balancers[index] else { return .never }
     let suspect =
       balancer.kind.isSelfHosted
-      ? suspects(event, balancer.span, own: balancer.domains, node: balancer.node) : .never
+      ? worstCaseCondition(event, balancer.span, own: balancer.domains, node: balancer.node)
+      : .never
     let host = inventory.hosts[index].map { failed($0) } ?? .never
     return formulas.any(of: [host, down(node: balancer.node), down(balancer.domains), suspect])
   }
@@ -170,11 +173,13 @@ final class SystemModel {
   }
 
   /// Returns the condition that no instance is both up and able to reach an API server.
-  func stopped(_ electors: [ControllerInstance], _ events: [Int], door: Formula) -> Formula {
+  func allStoppedCondition(_ electors: [ControllerInstance], _ events: [Int], door: Formula)
+    -> Formula
+  {
     formulas.all(
       of: zip(electors, events).map { elector, event in
         let path =
-          elector.foreignServer == nil && elector.path == .endpoint
+          elector.remoteAPIServer == nil && elector.path == .endpoint
           ? door : cluster.server(of: elector).map { serversDown[$0] } ?? .always
         guard cluster.starts(elector.invocation) else { return .always }
         let component: Component =

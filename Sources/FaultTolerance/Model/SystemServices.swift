@@ -5,32 +5,35 @@ extension SystemModel {
   /// Builds the failure condition of each service, or records why it is unknown.
   func buildServices() {
     let quorum = lostQuorum(of: 0)
-    let store = formulas.any(of: [quorum] + neededOverrides.map { lostQuorum(of: $0 + 1) })
+    let store = formulas.any(of: [quorum] + requiredOverrides.map { lostQuorum(of: $0 + 1) })
     let ownStore = cluster.datastoreName.map { store in
       cluster.stated.otherDatastore == nil
         ? "no file says where etcd runs" : "the datastore is \(store), not etcd"
     }
-    set(.etcdQuorum, unknown: ownStore ?? etcdGap, quorum)
+    set(.etcdQuorum, unknown: ownStore ?? missingEtcdFact, quorum)
     leaseUnreachable = unreachableLease()
-    let door = formulas.any(of: [closed(clientPath), leaseUnreachable])
-    set(.apiWrite, unknown: servingGap ?? gap(of: clientPath), formulas.any(of: [store, door]))
-    if case .balancers(let known)? = ClientPath.knownPortion(of: cluster) {
-      knownBalancersLost = closed(.balancers(known))
+    let door = formulas.any(of: [unreachableCondition(clientPath), leaseUnreachable])
+    set(
+      .apiWrite, unknown: missingServingFact ?? missingFact(of: clientPath),
+      formulas.any(of: [store, door]))
+    if case .balancers(let known)? = ClientPath.knownWorkingBalancers(of: cluster) {
+      knownBalancersLost = unreachableCondition(.balancers(known))
       if formulas.isDown(knownBalancersLost, failed: []) { knownBalancersLost = .never }
     }
-    let path = ClientPath.ofKubelets(in: cluster).map(closed) ?? door
+    let path = ClientPath.ofKubelets(in: cluster).map(unreachableCondition) ?? door
     let leases = cluster.leaseOverrides.map { lostQuorum(of: $0 + 1) }
     let leaseStore = formulas.any(of: [store] + leases)
     set(
-      .nodeHeartbeats, unknown: servingGap ?? gap(of: kubeletClientPath),
+      .nodeHeartbeats, unknown: missingServingFact ?? missingFact(of: kubeletClientPath),
       formulas.any(of: [leaseStore, path]))
-    let schedulers = stopped(cluster.schedulers, inventory.schedulers, door: door)
+    let schedulers = allStoppedCondition(cluster.schedulers, inventory.schedulers, door: door)
     set(
-      .scheduling, unknown: servingGap ?? gap(of: cluster.schedulers),
+      .scheduling, unknown: missingServingFact ?? missingFact(of: cluster.schedulers),
       formulas.any(of: [leaseStore, schedulers]))
-    let managers = stopped(cluster.controllerManagers, inventory.controllerManagers, door: door)
+    let managers = allStoppedCondition(
+      cluster.controllerManagers, inventory.controllerManagers, door: door)
     set(
-      .reconciliation, unknown: servingGap ?? gap(of: cluster.controllerManagers),
+      .reconciliation, unknown: missingServingFact ?? missingFact(of: cluster.controllerManagers),
       formulas.any(of: [leaseStore, managers]))
     setControlPlane()
     noteMachineGaps()
@@ -51,42 +54,42 @@ extension SystemModel {
 
   /// Returns the condition that the path reaches no working API server, apart from a loss of
   /// quorum.
-  private func closed(_ door: ClientPath) -> Formula {
+  private func unreachableCondition(_ door: ClientPath) -> Formula {
     switch door {
     case .open(let servers): return formulas.all(of: servers.map { serversDown[$0] })
     case .server(let server): return serversDown[server]
     case .balancers(let balancers):
       let ways = balancers.map { balancer in
-        formulas.any(of: [balancersDown[balancer], unserved(balancer)])
+        formulas.any(of: [balancersDown[balancer], notServingCondition(balancer)])
       }
-      return formulas.any(of: [formulas.all(of: ways)] + stranded(among: balancers))
+      return formulas.any(of: [formulas.all(of: ways)] + strandedVIPConditions(among: balancers))
     case .unknown: return .always
     }
   }
 
-  private func unserved(_ balancer: Int) -> Formula {
+  private func notServingCondition(_ balancer: Int) -> Formula {
     formulas.all(of: backends[balancer].map { serversDown[$0] })
   }
 
   /// Returns the conditions under which a VIP stays on a machine whose proxy cannot serve, because
   /// no other machine takes it over.
-  private func stranded(among balancers: [Int]) -> [Formula] {
+  private func strandedVIPConditions(among balancers: [Int]) -> [Formula] {
     let holds = balancers.compactMap { index in
-      cluster.hold(of: cluster.balancers[index]).map { (index: index, hold: $0) }
+      cluster.vrrpHold(of: cluster.balancers[index]).map { (index: index, vrrpHold: $0) }
     }
     return holds.compactMap { own in
-      guard own.hold.withoutProxy != .givesUp else { return nil }
+      guard own.vrrpHold.onProxyFailure != .givesUp else { return nil }
       let rivals = holds.filter {
-        $0.index != own.index && $0.hold.address == own.hold.address
-          && own.hold.yields(to: $0.hold)
+        $0.index != own.index && $0.vrrpHold.address == own.vrrpHold.address
+          && own.vrrpHold.yields(to: $0.vrrpHold)
       }
       let lost = rivals.map { rival in
         // A peer whose own proxy is down cannot take over if its priority drops as far.
-        own.hold.outlasts(rival.hold)
+        own.vrrpHold.winsVIP(rival.vrrpHold)
           ? balancersDown[rival.index] : balancerHostsDown[rival.index]
       }
       let proxy = inventory.balancers[own.index].map { failed($0) } ?? .never
-      return formulas.all(of: lost + [formulas.any(of: [proxy, unserved(own.index)])])
+      return formulas.all(of: lost + [formulas.any(of: [proxy, notServingCondition(own.index)])])
     }
   }
 
@@ -111,15 +114,15 @@ extension SystemModel {
     failing[.controlPlane] = .when(formulas.any(of: parts))
   }
 
-  private var etcdGap: String? {
+  private var missingEtcdFact: String? {
     cluster.etcd.isComplete || cluster.datastoreName != nil
       ? nil : "no file gives the number of etcd members"
   }
 
   /// The missing fact that makes the API servers' failure condition unknown, if there is one.
-  private var servingGap: String? {
-    if let etcdGap { return etcdGap }
-    for index in neededOverrides where !cluster.overrides[index].isComplete {
+  private var missingServingFact: String? {
+    if let missingEtcdFact { return missingEtcdFact }
+    for index in requiredOverrides where !cluster.overrides[index].isComplete {
       return "no file gives the number of members in \(cluster.overrides[index].title)"
     }
     if !cluster.isControlPlaneComplete { return "no file gives the number of control-plane nodes" }
@@ -131,18 +134,18 @@ extension SystemModel {
     return nil
   }
 
-  private func gap(of door: ClientPath) -> String? {
+  private func missingFact(of door: ClientPath) -> String? {
     if case .unknown(let reason) = door { reason } else { nil }
   }
 
-  private func gap(of electors: [ControllerInstance]) -> String? {
+  private func missingFact(of electors: [ControllerInstance]) -> String? {
     electors.contains { cluster.server(of: $0) == nil && $0.path == .endpoint }
-      ? gap(of: clientPath) : nil
+      ? missingFact(of: clientPath) : nil
   }
 
   private func noteMachineGaps() {
     let main = unknownMachinesReason(of: cluster.etcd)
-    let others = neededOverrides.compactMap { unknownMachinesReason(of: cluster.overrides[$0]) }
+    let others = requiredOverrides.compactMap { unknownMachinesReason(of: cluster.overrides[$0]) }
     let needed = main ?? others.first
     for service in Service.allCases {
       unknownMachinesReasons[service] = service == .etcdQuorum ? main : needed
@@ -156,7 +159,7 @@ extension SystemModel {
 
   /// The events of the voting members whose machines are unknown, grouped by etcd cluster.
   var unplacedMembers: [[Int]] {
-    ([0] + neededOverrides.map { $0 + 1 }).map { position in
+    ([0] + requiredOverrides.map { $0 + 1 }).map { position in
       zip(cluster.etcdClusters[position].members, inventory.members[position])
         .filter(\.0.hasUnknownMachine).map(\.1)
     }
@@ -165,5 +168,5 @@ extension SystemModel {
 
 extension Member {
   /// Whether this is a voting member whose machine is unknown.
-  var hasUnknownMachine: Bool { !isLearner && node == nil && isThere }
+  var hasUnknownMachine: Bool { !isLearner && node == nil && canVote }
 }

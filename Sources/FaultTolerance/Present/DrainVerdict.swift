@@ -112,9 +112,9 @@ extension Assessment {
       if let left, left < spare { return .leavesLess(left) }
     }
     // A voting member whose machine is unknown may be on one of these machines.
-    let suspects = present.suspects(withFailing: elements)
+    let possiblyFailedElements = present.possiblyFailedElements(withFailing: elements)
     guard
-      let outcome = suspects?.remaining.outcome(of: .apiWrite)
+      let outcome = possiblyFailedElements?.remaining.outcome(of: .apiWrite)
         ?? outcomes.first(where: { $0.service == .apiWrite })
     else { return .unknown("the input describes no API server") }
     return .yes(outcome)

@@ -37,13 +37,13 @@ package struct FailureMatrix {
     /// Whether controllers and schedulers stay up, but may have to elect a new leader.
     package let movesLeader: Bool
     /// Whether writes stay up after the VIP moves to another load balancer.
-    package let movesAddress: Bool
+    package let movesVIP: Bool
     /// The additional failures that are tolerated; empty if the service is down or that is unknown.
     package let left: [ReviewGroup.Count]
   }
 
   /// The most failure domains that get individual rows. A larger level gets rows by count.
-  package static let mostDomains = 12
+  package static let maxDomainRows = 12
 
   let assessment: Assessment
   let groups: [ReviewGroup]
@@ -51,7 +51,7 @@ package struct FailureMatrix {
   let balancers: ReviewGroup?
   /// The rows; empty unless the control plane is known to be up.
   package internal(set) var rows: [Row] = []
-  private let knowsTakeover: Bool
+  private let isTakeoverKnown: Bool
 
   var cluster: Cluster { assessment.cluster }
   /// All machines, or the only group of nodes if there is just one.
@@ -67,7 +67,7 @@ package struct FailureMatrix {
     self.balancers =
       assessment.cluster.stated.balancersStatedAt == nil || balancers.isEmpty
       ? nil : ReviewGroup(kind: .balancer, elements: balancers)
-    knowsTakeover = [Component.controllerManager, .scheduler].contains {
+    isTakeoverKnown = [Component.controllerManager, .scheduler].contains {
       assessment.takeover(of: $0).latestSeconds != nil
     }
     guard assessment.status(of: .controlPlane) == .works else { return }
@@ -82,7 +82,7 @@ package struct FailureMatrix {
   /// Returns a row. Set `movesLeader` if the failure may include the active controller manager or
   /// scheduler.
   func row(
-    _ failure: Failure, movesLeader: Bool = true, movesAddress: Bool = false,
+    _ failure: Failure, movesLeader: Bool = true, movesVIP: Bool = false,
     left: [ReviewGroup.Count], _ outcome: (Service) -> MatrixOutcome
   ) -> Row {
     let outcomes = Column.allCases.map { column in
@@ -90,8 +90,9 @@ package struct FailureMatrix {
     }
     return Row(
       failure: failure, outcomes: outcomes,
-      movesLeader: movesLeader && knowsTakeover && outcomes[Column.controllers.rawValue] == .works,
-      movesAddress: movesAddress && outcomes[Column.writes.rawValue] == .works, left: left)
+      movesLeader: movesLeader && isTakeoverKnown
+        && outcomes[Column.controllers.rawValue] == .works,
+      movesVIP: movesVIP && outcomes[Column.writes.rawValue] == .works, left: left)
   }
 
   // MARK: Machines
@@ -125,7 +126,7 @@ package struct FailureMatrix {
     counts.formIntersection((known + 1)...max(known + 1, total))
     for count in counts.sorted().prefix(4) where count <= total {
       if count == 1, guaranteed.contains(0), total > 1 {
-        addEach(of: group.elements.map { ($0, contents: [], movesLeader) })
+        addElementRows(of: group.elements.map { ($0, contents: [], movesLeader) })
       } else {
         addCount(count, of: group, movesLeader: movesLeader)
       }
@@ -137,7 +138,7 @@ package struct FailureMatrix {
     rows.append(
       row(
         .any(count, of: group), movesLeader: movesLeader,
-        movesAddress: group.kind == .balancer && vips.count == 1 && vips.first != .some(nil),
+        movesVIP: group.kind == .balancer && vips.count == 1 && vips.first != .some(nil),
         left: left(after: count, of: group)
       ) { MatrixOutcome(assessment.figures(of: $0, among: group.elements), after: count) })
   }
@@ -155,7 +156,7 @@ package struct FailureMatrix {
     let lasting = cluster.dependencies.filter { $0.expires == nil }.map(\.element)
     for element in assessment.workers + lasting
     where assessment.afterFailing([element])[.controlPlane] == .down {
-      addEach(of: [(element, contents: [], movesLeader: false)])
+      addElementRows(of: [(element, contents: [], movesLeader: false)])
     }
   }
 

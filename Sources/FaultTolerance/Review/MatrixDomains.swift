@@ -33,9 +33,9 @@ extension FailureMatrix {
 
   mutating func addDomains(of level: String) {
     let domains = assessment.elements(of: .domain(level))
-    let isShort = domains.count <= Self.mostDomains
+    let isShort = domains.count <= Self.maxDomainRows
     if isShort {
-      addEach(
+      addElementRows(
         of: domains.map {
           ($0, contents(level, $0.name), movesLeader: holdsControlPlane(level, $0.name))
         })
@@ -60,7 +60,7 @@ extension FailureMatrix {
   }
 
   /// Adds a row for each element, and combines those with the same contents and outcome.
-  mutating func addEach(
+  mutating func addElementRows(
     of items: [(element: Element, contents: [ReviewGroup.Count], movesLeader: Bool)]
   ) {
     var found: [(elements: [Element], contents: [ReviewGroup.Count], row: Row)] = []

@@ -10,7 +10,7 @@ package enum MatrixOutcome: Int, Sendable {
   case down
 
   /// Whether the outcome should be highlighted.
-  package var isBad: Bool { self == .mayFail || self == .down }
+  package var needsHighlight: Bool { self == .mayFail || self == .down }
 
   init(_ status: ServiceStatus?) {
     switch status {

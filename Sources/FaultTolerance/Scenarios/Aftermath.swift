@@ -44,7 +44,7 @@ extension ScenarioState {
     if case .unknown = status { return nil }
     guard status == .down else { return voters(of: 0) }
     guard dependencies(stopping: .controlPlane).isEmpty else { return nil }
-    return stores(of: .apiWrite).lazy.compactMap(voters).first { $0.left < $0.needed }
+    return requiredEtcdClusters(of: .apiWrite).lazy.compactMap(voters).first { $0.left < $0.needed }
       ?? blockingCount
   }
 
@@ -65,7 +65,9 @@ extension ScenarioState {
       return .init(tier: .apiServer, left: 0, total: cluster.apiServers.count, needed: 1)
     }
     for door in [model.clientPath, model.kubeletClientPath] {
-      guard case .balancers(let balancers) = door, way(through: door) == nil else { continue }
+      guard case .balancers(let balancers) = door, firstWorkingRoute(through: door) == nil else {
+        continue
+      }
       return .init(tier: .balancer, left: 0, total: balancers.count, needed: 1)
     }
     return nil

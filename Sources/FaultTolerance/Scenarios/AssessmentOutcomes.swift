@@ -11,12 +11,15 @@ extension Assessment {
   /// whose machine is unknown.
   package func certainOutcomes(afterFailing elements: [Element]) -> [Outcome] {
     let outcomes = outcomes(afterFailing: elements)
-    guard let unknownMachinesReason, let suspects = suspects(withFailing: elements) else {
+    guard let unknownMachinesReason,
+      let possiblyFailedElements = possiblyFailedElements(withFailing: elements)
+    else {
       return outcomes
     }
     return outcomes.map { outcome in
       let isSure =
-        outcome.status != .works || suspects.remaining.status(of: outcome.service) != .down
+        outcome.status != .works
+        || possiblyFailedElements.remaining.status(of: outcome.service) != .down
       return isSure
         ? outcome
         : Outcome(
@@ -28,7 +31,7 @@ extension Assessment {
   /// Returns the outcomes on each side of a network partition. Each side is evaluated as if the
   /// other sides and `elements` had failed. An element on no side is reachable from all.
   package func sides(of partition: [[Element]], afterFailing elements: [Element]) -> [[Outcome]] {
-    partition.indices.map { outcomes(afterFailing: elements + elsewhere($0, partition)) }
+    partition.indices.map { outcomes(afterFailing: elements + elementsOutside($0, partition)) }
   }
 
   /// Returns the names of the voting members that several sides can reach. If there are none, at
@@ -38,7 +41,7 @@ extension Assessment {
   ) -> [String] {
     var sides: [String: Int] = [:]
     for index in partition.indices {
-      let failed = events(of: elements + elsewhere(index, partition))
+      let failed = events(of: elements + elementsOutside(index, partition))
       for name in ScenarioState(model, failed: failed).votersUp(of: 0) {
         sides[name, default: 0] += 1
       }
@@ -46,12 +49,12 @@ extension Assessment {
     return sides.filter { $0.value > 1 }.map(\.key).sorted(by: Element.precedes)
   }
 
-  private func elsewhere(_ side: Int, _ partition: [[Element]]) -> [Element] {
+  private func elementsOutside(_ side: Int, _ partition: [[Element]]) -> [Element] {
     partition.indices.filter { $0 != side }.flatMap { partition[$0] }
   }
 
   /// Every element that can fail, once each, ordered by class and name.
-  package var everything: [Element] {
+  package var allElements: [Element] {
     var seen: Set<Int> = []
     return model.classes.flatMap(\.elements).filter { seen.insert($0.event).inserted }
       .map(\.element)

@@ -26,7 +26,9 @@ extension ClientPath {
     case .balancers(let balancers): return balancers
     case .server, .unknown: return []
     case .open:
-      guard case .balancers(let known)? = ClientPath.knownPortion(of: cluster) else { return [] }
+      guard case .balancers(let known)? = ClientPath.knownWorkingBalancers(of: cluster) else {
+        return []
+      }
       return known
     }
   }

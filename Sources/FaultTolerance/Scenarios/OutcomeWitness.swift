@@ -4,7 +4,7 @@ internal import Reliability
 /// The explanations of why each service is up or down.
 extension ScenarioState {
   /// The most names that a sentence lists.
-  private static let mostNames = 5
+  private static let maxListedNames = 5
 
   func outcome(of service: Service) -> Outcome {
     let status = status(of: service)
@@ -16,38 +16,43 @@ extension ScenarioState {
     let why =
       switch status {
       case .unknown(let reason): reason
-      case .works: working(service)
-      case .down: stopped(service)
+      case .works: upExplanation(service)
+      case .down: downExplanation(service)
       }
     return Outcome(service: service, status: status, why: why)
   }
 
   // MARK: Services that are up
 
-  private func working(_ service: Service) -> String {
+  private func upExplanation(_ service: Service) -> String {
     switch service {
     case .etcdQuorum: quorum(of: 0, isNamed: true)
-    case .apiWrite: quorums + serves(through: model.clientPath) + failingShare(of: service)
+    case .apiWrite:
+      quorumExplanation + servingExplanation(through: model.clientPath) + failingShare(of: service)
     case .nodeHeartbeats:
-      quorums + serves(through: model.kubeletClientPath) + failingShare(of: service)
-    case .scheduling: quorums + active(cluster.schedulers, .scheduler)
-    case .reconciliation: quorums + active(cluster.controllerManagers, .controllerManager)
+      quorumExplanation + servingExplanation(through: model.kubeletClientPath)
+        + failingShare(of: service)
+    case .scheduling: quorumExplanation + activeInstanceExplanation(cluster.schedulers, .scheduler)
+    case .reconciliation:
+      quorumExplanation + activeInstanceExplanation(cluster.controllerManagers, .controllerManager)
     case .controlPlane: "all services are up"
     }
   }
 
-  private func serves(through door: ClientPath) -> String {
-    guard let way = way(through: door) else { return "" }
-    let name = cluster.apiServers[way.server].name
+  private func servingExplanation(through door: ClientPath) -> String {
+    guard let firstWorkingRoute = firstWorkingRoute(through: door) else { return "" }
+    let name = cluster.apiServers[firstWorkingRoute.server].name
     return "; \(name) is serving"
-      + (way.balancer.map { " through \(cluster.balancers[$0].name)" } ?? "")
+      + (firstWorkingRoute.balancer.map { " through \(cluster.balancers[$0].name)" } ?? "")
   }
 
   private func failingShare(of service: Service) -> String {
     misrouting(of: service).first.map { "; some requests fail: \($0.clause)" } ?? ""
   }
 
-  private func active(_ electors: [ControllerInstance], _ kind: FailureClass) -> String {
+  private func activeInstanceExplanation(_ electors: [ControllerInstance], _ kind: FailureClass)
+    -> String
+  {
     guard let elector = electors.first(where: { isActive($0, kind) }) else { return "" }
     let server = cluster.server(of: elector).map { cluster.apiServers[$0].name }
     let path =
@@ -56,55 +61,60 @@ extension ScenarioState {
     return "; the \(noun(kind)) on \(elector.name) reaches \(path)"
   }
 
-  private var quorums: String {
-    stores(of: .apiWrite).map { quorum(of: $0, isNamed: false) }.joined(separator: ", ")
+  private var quorumExplanation: String {
+    requiredEtcdClusters(of: .apiWrite).map { quorum(of: $0, isNamed: false) }.joined(
+      separator: ", ")
   }
 
   // MARK: Services that are down
 
-  private func stopped(_ service: Service) -> String {
-    if service == .controlPlane { return downParts }
-    if let lost = stores(of: service).first(where: { !hasQuorum(of: $0) }) {
+  private func downExplanation(_ service: Service) -> String {
+    if service == .controlPlane { return downServicesExplanation }
+    if let lost = requiredEtcdClusters(of: service).first(where: { !hasQuorum(of: $0) }) {
       return quorum(of: lost, isNamed: true)
     }
     return switch service {
-    case .nodeHeartbeats: closed(model.kubeletClientPath)
-    case .scheduling: idle(cluster.schedulers, .scheduler)
-    case .reconciliation: idle(cluster.controllerManagers, .controllerManager)
-    case .etcdQuorum, .apiWrite, .controlPlane: closed(model.clientPath)
+    case .nodeHeartbeats: unreachableExplanation(model.kubeletClientPath)
+    case .scheduling: noActiveInstanceExplanation(cluster.schedulers, .scheduler)
+    case .reconciliation:
+      noActiveInstanceExplanation(cluster.controllerManagers, .controllerManager)
+    case .etcdQuorum, .apiWrite, .controlPlane: unreachableExplanation(model.clientPath)
     }
   }
 
   /// The list of services that are down, with the cause for the first.
-  private var downParts: String {
+  private var downServicesExplanation: String {
     let parts = Service.allCases.filter { $0 != .controlPlane && status(of: $0) == .down }
     guard let first = parts.first else { return "the control plane is down" }
     let list =
       parts.count == Service.allCases.count - 1
       ? "all services are down" : "down: " + parts.map(\.spoken).joined(separator: ", ")
-    return "\(list); \(stopped(first))"
+    return "\(list); \(downExplanation(first))"
   }
 
-  private func closed(_ door: ClientPath) -> String {
-    guard !serving.isEmpty else { return noServer }
+  private func unreachableExplanation(_ door: ClientPath) -> String {
+    guard !serving.isEmpty else { return noServerExplanation }
     let healthy = serving.map { cluster.apiServers[$0].name }
     let servers = "\(names(healthy)) \(healthy.count == 1 ? "is" : "are") up but unreachable"
-    if states.holds(model.leaseUnreachable), way(through: door) != nil {
+    if states.holds(model.leaseUnreachable), firstWorkingRoute(through: door) != nil {
       return "if the failed node held the VIP, no other kube-vip can reach the lease; \(servers)"
     }
     switch door {
-    case .unknown: return noServer
+    case .unknown: return noServerExplanation
     case .open(let known):
       let list = names(known.map { cluster.apiServers[$0].name })
       return "the known load balancers route only to \(list); \(servers)"
     case .server(let server):
       let name = cluster.apiServers[server].name
       let subject = cluster.endpointNode == nil ? "kubelets connect" : "the endpoint points"
-      return "\(subject) only to \(name), which \(trouble(ofServer: server) ?? "is up"); \(servers)"
+      return
+        "\(subject) only to \(name), which \(notServingReason(ofServer: server) ?? "is up"); \(servers)"
     case .balancers(let balancers):
-      if way(through: door) != nil, let stuck = stuck(balancers) {
+      if firstWorkingRoute(through: door) != nil,
+        let balancerWithStrandedVIP = balancerWithStrandedVIP(balancers)
+      {
         return
-          "VIP \(stuck.address) stays on \(stuck.name), where no proxy is listening; \(servers)"
+          "VIP \(balancerWithStrandedVIP.address) stays on \(balancerWithStrandedVIP.name), where no proxy is listening; \(servers)"
       }
       let up = balancers.filter(isUp(balancer:))
       if up.isEmpty {
@@ -125,24 +135,27 @@ extension ScenarioState {
   }
 
   /// Returns the load balancer that keeps the VIP although its proxy is down.
-  private func stuck(_ balancers: [Int]) -> (name: String, address: String)? {
+  private func balancerWithStrandedVIP(_ balancers: [Int]) -> (name: String, address: String)? {
     let down = balancers.filter { !isUp(balancer: $0) }
     return (down + balancers).lazy.compactMap { index in
       let balancer = cluster.balancers[index]
-      let hold = cluster.hold(of: balancer)
-      return hold?.withoutProxy == .givesUp ? nil : hold.map { (balancer.name, $0.address) }
+      let vrrpHold = cluster.vrrpHold(of: balancer)
+      return vrrpHold?.onProxyFailure == .givesUp
+        ? nil : vrrpHold.map { (balancer.name, $0.address) }
     }.first
   }
 
-  private var noServer: String {
+  private var noServerExplanation: String {
     guard !cluster.apiServers.isEmpty else { return "there is no API server" }
     let reasons = cluster.apiServers.indices.map { index in
-      "\(cluster.apiServers[index].name) \(trouble(ofServer: index) ?? "is up")"
+      "\(cluster.apiServers[index].name) \(notServingReason(ofServer: index) ?? "is up")"
     }
     return "no API server is serving: \(names(reasons))"
   }
 
-  private func idle(_ electors: [ControllerInstance], _ kind: FailureClass) -> String {
+  private func noActiveInstanceExplanation(_ electors: [ControllerInstance], _ kind: FailureClass)
+    -> String
+  {
     guard !electors.isEmpty else { return "there is no \(noun(kind))" }
     guard electors.contains(where: { cluster.starts($0.invocation) }) else {
       return "the \(noun(kind)) rejects its flags on every node"
@@ -169,9 +182,9 @@ extension ScenarioState {
   }
 
   private func names(_ list: [String]) -> String {
-    let more = list.count - Self.mostNames
+    let more = list.count - Self.maxListedNames
     guard more > 1 else { return list.joined(separator: ", ") }
-    return list.prefix(Self.mostNames).joined(separator: ", ") + " and \(more) more"
+    return list.prefix(Self.maxListedNames).joined(separator: ", ") + " and \(more) more"
   }
 
   private func noun(_ kind: FailureClass) -> String {

@@ -16,24 +16,26 @@ package struct PossibleOutage: Sendable, Hashable {
 extension Assessment {
   /// Returns the outage that unknown locations could add to `outcomes(afterFailing:)`, if any.
   package func doubt(afterFailing elements: [Element]) -> PossibleOutage? {
-    guard let suspects = suspects(withFailing: elements) else { return nil }
-    let changed = outcomes(afterFailing: elements).first {
-      $0.status == .works && suspects.remaining.status(of: $0.service) == .down
+    guard let possiblyFailedElements = possiblyFailedElements(withFailing: elements) else {
+      return nil
     }
-    let names = suspects.names
+    let changed = outcomes(afterFailing: elements).first {
+      $0.status == .works && possiblyFailedElements.remaining.status(of: $0.service) == .down
+    }
+    let names = possiblyFailedElements.names
     return changed.map {
       PossibleOutage(
         subject: names.count > 3
           ? "\(names[0]) and \(names.count - 1) others"
           : Words.listed(names, unknownMachinesReason == nil ? "and" : "or"),
-        outcome: suspects.remaining.outcome(of: $0.service))
+        outcome: possiblyFailedElements.remaining.outcome(of: $0.service))
     }
   }
 
   /// Returns the names of the elements that may have failed too, and the resulting worst case, or
   /// `nil` if there are none. These are the machines without a failure domain at a failed level,
   /// and the etcd members whose machines are unknown.
-  func suspects(
+  func possiblyFailedElements(
     withFailing elements: [Element]
   ) -> (names: [String], remaining: ScenarioState)? {
     let levels = model.unplaced.keys.filter { level in

@@ -55,10 +55,10 @@ struct ScenarioState {
   }
 
   /// Returns the positions of the etcd clusters whose quorum a service needs.
-  func stores(of service: Service) -> [Int] {
+  func requiredEtcdClusters(of service: Service) -> [Int] {
     if service == .etcdQuorum { return [0] }
     let further = service == .apiWrite ? [] : cluster.leaseOverrides
-    return [0] + (model.neededOverrides + further).map { $0 + 1 }
+    return [0] + (model.requiredOverrides + further).map { $0 + 1 }
   }
 
   // MARK: Client path
@@ -66,7 +66,7 @@ struct ScenarioState {
   func isUp(balancer: Int) -> Bool { !states.holds(model.balancersDown[balancer]) }
 
   /// Returns the first serving API server that a path reaches, and the load balancer on the way.
-  func way(through door: ClientPath) -> (server: Int, balancer: Int?)? {
+  func firstWorkingRoute(through door: ClientPath) -> (server: Int, balancer: Int?)? {
     switch door {
     case .open(let known): return serving.first(where: known.contains).map { ($0, nil) }
     case .server(let server): return serving.contains(server) ? (server, nil) : nil
@@ -85,7 +85,7 @@ struct ScenarioState {
 
   /// Returns a predicate such as "is down" that says why an API server is not serving, or `nil` if
   /// it is.
-  func trouble(ofServer index: Int) -> String? {
+  func notServingReason(ofServer index: Int) -> String? {
     let server = cluster.apiServers[index]
     guard states.holds(model.serversDown[index]) else { return nil }
     if isDown(node: server.node) { return "is down" }
@@ -115,7 +115,7 @@ struct ScenarioState {
   func isActive(_ elector: ControllerInstance, _ kind: FailureClass) -> Bool {
     guard isUp(elector, kind) else { return false }
     if let server = cluster.server(of: elector) { return serving.contains(server) }
-    return elector.path == .endpoint && way(through: model.clientPath) != nil
+    return elector.path == .endpoint && firstWorkingRoute(through: model.clientPath) != nil
       && !states.holds(model.leaseUnreachable)
   }
 

@@ -25,8 +25,10 @@ extension Assessment {
     guard cluster.etcd.isComplete, voters >= 3 else { return .unknown }
     let timings = cluster.invocations(of: .etcd).map(EtcdTiming.init)
     guard
-      let heartbeat = common(timings.map(\.heartbeat.value), orNone: EtcdTiming.standardHeartbeat),
-      let election = common(timings.map(\.election.value), orNone: EtcdTiming.standardElection),
+      let heartbeat = commonValue(
+        timings.map(\.heartbeat.value), orNone: EtcdTiming.defaultHeartbeat),
+      let election = commonValue(
+        timings.map(\.election.value), orNone: EtcdTiming.defaultElectionTimeout),
       let timing = ElectionTiming(
         heartbeatMilliseconds: heartbeat, electionMilliseconds: election)
     else { return .unknown }
@@ -74,9 +76,9 @@ extension Assessment {
         GoInt.parse($0).map { Double($0) }
       }.value
     }
-    guard let grace = common(managers.map(graceSeconds)),
-      let period = common(managers.map { Self.seconds($0, "node-monitor-period", 5) }),
-      let toleration = common(tolerations), grace >= 10, toleration >= 0
+    guard let grace = commonValue(managers.map(graceSeconds)),
+      let period = commonValue(managers.map { Self.seconds($0, "node-monitor-period", 5) }),
+      let toleration = commonValue(tolerations), grace >= 10, toleration >= 0
     else { return .unknown }
     return Takeover(
       earliestSeconds: grace - 10 + toleration,
@@ -85,7 +87,8 @@ extension Assessment {
   }
 
   /// Returns the value that all share, or `nil` if one is unknown or differs.
-  private func common<Value: Equatable>(_ values: [Value?], orNone standard: Value? = nil) -> Value?
+  private func commonValue<Value: Equatable>(_ values: [Value?], orNone standard: Value? = nil)
+    -> Value?
   {
     guard let first = values.first else { return standard }
     return values.allSatisfy { $0 == first } ? first : nil

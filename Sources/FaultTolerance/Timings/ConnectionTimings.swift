@@ -18,7 +18,7 @@ extension Assessment {
   /// The components that reach the API through the endpoint, and so depend on its load balancers.
   package var componentsUsingEndpoint: [Component] {
     [(Component.controllerManager, cluster.controllerManagers), (.scheduler, cluster.schedulers)]
-      .filter { $0.1.contains { $0.path == .endpoint && $0.foreignServer == nil } }.map(\.0)
+      .filter { $0.1.contains { $0.path == .endpoint && $0.remoteAPIServer == nil } }.map(\.0)
   }
 
   /// The known load balancers that have another API server to fail over to.

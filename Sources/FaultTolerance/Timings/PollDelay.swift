@@ -4,22 +4,22 @@
 /// independent residual poll intervals: one to see the last renewal, and one to see the expiry.
 enum PollDelay {
   /// The longest time between two polls.
-  private static let longest = 2.2
+  private static let maxInterval = 2.2
   private static let mean = 1.6
 
   /// Returns the mean of the shortest delay among the standbys.
   static func meanOfLeast(of standbys: Int) -> Double {
     guard standbys > 0 else { return .infinity }
-    return points.reduce(0.0) { total, point in
+    return survivalSamples.reduce(0.0) { total, point in
       total + point.weight * (0..<standbys).reduce(1.0) { power, _ in power * point.beyond }
     }
   }
 
   /// Samples of the delay's survival function, with their weights for Simpson's rule. The function
   /// is smooth between the breaks.
-  private static let points: [(beyond: Double, weight: Double)] = {
+  private static let survivalSamples: [(beyond: Double, weight: Double)] = {
     let steps = 128
-    let breaks = [0, 1, 2, longest, 1 + longest, 2 * longest]
+    let breaks = [0, 1, 2, maxInterval, 1 + maxInterval, 2 * maxInterval]
     return zip(breaks, breaks.dropFirst()).flatMap { start, end in
       let width = (end - start) / Double(steps)
       return (0...steps).map { step in
@@ -32,23 +32,23 @@ enum PollDelay {
 
   /// Returns the density of the residual poll interval: P(poll > x) / mean.
   private static func density(_ time: Double) -> Double {
-    if time < 0 || time > longest { return 0 }
-    return (time <= 1 ? 1 : (longest - time) / 1.2) / mean
+    if time < 0 || time > maxInterval { return 0 }
+    return (time <= 1 ? 1 : (maxInterval - time) / 1.2) / mean
   }
 
   private static func distribution(_ time: Double) -> Double {
     if time <= 0 { return 0 }
-    if time >= longest { return 1 }
+    if time >= maxInterval { return 1 }
     if time <= 1 { return time / mean }
-    let rest = longest - time
+    let rest = maxInterval - time
     return 1 - rest * rest / (2 * 1.2 * mean)
   }
 
   /// Returns the CDF of the sum of two residuals. The integrand is piecewise cubic, so Simpson's
   /// rule is exact.
   private static func distributionOfSum(_ sum: Double) -> Double {
-    let inner = [1, sum - 1, sum - longest, sum].filter { $0 > 0 && $0 < longest }.sorted()
-    let breaks = [0] + inner + [longest]
+    let inner = [1, sum - 1, sum - maxInterval, sum].filter { $0 > 0 && $0 < maxInterval }.sorted()
+    let breaks = [0] + inner + [maxInterval]
     var total = 0.0
     for (start, end) in zip(breaks, breaks.dropFirst()) where end > start {
       let middle = (start + end) / 2

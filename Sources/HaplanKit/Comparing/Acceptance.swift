@@ -11,7 +11,7 @@ struct Acceptance {
   /// The findings that the change introduces and suppresses.
   let findings: [Finding]
   /// Whether the change adds a `# haplan: ignore[regression]` comment for the cluster.
-  let coversAll: Bool
+  let acceptsAllRegressions: Bool
 
   init(base: Comparison.Side, _ before: Cluster?, head: Comparison.Side, _ after: Cluster?) {
     let known = (base.report.findings + base.report.suppressed.map(\.finding))
@@ -21,7 +21,7 @@ struct Acceptance {
         && !known.contains { $0.rule == finding.rule && $0.message == finding.message }
     }
     let old = Self.comments(base, before)
-    coversAll = before != nil && !Self.comments(head, after).isSubset(of: old)
+    acceptsAllRegressions = before != nil && !Self.comments(head, after).isSubset(of: old)
   }
 
   /// Returns the facts, with the accepted regressions marked.
@@ -29,7 +29,8 @@ struct Acceptance {
     facts.map { fact in
       var fact = fact
       fact.isAccepted =
-        fact.direction == .worse && (coversAll || findings.contains { explains($0, fact) })
+        fact.direction == .worse
+        && (acceptsAllRegressions || findings.contains { explains($0, fact) })
       return fact
     }
   }

@@ -44,7 +44,7 @@ struct ClusterFigures {
         value: Double(outages.count), meaning: .lessIsBetter))
     for service in Service.allCases { figures += Self.figures(of: service, assessment) }
     figures += Self.times(assessment)
-    self.figures = figures + Self.namesFound(in: cluster, besides: other)
+    self.figures = figures + Self.foundMachineNames(in: cluster, besides: other)
   }
 
   /// Returns the parts of the summary that count as a change: its claims and their evidence, but
@@ -59,7 +59,7 @@ struct ClusterFigures {
   }
 
   /// Lists the machines of a partly described cluster, because its headline only counts them.
-  private static func namesFound(in cluster: Cluster, besides other: Cluster?) -> [Figure] {
+  private static func foundMachineNames(in cluster: Cluster, besides other: Cluster?) -> [Figure] {
     guard let other, !cluster.isControlPlaneComplete, !other.isControlPlaneComplete else {
       return []
     }
@@ -129,7 +129,7 @@ struct ClusterFigures {
         Figure(
           name: "downtimeMinutesPerYear",
           title: "downtime in minutes per year (your assumptions, independent failures)",
-          service: service, text: Self.short(minutes), value: minutes,
+          service: service, text: Self.formatNumber(minutes), value: minutes,
           meaning: .lessIsBetter))
     }
     return figures
@@ -145,13 +145,13 @@ struct ClusterFigures {
       let latest = assessment.timing(timing).latestSeconds
       return Figure(
         name: "\(timing.rawValue).latestSeconds", title: title,
-        text: latest.map { "\(Self.short($0)) s" } ?? "unknown", value: latest,
+        text: latest.map { "\(Self.formatNumber($0)) s" } ?? "unknown", value: latest,
         meaning: .lessIsBetter)
     }
   }
 
   /// Formats a number with at most two decimal places and no trailing zeros.
-  static func short(_ number: Double) -> String {
+  static func formatNumber(_ number: Double) -> String {
     let hundredths = (number * 100).rounded() / 100
     return hundredths == hundredths.rounded() && hundredths.magnitude < 1e15
       ? String(Int(hundredths)) : String(hundredths)

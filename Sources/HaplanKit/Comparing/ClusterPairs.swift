@@ -8,7 +8,7 @@ struct ClusterPairs {
   private struct Entry {
     let cluster: Cluster
     /// The name to show, without the path prefix of its side.
-    let shown: String
+    let displayName: String
     /// The name in the cluster's own files.
     let own: String
     /// The path of its first file, relative to the side's root. It is empty if the root is that
@@ -31,8 +31,8 @@ struct ClusterPairs {
     }
     // If each side has a single cluster, the user means to compare them whatever their names.
     if pairs.isEmpty, old.count == 1, new.count == 1 { match(&old, &new) { _ in "" } }
-    pairs += new.map { ($0.shown, nil, $0.cluster) }
-    pairs += old.map { ($0.shown, $0.cluster, nil) }
+    pairs += new.map { ($0.displayName, nil, $0.cluster) }
+    pairs += old.map { ($0.displayName, $0.cluster, nil) }
   }
 
   /// Pairs the entries that have equal keys, in order, and removes them.
@@ -44,7 +44,7 @@ struct ClusterPairs {
     new.removeAll { entry in
       guard let index = waiting[key(entry)]?.popFirst() else { return false }
       taken.insert(index)
-      pairs.append((entry.shown, old[index].cluster, entry.cluster))
+      pairs.append((entry.displayName, old[index].cluster, entry.cluster))
       return true
     }
     old = old.indices.filter { !taken.contains($0) }.map { old[$0] }
@@ -54,11 +54,11 @@ struct ClusterPairs {
     side.reading.models.map { cluster in
       let paths = cluster.files.compactMap { side.reading.file($0)?.path }
       let (own, mark) = split(cluster.name, paths)
-      let place = mark.map { below(side.root, $0.path) } ?? ""
+      let place = mark.map { relativePath(side.root, $0.path) } ?? ""
       return Entry(
         cluster: cluster,
-        shown: own + (place.isEmpty ? "" : " (\(place))") + (mark?.number ?? ""),
-        own: own, path: paths.first.map { below(side.root, $0) } ?? "")
+        displayName: own + (place.isEmpty ? "" : " (\(place))") + (mark?.number ?? ""),
+        own: own, path: paths.first.map { relativePath(side.root, $0) } ?? "")
     }
   }
 
@@ -88,7 +88,7 @@ struct ClusterPairs {
   }
 
   /// Returns a path relative to `root`.
-  private static func below(_ root: String, _ path: String) -> String {
+  private static func relativePath(_ root: String, _ path: String) -> String {
     if path == root { return "" }
     let folder = root == "/" ? root : root + "/"
     return path.hasPrefix(folder) ? String(path.dropFirst(folder.count)) : path

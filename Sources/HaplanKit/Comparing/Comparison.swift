@@ -68,7 +68,7 @@ package struct Comparison {
       name: name, change: change, before: old?.summary, after: new?.summary,
       isSummaryChanged: isSummaryChanged,
       facts: acceptance.marking(facts), newFindings: newFindings, gone: gone,
-      suppressed: acceptance.findings.map { Self.remark($0, head) })
+      suppressed: acceptance.findings.map { Self.findingFact($0, head) })
   }
 
   private func policyFacts(_ before: Cluster, _ after: Cluster) -> [DiffReport.Fact] {
@@ -141,23 +141,23 @@ package struct Comparison {
         ? [] : side.report.findings.filter { $0.cluster == cluster }
     }
     var (old, new) = (findings(base, before), findings(head, after))
-    Self.cancel(&old, &new) { left, right in
+    Self.removeMatchingPairs(&old, &new) { left, right in
       left.rule == right.rule && left.message == right.message && left.severity >= right.severity
     }
     // A finding that is only suppressed now has not been resolved.
     var hidden = head.report.suppressed.map(\.finding).filter { $0.cluster == after }
-    Self.cancel(&old, &hidden) { $0.rule == $1.rule && $0.message == $1.message }
-    Self.cancel(&old, &new) { $0.rule == $1.rule && $0.severity >= $1.severity }
+    Self.removeMatchingPairs(&old, &hidden) { $0.rule == $1.rule && $0.message == $1.message }
+    Self.removeMatchingPairs(&old, &new) { $0.rule == $1.rule && $0.severity >= $1.severity }
     // Going from one zone to two replaces the general finding with a specific one for the same risk.
-    Self.cancel(&old, &new) { left, right in
+    Self.removeMatchingPairs(&old, &new) { left, right in
       left.rule == OutageCause.fallbackRule && left.severity >= right.severity
         && right.category == .failureDomain
         && OutageCause.canExplain(right.rule, lossOf: .domain(""))
     }
-    return (new.map { Self.remark($0, head) }, old.map { Self.remark($0, base) })
+    return (new.map { Self.findingFact($0, head) }, old.map { Self.findingFact($0, base) })
   }
 
-  private static func cancel(
+  private static func removeMatchingPairs(
     _ old: inout [Finding], _ new: inout [Finding], where isSame: (Finding, Finding) -> Bool
   ) {
     new.removeAll { finding in
@@ -167,7 +167,7 @@ package struct Comparison {
     }
   }
 
-  private static func remark(_ finding: Finding, _ side: Side) -> DiffReport.LocatedFinding {
+  private static func findingFact(_ finding: Finding, _ side: Side) -> DiffReport.LocatedFinding {
     (
       finding.rule, finding.severity, finding.message, side.report.files.place(finding.span)
     )

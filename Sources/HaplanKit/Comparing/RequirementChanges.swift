@@ -8,7 +8,7 @@ internal import Syntax
 enum RequirementChanges {
   /// Returns a fact for each requirement that was dropped, relaxed, added or tightened.
   static func facts(from old: Requirements?, to new: Requirements?) -> [DiffReport.Fact] {
-    let (before, after) = (old?.allSurvived ?? [], new?.allSurvived ?? [])
+    let (before, after) = (old?.allFailuresToSurvive ?? [], new?.allFailuresToSurvive ?? [])
     let dropped = before.filter { entry in !after.contains { implies($0, entry) } }
     let added = after.filter { entry in !before.contains { implies($0, entry) } }
     func fact(_ entry: Requirements.Survive, isDropped: Bool) -> DiffReport.Fact {
@@ -21,7 +21,7 @@ enum RequirementChanges {
     let limits = [
       limit(
         "requirement.availability", "downtime limit", old?.unavailability, new?.unavailability
-      ) { "\(ClusterFigures.short($0 * Requirements.minutesPerYear)) min/year" },
+      ) { "\(ClusterFigures.formatNumber($0 * Requirements.minutesPerYear)) min/year" },
       limit(
         "requirement.controllerTakeover", "takeover limit", old?.controllerTakeover,
         new?.controllerTakeover

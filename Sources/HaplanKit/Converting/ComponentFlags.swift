@@ -16,21 +16,21 @@ struct ComponentFlags {
       let invocations = cluster.invocations(of: component)
       let flags = invocations.map { Self.flags(of: $0, cluster) }
       guard let first = flags.first else { continue }
-      let common = first.filter { flag in
+      let commonFlags = first.filter { flag in
         flags.allSatisfy { other in other.contains { $0 == flag } }
       }
-      shared[component] = common
+      shared[component] = commonFlags
       for (invocation, flags) in zip(invocations, flags) {
         guard let machine = invocation.machine else { continue }
         own[component, default: [:]][machine] = flags.filter { flag in
-          !common.contains { $0 == flag }
+          !commonFlags.contains { $0 == flag }
         }
       }
     }
   }
 
   /// Returns the flags that all machines share, or `nil` if there are none.
-  func common(_ component: Component) -> JSONValue? { Self.map(shared[component] ?? []) }
+  func commonFlags(_ component: Component) -> JSONValue? { Self.map(shared[component] ?? []) }
 
   /// Returns the flags that are specific to one machine, or `nil` if there are none.
   func own(_ component: Component, on machine: String) -> JSONValue? {
@@ -57,7 +57,7 @@ struct ComponentFlags {
         flags.append((flag.name, unknown))
       }
     }
-    if invocation.incompleteness != nil {
+    if invocation.incompletenessReason != nil {
       for name in wanted where !flags.contains(where: { $0.key == name }) {
         flags.append((name, unknown))
       }

@@ -6,7 +6,7 @@ extension SpecBuilder {
   /// The value of `etcd`, including its overrides, or `nil` if nothing is known about etcd.
   var etcd: JSONValue? {
     let etcd = cluster.etcd
-    let flags = flags.common(.etcd)
+    let flags = flags.commonFlags(.etcd)
     guard etcd.topology != nil || !etcd.members.isEmpty || flags != nil else { return nil }
     var map = SpecMap()
     map.add("topology", topology(of: etcd))
@@ -55,7 +55,7 @@ extension SpecBuilder {
     map.add("peerURL", Self.oneOrMore(member.peerURLs.map(\.value)))
     if let node, node.isControlPlane || node.name != member.name { map.add("node", node.name) }
     if member.isLearner { map.add("learner", .boolean(true)) }
-    if !member.isThere { map.add("started", .boolean(false)) }
+    if !member.canVote { map.add("started", .boolean(false)) }
     map.add("flags", flags.own(.etcd, on: node?.name ?? member.name))
     let own = Set(member.domains.map(\.level))
     let further = node.map { node in

@@ -36,7 +36,7 @@ struct SpecBuilder {
     let release = cluster.version.map { "\($0.major).\($0.minor)" }
     spec.add("kubernetesVersion", cluster.kubernetesVersion?.value ?? release)
     spec.add("profile", cluster.stated.profile.map { $0.value?.rawValue ?? "auto" })
-    spec.add("partial", .texts(partial))
+    spec.add("partial", .texts(partialLists))
     spec.add("seen", .texts(seen))
     spec.add("controlPlane", controlPlane)
     spec.add("datastore", cluster.stated.otherDatastore?.value)
@@ -60,17 +60,17 @@ struct SpecBuilder {
     return spec.value
   }
 
-  /// The value of `partial`: the lists that may be incomplete.
-  private var partial: [String] {
-    var partial: [String] = []
+  /// The value of `partialLists`: the lists that may be incomplete.
+  private var partialLists: [String] {
+    var partialLists: [String] = []
     let isNodesSilent =
       cluster.nodes.isEmpty && cluster.formats.allSatisfy(\.listsHosts)
       && !cluster.stated.isPartialView
-    if !cluster.isControlPlaneComplete, !isNodesSilent { partial.append("nodes") }
+    if !cluster.isControlPlaneComplete, !isNodesSilent { partialLists.append("nodes") }
     if !cluster.etcd.isComplete, !cluster.etcd.members.isEmpty || cluster.isControlPlaneComplete,
       etcd != nil
     {
-      partial.append("members")
+      partialLists.append("members")
     }
     // If no known load balancer reaches an API server, no other load balancers are assumed.
     let isShut =
@@ -79,9 +79,9 @@ struct SpecBuilder {
     if cluster.stated.balancersStatedAt == nil, !isShut,
       !(cluster.balancers.isEmpty && kubeletPath.isEmpty)
     {
-      partial.append("loadBalancers")
+      partialLists.append("loadBalancers")
     }
-    return partial
+    return partialLists
   }
 
   /// The value of `seen`: the lists that were observed and are assumed to be complete.
@@ -111,7 +111,7 @@ struct SpecBuilder {
       if component.electsLeader, electors.first?.path == .endpoint {
         settings.add("connectsTo", ControllerInstance.Path.endpoint.rawValue)
       }
-      settings.add("flags", flags.common(component))
+      settings.add("flags", flags.commonFlags(component))
       map.add(key, settings.value)
     }
     return map.value

@@ -7,7 +7,7 @@ internal import Syntax
 final class SpecSources {
   private let files: [SourceFile]
   private var specs: [FileID: [DataNode]] = [:]
-  private var places: [Span: DataNode] = [:]
+  private var nodesBySpan: [Span: DataNode] = [:]
 
   init(_ files: [SourceFile]) { self.files = files }
 
@@ -15,7 +15,7 @@ final class SpecSources {
   /// has the key wins.
   func value(_ key: String, of cluster: Cluster) -> DataNode? {
     let all = cluster.files.map(specs(in:))
-    return places[cluster.anchor]?[key] ?? all.lazy.joined().compactMap { $0[key] }.first
+    return nodesBySpan[cluster.anchor]?[key] ?? all.lazy.joined().compactMap { $0[key] }.first
   }
 
   private func specs(in id: FileID) -> [DataNode] {
@@ -26,7 +26,7 @@ final class SpecSources {
       ? FormatInput(files[index]).documents.documents.map(\.root) : []
     let found = roots.filter { $0["kind"]?.text == ClusterSchema.kind }.compactMap { $0["spec"] }
     specs[id] = found
-    for spec in found { places[spec.span] = spec }
+    for spec in found { nodesBySpan[spec.span] = spec }
     return found
   }
 }

@@ -57,7 +57,7 @@ package enum Improving {
       return entry(.impossible("the control plane is down with this config; fix that first."), nil)
     case .works: break
     }
-    let goals = asked.isEmpty ? assessment.ownGoals : assessment.goals(asking: asked)
+    let goals = asked.isEmpty ? assessment.implicitGoals : assessment.goals(asking: asked)
     if assessment.cluster.isOnOneComputer, goals != nil {
       return entry(
         .impossible(
@@ -91,8 +91,9 @@ package enum Improving {
     if described.isStandaloneServer {
       return .impossible("no other server can join until this one is started with --cluster-init.")
     }
-    let isCounted = assessment.cluster.isControlPlaneComplete
-    let hint = isCounted ? "" : " Pass --control-planes N to set the number of control-plane nodes."
+    let hasGeneratedName = assessment.cluster.isControlPlaneComplete
+    let hint =
+      hasGeneratedName ? "" : " Pass --control-planes N to set the number of control-plane nodes."
     return .unknown("\(reason).\(hint)\(etcdOnlyAdvice(assessment.cluster))")
   }
 

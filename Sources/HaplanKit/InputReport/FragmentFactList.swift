@@ -17,7 +17,7 @@ struct FragmentFactList {
       "profile", part.stated.profile.map { profile in profile.map { $0?.rawValue ?? "auto" } }
     )
     add("controlPlaneEndpoint", part.endpoint)
-    add("machine identity", part.machineStated ?? part.machineHint)
+    add("machine identity", part.explicitMachine ?? part.machineHint)
     for node in part.nodes { add(node, "control-plane node") }
     if let span = part.nodesStatedAt {
       add("all control-plane nodes", "\(part.nodes.count)", span)

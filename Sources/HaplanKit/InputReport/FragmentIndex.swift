@@ -5,7 +5,7 @@ package import Syntax
 package struct FragmentIndex {
   private(set) var parts: [FileID: [ClusterFragment]] = [:]
   /// The files that include each file, such as the unit that includes an environment file.
-  package private(set) var readers: [FileID: [FileID]] = [:]
+  package private(set) var includingFiles: [FileID: [FileID]] = [:]
   /// The names of the clusters that each file belongs to.
   private(set) var clusters: [FileID: [String]] = [:]
 
@@ -13,8 +13,8 @@ package struct FragmentIndex {
     for part in reading.parts {
       parts[part.anchor.file, default: []].append(part)
       for file in part.includedFiles where file != part.anchor.file {
-        if readers[file]?.contains(part.anchor.file) != true {
-          readers[file, default: []].append(part.anchor.file)
+        if includingFiles[file]?.contains(part.anchor.file) != true {
+          includingFiles[file, default: []].append(part.anchor.file)
         }
       }
     }

@@ -10,7 +10,7 @@ package enum InputReporter {
   /// Returns the report for `inputs`.
   package static func report(of reading: Reading) -> InputsReport {
     let index = FragmentIndex(reading)
-    let ours = reading.inputs.filter { $0.isRecognized || index.readers[$0.file.id] != nil }
+    let ours = reading.inputs.filter { $0.isRecognized || index.includingFiles[$0.file.id] != nil }
     let inputs = ours.map { input($0, index, reading) }
     let known = Set(inputs.map(\.path))
     let unreadable = reading.problems.filter { !known.contains($0.path) }.map { problem in
@@ -51,33 +51,35 @@ package enum InputReporter {
     let assessment = Assessment(cluster)
     return (
       cluster.name, cluster.files.compactMap { reading.file($0)?.path }, assessment.verdict,
-      assessment.unknowns.map { gap($0, cluster) }
+      assessment.unknowns.map { missingFactEntry($0, cluster) }
     )
   }
 
-  private static func gap(_ gap: MissingFact, _ cluster: Cluster?) -> InputsReport.MissingFact {
+  private static func missingFactEntry(_ missingFactEntry: MissingFact, _ cluster: Cluster?)
+    -> InputsReport.MissingFact
+  {
     InputsReport.MissingFact(
-      about: gap.about, fact: gap.fact, message: gap.message,
-      hint: MissingFactHints.hint(for: gap, of: cluster), span: gap.span)
+      about: missingFactEntry.about, fact: missingFactEntry.fact, message: missingFactEntry.message,
+      hint: MissingFactHints.hint(for: missingFactEntry, of: cluster), span: missingFactEntry.span)
   }
 
   private static func input(
     _ read: FileReading, _ index: FragmentIndex, _ reading: Reading
   ) -> InputsReport.Input {
-    let readers = index.readers[read.file.id] ?? []
+    let includingFiles = index.includingFiles[read.file.id] ?? []
     var status = InputsReport.Status.read
     if !read.problems.isEmpty { status = .problem }
     if read.skipReason != nil { status = .skipped }
-    if status == .read, !readers.isEmpty { status = .readWith }
+    if status == .read, !includingFiles.isEmpty { status = .readWith }
     var input = InputsReport.Input(path: read.file.path, status: status)
     input.reason = read.skipReason
     if status == .readWith {
-      let names = readers.compactMap { reading.file($0)?.path }
+      let names = includingFiles.compactMap { reading.file($0)?.path }
       input.reason = "read with \(names.joined(separator: ", "))"
     }
     // A file that is read with another one shares its outcome.
     let own = reading.dispositions[read.file.id]
-    let inherited = readers.first.flatMap { reading.dispositions[$0] }
+    let inherited = includingFiles.first.flatMap { reading.dispositions[$0] }
       .map { Disposition($0.outcome, .included, supersededBy: $0.supersededBy) }
     input.disposition = (own == nil || own?.rule == .included ? inherited ?? own : own).map(
       reported)
@@ -99,7 +101,7 @@ package enum InputReporter {
     let machine = input.machines.count == 1 ? input.machines.first : nil
     for part in parts {
       input.facts += FragmentFactList(part, machine: machine).facts
-      input.missing += part.missingFacts.map { gap($0, nil) }
+      input.missing += part.missingFacts.map { missingFactEntry($0, nil) }
       input.notUnderstood +=
         part.stated.marks.compactMap(notUnderstood) + part.flagSets.flatMap(unknownFlags)
     }
@@ -108,8 +110,8 @@ package enum InputReporter {
     }
     (input.facts, input.missing) = (input.facts.uniqued, input.missing.uniqued)
     var places: Set<Span> = []
-    input.notUnderstood = input.notUnderstood.filter { gap in
-      gap.span.map { places.insert($0).inserted } ?? true
+    input.notUnderstood = input.notUnderstood.filter { missingFactEntry in
+      missingFactEntry.span.map { places.insert($0).inserted } ?? true
     }
   }
 

@@ -14,15 +14,15 @@ package enum Checking {
   package static func report(of reading: Reading, options: Options) -> CheckReport {
     let settings = RuleSettings(options, reading)
     let rules =
-      settings.isUniform && !settings.wantsAll
-      ? Catalog.rules.filter { settings.isWanted($0.about) } : Catalog.rules
+      settings.isUniform && !settings.runsAllRules
+      ? Catalog.rules.filter { settings.isEnabled($0.about) } : Catalog.rules
     let others =
       reading.isUnrendered
       ? [] : rules.filter { rule in !StartupFailures.rules.contains { $0 == rule } }
     let models = reading.models
     let illustrative = Set(reading.inputs.filter { $0.limit <= .sample }.map(\.file.id))
     let judged = Parallel.map(count: models.count, jobs: options.jobs) { index in
-      judge(
+      checkCluster(
         models[index],
         reading.isUnrendered || reading.clustersThatStart.contains(index) ? others : rules,
         of: reading,
@@ -36,7 +36,7 @@ package enum Checking {
     for (cluster, judged) in zip(models, judged) {
       for file in cluster.files { profiles[file] = judged.cluster.profile }
     }
-    let accepted = accept(&findings, reading, settings, profiles)
+    let accepted = applySuppressions(&findings, reading, settings, profiles)
     var report = CheckReport(
       version: HaplanVersion.text,
       clusters: judged.dropLast(reading.fragments.count).map(\.cluster),
@@ -69,7 +69,7 @@ package enum Checking {
 
   /// Removes the findings that comments suppress, and adds findings for faulty or unused
   /// suppressions.
-  private static func accept(
+  private static func applySuppressions(
     _ findings: inout [Finding], _ reading: Reading, _ settings: RuleSettings,
     _ profiles: [FileID: Profile]
   ) -> [CheckReport.Suppressed] {
@@ -89,13 +89,13 @@ package enum Checking {
       guard let rule = Catalog.rule(named: name),
         !broken.contains(reading.file(file)?.path ?? "")
       else { return false }
-      return settings.isWanted(rule.about, in: file)
+      return settings.isEnabled(rule.about, in: file)
     }
     return review.accepted.map { ($0.finding, isInSource: true, $0.reason) }
   }
 
   /// Returns the findings and the summary of one cluster.
-  private static func judge(
+  private static func checkCluster(
     _ cluster: Cluster, _ rules: [any Rule.Type], of reading: Reading, _ settings: RuleSettings,
     illustrative: Set<FileID>
   ) -> (findings: [Finding], cluster: ClusterReport) {

@@ -25,13 +25,14 @@ package struct DirectoryWriter {
   /// Writes the files. Unless `overwriting` is set, throws if one exists with different contents.
   package mutating func write(overwriting: Bool) throws(Refusal) {
     do throws(System.Failure) {
-      guard let kind = System.kind(of: path) else { return try makeNew() }
+      guard let kind = System.kind(of: path) else { return try createDirectory() }
       guard kind == .folder else { throw System.Failure(message: "is not a directory") }
       let present = try Self.list(path, below: "")
-      let changed = changed()
-      if !changed.isEmpty, !overwriting {
+      let conflictingFiles = conflictingFiles()
+      if !conflictingFiles.isEmpty, !overwriting {
         throw System.Failure(
-          message: "already contains \(Self.named(changed)) with different content; choose "
+          message:
+            "already contains \(Self.named(conflictingFiles)) with different content; choose "
             + "another directory, or pass --overwrite")
       }
       let own = Set(files.map(\.path))
@@ -49,7 +50,7 @@ package struct DirectoryWriter {
   }
 
   /// Returns the files that already exist with different contents.
-  private func changed() -> [String] {
+  private func conflictingFiles() -> [String] {
     files.filter { file in
       let place = "\(path)/\(file.path)"
       guard System.kind(of: place) != nil else { return false }
@@ -59,7 +60,7 @@ package struct DirectoryWriter {
     }.map(\.path)
   }
 
-  private func makeNew() throws(System.Failure) {
+  private func createDirectory() throws(System.Failure) {
     try System.makeDirectory(path) { folder throws(System.Failure) in
       for file in files { try Self.write(file, in: folder) }
     }

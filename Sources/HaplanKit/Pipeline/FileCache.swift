@@ -18,7 +18,7 @@ internal import SystemCalls
 /// after all inputs before the requesting one have been read.
 final class FileCache: @unchecked Sendable {
   private let lock = UnsafeMutablePointer<pthread_mutex_t>.allocate(capacity: 1)
-  private let hasTurn = UnsafeMutablePointer<pthread_cond_t>.allocate(capacity: 1)
+  private let turnCondition = UnsafeMutablePointer<pthread_cond_t>.allocate(capacity: 1)
   private(set) var files: [SourceFile]
   /// The index of each file by path, or `nil` for a file that could not be read.
   private lazy var byPath: [String: Int?] = Dictionary(
@@ -39,14 +39,14 @@ final class FileCache: @unchecked Sendable {
     isRead = Array(repeating: false, count: inputs.count)
     self.texts = texts
     pthread_mutex_init(lock, nil)
-    pthread_cond_init(hasTurn, nil)
+    pthread_cond_init(turnCondition, nil)
     terraform = TerraformWorkspace(
       inputs: inputs, companions: CompanionFiles(cache: self, input: 0))
   }
 
   deinit {
-    pthread_cond_destroy(hasTurn)
-    hasTurn.deallocate()
+    pthread_cond_destroy(turnCondition)
+    turnCondition.deallocate()
     pthread_mutex_destroy(lock)
     lock.deallocate()
   }
@@ -59,7 +59,7 @@ final class FileCache: @unchecked Sendable {
     pthread_mutex_lock(lock)
     isRead[input] = true
     while firstUnread < isRead.count, isRead[firstUnread] { firstUnread += 1 }
-    pthread_cond_broadcast(hasTurn)
+    pthread_cond_broadcast(turnCondition)
     pthread_mutex_unlock(lock)
     return result
   }
@@ -70,7 +70,7 @@ final class FileCache: @unchecked Sendable {
     defer { pthread_mutex_unlock(lock) }
     if let known = byPath[path] { return known.map { files[$0] } }
     guard isClosed || System.kind(of: path) == .file else { return nil }
-    while firstUnread < input { pthread_cond_wait(hasTurn, lock) }
+    while firstUnread < input { pthread_cond_wait(turnCondition, lock) }
     if let known = byPath[path] { return known.map { files[$0] } }
     guard let bytes = try? bytes(of: path) else {
       byPath[path] = .some(nil)

@@ -5,7 +5,7 @@ internal import Syntax
 
 extension FileReading {
   /// Returns a problem if a file is empty, binary, or haplan's own config.
-  static func unreadable(_ file: SourceFile) -> InputProblem? {
+  static func unreadableProblem(_ file: SourceFile) -> InputProblem? {
     if ConfigurationFinder.isName(file.name) {
       return InputProblem("this is haplan's own config file, not a cluster config", nil)
     }
@@ -55,7 +55,7 @@ extension FileReading {
     if let place = TemplateScan.firstControlFlow(in: input.file) {
       return InputProblem("this file is a template; render it first", place)
     }
-    if let place = unversioned(input) {
+    if let place = unversionedKindSpan(input) {
       return InputProblem(
         "apiVersion is missing: a spec must start with `apiVersion: \(ClusterSchema.apiVersion)`",
         place
@@ -69,7 +69,7 @@ extension FileReading {
   }
 
   /// Returns the location of `kind` in a spec or plan request that has no `apiVersion`.
-  private static func unversioned(_ input: FormatInput) -> Span? {
+  private static func unversionedKindSpan(_ input: FormatInput) -> Span? {
     guard input.contains("kind"), let root = input.documents.documents.first?.root,
       root.kind == .mapping, root["apiVersion"] == nil, let kind = root["kind"],
       [ClusterSchema.kind, "PlanRequest"].contains(kind.text), root["spec"] != nil

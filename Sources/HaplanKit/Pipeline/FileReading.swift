@@ -114,7 +114,7 @@ struct FileReading: Sendable {
   ) -> FileReading {
     var reading = FileReading(file: input.file, origin: input.origin, backup: input.copy)
     let isNamed = input.origin == .named || isStrict
-    if let problem = unreadable(input.file) {
+    if let problem = unreadableProblem(input.file) {
       // A few invalid bytes must not hide a file that is clearly config.
       if isNamed || Formats.isCertain(FormatInput(input.file)) {
         reading.problems = [problem]
@@ -179,7 +179,7 @@ struct FileReading: Sendable {
   /// Returns the location at which sops encryption kept a file from being read, if any.
   private static func encryptedLocation(_ input: FormatInput, _ result: ReadResult) -> Span? {
     guard result.isRecognized, input.contains("ENC[AES256_GCM") else { return nil }
-    if result.parts.isEmpty { return input.file.span.head }
+    if result.parts.isEmpty { return input.file.span.emptyStart }
     return result.problems.lazy.compactMap(\.span).first { isEncrypted($0, in: input.file) }
   }
 
@@ -212,7 +212,7 @@ struct FileReading: Sendable {
       problems.append(
         problem
           ?? InputProblem(
-            "not a supported control-plane config format", file.span.head))
+            "not a supported control-plane config format", file.span.emptyStart))
     }
   }
 
@@ -293,7 +293,7 @@ struct FileReading: Sendable {
     let place =
       TemplateScan.isName(input.file.name) || isInHelmChart(input.file.path)
         || isInTemplates && (!result.problems.isEmpty || input.contains("{{"))
-      ? input.file.span.head
+      ? input.file.span.emptyStart
       : result.problems.lazy.compactMap(\.span).compactMap {
         TemplateScan.line(of: $0, in: input.file)
       }.first
@@ -313,5 +313,5 @@ struct FileReading: Sendable {
 
 extension Span {
   /// The empty span at the start of this one.
-  fileprivate var head: Span { Span(file, Int(start), Int(start)) }
+  fileprivate var emptyStart: Span { Span(file, Int(start), Int(start)) }
 }

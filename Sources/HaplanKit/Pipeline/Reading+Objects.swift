@@ -13,7 +13,7 @@ extension Reading {
     let usable = readings.indices.filter { readings[$0].hasUsableObjects }
     var all = ClusterObjects()
     for index in usable { all.merge(readings[index].objects) }
-    let sources = usable.filter { readings[$0].objects.matter(among: all) }
+    let sources = usable.filter { readings[$0].objects.areRelevant(among: all) }
     guard !sources.isEmpty else { return }
     Self.addDocumentIfAlone(&readings, sources: sources)
     var (trial, copy) = (self, readings)
@@ -26,7 +26,7 @@ extension Reading {
       let (clusters, rule) = placement.candidates(for: file.id, path: file.path)
       if clusters.count == 1 || rule == .declared {
         for cluster in clusters { placed[cluster.anchor, default: []].append((index, rule)) }
-      } else if clusters.count > 1, readings[index].objects.matter(among: ClusterObjects()) {
+      } else if clusters.count > 1, readings[index].objects.areRelevant(among: ClusterObjects()) {
         notices.append(
           "\(file.path) could belong to any of \(clusters.count) clusters, so it was added to none "
             + "[\(rule.rawValue)]")
@@ -44,7 +44,7 @@ extension Reading {
     var objects = ClusterObjects()
     for (index, _) in sources { objects.merge(readings[index].objects) }
     var files: [FileID] = []
-    for (index, rule) in sources where readings[index].objects.matter(among: objects) {
+    for (index, rule) in sources where readings[index].objects.areRelevant(among: objects) {
       if readings[index].isUnsupported { readings[index].problems = [] }
       readings[index].problems = (readings[index].problems + readings[index].objectProblems).uniqued
       (readings[index].isRecognized, readings[index].isUnsupported) = (true, false)
@@ -53,7 +53,7 @@ extension Reading {
       files.append(file.id)
       dispositions[file.id] = Disposition(.member, rule)
       if rule.isGuess, readings[index].origin != .named,
-        readings[index].objects.matter(among: ClusterObjects())
+        readings[index].objects.areRelevant(among: ClusterObjects())
       {
         notices.append(
           "assumed that the cluster includes \(file.path): \(rule.reason) [\(rule.rawValue)]")

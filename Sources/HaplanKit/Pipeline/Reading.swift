@@ -119,14 +119,14 @@ extension Reading {
     reading.assemble(&readings, declared: declared.clusters, options: options)
     reading.gather(readings, isStrict: options.isStrict)
     reading.inputs = readings
-    reading.noteUnused(declared)
+    reading.reportUnused(declared)
     reading.applyPolicy(options)
     reading.checkUpkeep(options)
     reading.recordStartupFailures(options)
     if reading.models.isEmpty, let open = readings.first(where: { !$0.notes.isEmpty }) {
       reading.notices.append("\(open.file.path): \(open.notes[0])")
     }
-    reading.noteAgents(readings)
+    reading.addAgentNotices(readings)
     reading.noteUnknownInventories(readings)
     return reading
   }
@@ -173,7 +173,7 @@ extension Reading {
 
   /// Adds a notice for k3s and RKE2 configs that only join a server, because they may belong to
   /// servers too.
-  private mutating func noteAgents(_ readings: [FileReading]) {
+  private mutating func addAgentNotices(_ readings: [FileReading]) {
     let agents = readings.filter { $0.notes.contains(K3sFormat.agentNote) }
     guard let first = agents.first, !clusters.isEmpty else { return }
     let more = agents.count > 1 ? " and \(agents.count - 1) more" : ""
@@ -215,7 +215,7 @@ extension Reading {
   }
 
   /// A line for each cluster and each skipped file, for `--verbose`.
-  package var account: [String] {
+  package var verboseLines: [String] {
     models.map { cluster in
       let formats = cluster.formats.map(\.rawValue).joined(separator: ", ")
       let paths = cluster.files.compactMap { file($0)?.path }.joined(separator: ", ")
@@ -271,7 +271,7 @@ extension Reading {
     for file in files { texts[file.path] = file.bytes }
     for configuration in configurations.values {
       texts[configuration.path] = try? System.read(
-        configuration.path, limit: ConfigurationFinder.mostBytes)
+        configuration.path, limit: ConfigurationFinder.maxBytes)
     }
     for fault in faults { texts[fault.file.path] = fault.file.bytes }
     return texts

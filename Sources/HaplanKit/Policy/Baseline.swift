@@ -19,7 +19,7 @@ package struct Baseline: Sendable {
   }
 
   /// The maximum size of a baseline file, for both reading and writing.
-  package static let mostBytes = SyntaxLimits.fileBytes
+  package static let maxBytes = SyntaxLimits.fileBytes
 
   /// The shape of a baseline file.
   package static let shape = Shape.object(
@@ -56,7 +56,7 @@ package struct Baseline: Sendable {
     var file = SourceFile(id: FileID(0), path: path, bytes: [])
     var problems: [InputProblem] = []
     do throws(System.Failure) {
-      let bytes = try System.read(path, limit: mostBytes)
+      let bytes = try System.read(path, limit: maxBytes)
       file = SourceFile(id: FileID(0), path: path, bytes: bytes)
       let parsed = YAMLParser.parse(file)
       problems = parsed.problems

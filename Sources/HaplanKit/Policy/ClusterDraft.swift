@@ -17,9 +17,9 @@ package struct ClusterDraft {
   /// By file: the number of clusters that it belongs to.
   private var clusterCounts: [FileID: Int] = [:]
   /// The inventories in which no control-plane group was detected, with their groups.
-  private var unread: [(path: String, groups: [String])] = []
+  private var inventoriesWithoutControlPlane: [(path: String, groups: [String])] = []
 
-  private static let maxUnread = 10
+  private static let maxListedInventories = 10
 
   /// Scans the current directory.
   package init() {
@@ -42,13 +42,15 @@ package struct ClusterDraft {
       let groups = AnsibleInventoryFormat.groups(in: input.file)
         .filter { $0.hostCount > 0 && $0.name != "all" }
       guard isAnsible, !groups.isEmpty else { continue }
-      unread.append((input.file.path, groups.map { "\($0.name) (\($0.hostCount))" }))
+      inventoriesWithoutControlPlane.append(
+        (input.file.path, groups.map { "\($0.name) (\($0.hostCount))" }))
     }
   }
 
   /// Whether the scan found a file that could be declared. A haplan spec declares itself.
-  package var isUseful: Bool {
-    !unread.isEmpty || reading.models.contains { !$0.formats.contains(.haplan) }
+  package var hasDeclarableFiles: Bool {
+    !inventoriesWithoutControlPlane.isEmpty
+      || reading.models.contains { !$0.formats.contains(.haplan) }
   }
 
   /// Whether `clusters` already declares one of the clusters.
@@ -59,19 +61,19 @@ package struct ClusterDraft {
     var lines: [String] = []
     for cluster in reading.describedClusters {
       let entry = entry(name: cluster.name, paths: paths(of: cluster)) + facts(of: cluster)
-      lines += objection(to: cluster).map { disabled(entry, because: $0) } ?? entry
+      lines += reasonNotToDeclare(to: cluster).map { commentedOut(entry, because: $0) } ?? entry
     }
-    for fragment in reading.fragments.prefix(Self.maxUnread) {
+    for fragment in reading.fragments.prefix(Self.maxListedInventories) {
       let entry = entry(name: fragment.name, paths: paths(of: fragment)) + ["    control-planes: 3"]
       let reason =
         "Too incomplete for a verdict. Add these paths to a cluster, or set the node count"
-      lines += disabled(entry, because: reason)
+      lines += commentedOut(entry, because: reason)
     }
-    for (path, groups) in unread.prefix(Self.maxUnread) {
+    for (path, groups) in inventoriesWithoutControlPlane.prefix(Self.maxListedInventories) {
       let list = groups.prefix(8).joined(separator: ", ") + (groups.count > 8 ? ", …" : "")
       let entry =
         entry(name: PathName.stem(path), paths: [path]) + ["    control-plane-group: GROUP"]
-      lines += disabled(entry, because: "No known control-plane group. The groups are \(list)")
+      lines += commentedOut(entry, because: "No known control-plane group. The groups are \(list)")
     }
     let head = [
       "# Each entry forms exactly one cluster from its paths. Uncomment a line to confirm a guess,",
@@ -87,12 +89,12 @@ package struct ClusterDraft {
       + (line.count <= 100 ? [line] : ["    paths:"] + items.map { "      - \($0)" })
   }
 
-  private func disabled(_ entry: [String], because reason: String) -> [String] {
+  private func commentedOut(_ entry: [String], because reason: String) -> [String] {
     ["  # \(reason.filter { !$0.isNewline }):"] + entry.map { "  # " + $0.dropFirst(2) }
   }
 
   /// Returns the reason why declaring a cluster as it was found could change its verdict.
-  private func objection(to cluster: Cluster) -> String? {
+  private func reasonNotToDeclare(to cluster: Cluster) -> String? {
     let files = Set(cluster.files)
     let inputs = reading.inputs.filter { files.contains($0.file.id) }
     if inputs.contains(where: { $0.limit <= .sample || !$0.unrendered.isEmpty }) {

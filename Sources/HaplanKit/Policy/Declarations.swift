@@ -36,7 +36,7 @@ struct Declarations: Sendable {
 
   /// Matches the entries of the inputs' configs. With `isClosed`, the disk is not consulted.
   init(_ list: InputList, cache: FileCache, isClosed: Bool) {
-    let (inputs, scans) = (list.inputs, list.declaringScans)
+    let (inputs, scans) = (list.inputs, list.scansWithDeclaredClusters)
     let declaring = (inputs.compactMap(\.configuration) + scans.map(\.configuration)).filter {
       !$0.clusters.isEmpty
     }
@@ -56,7 +56,7 @@ struct Declarations: Sendable {
         for listed in entry.paths {
           let path = finder.absolute(configuration.path(of: listed.value))
           let files = filesByPath[path] ?? []
-          for file in files { note(file, at: finder.absolute(file.path), listedAs: path) }
+          for file in files { recordUse(file, at: finder.absolute(file.path), listedAs: path) }
           match.files += files
           guard files.isEmpty else { continue }
           let isScanned = scans.contains { "\(path)/".hasPrefix("\($0.root)/") }
@@ -76,7 +76,8 @@ struct Declarations: Sendable {
     for match in matches { add(match, cache: cache) }
   }
 
-  private mutating func note(_ file: SourceFile, at absolute: String, listedAs listed: String) {
+  private mutating func recordUse(_ file: SourceFile, at absolute: String, listedAs listed: String)
+  {
     if absolute == listed { return uses[file.id, default: Use()].isListed = true }
     let below = absolute.dropFirst(listed.count)
     let isSpelledOut = file.path.hasSuffix(below) && file.path.count > below.count
@@ -138,7 +139,7 @@ struct Declarations: Sendable {
 
 extension Reading {
   /// Reports the listed files that have no facts, and the declared clusters that have none at all.
-  mutating func noteUnused(_ declarations: Declarations) {
+  mutating func reportUnused(_ declarations: Declarations) {
     let companions = Set(inputs.flatMap(\.readWith))
     let unread = inputs.filter {
       declarations.uses[$0.file.id]?.isListed == true && !$0.isRecognized

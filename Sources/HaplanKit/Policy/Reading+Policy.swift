@@ -75,7 +75,7 @@ extension Cluster {
   fileprivate func requiring(_ added: [Requirements]) -> Cluster {
     var stated = stated
     for requirements in added {
-      let named = requirements.calling(levels)
+      let named = requirements.normalizingClassNames(levels)
       stated.requirements = stated.requirements?.adding(named) ?? named
     }
     return with(supposed: supposed?.requiring(added), stated: stated)

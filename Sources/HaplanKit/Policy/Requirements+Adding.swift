@@ -9,7 +9,7 @@ extension Requirements {
     // There is room for one `duringMaintenance`; another is the same failures plus the drained node.
     let isSpilled = duringMaintenance.map { $0.value != other.duringMaintenance?.value } ?? false
     var all = survive
-    for entry in isSpilled ? other.allSurvived : other.survive {
+    for entry in isSpilled ? other.allFailuresToSurvive : other.survive {
       let isKnown = all.contains {
         $0.service == entry.service && Set($0.failures) == Set(entry.failures)
           && $0.failures.count == entry.failures.count

@@ -26,10 +26,10 @@ struct RuleSettings: Sendable {
   var isUniform: Bool { configurations.isEmpty }
 
   /// Whether every rule runs on every file.
-  var wantsAll: Bool { isUniform && options.selected.isEmpty && options.ignored.isEmpty }
+  var runsAllRules: Bool { isUniform && options.selected.isEmpty && options.ignored.isEmpty }
 
   /// Returns whether a rule runs on a file. Without a file, only the flags are considered.
-  func isWanted(_ about: RuleMetadata, in file: FileID? = nil) -> Bool {
+  func isEnabled(_ about: RuleMetadata, in file: FileID? = nil) -> Bool {
     let configured = file.flatMap { configurations[$0]?.selected } ?? []
     let selected = options.selected.isEmpty ? configured : options.selected
     return !isIgnored(about, in: file)
@@ -46,7 +46,7 @@ struct RuleSettings: Sendable {
   /// Returns a rule's severity in a file: an override if there is one, or else `graded`. Returns
   /// `nil` if the rule is off.
   func severity(of about: RuleMetadata, in file: FileID, graded: Severity?) -> Severity? {
-    guard isWanted(about, in: file) else { return nil }
+    guard isEnabled(about, in: file) else { return nil }
     let asked = options.severities
     if let severity = asked[about.name] ?? asked[about.category.rawValue] { return severity }
     let configured = configurations[file]?.severities ?? [:]

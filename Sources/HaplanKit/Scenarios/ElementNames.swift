@@ -63,10 +63,10 @@ struct ElementNames {
       let choices = found.map { "\($0.failureClass.name)=\(name)" }
       throw Refusal("\(flag): `\(name)` is ambiguous; use \(Wording.listed(choices, "or"))")
     }
-    let guess = guess(name, classes.flatMap { names(of: FailureClass($0)) })
+    let suggestion = suggestion(name, classes.flatMap { names(of: FailureClass($0)) })
     throw Refusal(
       "\(flag): no machine, component or failure domain named `\(name)`"
-        + (guess.isEmpty ? "; use a name from `haplan diagram`, or CLASS=NAME" : guess))
+        + (suggestion.isEmpty ? "; use a name from `haplan diagram`, or CLASS=NAME" : suggestion))
   }
 
   /// Returns the distinct elements with a name. A machine includes the components named after it.
@@ -92,7 +92,7 @@ struct ElementNames {
       let known = classes.joined(separator: ", ")
       throw Refusal(
         "\(flag): unknown component type or failure domain `\(className)` (available: \(known))"
-          + guess(className, classes))
+          + suggestion(className, classes))
     }
     let known = names(of: FailureClass(className))
     let element = Element(FailureClass(className), memberName(name, known) ?? name)
@@ -101,7 +101,7 @@ struct ElementNames {
       let more =
         known.count > Self.maxNamesShown ? " and \(known.count - Self.maxNamesShown) more" : ""
       throw Refusal(
-        "\(flag): no \(className) named `\(name)` (available: \(shown)\(more))\(guess(name, known))"
+        "\(flag): no \(className) named `\(name)` (available: \(shown)\(more))\(suggestion(name, known))"
       )
     }
     return element
@@ -140,7 +140,7 @@ struct ElementNames {
     assessments.flatMap { $0.elements(of: failureClass) }.map(\.name).uniqued
   }
 
-  private func guess(_ word: String, _ known: [String]) -> String {
+  private func suggestion(_ word: String, _ known: [String]) -> String {
     Spelling.nearest(to: word, among: known).map { "; did you mean `\($0)`?" } ?? ""
   }
 

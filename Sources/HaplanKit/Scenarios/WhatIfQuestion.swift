@@ -155,7 +155,7 @@ package struct WhatIfQuestion: Sendable {
   private func scenarios(
     of sweep: Sweep, _ assessment: Assessment, _ failed: [Element]
   ) throws(Refusal) -> [WhatIfReport.Scenario] {
-    let things = assessment.everything.filter { !failed.contains($0) }
+    let things = assessment.allElements.filter { !failed.contains($0) }
     let count = sweep == .singles ? things.count : things.count * max(0, things.count - 1) / 2
     guard count <= Self.maxScenarios else {
       throw Refusal(

@@ -24,8 +24,8 @@ extension MigrationReport {
   /// The runbook's blocks in reading order.
   var blocks: [Block] {
     var blocks: [Block] = [.title("\(name): from \(from) to \(to)"), .verdict(verdict)]
-    if let leastChange { blocks.append(.text("To proceed: \(leastChange).")) }
-    if !steps.isEmpty { blocks += page }
+    if let smallestChange { blocks.append(.text("To proceed: \(smallestChange).")) }
+    if !steps.isEmpty { blocks += runbookBlocks }
     for (title, notes) in [("Notes", notices), ("Unknown", unknowns)]
     where !notes.isEmpty {
       blocks += [.section(title), .items(notes, isChecklist: false)]
@@ -33,17 +33,17 @@ extension MigrationReport {
     return blocks
   }
 
-  private var page: [Block] {
+  private var runbookBlocks: [Block] {
     var blocks: [Block] = [.text(toolNotice)]
     if let proof { blocks.append(.text(proof)) }
-    if let weakest { blocks.append(.warning(weakest)) }
+    if let highestRiskWarning { blocks.append(.warning(highestRiskWarning)) }
     if let resumeAt { blocks.append(.resume(resumeAt, liveSummary ?? "")) }
     if !changes.isEmpty { blocks += [.section("Changes"), .items(changes, isChecklist: false)] }
     blocks += [
       .section("Go or no-go: start only if every check passes"), .checks(goNoGo),
       .section("Freeze: disable these until the migration is done"),
       .items(freeze, isChecklist: true),
-      .section("Stop rule"), .text(stopRule), .section("Steps"), .table,
+      .section("Stop rule"), .text(abortConditions), .section("Steps"), .table,
       .section("Commands"), .intro("Run this once, in the shell that you will use for every step:"),
       .code(environment),
     ]
@@ -54,12 +54,12 @@ extension MigrationReport {
   }
 
   private static func detail(_ step: Step, _ number: Int) -> [Block] {
-    let typically = step.typically.isEmpty ? "" : "; typically \(step.typically)"
+    let typicalDuration = step.typicalDuration.isEmpty ? "" : "; typically \(step.typicalDuration)"
     var blocks: [Block] = [.step(number, step.headline, note: step.duringNote)]
     if let stateSummary = step.stateSummary { blocks.append(.note(stateSummary)) }
     if !step.precheck.isEmpty { blocks += [.label("check first"), .checks(step.precheck)] }
     if !step.run.isEmpty { blocks += [.label("run"), .code(step.run)] }
-    blocks.append(.note("wait until \(step.waitUntil) (timeout \(step.timeout)\(typically))"))
+    blocks.append(.note("wait until \(step.waitUntil) (timeout \(step.timeout)\(typicalDuration))"))
     if !step.verify.isEmpty { blocks += [.label("verify"), .checks(step.verify)] }
     blocks.append(.note("if it fails: \(step.ifItFails)"))
     if !step.undo.isEmpty { blocks += [.label("undo"), .code(step.undo)] }

@@ -16,7 +16,7 @@ package enum MigrationJSON {
       $0.key("tool", .text, "The tool that manages the cluster; null if there is none.") { $0.tool }
       $0.key("reason", .text, "The reason why there is no safe order.") { $0.reason }
       $0.key("leastChange", .text, "The smallest change that makes the migration possible.") {
-        $0.leastChange
+        $0.smallestChange
       }
       $0.key("resumeAt", .count, "The step to resume at, based on the live etcd state.") {
         $0.resumeAt
@@ -29,7 +29,7 @@ package enum MigrationJSON {
       }
       $0.key("goNoGo", checks, "Checks that must pass before the first step.") { $0.goNoGo }
       $0.key("freeze", .texts, "Automation to disable during the migration.") { $0.freeze }
-      $0.key("stopRule", .text, "The conditions for stopping at any step.") { $0.stopRule }
+      $0.key("stopRule", .text, "The conditions for stopping at any step.") { $0.abortConditions }
       $0.key("steps", .list(of: step), "The steps in order; empty if none are needed or possible.")
       {
         $0.steps.enumerated().map { ($0 + 1, $1) }
@@ -52,7 +52,7 @@ package enum MigrationJSON {
         "during",
         .object("The state while the step runs.") {
           $0.key("tolerates", margin, "The member failures tolerated at the worst moment.") {
-            $0.duringTolerates
+            $0.toleratesDuringStep
           }
           $0.key("note", .text, "The effect of the step while it runs.") { $0.duringNote }
         }
@@ -73,7 +73,7 @@ package enum MigrationJSON {
       $0.key("pointOfNoReturn", .boolean, "Whether the step is irreversible.") {
         $0.step.isPointOfNoReturn
       }
-      $0.key("typically", .text, "The typical duration.") { $0.step.typically }
+      $0.key("typically", .text, "The typical duration.") { $0.step.typicalDuration }
       $0.key("weakest", .boolean, "Whether the step enters or stays in a highest-risk state.") {
         $0.step.isHighestRisk
       }

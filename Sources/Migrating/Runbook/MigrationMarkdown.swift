@@ -36,7 +36,7 @@ package enum MigrationMarkdown {
     ]
     for (index, step) in report.steps.enumerated() {
       let (figures, quorum, then) = step.cells
-      let meanwhile = figures.isEmpty ? "" : MigrationReport.margin(step.duringTolerates, [])
+      let meanwhile = figures.isEmpty ? "" : MigrationReport.margin(step.toleratesDuringStep, [])
       let mark = [
         step.isHighestRisk ? "**highest risk**" : nil,
         step.isPointOfNoReturn ? "irreversible" : nil,
@@ -56,11 +56,11 @@ package enum MigrationMarkdown {
 
   private static func line(_ check: MigrationReport.Check) -> String {
     guard let run = check.run else { return escaped(check.expect) }
-    return "\(span(run)): \(escaped(check.expect))"
+    return "\(codeSpan(run)): \(escaped(check.expect))"
   }
 
   /// Returns a code span, with double backticks if the code contains a backtick.
-  private static func span(_ code: String) -> String {
+  private static func codeSpan(_ code: String) -> String {
     let text = Visible.text(code)
     let ticks = text.contains("`") ? "``" : "`"
     return "\(ticks)\(text)\(ticks)"

@@ -67,7 +67,7 @@ package struct MigrationReport: Sendable {
     /// The other actions that the step's command performs besides `action`.
     package var includes: [Action] = []
     /// The number of voting members that can fail at the worst moment of the step.
-    package var duringTolerates = 0
+    package var toleratesDuringStep = 0
     package var duringNote = ""
     package var precheck: [Check] = []
     /// The shell commands, in order.
@@ -80,9 +80,9 @@ package struct MigrationReport: Sendable {
     package var undo: [String] = []
     package var isPointOfNoReturn = false
     /// The typical duration, such as `1 to 10 min`, which shows how long a risky state lasts.
-    package var typically = ""
+    package var typicalDuration = ""
     /// The intermediate states that the step's command passes through.
-    package var passes: [Figures] = []
+    package var intermediateStates: [Figures] = []
     /// Whether the step ends in or passes through one of the migration's riskiest states.
     package var isHighestRisk = false
 
@@ -91,7 +91,7 @@ package struct MigrationReport: Sendable {
       self.target = target
       self.before = before
       self.after = after
-      duringTolerates = min(before.tolerates, after.tolerates)
+      toleratesDuringStep = min(before.tolerates, after.tolerates)
     }
   }
 
@@ -108,7 +108,7 @@ package struct MigrationReport: Sendable {
   package var goNoGo: [Check] = []
   package var freeze: [String] = []
   package var steps: [Step] = []
-  package var stopRule = ""
+  package var abortConditions = ""
   package var afterwards: [String] = []
   /// Notes on how the inputs were interpreted.
   package var notices: [String] = []
@@ -116,7 +116,7 @@ package struct MigrationReport: Sendable {
   /// The reason that there is no safe order, or `nil` if there is one.
   package var reason: String?
   /// The smallest change that would make the migration possible, if any.
-  package var leastChange: String?
+  package var smallestChange: String?
   /// Whether every order was evaluated.
   package var isProven = true
   /// The number of the step to resume at, or `nil` if no live state was given.

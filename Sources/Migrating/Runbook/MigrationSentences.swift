@@ -8,7 +8,7 @@ extension MigrationReport {
     if steps.isEmpty {
       return "Nothing to do: etcd and the API servers are the same in FROM and TO."
     }
-    let lowest = steps.map(\.duringTolerates).min() ?? 0
+    let lowest = steps.map(\.toleratesDuringStep).min() ?? 0
     let changes = steps.filter { $0.before != $0.after }.count
     let counted =
       "\(Wording.counted(steps.count, "step")), of which \(changes) change"
@@ -36,23 +36,27 @@ extension MigrationReport {
   }
 
   /// A warning that identifies the riskiest steps.
-  var weakest: String? {
-    guard let first = steps.firstIndex(where: \.isHighestRisk) else { return weakStart }
+  var highestRiskWarning: String? {
+    guard let first = steps.firstIndex(where: \.isHighestRisk) else { return riskyStartWarning }
     let step = steps[first]
     let figures =
-      (step.passes + [step.after]).min { ($0.tolerates, -$0.voters) < ($1.tolerates, -$1.voters) }
+      (step.intermediateStates + [step.after]).min {
+        ($0.tolerates, -$0.voters) < ($1.tolerates, -$1.voters)
+      }
       ?? step.after
     let state = "when quorum is \(figures.quorum) of \(figures.voters)"
     guard step.after.tolerates <= figures.tolerates else {
       return "Highest risk: step \(first + 1), \(state). Prepare the whole step before starting it."
     }
-    let ranges = weakRanges.map { $0.first == $0.last ? "\($0.first)" : "\($0.first)–\($0.last)" }
+    let ranges = highestRiskRanges.map {
+      $0.first == $0.last ? "\($0.first)" : "\($0.first)–\($0.last)"
+    }
     return "Highest risk: steps \(Wording.listed(ranges)), \(state). Prepare all of them before "
       + "starting step \(first + 1)."
   }
 
   /// The warning for a cluster that is already at its weakest before the first step.
-  private var weakStart: String? {
+  private var riskyStartWarning: String? {
     guard let start = steps.first?.before,
       let end = steps.firstIndex(where: { $0.after.tolerates > start.tolerates })
     else { return nil }
@@ -63,7 +67,7 @@ extension MigrationReport {
   }
 
   /// For each riskiest period, the numbers of the steps that enter and leave it.
-  private var weakRanges: [(first: Int, last: Int)] {
+  private var highestRiskRanges: [(first: Int, last: Int)] {
     var ranges: [(first: Int, last: Int)] = []
     for index in steps.indices where steps[index].isHighestRisk {
       if index > 0, steps[index - 1].isHighestRisk { continue }
@@ -120,7 +124,7 @@ extension MigrationReport.Step {
     }
     let (first, last) = (before.apiServers ?? 0, after.apiServers ?? 0)
     let servers = first == last ? "" : "; serving API servers: \(first), then \(last)"
-    return "before: \(state(before)); during: \(may(duringTolerates, [])); "
+    return "before: \(state(before)); during: \(may(toleratesDuringStep, [])); "
       + "after: \(state(after)), quorum \(after.quorum)\(servers)"
   }
 }

@@ -76,10 +76,10 @@ package enum MigrationText {
   private static func mark(_ step: MigrationReport.Step) -> String {
     var marks: [String] = []
     if step.isHighestRisk { marks.append("highest risk") }
-    if step.duringTolerates < min(step.before.tolerates, step.after.tolerates) {
+    if step.toleratesDuringStep < min(step.before.tolerates, step.after.tolerates) {
       marks.append(
-        step.duringTolerates < 0
-          ? "no quorum during step" : "can lose \(step.duringTolerates) during step")
+        step.toleratesDuringStep < 0
+          ? "no quorum during step" : "can lose \(step.toleratesDuringStep) during step")
     }
     if step.isPointOfNoReturn { marks.append("irreversible") }
     return marks.joined(separator: ", ")

@@ -21,26 +21,26 @@ struct DomainSurvival {
     let groups = voters.bits.map { members[$0].places[level] ?? [] }
     guard !groups.isEmpty, groups.allSatisfy({ !$0.isEmpty }) else { return nil }
     let quorum = EtcdCluster.quorum(of: groups.count)
-    let standing = live.bits.map { members[$0].places[level] ?? [] }
-    guard standing.count >= quorum else { return 0 }
-    if standing.allSatisfy({ $0.count == 1 && $0[0].count == 1 }) {
+    let memberDomains = live.bits.map { members[$0].places[level] ?? [] }
+    guard memberDomains.count >= quorum else { return 0 }
+    if memberDomains.allSatisfy({ $0.count == 1 && $0[0].count == 1 }) {
       var counts: [String: Int] = [:]
-      for place in standing { counts[place[0][0], default: 0] += 1 }
-      var left = standing.count
+      for place in memberDomains { counts[place[0][0], default: 0] += 1 }
+      var left = memberDomains.count
       for (failed, count) in counts.values.sorted(by: >).enumerated() {
         left -= count
         if left < quorum { return failed }
       }
       return counts.count
     }
-    return searched(standing, quorum)
+    return exhaustiveTolerance(memberDomains, quorum)
   }
 
-  private func searched(_ standing: [[[String]]], _ quorum: Int) -> Int? {
-    let domains = Set(standing.flatMap { $0.flatMap(\.self) }).sorted()
+  private func exhaustiveTolerance(_ memberDomains: [[[String]]], _ quorum: Int) -> Int? {
+    let domains = Set(memberDomains.flatMap { $0.flatMap(\.self) }).sorted()
     guard domains.count <= Self.maxDomains else { return nil }
     let index = Dictionary(uniqueKeysWithValues: domains.enumerated().map { ($1, $0) })
-    let masks = standing.map { groups in
+    let masks = memberDomains.map { groups in
       groups.map { group in UInt32.mask(group.map { index[$0] ?? 0 }) }
     }
     var least = domains.count + 1

@@ -2,7 +2,7 @@
 /// length. Each field is a sum over the states, and earlier fields take precedence.
 struct MigrationCost: Comparable {
   /// The number of `--etcd-servers` entries that are not live voting members.
-  var dangling = 0
+  var danglingEndpoints = 0
   /// The weighted count of states by etcd margin. A lower margin weighs more.
   var margins = 0
   /// The weighted count of states by API server margin.
@@ -16,22 +16,25 @@ struct MigrationCost: Comparable {
   /// migration, so one state outweighs any number with a higher margin.
   private static let weight = 128
   /// The margin from which all states weigh the same.
-  private static let enough = 4
+  private static let maxWeightedMargin = 4
 
   static func < (left: MigrationCost, right: MigrationCost) -> Bool {
-    (left.dangling, left.margins, left.servers, left.domains, left.learners)
-      < (right.dangling, right.margins, right.servers, right.domains, right.learners)
+    (left.danglingEndpoints, left.margins, left.servers, left.domains, left.learners)
+      < (right.danglingEndpoints, right.margins, right.servers, right.domains, right.learners)
   }
 
   static func + (left: MigrationCost, right: MigrationCost) -> MigrationCost {
     MigrationCost(
-      dangling: left.dangling + right.dangling, margins: left.margins + right.margins,
+      danglingEndpoints: left.danglingEndpoints + right.danglingEndpoints,
+      margins: left.margins + right.margins,
       servers: left.servers + right.servers, domains: left.domains + right.domains,
       learners: left.learners + right.learners)
   }
 
   /// Returns the weight of a state with the given margin.
   static func weight(of margin: Int) -> Int {
-    (0..<(enough - min(enough, max(0, margin)))).reduce(1) { product, _ in product * weight }
+    (0..<(maxWeightedMargin - min(maxWeightedMargin, max(0, margin)))).reduce(1) { product, _ in
+      product * weight
+    }
   }
 }

@@ -7,7 +7,7 @@ package enum MigrationObstacle: Sendable, Hashable {
   /// A voting member would have to become a learner, which etcd does not support.
   case demotion(member: Int)
   /// An API server in the target lists no voting member.
-  case listsNone(server: Int)
+  case listsNoVoter(server: Int)
   /// An API server's old and new etcd endpoints are never usable at the same time.
   case stranded(server: Int)
   /// None of the above.
@@ -30,7 +30,7 @@ package enum MigrationObstacle: Sendable, Hashable {
     } else if let demoted {
       self = .demotion(member: demoted)
     } else if let lost {
-      self = .listsNone(server: lost)
+      self = .listsNoVoter(server: lost)
     } else {
       let stranded = problem.servers.firstIndex { $0.before != nil && $0.after != $0.before }
       self = stranded.map { .stranded(server: $0) } ?? .other

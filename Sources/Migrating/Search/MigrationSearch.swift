@@ -5,7 +5,7 @@ struct MigrationSearch {
   private struct Entry {
     let state: MigrationState
     /// The cost of this state alone, which is the same on every path.
-    let own: MigrationCost
+    let stateCost: MigrationCost
     var cost: MigrationCost
     var parent: Int
   }
@@ -40,7 +40,9 @@ struct MigrationSearch {
 
   private mutating func search(_ lowest: Int) -> [Migration.Step]? {
     let start = symmetry.canonical(space.start)
-    var layers = [[Entry(state: start, own: MigrationCost(), cost: MigrationCost(), parent: -1)]]
+    var layers = [
+      [Entry(state: start, stateCost: MigrationCost(), cost: MigrationCost(), parent: -1)]
+    ]
     while let layer = layers.last, !layer.isEmpty {
       if let end = layer.firstIndex(where: { space.isGoal($0.state) }) {
         return steps(through: layers, to: end)
@@ -57,15 +59,16 @@ struct MigrationSearch {
       for (_, reached) in space.moves(from: entry.state) where space.margin(reached) >= lowest {
         let state = symmetry.canonical(reached)
         if let place = places[state] {
-          let cost = entry.cost + entries[place].own
+          let cost = entry.cost + entries[place].stateCost
           if cost < entries[place].cost {
             entries[place].cost = cost
             entries[place].parent = index
           }
         } else {
           places[state] = entries.count
-          let own = cost(of: state)
-          entries.append(Entry(state: state, own: own, cost: entry.cost + own, parent: index))
+          let stateCost = cost(of: state)
+          entries.append(
+            Entry(state: state, stateCost: stateCost, cost: entry.cost + stateCost, parent: index))
         }
       }
     }
@@ -88,8 +91,8 @@ struct MigrationSearch {
     var listed: UInt32 = 0
     for server in state.servers.bits {
       let list = space.list(of: server, state)
-      cost.dangling += (list & ~live).nonzeroBitCount
-      if serving.has(server) { listed |= list & live }
+      cost.danglingEndpoints += (list & ~live).nonzeroBitCount
+      if serving.hasBit(server) { listed |= list & live }
     }
     if state.servers != 0 {
       cost.servers = MigrationCost.weight(

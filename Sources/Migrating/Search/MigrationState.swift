@@ -6,7 +6,7 @@ package struct MigrationState: Sendable, Hashable {
   package var removed: UInt32 = 0
   package var servers: UInt32 = 0
   /// The API servers that already use their final `--etcd-servers`.
-  package var switched: UInt32 = 0
+  package var reconfiguredServers: UInt32 = 0
 
   /// The number of voting members, including dead ones.
   package var voterCount: Int { voters.nonzeroBitCount }
@@ -23,7 +23,7 @@ extension UInt32 {
   static func mask(_ indices: some Sequence<Int>) -> UInt32 { indices.reduce(0) { $0 | .bit($1) } }
 
   /// Whether a bit is set.
-  func has(_ index: Int) -> Bool { self & .bit(index) != 0 }
+  func hasBit(_ index: Int) -> Bool { self & .bit(index) != 0 }
 
   /// The indices of the bits that are set.
   var bits: [Int] {

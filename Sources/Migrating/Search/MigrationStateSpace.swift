@@ -8,12 +8,12 @@ struct MigrationStateSpace {
   private let goalLearners: UInt32
   private let goalServers: UInt32
   /// The members that must be removed because they are dead or not in the target.
-  private let mustGo: UInt32
+  private let membersToRemove: UInt32
   private let alive: UInt32
-  private let listsBefore: [UInt32]
-  private let listsAfter: [UInt32]
+  private let endpointsBefore: [UInt32]
+  private let endpointsAfter: [UInt32]
   /// The API servers that stay but need a different `--etcd-servers`.
-  private let mustSwitch: UInt32
+  private let serversToReconfigure: UInt32
   /// Members that a tool adds and removes together with an API server.
   private let companions: UInt32
 
@@ -28,11 +28,11 @@ struct MigrationStateSpace {
     alive = bits { $0.before == nil || $0.isAlive }
     goalVoters = bits { $0.after == .voter }
     goalLearners = bits { $0.after == .learner }
-    mustGo = bits { $0.before != nil && ($0.after == nil || !$0.isAlive) }
+    membersToRemove = bits { $0.before != nil && ($0.after == nil || !$0.isAlive) }
     goalServers = servers { $0.after != nil }
-    mustSwitch = servers { $0.before != nil && $0.after != nil && $0.before != $0.after }
-    listsBefore = problem.servers.map { .mask($0.before ?? []) }
-    listsAfter = problem.servers.map { .mask($0.after ?? []) }
+    serversToReconfigure = servers { $0.before != nil && $0.after != nil && $0.before != $0.after }
+    endpointsBefore = problem.servers.map { .mask($0.before ?? []) }
+    endpointsAfter = problem.servers.map { .mask($0.after ?? []) }
     companions = .mask(problem.servers.compactMap(\.companion))
     start = MigrationState(
       voters: bits { $0.before == .voter }, learners: bits { $0.before == .learner },
@@ -43,7 +43,8 @@ struct MigrationStateSpace {
 
   func isGoal(_ state: MigrationState) -> Bool {
     state.voters == goalVoters && state.learners == goalLearners && state.servers == goalServers
-      && mustSwitch & ~state.switched == 0 && liveMembers(state) == state.voters | state.learners
+      && serversToReconfigure & ~state.reconfiguredServers == 0
+      && liveMembers(state) == state.voters | state.learners
   }
 
   /// Returns the members that are present and up.
@@ -60,8 +61,8 @@ struct MigrationStateSpace {
 
   /// Returns the members that an API server lists in a state.
   func list(of server: Int, _ state: MigrationState) -> UInt32 {
-    let isNew = problem.servers[server].before == nil || state.switched.has(server)
-    return isNew ? listsAfter[server] : listsBefore[server]
+    let isNew = problem.servers[server].before == nil || state.reconfiguredServers.hasBit(server)
+    return isNew ? endpointsAfter[server] : endpointsBefore[server]
   }
 
   /// Returns the present API servers that list a live voting member.
@@ -88,9 +89,9 @@ struct MigrationStateSpace {
 
   private func candidates(_ state: MigrationState, dead: UInt32) -> [MigrationMove] {
     let present = state.voters | state.learners
-    let leaving = present & mustGo & ~state.removed
+    let leaving = present & membersToRemove & ~state.removed
     // etcd up to 3.6 rejects additions while a member is unreachable, so remove dead members first.
-    if dead != 0 { return (leaving & dead).bits.map { leave($0, state) } }
+    if dead != 0 { return (leaving & dead).bits.map { removalMove($0, state) } }
     var moves: [MigrationMove] = []
     let wanted = (goalVoters | goalLearners) & ~present & ~leaving
     for index in problem.servers.indices { moves += serverMoves(index, state, wanted) }
@@ -105,9 +106,9 @@ struct MigrationStateSpace {
     return moves
   }
 
-  private func leave(_ member: Int, _ state: MigrationState) -> MigrationMove {
+  private func removalMove(_ member: Int, _ state: MigrationState) -> MigrationMove {
     let server = problem.servers.indices.first {
-      problem.servers[$0].companion == member && state.servers.has($0)
+      problem.servers[$0].companion == member && state.servers.hasBit($0)
     }
     return server.map { .leaveMachine($0) } ?? .removeMember(member)
   }
@@ -116,17 +117,18 @@ struct MigrationStateSpace {
     _ index: Int, _ state: MigrationState, _ wanted: UInt32
   ) -> [MigrationMove] {
     let server = problem.servers[index]
-    let isPresent = state.servers.has(index)
+    let isPresent = state.servers.hasBit(index)
     if let companion = server.companion {
       if isPresent, server.after == nil { return [.leaveMachine(index)] }
-      if !isPresent, server.after != nil, wanted.has(companion), state.learners == 0 {
+      if !isPresent, server.after != nil, wanted.hasBit(companion), state.learners == 0 {
         return [.joinMachine(index)]
       }
     } else {
       if isPresent, server.after == nil { return [.removeServer(index)] }
       if !isPresent, server.after != nil, server.before == nil { return [.addServer(index)] }
     }
-    return isPresent && mustSwitch.has(index) && !state.switched.has(index)
+    return isPresent && serversToReconfigure.hasBit(index)
+      && !state.reconfiguredServers.hasBit(index)
       ? [.setServers(index)] : []
   }
 
@@ -143,7 +145,7 @@ struct MigrationStateSpace {
       next.learners &= ~.bit(member)
       next.voters |= .bit(member)
     case .removeMember(let member): remove(member)
-    case .setServers(let server): next.switched |= .bit(server)
+    case .setServers(let server): next.reconfiguredServers |= .bit(server)
     case .addServer(let server): next.servers |= .bit(server)
     case .removeServer(let server): next.servers &= ~.bit(server)
     case .joinMachine(let server):

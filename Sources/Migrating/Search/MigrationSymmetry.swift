@@ -7,7 +7,7 @@ struct MigrationSymmetry {
     let server: Int?
   }
 
-  private var classes: [[Bundle]] = []
+  private var equivalenceClasses: [[Bundle]] = []
   private let problem: MigrationProblem
 
   init(_ problem: MigrationProblem) {
@@ -17,32 +17,34 @@ struct MigrationSymmetry {
     for first in problem.members.indices where freeMembers.contains(first) {
       var bundles = [Bundle(member: first, server: nil)]
       for other in problem.members.indices.dropFirst(first + 1) where freeMembers.contains(other) {
-        guard let (own, others) = exchange(first, other, freeServers, bundles) else { continue }
+        guard let (own, others) = serversToSwap(first, other, freeServers, bundles) else {
+          continue
+        }
         if let own, bundles.count == 1 { bundles = [Bundle(member: first, server: own)] }
         bundles.append(Bundle(member: other, server: others))
       }
       guard bundles.count > 1 else { continue }
       freeMembers.subtract(bundles.compactMap(\.member))
       freeServers.subtract(bundles.compactMap(\.server))
-      classes.append(bundles)
+      equivalenceClasses.append(bundles)
     }
     for first in problem.servers.indices where freeServers.contains(first) {
       let alike = problem.servers.indices.dropFirst(first + 1).filter {
-        freeServers.contains($0) && isSame(swapping: nil, and: (first, $0))
+        freeServers.contains($0) && isSymmetric(swapping: nil, and: (first, $0))
       }
       guard !alike.isEmpty else { continue }
       freeServers.subtract([first] + alike)
-      classes.append(([first] + alike).map { Bundle(member: nil, server: $0) })
+      equivalenceClasses.append(([first] + alike).map { Bundle(member: nil, server: $0) })
     }
   }
 
   /// Returns the API servers, if any, that must be swapped along with two members, or `nil` if the
   /// members are not interchangeable.
-  private func exchange(
+  private func serversToSwap(
     _ first: Int, _ other: Int, _ servers: Set<Int>, _ bundles: [Bundle]
   ) -> (own: Int?, others: Int?)? {
     if bundles.count == 1 || bundles[0].server == nil,
-      isSame(swapping: (first, other), and: nil)
+      isSymmetric(swapping: (first, other), and: nil)
     {
       return (nil, nil)
     }
@@ -50,13 +52,13 @@ struct MigrationSymmetry {
     let taken = Set(bundles.compactMap(\.server))
     for own in known {
       for others in servers.sorted() where others != own && !taken.contains(others) {
-        if isSame(swapping: (first, other), and: (own, others)) { return (own, others) }
+        if isSymmetric(swapping: (first, other), and: (own, others)) { return (own, others) }
       }
     }
     return nil
   }
 
-  private func isSame(swapping members: (Int, Int)?, and servers: (Int, Int)?) -> Bool {
+  private func isSymmetric(swapping members: (Int, Int)?, and servers: (Int, Int)?) -> Bool {
     func image(_ index: Int, _ pair: (Int, Int)?) -> Int {
       guard let pair else { return index }
       return index == pair.0 ? pair.1 : index == pair.1 ? pair.0 : index
@@ -82,39 +84,39 @@ struct MigrationSymmetry {
   /// Returns the representative of a state's equivalence class.
   func canonical(_ state: MigrationState) -> MigrationState {
     var state = state
-    for bundles in classes {
-      let marks = bundles.map { Self.marks(of: $0, state) }.sorted(by: >)
-      for (bundle, mark) in zip(bundles, marks) { Self.set(mark, of: bundle, &state) }
+    for bundles in equivalenceClasses {
+      let stateBits = bundles.map { Self.stateBits(of: $0, state) }.sorted(by: >)
+      for (bundle, mark) in zip(bundles, stateBits) { Self.set(mark, of: bundle, &state) }
     }
     return state
   }
 
-  private static func marks(of bundle: Bundle, _ state: MigrationState) -> UInt32 {
-    var marks: UInt32 = 0
+  private static func stateBits(of bundle: Bundle, _ state: MigrationState) -> UInt32 {
+    var stateBits: UInt32 = 0
     if let member = bundle.member {
-      if state.voters.has(member) { marks |= 1 }
-      if state.learners.has(member) { marks |= 2 }
-      if state.removed.has(member) { marks |= 4 }
+      if state.voters.hasBit(member) { stateBits |= 1 }
+      if state.learners.hasBit(member) { stateBits |= 2 }
+      if state.removed.hasBit(member) { stateBits |= 4 }
     }
     if let server = bundle.server {
-      if state.servers.has(server) { marks |= 8 }
-      if state.switched.has(server) { marks |= 16 }
+      if state.servers.hasBit(server) { stateBits |= 8 }
+      if state.reconfiguredServers.hasBit(server) { stateBits |= 16 }
     }
-    return marks
+    return stateBits
   }
 
-  private static func set(_ marks: UInt32, of bundle: Bundle, _ state: inout MigrationState) {
+  private static func set(_ stateBits: UInt32, of bundle: Bundle, _ state: inout MigrationState) {
     func put(_ isSet: Bool, _ index: Int, _ path: WritableKeyPath<MigrationState, UInt32>) {
       if isSet { state[keyPath: path] |= .bit(index) } else { state[keyPath: path] &= ~.bit(index) }
     }
     if let member = bundle.member {
-      put(marks & 1 != 0, member, \.voters)
-      put(marks & 2 != 0, member, \.learners)
-      put(marks & 4 != 0, member, \.removed)
+      put(stateBits & 1 != 0, member, \.voters)
+      put(stateBits & 2 != 0, member, \.learners)
+      put(stateBits & 4 != 0, member, \.removed)
     }
     if let server = bundle.server {
-      put(marks & 8 != 0, server, \.servers)
-      put(marks & 16 != 0, server, \.switched)
+      put(stateBits & 8 != 0, server, \.servers)
+      put(stateBits & 16 != 0, server, \.reconfiguredServers)
     }
   }
 }

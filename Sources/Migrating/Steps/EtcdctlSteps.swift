@@ -31,8 +31,8 @@ extension MigrationContext {
     }
     step.ifItFails =
       "stop here; nothing has changed. If the old data is no longer needed, move it aside with "
-      + "`\(on(member.host, Self.moveData))`"
-    step.typically = "minutes"
+      + "`\(on(member.host, Self.moveDataCommand))`"
+    step.typicalDuration = "minutes"
     return step
   }
 
@@ -40,7 +40,7 @@ extension MigrationContext {
   /// aside.
   private func isReplaced(_ index: Int) -> Bool { sides.problem.members[index].before != nil }
 
-  private static let moveData = "sudo mv /var/lib/etcd /var/lib/etcd.removed"
+  private static let moveDataCommand = "sudo mv /var/lib/etcd /var/lib/etcd.removed"
 
   func addMember(_ index: Int, _ before: MigrationState, _ after: MigrationState) -> [Step] {
     let member = member(index)
@@ -62,7 +62,7 @@ extension MigrationContext {
       + "unreachable; fix that first. "
       + "On \"too many learner members\", remove or promote the existing learner"
     add.undo = ["etcdctl member remove \(id(index))"]
-    add.typically = "seconds"
+    add.typicalDuration = "seconds"
     return [add, start(index, after)]
   }
 
@@ -73,12 +73,12 @@ extension MigrationContext {
     if isReplaced(index) {
       step.run = [
         on(member.host, "sudo systemctl disable --now etcd"),
-        on(member.host, "'test ! -e /var/lib/etcd || \(Self.moveData)'"),
+        on(member.host, "'test ! -e /var/lib/etcd || \(Self.moveDataCommand)'"),
       ]
     }
     step.run += [
       on(member.host, "\"sudo tee $ETCD_FILE >/dev/null\" <<'EOF'")
-        + "\n" + settings(index, state).joined(separator: "\n") + "\nEOF",
+        + "\n" + environmentLines(index, state).joined(separator: "\n") + "\nEOF",
       on(member.host, "sudo systemctl enable etcd"),
       on(member.host, "sudo systemctl restart etcd"),
     ]
@@ -99,20 +99,20 @@ extension MigrationContext {
       on(member.host, "sudo systemctl disable --now etcd"),
       "etcdctl member remove \(id(index))",
     ]
-    step.typically = "1 to 10 min, depending on database size"
+    step.typicalDuration = "1 to 10 min, depending on database size"
     return step
   }
 
   /// Returns the literal lines of the new member's environment file.
-  private func settings(_ index: Int, _ state: MigrationState) -> [String] {
+  private func environmentLines(_ index: Int, _ state: MigrationState) -> [String] {
     let member = member(index)
     let cluster = present(state).map { other in
       "\(self.member(other).name)=\(self.member(other).peerURL)"
     }
     var lines = [
       "ETCD_NAME=\(member.name)", "ETCD_DATA_DIR=/var/lib/etcd",
-      "ETCD_LISTEN_PEER_URLS=\(Self.listening(member.peerURL))",
-      "ETCD_LISTEN_CLIENT_URLS=\(Self.listening(member.clientURL))",
+      "ETCD_LISTEN_PEER_URLS=\(Self.listenURL(member.peerURL))",
+      "ETCD_LISTEN_CLIENT_URLS=\(Self.listenURL(member.clientURL))",
       "ETCD_INITIAL_ADVERTISE_PEER_URLS=\(member.peerURL)",
       "ETCD_ADVERTISE_CLIENT_URLS=\(member.clientURL)",
       "ETCD_INITIAL_CLUSTER=\(cluster.joined(separator: ","))",
@@ -131,7 +131,7 @@ extension MigrationContext {
   }
 
   /// Returns the listen URL. etcd binds only to IP addresses, so a DNS name becomes `0.0.0.0`.
-  private static func listening(_ url: String) -> String {
+  private static func listenURL(_ url: String) -> String {
     guard let parsed = EndpointURL.parse(url), IPAddress.parse(parsed.host) == nil else {
       return url
     }
@@ -141,7 +141,7 @@ extension MigrationContext {
   func promote(_ index: Int, _ before: MigrationState, _ after: MigrationState) -> Step {
     let member = member(index)
     var step = step(.promote, member.name, before, after)
-    step.duringNote = "no member restarts; \(MigrationWords.vote(step.after))"
+    step.duringNote = "no member restarts; \(MigrationWords.quorumPhrase(step.after))"
     step.precheck = [health(before)]
     step.run = ["again etcdctl member promote \(id(index))"]
     step.waitUntil = "\(MigrationWords.listed(step.after)), all started"
@@ -151,7 +151,7 @@ extension MigrationContext {
       "on \"can only promote a learner member which is in sync with leader\", run the command again; "
       + "there is nothing to undo"
     step.undo = ["etcdctl member remove \(id(index))"]
-    step.typically = "seconds"
+    step.typicalDuration = "seconds"
     return step
   }
 
@@ -160,7 +160,7 @@ extension MigrationContext {
   func removeMember(_ index: Int, _ before: MigrationState, _ after: MigrationState) -> [Step] {
     let isAlive =
       migration.liveVoters(before).contains(index)
-      || (before.learners.has(index) && isAlive(index))
+      || (before.learners.hasBit(index) && isAlive(index))
     var steps: [Step] = []
     if isAlive, let successor = migration.liveVoters(after).first {
       steps.append(moveLeader(index, to: successor, before))
@@ -188,7 +188,7 @@ extension MigrationContext {
     step.ifItFails =
       "do not continue until `etcdctl endpoint status --cluster -w table` shows the leader, because "
       + "removing the leader forces an election"
-    step.typically = "under a second"
+    step.typicalDuration = "under a second"
     return step
   }
 
@@ -197,7 +197,7 @@ extension MigrationContext {
   ) -> Step {
     let member = member(index)
     var step = step(.removeMember, member.name, before, after)
-    step.duringNote = MigrationWords.vote(step.after)
+    step.duringNote = MigrationWords.quorumPhrase(step.after)
     step.precheck = [health(before)]
     step.run = ["again etcdctl member remove \(oldID(index))"]
     step.waitUntil = MigrationWords.listed(step.after)
@@ -214,7 +214,7 @@ extension MigrationContext {
         "# no direct undo: add the member again as a learner with an empty /var/lib/etcd, then promote it"
       ] : []
     step.isPointOfNoReturn = true
-    step.typically = "seconds"
+    step.typicalDuration = "seconds"
     return step
   }
 
@@ -230,7 +230,7 @@ extension MigrationContext {
         isPod
           ? "sudo mv \(manifest) /etc/kubernetes/etcd.yaml.removed"
           : "sudo systemctl disable --now etcd"),
-      on(member.host, Self.moveData),
+      on(member.host, Self.moveDataCommand),
     ]
     step.waitUntil = "etcd on \(member.host) is stopped"
     step.timeout = "1m"
@@ -240,7 +240,7 @@ extension MigrationContext {
         : Check(on(member.host, "systemctl is-active etcd"), expect: "inactive")
     ]
     step.ifItFails = "a removed member that keeps running is harmless, because its peers reject it"
-    step.typically = "seconds"
+    step.typicalDuration = "seconds"
     return step
   }
 }

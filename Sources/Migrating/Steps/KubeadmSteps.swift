@@ -55,13 +55,13 @@ extension MigrationContext {
     step.duringNote =
       isLearner
       ? "kubeadm adds the member as a learner, promotes it when it has caught up, and starts the API "
-        + "server; \(MigrationWords.vote(step.after))"
+        + "server; \(MigrationWords.quorumPhrase(step.after))"
       : "kubeadm before 1.29 adds a voting member before starting it; until it starts, quorum needs "
         + "\(step.after.quorum) members and only \(before.voterCount) can be up"
     if !isLearner {
       let live = migration.liveVoters(before).count
-      step.duringTolerates = min(
-        step.duringTolerates, live - EtcdCluster.quorum(of: before.voterCount + 1))
+      step.toleratesDuringStep = min(
+        step.toleratesDuringStep, live - EtcdCluster.quorum(of: before.voterCount + 1))
     }
     step.precheck = [
       health(before), memberList(before),
@@ -94,7 +94,7 @@ extension MigrationContext {
     if let member = sides.problem.servers[index].companion {
       step.undo.append("ID=\(id(member)); [ -z \"$ID\" ] || etcdctl member remove \"$ID\"")
     }
-    step.typically = "2 to 10 min"
+    step.typicalDuration = "2 to 10 min"
     return [step] + backend(.addBackend, index, after)
   }
 
@@ -104,19 +104,21 @@ extension MigrationContext {
     guard let member = sides.problem.servers[index].companion else { return [] }
     let isAlive = migration.liveVoters(before).contains(member)
     let steps = [
-      isAlive ? leaveAlive(index, member, before, after) : removeDead(index, member, before, after)
+      isAlive
+        ? removeReachable(index, member, before, after)
+        : removeUnreachable(index, member, before, after)
     ]
     return backend(.removeBackend, index, before) + steps
   }
 
-  private func leaveAlive(
+  private func removeReachable(
     _ index: Int, _ member: Int, _ before: MigrationState, _ after: MigrationState
   ) -> Step {
     let server = server(index)
     var step = step(.removeAPIServer, server.name, before, after)
     step.includes = [.removeMember, .resetNode]
     step.duringNote =
-      "kubeadm removes the etcd member first, then the other components; \(MigrationWords.vote(step.after))"
+      "kubeadm removes the etcd member first, then the other components; \(MigrationWords.quorumPhrase(step.after))"
     step.precheck = [health(before), memberList(before)]
     if let successor = migration.liveVoters(after).first {
       step.includes = [.moveLeader] + step.includes
@@ -135,7 +137,7 @@ extension MigrationContext {
       + "`etcdctl member remove \(oldID(member))` immediately"
     step.undo = ["# no direct undo: join the machine again as a new control-plane node"]
     step.isPointOfNoReturn = true
-    step.typically = "2 to 5 min"
+    step.typicalDuration = "2 to 5 min"
     return step
   }
 
@@ -144,17 +146,17 @@ extension MigrationContext {
   private func moveLeader(_ member: Int, to successor: Int) -> String {
     let node = self.member(member).node ?? self.member(member).name
     return "if [ \"$(leads \(key(member)))\" = yes ]; then kubectl -n kube-system exec "
-      + "\(ShellWord.quoted("etcd-\(node)")) -- \(MigrationContext.etcdctlOfPod) "
+      + "\(ShellWord.quoted("etcd-\(node)")) -- \(MigrationContext.etcdctlInPod) "
       + "move-leader \(id(successor)); fi"
   }
 
-  private func removeDead(
+  private func removeUnreachable(
     _ index: Int, _ member: Int, _ before: MigrationState, _ after: MigrationState
   ) -> Step {
     let server = server(index)
     var step = step(.removeMember, server.name, before, after)
     step.includes = [.removeAPIServer]
-    step.duringNote = "\(server.name) is already down; \(MigrationWords.vote(step.after))"
+    step.duringNote = "\(server.name) is already down; \(MigrationWords.quorumPhrase(step.after))"
     step.precheck = [health(before)]
     step.run = [
       "again etcdctl member remove \(oldID(member))",
@@ -165,7 +167,7 @@ extension MigrationContext {
     step.verify = [memberList(after), health(after)]
     step.ifItFails = "etcd cannot remove a member without quorum, so bring a member back first"
     step.isPointOfNoReturn = true
-    step.typically =
+    step.typicalDuration =
       "seconds; keep the machine off, or run `kubeadm reset -f` on it when it returns"
     return step
   }

@@ -20,7 +20,7 @@ struct LiveComparison {
       return .refuse(
         "the --live file has no member list", "pass the output of `etcdctl member list -w json`")
     }
-    var found: [Found] = []
+    var found: [MatchedMember] = []
     for entry in live.entries {
       guard let index = index(of: entry) else {
         return .refuse(
@@ -29,14 +29,17 @@ struct LiveComparison {
       }
       found.append((entry, index))
     }
-    if let silent = found.first(where: { $0.entry.answers == false && context.isAlive($0.index) })?
-      .entry, silent.fact.isStarted
-    {
+    if let unresponsiveNames = found.first(where: {
+      $0.entry.didRespond == false && context.isAlive($0.index)
+    })?
+    .entry, unresponsiveNames.fact.isStarted {
       return .refuse(
-        "\(silent.title) is unreachable, but the plan assumes that it is up",
-        "bring it back, or run again with --dead \(silent.title) to remove it first")
+        "\(unresponsiveNames.title) is unreachable, but the plan assumes that it is up",
+        "bring it back, or run again with --dead \(unresponsiveNames.title) to remove it first")
     }
-    if let back = found.first(where: { $0.entry.answers == true && isOldAndDead($0) })?.entry {
+    if let back = found.first(where: { $0.entry.didRespond == true && isOriginalDeadMember($0) })?
+      .entry
+    {
       return .refuse(
         "\(back.title) is up, but the plan assumes that it is dead",
         "run again without --dead \(back.title); the member does not need to be removed")
@@ -48,7 +51,7 @@ struct LiveComparison {
       let state = states[moment]
       return state.voters == voters && state.learners == learners
         && found.allSatisfy { member in
-          isReplaced(member).map { $0 == state.removed.has(member.index) } ?? true
+          isReplaced(member).map { $0 == state.removed.hasBit(member.index) } ?? true
         }
     }
     // If several states match, assume the earliest.
@@ -72,24 +75,24 @@ struct LiveComparison {
     return resumption(done, found)
   }
 
-  private typealias Found = (entry: LiveMembers.Entry, index: Int)
+  private typealias MatchedMember = (entry: LiveMembers.Entry, index: Int)
 
   /// Returns whether this is the original member that the plan assumes is dead.
-  private func isOldAndDead(_ found: Found) -> Bool {
+  private func isOriginalDeadMember(_ found: MatchedMember) -> Bool {
     !context.isAlive(found.index) && context.member(found.index).id != nil
       && isReplaced(found) == false
   }
 
   /// Returns whether a member has been replaced since the migration began, or `nil` if that is
   /// unknown.
-  private func isReplaced(_ found: Found) -> Bool? {
+  private func isReplaced(_ found: MatchedMember) -> Bool? {
     guard let before = context.sides.problem.members[found.index].before else { return nil }
     let fact = found.entry.fact
     if let old = context.member(found.index).id, let id = fact.id { return old != id }
     // A voting member never becomes a learner, and a started member never becomes unstarted.
     if before == .voter && fact.isLearner || !fact.isStarted { return true }
     // A dead member that now responds no longer needs to be removed.
-    return context.isAlive(found.index) ? nil : found.entry.answers
+    return context.isAlive(found.index) ? nil : found.entry.didRespond
   }
 
   private func index(of entry: LiveMembers.Entry) -> Int? {
@@ -122,7 +125,7 @@ struct LiveComparison {
   // MARK: Resuming
 
   /// Returns the first runbook step after `done` moves.
-  private func resumption(_ done: Int, _ found: [Found]) -> Answer {
+  private func resumption(_ done: Int, _ found: [MatchedMember]) -> Answer {
     let state = done == 0 ? context.migration.start : context.migration.steps[done - 1].after
     let counted = MigrationWords.members(
       voters: state.voterCount, learners: state.learnerCount)

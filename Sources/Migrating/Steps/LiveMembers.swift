@@ -7,7 +7,7 @@ struct LiveMembers {
   struct Entry {
     let fact: MemberFact
     /// Whether the member responded, or `nil` if there is no endpoint status.
-    let answers: Bool?
+    let didRespond: Bool?
 
     /// The member's name, or else its URL or ID.
     var title: String {
@@ -24,23 +24,23 @@ struct LiveMembers {
     let live = source.parts.filter { $0.isLive && !$0.members.isEmpty }
     let statuses = live.filter { $0.memberList.statedAt == nil }.flatMap(\.members)
     guard let list = live.first(where: { $0.memberList.statedAt != nil }) else { return }
-    let answering = Set(statuses.compactMap(\.id))
+    let respondingEndpoints = Set(statuses.compactMap(\.id))
     let endpoints = Set(statuses.flatMap(\.clientURLs).map { Self.key($0.value) })
     entries = list.members.map { fact in
       let isAnswering =
-        fact.id.map(answering.contains) == true
+        fact.id.map(respondingEndpoints.contains) == true
         || fact.clientURLs.contains { endpoints.contains(Self.key($0.value)) }
       return Entry(
-        fact: fact, answers: !fact.isStarted ? false : statuses.isEmpty ? nil : isAnswering)
+        fact: fact, didRespond: !fact.isStarted ? false : statuses.isEmpty ? nil : isAnswering)
     }
   }
 
   /// The names of the members that responded.
-  var answering: [String] { entries.filter { $0.answers == true }.map(\.title) }
+  var respondingEndpoints: [String] { entries.filter { $0.didRespond == true }.map(\.title) }
 
   /// The names of the started members that did not respond although others did.
-  var silent: [String] {
-    entries.filter { $0.answers == false && $0.fact.isStarted }.map(\.title)
+  var unresponsiveNames: [String] {
+    entries.filter { $0.didRespond == false && $0.fact.isStarted }.map(\.title)
   }
 
   private static func key(_ url: String) -> String {

@@ -68,7 +68,7 @@ extension MigrationContext {
       Check(nil, expect: "it reaches the other machines, and its clock is synchronized")
     ]
     step.ifItFails = "fix or recreate the machine; the cluster does not use it yet"
-    step.typically = "minutes to hours"
+    step.typicalDuration = "minutes to hours"
     return step
   }
 
@@ -90,7 +90,7 @@ extension MigrationContext {
     return changes.added.map { balancer in
       let name = Visible.text(balancer.name)
       let join = balancer.vip.map { "let it hold VIP \(Visible.text($0.value)) as a backup" }
-      var step = manual(
+      var step = manualStep(
         .addLoadBalancer, name,
         "on the new \(name), configure the current API servers as backends, then "
           + (join ?? "add it to the endpoint's DNS record or VIP"))
@@ -101,7 +101,7 @@ extension MigrationContext {
     }
       + changes.removed.map { balancer in
         let name = Visible.text(balancer.name)
-        var step = manual(
+        var step = manualStep(
           .removeLoadBalancer, name,
           "move the VIP or DNS record off the old \(name), then shut it down")
         step.place = Self.describe(balancer.domains)
@@ -114,14 +114,14 @@ extension MigrationContext {
   /// One step for each setting that has to change.
   var configSteps: [Step] {
     configChanges.map { change in
-      var step = manual(.changeConfig, "the cluster", Visible.text(change))
+      var step = manualStep(.changeConfig, "the cluster", Visible.text(change))
       step.duringNote = "change one machine at a time, so that the others keep serving"
       step.ifItFails = "restore the previous config"
       return step
     }
   }
 
-  private func manual(
+  private func manualStep(
     _ action: MigrationReport.Action, _ target: String, _ instruction: String
   ) -> Step {
     var step = step(action, target, migration.start, migration.start)
@@ -131,7 +131,7 @@ extension MigrationContext {
     step.verify = [
       Check("kubectl get --raw=/readyz", expect: "ok, ten times in a row, through the endpoint")
     ]
-    step.typically = "minutes"
+    step.typicalDuration = "minutes"
     return step
   }
 }

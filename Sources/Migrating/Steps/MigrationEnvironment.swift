@@ -35,11 +35,11 @@ extension MigrationContext {
 
   /// The shell commands to run once before the first step.
   var environment: [String] {
-    if case .described = etcdAccess { return caller }
-    return caller + Self.functions
+    if case .described = etcdAccess { return etcdctlSetup }
+    return etcdctlSetup + Self.lookupFunctions
   }
 
-  private var caller: [String] {
+  private var etcdctlSetup: [String] {
     let quoted = ShellWord.quoted
     let snapshot = "SNAPSHOT=/var/lib/etcd/before-migration.db"
     switch etcdAccess {
@@ -60,7 +60,8 @@ extension MigrationContext {
     case .pod(let pod):
       return [
         "# kubectl must point to this cluster, and you need ssh and sudo on its machines"
-      ] + Self.podFunctions("kubectl", pod) + [snapshot] + (addsByHand ? newMachine : [])
+      ] + Self.podFunctions("kubectl", pod) + [snapshot]
+        + (addsMembersManually ? newMachineVariables : [])
     case .ssh(let host, let name):
       let files = "/etc/ssl/etcd/ssl"
       // Quote twice: once for the remote shell and once for the local one.
@@ -75,13 +76,13 @@ extension MigrationContext {
         "etcdutl() { " + on(host, "sudo /usr/local/bin/etcdutl \"$@\"; }"),
         "SNAPSHOT=/var/backups/before-migration.db",
       ]
-    case .direct:
-      return direct
+    case .directAccess:
+      return directAccess
     }
   }
 
   /// etcdctl inside a static pod, with kubeadm's certificates.
-  static let etcdctlOfPod =
+  static let etcdctlInPod =
     "etcdctl --endpoints=https://127.0.0.1:2379 --cacert=/etc/kubernetes/pki/etcd/ca.crt "
     + "--cert=/etc/kubernetes/pki/etcd/server.crt --key=/etc/kubernetes/pki/etcd/server.key"
 
@@ -89,7 +90,7 @@ extension MigrationContext {
   private static func podFunctions(_ kubectl: String, _ pod: String) -> [String] {
     let inside = "\(kubectl) -n kube-system exec \(pod) --"
     return [
-      "etcdctl() { \(inside) \(etcdctlOfPod) \"$@\"; }",
+      "etcdctl() { \(inside) \(etcdctlInPod) \"$@\"; }",
       "etcdutl() { \(inside) etcdutl \"$@\"; }",
     ]
   }
@@ -101,12 +102,12 @@ extension MigrationContext {
   }
 
   /// Whether members are added by etcdctl.
-  private var addsByHand: Bool {
+  private var addsMembersManually: Bool {
     migration.steps.contains { if case .addLearner = $0.move { true } else { false } }
   }
 
   /// The shell variables for etcd's file paths on a new machine.
-  private var newMachine: [String] {
+  private var newMachineVariables: [String] {
     let files = certificateFiles
     return [
       "ETCD_FILE=/etc/default/etcd  # replace: the etcd unit's environment file",
@@ -116,7 +117,7 @@ extension MigrationContext {
     ]
   }
 
-  private var direct: [String] {
+  private var directAccess: [String] {
     let urls = endpointMembers.map { member($0).clientURL }
     let files = certificateFiles
     var lines = [
@@ -131,7 +132,7 @@ extension MigrationContext {
         "export ETCDCTL_KEY=\(ShellWord.quoted(files.clientKey))\(mark)",
       ]
     }
-    if addsByHand { lines += newMachine }
+    if addsMembersManually { lines += newMachineVariables }
     return lines + ["SNAPSHOT=\"$PWD/before-migration.db\""]
   }
 
@@ -140,7 +141,7 @@ extension MigrationContext {
   /// the last one (server/etcdserver, HealthInterval) and the promotion of a lagging learner. The
   /// columns before `IS LEADER` vary by version, so it is found as the first that is `true` or
   /// `false`.
-  private static let functions = [
+  private static let lookupFunctions = [
     "again() { for try in $(seq 60); do \"$@\" && return; sleep 2; done; return 1; }",
     "member_id() { for try in 1 2 3 4 5; do id=$(etcdctl member list -w simple | awk -F', ' "
       + "-v key=\"$1\" '{ n = split($4, urls, \",\"); hit = $3 == key; "
@@ -157,7 +158,7 @@ extension MigrationContext {
 
   /// How etcdctl reaches etcd.
   enum EtcdAccess {
-    case direct
+    case directAccess
     /// Inside a static pod of this name.
     case pod(String)
     /// Inside a static pod of a Cluster API workload cluster.
@@ -172,14 +173,14 @@ extension MigrationContext {
     let stacked = endpointMembers.first { member($0).isStacked }
     switch tool {
     case .kubeadm:
-      guard let stacked, let node = member(stacked).node else { return .direct }
+      guard let stacked, let node = member(stacked).node else { return .directAccess }
       return .pod(ShellWord.quoted("etcd-\(node)"))
     case .clusterAPI: return .managed
     case .kops: return .described
     case .kubespray:
-      guard let first = endpointMembers.first else { return .direct }
+      guard let first = endpointMembers.first else { return .directAccess }
       return .ssh(host: member(first).host, name: member(first).node ?? member(first).name)
-    case .none: return .direct
+    case .none: return .directAccess
     }
   }
 }

@@ -24,7 +24,7 @@ extension MigrationContext {
         "\(name) is a voting member in FROM and a learner in TO, but etcd cannot demote a member",
         "make another member the learner in TO, or keep \(name) as a voting member"
       )
-    case .listsNone(let server):
+    case .listsNoVoter(let server):
       let name = self.server(server).name
       return (
         "the API server on \(name) lists no voting member in TO, so it could not serve requests",
@@ -80,7 +80,7 @@ extension MigrationContext {
           "list the groups there, then run `kops update cluster` and `kops rolling-update cluster`"
         ) : nil
     case .kubespray:
-      return apart(moves).map { name in
+      return nodeWithMemberOnlyChange(moves).map { name in
         (
           "kubespray adds and removes an etcd member only together with its machine, so "
             + "it cannot separate etcd from the API server on \(name)",
@@ -93,7 +93,7 @@ extension MigrationContext {
   }
 
   /// Returns a node that gains or loses an etcd member while its API server stays.
-  private func apart(_ moves: [MigrationMove]) -> String? {
+  private func nodeWithMemberOnlyChange(_ moves: [MigrationMove]) -> String? {
     for move in moves {
       let member: MigrationElement
       switch move {
@@ -112,7 +112,7 @@ extension MigrationContext {
 
   /// Returns the reason and remedy if the tool would briefly lose quorum in one of the steps.
   func outage(_ steps: [MigrationReport.Step]) -> (reason: String, change: String?)? {
-    guard let step = steps.first(where: { $0.duringTolerates < 0 }) else { return nil }
+    guard let step = steps.first(where: { $0.toleratesDuringStep < 0 }) else { return nil }
     return (
       "\(tool.title) adds \(step.target) as a voting member before starting it. With "
         + "\(Wording.counted(step.before.voters, "voting member")), etcd has no quorum until "

@@ -5,12 +5,12 @@ internal import Syntax
 extension MigrationContext {
   var steps: [Step] {
     let end = migration.steps.last?.after ?? migration.start
-    var steps = provisioning + opening + balancerSteps + configSteps + moves + closing(end)
+    var steps = provisioning + openingSteps + balancerSteps + configSteps + moves + closing(end)
     markHighestRisk(&steps)
     return steps
   }
 
-  private var opening: [Step] {
+  private var openingSteps: [Step] {
     let start = migration.start
     var steps = [snapshot(start), freeze(start)]
     guard tool == .none || tool == .kubeadm else { return steps }
@@ -53,7 +53,7 @@ extension MigrationContext {
       sides.problem.members[$0].after == .voter
     }.map { member($0).clientURL }
     let line = "export ETCDCTL_ENDPOINTS=\(ShellWord.quoted(urls.joined(separator: ",")))"
-    if case .direct = etcdAccess { return [line] }
+    if case .directAccess = etcdAccess { return [line] }
     let files = certificateFiles
     return [
       "# from here on, the local etcdctl and etcdutl connect to the new members",
@@ -132,7 +132,7 @@ extension MigrationContext {
       (figures.tolerates, -figures.voters)
     }
     func weakness(_ step: Step) -> (Int, Int) {
-      (step.passes + [step.after]).map(weakness).min(by: <) ?? weakness(step.after)
+      (step.intermediateStates + [step.after]).map(weakness).min(by: <) ?? weakness(step.after)
     }
     // Mark nothing unless some state is riskier than both the start and the end.
     let ends = [migration.start, migration.steps.last?.after ?? migration.start]

@@ -38,7 +38,7 @@ struct MigrationSides {
     }
     addMembers(dead)
     try addServers(tool != .none)
-    if tool == .kubespray { listAll() }
+    if tool == .kubespray { assumeAllMembersListed() }
     guard members.count <= MigrationProblem.maxElements,
       servers.count <= MigrationProblem.maxElements
     else {
@@ -46,7 +46,7 @@ struct MigrationSides {
         "FROM and TO together have more than \(MigrationProblem.maxElements) etcd members or API "
           + "servers; split the migration into parts")
     }
-    noteUnknowns()
+    recordUnknowns()
   }
 
   // MARK: Members
@@ -75,7 +75,7 @@ struct MigrationSides {
     }
     for (index, member) in to.etcd.members.enumerated() where pairs[index] == nil {
       var element = MigrationElement(member, in: to)
-      let name = freeName(element.name, besides: members.map(\.name), isMember: true)
+      let name = unusedName(element.name, besides: members.map(\.name), isMember: true)
       if name != element.name { element.rename(to: name) }
       newMembers[index] = members.count
       problemMembers.append(
@@ -101,7 +101,7 @@ struct MigrationSides {
   }
 
   /// Returns `name`, or the next free numbered name if it is taken, since both exist for a while.
-  private mutating func freeName(
+  private mutating func unusedName(
     _ name: String, besides taken: [String], isMember: Bool
   ) -> String {
     guard taken.contains(name) else { return name }
@@ -147,7 +147,7 @@ struct MigrationSides {
     for (index, node) in new.enumerated() where pairs[index] == nil {
       guard let server = server(on: node, of: to) else { continue }
       var element = MigrationElement(node)
-      element.name = freeName(node.name, besides: servers.map(\.name), isMember: false)
+      element.name = unusedName(node.name, besides: servers.map(\.name), isMember: false)
       if !element.hasAddress { element.host = element.name }
       rename(node, to: element.name)
       add(element, nil, server, nil, list(of: server, in: to, newMembers), runsMachines)
@@ -199,7 +199,7 @@ struct MigrationSides {
     return Set(indices.values)
   }
 
-  private mutating func listAll() {
+  private mutating func assumeAllMembersListed() {
     let all = Set(problemMembers.indices)
     problemServers = problemServers.map { server in
       .init(
@@ -208,7 +208,7 @@ struct MigrationSides {
     }
   }
 
-  private mutating func noteUnknowns() {
+  private mutating func recordUnknowns() {
     let unplaced = members.filter { !$0.hasAddress }.map(\.name)
     if !unplaced.isEmpty {
       unknowns.append(

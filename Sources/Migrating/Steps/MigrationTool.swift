@@ -26,7 +26,7 @@ package enum MigrationTool: String, CaseIterable, Sendable {
     if formats.contains(.kops) { return .kops }
     if formats.contains(.clusterAPI) { return .clusterAPI }
     if formats.contains(.ansibleInventory) { return .kubespray }
-    if formats.contains(.kubeadm) || clusters.contains(where: hasManifestsOfKubeadm) {
+    if formats.contains(.kubeadm) || clusters.contains(where: hasKubeadmManifests) {
       return .kubeadm
     }
     return nil
@@ -34,7 +34,7 @@ package enum MigrationTool: String, CaseIterable, Sendable {
 
   /// Returns whether the static pods use kubeadm's path for the etcd CA (EtcdCACertName in
   /// cmd/kubeadm/app/constants).
-  private static func hasManifestsOfKubeadm(_ cluster: Cluster) -> Bool {
+  private static func hasKubeadmManifests(_ cluster: Cluster) -> Bool {
     cluster.formats.contains(.staticPod)
       && [(Component.etcd, "trusted-ca-file"), (.apiServer, "etcd-cafile")].contains {
         component, flag in

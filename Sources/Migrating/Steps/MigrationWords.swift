@@ -3,7 +3,7 @@ internal import Reporting
 /// Phrases that several steps share.
 enum MigrationWords {
   /// Describes how many voting members must stay up after a step.
-  static func vote(_ figures: MigrationReport.Figures) -> String {
+  static func quorumPhrase(_ figures: MigrationReport.Figures) -> String {
     switch figures.voters {
     case 1: "afterward, the only voting member must stay up"
     case 2: "afterward, both voting members must stay up, so keep this state short"

@@ -32,7 +32,7 @@ package struct Migrator {
   package func report(from: MigrationSource, to: MigrationSource) throws(Refusal) -> MigrationReport
   {
     let (old, new) = (try Self.cluster(of: from, "FROM"), try Self.cluster(of: to, "TO"))
-    let counted = to.parts.flatMap(\.nodes).filter(\.isCounted)
+    let counted = to.parts.flatMap(\.nodes).filter(\.hasGeneratedName)
     let matching = MigrationMatching(from: old, to: new, isPlanned: isPlanned) { node in
       counted.contains { $0.name == node.name }
     }
@@ -62,7 +62,7 @@ package struct Migrator {
         "--dead \(name): no such member in FROM (available: \(known.joined(separator: ", ")))")
     }
     let live = LiveMembers(source)
-    if let name = dead.first(where: live.answering.contains) {
+    if let name = dead.first(where: live.respondingEndpoints.contains) {
       throw Refusal(
         "--dead \(name): FROM shows that this member is up; to remove it, omit it from TO")
     }
@@ -73,15 +73,15 @@ package struct Migrator {
     }
     let tool = self.tool ?? MigrationTool.detected(in: [from, to]) ?? .none
     let sides = try MigrationSides(
-      matching, dead: Set(dead + live.silent + from.membersDown), tool: tool)
+      matching, dead: Set(dead + live.unresponsiveNames + from.membersDown), tool: tool)
     let migration = Migration(sides.problem)
     let context = MigrationContext(
       migration: migration, sides: sides, tool: tool, from: from, to: to,
       configChanges: configChanges)
-    return page(context, matching.changes)
+    return baseReport(context, matching.changes)
   }
 
-  private func page(_ context: MigrationContext, _ changes: [String]) -> MigrationReport {
+  private func baseReport(_ context: MigrationContext, _ changes: [String]) -> MigrationReport {
     var report = MigrationReport()
     report.changes = changes
     report.name = context.to.name
@@ -92,18 +92,18 @@ package struct Migrator {
     report.unknowns = context.sides.unknowns
     report.isProven = context.migration.isProven
     if let refusal = context.refusal {
-      (report.reason, report.leastChange) = refusal
+      (report.reason, report.smallestChange) = refusal
       return report
     }
     guard context.hasWork else { return report }
     report.environment = context.environment
     report.goNoGo = context.goNoGo
-    report.freeze = context.frozen
-    report.stopRule = context.stopRule
+    report.freeze = context.automationToDisable
+    report.abortConditions = context.abortConditions
     report.afterwards = context.afterwards
     report.steps = context.steps
     if !acceptsOutage, let refusal = context.outage(report.steps) {
-      (report.reason, report.leastChange) = refusal
+      (report.reason, report.smallestChange) = refusal
       report.steps = []
       return report
     }
@@ -120,7 +120,7 @@ package struct Migrator {
       report.liveSummary = remark
     case .refuse(let reason, let change):
       report.reason = reason
-      report.leastChange = change
+      report.smallestChange = change
       report.steps = []
     }
   }
@@ -146,7 +146,8 @@ extension Cluster {
   /// The etcd members reported as down. Machine outages are excluded, because the member may return
   /// with its machine.
   fileprivate var membersDown: [String] {
-    let silent = (stated.outages ?? []).filter { $0.failureClass == .etcdMember }.map(\.name)
-    return etcd.members.map(\.name).filter(silent.contains)
+    let unresponsiveNames = (stated.outages ?? []).filter { $0.failureClass == .etcdMember }.map(
+      \.name)
+    return etcd.members.map(\.name).filter(unresponsiveNames.contains)
   }
 }

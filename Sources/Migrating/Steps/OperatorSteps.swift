@@ -9,7 +9,7 @@ extension MigrationContext {
     step.includes = [.issueCertificates, .startMember]
     switch tool {
     case .kubespray:
-      step.passes = []
+      step.intermediateStates = []
       kubespray(&step, joining: names)
     case .kops: kops(&step, joining: names)
     case .clusterAPI: scale(&step, states)
@@ -39,15 +39,15 @@ extension MigrationContext {
     var step = step(
       first.servers == last.servers ? action : withServers, names.joined(separator: ", "), first,
       last)
-    step.duringTolerates = worst(states)
-    step.passes = states.dropFirst().dropLast().map(migration.figures)
+    step.toleratesDuringStep = lowestTolerance(states)
+    step.intermediateStates = states.dropFirst().dropLast().map(migration.figures)
     step.waitUntil = "\(MigrationWords.listed(step.after)), all started"
     step.timeout = "30m"
-    step.typically = "5 to 20 min"
+    step.typicalDuration = "5 to 20 min"
     return step
   }
 
-  private func worst(_ states: [MigrationState]) -> Int {
+  private func lowestTolerance(_ states: [MigrationState]) -> Int {
     let isJoin = (states.last?.voterCount ?? 0) > (states.first?.voterCount ?? 0)
     let settled = states.map(migration.tolerates).min() ?? 0
     guard isJoin, !tool.addsLearners(version: version) else { return settled }
@@ -88,7 +88,7 @@ extension MigrationContext {
 
   private func kubespray(_ step: inout Step, leaving names: [String], isAlive: Bool) {
     let listed = names.joined(separator: ", ")
-    step.duringNote = MigrationWords.vote(step.after)
+    step.duringNote = MigrationWords.quorumPhrase(step.after)
     step.precheck = [
       Check(
         "ansible -i \"$INVENTORY\" etcd --list-hosts",
@@ -99,7 +99,7 @@ extension MigrationContext {
     step.run = [
       removal(names, isAlive: isAlive), "# remove \(listed) from \"$INVENTORY\"",
       "ansible-playbook -i \"$INVENTORY\" -b cluster.yml -e ignore_assert_errors=yes",
-      Self.restartProxies,
+      Self.restartProxiesCommand,
     ]
     step.verify = [
       Check("etcdctl member list -w table", expect: "\(step.after.voters) started"),
@@ -117,7 +117,7 @@ extension MigrationContext {
 
   /// Restarts the nginx proxy through which each worker reaches the API servers. Its backend list
   /// is written only on the hosts in a run, and read only at startup (docs/operations/nodes.md).
-  private static let restartProxies =
+  private static let restartProxiesCommand =
     "ansible -i \"$INVENTORY\" k8s_cluster -b -m shell -a "
     + "'PATH=$PATH:/usr/local/bin; crictl ps --name nginx-proxy -q | xargs -r crictl stop'"
 
@@ -134,7 +134,7 @@ extension MigrationContext {
       "ansible-playbook -i \"$INVENTORY\" -b upgrade-cluster.yml --limit=etcd,kube_control_plane "
         + "-e ignore_assert_errors=yes",
       "ansible-playbook -i \"$INVENTORY\" -b cluster.yml -e ignore_assert_errors=yes",
-      Self.restartProxies,
+      Self.restartProxiesCommand,
     ]
     step.waitUntil = "every API server is ready and every node is Ready"
     step.timeout = "30m"
@@ -151,7 +151,7 @@ extension MigrationContext {
     step.ifItFails =
       "if an API server does not list every member, edit --etcd-servers in its "
       + "/etc/kubernetes/manifests/kube-apiserver.yaml, one API server at a time"
-    step.typically = "10 to 30 min"
+    step.typicalDuration = "10 to 30 min"
     return step
   }
 
@@ -178,7 +178,7 @@ extension MigrationContext {
         "# create a one-machine instance group for each new member, in its subnet:",
         "kops create instancegroup NEW --name \"$NAME\" --role control-plane --subnet SUBNET "
           + "--edit=false  # replace: NEW and SUBNET",
-      ] + Self.update
+      ] + Self.kopsUpdateCommands
     step.verify = [Check("kops validate cluster --wait 15m", expect: "ready")]
     step.ifItFails =
       "read the etcd-manager-main log on the first machine; do not change members with etcdctl"
@@ -186,12 +186,12 @@ extension MigrationContext {
       [
         "# revert cluster.yaml, apply it with `kops replace`, delete the new instance groups, then run:"
       ]
-      + Self.update
+      + Self.kopsUpdateCommands
   }
 
   private func kops(_ step: inout Step, leaving names: [String]) {
     kops(&step, joining: names)
-    step.duringNote = MigrationWords.vote(step.after)
+    step.duringNote = MigrationWords.quorumPhrase(step.after)
     step.run =
       [
         "kops get cluster \"$NAME\" -o yaml > cluster.yaml",
@@ -199,11 +199,11 @@ extension MigrationContext {
         "kops replace -f cluster.yaml",
         "# delete their instance groups; kOps rejects a control-plane group without etcd members:",
         "kops delete instancegroup OLD --name \"$NAME\" --yes  # replace: OLD",
-      ] + Self.update
+      ] + Self.kopsUpdateCommands
     step.undo = ["# no direct undo: add the machines again as new ones"]
   }
 
-  private static let update = [
+  private static let kopsUpdateCommands = [
     "kops update cluster \"$NAME\" --yes",
     "kops rolling-update cluster \"$NAME\" --instance-group-roles control-plane --yes",
   ]

@@ -19,7 +19,7 @@ extension MigrationContext {
       ? "the only API server restarts, so the API is down for a few seconds"
       : "this API server restarts while \(left) other\(left == 1 ? " keeps" : "s keep") serving"
     step.precheck = [readyz(server)]
-    step.run = [edit(server, urls)]
+    step.run = [editCommand(server, urls)]
     step.waitUntil = "the API server on \(server.name) is ready"
     step.timeout = "5m"
     step.verify = [
@@ -28,8 +28,8 @@ extension MigrationContext {
         expect: "--etcd-servers=\(urls)"), readyz(server),
     ]
     step.ifItFails = "run the undo command; the members in the old list are still running"
-    step.undo = [edit(server, self.urls(of: sides.problem.servers[index].before))]
-    step.typically = "1 min"
+    step.undo = [editCommand(server, self.urls(of: sides.problem.servers[index].before))]
+    step.typicalDuration = "1 min"
     // Drain the API server during the restart if others can serve.
     return left == 0
       ? [step]
@@ -41,7 +41,7 @@ extension MigrationContext {
     (list ?? []).sorted().map { member($0).clientURL }.joined(separator: ",")
   }
 
-  private func edit(_ server: MigrationElement, _ urls: String) -> String {
+  private func editCommand(_ server: MigrationElement, _ urls: String) -> String {
     let text = urls.map { "\\#&".contains($0) ? "\\\($0)" : String($0) }.joined()
     let script = ShellWord.quoted("s#--etcd-servers=[^ \"]*#--etcd-servers=\(text)#")
     if isStaticPod {
@@ -86,7 +86,7 @@ extension MigrationContext {
       isStaticPod
       ? [on(server.host, "sudo kubeadm reset -f")]
       : [on(server.host, "sudo systemctl disable --now \(components)")]
-    step.typically = "minutes"
+    step.typicalDuration = "minutes"
     return [step] + backend(.addBackend, index, after)
   }
 
@@ -111,7 +111,7 @@ extension MigrationContext {
     step.ifItFails =
       isStaticPod ? "join the node again" : "restart the components with the undo command"
     step.undo = isStaticPod ? [] : [on(server.host, "sudo systemctl enable --now \(components)")]
-    step.typically = "seconds; its leases fail over within 24s"
+    step.typicalDuration = "seconds; its leases fail over within 24s"
     return backend(.removeBackend, index, before) + [step]
   }
 
@@ -141,7 +141,7 @@ extension MigrationContext {
         expect: "ok, ten times in a row, through the load balancer")
     ]
     step.ifItFails = "restore the load balancer's config and reload it"
-    step.typically = "a minute"
+    step.typicalDuration = "a minute"
     return [step]
   }
 

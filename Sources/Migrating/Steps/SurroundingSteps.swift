@@ -40,7 +40,7 @@ extension MigrationContext {
   }
 
   /// The automation to disable because it could restart machines or revert the changes.
-  var frozen: [String] {
+  var automationToDisable: [String] {
     var list = [
       "automatic restarts: unattended-upgrades, kured, cloud maintenance windows",
       "automation that reverts files: scheduled Ansible or Puppet runs, GitOps for the control plane",
@@ -58,7 +58,7 @@ extension MigrationContext {
     step.waitUntil = "the snapshot is verified and copied to a machine outside the cluster"
     step.timeout = "10m"
     step.ifItFails = "stop; you cannot recover without a snapshot"
-    step.typically = "seconds to minutes, depending on database size"
+    step.typicalDuration = "seconds to minutes, depending on database size"
     // Fall back to etcdctl, which has `snapshot status` up to 3.5. Later versions print their help
     // and exit successfully, hence the grep.
     let status = ["etcdutl", "etcdctl"].map {
@@ -66,7 +66,7 @@ extension MigrationContext {
     }.joined(separator: " || ")
     let expected = "a hash and a nonzero totalKey; no output means that the snapshot failed"
     switch etcdAccess {
-    case .direct:
+    case .directAccess:
       let first = migration.liveVoters(state).first.map { member($0).clientURL }
       step.run = [
         "ETCDCTL_ENDPOINTS=\(ShellWord.quoted(first ?? "")) etcdctl snapshot save \"$SNAPSHOT\""
@@ -108,7 +108,7 @@ extension MigrationContext {
       ]
       step.undo = ["kubectl annotate machinehealthcheck --all cluster.x-k8s.io/paused-"]
     } else if tool != .kops {
-      let hosts = answeringHosts.map(ShellWord.quoted).joined(separator: " ")
+      let hosts = reachableHosts.map(ShellWord.quoted).joined(separator: " ")
       let units = "unattended-upgrades.service apt-daily-upgrade.timer"
       func each(_ verb: String) -> String {
         "for host in \(hosts); do ssh -n -- \"$host\" sudo systemctl \(verb) \(units); done"
@@ -121,12 +121,12 @@ extension MigrationContext {
     step.timeout = "10m"
     step.verify = [Check(nil, expect: "every item under \"Freeze\" is checked off")]
     step.ifItFails = "do not continue until everything that restarts machines is disabled"
-    step.typically = "minutes"
+    step.typicalDuration = "minutes"
     return step
   }
 
   /// The reachable control-plane and etcd hosts.
-  private var answeringHosts: [String] {
+  private var reachableHosts: [String] {
     let (members, servers) = (sides.members, sides.servers.map(\.host))
     let silent = members.indices.filter { !isAlive($0) }.map { members[$0].host }
     let live = members.indices.filter(isAlive).map { members[$0].host }
@@ -142,7 +142,7 @@ extension MigrationContext {
     update.timeout = "1h"
     update.verify = [Check(nil, expect: "every item under \"Follow-up\" is checked off")]
     update.ifItFails = "the next run of your provisioning tool may revert the migration"
-    update.typically = "minutes"
+    update.typicalDuration = "minutes"
     var unfreeze = step(.unfreeze, "the cluster", state, state)
     unfreeze.duringNote = "the disabled automation resumes"
     unfreeze.run = freeze(state).undo
@@ -154,7 +154,7 @@ extension MigrationContext {
       unfreeze.verify = [health(state), memberList(state)]
     }
     unfreeze.ifItFails = "investigate any unhealthy member before anything restarts"
-    unfreeze.typically = "minutes"
+    unfreeze.typicalDuration = "minutes"
     return [update, unfreeze]
   }
 
@@ -195,7 +195,7 @@ extension MigrationContext {
   }
 
   /// The conditions for stopping at any step.
-  var stopRule: String {
+  var abortConditions: String {
     "Stop if a voting member becomes unhealthy unexpectedly. If two are unhealthy, do not add or "
       + "remove any member until one is back, because quorum counts every listed voting member. "
       + "Tell the team before anyone continues."

@@ -65,7 +65,7 @@ extension EmittedCluster {
 
   // MARK: keepalived
 
-  private static let note = [
+  private static let keepalivedNote = [
     "# VRRP can move the VIP only within one network. If each zone has its own network, move the",
     "# VIP through your provider's API or announce it with BGP.",
   ]
@@ -73,10 +73,10 @@ extension EmittedCluster {
   /// The keepalived configs. The first healthy load balancer holds the VIP, and releases it as soon
   /// as requests through its proxy fail.
   var keepalived: [Artifact] {
-    guard let shared = sharedAddress else { return [] }
+    guard let shared = virtualIP else { return [] }
     return balancers.enumerated().map { index, balancer in
       let peers = balancers.filter { $0 != balancer }
-      var lines = peers.isEmpty ? [] : Self.note
+      var lines = peers.isEmpty ? [] : Self.keepalivedNote
       lines += ["global_defs {", "    router_id \(balancer.name)", "    script_user root"]
       lines += ["    enable_script_security", "}", "", "vrrp_script apiserver {"]
       lines += [

@@ -43,14 +43,14 @@ struct DocumentationNet {
   static let most = 253
 
   private let prefix: String
-  private var given = 0
+  private var allocatedCount = 0
 
   init(_ prefix: String) { self.prefix = prefix }
 
   /// Returns the next address, or `nil` if the network is exhausted.
   mutating func next() -> String? {
-    guard given < Self.most else { return nil }
-    given += 1
-    return "\(prefix)\(given)"
+    guard allocatedCount < Self.most else { return nil }
+    allocatedCount += 1
+    return "\(prefix)\(allocatedCount)"
   }
 }

@@ -35,7 +35,7 @@ struct EmittedCluster {
     self.request = request
     self.tools = tools
     placement = candidate.placement
-    try Self.validateFrontAddresses(of: request, tools)
+    try Self.validateEndpointAndVIP(of: request, tools)
     let planned = PlannedCluster(candidate.placement, request)
     var net = DocumentationNet.controlPlane
     for node in planned.nodes {
@@ -80,7 +80,7 @@ struct EmittedCluster {
       address: EmittedAddress(text: made, placeholderNote: "address of \(name)"))
   }
 
-  private static func validateFrontAddresses(
+  private static func validateEndpointAndVIP(
     of request: PlanRequest, _ tools: [ArtifactTool]
   ) throws(Refusal) {
     if let endpoint = request.endpoint, HostPort.parse(endpoint).map({ isHost($0.host) }) != true {
@@ -112,7 +112,7 @@ struct EmittedCluster {
   // MARK: Control-plane endpoint
 
   /// The VIP, or `nil` if there is no load balancer, or only one without keepalived.
-  var sharedAddress: EmittedAddress? {
+  var virtualIP: EmittedAddress? {
     guard balancers.count > 1 || !balancers.isEmpty && tools.contains(.keepalived) else {
       return nil
     }
@@ -132,7 +132,7 @@ struct EmittedCluster {
   /// `host:port` where kubelets and clients connect.
   var endpoint: (text: String, mark: String) {
     if let host = endpointHost { return (HostPort(host: host, port: endpointPort).text, "") }
-    if let address = sharedAddress ?? balancers.first?.address {
+    if let address = virtualIP ?? balancers.first?.address {
       return ("\(address.host):\(StandardPort.apiServer)", EmittedAddress.mark(address))
     }
     return (

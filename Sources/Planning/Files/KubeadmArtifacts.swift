@@ -8,7 +8,7 @@ internal import Syntax
 struct KubeadmArtifacts {
   let cluster: EmittedCluster
   private let version: String
-  private let listsArguments: Bool
+  private let usesArgumentList: Bool
 
   /// Selects v1beta4 for 1.31 and later, or v1beta3 for 1.22 and later
   /// (cmd/kubeadm/app/apis/kubeadm).
@@ -22,17 +22,19 @@ struct KubeadmArtifacts {
         "kubeadm configs can be generated only for Kubernetes 1.22 or later, not \(cluster.version)"
       )
     }
-    listsArguments = version >= KubernetesVersion(major: 1, minor: 31, patch: nil)
-    self.version = "kubeadm.k8s.io/\(listsArguments ? "v1beta4" : "v1beta3")"
+    usesArgumentList = version >= KubernetesVersion(major: 1, minor: 31, patch: nil)
+    self.version = "kubeadm.k8s.io/\(usesArgumentList ? "v1beta4" : "v1beta3")"
   }
 
   var files: [Artifact] {
     guard let first = cluster.controlPlaneNodes.first else { return [] }
-    return [initial(first)] + cluster.controlPlaneNodes.dropFirst().map(joining)
+    return [initConfig(first)] + cluster.controlPlaneNodes.dropFirst().map(joinConfig)
       + (cluster.isStacked ? [] : cluster.memberUnits)
   }
 
-  private func head(_ kind: String) -> [String] { ["apiVersion: \(version)", "kind: \(kind)"] }
+  private func documentHeader(_ kind: String) -> [String] {
+    ["apiVersion: \(version)", "kind: \(kind)"]
+  }
 
   private func localEndpoint(_ master: EmittedCluster.Machine, indent: String) -> [String] {
     [
@@ -45,15 +47,16 @@ struct KubeadmArtifacts {
 
   // MARK: The first node
 
-  private func initial(_ master: EmittedCluster.Machine) -> Artifact {
+  private func initConfig(_ master: EmittedCluster.Machine) -> Artifact {
     let title = "# \(master.name), \(cluster.place(of: master))"
     return Artifact(
       on: master, "kubeadm.yaml",
       ["\(title): kubeadm init --config kubeadm.yaml --upload-certs"]
-        + head("InitConfiguration") + [
+        + documentHeader("InitConfiguration") + [
           "nodeRegistration:", "  name: \(YAMLText.scalar(master.name))",
         ]
-        + localEndpoint(master, indent: "") + ["---"] + head("ClusterConfiguration") + body)
+        + localEndpoint(master, indent: "") + ["---"] + documentHeader("ClusterConfiguration")
+        + body)
   }
 
   private var body: [String] {
@@ -112,7 +115,7 @@ struct KubeadmArtifacts {
     let mark = EmittedAddress.mark(addresses)
     return ["\(indent)extraArgs:"]
       + list.map { name, value in
-        listsArguments
+        usesArgumentList
           ? "\(indent)  - {name: \(name), value: \"\(value)\"}\(mark)"
           : "\(indent)  \(name): \"\(value)\"\(mark)"
       }
@@ -120,12 +123,12 @@ struct KubeadmArtifacts {
 
   // MARK: Joining nodes
 
-  private func joining(_ master: EmittedCluster.Machine) -> Artifact {
+  private func joinConfig(_ master: EmittedCluster.Machine) -> Artifact {
     let endpoint = cluster.endpoint
     return Artifact(
       on: master, "kubeadm.yaml",
       ["# \(master.name), \(cluster.place(of: master)): kubeadm join --config kubeadm.yaml"]
-        + head("JoinConfiguration") + [
+        + documentHeader("JoinConfiguration") + [
           "nodeRegistration:", "  name: \(YAMLText.scalar(master.name))",
         ]
         + [

@@ -13,9 +13,9 @@ extension EmittedCluster {
   // MARK: Inventory
 
   private var inventory: [String] {
-    let alone = members.filter(\.isDedicated).map(\.machine)
+    let dedicatedMembers = members.filter(\.isDedicated).map(\.machine)
     var lines = ["# Hosts for kubespray: ansible-playbook -i inventory.yaml cluster.yml", "all:"]
-    lines += ["  hosts:"] + (controlPlaneNodes + alone).flatMap(host)
+    lines += ["  hosts:"] + (controlPlaneNodes + dedicatedMembers).flatMap(host)
     lines += ["  children:"] + group("kube_control_plane", controlPlaneNodes)
     lines += group("etcd", members.map(\.machine))
     lines += ["    kube_node:", "      # List the workers here, and add their addresses above."]
@@ -51,7 +51,7 @@ extension EmittedCluster {
       lines.append("kube_version: \(YAMLText.scalar(String(version.dropFirst())))")
     }
     lines += etcd
-    if let balancer = sharedAddress ?? balancers.first?.address {
+    if let balancer = virtualIP ?? balancers.first?.address {
       lines += ["loadbalancer_apiserver:"]
       lines += ["  address: \(YAMLText.scalar(balancer.text))" + EmittedAddress.mark(balancer)]
       lines += ["  port: \(endpointPort)"]

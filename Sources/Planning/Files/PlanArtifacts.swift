@@ -7,7 +7,7 @@ package enum PlanArtifacts {
     _ plan: Plan, for tools: [ArtifactTool]
   ) throws(Refusal) -> [Artifact] {
     guard let best = plan.best else { return [] }
-    try checkChoice(tools)
+    try rejectConflictingTools(tools)
     let cluster = try EmittedCluster(best, plan.request, tools)
     if cluster.balancers.isEmpty, let tool = tools.first(where: { $0.kind != .controlPlane }) {
       throw Refusal(
@@ -36,7 +36,7 @@ package enum PlanArtifacts {
   }
 
   /// Rejects two tools that would manage the same part of the cluster.
-  private static func checkChoice(_ tools: [ArtifactTool]) throws(Refusal) {
+  private static func rejectConflictingTools(_ tools: [ArtifactTool]) throws(Refusal) {
     var chosen: [ArtifactTool.Kind: ArtifactTool] = [:]
     for tool in tools {
       if let other = chosen.updateValue(tool, forKey: tool.kind), other != tool {

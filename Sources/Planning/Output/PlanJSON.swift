@@ -18,7 +18,7 @@ package enum PlanJSON {
       $0.key("cost", cost, "The cost of the placement.") { $0.plan.best?.cost }
       $0.optional(
         "leastCost", cost.orNull, "A lower bound on the cost, if the search did not finish."
-      ) { $0.plan.isProven ? nil : .some($0.plan.leastCost) }
+      ) { $0.plan.isProven ? nil : .some($0.plan.costLowerBound) }
       $0.key(
         "unavailability", .fraction, "The unavailability of API writes, given the assumptions."
       ) {

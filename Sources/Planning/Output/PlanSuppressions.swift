@@ -5,14 +5,17 @@ internal import Rules
 /// Writes suppression comments for findings that follow from the request, such as a single zone
 /// when only one was offered. Findings about the generated configuration are not suppressed.
 package enum PlanSuppressions {
-  private static let one = "as planned: no requirement calls for a second instance"
-  private static let domain = "as planned: no requirement covers the loss of a failure domain"
+  private static let singleInstanceReason = "as planned: no requirement calls for a second instance"
+  private static let singleDomainReason =
+    "as planned: no requirement covers the loss of a failure domain"
 
   /// The suppression reason for each rule.
   private static let reasons = [
-    "lb-single-instance": one, "etcd-single-member": one, "apiserver-single": one,
-    "two-zone-control-plane": domain, "etcd-domain-loses-quorum": domain,
-    "apiserver-domain-concentration": domain, "single-point-of-failure": domain,
+    "lb-single-instance": singleInstanceReason, "etcd-single-member": singleInstanceReason,
+    "apiserver-single": singleInstanceReason,
+    "two-zone-control-plane": singleDomainReason, "etcd-domain-loses-quorum": singleDomainReason,
+    "apiserver-domain-concentration": singleDomainReason,
+    "single-point-of-failure": singleDomainReason,
     "etcd-too-many-members": "as planned: the requirements call for this many members",
   ]
 

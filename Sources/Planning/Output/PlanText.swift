@@ -21,7 +21,7 @@ package enum PlanText {
     if !prices.isEmpty { lines += ["", "Cost of each requirement:"] + prices }
     let alternatives = comparison.alternatives.map { line($0, best) }
     if !alternatives.isEmpty { lines += ["", "Alternatives considered:"] + alternatives }
-    return text(lines + ["", "Not searched:"] + omissions(plan.request))
+    return text(lines + ["", "Not searched:"] + unsearchedPlacements(plan.request))
   }
 
   /// Wraps long lines to the terminal width, with a hanging indent for list items.
@@ -37,7 +37,7 @@ package enum PlanText {
   }
 
   /// Returns the kinds of placement that were not searched, with the reasons.
-  private static func omissions(_ request: PlanRequest) -> [String] {
+  private static func unsearchedPlacements(_ request: PlanRequest) -> [String] {
     var lines = [
       "  even numbers of etcd members, which tolerate no more failures than one member fewer"
     ]
@@ -82,7 +82,7 @@ package enum PlanText {
         : "fewest possible changes: \(Wording.counted(best.changes, "machine")) moved, added or removed"
     }
     let found = "best placement found before the search stopped at \(plan.steps) steps"
-    guard let least = plan.leastCost, least < best.cost else {
+    guard let least = plan.costLowerBound, least < best.cost else {
       return "\(found); none is cheaper, but one of equal cost may be better"
     }
     let gap = PlanCost(millionths: best.cost.millionths - least.millionths)

@@ -102,7 +102,7 @@ package struct PlanYAML {
     let kept = request.kept.all(in: cluster).map(line)
     guard !cluster.balancers.isEmpty || !kept.isEmpty else { return [] }
     let shared =
-      emitted.map(\.cluster.sharedAddress)
+      emitted.map(\.cluster.virtualIP)
       ?? request.virtualAddress.map { EmittedAddress(text: $0, placeholderNote: nil) }
     let tool = emitted?.cluster.tools.first { $0 == .nginx || $0 == .haproxy }
     let kind = tool?.rawValue ?? request.balancerKind.rawValue
@@ -165,7 +165,7 @@ package struct PlanYAML {
       }
   }
 
-  private func events(_ elements: [String: Assumptions.Failing]) -> String {
+  private func events(_ elements: [String: Assumptions.FailureRate]) -> String {
     guard !elements.isEmpty else { return "" }
     let words = elements.sorted { $0.key < $1.key }.map {
       "\(YAMLText.scalar($0.key)): {\(text($0.value))}"
@@ -173,7 +173,7 @@ package struct PlanYAML {
     return ", events: {\(words.joined(separator: ", "))}"
   }
 
-  private func text(_ failing: Assumptions.Failing) -> String {
+  private func text(_ failing: Assumptions.FailureRate) -> String {
     let share = "unavailability: \(failing.unavailability)"
     guard let hours = failing.repairHours else { return share }
     let nanoseconds = Int64(clamping: Int((hours * 3_600_000_000_000).rounded()))

@@ -21,25 +21,26 @@ package enum ClusterPlanRequest {
     var request = PlanRequest(name: cluster.name)
     request.existing = cluster
     let stated = cluster.stated.requirements
-    request.survive = goals.survive.isEmpty ? stated?.allSurvived ?? [] : goals.survive
+    request.survive = goals.survive.isEmpty ? stated?.allFailuresToSurvive ?? [] : goals.survive
     request.unavailability = stated?.unavailability?.value
     request.assumptions = cluster.stated.assumptions
     let assessment = Assessment(cluster)
     let asked = request.survive.flatMap(\.failures).map(\.className)
     request.level =
-      asked.first(where: cluster.levels.contains) ?? assessment.fatalLevel ?? cluster.mainLevel
+      asked.first(where: cluster.levels.contains) ?? assessment.levelWithSinglePointOfFailure
+      ?? cluster.mainLevel
       ?? "zone"
     request.zones = zones(of: cluster, request.level).map { PlanRequest.Zone(name: $0) }
     copyNames(of: &request, cluster)
     request.present = present(in: cluster, request)
     copyLayout(of: &request, cluster)
     let whole = Placement(zones: Array(request.present.values))
-    if goals.isFewestChanges { request.evenMembers = whole.members }
+    if goals.isFewestChanges { request.existingEvenMemberCount = whole.members }
     guard goals.survive.isEmpty, !goals.hasAvailability else { return request }
     if request.survive.isEmpty, request.unavailability == nil {
       assumeGoals(for: &request, assessment)
       if !goals.isFewestChanges { forbidShrinking(&request, below: whole) }
-    } else if goals.isFewestChanges, assessment.ownGoals?.isRequirement == false {
+    } else if goals.isFewestChanges, assessment.implicitGoals?.isRequirement == false {
       assumeGoals(for: &request, assessment)
     }
     return request
@@ -75,16 +76,16 @@ package enum ClusterPlanRequest {
     }
     let whole = Placement(zones: Array(request.present.values))
     if whole.stacked > 0 {
-      var isMixed = whole.bare > 0
+      var isMixed = whole.nodesWithoutEtcd > 0
       for (index, zone) in request.zones.enumerated() {
-        guard let load = request.present[zone.name], load.alone > 0 else { continue }
+        guard let load = request.present[zone.name], load.dedicatedMembers > 0 else { continue }
         request.zones[index].isWitness = load.controlPlane + load.balancers == 0
         isMixed = isMixed || !request.zones[index].isWitness
       }
       request.layout = isMixed ? .any : .stacked
       let members = cluster.etcd.members.count
       let listsAll = cluster.apiServers.allSatisfy { $0.servers.members.count == members }
-      if whole.bare > 0 || members > 1 && listsAll { request.endpoints = .all }
+      if whole.nodesWithoutEtcd > 0 || members > 1 && listsAll { request.endpoints = .all }
     }
     request.keepBalancers(of: cluster)
     guard let own = cluster.balancers.first(where: cluster.hasOwnMachine) else { return }
@@ -100,8 +101,8 @@ package enum ClusterPlanRequest {
       for machine in zone.machines {
         let kind: WritableKeyPath<ZoneLoad, Int> =
           switch machine.role {
-          case .controlPlane: members.contains(machine.name) ? \.stacked : \.bare
-          case .etcd: \.alone
+          case .controlPlane: members.contains(machine.name) ? \.stacked : \.nodesWithoutEtcd
+          case .etcd: \.dedicatedMembers
           case .loadBalancer: \.balancers
           }
         present[zone.name, default: ZoneLoad()][keyPath: kind] += 1

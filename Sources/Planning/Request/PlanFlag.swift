@@ -8,7 +8,7 @@ package enum PlanFlag {
   /// Parses simultaneous failures such as `1 zone + 1 node` or `zone=1,node=1`.
   package static func survive(_ text: String) throws -> Requirements.Survive {
     let spoken = text.split(separator: ",").map { term in
-      pair(String(term)).map { "\($0.value) \($0.name)" } ?? String(term)
+      nameAndValue(String(term)).map { "\($0.value) \($0.name)" } ?? String(term)
     }
     guard let failures = RequirementsReader.parseFailures(spoken.joined(separator: " + ")) else {
       throw Refusal("expected failures such as '1 zone + 1 node' or zone=1,node=1")
@@ -35,7 +35,7 @@ package enum PlanFlag {
 
   /// Parses a cost such as `node=10`.
   package static func cost(_ text: String) throws -> (name: String, cost: PlanCost) {
-    guard let (name, value) = pair(text), let cost = PlanCost(value),
+    guard let (name, value) = nameAndValue(text), let cost = PlanCost(value),
       name == FailureClass.node.name || name == FailureClass.loadBalancer.name
     else {
       throw Refusal(
@@ -47,14 +47,15 @@ package enum PlanFlag {
   /// Parses an assumption such as `node=0.004`, the fraction of time that one instance is down.
   package static func failing(
     _ text: String
-  ) throws -> (name: String, failing: Assumptions.Failing) {
-    guard let (name, value) = pair(text), let share = Double(value), (0...1).contains(share) else {
+  ) throws -> (name: String, failing: Assumptions.FailureRate) {
+    guard let (name, value) = nameAndValue(text), let share = Double(value), (0...1).contains(share)
+    else {
       throw Refusal("expected the fraction of time down, from 0 to 1, such as node=0.004")
     }
     return (name, .init(unavailability: share, repairHours: nil))
   }
 
-  private static func pair(_ text: String) -> (name: String, value: String)? {
+  private static func nameAndValue(_ text: String) -> (name: String, value: String)? {
     guard let mark = text.firstIndex(where: { $0 == "=" || $0 == ":" }) else { return nil }
     return (String(text[..<mark]), String(text[text.index(after: mark)...]))
   }

@@ -90,7 +90,7 @@ package struct PlanRequest: Sendable {
   /// The minimum number of control-plane nodes.
   var minControlPlaneNodes = 1
   /// An even number of members that is searched too, because the cluster already has it.
-  var evenMembers: Int?
+  var existingEvenMemberCount: Int?
   var kept = KeptBalancers()
   /// The kind of the load balancers that the plan places.
   var balancerKind = LoadBalancer.Kind.haproxy
@@ -151,7 +151,7 @@ package struct PlanRequest: Sendable {
   }
 
   /// Treats the zones as the failure-domain type that `survive` names, unless that looks like a typo.
-  package mutating func adoptLevel() {
+  package mutating func inferDomainType() {
     let known = FailureClass.names + [level]
     let names = survive.flatMap(\.failures).map(\.className)
     guard !names.contains(level), let other = names.first(where: { !known.contains($0) }),

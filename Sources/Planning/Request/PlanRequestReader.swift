@@ -5,7 +5,7 @@ package import Syntax
 /// Reads a `PlanRequest` document.
 package struct PlanRequestReader {
   private var request: PlanRequest
-  private var promises = RequirementsReader()
+  private var requirementsReader = RequirementsReader()
   /// The location of each machine name, for reporting duplicates.
   private var machines: [String: Span] = [:]
   private var problems: [InputProblem]
@@ -27,7 +27,9 @@ package struct PlanRequestReader {
       reader.request.name = name.text
     }
     if let spec = document["spec"], spec.kind == .mapping { reader.readSpec(spec) }
-    return (reader.request, documents.problems + reader.problems + reader.promises.problems)
+    return (
+      reader.request, documents.problems + reader.problems + reader.requirementsReader.problems
+    )
   }
 
   private mutating func readSpec(_ spec: DataNode) {
@@ -44,11 +46,11 @@ package struct PlanRequestReader {
       request.maxNodes = limits["nodes"]?.int() ?? request.maxNodes
     }
     if let survive = spec["survive"] { readSurvive(survive) }
-    if let availability = promises.availability(spec["availability"]) {
+    if let availability = requirementsReader.availability(spec["availability"]) {
       request.unavailability = availability.value
     }
     if let costs = spec["costs"] { request.costs.merge(readCosts(costs)) { $1 } }
-    if let assumptions = promises.assumptions(spec["assumptions"]) {
+    if let assumptions = requirementsReader.assumptions(spec["assumptions"]) {
       request.assumptions = assumptions
       checkAssumptions(spec["assumptions"])
     }
@@ -124,7 +126,7 @@ package struct PlanRequestReader {
 
   /// Reads `survive`, which may only name the request's failure-domain type and component types.
   private mutating func readSurvive(_ node: DataNode) {
-    request.survive = promises.survive(node)
+    request.survive = requirementsReader.survive(node)
     for entry in request.survive {
       problems += entry.failures.compactMap { request.objection(to: $0.className) }
         .map { InputProblem($0, entry.span) }

@@ -19,9 +19,9 @@ struct Infeasibility {
     guard isProven else {
       return "the search stopped at its limit of \(steps) steps without finding a placement"
     }
-    let binding = self.binding
-    if let remedy { return "\(binding); it is possible with \(remedy)" }
-    return binding
+    let bindingRequirement = self.bindingRequirement
+    if let remedy { return "\(bindingRequirement); it is possible with \(remedy)" }
+    return bindingRequirement
       + (budget.left > 0
         ? ", and no small change would help" : "; the search for a fix stopped at its limit")
   }
@@ -35,16 +35,16 @@ struct Infeasibility {
   }
 
   private func best(_ request: PlanRequest) -> Candidate? {
-    PlacementSearch(request, budget: budget.part(of: steps / Self.searches)).best
+    PlacementSearch(request, budget: budget.part(of: steps / Self.searchBudgetDivisor)).best
   }
 
-  /// Each search gets at most 1/`searches` of the step limit, and all of them together 1/20, so
+  /// Each search gets at most 1/`searchBudgetDivisor` of the step limit, and all of them together 1/20, so
   /// that an infeasible request takes little longer than a feasible one.
-  private static let searches = 400
+  private static let searchBudgetDivisor = 400
 
   // MARK: Binding requirement
 
-  private var binding: String {
+  private var bindingRequirement: String {
     for index in request.survive.indices {
       var relaxed = request
       let entry = relaxed.survive.remove(at: index)
@@ -53,7 +53,7 @@ struct Infeasibility {
     if request.unavailability != nil {
       var relaxed = request
       relaxed.unavailability = nil
-      if let best = leastUnavailable(relaxed) {
+      if let best = lowestUnavailability(relaxed) {
         return
           "the required availability is out of reach: the limits allow at most \(percentage(best))"
       }
@@ -78,7 +78,7 @@ struct Infeasibility {
 
   /// Returns the lowest unavailability within the limits, by tightening the target until no
   /// placement meets it.
-  private func leastUnavailable(_ relaxed: PlanRequest) -> Double? {
+  private func lowestUnavailability(_ relaxed: PlanRequest) -> Double? {
     var request = relaxed
     guard var least = best(request)?.unavailability else { return nil }
     while true {

@@ -11,10 +11,12 @@ package struct Placement: Sendable, Hashable {
   }
 
   /// The name of the etcd topology: stacked, external or mixed.
-  var layout: String { self.alone == 0 ? "stacked" : self.stacked == 0 ? "external" : "mixed" }
+  var layout: String {
+    self.dedicatedMembers == 0 ? "stacked" : self.stacked == 0 ? "external" : "mixed"
+  }
 
   /// Whether every control-plane node runs an etcd member, and no member runs elsewhere.
-  package var isFullyStacked: Bool { self.alone == 0 && self.bare == 0 }
+  package var isFullyStacked: Bool { self.dedicatedMembers == 0 && self.nodesWithoutEtcd == 0 }
 
   /// Returns the etcd endpoint policy. Without stacked members, API servers list all members.
   package func endpoints(in request: PlanRequest) -> EndpointPolicy {
@@ -32,7 +34,7 @@ package struct Placement: Sendable, Hashable {
 
   /// A lexicographic sort key in which lower is better. It prefers evenly spread etcd members, then
   /// more control-plane nodes, then evenly spread control-plane nodes and load balancers.
-  var crowding: [Int] {
+  var spreadSortKey: [Int] {
     func squares(_ count: KeyPath<ZoneLoad, Int>) -> Int {
       zones.reduce(0) { $0 + $1[keyPath: count] * $1[keyPath: count] }
     }

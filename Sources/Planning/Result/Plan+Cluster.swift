@@ -6,7 +6,7 @@ internal import Syntax
 extension Plan {
   /// The planned cluster in the form that `check` evaluates, or `nil` if there is no placement.
   package var cluster: Cluster? {
-    best.map { Cluster(merging: [part($0.placement)], name: request.name) { _ in nil } }
+    best.map { Cluster(merging: [fragment($0.placement)], name: request.name) { _ in nil } }
   }
 
   /// Whether the existing cluster misses a goal that its machines could meet, so that its config is at fault.
@@ -21,7 +21,7 @@ extension Plan {
   }
 
   /// Returns the fragment that a spec for this placement would produce.
-  private func part(_ placement: Placement) -> ClusterFragment {
+  private func fragment(_ placement: Placement) -> ClusterFragment {
     // A planned cluster has no source file.
     let nowhere = Span(FileID(0), 0, 0)
     func located<Value>(_ value: Value) -> Located<Value> { Located(value, nowhere) }
@@ -29,30 +29,30 @@ extension Plan {
       request.hasDomains ? [FailureDomain(level: request.level, names: [zone], span: nowhere)] : []
     }
     let planned = PlannedCluster(placement, request)
-    var part = ClusterFragment(format: .haplan, anchor: nowhere, isWhole: true)
-    part.name = located(request.name)
-    part.kubernetesVersion = request.kubernetesVersion.map(located)
-    part.endpoint = request.endpoint.map(located)
-    part.endpointPolicy = located(placement.endpoints(in: request))
-    part.nodes = planned.nodes.map { node in
+    var fragment = ClusterFragment(format: .haplan, anchor: nowhere, isWhole: true)
+    fragment.name = located(request.name)
+    fragment.kubernetesVersion = request.kubernetesVersion.map(located)
+    fragment.endpoint = request.endpoint.map(located)
+    fragment.endpointPolicy = located(placement.endpoints(in: request))
+    fragment.nodes = planned.nodes.map { node in
       var fact = NodeFact(name: node.name, span: nowhere)
       fact.address = node.address.map(located)
       fact.domains = places(node.zone)
       return fact
     }
-    part.nodesStatedAt = nowhere
-    part.etcdAnchor = nowhere
-    part.topology = located(placement.isFullyStacked ? .stacked : .external)
-    part.memberList = placement.isFullyStacked ? .onEachNode : .complete(nowhere)
+    fragment.nodesStatedAt = nowhere
+    fragment.etcdAnchor = nowhere
+    fragment.topology = located(placement.isFullyStacked ? .stacked : .external)
+    fragment.memberList = placement.isFullyStacked ? .onEachNode : .complete(nowhere)
     if !placement.isFullyStacked {
       for node in planned.nodes {
         guard let name = node.member else { continue }
         var fact = MemberFact(span: nowhere)
         fact.name = located(name)
         fact.node = located(node.name)
-        part.members.append(fact)
+        fragment.members.append(fact)
       }
-      part.members += planned.members.map { member in
+      fragment.members += planned.members.map { member in
         var fact = MemberFact(span: nowhere)
         fact.name = located(member.name)
         fact.clientURLs = member.address.map { [located(EmittedAddress.clientURL($0))] } ?? []
@@ -60,7 +60,7 @@ extension Plan {
         return fact
       }
     }
-    part.balancers = planned.balancers.map { balancer in
+    fragment.balancers = planned.balancers.map { balancer in
       var fact = LoadBalancerFact(name: balancer.name, span: nowhere)
       fact.kind = request.balancerKind
       fact.address = balancer.address.map(located)
@@ -68,15 +68,15 @@ extension Plan {
       fact.domains = places(balancer.zone)
       return fact
     }
-    part.balancers += request.kept.all(in: planned).map(\.fact)
-    part.stated.balancersStatedAt = part.balancers.isEmpty ? nil : nowhere
+    fragment.balancers += request.kept.all(in: planned).map(\.fact)
+    fragment.stated.balancersStatedAt = fragment.balancers.isEmpty ? nil : nowhere
     if !request.required.isEmpty || request.unavailability != nil {
-      part.stated.requirements = Requirements(
+      fragment.stated.requirements = Requirements(
         survive: request.required, duringMaintenance: nil,
         unavailability: request.unavailability.map(located), controllerTakeover: nil)
     }
-    part.stated.assumptions = request.assumptions
-    return part
+    fragment.stated.assumptions = request.assumptions
+    return fragment
   }
 }
 

@@ -12,16 +12,16 @@ package struct Plan: Sendable {
   /// The step limit of the search.
   package let steps: Int
   /// A lower bound on the cost of any feasible placement, set only if `best` is not proven optimal.
-  package let leastCost: PlanCost?
+  package let costLowerBound: PlanCost?
 
   /// The default step limit, which takes up to about ten seconds. A step is one partial or complete
   /// placement, or a fixed amount of availability arithmetic. Limiting steps instead of time makes
   /// the result the same on every machine.
-  package static let standardSteps = 20_000_000
+  package static let defaultStepLimit = 20_000_000
 
   /// Searches until the result is proven or the step limit is reached.
   package init(
-    _ request: PlanRequest, steps: Int = standardSteps,
+    _ request: PlanRequest, steps: Int = defaultStepLimit,
     progress: ((PlanProgress) -> Void)? = nil
   ) {
     let search = PlacementSearch(request, budget: SearchBudget(steps, progress: progress))
@@ -33,7 +33,7 @@ package struct Plan: Sendable {
     reason =
       search.best == nil
       ? Infeasibility(request, isProven: search.isComplete, steps, progress: progress).reason : nil
-    leastCost = search.isComplete || search.best == nil ? nil : CostBound.least(request, steps)
+    costLowerBound = search.isComplete || search.best == nil ? nil : CostBound.least(request, steps)
   }
 
   /// Whether a placement satisfies the request.

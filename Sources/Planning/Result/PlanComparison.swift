@@ -16,9 +16,9 @@ struct PlanComparison {
 
   /// The largest size compared. The etcd documentation recommends at most seven members.
   private static let maxMembers = 7
-  /// Each search gets at most 1/`searches` of the budget, so that it cannot starve the others.
-  private static let searches = 10
-  private static let undecided = "undecided when the search reached its limit"
+  /// Each search gets at most 1/`searchBudgetDivisor` of the budget, so that it cannot starve the others.
+  private static let searchBudgetDivisor = 10
+  private static let undecidedReason = "undecided when the search reached its limit"
 
   private let budget: SearchBudget
 
@@ -30,14 +30,16 @@ struct PlanComparison {
   }
 
   private func search(_ request: PlanRequest) -> PlacementSearch {
-    PlacementSearch(request, budget: budget.part(of: budget.all / Self.searches))
+    PlacementSearch(request, budget: budget.part(of: budget.all / Self.searchBudgetDivisor))
   }
 
   private func alternatives(to best: Candidate, _ request: PlanRequest) -> [Alternative] {
-    let found = Self.kinds(besides: best, request).compactMap { kind, request -> Alternative? in
+    let found = Self.requestVariants(besides: best, request).compactMap {
+      kind, request -> Alternative? in
       let search = search(request)
       guard search.best?.placement != best.placement else { return nil }
-      let why = search.best != nil ? "" : search.isComplete ? shortfall(request) : Self.undecided
+      let why =
+        search.best != nil ? "" : search.isComplete ? shortfall(request) : Self.undecidedReason
       return (kind, search.best, why)
     }
     let kept = found.filter { $0.candidate != nil }.sorted { left, right in
@@ -49,7 +51,7 @@ struct PlanComparison {
 
   /// Returns variants of the request that fix the member count and topology, or the load balancer
   /// count.
-  private static func kinds(
+  private static func requestVariants(
     besides best: Candidate, _ request: PlanRequest
   ) -> [(kind: String, request: PlanRequest)] {
     let topologies: [PlanRequest.EtcdLayout] =
@@ -77,23 +79,24 @@ struct PlanComparison {
 
   /// Describes the first requirement that cannot be met even on its own.
   private func shortfall(_ request: PlanRequest) -> String {
-    var bare = request
-    bare.survive = []
-    bare.unavailability = nil
-    var questions = [(bare, "does not fit within the limits")]
+    var nodesWithoutEtcd = request
+    nodesWithoutEtcd.survive = []
+    nodesWithoutEtcd.unavailability = nil
+    var questions = [(nodesWithoutEtcd, "does not fit within the limits")]
     for entry in request.survive {
-      var alone = bare
-      alone.survive = [entry]
-      questions.append((alone, "cannot meet the requirement \"\(entry.failures.described)\""))
+      var dedicatedMembers = nodesWithoutEtcd
+      dedicatedMembers.survive = [entry]
+      questions.append(
+        (dedicatedMembers, "cannot meet the requirement \"\(entry.failures.described)\""))
     }
     if request.unavailability != nil {
-      var alone = request
-      alone.survive = []
-      questions.append((alone, "cannot reach the required availability"))
+      var dedicatedMembers = request
+      dedicatedMembers.survive = []
+      questions.append((dedicatedMembers, "cannot reach the required availability"))
     }
     for (question, answer) in questions {
       let search = search(question)
-      if search.best == nil { return search.isComplete ? answer : Self.undecided }
+      if search.best == nil { return search.isComplete ? answer : Self.undecidedReason }
     }
     return "can meet each requirement, but not all of them together"
   }

@@ -28,19 +28,19 @@ package struct PlannedCluster: Sendable {
         if number < load.stacked { node.member = names.member() }
         nodes.append(node)
       }
-      for _ in 0..<load.alone { members.append(next(.etcd)) }
+      for _ in 0..<load.dedicatedMembers { members.append(next(.etcd)) }
       for _ in 0..<load.balancers { balancers.append(next(.loadBalancer)) }
     }
   }
 
   /// Assigns the names that the request lists for a zone, then generates unused ones.
   private struct Names {
-    private let settled: Set<String>
-    private var taken: [String: Int] = [:]
+    private let reservedNames: Set<String>
+    private var usedCounts: [String: Int] = [:]
     private var counts: [String: Int] = [:]
 
     init(_ request: PlanRequest) {
-      settled = Set(request.zones.flatMap(\.machines).map(\.name))
+      reservedNames = Set(request.zones.flatMap(\.machines).map(\.name))
     }
 
     mutating func next(
@@ -48,25 +48,25 @@ package struct PlannedCluster: Sendable {
     ) -> PlanRequest.Machine {
       let own = zone.machines.filter { $0.role == role }
       let key = "\(role.rawValue)/\(zone.name)"
-      let number = taken[key, default: 0]
-      taken[key] = number + 1
+      let number = usedCounts[key, default: 0]
+      usedCounts[key] = number + 1
       if own.indices.contains(number) { return own[number] }
       let name =
         switch role {
-        case .controlPlane: made("master")
-        case .etcd: made("etcd")
-        case .loadBalancer: made("lb")
+        case .controlPlane: generatedName("master")
+        case .etcd: generatedName("etcd")
+        case .loadBalancer: generatedName("lb")
         }
       return PlanRequest.Machine(name: name, address: nil, role: role)
     }
 
-    mutating func member() -> String { made("etcd") }
+    mutating func member() -> String { generatedName("etcd") }
 
-    private mutating func made(_ prefix: String) -> String {
+    private mutating func generatedName(_ prefix: String) -> String {
       while true {
         counts[prefix, default: 0] += 1
         let name = "\(prefix)-\(counts[prefix, default: 0])"
-        if !settled.contains(name) { return name }
+        if !reservedNames.contains(name) { return name }
       }
     }
   }

@@ -9,7 +9,7 @@ package struct Candidate: Sendable, Hashable {
 
   /// The relative tolerance for comparing unavailabilities, which may be summed in different
   /// orders.
-  private static let sameUnavailability = 1e-12
+  private static let unavailabilityTolerance = 1e-12
 
   /// Returns whether this candidate ranks higher, comparing changes, cost, machine count,
   /// unavailability, evenness and finally zone order.
@@ -18,10 +18,10 @@ package struct Candidate: Sendable, Hashable {
     if cost != other.cost { return cost < other.cost }
     if placement.nodes != other.placement.nodes { return placement.nodes < other.placement.nodes }
     let most = max(unavailability, other.unavailability)
-    if abs(unavailability - other.unavailability) > most * Self.sameUnavailability {
+    if abs(unavailability - other.unavailability) > most * Self.unavailabilityTolerance {
       return unavailability < other.unavailability
     }
-    let (mine, theirs) = (placement.crowding, other.placement.crowding)
+    let (mine, theirs) = (placement.spreadSortKey, other.placement.spreadSortKey)
     return mine == theirs
       ? placement.precedes(other.placement) : mine.lexicographicallyPrecedes(theirs)
   }

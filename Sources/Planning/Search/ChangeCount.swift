@@ -3,20 +3,24 @@ struct ChangeCount {
   /// The existing machines, in the order of the request's zones.
   private let present: [ZoneLoad]
   /// The existing machines in zones that the request does not list.
-  private let outside: ZoneLoad
+  private let inUnlistedZones: ZoneLoad
 
   /// Returns `nil` if the request does not minimize changes.
   init?(_ request: PlanRequest) {
     guard request.minimizesChanges else { return nil }
     present = request.zones.map { request.present[$0.name] ?? ZoneLoad() }
     let names = Set(request.zones.map(\.name))
-    outside = request.present.filter { !names.contains($0.key) }.values.reduce(into: ZoneLoad()) {
+    inUnlistedZones = request.present.filter { !names.contains($0.key) }.values.reduce(
+      into: ZoneLoad()
+    ) {
       for kind in Self.kinds { $0[keyPath: kind] += $1[keyPath: kind] }
     }
   }
 
   /// The machine kinds, in the order in which the search places them.
-  private static let kinds = [\ZoneLoad.stacked, \.alone, \.bare, \.balancers]
+  private static let kinds = [
+    \ZoneLoad.stacked, \.dedicatedMembers, \.nodesWithoutEtcd, \.balancers,
+  ]
 
   /// Returns the number of changes for a complete placement.
   func callAsFunction(_ loads: [ZoneLoad]) -> Int {
@@ -36,7 +40,7 @@ struct ChangeCount {
 
   /// Counts the changes of one kind. A removal in one zone plus an addition in another is one move.
   private func changes(of kind: KeyPath<ZoneLoad, Int>, _ loads: [ZoneLoad], zones: Int) -> Int {
-    var (come, go) = (0, zones == loads.count ? outside[keyPath: kind] : 0)
+    var (come, go) = (0, zones == loads.count ? inUnlistedZones[keyPath: kind] : 0)
     for zone in 0..<zones {
       let more = loads[zone][keyPath: kind] - present[zone][keyPath: kind]
       if more > 0 { come += more } else { go -= more }

@@ -10,7 +10,7 @@ struct PlacementSearch {
 
   let request: PlanRequest
   let groups: [Int]
-  private let test: SurvivalTest
+  private let survivalTest: SurvivalTest
   private var table: UnavailabilityTable
   private let changes: ChangeCount?
   /// Placements with more changes than this are pruned.
@@ -28,7 +28,7 @@ struct PlacementSearch {
     self.request = request
     self.budget = budget
     groups = ZoneGroups.groups(of: request)
-    test = SurvivalTest(endpoints: request.endpoints, kept: request.kept)
+    survivalTest = SurvivalTest(endpoints: request.endpoints, kept: request.kept)
     table = UnavailabilityTable(request, groups: groups)
     changes = counting ? ChangeCount(request) : nil
     run()
@@ -53,7 +53,7 @@ struct PlacementSearch {
     let none = [ZoneLoad](repeating: ZoneLoad(), count: request.zones.count)
     let (fewest, most) = (request.minMembers, request.maxMembers)
     for members in fewest...max(fewest, most)
-    where (members % 2 == 1 || members == request.evenMembers) && isComplete {
+    where (members % 2 == 1 || members == request.existingEvenMemberCount) && isComplete {
       placeMembers(members, zone: 0, none)
     }
   }
@@ -65,21 +65,23 @@ struct PlacementSearch {
       return
     }
     guard zone < loads.count else {
-      if left == 0 { placeBareNodes(loads) }
+      if left == 0 { placeNodesWithoutEtcd(loads) }
       return
     }
-    let room = min(left, request.zones[zone].capacity ?? left)
+    let remainingCapacity = min(left, request.zones[zone].capacity ?? left)
     let isWitness = request.zones[zone].isWitness
     let (mayStack, mayStandAlone) = (
       request.layout != .external && !isWitness, request.layout != .stacked || isWitness
     )
-    for stacked in stride(from: mayStack ? room : 0, through: 0, by: -1) {
-      for alone in stride(from: mayStandAlone ? room - stacked : 0, through: 0, by: -1) {
+    for stacked in stride(from: mayStack ? remainingCapacity : 0, through: 0, by: -1) {
+      for dedicatedMembers in stride(
+        from: mayStandAlone ? remainingCapacity - stacked : 0, through: 0, by: -1)
+      {
         var next = loads
         next[zone].stacked = stacked
-        next[zone].alone = alone
-        if isInOrder(next, zone, by: [\.stacked, \.alone]) {
-          placeMembers(left - stacked - alone, zone: zone + 1, next)
+        next[zone].dedicatedMembers = dedicatedMembers
+        if isCanonicalOrder(next, zone, by: [\.stacked, \.dedicatedMembers]) {
+          placeMembers(left - stacked - dedicatedMembers, zone: zone + 1, next)
         }
       }
     }
@@ -87,7 +89,7 @@ struct PlacementSearch {
 
   // MARK: Bare control-plane nodes
 
-  private mutating func placeBareNodes(_ loads: [ZoneLoad]) {
+  private mutating func placeNodesWithoutEtcd(_ loads: [ZoneLoad]) {
     guard survive(loads, [.quorum]) else { return }
     if let limit = request.unavailability, table.lostQuorum(loads) > limit { return }
     let stacked = loads.reduce(0) { $0 + $1.stacked }
@@ -95,23 +97,27 @@ struct PlacementSearch {
     // Mixing them with stacked nodes requires API servers to list all etcd members.
     let isAllowed = stacked == 0 || (request.layout == .any && request.endpoints == .all)
     let most = isAllowed ? request.maxNodes - members : 0
-    guard most >= (stacked == 0 ? 1 : 0), mayReachLimit(loads, most) else { return }
+    guard most >= (stacked == 0 ? 1 : 0), canMeetAvailability(loads, most) else { return }
     for count in (stacked == 0 ? 1 : 0)...most where isComplete {
-      if isTooExpensive(loads, further: cheapest(.node) * count, nodes: count) { break }
-      place(count, zone: 0, loads, at: \.bare) { search, loads in search.placeBalancers(loads) }
+      if isTooExpensive(loads, further: lowestUnitCost(.node) * count, nodes: count) { break }
+      place(count, zone: 0, loads, at: \.nodesWithoutEtcd) { search, loads in
+        search.placeBalancers(loads)
+      }
     }
   }
 
   /// Returns whether the availability is reachable in the best case: `most` additional API servers
   /// in every zone, and load balancers that never fail.
-  private mutating func mayReachLimit(_ loads: [ZoneLoad], _ most: Int) -> Bool {
+  private mutating func canMeetAvailability(_ loads: [ZoneLoad], _ most: Int) -> Bool {
     guard let limit = request.unavailability else { return true }
     var loads = loads
-    for zone in loads.indices where !request.zones[zone].isWitness { loads[zone].bare += most }
+    for zone in loads.indices where !request.zones[zone].isWitness {
+      loads[zone].nodesWithoutEtcd += most
+    }
     return table.unavailability(loads) <= limit
   }
 
-  private func cheapest(_ failureClass: FailureClass) -> PlanCost {
+  private func lowestUnitCost(_ failureClass: FailureClass) -> PlanCost {
     let zones = request.zones.filter { !$0.isWitness }
     return zones.map { request.cost(of: failureClass, in: $0) }.min() ?? .zero
   }
@@ -127,7 +133,7 @@ struct PlacementSearch {
     let limits = request.balancers
     guard limits.atLeast <= limits.atMost else { return }
     for count in limits.atLeast...limits.atMost where isComplete {
-      if isTooExpensive(loads, further: cheapest(.loadBalancer) * count) { break }
+      if isTooExpensive(loads, further: lowestUnitCost(.loadBalancer) * count) { break }
       balancersInZone = request.inZone(ofBalancers: count)
       place(count, zone: 0, loads, at: \.balancers) { search, loads in search.evaluate(loads) }
     }
@@ -145,16 +151,20 @@ struct PlacementSearch {
     }
     let fewest =
       kind == \.balancers && !request.zones[zone].isWitness ? balancersInZone.lowerBound : 0
-    for count in stride(from: min(left, room(kind, zone, loads)), through: fewest, by: -1) {
+    for count in stride(
+      from: min(left, remainingCapacity(kind, zone, loads)), through: fewest, by: -1)
+    {
       var further = loads
       further[zone][keyPath: kind] = count
-      if isInOrder(further, zone, by: [\.stacked, \.alone, \.bare, \.balancers]) {
+      if isCanonicalOrder(
+        further, zone, by: [\.stacked, \.dedicatedMembers, \.nodesWithoutEtcd, \.balancers])
+      {
         place(left - count, zone: zone + 1, further, at: kind, then: next)
       }
     }
   }
 
-  private func room(
+  private func remainingCapacity(
     _ kind: WritableKeyPath<ZoneLoad, Int>, _ zone: Int, _ loads: [ZoneLoad]
   ) -> Int {
     guard !request.zones[zone].isWitness else { return 0 }
@@ -177,7 +187,7 @@ struct PlacementSearch {
   /// Counts a step, and returns `false` if the budget is exhausted.
   private mutating func step() -> Bool {
     guard isComplete else { return false }
-    let work = 1 + table.takeWork() / Self.multiplicationsPerStep
+    let work = 1 + table.takeMultiplicationCount() / Self.multiplicationsPerStep
     isComplete = budget.take(work, considered: considered, best: best)
     return isComplete
   }
@@ -185,7 +195,7 @@ struct PlacementSearch {
   // MARK: Bounds and symmetry
 
   private func survive(_ loads: [ZoneLoad], _ needs: Set<SurvivalTest.Need>) -> Bool {
-    request.survive.allSatisfy { test.survives($0, loads, needs: needs) }
+    request.survive.allSatisfy { survivalTest.survives($0, loads, needs: needs) }
   }
 
   /// Returns whether a placement costs more than the best so far, or the same with more machines.
@@ -208,7 +218,9 @@ struct PlacementSearch {
 
   /// Returns whether a zone holds no more than the previous zone in its group. Any other order is
   /// the same placement with zones swapped.
-  private func isInOrder(_ loads: [ZoneLoad], _ zone: Int, by kinds: [KeyPath<ZoneLoad, Int>])
+  private func isCanonicalOrder(
+    _ loads: [ZoneLoad], _ zone: Int, by kinds: [KeyPath<ZoneLoad, Int>]
+  )
     -> Bool
   {
     guard let before = groups[..<zone].lastIndex(of: groups[zone]) else { return true }

@@ -3,17 +3,17 @@ final class SearchBudget {
   private(set) var left: Int
   let all: Int
   /// The parent budget, which is also charged for each step.
-  private let whole: SearchBudget?
+  private let parent: SearchBudget?
   private let progress: ((PlanProgress) -> Void)?
-  private var untilReport = reportEvery
+  private var stepsUntilReport = stepsPerReport
 
   /// The number of steps between progress reports, which come many times per second.
-  private static let reportEvery = 1 << 14
+  private static let stepsPerReport = 1 << 14
 
-  init(_ steps: Int, of whole: SearchBudget? = nil, progress: ((PlanProgress) -> Void)? = nil) {
+  init(_ steps: Int, of parent: SearchBudget? = nil, progress: ((PlanProgress) -> Void)? = nil) {
     left = steps
     all = steps
-    self.whole = whole
+    self.parent = parent
     self.progress = progress
   }
 
@@ -23,10 +23,10 @@ final class SearchBudget {
   /// Consumes steps, and returns `false` if none remain.
   func take(_ steps: Int, considered: Int, best: Candidate?) -> Bool {
     left -= steps
-    _ = whole?.take(steps, considered: considered, best: best)
-    untilReport -= steps
-    if untilReport <= 0, let progress {
-      untilReport = Self.reportEvery
+    _ = parent?.take(steps, considered: considered, best: best)
+    stepsUntilReport -= steps
+    if stepsUntilReport <= 0, let progress {
+      stepsUntilReport = Self.stepsPerReport
       progress(
         PlanProgress(
           considered: considered, best: best?.cost,

@@ -43,7 +43,7 @@ struct SurvivalTest {
   ) -> Bool {
     let failures = count(entry.failures)
     let wanted = Self.needs(of: entry.service).intersection(needs)
-    return wanted.allSatisfy { holds($0, failures, zones) }
+    return wanted.allSatisfy { isSatisfied($0, failures, zones) }
   }
 
   private func count(_ list: [Requirements.Failures]) -> Failures {
@@ -64,7 +64,7 @@ struct SurvivalTest {
     return failures
   }
 
-  private func holds(_ need: Need, _ failures: Failures, _ zones: [ZoneLoad]) -> Bool {
+  private func isSatisfied(_ need: Need, _ failures: Failures, _ zones: [ZoneLoad]) -> Bool {
     let machines = failures.nodes + failures.machines
     switch need {
     case .quorum:
@@ -81,11 +81,11 @@ struct SurvivalTest {
       guard total > 0 else { return failures.balancers == 0 }
       let left = remaining(zones.map(\.balancers), failures.zones)
       return left > failures.balancers + failures.machines
-    case .servers: return paths(failures, zones) > machines + failures.servers
+    case .servers: return workingServerCount(failures, zones) > machines + failures.servers
     case .schedulers:
-      return paths(failures, zones) > machines + failures.servers + failures.schedulers
+      return workingServerCount(failures, zones) > machines + failures.servers + failures.schedulers
     case .managers:
-      return paths(failures, zones) > machines + failures.servers + failures.managers
+      return workingServerCount(failures, zones) > machines + failures.servers + failures.managers
     }
   }
 
@@ -96,13 +96,13 @@ struct SurvivalTest {
 
   /// Returns the worst-case number of working API servers after zone and etcd member failures. An
   /// API server that lists only its local member fails with it.
-  private func paths(_ failures: Failures, _ zones: [ZoneLoad]) -> Int {
+  private func workingServerCount(_ failures: Failures, _ zones: [ZoneLoad]) -> Int {
     let members = endpoints == .local ? failures.members : 0
     guard members > 0 else { return remaining(zones.map(\.controlPlane), failures.zones) }
     return Self.subsets(of: zones, without: min(failures.zones, zones.count)).map { left in
       let stacked = left.reduce(0) { $0 + $1.stacked }
-      let bare = left.reduce(0) { $0 + $1.bare }
-      return bare + max(0, stacked - members)
+      let nodesWithoutEtcd = left.reduce(0) { $0 + $1.nodesWithoutEtcd }
+      return nodesWithoutEtcd + max(0, stacked - members)
     }.min() ?? 0
   }
 

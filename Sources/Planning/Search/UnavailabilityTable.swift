@@ -27,14 +27,14 @@ struct UnavailabilityTable {
   /// The unavailability of each zone.
   private let zone: [Double]
   private let groups: [Int]
-  private let isLocal: Bool
-  private var known: [Key: Outcomes] = [:]
-  /// The number of values cached in `known`.
-  private var knownCount = 0
+  private let usesLocalEndpoints: Bool
+  private var cache: [Key: Outcomes] = [:]
+  /// The number of values cached in `cache`.
+  private var cachedValueCount = 0
   /// The cache limit (32 MB), beyond which the cache is cleared.
   private static let maxCachedValues = 1 << 22
-  /// The number of multiplications since the last `takeWork()`.
-  private var work = 0
+  /// The number of multiplications since the last `takeMultiplicationCount()`.
+  private var multiplicationCount = 0
 
   init(_ request: PlanRequest, groups: [Int]) {
     func failing(_ failureClass: FailureClass) -> Double? {
@@ -48,14 +48,14 @@ struct UnavailabilityTable {
     zone = request.zones.map {
       request.assumptions?.failing(of: request.level, $0.name)?.unavailability ?? 0
     }
-    isLocal = request.endpoints == .local
+    usesLocalEndpoints = request.endpoints == .local
     self.groups = groups
   }
 
   /// Returns and resets the number of multiplications performed.
-  mutating func takeWork() -> Int {
-    defer { work = 0 }
-    return work
+  mutating func takeMultiplicationCount() -> Int {
+    defer { multiplicationCount = 0 }
+    return multiplicationCount
   }
 
   /// Returns the probability that writes fail. Without load balancers, clients reach every API
@@ -90,21 +90,21 @@ struct UnavailabilityTable {
 
   private mutating func outcomes(_ index: Int, _ load: ZoneLoad) -> Outcomes {
     let key = Key(group: groups[index], load: load)
-    if let known = known[key] { return known }
+    if let cache = cache[key] { return cache }
     var result = Outcomes.nothing
     for _ in 0..<load.stacked { result = convolve(result, stackedNode) }
-    for _ in 0..<load.alone { result = convolve(result, dedicatedMember) }
-    for _ in 0..<load.bare { result = convolve(result, bareNode) }
+    for _ in 0..<load.dedicatedMembers { result = convolve(result, dedicatedMember) }
+    for _ in 0..<load.nodesWithoutEtcd { result = convolve(result, nodeWithoutEtcd) }
     for _ in 0..<load.balancers { result = convolve(result, oneBalancer) }
     let fallen = zone[index]
     for place in result.values.indices { result.values[place] *= 1 - fallen }
     result.values[0] += fallen
-    knownCount += result.values.count
-    if knownCount > Self.maxCachedValues {
-      known = [:]
-      knownCount = result.values.count
+    cachedValueCount += result.values.count
+    if cachedValueCount > Self.maxCachedValues {
+      cache = [:]
+      cachedValueCount = result.values.count
     }
-    known[key] = result
+    cache[key] = result
     return result
   }
 
@@ -117,7 +117,8 @@ struct UnavailabilityTable {
     return Outcomes(
       voters: 1,
       values: [
-        neither + (isLocal ? serverOnly : 0), 0, isLocal ? 0 : serverOnly, 0, memberOnly, 0, both,
+        neither + (usesLocalEndpoints ? serverOnly : 0), 0, usesLocalEndpoints ? 0 : serverOnly, 0,
+        memberOnly, 0, both,
         0,
       ])
   }
@@ -127,7 +128,7 @@ struct UnavailabilityTable {
     return Outcomes(voters: 1, values: [down, 0, 0, 0, (1 - node) * (1 - member), 0, 0, 0])
   }
 
-  private var bareNode: Outcomes {
+  private var nodeWithoutEtcd: Outcomes {
     let down = node + (1 - node) * server
     return Outcomes(voters: 0, values: [down, 0, (1 - node) * (1 - server), 0])
   }
@@ -139,7 +140,7 @@ struct UnavailabilityTable {
   }
 
   private mutating func convolve(_ left: Outcomes, _ right: Outcomes) -> Outcomes {
-    work += left.values.count * right.values.count
+    multiplicationCount += left.values.count * right.values.count
     if left.voters == 0, left.values[0] == 1 { return right }
     let voters = left.voters + right.voters
     var values = [Double](repeating: 0, count: (voters + 1) * 4)

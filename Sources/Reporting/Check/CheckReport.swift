@@ -36,7 +36,7 @@ package struct CheckReport {
   ) {
     self.version = version
     self.clusters = clusters
-    self.findings = Self.inOrder(findings, problems.files).map(problems.files.redacted)
+    self.findings = Self.sortedByLocation(findings, problems.files).map(problems.files.redacted)
     self.problems = problems
     self.skipped = skipped.sorted { $0.path.precedes($1.path) }
     self.fileCount = fileCount
@@ -48,7 +48,7 @@ package struct CheckReport {
     }
   }
 
-  private static func inOrder(_ findings: [Finding], _ files: FileTexts) -> [Finding] {
+  private static func sortedByLocation(_ findings: [Finding], _ files: FileTexts) -> [Finding] {
     let ranks = files.ranks
     func key(_ finding: Finding) -> (Int, UInt32) {
       let index = Int(finding.span.file.rawValue)
@@ -141,14 +141,14 @@ package struct ClusterReport {
 
 extension CheckReport {
   /// Each fix needs a search, so a report has at most this many; `improve` gives the others.
-  private static let mostFixes = 20
+  private static let maxFixes = 20
 
   /// The clusters with their complete summaries.
   var summaries: [(cluster: ClusterReport, summary: Summary)] {
     var fixes = 0
     return clusters.map { report in
       var summary = report.summary
-      if summary.standing != .sound, fixes < Self.mostFixes {
+      if summary.standing != .sound, fixes < Self.maxFixes {
         summary.fix = Assessment(report.cluster).smallestFix
         if summary.standing == .fatal { fixes += 1 }
       }

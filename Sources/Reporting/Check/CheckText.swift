@@ -70,25 +70,25 @@ package enum CheckText {
     let theme = terminal.theme
     let role = theme.role(of: entry.severity)
     let title = "\(entry.severity.rawValue)[\(entry.rule)]"
-    var lines = labelled(title, role, entry.message, .strong, indent: 2, on: terminal)
+    var lines = labeledLines(title, role, entry.message, .strong, indent: 2, on: terminal)
     lines +=
       entry.marks.isEmpty
       ? ["  \(theme.paint("-->", .place)) \(Visible.text(entry.path))"]
       : Snippet.lines(entry.marks, files: files, theme: theme, role: role, width: terminal.width)
     for note in entry.notes {
-      lines += labelled("  = note", .place, note, indent: 10, on: terminal)
+      lines += labeledLines("  = note", .place, note, indent: 10, on: terminal)
     }
-    if let help = entry.help { lines += labelled("help", .help, help, indent: 6, on: terminal) }
+    if let help = entry.help { lines += labeledLines("help", .help, help, indent: 6, on: terminal) }
     for fix in entry.fixes {
       let safety = fix.safety == .safe ? "" : " (\(fix.safety.rawValue))"
-      lines += labelled("fix", .help, fix.title + safety, indent: 5, on: terminal)
+      lines += labeledLines("fix", .help, fix.title + safety, indent: 5, on: terminal)
       lines += FixDiff.lines(fix.edits, files: files, theme: theme, width: terminal.width)
     }
     return lines.joined(separator: "\n") + "\n"
   }
 
   /// Returns `label: text`, wrapped to the terminal with a hanging indent.
-  private static func labelled(
+  private static func labeledLines(
     _ label: String, _ labelRole: Theme.Role, _ text: String, _ textRole: Theme.Role? = nil,
     indent: Int, on terminal: Terminal
   ) -> [String] {

@@ -29,12 +29,12 @@ extension CheckReport {
     for finding in findings {
       let next = DuplicateGroup(finding, names[finding.span.file] ?? nil, files)
       let alike = next.keys.lazy.flatMap { (known[$0] ?? []).prefix(Self.maxCandidates) }
-      let place = alike.first { folded[$0.place].take(next, like: $0.copy) }?.place
+      let place = alike.first { folded[$0.place].mergeDuplicate(next, like: $0.copy) }?.place
       // Index merged findings too, so that their duplicates join the same group.
       for key in next.keys { known[key, default: []].append((place ?? folded.count, next)) }
       if place == nil { folded.append(next) }
     }
-    findings = folded.map(\.whole)
+    findings = folded.map(\.mergedFinding)
   }
 
   /// The most candidates compared per key. Bounds the work when many similar findings cannot merge.
@@ -45,7 +45,7 @@ extension CheckReport {
 private struct MachineNameIndex {
   let cluster: Int
   /// Maps each name or address to an ID for its machine or load balancer.
-  private(set) var things: [String: Int] = [:]
+  private(set) var machineIDs: [String: Int] = [:]
   /// The etcd cluster titles that messages may start with.
   let titles: [String]
 
@@ -60,10 +60,10 @@ private struct MachineNameIndex {
   }
 
   private mutating func add(_ name: String, _ address: String?) {
-    let thing = things[name] ?? things.count
+    let machineID = machineIDs[name] ?? machineIDs.count
     for name in [name, address].compactMap(\.self)
-    where things[name] == nil && name.contains(where: { !$0.isNumber }) {
-      things[name] = thing
+    where machineIDs[name] == nil && name.contains(where: { !$0.isNumber }) {
+      machineIDs[name] = machineID
     }
   }
 }
@@ -81,18 +81,18 @@ private struct DuplicateGroup {
 
   private let first: Finding
   private let text: String
-  /// The names in the message, in order, each with its ID in `things`.
-  private var names: [(name: String, thing: Int?)] = []
+  /// The names in the message, in order, each with its ID in `machineIDs`.
+  private var names: [(name: String, machineID: Int?)] = []
   private(set) var keys: [Key] = []
   private var others: [Finding] = []
   private var otherNames: [String] = []
-  private var helps: [String]
+  private var helpTexts: [String]
   private var fixes: [Finding.FixEdits]
 
   init(_ finding: Finding, _ known: MachineNameIndex?, _ files: FileTexts) {
     first = finding
     fixes = finding.fixes
-    helps = finding.help.map { [$0] } ?? []
+    helpTexts = finding.help.map { [$0] } ?? []
     text = files.file(finding.span.file)?.text(finding.span) ?? ""
     guard let known else { return }
     var rest = finding.message[...]
@@ -103,8 +103,8 @@ private struct DuplicateGroup {
     }
     while !rest.isEmpty {
       let word = rest.prefix { $0.isLetter || $0.isNumber || "-._".contains($0) }
-      if let thing = known.things[String(word)] {
-        names.append((String(word), thing))
+      if let machineID = known.machineIDs[String(word)] {
+        names.append((String(word), machineID))
         pattern += "\0"
       } else {
         pattern += word
@@ -125,12 +125,12 @@ private struct DuplicateGroup {
 
   /// Merges a duplicate into this finding. Returns `false` if `other` is not a duplicate or its
   /// fixes cannot be combined.
-  mutating func take(_ other: DuplicateGroup, like known: DuplicateGroup) -> Bool {
+  mutating func mergeDuplicate(_ other: DuplicateGroup, like known: DuplicateGroup) -> Bool {
     guard first.severity == other.first.severity, let name = known.difference(from: other),
       let fixes = fixes(with: other)
     else { return false }
     self.fixes = fixes
-    if let help = other.first.help, !helps.contains(help) { helps.append(help) }
+    if let help = other.first.help, !helpTexts.contains(help) { helpTexts.append(help) }
     others.append(other.first)
     if !name.isEmpty, !otherNames.contains(name) { otherNames.append(name) }
     return true
@@ -149,7 +149,7 @@ private struct DuplicateGroup {
     // Only the subject may differ. If any other name does, the fault is a different one.
     let (own, its) = pairs[place]
     let isAlike = pairs.allSatisfy {
-      $0.name == $1.name || $0.thing == own.thing && $1.thing == its.thing
+      $0.name == $1.name || $0.machineID == own.machineID && $1.machineID == its.machineID
     }
     return place == 0 && isAlike ? its.name : nil
   }
@@ -171,17 +171,17 @@ private struct DuplicateGroup {
   }
 
   /// The first finding, with the names and places of the others.
-  var whole: Finding {
+  var mergedFinding: Finding {
     guard !others.isEmpty else { return first }
-    var whole = first
+    var mergedFinding = first
     if !otherNames.isEmpty {
-      whole.message += " (also \(Wording.few(otherNames)))"
+      mergedFinding.message += " (also \(Wording.few(otherNames)))"
     }
-    whole.help = helps.isEmpty ? nil : helps.joined(separator: ", ")
-    whole.related += others.map(\.span).filter { $0 != first.span }.map {
+    mergedFinding.help = helpTexts.isEmpty ? nil : helpTexts.joined(separator: ", ")
+    mergedFinding.related += others.map(\.span).filter { $0 != first.span }.map {
       .init("also here", at: $0)
     }
-    whole.fixes = fixes
-    return whole
+    mergedFinding.fixes = fixes
+    return mergedFinding
   }
 }

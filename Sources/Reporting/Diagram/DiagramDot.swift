@@ -8,7 +8,7 @@ package enum DiagramDot {
       "digraph haplan {",
       "  graph [rankdir=LR, bgcolor=white, \(font), nodesep=0.15, ranksep=0.7];",
       "  node [shape=box, style=rounded, \(font), fontsize=11, color=\"\(light.edge)\"];",
-      "  edge [color=\"\(light.way)\"];",
+      "  edge [color=\"\(light.connection)\"];",
     ]
     for (index, assessment) in report.clusters.enumerated() {
       let outline = DiagramOutline(PictureModel(assessment), prefix: "c\(index + 1)_")
@@ -21,11 +21,11 @@ package enum DiagramDot {
   private static func lines(_ outline: DiagramOutline, _ name: String) -> [String] {
     let title = quoted([outline.name] + outline.summary)
     var lines = ["  \(name) [label=\(title), shape=plaintext, fontsize=14];"]
-    lines += outline.free.map { "  " + node($0) }
+    lines += outline.unboxedNodes.map { "  " + node($0) }
     lines += outline.boxes.map { "  \($0.name) [shape=plain, style=solid, label=<\(table($0))>];" }
     // Invisible edges keep the nodes of a column in order.
-    let loadBalancers = outline.free.filter { $0.shape == .balancer }.map(\.name)
-    for column in [loadBalancers, outline.boxes.filter(\.isServing).map(\.name)]
+    let loadBalancers = outline.unboxedNodes.filter { $0.shape == .balancer }.map(\.name)
+    for column in [loadBalancers, outline.boxes.filter(\.hasAPIServer).map(\.name)]
     where column.count > 1 {
       lines.append("  { rank=same; \(column.joined(separator: " -> ")) [style=invis]; }")
     }
@@ -54,7 +54,7 @@ package enum DiagramDot {
     let shape =
       switch node.shape {
       case .clients: "ellipse"
-      case .balancer, .master, .member, .learner: "box"
+      case .balancer, .controlPlaneNode, .member, .learner: "box"
       case .note: "plaintext"
       }
     let look = node.isFatal ? ", color=\"\(Palette.light.fatal)\", penwidth=3" : ""

@@ -21,18 +21,18 @@ package enum DiagramMermaid {
     // Mermaid wraps a long subgraph title over the content, so the verdict goes in the notes.
     var lines = ["  subgraph \(name)[\(quoted([outline.name]))]", "    direction LR"]
     let notes = DiagramOutline.Node(name: "\(name)notes", text: [], shape: .note)
-    let hasNotes = outline.free.contains(where: \.isNotes)
-    let free = (outline.free + (hasNotes ? [] : [notes])).map {
+    let hasNotes = outline.unboxedNodes.contains(where: \.isNotes)
+    let unboxedNodes = (outline.unboxedNodes + (hasNotes ? [] : [notes])).map {
       $0.isNotes ? $0.prepending(outline.summary[...]) : $0
     }
-    lines += free.map { "    " + node($0) }
+    lines += unboxedNodes.map { "    " + node($0) }
     // Mermaid 11.16 draws subgraphs in reverse order of declaration.
     for box in outline.boxes.reversed() {
       lines += ["    subgraph \(box.name)[\(quoted([box.place]))]", "      direction LR"]
       lines += box.nodes.map { "      " + node($0) } + ["    end"]
     }
     lines += outline.arrows.map { "    \($0.source) --> \($0.target)" } + ["  end"]
-    let nodes = free + outline.boxes.flatMap(\.nodes)
+    let nodes = unboxedNodes + outline.boxes.flatMap(\.nodes)
     let classes = [
       (
         "fatal",
@@ -48,11 +48,11 @@ package enum DiagramMermaid {
   private static func node(_ node: DiagramOutline.Node) -> String {
     // Break lines here, because Mermaid wraps long ones unpredictably.
     let lines = node.text.flatMap { $0.split(separator: ", ").map(String.init) }
-    let label = quoted(node.shape == .master ? lines : node.text)
+    let label = quoted(node.shape == .controlPlaneNode ? lines : node.text)
     return switch node.shape {
     case .clients: "\(node.name)([\(label)])"
     case .balancer: "\(node.name){{\(label)}}"
-    case .master, .note: "\(node.name)[\(label)]"
+    case .controlPlaneNode, .note: "\(node.name)[\(label)]"
     case .member, .learner: "\(node.name)[(\(label))]"
     }
   }

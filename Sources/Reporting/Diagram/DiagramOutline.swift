@@ -3,7 +3,7 @@ internal import ClusterModel
 /// A diagram as nodes, boxes and arrows, for formats that do their own layout. A box is a failure
 /// domain with its machines. Arrows end at boxes, which keeps them few and clear of labels.
 struct DiagramOutline {
-  enum Shape { case clients, balancer, master, member, learner, note }
+  enum Shape { case clients, balancer, controlPlaneNode, member, learner, note }
 
   struct Node {
     let name: String
@@ -33,20 +33,20 @@ struct DiagramOutline {
     var title: String { isFatal ? "\(place): single point of failure" : place }
 
     /// Whether an API server is in it.
-    var isServing: Bool { nodes.contains { $0.shape == .master } }
+    var hasAPIServer: Bool { nodes.contains { $0.shape == .controlPlaneNode } }
   }
 
   typealias Arrow = (source: String, target: String)
 
   /// The most arrows drawn between two groups. Beyond this, they go through a hub node.
-  private static let mostArrows = 9
+  private static let maxArrows = 9
   /// The maximum line length, in columns.
-  private static let widest = 48
+  private static let maxLineWidth = 48
 
   let name: String
   /// The headline and the labeled lines of the summary block, wrapped.
   let summary: [String]
-  private(set) var free: [Node] = []
+  private(set) var unboxedNodes: [Node] = []
   private(set) var boxes: [Box] = []
   private(set) var arrows: [Arrow] = []
 
@@ -54,19 +54,20 @@ struct DiagramOutline {
   init(_ model: PictureModel, prefix: String) {
     name = model.name
     summary = ([model.summary.headline] + model.summary.lines.map { "\($0.label): \($0.text)" })
-      .flatMap { Terminal.wrapped($0, Self.widest) }
+      .flatMap { Terminal.wrapped($0, Self.maxLineWidth) }
     let clients = "\(prefix)clients"
     let address = model.address.map { ["via \($0)"] } ?? []
-    free.append(Node(name: clients, text: ["clients and kubelets"] + address, shape: .clients))
+    unboxedNodes.append(
+      Node(name: clients, text: ["clients and kubelets"] + address, shape: .clients))
     let loadBalancers = model.machines.indices.filter { model.machines[$0].tiers == [.balancer] }
-    free += loadBalancers.map { index in
+    unboxedNodes += loadBalancers.map { index in
       let machine = model.machines[index]
       let place = machine.places.first { $0.level == model.level }?.names.joined(separator: " + ")
       let words = [machine.name, model.kinds(of: machine), place.map { "\(model.level) \($0)" }]
       return Node(
         name: "\(prefix)balancer\(index + 1)",
         text: [words.compactMap(\.self).filter { !$0.isEmpty }.joined(separator: ", ")],
-        shape: .balancer, isFatal: model.fatal.contains(index))
+        shape: .balancer, isFatal: model.singlePointMachines.contains(index))
     }
     boxes = model.bands.enumerated().compactMap { number, band in
       let machines = band.machines.filter { !loadBalancers.contains($0) }
@@ -77,7 +78,7 @@ struct DiagramOutline {
         nodes: machines.map { Self.node($0, model, prefix) })
     }
     connect(model, clients, prefix)
-    free += Self.notes(model).map {
+    unboxedNodes += Self.notes(model).map {
       Node(name: "\(prefix)notes", text: $0, shape: .note)
     }
   }
@@ -95,44 +96,44 @@ struct DiagramOutline {
     let isLearner = members.contains { $0.remark != nil }
     return Node(
       name: "\(prefix)machine\(index + 1)", text: [machine.name, parts.joined(separator: ", ")],
-      shape: machine.tiers.contains(.server) ? .master : isLearner ? .learner : .member,
-      isFatal: model.fatal.contains(index))
+      shape: machine.tiers.contains(.server) ? .controlPlaneNode : isLearner ? .learner : .member,
+      isFatal: model.singlePointMachines.contains(index))
   }
 
   // MARK: Arrows
 
   private mutating func connect(_ model: PictureModel, _ clients: String, _ prefix: String) {
-    let loadBalancers = free.filter { $0.shape == .balancer }.map(\.name)
-    let serving = boxes.filter(\.isServing).map(\.name)
+    let loadBalancers = unboxedNodes.filter { $0.shape == .balancer }.map(\.name)
+    let serving = boxes.filter(\.hasAPIServer).map(\.name)
     if let node = model.endpointMachine {
       arrows.append((clients, "\(prefix)machine\(node + 1)"))
     } else {
       arrows += (loadBalancers.isEmpty ? serving : loadBalancers).map { (clients, $0) }
-      join(loadBalancers, serving, "\(prefix)servers", "any API server")
+      addArrows(loadBalancers, serving, "\(prefix)servers", "any API server")
     }
     // Connect the domains that contain no API server.
-    join(serving, boxes.filter { !$0.isServing }.map(\.name), "\(prefix)etcd", "etcd")
+    addArrows(serving, boxes.filter { !$0.hasAPIServer }.map(\.name), "\(prefix)etcd", "etcd")
   }
 
-  private mutating func join(
+  private mutating func addArrows(
     _ sources: [String], _ targets: [String], _ hub: String, _ title: String
   ) {
-    guard sources.count * targets.count > Self.mostArrows else {
+    guard sources.count * targets.count > Self.maxArrows else {
       arrows += sources.flatMap { source in targets.map { (source, $0) } }
       return
     }
-    free.append(Node(name: hub, text: [title], shape: .note))
+    unboxedNodes.append(Node(name: hub, text: [title], shape: .note))
     arrows += sources.map { ($0, hub) }
     arrows += targets.map { (hub, $0) }
   }
 
   /// Returns the text that describes the connections between tiers.
   private static func notes(_ model: PictureModel) -> [[String]] {
-    let heads = model.tiers.compactMap { tier -> String? in
-      guard let head = model.heads[tier], let title = head.title.first else { return nil }
+    let columnHeadings = model.tiers.compactMap { tier -> String? in
+      guard let head = model.columnHeadings[tier], let title = head.title.first else { return nil }
       return [title, head.rule.first ?? ""].filter { !$0.isEmpty }.joined(separator: ", ")
     }
-    let lines = (heads + model.notes).flatMap { Terminal.wrapped($0, widest) }
+    let lines = (columnHeadings + model.notes).flatMap { Terminal.wrapped($0, maxLineWidth) }
     return lines.isEmpty ? [] : [lines]
   }
 }

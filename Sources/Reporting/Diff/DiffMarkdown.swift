@@ -19,7 +19,7 @@ package enum DiffMarkdown {
     }
     if !entry.facts.isEmpty {
       lines += ["| | Before | After | |", "|---|---|---|---|"]
-      lines += entry.folded.map { fact in
+      lines += entry.mergedFacts.map { fact in
         let word =
           fact.isRegression
           ? "**worse**" : fact.isAccepted ? "worse (accepted)" : fact.direction.rawValue

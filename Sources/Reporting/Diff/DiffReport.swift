@@ -110,7 +110,7 @@ package struct DiffReport {
     }
 
     /// The facts for display, with identical changes to several services merged.
-    var folded: [Fact] {
+    var mergedFacts: [Fact] {
       struct Key: Hashable {
         let subject, before, after: String
         let isAccepted: Bool

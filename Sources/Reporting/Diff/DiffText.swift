@@ -24,21 +24,23 @@ package enum DiffText {
     }
     for (side, summary) in entry.shownSummaries {
       add("\(side):", nil, summary.headline)
-      lines += summary.labelledText(indent: 10, on: terminal)
+      lines += summary.labeledText(indent: 10, on: terminal)
     }
-    for fact in entry.folded {
+    for fact in entry.mergedFacts {
       let role: Theme.Role =
         fact.isRegression ? .error : fact.direction == .better ? .fix : .note
       let change = "\(fact.before) → \(fact.after)\(fact.isAccepted ? " (accepted)" : "")"
       add(fact.direction.rawValue, role, "\(fact.title): \(change)")
     }
-    for remark in entry.newFindings { add("new", .error, self.remark(remark)) }
-    for remark in entry.suppressed { add("new", .note, "\(self.remark(remark)) (suppressed)") }
-    for remark in entry.gone { add("gone", .fix, self.remark(remark)) }
+    for findingLine in entry.newFindings { add("new", .error, self.findingLine(findingLine)) }
+    for findingLine in entry.suppressed {
+      add("new", .note, "\(self.findingLine(findingLine)) (suppressed)")
+    }
+    for findingLine in entry.gone { add("gone", .fix, self.findingLine(findingLine)) }
     return lines
   }
 
-  private static func remark(_ remark: DiffReport.LocatedFinding) -> String {
-    "\(remark.severity.rawValue)[\(remark.rule)] \(remark.place): \(remark.message)"
+  private static func findingLine(_ findingLine: DiffReport.LocatedFinding) -> String {
+    "\(findingLine.severity.rawValue)[\(findingLine.rule)] \(findingLine.place): \(findingLine.message)"
   }
 }

@@ -21,7 +21,7 @@ enum GitBlobID {
         words[index] = rotated(
           words[index - 3] ^ words[index - 8] ^ words[index - 14] ^ words[index - 16], 1)
       }
-      mix(words, into: &state)
+      processBlock(words, into: &state)
     }
     return state.map { $0.hex(8) }.joined()
   }
@@ -30,7 +30,7 @@ enum GitBlobID {
     word << count | word >> (32 - count)
   }
 
-  private static func mix(_ words: [UInt32], into state: inout [UInt32]) {
+  private static func processBlock(_ words: [UInt32], into state: inout [UInt32]) {
     var (a, b, c, d, e) = (state[0], state[1], state[2], state[3], state[4])
     for index in 0..<80 {
       let (choice, constant): (UInt32, UInt32) =

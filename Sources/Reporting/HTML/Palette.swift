@@ -6,7 +6,7 @@ struct Palette {
   /// The borders of machines and of lost or unknown items.
   let edge: String
   /// Connections between machines.
-  let way: String
+  let connection: String
   /// Voting members and healthy states.
   let up: String
   /// A single point of failure: its color, its background tint, and text drawn on that color.
@@ -14,11 +14,11 @@ struct Palette {
 
   static let light = Palette(
     paper: "#ffffff", ink: "#14181d", soft: "#56606b", line: "#c3cad2", band: "#f2f4f7",
-    tab: "#e1e6eb", edge: "#808a96", way: "#717c88", up: "#0f5fb8", fatal: "#b92d12",
+    tab: "#e1e6eb", edge: "#808a96", connection: "#717c88", up: "#0f5fb8", fatal: "#b92d12",
     tint: "#fdeee9", onFatal: "#ffffff")
   static let dark = Palette(
     paper: "#0d1116", ink: "#e9edf2", soft: "#a3adb8", line: "#3a424c", band: "#161b21",
-    tab: "#262d36", edge: "#6b7682", way: "#8d98a4", up: "#74b4ff", fatal: "#ff8c6f",
+    tab: "#262d36", edge: "#6b7682", connection: "#8d98a4", up: "#74b4ff", fatal: "#ff8c6f",
     tint: "#2c130d", onFatal: "#1d0702")
 
   /// Metric-compatible fonts for macOS, Windows and Linux.

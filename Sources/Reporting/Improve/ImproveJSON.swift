@@ -23,7 +23,7 @@ package enum ImproveJSON {
         if case .unknown = $0.answer { nil } else { $0.isFeasible }
       }
       $0.key("optimal", .boolean, "Whether the number of changes is proven minimal.") {
-        $0.improvement?.isProven ?? $0.isFeasible
+        $0.improvement?.isProvenMinimal ?? $0.isFeasible
       }
       $0.key("reason", .text, "The reason why no changes are proposed.") {
         switch $0.answer {

@@ -6,14 +6,14 @@ package enum ImproveText {
   /// The report as UTF-8.
   package static func render(_ report: ImproveReport, on terminal: Terminal) -> [UInt8] {
     let blocks = report.clusters.map { entry in
-      (head(entry, terminal) + [""] + startupNote(entry, terminal)
+      (headingLines(entry, terminal) + [""] + startupNote(entry, terminal)
         + body(entry, report.files, terminal))
         .joined(separator: "\n") + "\n"
     }
     return Array(blocks.joined(separator: "\n").utf8)
   }
 
-  private static func head(_ entry: ImproveReport.Entry, _ terminal: Terminal) -> [String] {
+  private static func headingLines(_ entry: ImproveReport.Entry, _ terminal: Terminal) -> [String] {
     // The numbered changes take the place of the Fix line.
     let summary = entry.assessment.summaryWithoutFix
     return summary.text(name: entry.name, on: terminal)
@@ -29,13 +29,13 @@ package enum ImproveText {
     _ entry: ImproveReport.Entry, _ files: FileTexts, _ terminal: Terminal
   ) -> [String] {
     switch entry.answer {
-    case .kept(let open):
+    case .kept(let placementAdvice):
       let asked = entry.asked.isEmpty ? "" : " (\(Wording.listed(entry.asked)))"
       let changes = entry.assessment.onceStarted == nil ? "No changes" : "No other changes"
       let isFatal = (entry.assessment.onceStarted ?? entry.assessment).standing == .fatal
       let rest = isFatal && !entry.asked.isEmpty ? " \(remainingRisk)" : ""
       return terminal.paragraph("\(changes) needed: all requirements are met\(asked).\(rest)")
-        + (open.flatMap(Self.open).map { terminal.paragraph($0) } ?? [])
+        + (placementAdvice.flatMap(Self.placementAdvice).map { terminal.paragraph($0) } ?? [])
     case .impossible(let reason): return terminal.paragraph("Not possible: \(reason)")
     case .unknown(let reason): return terminal.paragraph("Cannot suggest changes: \(reason)")
     case .change(let improvement, let best, let next):
@@ -45,7 +45,7 @@ package enum ImproveText {
   }
 
   /// Returns placement advice for a cluster in which some machines have no failure domain.
-  private static func open(_ improvement: Improvement) -> String? {
+  private static func placementAdvice(_ improvement: Improvement) -> String? {
     guard let best = improvement.best, let level = improvement.level else { return nil }
     let advice = ImprovementWording(improvement, best).advice
     return "Some machines have no \(level), so it is unknown whether the cluster survives the loss "
@@ -75,7 +75,7 @@ package enum ImproveText {
     let title =
       best.count == 0
       ? "Only the placement of the machines matters to \(goal):"
-      : "\(count) \(verb) \(improvement.isProven ? "needed" : "enough") to \(goal):"
+      : "\(count) \(verb) \(improvement.isProvenMinimal ? "needed" : "enough") to \(goal):"
     var lines = terminal.paragraph(title, .strong)
     for (index, step) in words.steps.enumerated() {
       let place = step.change.machine?.span.map { " (\(files.place($0)))" } ?? ""

@@ -29,7 +29,7 @@ package enum InputsText {
     for fact in input.facts {
       let gap = String(repeating: " ", count: max(0, width - fact.name.unicodeScalars.count))
       lines.append(
-        "  \(Visible.text(fact.name))\(gap)  \(Visible.text(short(fact.value)))  "
+        "  \(Visible.text(fact.name))\(gap)  \(Visible.text(truncated(fact.value)))  "
           + theme.paint(files.place(fact.span), .place))
     }
     lines += section("not understood", input.notUnderstood, files, theme, .warning)
@@ -99,7 +99,7 @@ package enum InputsText {
     return names.count > 4 ? "\(shown) and \(names.count - 4) more" : shown
   }
 
-  private static func short(_ text: String) -> String {
+  private static func truncated(_ text: String) -> String {
     text.unicodeScalars.count > 100
       ? String(String.UnicodeScalarView(text.unicodeScalars.prefix(99))) + "…" : text
   }

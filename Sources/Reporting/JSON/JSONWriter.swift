@@ -15,7 +15,7 @@ struct JSONWriter {
   private mutating func write(_ value: JSONValue, depth: Int) {
     switch value {
     case .text(let text): write(text)
-    case .number(let decimals): bytes += Self.shortest(decimals).utf8
+    case .number(let decimals): bytes += Self.shortestDecimal(decimals).utf8
     case .boolean(let flag): bytes += (flag ? "true" : "false").utf8
     case .null: bytes += "null".utf8
     case .list(let items):
@@ -50,7 +50,7 @@ struct JSONWriter {
   }
 
   /// Returns the shortest form that round-trips, or `null` for infinity and NaN.
-  private static func shortest(_ decimals: String) -> String {
+  private static func shortestDecimal(_ decimals: String) -> String {
     if let number = Int(decimals) { return String(number) }
     let number = Double(decimals) ?? .nan
     return number.isFinite ? number.description : "null"
@@ -58,7 +58,9 @@ struct JSONWriter {
 
   private mutating func write(_ text: String) {
     // Most text needs no escape.
-    let isPlain = !text.utf8.contains { $0 == 0x22 || $0 == 0x5C || Visible.mayBeginHidden($0) }
+    let isPlain = !text.utf8.contains {
+      $0 == 0x22 || $0 == 0x5C || Visible.canStartHiddenScalar($0)
+    }
     bytes.append(UInt8(ascii: "\""))
     bytes += (isPlain ? text : text.escaped(Self.escape)).utf8
     bytes.append(UInt8(ascii: "\""))

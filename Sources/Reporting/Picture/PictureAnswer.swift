@@ -19,7 +19,7 @@ extension PictureModel.Band {
       canvas.text(
         x + 20, y + 12, answer.title, .answer, answer.works == false ? "hp-bad" : "hp-ink")
       y += 24
-      if let count = answer.count { y += Self.gauge(&canvas, count, x + 0.5, y, room) + 4 }
+      if let count = answer.count { y += Self.drawGauge(&canvas, count, x + 0.5, y, room) + 4 }
       for line in TextMeasure.small.wrapped(answer.why, room) {
         y += 14
         canvas.text(x, y, line, .small, answer.works == true ? "hp-soft" : "hp-ink")
@@ -39,7 +39,7 @@ extension PictureModel.Band {
   /// Draws one square per member, filled if it is still up, and a bar after the required minimum.
   /// Returns the height.
   @discardableResult
-  static func gauge(
+  static func drawGauge(
     _ canvas: inout PictureCanvas, _ count: Aftermath.Count, _ x: Double, _ y: Double,
     _ room: Double, isOnAlarm: Bool = false
   ) -> Double {
@@ -117,7 +117,7 @@ extension PictureModel.Band {
       let free = right - x - 28 - TextMeasure.small.width(lines[0])
       // Omit the squares if they do not fit; the text has the same numbers.
       if free >= Double(count.total) * 7 {
-        Self.gauge(&canvas, count, x + 0.5, y + 31, free, isOnAlarm: isFatal)
+        Self.drawGauge(&canvas, count, x + 0.5, y + 31, free, isOnAlarm: isFatal)
         x += min(17, free / (Double(count.total) + 0.5)) * Double(count.total) + 16
       }
     }

@@ -7,7 +7,7 @@ struct PictureCard {
   private var machine: PictureMachines.Machine { model.machines[index] }
 
   /// The height that the card needs for its longest label.
-  var leastHeight: Double {
+  var minHeight: Double {
     34 + (cells.map { $0.measure.overflow(of: $0.lines) }.max() ?? 0)
   }
 
@@ -19,13 +19,13 @@ struct PictureCard {
     /// Secondary text, shown if it fits beside the label.
     let note: String
     /// The style of the square that marks an etcd member.
-    let square: String?
+    let memberMarkerStyle: String?
   }
 
   private var cells: [Cell] {
     guard let span = model.columns(of: index) else { return [] }
     return span.filter { machine.tiers.contains(model.tiers[$0]) }.map { column in
-      let hasMark = model.fatal.contains(index) && column == span.upperBound
+      let hasMark = model.singlePointMachines.contains(index) && column == span.upperBound
       return cell(column, isFirst: column == span.lowerBound, frame.cardWidth - (hasMark ? 38 : 16))
     }
   }
@@ -34,7 +34,7 @@ struct PictureCard {
     guard let span = model.columns(of: index) else { return }
     let (x, middle) = (frame.columns[span.lowerBound], top + height / 2)
     let width = frame.columns[span.upperBound] + frame.cardWidth - x
-    let isFatal = model.fatal.contains(index)
+    let isFatal = model.singlePointMachines.contains(index)
     canvas.open([machine.name, machine.address].compactMap(\.self).joined(separator: ", "))
     canvas.box(x, top, width, height, isFatal ? "hp-dead" : "hp-card", radius: 4)
     for cell in cells {
@@ -50,7 +50,7 @@ struct PictureCard {
 
   /// Draws the connection between two components on the same machine.
   private func drawConnection(_ canvas: inout PictureCanvas, _ column: Int, _ middle: Double) {
-    guard let way = model.ways[model.tiers[column]] else { return }
+    guard let way = model.connections[model.tiers[column]] else { return }
     let start = frame.columns[column] - frame.gap
     if way.inner.contains(index) {
       canvas.path("hp-way", .init("M", start + 2, middle), .init("h", frame.gap - 9))
@@ -63,7 +63,7 @@ struct PictureCard {
   /// Returns the machine's name for its first column, and the component that runs there for the others.
   private func cell(_ column: Int, isFirst: Bool, _ room: Double) -> Cell {
     var (word, note, room) = ("API server", "", room)
-    var square: String?
+    var memberMarkerStyle: String?
     switch model.tiers[column] {
     case .balancer: note = model.kinds(of: machine)
     case .server: break
@@ -71,20 +71,21 @@ struct PictureCard {
       let member = machine.members.first.map { model.members[$0] }
       (word, note) = (member?.title ?? "etcd", machine.others.joined(separator: ", "))
       if let remark = member?.remark { (word, note) = (remark, isFirst ? remark : "") }
-      square = member?.style ?? "hp-up"
+      memberMarkerStyle = member?.style ?? "hp-up"
       room -= 19
     }
     let measure = isFirst ? TextMeasure.bold : .plain
     let lines = measure.wrapped(isFirst ? model.shortName(machine.name) : word, room)
     let fits = measure.width(lines.last ?? "") + 6 + TextMeasure.small.width(note) <= room
     return Cell(
-      column: column, lines: lines, measure: measure, note: fits ? note : "", square: square)
+      column: column, lines: lines, measure: measure, note: fits ? note : "",
+      memberMarkerStyle: memberMarkerStyle)
   }
 
   private func draw(_ cell: Cell, _ canvas: inout PictureCanvas, _ middle: Double) {
     var x = frame.columns[cell.column] + 10
-    if let square = cell.square {
-      canvas.box(x, middle - 6, 12, 12, square, radius: 2)
+    if let memberMarkerStyle = cell.memberMarkerStyle {
+      canvas.box(x, middle - 6, 12, 12, memberMarkerStyle, radius: 2)
       x += 19
     }
     let half = cell.measure.overflow(of: cell.lines) / 2

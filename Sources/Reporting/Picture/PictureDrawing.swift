@@ -7,15 +7,15 @@ struct PictureDrawing {
   private let model: PictureModel
   private let frame: PictureFrame
   private var bands = PictureCanvas()
-  private var ways = PictureCanvas()
+  private var connections = PictureCanvas()
   private var cards = PictureCanvas()
   private var y: Double
   /// The machines in each tier, with the vertical centers of their cards.
-  private var places: [PictureModel.Tier: [(machine: Int, y: Double)]] = [:]
+  private var cardPositions: [PictureModel.Tier: [(machine: Int, y: Double)]] = [:]
 
   private(set) var height = 0.0
 
-  var elements: [String] { bands.elements + ways.elements + cards.elements }
+  var elements: [String] { bands.elements + connections.elements + cards.elements }
 
   /// Lays out the diagram. `hasTitle` draws the summary above it; HTML pages show their own.
   init(_ model: PictureModel, width: Double, margin: Double? = nil, hasTitle: Bool = true) {
@@ -28,10 +28,10 @@ struct PictureDrawing {
     if hasTitle { drawTitle() }
     // If only etcd members are known, there is no client endpoint to draw.
     let isReached = model.tiers.contains { $0 != .member }
-    let door = isReached ? drawAddress() : nil
-    drawHeads()
+    let endpointAnchor = isReached ? drawEndpoint() : nil
+    drawColumnHeadings()
     for band in model.bands { draw(band) }
-    drawConnections(from: door)
+    drawConnections(from: endpointAnchor)
     for line in model.notes.flatMap({ TextMeasure.small.wrapped($0, frame.right - frame.left) }) {
       y += 16
       bands.text(frame.left, y, line, .small, "hp-ink")
@@ -74,7 +74,7 @@ struct PictureDrawing {
   }
 
   /// Draws the client endpoint and returns where connections may start: below it or at its right.
-  private mutating func drawAddress() -> (below: Double, end: Double, middle: Double) {
+  private mutating func drawEndpoint() -> (below: Double, end: Double, middle: Double) {
     let label = "clients and kubelets"
     var x = frame.left
     if !frame.isWide, model.address != nil {
@@ -108,11 +108,11 @@ struct PictureDrawing {
     model.endpointMachine != nil && model.tiers.first == .balancer && model.tiers.count > 1
   }
 
-  private mutating func drawHeads() {
+  private mutating func drawColumnHeadings() {
     guard !model.tiers.isEmpty else { return }
     let room = frame.cardWidth + frame.gap - 12
     for (tier, x) in zip(model.tiers, frame.columns) {
-      guard let head = model.heads[tier] else { continue }
+      guard let head = model.columnHeadings[tier] else { continue }
       bands.text(x, y + 10, TextMeasure.bold.first(of: head.title, room), .bold, "hp-ink")
       bands.text(x, y + 26, TextMeasure.small.first(of: head.rule, room), .small, "hp-soft")
     }
@@ -164,12 +164,12 @@ struct PictureDrawing {
     for rack in racks {
       let size = Double(rack.rows) * rowHeight
       if frame.rack > 0, let name = rack.name { drawRack(name, top - 3, size - 2) }
-      for (machine, row) in rack.places.sorted(by: { $0.key < $1.key }) {
+      for (machine, row) in rack.cardPositions.sorted(by: { $0.key < $1.key }) {
         let place = top + Double(row) * rowHeight
         PictureCard(model: model, frame: frame, index: machine)
           .draw(&cards, place, height: cardHeight)
         for tier in model.machines[machine].tiers {
-          places[tier, default: []].append((machine, place + cardHeight / 2))
+          cardPositions[tier, default: []].append((machine, place + cardHeight / 2))
         }
       }
       top += size
@@ -179,7 +179,7 @@ struct PictureDrawing {
 
   /// Returns the height of every card in a domain: enough for each machine's and each rack's label.
   private func cardHeight(in band: PictureModel.Band, _ racks: [Rack]) -> Double {
-    let cards = band.machines.map { PictureCard(model: model, frame: frame, index: $0).leastHeight }
+    let cards = band.machines.map { PictureCard(model: model, frame: frame, index: $0).minHeight }
     let labels = racks.compactMap(\.name).filter { _ in frame.rack > 0 }.map { name -> Double in
       let label = rackLabel(name)
       return 34 + TextMeasure.small.overflow(of: label.level)
@@ -190,8 +190,8 @@ struct PictureDrawing {
 
   private struct Rack {
     let name: String?
-    let places: [Int: Int]
-    var rows: Int { (places.values.max() ?? -1) + 1 }
+    let cardPositions: [Int: Int]
+    var rows: Int { (cardPositions.values.max() ?? -1) + 1 }
   }
 
   /// Returns the inner domains sorted by name, followed by the machines that have none.
@@ -200,7 +200,7 @@ struct PictureDrawing {
     return (names.map(Optional.some) + [nil]).map { rack in
       Rack(
         name: rack,
-        places: PictureFrame.packed(
+        cardPositions: PictureFrame.packed(
           band.machines.filter { model.rack(of: $0) == rack }.compactMap { machine in
             model.columns(of: machine).map { (machine, $0) }
           }))
@@ -225,33 +225,39 @@ struct PictureDrawing {
 
   // MARK: Connections
 
-  private mutating func drawConnections(from door: (below: Double, end: Double, middle: Double)?) {
+  private mutating func drawConnections(
+    from endpointAnchor: (below: Double, end: Double, middle: Double)?
+  ) {
     guard let first = model.tiers.first else { return }
-    if let door, first != .member {
+    if let endpointAnchor, first != .member {
       if bypassesLoadBalancers {
         let x = frame.columns[1] - frame.gap / 2
-        let target = (places[.server] ?? []).filter { $0.machine == model.endpointMachine }.map(\.y)
+        let target = (cardPositions[.server] ?? []).filter { $0.machine == model.endpointMachine }
+          .map(\.y)
         if let end = target.first {
-          ways.path(
-            "hp-rail", .init("M", min(door.end, x), door.middle), .init("H", x), .init("V", end))
+          connections.path(
+            "hp-rail", .init("M", min(endpointAnchor.end, x), endpointAnchor.middle), .init("H", x),
+            .init("V", end))
         }
-        drawRail(x, [], target, [], from: door.middle)
+        drawRail(x, [], target, [], from: endpointAnchor.middle)
       } else {
-        let targets = (places[first] ?? []).filter {
+        let targets = (cardPositions[first] ?? []).filter {
           model.endpointMachine == nil || $0.machine == model.endpointMachine
         }
-        drawRail(frame.columns[0] - frame.gap / 2, [], targets.map(\.y), [], from: door.below)
+        drawRail(
+          frame.columns[0] - frame.gap / 2, [], targets.map(\.y), [], from: endpointAnchor.below)
       }
     }
     for (index, tier) in model.tiers.enumerated().dropFirst() {
-      guard let way = model.ways[tier], !way.isLocal, !(bypassesLoadBalancers && tier == .server)
+      guard let way = model.connections[tier], !way.isLocal,
+        !(bypassesLoadBalancers && tier == .server)
       else {
         continue
       }
-      let before = (places[model.tiers[index - 1]] ?? []).filter {
+      let before = (cardPositions[model.tiers[index - 1]] ?? []).filter {
         way.sources.contains($0.machine)
       }
-      let own = places[tier] ?? []
+      let own = cardPositions[tier] ?? []
       drawRail(
         frame.columns[index] - frame.gap / 2, before.map(\.y),
         own.filter { way.reached.contains($0.machine) }.map(\.y),
@@ -267,16 +273,16 @@ struct PictureDrawing {
     let all = left + right + missed + (start.map { [$0] } ?? [])
     guard !right.isEmpty, let top = all.min(), let bottom = all.max() else { return }
     let half = frame.gap / 2
-    ways.path(
+    connections.path(
       all.count > 2 || start != nil ? "hp-rail" : "hp-way", .init("M", x, top), .init("V", bottom))
-    for y in left { ways.path("hp-way", .init("M", x - half, y), .init("H", x)) }
+    for y in left { connections.path("hp-way", .init("M", x - half, y), .init("H", x)) }
     for y in missed {
-      ways.path("hp-way", .init("M", x, y), .init("h", half - 8))
-      ways.mark(x + half - 5, y, .cross, "hp-mark", size: 3)
+      connections.path("hp-way", .init("M", x, y), .init("h", half - 8))
+      connections.mark(x + half - 5, y, .cross, "hp-mark", size: 3)
     }
     for y in right {
-      ways.path("hp-way", .init("M", x, y), .init("H", x + half - 5))
-      ways.head(x + half - 0.5, y)
+      connections.path("hp-way", .init("M", x, y), .init("H", x + half - 5))
+      connections.head(x + half - 0.5, y)
     }
   }
 }

@@ -1,7 +1,7 @@
 /// The column layout, in pixels. More machines make a diagram taller, never wider.
 struct PictureFrame {
   /// The minimum width for showing results beside their domains instead of above them.
-  private static let leastWide = 600.0
+  private static let minWideWidth = 600.0
   /// The space between two cards in a column.
   static let rowGap = 8.0
 
@@ -29,7 +29,7 @@ struct PictureFrame {
   /// `rackLabel` is the width of the longest label of an inner domain, or `nil` if there are none.
   init(width: Double, margin: Double?, columns count: Int, rackLabel: Double?) {
     self.width = width
-    isWide = width >= Self.leastWide
+    isWide = width >= Self.minWideWidth
     self.margin = margin ?? (isWide ? 24 : 12)
     padding = isWide ? 14 : 12
     gap = isWide ? 28 : 20

@@ -36,11 +36,11 @@ struct PictureMachines {
 
   private(set) var all: [Machine] = []
   /// Maps an API server index to its machine.
-  private(set) var ofServer: [Int: Int] = [:]
+  private(set) var machineByServer: [Int: Int] = [:]
   /// Maps the index of a main etcd member to its machine.
-  private(set) var ofMember: [Int: Int] = [:]
+  private(set) var machineByMember: [Int: Int] = [:]
   /// The managed load balancers that have no failure domain, and so get no card.
-  private(set) var front: [LoadBalancer] = []
+  private(set) var unplacedBalancers: [LoadBalancer] = []
 
   init(_ cluster: Cluster) {
     all = cluster.nodes.enumerated().map { index, node in
@@ -51,7 +51,7 @@ struct PictureMachines {
     for (index, server) in cluster.apiServers.enumerated() {
       let machine = server.node ?? add(server.name, [], .apiServer)
       all[machine].server = index
-      ofServer[index] = machine
+      machineByServer[index] = machine
     }
     for etcd in cluster.etcdClusters {
       for (index, member) in etcd.members.enumerated() {
@@ -62,14 +62,14 @@ struct PictureMachines {
           all[machine].others.append(name)
         } else {
           all[machine].members.append(index)
-          ofMember[index] = machine
+          machineByMember[index] = machine
         }
       }
     }
     var programs: [LoadBalancer.Program: Int] = [:]
     for (index, balancer) in cluster.balancers.enumerated() {
       guard balancer.kind.isSelfHosted || !balancer.domains.isEmpty else {
-        front.append(balancer)
+        unplacedBalancers.append(balancer)
         continue
       }
       let known = balancer.node ?? balancer.program.flatMap { programs[$0] }
@@ -106,7 +106,7 @@ struct TierConnections {
   /// Alternative descriptions of the connections, longest first.
   let rule: [String]
   /// The missing connections, with sources grouped by the targets they miss.
-  let lacks: [(sources: [Int], targets: [Int])]
+  let missingConnections: [(sources: [Int], targets: [Int])]
   /// Returns the display name of a target.
   let named: (Int) -> String
 
@@ -124,7 +124,7 @@ struct TierConnections {
     let isUniform = Set(ways.values).count == 1
     let short =
       isLocal || reached.isEmpty ? [:] : ways.mapValues { wanted.subtracting($0).sorted() }
-    lacks = Dictionary(grouping: short.filter { !$1.isEmpty }, by: \.value)
+    missingConnections = Dictionary(grouping: short.filter { !$1.isEmpty }, by: \.value)
       .map { (sources: $1.map(\.key).sorted(), targets: $0) }
       .sorted { $0.sources.lexicographicallyPrecedes($1.sources) }
     let each = ways.count > 1 ? "each " : ""

@@ -50,8 +50,8 @@ struct PictureModel {
       title = member.name == machine ? "etcd" : member.name
       remark =
         member.isLearner
-        ? "learner" : member.isGone ? "down" : member.isStarted ? nil : "never started"
-      style = member.isLearner ? "hp-learn" : member.isThere ? "hp-up" : "hp-gone"
+        ? "learner" : member.isMachineGone ? "down" : member.isStarted ? nil : "never started"
+      style = member.isLearner ? "hp-learn" : member.canVote ? "hp-up" : "hp-gone"
     }
   }
 
@@ -62,12 +62,12 @@ struct PictureModel {
   let members: [Member]
   private let balancers: [LoadBalancer]
   /// The DNS suffix that all machine names share.
-  private let tail: String
+  private let commonDNSSuffix: String
   /// The tiers that have at least one machine.
   let tiers: [Tier]
   let bands: [Band]
   /// The machines that are single points of failure.
-  let fatal: Set<Int>
+  let singlePointMachines: Set<Int>
   /// The domains of `innerLevel` that are single points of failure.
   let fatalRacks: Set<String>
   /// The failure-domain type of the bands. `innerLevel` is a type nested in it, such as rack.
@@ -78,9 +78,9 @@ struct PictureModel {
   let addressNote: String
   /// The node that the endpoint points to, if it is one node's own address.
   let endpointMachine: Int?
-  let ways: [Tier: TierConnections]
+  let connections: [Tier: TierConnections]
   /// Each column's title and subtitle, as alternatives from longest to shortest.
-  let heads: [Tier: (title: [String], rule: [String])]
+  let columnHeadings: [Tier: (title: [String], rule: [String])]
   /// Notes on stale entries and missing connections.
   let notes: [String]
 
@@ -95,7 +95,7 @@ struct PictureModel {
     self.machines = machines.all
     members = cluster.etcd.members.map { Member($0, of: cluster) }
     balancers = cluster.balancers
-    tail = Self.commonTail(machines.all.map(\.name))
+    commonDNSSuffix = Self.sharedDNSSuffix(machines.all.map(\.name))
     tiers = Tier.allCases.filter { tier in machines.all.contains { $0.tiers.contains(tier) } }
     level = cluster.mainLevel ?? "zone"
     let inner = cluster.mainLevel.flatMap { main in
@@ -104,16 +104,18 @@ struct PictureModel {
       }
     }
     let points = Set(assessment.singlePointsOfFailure(of: .controlPlane) ?? [])
-    fatal = Set(machines.all.indices.filter { points.contains(machines.all[$0].element) })
+    singlePointMachines = Set(
+      machines.all.indices.filter { points.contains(machines.all[$0].element) })
     innerLevel = inner
     fatalRacks = Set(points.filter { $0.failureClass.name == inner }.map(\.name))
     address = cluster.endpoint?.value
     endpointMachine = cluster.endpointNode
     addressNote = Self.note(on: cluster, machines)
-    ways = Self.ways(cluster, machines)
-    heads = Self.heads(cluster, machines, ways)
+    connections = Self.connections(cluster, machines)
+    columnHeadings = Self.columnHeadings(cluster, machines, connections)
     notes =
-      (typicalTopology.map { ["Drawn \($0.words)."] } ?? []) + Self.notes(cluster, machines, ways)
+      (typicalTopology.map { ["Drawn \($0.words)."] } ?? [])
+      + Self.notes(cluster, machines, connections)
     bands = Self.bands(assessment, machines.all, cluster.mainLevel)
   }
 
@@ -133,7 +135,7 @@ struct PictureModel {
   }
 
   /// Returns a machine's name without the DNS domain that all machines share.
-  func shortName(_ name: String) -> String { String(name.dropLast(tail.count)) }
+  func shortName(_ name: String) -> String { String(name.dropLast(commonDNSSuffix.count)) }
 
   /// Returns the name of a machine's domain at `innerLevel`, if it has one.
   func rack(of machine: Int) -> String? {
@@ -141,17 +143,20 @@ struct PictureModel {
   }
 
   /// Returns the DNS suffix that all names share, or an empty string.
-  private static func commonTail(_ names: [String]) -> String {
+  private static func sharedDNSSuffix(_ names: [String]) -> String {
     let tails = Set(names.filter { $0.contains(".") }.map { String($0.drop { $0 != "." }) })
-    guard tails.count == 1, let tail = tails.first,
-      names.allSatisfy({ $0.hasSuffix(tail) && $0.dropLast(tail.count).contains(where: \.isLetter) }
+    guard tails.count == 1, let commonDNSSuffix = tails.first,
+      names.allSatisfy({
+        $0.hasSuffix(commonDNSSuffix)
+          && $0.dropLast(commonDNSSuffix.count).contains(where: \.isLetter)
+      }
       )
     else { return "" }
-    return tail
+    return commonDNSSuffix
   }
 
   /// The prefix that all domain names share, up to a hyphen or digit. It is drawn in small type.
-  var commonStart: String {
+  var commonDomainPrefix: String {
     let names = bands.filter { !$0.isSpread }.compactMap(\.name)
     guard names.count > 1, var start = names.first else { return "" }
     while !names.allSatisfy({ $0.hasPrefix(start) }) { start.removeLast() }
@@ -161,7 +166,7 @@ struct PictureModel {
 
   // MARK: Connections
 
-  private static func ways(
+  private static func connections(
     _ cluster: Cluster, _ machines: PictureMachines
   ) -> [Tier: TierConnections] {
     var backendsByMachine: [Int: Set<Int>] = [:]
@@ -170,20 +175,20 @@ struct PictureModel {
       for balancer in machine.balancers {
         let servers = cluster.apiServers(behind: cluster.balancers[balancer])
         backendsByMachine[index, default: []].formUnion(
-          servers.compactMap { machines.ofServer[$0] })
+          servers.compactMap { machines.machineByServer[$0] })
       }
       if let server = machine.server {
         let members = cluster.apiServers[server].servers.members
-        stores[index] = Set(members.compactMap { machines.ofMember[$0] })
+        stores[index] = Set(members.compactMap { machines.machineByMember[$0] })
       }
     }
     let member = { (machine: Int) in
       machines.all[machine].members.first.map { cluster.etcd.members[$0].name } ?? ""
     }
-    let voters = machines.ofMember.filter { !cluster.etcd.members[$0.key].isLearner }
+    let voters = machines.machineByMember.filter { !cluster.etcd.members[$0.key].isLearner }
     return [
       .server: TierConnections(
-        backendsByMachine, wanted: Set(machines.ofServer.values), own: "API server",
+        backendsByMachine, wanted: Set(machines.machineByServer.values), own: "API server",
         all: "all API servers",
         named: { machines.all[$0].name }),
       .member: TierConnections(
@@ -192,8 +197,8 @@ struct PictureModel {
     ]
   }
 
-  private static func heads(
-    _ cluster: Cluster, _ machines: PictureMachines, _ ways: [Tier: TierConnections]
+  private static func columnHeadings(
+    _ cluster: Cluster, _ machines: PictureMachines, _ connections: [Tier: TierConnections]
   ) -> [Tier: (title: [String], rule: [String])] {
     let balancers = machines.all.count { !$0.balancers.isEmpty }
     let servers = machines.all.count { $0.tiers.contains(.server) }
@@ -205,14 +210,14 @@ struct PictureModel {
     return [
       .balancer: (
         [Wording.counted(balancers, "load balancer"), Wording.counted(balancers, "LB")],
-        ways[.server]?.rule ?? []
+        connections[.server]?.rule ?? []
       ),
       .server: (
         [
           "\(Wording.counted(servers, "API server"))\(seen)",
           Wording.counted(servers, "API server"),
         ],
-        ways[.member]?.rule ?? []
+        connections[.member]?.rule ?? []
       ),
       .member: etcd.isComplete
         ? (
@@ -234,19 +239,19 @@ struct PictureModel {
       return "VIP held by \(Wording.listed(holders, "or"))"
     }
     if !holders.isEmpty { return "VIP held by a load balancer" }
-    let shared = machines.front.filter { $0.kind != .nodeLocal }
+    let shared = machines.unplacedBalancers.filter { $0.kind != .nodeLocal }
     if let first = shared.first {
       return "\(first.name) (\(first.kind.rawValue) load balancer), assumed to be up"
     }
-    return machines.front.isEmpty ? "" : "workers use a node-local load balancer"
+    return machines.unplacedBalancers.isEmpty ? "" : "workers use a node-local load balancer"
   }
 
   /// Returns notes on missing connections and stale entries, which a rail cannot show.
   private static func notes(
-    _ cluster: Cluster, _ machines: PictureMachines, _ ways: [Tier: TierConnections]
+    _ cluster: Cluster, _ machines: PictureMachines, _ connections: [Tier: TierConnections]
   ) -> [String] {
-    let lacks = [Tier.server, .member].compactMap { ways[$0] }.flatMap { way in
-      way.lacks.map { sources, targets in
+    let missingConnections = [Tier.server, .member].compactMap { connections[$0] }.flatMap { way in
+      way.missingConnections.map { sources, targets in
         "\(Wording.few(sources.map { machines.all[$0].name })) \(sources.count == 1 ? "does" : "do") not "
           + "connect to \(Wording.few(targets.map(way.named)))."
       }
@@ -259,10 +264,10 @@ struct PictureModel {
       )
     }
     let servers = cluster.apiServers.map { server -> List in
-      let stale = server.servers.endpoints.filter { $0.member == nil && !$0.isOpen }
+      let stale = server.servers.endpoints.filter { $0.member == nil && !$0.isUnresolved }
       return ([server.name], Set(server.servers.members), stale.map(\.text.value))
     }
-    return lacks + staleEntryNotes(balancers, "API server")
+    return missingConnections + staleEntryNotes(balancers, "API server")
       + staleEntryNotes(servers, "etcd member")
   }
 

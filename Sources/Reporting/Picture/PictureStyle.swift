@@ -11,18 +11,18 @@ enum PictureStyle {
     stroke-linecap:round;stroke-linejoin:round}.hp-fatal,.hp-dead{stroke-width:3}
     .hp-open{stroke-dasharray:6 5}.hp-learn{stroke-width:1.6;stroke-dasharray:2.5 2.5}\
     .hp-need,.hp-onneed{stroke-width:2}
-    \(colours(.light))
-    @media screen and (prefers-color-scheme:dark){\(colours(.dark))}
+    \(colorRules(.light))
+    @media screen and (prefers-color-scheme:dark){\(colorRules(.dark))}
     """
 
-  private static func colours(_ palette: Palette) -> String {
+  private static func colorRules(_ palette: Palette) -> String {
     let fills = [
       ("paper", palette.paper), ("ink", palette.ink), ("soft", palette.soft),
       ("bad", palette.fatal), ("onbad", palette.onFatal), ("up", palette.up),
-      ("tab", palette.tab), ("head", palette.way),
+      ("tab", palette.tab), ("head", palette.connection),
     ]
     let strokes = [
-      ("way", palette.way), ("rail", palette.way), ("need", palette.ink),
+      ("way", palette.connection), ("rail", palette.connection), ("need", palette.ink),
       ("onneed", palette.onFatal), ("upmark", palette.up), ("mark", palette.ink),
       ("papermark", palette.paper), ("badmark", palette.fatal), ("onmark", palette.onFatal),
     ]

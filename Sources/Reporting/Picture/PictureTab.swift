@@ -8,7 +8,7 @@ struct PictureTab {
   private let measure: TextMeasure
 
   init(_ band: PictureModel.Band, _ model: PictureModel, _ frame: PictureFrame) {
-    let (prefix, room) = (model.commonStart, frame.tab - 20)
+    let (prefix, room) = (model.commonDomainPrefix, frame.tab - 20)
     var (caption, name) = (model.level, "?")
     if band.isSpread {
       (caption, name) = ("several", Wording.plural(model.level))

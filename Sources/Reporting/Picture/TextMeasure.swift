@@ -15,12 +15,12 @@ struct TextMeasure {
     let table = isBold ? Self.boldWidths : Self.widths
     let sum = text.unicodeScalars.reduce(0) { sum, scalar in
       let index = Int(scalar.value) - 32
-      return sum + (table.indices.contains(index) ? table[index] : Self.other(scalar))
+      return sum + (table.indices.contains(index) ? table[index] : Self.nonASCIIWidth(scalar))
     }
     return Double(sum) * size / 1000
   }
 
-  private static func other(_ scalar: Unicode.Scalar) -> Int {
+  private static func nonASCIIWidth(_ scalar: Unicode.Scalar) -> Int {
     switch scalar {
     case "…": 1000
     case "·": 333

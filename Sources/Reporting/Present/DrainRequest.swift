@@ -28,7 +28,7 @@ package struct DrainRequest {
     let all = clusters.flatMap { $0.nodes.map(\.name) + $0.stated.workerNames }
     let machines = self.machines.map { name in
       // A hostname may be fully qualified while the node name is not, or the reverse.
-      let near = all.filter { HostName.areOne($0, name) }
+      let near = all.filter { HostName.areEquivalent($0, name) }
       return clusters.lazy.compactMap { $0.machine(at: name) }.first
         ?? (near.count == 1 ? near[0] : name)
     }
@@ -53,19 +53,19 @@ package struct DrainRequest {
       report.notes +=
         cluster.missingFacts.filter { $0.fact == MissingFact.webhook }.map(\.message).uniqued
     }
-    if report.status != .unknown, let note = cluster.dumpNote { report.notes.append(note) }
+    if report.status != .unknown, let note = cluster.savedOutputNote { report.notes.append(note) }
     return report
   }
 
   /// Returns the answer for machines that the assessed cluster knows by these names.
   func answer(for machines: [String], _ assessment: Assessment) -> DrainReport {
     let cluster = assessment.cluster
-    let asked = machines.filter { !cluster.stated.workerNames.contains($0) }
+    let requestedMachines = machines.filter { !cluster.stated.workerNames.contains($0) }
     let leaving = machines.map { Element(.machine, $0) }
     if let outage = (assessment.now ?? assessment).dependencyOutage(afterFailing: leaving) {
       return DrainReport(.no, "no: without \(Wording.listed(machines)), \(outage.why)")
     }
-    if asked.isEmpty {
+    if requestedMachines.isEmpty {
       if let failure = cluster.failedRequests.first(where: \.concernsWorkers) {
         return .blocked(by: failure)
       }
@@ -73,7 +73,8 @@ package struct DrainRequest {
       return DrainReport(
         .yes, "yes: \(Wording.listed(machines)) \(verb) no control-plane components")
     }
-    var report = cluster.consideringUpkeep(evaluate(asked, assessment), draining: asked)
+    var report = cluster.consideringMaintenance(
+      evaluate(requestedMachines, assessment), draining: requestedMachines)
     guard let query = cluster.stated.presence.query else { return report }
     // The response to a failed request could have turned any other answer into a no.
     if report.status != .no, let failure = query.failures.first { return .blocked(by: failure) }
@@ -82,7 +83,9 @@ package struct DrainRequest {
         "every control-plane node is cordoned, so others may be about to go down too; if they are "
           + "cordoned permanently, pass --all-cordoned", isTransient: true)
     }
-    let awaited = cluster.stated.presence.awaitedLeases.filter { !asked.contains($0.machine ?? "") }
+    let awaited = cluster.stated.presence.awaitedLeases.filter {
+      !requestedMachines.contains($0.machine ?? "")
+    }
     if isQuick {
       report.notes.append("--quick took a single snapshot, which can miss a recent failure")
     } else if query.watch == nil, report.status == .yes || awaited.contains(where: \.isDisputed) {
@@ -95,22 +98,22 @@ package struct DrainRequest {
     return report
   }
 
-  private func evaluate(_ asked: [String], _ assessment: Assessment) -> DrainReport {
+  private func evaluate(_ requestedMachines: [String], _ assessment: Assessment) -> DrainReport {
     let cluster = assessment.cluster
     let gap = cluster.missingFacts.first {
       [MissingFact.formerMember, MissingFact.unknownMachine].contains($0.fact)
     }
-    let answer = assessment.mayGoDown(asked, leaving: leave)
+    let answer = assessment.mayGoDown(requestedMachines, leaving: leave)
     guard cluster.stated.outages != nil else {
       // If the design cannot tolerate the drain, the answer is no whatever is running.
       if gap == nil, case .no = answer {
-        var report = DrainReport(.no, answer.sentence(asked, assessment))
+        var report = DrainReport(.no, answer.sentence(requestedMachines, assessment))
         report.isTransient = false
         return report
       }
       return .unknown(
         "the input does not show what is running now; to check the design instead, run "
-          + "`haplan what-if --maintain \(asked[0])`")
+          + "`haplan what-if --maintain \(requestedMachines[0])`")
     }
     if let gap { return .unknown(gap.message, isTransient: true) }
     if let refusal = cluster.refusal { return DrainReport(.no, "no: \(refusal)") }
@@ -121,29 +124,34 @@ package struct DrainRequest {
     {
       // If all members are known, a machine cannot take an unknown member down with it.
       if cluster.isControlPlaneComplete, cluster.etcd.isComplete {
-        let answer = supposed.assessment.mayGoDown(asked, leaving: leave)
-        if answer.status == .yes { return report(answer, asked, supposed.assessment) }
-        if case .unconfirmed = answer { return report(answer, asked, supposed.assessment) }
+        let answer = supposed.assessment.mayGoDown(requestedMachines, leaving: leave)
+        if answer.status == .yes { return report(answer, requestedMachines, supposed.assessment) }
+        if case .unconfirmed = answer {
+          return report(answer, requestedMachines, supposed.assessment)
+        }
       }
-      let best = supposed.assessment.mayGoDownAtBest(asked, leaving: leave)
-      return .unknown("\(supposed.ground): \(best.sentence(asked, supposed.assessment))")
+      let best = supposed.assessment.mayGoDownAtBest(requestedMachines, leaving: leave)
+      return .unknown(
+        "\(supposed.ground): \(best.sentence(requestedMachines, supposed.assessment))")
     }
     if case .unknown(let reason) = answer, cluster.controlPlaneBasis == .unknown {
       return .unknown("\(reason); to confirm, add the output of `kubectl get nodes -o yaml`")
     }
-    return report(answer, asked, assessment)
+    return report(answer, requestedMachines, assessment)
   }
 
-  private func report(_ answer: DrainVerdict, _ asked: [String], _ assessment: Assessment)
+  private func report(
+    _ answer: DrainVerdict, _ requestedMachines: [String], _ assessment: Assessment
+  )
     -> DrainReport
   {
-    var report = DrainReport(answer.status, answer.sentence(asked, assessment))
+    var report = DrainReport(answer.status, answer.sentence(requestedMachines, assessment))
     report.isTransient = answer.status != .yes
     guard answer.status == .yes else { return report }
     let cluster = assessment.cluster
     let cordoned = (cluster.stated.outages ?? []).filter { $0.cause == .cordoned }.map(\.name)
     let remaining = cluster.stated.presence.components.filter {
-      !(asked + cordoned).contains($0.machine ?? $0.name)
+      !(requestedMachines + cordoned).contains($0.machine ?? $0.name)
     }
     report.evidence = remaining.evidenceLines
     let indirect = remaining.filter {

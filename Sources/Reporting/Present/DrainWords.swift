@@ -15,7 +15,7 @@ extension DrainVerdict {
     let first = outages.isEmpty ? "" : ", so \(verb) \(outages.count == 1 ? "it" : "them") first"
     switch self {
     case .yes(let outcome):
-      return "yes: without \(names), \(outcome.why)" + cluster.handover(machines)
+      return "yes: without \(names), \(outcome.why)" + cluster.leaderElectionClause(machines)
     case .no(let outcome): return "no: without \(names), \(outcome.why)\(missing)\(first)"
     case .leavesLess(let left):
       let spare = left == 0 ? "no other machine" : "only \(Wording.counted(left, "more machine"))"
@@ -40,7 +40,7 @@ extension DrainVerdict {
 
 extension Cluster {
   /// Returns a clause that warns of an election if the etcd leader is among the drained machines.
-  fileprivate func handover(_ machines: [String]) -> String {
+  fileprivate func leaderElectionClause(_ machines: [String]) -> String {
     guard let leader = stated.leader?.value else { return "" }
     let machine = machine(ofMember: leader)
     return machines.contains(machine)

@@ -76,12 +76,14 @@ extension [ComponentHealth] {
 extension Cluster {
   /// Clauses for the members that etcd lists and that cannot vote, with the advice that fits the installer.
   var nonVoters: [(member: Member, clause: String)] {
-    etcd.members.filter { !$0.isThere || $0.isLearner }.map { member in
+    etcd.members.filter { !$0.canVote || $0.isLearner }.map { member in
       let subject = "etcd member \(member.name)"
-      if member.isGone { return (member, "\(subject) has no node but still counts toward quorum") }
+      if member.isMachineGone {
+        return (member, "\(subject) has no node but still counts toward quorum")
+      }
       if !member.isStarted { return (member, "\(subject) was added but never started") }
       let advice =
-        stated.presence.promoter.map { "\($0) promotes it once it has caught up" }
+        stated.presence.learnerPromoter.map { "\($0) promotes it once it has caught up" }
         ?? "promote it with `etcdctl member promote \(member.id ?? "ID")`"
       return (member, "\(subject) is a learner and does not vote (\(advice))")
     }
@@ -96,7 +98,7 @@ extension Cluster {
   }
 
   /// The note for an answer that comes from a file; `nil` for a live query or a design.
-  var dumpNote: String? {
+  var savedOutputNote: String? {
     guard stated.outages != nil, stated.presence.query == nil else { return nil }
     let newest = stated.presence.leases.max { $0.seconds < $1.seconds }
     let time = newest.map { " (\($0.renewTime.value.prefix(19))Z)" } ?? ""

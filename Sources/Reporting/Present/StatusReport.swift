@@ -22,20 +22,23 @@ package struct StatusReport {
   /// Whether a service is down, or something is missing and no further failure is tolerated.
   package let isEndangered: Bool
   private let queries: [Query]
-  private let earlier: SavedStatus?
+  private let previousReport: SavedStatus?
   private let missing: [String]
 
-  package init(_ clusters: [Assessment], queries: [Query], since earlier: SavedStatus? = nil) {
-    self.earlier = earlier
+  package init(_ clusters: [Assessment], queries: [Query], since previousReport: SavedStatus? = nil)
+  {
+    self.previousReport = previousReport
     self.queries = queries
     self.clusters =
-      earlier.map { earlier in clusters.filter { !earlier.changes(to: $0).isEmpty } } ?? clusters
+      previousReport.map { previousReport in
+        clusters.filter { !previousReport.changes(to: $0).isEmpty }
+      } ?? clusters
     isEndangered = clusters.contains(where: \.isAtRisk)
-    missing = earlier?.missing(in: clusters) ?? []
+    missing = previousReport?.missing(in: clusters) ?? []
   }
 
   /// Whether there is an earlier report and nothing has changed since.
-  package var isUnchanged: Bool { earlier != nil && clusters.isEmpty && missing.isEmpty }
+  package var isUnchanged: Bool { previousReport != nil && clusters.isEmpty && missing.isEmpty }
 
   /// Returns a summary block for each cluster. Several healthy clusters share one line.
   package func text(on terminal: Terminal) -> [UInt8] {
@@ -44,12 +47,12 @@ package struct StatusReport {
       summary.now == Assessment.everythingIsUp && summary.standing != .fatal
     }
     let well = summaries.filter { isWell($0.summary) }.map(\.assessment.cluster.name)
-    let isMany = well.count > 1 && earlier == nil
+    let isMany = well.count > 1 && previousReport == nil
     var lines: [String] = []
     for (assessment, summary) in summaries where !(isMany && isWell(summary)) {
       lines += summary.text(name: assessment.cluster.name, on: terminal)
       let changed = Terminal.padded("    Changed", 16)
-      if let changes = earlier?.changes(to: assessment) {
+      if let changes = previousReport?.changes(to: assessment) {
         lines += terminal.fitted(
           changes.joined(separator: "; "), first: changed, rest: Terminal.padded("", 16))
       }
@@ -95,7 +98,7 @@ extension Assessment {
   fileprivate static let everythingIsUp = "everything is up"
 
   fileprivate var isAtRisk: Bool {
-    isEndangered || cluster.refusal != nil || cluster.needsUrgentUpkeep
+    isEndangered || cluster.refusal != nil || cluster.needsUrgentMaintenance
   }
 
   /// The summary with the present state in it. If the cluster is at risk, that becomes the headline.
@@ -105,7 +108,7 @@ extension Assessment {
     let failures = cluster.failedRequests.filter(\.affects.isEmpty)
     let isStoreKnown = cluster.etcd.isComplete || cluster.stated.otherDatastore != nil
     let isProven = doubts.isEmpty && cluster.failedRequests.isEmpty && now != nil && isStoreKnown
-    let clauses = [troubleSentence].compactMap(\.self) + cluster.upkeepClauses
+    let clauses = [outageSentence].compactMap(\.self) + cluster.maintenanceClauses
     let trouble = clauses.isEmpty ? nil : clauses.joined(separator: "; ")
     let headline = isAtRisk && design.onceFixed == nil ? trouble : nil
     let isSurvivable = design.standing != .fatal && cluster.supposed == nil
@@ -120,13 +123,13 @@ extension Assessment {
       now: headline == nil ? trouble ?? calm : nil,
       onceFixed: headline != nil && isSurvivable ? design.headline : design.onceFixed,
       hypothetical: design.hypothetical,
-      assumed: design.assumed + [cluster.dumpNote].compactMap(\.self),
+      assumed: design.assumed + [cluster.savedOutputNote].compactMap(\.self),
       unknown: doubts.map(\.sentence) + failures.map(\.reason) + design.unknown,
       next: (doubts.map(\.remedy) + failures.map(\.remedy) + design.next).uniqued)
   }
 
   /// The things that are missing now and their consequence; `nil` if nothing is known to be missing.
-  private var troubleSentence: String? {
+  private var outageSentence: String? {
     guard now != nil else { return nil }
     if let presentSentence { return presentSentence }
     let clauses = cluster.nonVoters.map(\.clause)

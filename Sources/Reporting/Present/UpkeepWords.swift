@@ -4,7 +4,7 @@ internal import Syntax
 
 extension Assessment {
   /// The table's lines on certificates, etcd space and backups. They hold dates, never countdowns.
-  var upkeepFacts: [(label: String, text: String)] {
+  var maintenanceFacts: [(label: String, text: String)] {
     var facts: [(label: String, text: String)] = []
     if let first = cluster.certificates.min(by: { $0.expires < $1.expires }) {
       let place = first.machine.map { " on \($0)" } ?? ""
@@ -16,7 +16,9 @@ extension Assessment {
             + (outages.isEmpty ? "" : "; without renewal: \(outages)")
         ))
     }
-    if let fullest = cluster.crowdedDatabases.first { facts.append(("etcd space", fullest.clause)) }
+    if let fullest = cluster.nearlyFullDatabases.first {
+      facts.append(("etcd space", fullest.clause))
+    }
     if let backup = cluster.backup, !backup.isDefault { facts.append(("Backups", backup.phrase)) }
     return facts
   }
@@ -24,21 +26,21 @@ extension Assessment {
 
 extension Cluster {
   /// The certificates and etcd members that need attention now, as clauses.
-  var upkeepClauses: [String] {
+  var maintenanceClauses: [String] {
     let expiring = certificates.filter { $0.expiresSoon && !$0.hasExpired }
     return [
-      certificates.filter(\.hasExpired).expiryClause, crowdedDatabases.first?.clause,
+      certificates.filter(\.hasExpired).expiryClause, nearlyFullDatabases.first?.clause,
       expiring.expiryClause,
     ].compactMap(\.self)
   }
 
   /// Whether a certificate has expired, or etcd is about to reject writes.
-  var needsUrgentUpkeep: Bool {
-    certificates.contains(where: \.hasExpired) || crowdedDatabases.contains(where: \.isCritical)
+  var needsUrgentMaintenance: Bool {
+    certificates.contains(where: \.hasExpired) || nearlyFullDatabases.contains(where: \.isCritical)
   }
 
   /// Returns the answer of `can-drain` with expired certificates and etcd space taken into account.
-  func consideringUpkeep(_ answer: DrainReport, draining machines: [String]) -> DrainReport {
+  func consideringMaintenance(_ answer: DrainReport, draining machines: [String]) -> DrainReport {
     let expired = certificates.filter(\.hasExpired)
     let isRenewed = expired.contains {
       $0.isRenewedByRestart && $0.machine.map(machines.contains) == true
@@ -48,7 +50,7 @@ extension Cluster {
       let clause = expired.expiryClause
     else {
       var answer = answer
-      answer.notes += upkeepClauses
+      answer.notes += maintenanceClauses
       return answer
     }
     return DrainReport(

@@ -17,7 +17,7 @@ extension FileTexts {
     }
 
     /// Returns the secrets that overlap or touch a range.
-    func touching(_ range: Range<Int>) -> ArraySlice<Range<Int>> {
+    func secretsTouching(_ range: Range<Int>) -> ArraySlice<Range<Int>> {
       var (low, high) = (0, ranges.count)
       while low < high {
         let middle = (low + high) / 2
@@ -60,7 +60,9 @@ extension FileTexts {
     let redactors = spans.map(\.file).uniqued.filter(hasSecrets).map { secrets($0).redactor }
     guard !redactors.isEmpty else { return nil }
     let near = spans.flatMap { span in
-      secrets(span.file).touching(span.range).prefix(8).compactMap { file(span.file)?.text($0) }
+      secrets(span.file).secretsTouching(span.range).prefix(8).compactMap {
+        file(span.file)?.text($0)
+      }
     }.uniqued
     return { text in redactors.reduce(Self.masking(near, quotedIn: text)) { $1.message($0) } }
   }
@@ -87,7 +89,7 @@ extension FileTexts {
       var pieces: [TextEdit] = []
       var start = range.lowerBound
       var rest = edit.replacement[...]
-      for secret in secrets(id).touching(range).map({ $0.clamped(to: range) }) {
+      for secret in secrets(id).secretsTouching(range).map({ $0.clamped(to: range) }) {
         guard !secret.isEmpty, let kept = rest.firstRange(of: file.text(secret)) else { continue }
         pieces.append(
           TextEdit(Span(id, start, secret.lowerBound), String(rest[..<kept.lowerBound])))

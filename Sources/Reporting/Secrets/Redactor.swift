@@ -7,7 +7,7 @@ package import Syntax
 /// values that it found in the input files.
 package struct Redactor: Sendable {
   /// Shorter values are masked only in context, because they may equal an ordinary word.
-  private static let shortest = 12
+  private static let minDistinctiveLength = 12
   private static let asterisk = UInt8(ascii: "*")
 
   /// The distinctive values and their escaped forms, by their first bytes.
@@ -34,20 +34,20 @@ package struct Redactor: Sendable {
       let json = JSONValue.text(text).render().dropFirst().dropLast(2)
       if filter.isEmpty { filter = Array(repeating: false, count: 1 << 12) }
       for value in [Array(text.utf8), Array(json), Array(XMLText.escaped(text).utf8)] {
-        values[value.prefix(Self.shortest), default: []].insert(value)
-        filter[Self.slot(value, 0)] = true
+        values[value.prefix(Self.minDistinctiveLength), default: []].insert(value)
+        filter[Self.filterIndex(value, 0)] = true
       }
     }
   }
 
   /// Returns whether a value is unlikely to also be a word, a number or a hostname.
   private static func isDistinctive(_ value: ArraySlice<UInt8>) -> Bool {
-    value.count >= shortest && value.contains(where: \.isLetter)
+    value.count >= minDistinctiveLength && value.contains(where: \.isLetter)
       && (value.looksGenerated
         || value.contains { !$0.isLowercase && !$0.isDigit && !$0.isOne(of: "-_. ") })
   }
 
-  private static func slot(_ bytes: [UInt8], _ offset: Int) -> Int {
+  private static func filterIndex(_ bytes: [UInt8], _ offset: Int) -> Int {
     let head = Int(bytes[offset]) &* 613 &+ Int(bytes[offset + 1]) &* 149
     return (head &+ Int(bytes[offset + 2]) &* 31 &+ Int(bytes[offset + 3])) & 0xFFF
   }
@@ -85,10 +85,10 @@ package struct Redactor: Sendable {
     guard !values.isEmpty else { return [] }
     var ranges: [Range<Int>] = []
     var offset = 0
-    while offset + Self.shortest <= bytes.count {
+    while offset + Self.minDistinctiveLength <= bytes.count {
       var length = 0
-      if filter[Self.slot(bytes, offset)] {
-        for value in values[bytes[offset..<offset + Self.shortest]] ?? [] {
+      if filter[Self.filterIndex(bytes, offset)] {
+        for value in values[bytes[offset..<offset + Self.minDistinctiveLength]] ?? [] {
           let common = zip(value, bytes[offset...]).prefix { $0 == $1 }.count
           let rest = bytes[(offset + common)...]
           if common == value.count || rest.begins("`") || rest.begins("…") {

@@ -10,14 +10,14 @@ enum SecretName {
   /// Returns `nil` for a name that never holds a secret, such as `token-auth-file`.
   init?(_ name: ArraySlice<UInt8>) {
     var words = Self.words(of: name)
-    while words.count > 1, let last = words.last, Self.encodings.contains(last) {
+    while words.count > 1, let last = words.last, Self.encodingSuffixes.contains(last) {
       words.removeLast()
     }
     guard let last = words.last else { return nil }
     let qualifier = words.dropLast().last ?? ""
     switch last {
-    case "key": self = Self.publicKeys.contains(qualifier) ? .possible : .certain
-    case "pass" where Self.proxies.contains(qualifier), "nopasswd": return nil
+    case "key": self = Self.nonSecretKeyQualifiers.contains(qualifier) ? .possible : .certain
+    case "pass" where Self.nginxPassQualifiers.contains(qualifier), "nopasswd": return nil
     // etcd's --initial-cluster-token is an identifier, which etcd writes to its own log.
     case "token" where words.dropLast(2).last == "initial": self = .possible
     case _ where Self.isSecret(last): self = .certain
@@ -25,7 +25,7 @@ enum SecretName {
       let mentionsSecret = words.contains {
         $0 == "key" || Self.isSecret($0.hasSuffix("s") && $0 != "pass" ? String($0.dropLast()) : $0)
       }
-      guard mentionsSecret, !Self.attributes.contains(last), !words.contains("ca") else {
+      guard mentionsSecret, !Self.propertySuffixes.contains(last), !words.contains("ca") else {
         return nil
       }
       self = .possible
@@ -33,26 +33,28 @@ enum SecretName {
   }
 
   private static func isSecret(_ word: String) -> Bool {
-    word == "pass" || word == "pwd" || endings.contains { word.hasSuffix($0) }
+    word == "pass" || word == "pwd" || secretSuffixes.contains { word.hasSuffix($0) }
   }
 
-  private static let endings = [
+  private static let secretSuffixes = [
     "token", "password", "passwd", "passphrase", "secret", "credential", "apikey", "authkey",
     "accesskey", "secretkey", "privatekey",
   ]
   /// Words that can follow a secret's name without changing its meaning.
-  private static let encodings: Set<String> = ["data", "value", "base", "b", "plain", "string"]
+  private static let encodingSuffixes: Set<String> = [
+    "data", "value", "base", "b", "plain", "string",
+  ]
   /// Last words that make a name refer to a property of a secret.
-  private static let attributes: Set<String> = [
+  private static let propertySuffixes: Set<String> = [
     "file", "files", "path", "dir", "name", "names", "namespace", "ref", "url", "id", "arn",
   ]
   /// Qualifiers of keys that are map keys or public keys. The empty one is a bare `key`.
-  private static let publicKeys: Set<String> = [
+  private static let nonSecretKeyQualifiers: Set<String> = [
     "", "topology", "label", "taint", "annotation", "selector", "tag", "zone", "public", "pub",
     "ssh", "host", "authorized", "gpg",
   ]
   /// Qualifiers of nginx's `*_pass` directives.
-  private static let proxies: Set<String> = ["proxy", "grpc", "fastcgi", "uwsgi"]
+  private static let nginxPassQualifiers: Set<String> = ["proxy", "grpc", "fastcgi", "uwsgi"]
 
   /// Splits a name into lowercase words at punctuation, digits and camel-case boundaries.
   private static func words(of name: ArraySlice<UInt8>) -> [String] {

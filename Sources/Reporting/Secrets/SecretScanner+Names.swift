@@ -25,8 +25,9 @@ extension SecretScanner {
     }
     guard source == .file else { return }
     let before = line(before: range.lowerBound)
-    let isFirst = before.count < Self.reach && before.allSatisfy { $0.isOne(of: " \t\"'-#") }
-    if before.ends("${"), has(":-", at: sign) || has(":=", at: sign) {
+    let isFirst =
+      before.count < Self.maxSearchDistance && before.allSatisfy { $0.isOne(of: " \t\"'-#") }
+    if before.ends("${"), hasText(":-", at: sign) || hasText(":=", at: sign) {
       addValue(at: sign + 2, of: name, notation: .flow)
     } else if self[sign] == UInt8(ascii: ":") {
       guard self[sign + 1].isWhitespace || isFirst || closed > range.upperBound else { return }
@@ -54,7 +55,7 @@ extension SecretScanner {
 
   private mutating func scanAssignment(_ name: SecretName, _ range: Range<Int>, sign: Int) {
     let value = end(from: sign + 1, while: \.isBlank)
-    if has("== ", at: sign) { return }
+    if hasText("== ", at: sign) { return }
     if value == sign + 1 {
       // An assignment can be quoted as a whole: Environment="PASSWORD=two words".
       let quote = self[range.lowerBound - 1]
@@ -81,7 +82,7 @@ extension SecretScanner {
     let isContinued = self[next] == .backslash || self[next - 1] == UInt8(ascii: ",")
     if isContinued || self[next].isLineBreak {
       next = end(from: next) { $0.isWhitespace || $0 == .backslash }
-      guard isContinued || has("- ", at: next) else { return }
+      guard isContinued || hasText("- ", at: next) else { return }
       if !isContinued { next = end(from: next + 1, while: \.isBlank) }
     }
     let first = self[next].isQuote ? self[next + 1] : self[next]
@@ -97,13 +98,14 @@ extension SecretScanner {
 
   /// Finds the `value` or `default` that belongs to a label.
   private mutating func scanSiblingValue(_ name: SecretName, after label: Int) {
-    for offset in label..<min(bytes.count, label + Self.reach) where !self[offset - 1].isNamePart {
+    for offset in label..<min(bytes.count, label + Self.maxSearchDistance)
+    where !self[offset - 1].isNamePart {
       if self[offset] == UInt8(ascii: "}") { return }
       let stop = end(from: offset, limit: 8, while: \.isLetter)
       let sign = end(from: stop, limit: 20) { $0.isBlank || $0.isQuote }
       guard stop > offset, self[sign].isOne(of: ":=") else { continue }
-      if has("name", at: offset) { return }
-      if has("value", at: offset) && stop == offset + 5 || has("default", at: offset) {
+      if hasText("name", at: offset) { return }
+      if hasText("value", at: offset) && stop == offset + 5 || hasText("default", at: offset) {
         return scanMappingValue(name, after: sign, key: offset)
       }
     }
@@ -115,22 +117,23 @@ extension SecretScanner {
     // An anchor or a tag precedes the value.
     for _ in 0..<2 where self[value].isOne(of: "&!") {
       let next = end(
-        from: end(from: value, limit: Self.reach) { !$0.isWhitespace }, while: \.isBlank)
+        from: end(from: value, limit: Self.maxSearchDistance) { !$0.isWhitespace }, while: \.isBlank
+      )
       if self[next].isLineBreak { break }
       value = next
     }
     let header = end(from: value, limit: 3) { $0.isOne(of: "|>+-") || $0.isDigit }
     let isBlock = self[value].isOne(of: "|>") && self[header].isWhitespace
-    if self[value] == UInt8(ascii: "{"), !has("{{", at: value) {
-      let first = end(from: value + 1, limit: Self.reach) { !$0.isOne(of: ":=}\n") }
+    if self[value] == UInt8(ascii: "{"), !hasText("{{", at: value) {
+      let first = end(from: value + 1, limit: Self.maxSearchDistance) { !$0.isOne(of: ":=}\n") }
       if self[first].isOne(of: ":=") || !bytes[value..<first].contains(where: \.isNamePart) {
         return
       }
     }
-    let isBelow = isBlock || self[value].isLineBreak || has("# ", at: value)
+    let isBelow = isBlock || self[value].isLineBreak || hasText("# ", at: value)
     if !isBelow { addValue(at: value, of: name, notation: isInBrackets(key) ? .flow : .line) }
     let column = line(before: key).count
-    guard column < Self.reach, isBelow || !isInBrackets(key) else { return }
+    guard column < Self.maxSearchDistance, isBelow || !isInBrackets(key) else { return }
     var stop = end(from: value) { !$0.isLineBreak }
     while stop < bytes.count {
       let first = end(from: stop, while: \.isWhitespace)
@@ -148,16 +151,16 @@ extension SecretScanner {
 
   private func isInBrackets(_ offset: Int) -> Bool {
     let before = line(before: offset)
-    return before.count == Self.reach || before.contains { $0.isOne(of: "{[,") }
+    return before.count == Self.maxSearchDistance || before.contains { $0.isOne(of: "{[,") }
   }
 
   mutating func addValue(at offset: Int, of name: SecretName, notation: Notation) {
     let range = valueRange(at: offset, notation: notation)
     if name.holdsSecret(bytes[range]) {
       add(range)
-    } else if range.count > Self.reach {
+    } else if range.count > Self.maxSearchDistance {
       // A short value is scanned again, because it may be a URL or a list of assignments.
-      cursor = max(cursor, range.upperBound - Self.reach)
+      cursor = max(cursor, range.upperBound - Self.maxSearchDistance)
     }
   }
 
@@ -180,7 +183,7 @@ extension SecretScanner {
       }
       return offset + 1..<stop
     }
-    let isTemplate = has("{{", at: offset) || has("${", at: offset)
+    let isTemplate = hasText("{{", at: offset) || hasText("${", at: offset)
     while !self[stop].isLineBreak, !endsValue(at: stop, isTemplate ? .word : notation) { stop += 1 }
     while stop > offset, self[stop - 1].isBlank || self[stop - 1].isOne(of: ";,\\") { stop -= 1 }
     return offset..<stop

@@ -6,7 +6,7 @@ extension SecretScanner {
   mutating func scanURL(at start: Int) {
     var at: Int?
     var index = start
-    while !self[index].isWhitespace, !self[index].isOne(of: "\"`"), !has("://", at: index) {
+    while !self[index].isWhitespace, !self[index].isOne(of: "\"`"), !hasText("://", at: index) {
       if self[index] == UInt8(ascii: "@") { at = index }
       // Markup and compact JSON have no spaces to end a URL.
       if source == .document, self[index].isOne(of: "<\\") { break }
@@ -23,13 +23,13 @@ extension SecretScanner {
 
   /// Finds the body of a PEM private key, which may be cut off before its last line.
   mutating func scanPrivateKey(at offset: Int) {
-    guard source == .file, has("-----BEGIN ", at: offset - 4) else { return }
+    guard source == .file, hasText("-----BEGIN ", at: offset - 4) else { return }
     let label = end(from: offset + 1, limit: 40) { $0.isUppercase || $0 == 0x20 }
     guard bytes[offset..<label].ends("PRIVATE KEY") else { return }
     let body = end(from: label) { $0 == UInt8(ascii: "-") }
     var stop = body
-    while stop < bytes.count, !has("-----", at: stop) { stop += 1 }
-    if !has("-----END", at: stop) {
+    while stop < bytes.count, !hasText("-----", at: stop) { stop += 1 }
+    if !hasText("-----END", at: stop) {
       stop = end(from: body) { $0.isNamePart || $0.isWhitespace || $0.isOne(of: "+/=\\") }
       if self[stop] == UInt8(ascii: ":") { stop -= line(before: stop).count }
     }
@@ -39,11 +39,11 @@ extension SecretScanner {
   /// Finds a full k3s token (`K10<hash>::<user>:<password>`) or a JSON Web Token.
   mutating func scanEncodedToken(at offset: Int) {
     guard !self[offset - 1].isNamePart else { return }
-    if has("K10", at: offset) {
+    if hasText("K10", at: offset) {
       let hash = end(from: offset + 3, while: \.isNamePart)
-      guard has("::", at: hash) else { return }
+      guard hasText("::", at: hash) else { return }
       add(offset..<end(from: hash) { $0.isNamePart || $0.isOne(of: ":.-") })
-    } else if has("eyJ", at: offset) {
+    } else if hasText("eyJ", at: offset) {
       let stop = end(from: offset) { $0.isNamePart || $0.isOne(of: ".-") }
       let parts = bytes[offset..<stop].split(separator: UInt8(ascii: "."))
       if parts.count == 3, stop - offset > 30 { add(offset..<stop) }
@@ -75,9 +75,9 @@ extension SecretScanner {
       let value = next..<end(from: next) { !$0.isWhitespace && !$0.isOne(of: "\"'\\") }
       let name: SecretName = before.contains("authorization") ? .certain : .possible
       if name.holdsSecret(bytes[value]) { add(value) }
-      cursor = max(cursor, value.upperBound - Self.reach)
-    case "auth" where has("stats", at: start(before: offset, while: \.isBlank) - 5),
-      "user" where has("--", at: offset - 2):
+      cursor = max(cursor, value.upperBound - Self.maxSearchDistance)
+    case "auth" where hasText("stats", at: start(before: offset, while: \.isBlank) - 5),
+      "user" where hasText("--", at: offset - 2):
       addPassword(inLoginAt: next)
     default: break
     }
@@ -87,14 +87,14 @@ extension SecretScanner {
   mutating func scanShortFlag(at offset: Int) {
     let next = end(from: offset + 2, while: \.isBlank)
     var first = start(before: offset) { !$0.isLineBreak }
-    if self[first - 2] == .backslash { first = max(0, offset - Self.reach) }
+    if self[first - 2] == .backslash { first = max(0, offset - Self.maxSearchDistance) }
     let command = String(decoding: bytes[first..<offset], as: UTF8.self)
     let isToken =
-      has("-t", at: offset) && ["k3s", "rke2"].contains { command.contains($0) }
+      hasText("-t", at: offset) && ["k3s", "rke2"].contains { command.contains($0) }
       && [" server", " agent"].contains { command.contains($0) }
-    if isToken || has("-p", at: offset) && command.hasSuffix("sshpass ") {
+    if isToken || hasText("-p", at: offset) && command.hasSuffix("sshpass ") {
       addValue(at: next, of: .certain, notation: .word)
-    } else if has("-u", at: offset), command.contains("curl") {
+    } else if hasText("-u", at: offset), command.contains("curl") {
       addPassword(inLoginAt: next)
     }
   }

@@ -14,7 +14,7 @@ struct SecretScanner {
   }
 
   /// The most bytes that are searched around a name, which keeps the scan linear.
-  static let reach = 400
+  static let maxSearchDistance = 400
 
   let bytes: [UInt8]
   let source: Source
@@ -109,7 +109,7 @@ struct SecretScanner {
   /// Returns the byte at an offset, or a line feed outside the text.
   subscript(offset: Int) -> UInt8 { offset >= 0 && offset < bytes.count ? bytes[offset] : 0x0A }
 
-  func has(_ text: String, at offset: Int) -> Bool {
+  func hasText(_ text: String, at offset: Int) -> Bool {
     offset >= 0 && offset <= bytes.count && bytes[offset...].begins(text)
   }
 
@@ -120,14 +120,14 @@ struct SecretScanner {
     return end
   }
 
-  /// Returns the start of the run of matching bytes that ends at `end`, within `reach`.
+  /// Returns the start of the run of matching bytes that ends at `end`, within `maxSearchDistance`.
   func start(before end: Int, while matches: (UInt8) -> Bool) -> Int {
     var start = end
-    while start > 0, end - start < Self.reach, matches(bytes[start - 1]) { start -= 1 }
+    while start > 0, end - start < Self.maxSearchDistance, matches(bytes[start - 1]) { start -= 1 }
     return start
   }
 
-  /// Returns the part of a line that precedes an offset, within `reach`.
+  /// Returns the part of a line that precedes an offset, within `maxSearchDistance`.
   func line(before offset: Int) -> ArraySlice<UInt8> {
     bytes[start(before: offset) { !$0.isLineBreak }..<offset]
   }

@@ -35,29 +35,29 @@ extension Cluster {
     case .seen:
       return Condition(
         assuming: "the \(count) control-plane nodes that were found are all there are",
-        confirmation: "\(countingCommand), or --control-planes \(count)",
-        step: "to confirm, pass --control-planes \(count) or add \(countingCommand)"
-          + declaringCount)
+        confirmation: "\(nodeListCommand), or --control-planes \(count)",
+        step: "to confirm, pass --control-planes \(count) or add \(nodeListCommand)"
+          + declareCountStep)
     case .assumed:
       if stated.declaration?.machines?.value.zones.count == count { return nil }
       let nodes = Wording.counted(count, "control-plane node")
       return Condition(
         assuming:
           "there \(count == 1 ? "is" : "are") \(nodes) (from --control-planes or Terraform)",
-        confirmation: countingCommand, step: "to confirm, add \(countingCommand)")
+        confirmation: nodeListCommand, step: "to confirm, add \(nodeListCommand)")
     case .unknown:
       guard supposed != nil else { return nil }
       return Condition(
         unknown: "no file gives the number of control-plane nodes",
-        confirmation: "\(countingCommand), or --control-planes 3",
-        step: "pass --control-planes N, or add \(countingCommand)" + declaringCount)
+        confirmation: "\(nodeListCommand), or --control-planes 3",
+        step: "pass --control-planes N, or add \(nodeListCommand)" + declareCountStep)
     }
   }
 
   private var etcdCondition: Condition? {
     let count = etcd.members.count
     if isControlPlaneComplete, supposed != nil {
-      let command = memberCommand(orPods: true)
+      let command = memberListCommand(orPods: true)
       return Condition(
         unknown: "no file says where etcd runs", confirmation: command, step: "add \(command)")
     }
@@ -69,7 +69,7 @@ extension Cluster {
         member.node.map { nodes[$0].isControlPlane } == true
       }
     guard !isSame else { return nil }
-    let command = memberCommand(orPods: false)
+    let command = memberListCommand(orPods: false)
     return Condition(
       assuming: count == 1
         ? "the etcd member that was found is the only one"
@@ -88,30 +88,30 @@ extension Cluster {
 
   /// Whether `clusters` in .haplan.yaml is the place for missing facts. A spec has keys of its own,
   /// and the output of a running cluster is better completed with more output.
-  var isDeclarable: Bool {
+  var canDeclareInConfig: Bool {
     stated.declaration?.machines != nil
       || !formats.contains { [.haplan, .nodeDump, .etcdctl].contains($0) }
   }
 
-  private var declaringCount: String {
-    isDeclarable ? ", or set `control-planes` in .haplan.yaml" : ""
+  private var declareCountStep: String {
+    canDeclareInConfig ? ", or set `control-planes` in .haplan.yaml" : ""
   }
 
   /// The command output that lists all control-plane nodes.
-  private var countingCommand: String {
+  private var nodeListCommand: String {
     if formats.contains(.terraform) { return "the output of `terraform show -json`" }
-    return isOfK0s ? memberCommand(orPods: false) : "the output of `kubectl get nodes -o yaml`"
+    return isK0s ? memberListCommand(orPods: false) : "the output of `kubectl get nodes -o yaml`"
   }
 
   /// Whether the cluster runs k0s, whose controllers are not nodes unless they run workloads.
-  private var isOfK0s: Bool {
+  private var isK0s: Bool {
     stated.anonymousAuthDisabledBy?.value == "k0s" || formats.contains(.k0sctl)
   }
 
   /// Returns the command output that lists the etcd members. `orPods` also offers the pod list, for
   /// distributions that run etcd as pods.
-  private func memberCommand(orPods: Bool) -> String {
-    if isOfK0s { return "the output of `k0s etcd member-list`" }
+  private func memberListCommand(orPods: Bool) -> String {
+    if isK0s { return "the output of `k0s etcd member-list`" }
     if stated.anonymousAuthDisabledBy?.value == "Talos" || formats.contains(.talos) {
       return "the output of `talosctl etcd members`"
     }

@@ -12,11 +12,11 @@ struct Evidence {
   private var cluster: Cluster { assessment.cluster }
 
   /// A summary lists at most this many of the gaps that readers report; `table` lists them all.
-  private static let mostGaps = 3
-  private static let mostSteps = 2
+  private static let maxMissingFacts = 3
+  private static let maxSteps = 2
 
   /// The most useful steps first.
-  var next: [String] { Array(steps.uniqued.prefix(Self.mostSteps)) }
+  var next: [String] { Array(steps.uniqued.prefix(Self.maxSteps)) }
 
   init(_ assessment: Assessment) {
     self.assessment = assessment
@@ -27,7 +27,7 @@ struct Evidence {
       return
     }
     addCounts()
-    addInputGaps()
+    addUnresolvedInputs()
     // The remaining facts qualify a claim of survival, so they matter only if there is one.
     let working = assessment.onceStarted ?? assessment
     guard cluster.isControlPlaneComplete, let tolerance = working.machineTolerance else {
@@ -68,7 +68,7 @@ struct Evidence {
   }
 
   /// Adds the facts that the readers could not resolve, such as templates and missing files.
-  private mutating func addInputGaps() {
+  private mutating func addUnresolvedInputs() {
     let headline = assessment.verdict
     let missingFacts = cluster.missingFacts.filter { gap in
       // The datastore has a line of its own, and the version affects no tolerance by itself.
@@ -76,9 +76,11 @@ struct Evidence {
       return !isCovered && gap.fact != "kubernetesVersion" && !headline.contains(gap.message)
     }
     let messages = missingFacts.map(\.message).uniqued
-    let isLong = messages.count > Self.mostGaps + 1
-    unknown += isLong ? Array(messages.prefix(Self.mostGaps)) : messages
-    if isLong { unknown.append("\(messages.count - Self.mostGaps) more; see `haplan table`") }
+    let isLong = messages.count > Self.maxMissingFacts + 1
+    unknown += isLong ? Array(messages.prefix(Self.maxMissingFacts)) : messages
+    if isLong {
+      unknown.append("\(messages.count - Self.maxMissingFacts) more; see `haplan table`")
+    }
   }
 
   private mutating func addDatastore() {
@@ -105,7 +107,7 @@ struct Evidence {
       assumed.append(gap.message)
     } else if found.isEmpty {
       unknown.append("how clients reach the API (no load balancer or VIP was found)")
-      if cluster.isDeclarable { return steps.append(clientAccessStep) }
+      if cluster.canDeclareInConfig { return steps.append(clientAccessStep) }
     } else {
       let count = Wording.counted(found.count, "load balancer")
       unknown.append("how clients reach the API (found \(count), but there may be more)")
@@ -125,7 +127,7 @@ struct Evidence {
   /// A zone map places only the control-plane nodes, so other machines need a spec.
   private var zoneStep: String {
     let isEnough =
-      cluster.isDeclarable && cluster.nodes.allSatisfy(\.isControlPlane)
+      cluster.canDeclareInConfig && cluster.nodes.allSatisfy(\.isControlPlane)
       && cluster.balancers.allSatisfy { $0.node != nil || $0.kind == .nodeLocal }
     return isEnough
       ? "set `control-planes` by zone in .haplan.yaml"

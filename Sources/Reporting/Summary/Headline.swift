@@ -23,7 +23,7 @@ struct Headline {
     if cluster.nodes.isEmpty, let hidden { return hidden.message }
     if assessment.isEtcdOnly { return etcdOutcome }
     if let supposed = assessment.typicalTopology?.assessment,
-      let program = Headline(supposed).unstarted
+      let program = Headline(supposed).componentFailingToStart
     {
       return "\(program) will not start with this config"
     }
@@ -33,7 +33,7 @@ struct Headline {
   /// The outcome once the components that reject their configuration start.
   var onceFixed: String? {
     if assessment.isEtcdOnly {
-      return cluster.etcd.isComplete && hasQuorum && fails(.etcd) ? etcdTolerance : nil
+      return cluster.etcd.isComplete && hasQuorum && failsToStart(.etcd) ? etcdTolerance : nil
     }
     guard cluster.isControlPlaneComplete, !assessment.isStandaloneServer,
       assessment.typicalTopology == nil
@@ -45,7 +45,7 @@ struct Headline {
   var hypothetical: Summary.Line? {
     guard let supposed = assessment.typicalTopology?.assessment else { return nil }
     let label = cluster.isControlPlaneComplete ? "If stacked" : "If 3 nodes"
-    guard Headline(supposed).unstarted != nil else {
+    guard Headline(supposed).componentFailingToStart != nil else {
       return Summary.Line(label: label, text: Headline(supposed).outcome(isConditional: true))
     }
     guard let fixed = supposed.onceStarted, fixed.machineTolerance != nil else { return nil }
@@ -103,7 +103,7 @@ struct Headline {
     guard let main = cluster.mainLevel else { return "" }
     let row = assessment.tolerance(of: .controlPlane, against: .domain(main))
     let count = row?.figures?.guaranteed
-    if count == 0 { return notSurvived(main) }
+    if count == 0 { return notSurvivedClause(main) }
     let proven = row?.isUpperBound == false ? count : nil
     // Skip a level with only one domain, since losing it is obviously fatal.
     let fatal = cluster.levels.first { level in
@@ -111,10 +111,10 @@ struct Headline {
       return level != main && (row?.total ?? 0) > 1 && row?.figures?.guaranteed == 0
     }
     return (proven.map { " or any \(Wording.counted($0, main))" } ?? "")
-      + (fatal.map(notSurvived) ?? "")
+      + (fatal.map(notSurvivedClause) ?? "")
   }
 
-  private func notSurvived(_ level: String) -> String {
+  private func notSurvivedClause(_ level: String) -> String {
     ", but not of \(level) \(Wording.listed(singlePoints(.domain(level), rest: "others"), "or"))"
   }
 
@@ -133,12 +133,12 @@ struct Headline {
 
   private var outageCause: String {
     if let cause = assessment.dependencies(stopping: .controlPlane).first { return cause.failure }
-    return unstarted.map { "\($0) will not start" }
+    return componentFailingToStart.map { "\($0) will not start" }
       ?? Wording.stopped(firstServiceDown ?? .controlPlane)
   }
 
   /// The component that rejects its configuration, if that is why the control plane is down.
-  private var unstarted: String? {
+  private var componentFailingToStart: String? {
     guard assessment.status(of: .controlPlane) == .down else { return nil }
     let component: Component? =
       switch firstServiceDown {
@@ -148,20 +148,20 @@ struct Headline {
       case .reconciliation: .controllerManager
       case .controlPlane, nil: nil
       }
-    if let component, fails(component) { return component.program }
+    if let component, failsToStart(component) { return component.program }
     guard assessment.onceStarted != nil else { return nil }
     return cluster.balancers.first(where: \.isRefused)?.kind.rawValue
   }
 
   /// Returns whether a component fails to start on every machine.
-  private func fails(_ component: Component) -> Bool {
+  private func failsToStart(_ component: Component) -> Bool {
     cluster.refused.contains { $0.component == component }
       && !cluster.invocations(of: component).contains { cluster.starts($0) }
   }
 
   // MARK: etcd on its own
 
-  private var hasQuorum: Bool { cluster.etcd.voters.count(where: \.isThere) >= cluster.etcd.quorum }
+  private var hasQuorum: Bool { cluster.etcd.voters.count(where: \.canVote) >= cluster.etcd.quorum }
 
   private var etcdOutcome: String {
     let etcd = cluster.etcd
@@ -170,10 +170,10 @@ struct Headline {
         "fault tolerance unknown: found only \(Wording.counted(etcd.members.count, "etcd member"))"
     }
     guard hasQuorum else {
-      return "down: etcd has no quorum, with \(etcd.voters.count(where: \.isThere)) of "
+      return "down: etcd has no quorum, with \(etcd.voters.count(where: \.canVote)) of "
         + "\(etcd.voters.count) voting members up"
     }
-    return fails(.etcd) ? "down: etcd will not start" : etcdTolerance
+    return failsToStart(.etcd) ? "down: etcd will not start" : etcdTolerance
   }
 
   private var etcdTolerance: String {

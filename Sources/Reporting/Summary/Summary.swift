@@ -72,10 +72,10 @@ extension Assessment {
     if isStandaloneServer {
       return "start the server with --cluster-init and join two more servers to it"
     }
-    guard standing == .fatal, cluster.nodes.count <= Self.mostMachinesForFix else { return nil }
+    guard standing == .fatal, cluster.nodes.count <= Self.maxMachinesForFix else { return nil }
     return ChangeSentence.fix(self)
   }
 
   /// The search is too slow for a summary above this size; `improve` has no such limit.
-  private static let mostMachinesForFix = 16
+  private static let maxMachinesForFix = 16
 }

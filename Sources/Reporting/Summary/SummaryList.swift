@@ -7,7 +7,7 @@ struct SummaryList {
   private let entries: [Entry]
 
   /// Healthy clusters are listed one by one up to this number.
-  private static let mostHealthy = 8
+  private static let maxHealthyListed = 8
 
   init(_ entries: [Entry]) {
     self.entries = VerdictLevel.allCases.flatMap { standing in
@@ -18,7 +18,7 @@ struct SummaryList {
   /// Returns the blocks. Unless `isWhole`, many healthy clusters with one summary share a block.
   func lines(on terminal: Terminal, isWhole: Bool) -> [String] {
     let healthy = entries.map(\.summary).filter { $0.standing == .sound }
-    let isLong = !isWhole && healthy.count > Self.mostHealthy
+    let isLong = !isWhole && healthy.count > Self.maxHealthyListed
     var groups = Dictionary(grouping: isLong ? healthy : [], by: \.self).filter { $1.count > 2 }
     let blocks =
       entries.filter { groups[$0.summary] == nil }.map {

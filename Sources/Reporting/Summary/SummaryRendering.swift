@@ -17,11 +17,11 @@ extension Summary {
   package func text(name: String, on terminal: Terminal) -> [String] {
     terminal.fitted(
       "\(name): \(headline)", first: mark, rest: "  ", standing == .fatal ? .error : .strong)
-      + labelledText(indent: 4, on: terminal)
+      + labeledText(indent: 4, on: terminal)
   }
 
   /// Returns the labelled lines for a terminal, indented by the given number of columns.
-  func labelledText(indent width: Int, on terminal: Terminal) -> [String] {
+  func labeledText(indent width: Int, on terminal: Terminal) -> [String] {
     let indent = Terminal.padded("", width)
     let rest = indent + Terminal.padded("", Self.labelWidth)
     return lines.flatMap { line in

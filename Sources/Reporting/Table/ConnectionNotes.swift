@@ -4,13 +4,13 @@ internal import Syntax
 
 /// Footnotes on requests that fail or hang although the API is up.
 enum ConnectionNotes {
-  private static let mostClauses = 3
+  private static let maxClauses = 3
 
   /// Returns the footnote for backends that keep getting requests after they fail.
   static func misrouting(_ found: [Misrouting]) -> String {
     let balancers = found.map(\.balancer).uniqued
     let cause =
-      found.count <= mostClauses
+      found.count <= maxClauses
       ? found.map(\.clause).joined(separator: "; ")
       : "\(Wording.listed(balancers)) \(balancers.count == 1 ? "keeps" : "keep") routing to "
         + "failed API servers for lack of a /readyz health check"

@@ -37,7 +37,7 @@ struct FactChanges {
         return isShown && !Self.range(known[key], contains: now[key])
       }
       // A table makes no claim about a service that was added in a later release.
-      return stated.contains(key.service) && Self.isWrong(key, known[key], now[key])
+      return stated.contains(key.service) && Self.isContradicted(key, known[key], now[key])
     }
     let order = found.map(\.change).uniqued
     let services = Dictionary(grouping: found, by: \.change)
@@ -45,8 +45,8 @@ struct FactChanges {
     // change.
     let classes = Set(order.map(\.subject))
     texts = order.filter { change in
-      guard change.subject.hasPrefix(Self.stopping) else { return true }
-      let name = change.subject.dropFirst(Self.stopping.count).prefix { $0 != ":" }
+      guard change.subject.hasPrefix(Self.stoppedByPrefix) else { return true }
+      let name = change.subject.dropFirst(Self.stoppedByPrefix.count).prefix { $0 != ":" }
       return !classes.contains(String(name))
     }.map { change in
       let own = (services[change] ?? []).compactMap(\.service).uniqued.filter {
@@ -57,8 +57,8 @@ struct FactChanges {
     }
   }
 
-  private static let stopping = "stopped by "
-  private static let missing = "unknown "
+  private static let stoppedByPrefix = "stopped by "
+  private static let unknownPrefix = "unknown "
 
   private static func figures(_ lines: [String]) -> [(Key, String)] {
     lines.dropFirst().flatMap { line -> [(Key, String)] in
@@ -68,14 +68,14 @@ struct FactChanges {
         let parts = line.split(separator: ",").dropFirst().map { String($0.drop { $0 == " " }) }
         return [(Key(subject: "", service: service), words.dropFirst().first.map(plain) ?? "")]
           + parts.map { part in
-            if part.hasPrefix(stopping) { return (Key(subject: part, service: service), "") }
+            if part.hasPrefix(stoppedByPrefix) { return (Key(subject: part, service: service), "") }
             let subject = String(part.prefix { $0 != " " })
             return (
               Key(subject: subject, service: service), String(part.dropFirst(subject.count + 1))
             )
           }
       }
-      if line.hasPrefix(missing) { return [(Key(subject: line, service: nil), "")] }
+      if line.hasPrefix(unknownPrefix) { return [(Key(subject: line, service: nil), "")] }
       if line.hasPrefix(TableFacts.requirement), let status = words.last {
         return [(Key(subject: words.dropLast().joined(separator: " "), service: nil), status)]
       }
@@ -91,8 +91,8 @@ struct FactChanges {
 
   /// Returns whether an old statement is contradicted. Learning something that a table omitted or
   /// called unknown contradicts nothing, unless it turns out to be an outage.
-  private static func isWrong(_ key: Key, _ old: String?, _ new: String?) -> Bool {
-    guard old != new, !key.subject.hasPrefix(missing) else { return false }
+  private static func isContradicted(_ key: Key, _ old: String?, _ new: String?) -> Bool {
+    guard old != new, !key.subject.hasPrefix(unknownPrefix) else { return false }
     // Omission is a claim: a service lists all it depends on, and all requirements are listed.
     guard let old else {
       return key.service != nil || key.subject.hasPrefix(TableFacts.requirement)
@@ -113,10 +113,10 @@ struct FactChanges {
   /// Returns a description of the change, or `nil` if there is none.
   private static func text(_ subject: String, _ old: String?, _ new: String?) -> String? {
     guard old != new else { return nil }
-    if subject.hasPrefix(missing) {
-      return (new == nil ? "now known: " : "now unknown: ") + subject.dropFirst(missing.count)
+    if subject.hasPrefix(unknownPrefix) {
+      return (new == nil ? "now known: " : "now unknown: ") + subject.dropFirst(unknownPrefix.count)
     }
-    if subject.hasPrefix(stopping) { return (new == nil ? "no longer " : "now ") + subject }
+    if subject.hasPrefix(stoppedByPrefix) { return (new == nil ? "no longer " : "now ") + subject }
     if old == nil, Timing(rawValue: subject) != nil { return "now known: \(subject) \(new ?? "")" }
     if subject.hasPrefix(TableFacts.requirement) {
       return "\(subject): \(old ?? "not listed") → \(new ?? "removed")"

@@ -19,7 +19,7 @@ package struct FleetSummary {
 
     /// The sort key: failing, then unknown, then healthy clusters. Within each group, stricter profiles
     /// come first and single-node clusters last, since those are not meant to survive a failure.
-    var rank: [Int] {
+    var sortKey: [Int] {
       let cluster = assessment.cluster
       let isFailing = summary.standing == .fatal || count(.notMet) > 0
       let isOpen = summary.standing == .open || count(.notProven) > 0
@@ -35,7 +35,7 @@ package struct FleetSummary {
     }
 
     /// The requirements by status, such as `1 not met, 2 met`.
-    var tally: String {
+    var requirementCounts: String {
       let parts = [RequirementResult.Status.notMet, .notProven, .met].filter { count($0) > 0 }
       return parts.isEmpty
         ? "none" : parts.map { "\(count($0)) \($0.word)" }.joined(separator: ", ")
@@ -43,7 +43,10 @@ package struct FleetSummary {
 
     /// Clusters with the same name have their path appended, which would repeat the next column.
     var cells: [String] {
-      [name.replacing(" (\(path))", with: ""), path, profile.rawValue, tally, summary.headline]
+      [
+        name.replacing(" (\(path))", with: ""), path, profile.rawValue, requirementCounts,
+        summary.headline,
+      ]
     }
   }
 
@@ -60,7 +63,7 @@ package struct FleetSummary {
         path: report.files.file(assessment.cluster.anchor.file)?.path ?? "",
         requirements: RequirementResult.all(of: assessment))
     }
-    let ranks = rows.enumerated().map { $1.rank + [$0] }
+    let ranks = rows.enumerated().map { $1.sortKey + [$0] }
     self.rows = rows.indices.sorted { ranks[$0].lexicographicallyPrecedes(ranks[$1]) }
       .map { rows[$0] }
   }

@@ -25,14 +25,14 @@ struct RequirementResult {
     guard let requirements = assessment.cluster.stated.requirements else { return [] }
     var results = requirements.survive.map { entry in
       let scope = entry.service == .controlPlane ? "" : " (\(entry.service.spoken))"
-      return survival(
+      return survivalResult(
         id: "\(entry.service.rawValue)/\(id(of: entry.failures))",
         "survive \(words(for: entry.failures))\(scope)",
         assessment.survives(entry.failures, service: entry.service))
     }
     if let failures = requirements.duringMaintenance?.value {
       results.append(
-        survival(
+        survivalResult(
           id: "maintenance/\(id(of: failures))",
           "survive \(words(for: failures)) while a node is drained",
           assessment.duringMaintenance(failures, service: .controlPlane)))
@@ -61,10 +61,10 @@ struct RequirementResult {
       .joined(separator: " plus ")
   }
 
-  private static func survival(
-    id: String, _ text: String, _ survival: Assessment.Survival
+  private static func survivalResult(
+    id: String, _ text: String, _ survivalResult: Assessment.Survival
   ) -> RequirementResult {
-    switch survival {
+    switch survivalResult {
     case .survives: return Self(id: id, text: text, status: .met, detail: nil)
     case .unknown(let reason): return Self(id: id, text: text, status: .notProven, detail: reason)
     case .fails(let witness):

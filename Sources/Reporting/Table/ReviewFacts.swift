@@ -23,7 +23,7 @@ enum ReviewFacts {
     default: break
     }
     if let version = cluster.kubernetesVersion { facts.append(("Kubernetes", version.value)) }
-    facts += assessment.upkeepFacts
+    facts += assessment.maintenanceFacts
     if assessment.status(of: .apiWrite) == .works,
       let share = assessment.unavailability(of: .apiWrite)
     {
@@ -32,14 +32,14 @@ enum ReviewFacts {
         (
           "Availability",
           "API writes down about \(minutes) minutes a year (based on your assumptions and "
-            + "independent failures\(sure(assessment)))"
+            + "independent failures\(neverFailingClause(assessment)))"
         ))
     }
     return facts
   }
 
   /// Returns a clause naming the components that the availability figure assumes never fail.
-  private static func sure(_ assessment: Assessment) -> String {
+  private static func neverFailingClause(_ assessment: Assessment) -> String {
     let nouns = assessment.classesWithoutFailureRate(by: .apiWrite).map { Wording.noun(of: $0) }
     return nouns.isEmpty ? "" : "; assumes that no \(Wording.listed(nouns, "or")) fails"
   }
@@ -50,7 +50,7 @@ enum ReviewFacts {
     guard let level = assessment.cluster.mainLevel, assessment.status(of: .controlPlane) == .works
     else { return nil }
     let domains = assessment.elements(of: .domain(level))
-    guard (2...FailureMatrix.mostDomains).contains(domains.count) else { return nil }
+    guard (2...FailureMatrix.maxDomainRows).contains(domains.count) else { return nil }
     if let first = domains.first(where: { assessment.afterFailing([$0])[.controlPlane] == .down }) {
       let down = assessment.outcomes(afterFailing: [first]).first { $0.status == .down }
       return "After the loss of \(Wording.spoken(first)): \(down?.why ?? "")."
@@ -68,7 +68,7 @@ enum ReviewFacts {
   }
 
   /// Returns caveats for the failure-domain types that the input does not mention.
-  static func furtherUnknowns(_ assessment: Assessment) -> [ReviewTable.Condition] {
+  static func unmentionedDomainCaveats(_ assessment: Assessment) -> [ReviewTable.Condition] {
     let cluster = assessment.cluster
     guard !assessment.isPartial, cluster.nodes.count > 1 else { return [] }
     guard let level = cluster.levels.last else {
@@ -140,14 +140,14 @@ enum ReviewFacts {
     }
     let workers = cluster.balancers.filter { $0.kind == .nodeLocal }
     let shared = cluster.balancers.filter { $0.kind != .nodeLocal }
-    let balancers = ([named(shared)] + [address]).compactMap(\.self).joined(separator: ", ")
+    let balancers = ([balancerList(shared)] + [address]).compactMap(\.self).joined(separator: ", ")
     let label = shared.isEmpty ? "Clients" : "Load balancers"
     return (balancers.isEmpty ? [] : [(label, balancers)])
-      + (named(workers).map { [("Worker proxies", $0)] } ?? [])
+      + (balancerList(workers).map { [("Worker proxies", $0)] } ?? [])
   }
 
   /// Returns a list such as `lb-1, lb-2 (haproxy)`, or `nil` if there are no load balancers.
-  private static func named(_ balancers: [LoadBalancer]) -> String? {
+  private static func balancerList(_ balancers: [LoadBalancer]) -> String? {
     var groups: [(kind: String, names: [String])] = []
     for balancer in balancers {
       let kind = kind(of: balancer)

@@ -14,9 +14,9 @@ struct ReviewTable {
   let facts: [ReviewFacts.Fact]
   /// The topology that the tables assume when the input is incomplete: `with --control-planes 3`.
   let ground: String?
-  let losses: ScenarioTable
+  let scenarios: ScenarioTable
   /// `nil` if only part of the cluster is described, so that no figure would be reliable.
-  let limits: ToleranceTable?
+  let tolerances: ToleranceTable?
   /// The assumptions and unknowns that the summary does not mention.
   let conditions: [String]
 
@@ -34,8 +34,8 @@ struct ReviewTable {
     facts = ReviewFacts.facts(assessment)
     ground = assessment.typicalTopology?.words
     let evaluated = assessment.typicalTopology?.assessment ?? assessment
-    losses = ScenarioTable(evaluated)
-    limits = evaluated.isPartial ? nil : ToleranceTable(evaluated)
+    scenarios = ScenarioTable(evaluated)
+    tolerances = evaluated.isPartial ? nil : ToleranceTable(evaluated)
 
     var summary = assessment.summary
     if summary.standing == .fatal || requirements.contains(where: { $0.status == .notMet }) {
@@ -51,14 +51,14 @@ struct ReviewTable {
         conditions.append((gap.message, hint))
       } else if cluster.levels.contains(gap.fact) {
         summary.next.append(MissingFactHints.step(toSet: gap.fact, in: cluster))
-      } else if let hint, !Self.isCount(gap) || cluster.conditions.isEmpty {
+      } else if let hint, !Self.isAboutCount(gap) || cluster.conditions.isEmpty {
         summary.next.append("provide \(hint)")
       }
     }
     if cluster.levels.isEmpty, summary.unknown.contains(where: { $0.contains("zones") }) {
       summary.next.append(MissingFactHints.step(toSet: "zone", in: cluster))
     } else {
-      conditions += ReviewFacts.furtherUnknowns(assessment)
+      conditions += ReviewFacts.unmentionedDomainCaveats(assessment)
     }
     summary.next = summary.next.uniqued
     self.summary = summary
@@ -70,14 +70,14 @@ struct ReviewTable {
   /// The topology as sentences.
   var topologyText: String { facts.map { "\($0.label): \($0.text)." }.joined(separator: " ") }
 
-  private static func isCount(_ gap: MissingFact) -> Bool {
+  private static func isAboutCount(_ gap: MissingFact) -> Bool {
     gap.fact == "count" || gap.fact == "members"
   }
 
   /// Returns whether the summary already reports a gap, verbatim or by its topic.
   private static func mentions(_ summary: Summary, _ gap: MissingFact, of cluster: Cluster) -> Bool
   {
-    if isCount(gap), !cluster.conditions.isEmpty { return true }
+    if isAboutCount(gap), !cluster.conditions.isEmpty { return true }
     let topic =
       switch gap.fact {
       case "count": "number of control-plane nodes"

@@ -6,13 +6,13 @@ internal import Syntax
 struct ScenarioTable {
   /// The sections of the table, in display order.
   enum Group: CaseIterable {
-    case fatal, survived, tooMuch, unknown
+    case fatal, survived, multipleFailures, unknown
 
     var title: String {
       switch self {
       case .fatal: "Single points of failure"
       case .survived: "Survived"
-      case .tooMuch: "Multiple failures not survived"
+      case .multipleFailures: "Multiple failures not survived"
       case .unknown: "Unknown"
       }
     }
@@ -22,7 +22,7 @@ struct ScenarioTable {
   struct Answer {
     let outcome: MatrixOutcome
     /// The footnote marker, or an empty string.
-    let sign: String
+    let footnoteMarker: String
     /// Whether the service is up, but a share of its requests fails.
     var isDegraded = false
     /// Whether the service stays down until an operator acts.
@@ -50,13 +50,13 @@ struct ScenarioTable {
     var details: String { [contents, remark].filter { !$0.isEmpty }.joined(separator: "; ") }
 
     /// Whether a missing fact could change a result.
-    var isUnsure: Bool {
+    var isUncertain: Bool {
       answers.contains { $0.outcome == .unknown || $0.outcome == .worksIfElsewhere }
     }
   }
 
   /// The headings of the status columns.
-  let heads: [String]
+  let columnHeadings: [String]
   /// The non-empty sections.
   let groups: [(group: Group, rows: [Row])]
   /// The numbered footnotes in reading order, then a general note on outages.
@@ -64,22 +64,22 @@ struct ScenarioTable {
 
   private enum Footnote { case leader, address, notReady, unplaced, misrouted, hang }
 
-  private static let signs = ["¹", "²", "³", "⁴", "⁵", "⁶"]
+  private static let footnoteMarkers = ["¹", "²", "³", "⁴", "⁵", "⁶"]
 
   init(_ assessment: Assessment) {
     let matrix = FailureMatrix(assessment).rows
     let sorted = Group.allCases.compactMap { group -> (group: Group, rows: [FailureMatrix.Row])? in
       let own = matrix.filter { Self.group(of: $0) == group }
       // Failure domains come first, because design reviews focus on them.
-      let rows = own.filter(\.failure.isOfDomains) + own.filter { !$0.failure.isOfDomains }
+      let rows = own.filter(\.failure.isDomainLoss) + own.filter { !$0.failure.isDomainLoss }
       return own.isEmpty ? nil : (group, rows)
     }
     let columns = FailureMatrix.Column.allCases
     let notices = sorted.flatMap(\.rows).flatMap { row in
       columns.compactMap { Self.remark($0, row, assessment) }
     }.uniqued
-    let signs = Dictionary(uniqueKeysWithValues: zip(notices, Self.signs))
-    heads = ["API writes", "Scheduling", "Node heartbeats"]
+    let footnoteMarkers = Dictionary(uniqueKeysWithValues: zip(notices, Self.footnoteMarkers))
+    columnHeadings = ["API writes", "Scheduling", "Node heartbeats"]
     func row(_ row: FailureMatrix.Row) -> Row {
       Row(
         title: Self.title(row.failure), contents: Self.contents(row.failure),
@@ -87,21 +87,27 @@ struct ScenarioTable {
         answers: columns.map { column in
           let remark = Self.remark(column, row, assessment)
           return Answer(
-            outcome: row.outcomes[column.rawValue], sign: remark.flatMap { signs[$0] } ?? "",
+            outcome: row.outcomes[column.rawValue],
+            footnoteMarker: remark.flatMap { footnoteMarkers[$0] } ?? "",
             isDegraded: remark == .misrouted, isStuck: Self.isStuck(row, assessment))
         })
     }
     groups = sorted.map {
-      ($0.group, $0.rows.map(row) + ($0.group == .tooMuch ? Self.restartRows(assessment) : []))
+      (
+        $0.group,
+        $0.rows.map(row) + ($0.group == .multipleFailures ? Self.restartRows(assessment) : [])
+      )
     }
-    let hasOutage = matrix.contains { $0.controllers.isBad }
+    let hasOutage = matrix.contains { $0.controllers.needsHighlight }
     footnotes =
-      zip(Self.signs, notices).map { "\($0) \(Self.text($1, matrix, assessment))" }
+      zip(Self.footnoteMarkers, notices).map { "\($0) \(Self.text($1, matrix, assessment))" }
       + (hasOutage ? [Self.outageNote(assessment)] : [])
   }
 
   private static func group(of row: FailureMatrix.Row) -> Group {
-    if row.outcomes.contains(where: \.isBad) { return row.failure.isSingle ? .fatal : .tooMuch }
+    if row.outcomes.contains(where: \.needsHighlight) {
+      return row.failure.isSingleFailure ? .fatal : .multipleFailures
+    }
     return row.outcomes.contains(.unknown) ? .unknown : .survived
   }
 
@@ -112,7 +118,7 @@ struct ScenarioTable {
       let states = assessment.afterFailing([dependency.element])
       guard states[.controlPlane] == .down else { return nil }
       let answers = [Service.apiWrite, .scheduling, .nodeHeartbeats].map {
-        Answer(outcome: states[$0] == .down ? .down : .works, sign: "", isStuck: true)
+        Answer(outcome: states[$0] == .down ? .down : .works, footnoteMarker: "", isStuck: true)
       }
       return Row(title: "all machines restart", contents: "", remark: failure, answers: answers)
     }
@@ -134,7 +140,7 @@ struct ScenarioTable {
     return switch row.outcomes[column.rawValue] {
     case .works:
       switch column {
-      case .writes: row.movesAddress ? .address : hangs(row, assessment) ? .hang : nil
+      case .writes: row.movesVIP ? .address : leavesConnectionsOpen(row, assessment) ? .hang : nil
       case .controllers: row.movesLeader ? .leader : nil
       case .heartbeats: nil
       }
@@ -156,7 +162,9 @@ struct ScenarioTable {
   }
 
   /// Returns whether the row loses a control-plane node whose connections are left open.
-  private static func hangs(_ row: FailureMatrix.Row, _ assessment: Assessment) -> Bool {
+  private static func leavesConnectionsOpen(_ row: FailureMatrix.Row, _ assessment: Assessment)
+    -> Bool
+  {
     row.movesLeader && !assessment.balancersKeepingConnections.isEmpty
   }
 
@@ -195,7 +203,7 @@ struct ScenarioTable {
 
   /// Returns the cause of the outage, or the further failures that can be tolerated.
   private static func remark(_ row: FailureMatrix.Row, _ assessment: Assessment) -> String {
-    if row.outcomes.contains(where: \.isBad) {
+    if row.outcomes.contains(where: \.needsHighlight) {
       guard case .each(let elements, _) = row.failure else { return "" }
       let reasons = Set(elements.map { Wording.left(assessment.aftermath(of: [$0])) })
       return reasons.count == 1 ? reasons.first ?? "" : ""
@@ -204,7 +212,7 @@ struct ScenarioTable {
     let isSaid =
       switch row.failure {
       case .any: false
-      case .each: row.failure.isOfDomains && !row.left.isEmpty
+      case .each: row.failure.isDomainLoss && !row.left.isEmpty
       case .maintenance: !spare.isEmpty
       case .together(let failures): failures.count > 1 && !row.left.isEmpty
       }
@@ -251,7 +259,7 @@ extension FailureMatrix.Row {
 
 extension FailureMatrix.Failure {
   /// Whether exactly one element fails.
-  fileprivate var isSingle: Bool {
+  fileprivate var isSingleFailure: Bool {
     switch self {
     case .any(let count, _): count == 1
     case .each: true
@@ -261,7 +269,7 @@ extension FailureMatrix.Failure {
   }
 
   /// Whether whole domains of one level are lost.
-  fileprivate var isOfDomains: Bool {
+  fileprivate var isDomainLoss: Bool {
     switch self {
     case .any, .maintenance: false
     case .each(let elements, _): elements.first?.failureClass.isDomain == true

@@ -5,30 +5,32 @@ struct ScenarioText {
   private let table: ScenarioTable
   private let terminal: Terminal
   /// The width of the first column.
-  private var room = 0
+  private var firstColumnWidth = 0
   private let answers: Int
   /// Whether the details fit in the row itself.
-  private var isWide = false
+  private var fitsDetailsInline = false
   /// Whether the statuses go below each failure for lack of room.
-  private var isTight = false
+  private var putsStatusesBelow = false
 
   /// The preferred minimum width of the first column when details are on separate lines.
-  private static let least = 36
+  private static let preferredTitleWidth = 36
   /// The first-column width below which titles get separate lines.
-  private static let tight = 20
+  private static let minTitleWidth = 20
 
   init(_ table: ScenarioTable, _ terminal: Terminal) {
     self.table = table
     self.terminal = terminal
-    answers = table.heads.map { DisplayWidth.of(terminal.shown($0)) + 2 }.reduce(0, +)
+    answers = table.columnHeadings.map { DisplayWidth.of(terminal.shown($0)) + 2 }.reduce(0, +)
     let rows = table.groups.flatMap(\.rows)
     let longest = rows.map { width(inline($0)) }.max() ?? 0
     let last = rows.map { width($0.remark) }.max() ?? 0
-    isWide = 2 + longest + 2 + answers + last <= terminal.width
+    fitsDetailsInline = 2 + longest + 2 + answers + last <= terminal.width
     let titles = rows.map { width($0.title) }.max() ?? 0
-    room = isWide ? longest : min(max(titles, Self.least), terminal.width - 2 - answers)
-    isTight = !isWide && room < Self.tight
-    if isTight { room = 0 }
+    firstColumnWidth =
+      fitsDetailsInline
+      ? longest : min(max(titles, Self.preferredTitleWidth), terminal.width - 2 - answers)
+    putsStatusesBelow = !fitsDetailsInline && firstColumnWidth < Self.minTitleWidth
+    if putsStatusesBelow { firstColumnWidth = 0 }
   }
 
   private func width(_ text: String) -> Int { DisplayWidth.of(terminal.shown(text)) }
@@ -38,11 +40,14 @@ struct ScenarioText {
   }
 
   var lines: [String] {
-    let heads = table.heads.map { (terminal.shown($0), Theme.Role?.some(.strong)) }
-    var lines = isTight ? ["  " + terminal.theme.paint("FAILURE", .strong)] : []
-    lines.append("  " + cells(isTight ? "" : "FAILURE", heads, .strong))
+    let columnHeadings = table.columnHeadings.map {
+      (terminal.shown($0), Theme.Role?.some(.strong))
+    }
+    var lines = putsStatusesBelow ? ["  " + terminal.theme.paint("FAILURE", .strong)] : []
+    lines.append("  " + cells(putsStatusesBelow ? "" : "FAILURE", columnHeadings, .strong))
     for (group, rows) in table.groups {
-      let rule = String(repeating: "-", count: max(0, room + answers - group.title.count - 1))
+      let rule = String(
+        repeating: "-", count: max(0, firstColumnWidth + answers - group.title.count - 1))
       lines.append("  \(group.title) \(terminal.theme.paint(rule, .faint))")
       for row in rows { lines += self.lines(row, isFatal: group == .fatal) }
     }
@@ -50,24 +55,26 @@ struct ScenarioText {
   }
 
   private func lines(_ row: ScenarioTable.Row, isFatal: Bool) -> [String] {
-    let mark = isFatal ? "x " : row.isUnsure ? "? " : "  "
+    let mark = isFatal ? "x " : row.isUncertain ? "? " : "  "
     let role: Theme.Role? = isFatal ? .error : nil
     let answers = row.answers.map { answer -> (String, Theme.Role?) in
-      let isLoud = isFatal && answer.outcome.isBad
-      let word = terminal.shown(answer.word + answer.sign)
+      let isLoud = isFatal && answer.outcome.needsHighlight
+      let word = terminal.shown(answer.word + answer.footnoteMarker)
       return (isLoud ? word.uppercased() : word, isLoud ? .error : nil)
     }
-    let title = terminal.shown(isWide ? inline(row) : row.title)
-    var titles = Terminal.wrapped(title, isTight ? terminal.width - 2 : room)
+    let title = terminal.shown(fitsDetailsInline ? inline(row) : row.title)
+    var titles = Terminal.wrapped(title, putsStatusesBelow ? terminal.width - 2 : firstColumnWidth)
     // A name that is wider than its column has a line of its own.
-    if isTight || titles.contains(where: { DisplayWidth.of($0) > room }) { titles.append("") }
+    if putsStatusesBelow || titles.contains(where: { DisplayWidth.of($0) > firstColumnWidth }) {
+      titles.append("")
+    }
     var lines = titles.enumerated().map { index, title in
       (index == 0 ? mark : "  ")
         + (index == titles.count - 1
           ? cells(title, answers, role)
           : terminal.theme.paint(title, role))
     }
-    if isWide {
+    if fitsDetailsInline {
       lines[lines.count - 1] += "  " + terminal.shown(row.remark)
     } else if !row.details.isEmpty {
       lines += terminal.paragraph(row.details, first: "    ", rest: "    ")
@@ -79,9 +86,9 @@ struct ScenarioText {
   private func cells(
     _ title: String, _ answers: [(text: String, role: Theme.Role?)], _ role: Theme.Role?
   ) -> String {
-    let widths = table.heads.map { DisplayWidth.of(terminal.shown($0)) }
+    let widths = table.columnHeadings.map { DisplayWidth.of(terminal.shown($0)) }
     var line = terminal.theme.paint(title, role)
-    line += String(repeating: " ", count: max(0, room - DisplayWidth.of(title)))
+    line += String(repeating: " ", count: max(0, firstColumnWidth - DisplayWidth.of(title)))
     for ((text, role), width) in zip(answers, widths) {
       line += "  " + terminal.theme.paint(text, role)
       line += String(repeating: " ", count: max(0, width - DisplayWidth.of(text)))

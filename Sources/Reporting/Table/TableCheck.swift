@@ -39,7 +39,7 @@ package enum TableCheck {
   ) -> (stale: [String], news: [String]) {
     let isJSON = Kind(of: text) == .json
     let titles = currentTitles(report)
-    var left = written(in: text).map { table in
+    var left = writtenTables(in: text).map { table in
       let lines = table.facts.lines.enumerated().map { $0 == 0 ? titles[$1] ?? $1 : $1 }
       return (facts: TableFacts(lines: lines), layout: table.layout, isEdited: table.isEdited)
     }
@@ -66,13 +66,13 @@ package enum TableCheck {
 
   /// Returns whether any table in the text has a layout other than the current one.
   package static func hasOtherLayout(_ text: String) -> Bool {
-    written(in: text).contains { $0.layout != .current }
+    writtenTables(in: text).contains { $0.layout != .current }
   }
 
   /// Returns whether the text has a table for each cluster in the report, and for no other.
   package static func hasSameClusters(_ text: String, _ report: TableReport) -> Bool {
     let titles = currentTitles(report)
-    return written(in: text).compactMap(\.facts.lines.first).map { titles[$0] ?? $0 }.sorted()
+    return writtenTables(in: text).compactMap(\.facts.lines.first).map { titles[$0] ?? $0 }.sorted()
       == report.clusters.map(TableFacts.title).sorted()
   }
 
@@ -135,7 +135,7 @@ package enum TableCheck {
     return Dictionary(currentNames(report).map { (title($0), title($1)) }, uniquingKeysWith: min)
   }
 
-  private static func written(
+  private static func writtenTables(
     in text: String
   ) -> [(facts: TableFacts, layout: TableLayout, isEdited: Bool)] {
     guard Kind(of: text) == .json else {

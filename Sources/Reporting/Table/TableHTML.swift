@@ -64,7 +64,7 @@ package enum TableHTML {
       table.summary.standing == .fatal ? "<span class=\"bad\">\(sentence)</span>" : sentence
     let version = assessment.cluster.kubernetesVersion.map { ", Kubernetes \($0.value)" } ?? ""
     let ground = table.ground.map { ", \(XMLText.escaped($0))" } ?? ""
-    func head(_ text: String) -> String { "<\(part) class=\"part\">\(text)</\(part)>" }
+    func headerRow(_ text: String) -> String { "<\(part) class=\"part\">\(text)</\(part)>" }
     var lines = [
       """
       <header class="\(table.summary.standing.rawValue)">\(HTMLPage.icon(table.summary.standing))
@@ -82,15 +82,15 @@ package enum TableHTML {
     if let detail = table.detail { lines.append("<p class=\"why\">\(HTMLPage.text(detail))</p>") }
     if !picture.isEmpty { lines.append(picture) }
     lines.append("<p class=\"made\">\(HTMLPage.text(table.topologyText))</p>")
-    if !table.losses.groups.isEmpty {
-      lines += [head("Failure scenarios\(ground)")] + losses(table.losses)
+    if !table.scenarios.groups.isEmpty {
+      lines += [headerRow("Failure scenarios\(ground)")] + scenarios(table.scenarios)
     }
-    if let limits = table.limits {
-      lines += [head("Failures tolerated\(ground)")] + self.limits(limits)
+    if let tolerances = table.tolerances {
+      lines += [headerRow("Failures tolerated\(ground)")] + self.tolerances(tolerances)
     }
     if !table.conditions.isEmpty {
       let items = table.conditions.map { "<li>\(prose($0))</li>" }.joined()
-      lines += [head(ReviewTable.conditionsTitle), "<ul>\(items)</ul>"]
+      lines += [headerRow(ReviewTable.conditionsTitle), "<ul>\(items)</ul>"]
     }
     return lines.joined(separator: "\n")
   }
@@ -101,14 +101,14 @@ package enum TableHTML {
 
   // MARK: Tables
 
-  private static func head(_ cells: [String]) -> String {
+  private static func headerRow(_ cells: [String]) -> String {
     let cells = cells.map { "<th scope=\"col\">\(XMLText.escaped($0))</th>" }.joined()
     return "<thead><tr>\(cells)</tr></thead>"
   }
 
   private static func requirements(_ results: [RequirementResult]) -> [String] {
     let rows = results.map { result in
-      let (style, sign) =
+      let (style, footnoteMarker) =
         switch result.status {
         case .met: ("", "✓")
         case .notMet: (" class=\"no\"", "✕")
@@ -116,17 +116,17 @@ package enum TableHTML {
         }
       let detail = result.detail.map { "<small>\(HTMLPage.text($0))</small>" } ?? ""
       return "<tr><th scope=\"row\">\(HTMLPage.text(result.text))\(detail)</th>"
-        + "<td\(style)><i aria-hidden=\"true\">\(sign)</i>\(result.status.word)</td></tr>"
+        + "<td\(style)><i aria-hidden=\"true\">\(footnoteMarker)</i>\(result.status.word)</td></tr>"
     }
     return [
-      "<table class=\"rows required\">\(head(["Requirement", "Result"]))<tbody class=\"alarm\">"
+      "<table class=\"rows required\">\(headerRow(["Requirement", "Result"]))<tbody class=\"alarm\">"
     ] + rows + ["</tbody></table>"]
   }
 
-  private static func losses(_ table: ScenarioTable) -> [String] {
-    var lines = ["<table class=\"rows\">\(head(["Failure"] + table.heads))"]
+  private static func scenarios(_ table: ScenarioTable) -> [String] {
+    var lines = ["<table class=\"rows\">\(headerRow(["Failure"] + table.columnHeadings))"]
     for (group, rows) in table.groups {
-      let style = group == .fatal ? "alarm" : group == .tooMuch ? "much" : "calm"
+      let style = group == .fatal ? "alarm" : group == .multipleFailures ? "much" : "calm"
       lines.append(
         "<tbody class=\"\(style)\">\n<tr class=\"group\"><th colspan=\"4\" scope=\"rowgroup\">"
           + "\(group.title)</th></tr>")
@@ -144,24 +144,25 @@ package enum TableHTML {
   }
 
   private static func cell(_ answer: ScenarioTable.Answer) -> String {
-    let sign =
+    let footnoteMarker =
       switch answer.outcome {
       case .works, .worksIfElsewhere: answer.isDegraded ? "!" : "✓"
       case .unknown: "?"
       case .mayFail, .down: "✕"
       }
-    return "<td\(answer.outcome.isBad ? " class=\"no\"" : "")><i aria-hidden=\"true\">\(sign)</i>"
-      + "\(answer.word + answer.sign)</td>"
+    return
+      "<td\(answer.outcome.needsHighlight ? " class=\"no\"" : "")><i aria-hidden=\"true\">\(footnoteMarker)</i>"
+      + "\(answer.word + answer.footnoteMarker)</td>"
   }
 
-  private static func limits(_ table: ToleranceTable) -> [String] {
+  private static func tolerances(_ table: ToleranceTable) -> [String] {
     func row(_ title: String, _ cells: [ToleranceTable.Cell]) -> String {
       "<tr><th scope=\"row\">\(HTMLPage.text(title))</th>"
         + cells.map {
           "<td\($0.isFatal ? " class=\"none\"" : "")>\(HTMLPage.text($0.text))</td>"
         }.joined() + "</tr>"
     }
-    return ["<table class=\"limits\">\(head(["Out of"] + table.columns.map(\.title)))<tbody>"]
+    return ["<table class=\"limits\">\(headerRow(["Out of"] + table.columns.map(\.title)))<tbody>"]
       + table.rows.enumerated().map { index, title in
         row(
           title.replacing(" ", with: "\u{A0}", maxReplacements: 1),
@@ -175,17 +176,17 @@ package enum TableHTML {
   // MARK: Provenance
 
   /// The most files that the footer lists.
-  private static let mostFiles = 12
+  private static let maxFooterFiles = 12
 
   /// Returns the footer with haplan's version and the Git blob ID of each input.
   private static func footer(_ report: TableReport) -> String {
     var seen: Set<String> = []
     let files = report.clusters.flatMap(\.cluster.files).compactMap { report.files.file($0) }
       .filter { seen.insert($0.path).inserted }
-    let names = files.prefix(mostFiles).map { file in
+    let names = files.prefix(maxFooterFiles).map { file in
       "\(XMLText.escaped(file.path)) (<span class=\"n\">\(GitBlobID.short(of: file.bytes))</span>)"
     }
-    let more = files.count > mostFiles ? ["\(files.count - mostFiles) more"] : []
+    let more = files.count > maxFooterFiles ? ["\(files.count - maxFooterFiles) more"] : []
     let program = ["haplan", report.version].filter { !$0.isEmpty }.joined(separator: " ")
     guard let first = files.first else { return "<footer><p>Generated by \(program).</p></footer>" }
     return "<footer><p>Generated by \(program) from \(Wording.listed(names + more)).</p>"

@@ -67,7 +67,10 @@ package enum TableJSON {
       $0.key("tolerance", .list(of: tolerance), "One row per component type.") {
         $0.assessment.tolerance(of: $0.service)
       }
-      $0.key("together", .list(of: together), "Simultaneous failures of several component types.") {
+      $0.key(
+        "together", .list(of: simultaneousFailures),
+        "Simultaneous failures of several component types."
+      ) {
         answer in
         answer.assessment.cluster.combinedFailures.map {
           ($0, answer.assessment.survives($0, service: answer.service))
@@ -110,7 +113,8 @@ package enum TableJSON {
     }
   }
 
-  private static var together: JSONForm<([Requirements.Failures], Assessment.Survival)> {
+  private static var simultaneousFailures: JSONForm<([Requirements.Failures], Assessment.Survival)>
+  {
     .object("A combination of failures.") {
       $0.key("failures", .map(of: .count, keys: "class"), "The number of failures of each type.") {
         $0.0.map { ($0.className, $0.count) }

@@ -49,13 +49,13 @@ package enum TableMarkdown {
     }
     if let detail = table.detail { parts.append([escaped(detail)]) }
     if let ground = table.ground { parts.append([strong(ground.capitalizedFirst + ":")]) }
-    if !table.losses.groups.isEmpty { parts.append(losses(table.losses)) }
-    if !table.losses.footnotes.isEmpty {
+    if !table.scenarios.groups.isEmpty { parts.append(scenarios(table.scenarios)) }
+    if !table.scenarios.footnotes.isEmpty {
       // Two trailing spaces make a line break, which the last line does not need.
-      let notes = table.losses.footnotes.map(escaped)
+      let notes = table.scenarios.footnotes.map(escaped)
       parts.append(notes.dropLast().map { $0 + "  " } + notes.suffix(1))
     }
-    if let limits = table.limits { parts.append(self.limits(limits)) }
+    if let tolerances = table.tolerances { parts.append(self.tolerances(tolerances)) }
     parts.append([escaped(table.topologyText)])
     if !table.conditions.isEmpty {
       parts += [
@@ -75,23 +75,23 @@ package enum TableMarkdown {
   }
 
   /// Returns the failure scenarios table, with a heading row for each section.
-  private static func losses(_ table: ScenarioTable) -> [String] {
+  private static func scenarios(_ table: ScenarioTable) -> [String] {
     let rows = table.groups.flatMap { group, rows -> [[String]] in
-      [["*\(group.title)*"] + table.heads.map { _ in "" }]
+      [["*\(group.title)*"] + table.columnHeadings.map { _ in "" }]
         + rows.map { row in
           let title = escaped(row.title)
           let details = row.details.isEmpty ? "" : ": " + escaped(row.details)
           return [(group == .fatal ? strong(title) : title) + details]
             + row.answers.map { answer in
-              let text = escaped(answer.word + answer.sign)
-              return group == .fatal && answer.outcome.isBad ? strong(text) : text
+              let text = escaped(answer.word + answer.footnoteMarker)
+              return group == .fatal && answer.outcome.needsHighlight ? strong(text) : text
             }
         }
     }
-    return grid(["Failure"] + table.heads, rows)
+    return grid(["Failure"] + table.columnHeadings, rows)
   }
 
-  private static func limits(_ table: ToleranceTable) -> [String] {
+  private static func tolerances(_ table: ToleranceTable) -> [String] {
     func cell(_ cell: ToleranceTable.Cell) -> String {
       cell.isFatal ? strong(escaped(cell.text)) : escaped(cell.text)
     }
@@ -117,10 +117,10 @@ package enum TableMarkdown {
   /// Escapes all Markdown syntax. It works on scalars, because a `|` followed by a combining mark
   /// still ends a cell.
   static func escaped(_ text: String) -> String {
-    Visible.text(text).escaped { markup.contains($0) ? "\\\($0)" : nil }
+    Visible.text(text).escaped { markupScalars.contains($0) ? "\\\($0)" : nil }
   }
 
-  private static let markup = Set("\\`*_{}[]<>|#~&".unicodeScalars)
+  private static let markupScalars = Set("\\`*_{}[]<>|#~&".unicodeScalars)
 }
 
 extension String {

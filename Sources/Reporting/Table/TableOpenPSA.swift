@@ -38,12 +38,12 @@ package enum TableOpenPSA {
     var doubles: [String] = []
     let defined = model.gates.indices.reversed().flatMap { index -> [String] in
       let name = index == model.gates.count - 1 ? root : "gate-\(index + 1)"
-      return define(name, model.gates[index], names, &doubles)
+      return definition(name, model.gates[index], names, &doubles)
     }
     return defined + doubles
   }
 
-  private static func define(
+  private static func definition(
     _ name: String, _ gate: (need: Int, parts: [ServiceFaultTree.Part]),
     _ names: [String], _ doubles: inout [String]
   ) -> [String] {

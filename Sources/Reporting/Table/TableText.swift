@@ -34,20 +34,22 @@ package enum TableText {
     func add(_ text: String) { parts.append(terminal.paragraph(text, rest: "  ")) }
     if let detail = table.detail { add(detail) }
     if let ground = table.ground { add("\(ground.capitalizedFirst):") }
-    if !table.losses.groups.isEmpty { parts.append(ScenarioText(table.losses, terminal).lines) }
-    if !table.losses.footnotes.isEmpty {
+    if !table.scenarios.groups.isEmpty {
+      parts.append(ScenarioText(table.scenarios, terminal).lines)
+    }
+    if !table.scenarios.footnotes.isEmpty {
       parts.append(
-        table.losses.footnotes.flatMap { note in
+        table.scenarios.footnotes.flatMap { note in
           terminal.paragraph(note, first: "  ", rest: note.first?.isLetter == true ? "  " : "    ")
         })
     }
-    if let limits = table.limits { parts.append(Self.limits(limits, terminal)) }
+    if let tolerances = table.tolerances { parts.append(Self.tolerances(tolerances, terminal)) }
     var facts = TextGrid(on: terminal)
     for fact in table.facts { facts.add([fact.label, fact.text]) }
-    parts.append([head("TOPOLOGY", terminal)] + facts.lines)
+    parts.append([heading("TOPOLOGY", terminal)] + facts.lines)
     if !table.conditions.isEmpty {
       parts.append(
-        [head(ReviewTable.conditionsTitle.uppercased(), terminal)]
+        [heading(ReviewTable.conditionsTitle.uppercased(), terminal)]
           + table.conditions.flatMap { terminal.paragraph($0, first: "  - ", rest: "    ") })
     }
     return Array(parts.joined(separator: [""]))
@@ -66,27 +68,27 @@ package enum TableText {
         }
       grid.add([status, .init(result.text + (result.detail.map { " (\($0))" } ?? ""))])
     }
-    return [head("REQUIREMENTS", terminal)] + grid.lines
+    return [heading("REQUIREMENTS", terminal)] + grid.lines
   }
 
-  private static func head(_ text: String, _ terminal: Terminal) -> String {
+  private static func heading(_ text: String, _ terminal: Terminal) -> String {
     "  " + terminal.theme.paint(text, .strong)
   }
 
   /// Returns the tolerance table, split into one block per column if it is too wide.
-  private static func limits(_ limits: ToleranceTable, _ terminal: Terminal) -> [String] {
+  private static func tolerances(_ tolerances: ToleranceTable, _ terminal: Terminal) -> [String] {
     func grid(_ columns: [ToleranceTable.Column]) -> TextGrid {
       var grid = TextGrid(on: terminal)
       grid.add(["FAILURES TOLERATED"] + columns.map(\.title), .strong)
-      for (index, title) in limits.rows.enumerated() {
+      for (index, title) in tolerances.rows.enumerated() {
         grid.add([.init(title)] + columns.map { cell($0.cells[index]) })
       }
       grid.add([.init(ToleranceTable.weakest)] + columns.map { cell($0.weakest) })
       return grid
     }
-    let whole = grid(limits.columns)
+    let whole = grid(tolerances.columns)
     if whole.fits { return whole.lines }
-    return Array(limits.columns.map { grid([$0]).lines }.joined(separator: [""]))
+    return Array(tolerances.columns.map { grid([$0]).lines }.joined(separator: [""]))
   }
 
   /// Returns a cell that is highlighted if it is fatal.

@@ -9,12 +9,12 @@ package struct Terminal: Sendable {
   /// The width assumed when the real one is unknown.
   package static let defaultWidth = 80
   /// The narrowest width that the layouts support.
-  private static let leastWidth = 40
+  private static let minWidth = 40
   /// The maximum width of prose, however wide the terminal is.
   private static let maxProseWidth = 100
 
   package init(width: Int = defaultWidth, theme: Theme = .plain, isASCII: Bool = false) {
-    self.width = max(width, Self.leastWidth)
+    self.width = max(width, Self.minWidth)
     self.theme = theme
     self.isASCII = isASCII
   }
@@ -36,8 +36,8 @@ package struct Terminal: Sendable {
   package func paragraph(
     _ text: String, first: String? = nil, rest: String = "", _ role: Theme.Role? = nil
   ) -> [String] {
-    let room = min(width, Self.maxProseWidth) - DisplayWidth.of(rest)
-    return Self.wrapped(shown(text), room).enumerated().map { index, line in
+    let availableWidth = min(width, Self.maxProseWidth) - DisplayWidth.of(rest)
+    return Self.wrapped(shown(text), availableWidth).enumerated().map { index, line in
       (index == 0 ? first ?? rest : rest) + theme.paint(line, role)
     }
   }
@@ -51,15 +51,19 @@ package struct Terminal: Sendable {
     }
   }
 
-  /// Returns at least one line, each of at most `room` columns unless a word is longer. The first
+  /// Returns at least one line, each of at most `availableWidth` columns unless a word is longer. The first
   /// line has `firstLine` columns, if that is given.
-  package static func wrapped(_ text: String, _ room: Int, firstLine: Int? = nil) -> [String] {
+  package static func wrapped(_ text: String, _ availableWidth: Int, firstLine: Int? = nil)
+    -> [String]
+  {
     var lines: [String] = []
     var line = ""
     var width = 0
-    for word in words(of: text, room: room) {
+    for word in words(of: text, availableWidth: availableWidth) {
       let more = DisplayWidth.of(String(word))
-      if width > 0, width + 1 + more > (lines.isEmpty ? firstLine ?? room : room) {
+      if width > 0,
+        width + 1 + more > (lines.isEmpty ? firstLine ?? availableWidth : availableWidth)
+      {
         lines.append(line)
         (line, width) = ("", 0)
       }
@@ -70,7 +74,7 @@ package struct Terminal: Sendable {
   }
 
   /// Splits text at spaces, but keeps a command in backticks whole if it fits on a line.
-  private static func words(of text: String, room: Int) -> [Substring] {
+  private static func words(of text: String, availableWidth: Int) -> [Substring] {
     let words = text.split(separator: " ")
     guard text.utf8.contains(UInt8(ascii: "`")) else { return words }
     var groups: [[Substring]] = []
@@ -83,7 +87,7 @@ package struct Terminal: Sendable {
     }
     return groups.flatMap { group in
       let whole = group.joined(separator: " ")
-      return DisplayWidth.of(whole) <= room ? [whole[...]] : group
+      return DisplayWidth.of(whole) <= availableWidth ? [whole[...]] : group
     }
   }
 

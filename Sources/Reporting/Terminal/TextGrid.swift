@@ -21,7 +21,7 @@ package struct TextGrid {
     self.indent = indent
   }
 
-  private static let gap = 2
+  private static let columnGap = 2
 
   /// Adds a row, which must have as many cells as the first.
   package mutating func add(_ cells: [Cell]) {
@@ -36,26 +36,28 @@ package struct TextGrid {
   private var columns: Range<Int> { 0..<(rows.first?.count ?? 0) }
 
   /// Returns the minimum width of a column, which is that of its longest word.
-  private func leastWidth(_ column: Int) -> Int {
+  private func minWidth(_ column: Int) -> Int {
     rows.flatMap { $0[column].text.split(separator: " ") }.map { DisplayWidth.of(String($0)) }.max()
       ?? 0
   }
 
-  private var room: Int { terminal.width - indent - Self.gap * max(0, columns.count - 1) }
+  private var availableWidth: Int {
+    terminal.width - indent - Self.columnGap * max(0, columns.count - 1)
+  }
 
   /// Whether it fits without breaking a word.
-  package var fits: Bool { columns.map(leastWidth).reduce(0, +) <= room }
+  package var fits: Bool { columns.map(minWidth).reduce(0, +) <= availableWidth }
 
   /// The column widths, narrowed wherever that adds the fewest lines.
   private var widths: [Int] {
     let texts = columns.map { column in rows.map { $0[column].text } }
     var widths = texts.map { $0.map(DisplayWidth.of).max() ?? 0 }
-    let least = columns.map(leastWidth)
+    let least = columns.map(minWidth)
     func height(_ column: Int, _ width: Int) -> Int {
       texts[column].reduce(0) { $0 + Terminal.wrapped($1, width).count }
     }
     var heights = columns.map { height($0, widths[$0]) }
-    while widths.reduce(0, +) > room {
+    while widths.reduce(0, +) > availableWidth {
       let choices = columns.filter { widths[$0] > least[$0] }.map { column in
         (column: column, height: height(column, widths[column] - 1))
       }
@@ -84,7 +86,8 @@ package struct TextGrid {
           let blanks = String(repeating: " ", count: max(0, widths[column] - DisplayWidth.of(text)))
           return terminal.theme.paint(text, row[column].role) + blanks
         }
-        return (lead + parts.joined(separator: String(repeating: " ", count: Self.gap))).trimmedEnd
+        return (lead + parts.joined(separator: String(repeating: " ", count: Self.columnGap)))
+          .trimmedEnd
       }
     }
   }

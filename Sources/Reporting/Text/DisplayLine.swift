@@ -5,7 +5,7 @@ struct DisplayLine {
   /// The most columns to show.
   static let widest = 120
   /// The number of bytes examined on each side of the focus.
-  private static let reach = 4 * widest
+  private static let contextBytes = 4 * widest
 
   let text: String
   /// The bytes that are shown, as offsets in the file.
@@ -26,11 +26,11 @@ struct DisplayLine {
       return
     }
     let focus = min(max(focus, line.lowerBound), line.upperBound)
-    var start = max(line.lowerBound, focus - Self.reach)
+    var start = max(line.lowerBound, focus - Self.contextBytes)
     if start > line.lowerBound {
       while start < focus, bytes[start] & 0xC0 == 0x80 { start += 1 }
     }
-    let end = min(line.upperBound, focus + Self.reach)
+    let end = min(line.upperBound, focus + Self.contextBytes)
     let pieces = Self.pieces(bytes[start..<end], isCut: end < line.upperBound)
     let columns = Self.columns(pieces)
     let total = columns.last ?? 0

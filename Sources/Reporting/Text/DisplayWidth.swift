@@ -20,16 +20,16 @@ package enum DisplayWidth {
   private static func isWide(_ value: UInt32) -> Bool {
     guard value >= 0x1100 else { return false }
     var low = 0
-    var high = wide.count
+    var high = wideRanges.count
     while low < high {
       let middle = (low + high) / 2
-      if value > wide[middle].upperBound { low = middle + 1 } else { high = middle }
+      if value > wideRanges[middle].upperBound { low = middle + 1 } else { high = middle }
     }
-    return low < wide.count && wide[low].contains(value)
+    return low < wideRanges.count && wideRanges[low].contains(value)
   }
 
   /// East_Asian_Width W and F (UAX #11, Unicode 14.0.0); unassigned gaps between wide ones are wide.
-  private static let wide: [ClosedRange<UInt32>] = [
+  private static let wideRanges: [ClosedRange<UInt32>] = [
     0x1100...0x115F, 0x231A...0x231B, 0x2329...0x232A, 0x23E9...0x23EC, 0x23F0...0x23F0,
     0x23F3...0x23F3, 0x25FD...0x25FE, 0x2614...0x2615, 0x2648...0x2653, 0x267F...0x267F,
     0x2693...0x2693, 0x26A1...0x26A1, 0x26AA...0x26AB, 0x26BD...0x26BE, 0x26C4...0x26C5,

@@ -3,8 +3,8 @@ package import Syntax
 /// The source files of a report, with each file's line map and secrets computed on demand.
 package final class FileTexts {
   private let files: [SourceFile]
-  private var maps: [FileID: LineMap] = [:]
-  private var scanned: [FileID: Secrets] = [:]
+  private var lineMaps: [FileID: LineMap] = [:]
+  private var secretsByFile: [FileID: Secrets] = [:]
 
   package init(_ files: [SourceFile]) { self.files = files }
 
@@ -27,17 +27,17 @@ package final class FileTexts {
 
   /// Returns the file's line map, which is cached.
   package func lines(_ id: FileID) -> LineMap {
-    if let map = maps[id] { return map }
+    if let map = lineMaps[id] { return map }
     let map = LineMap(file(id)?.bytes ?? [])
-    maps[id] = map
+    lineMaps[id] = map
     return map
   }
 
   /// Returns the secrets of a file, which is scanned once.
   func secrets(_ id: FileID) -> Secrets {
-    if let known = scanned[id] { return known }
+    if let known = secretsByFile[id] { return known }
     let secrets = Secrets(file(id)?.bytes ?? [])
-    scanned[id] = secrets
+    secretsByFile[id] = secrets
     return secrets
   }
 

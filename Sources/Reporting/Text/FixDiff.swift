@@ -3,14 +3,14 @@ internal import Syntax
 /// Previews a fix as `-` and `+` lines.
 struct FixDiff {
   /// The most lines to preview. A longer fix shows only its title.
-  private static let mostLines = 8
+  private static let maxLines = 8
   /// The largest affected region, in bytes, that is previewed.
-  private static let mostBytes = 16_384
+  private static let maxBytes = 16_384
 
   private let files: FileTexts
   private let theme: Theme
   /// The columns to the right of the sign.
-  private let room: Int
+  private let availableWidth: Int
 
   /// Returns the preview, or no lines if the fix differs between files, is too long, or changes
   /// nothing.
@@ -29,13 +29,13 @@ struct FixDiff {
       let count = Wording.counted(others.count, "more file")
       return areAlike && !own.isEmpty ? own + ["\(indent)and the same in \(count)"] : []
     }
-    let diff = FixDiff(files: files, theme: theme, room: width - indent.count - 2)
+    let diff = FixDiff(files: files, theme: theme, availableWidth: width - indent.count - 2)
     var lines: [String] = []
     for region in diff.regions(files.narrowed(edits), in: file) {
       guard let changed = diff.lines(of: region, in: file) else { return [] }
       lines += changed
     }
-    return lines.count <= mostLines ? lines.map { indent + $0 } : []
+    return lines.count <= maxLines ? lines.map { indent + $0 } : []
   }
 
   /// A run of whole lines and the edits within it.
@@ -62,7 +62,7 @@ struct FixDiff {
 
   /// Returns the changed lines of a region, or `nil` if it is too large.
   private func lines(of region: Region, in file: SourceFile) -> [String]? {
-    guard region.bytes.count <= Self.mostBytes else { return nil }
+    guard region.bytes.count <= Self.maxBytes else { return nil }
     let secrets = files.secrets(file.id)
     var after: [UInt8] = []
     var offset = region.bytes.lowerBound
@@ -94,7 +94,7 @@ struct FixDiff {
     lines.enumerated().map { index, line in
       let other = index < others.count ? others[index] : []
       let focus = zip(line, other).prefix { $0 == $1 }.count
-      let text = DisplayLine(line, line: 0..<line.count, focus: focus, width: room).text
+      let text = DisplayLine(line, line: 0..<line.count, focus: focus, width: availableWidth).text
       return theme.paint("\(sign) \(text)".trimmedEnd, role)
     }
   }

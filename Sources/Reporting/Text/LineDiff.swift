@@ -8,23 +8,28 @@ enum LineDiff {
   }
 
   /// The limit on the edit distance D.
-  static let mostDifferences = 800
+  static let maxEditDistance = 800
 
   static func changes<Line: Equatable>(from old: [Line], to new: [Line]) -> [Change] {
-    let head = zip(old, new).prefix { $0 == $1 }.count
-    let most = min(old.count, new.count) - head
+    let commonPrefixCount = zip(old, new).prefix { $0 == $1 }.count
+    let most = min(old.count, new.count) - commonPrefixCount
     let tail = zip(old.reversed(), new.reversed()).prefix(most).prefix { $0 == $1 }.count
-    let (left, right) = (old[head..<(old.count - tail)], new[head..<(new.count - tail)])
+    let (left, right) = (
+      old[commonPrefixCount..<(old.count - tail)], new[commonPrefixCount..<(new.count - tail)]
+    )
     if left.isEmpty && right.isEmpty { return [] }
-    guard !left.isEmpty, !right.isEmpty, let path = path(Array(left), Array(right)) else {
+    guard !left.isEmpty, !right.isEmpty,
+      let matchingLines = matchingLines(Array(left), Array(right))
+    else {
       return [Change(old: left.indices, new: right.indices)]
     }
-    return joined(path, head: head)
+    return joined(matchingLines, commonPrefixCount: commonPrefixCount)
   }
 
   /// Returns the index pairs of matching lines and of the end, or `nil` if D exceeds the limit.
-  private static func path<Line: Equatable>(_ old: [Line], _ new: [Line]) -> [(Int, Int)]? {
-    let bound = min(old.count + new.count, mostDifferences)
+  private static func matchingLines<Line: Equatable>(_ old: [Line], _ new: [Line]) -> [(Int, Int)]?
+  {
+    let bound = min(old.count + new.count, maxEditDistance)
     var furthest = [Int](repeating: 0, count: 2 * bound + 2)
     var trace: [[Int]] = []
     for depth in 0...bound {
@@ -41,7 +46,7 @@ enum LineDiff {
         }
         furthest[bound + diagonal] = x
         if x >= old.count, y >= new.count {
-          return steps(trace, bound, end: (old.count, new.count))
+          return backtrack(trace, bound, end: (old.count, new.count))
         }
       }
     }
@@ -49,7 +54,7 @@ enum LineDiff {
   }
 
   /// Backtracks through the trace and returns the index pairs of matching lines.
-  private static func steps(
+  private static func backtrack(
     _ trace: [[Int]], _ bound: Int, end: (Int, Int)
   ) -> [(Int, Int)] {
     var (x, y) = end
@@ -74,13 +79,15 @@ enum LineDiff {
   }
 
   /// Returns the changes between the matching lines.
-  private static func joined(_ pairs: [(Int, Int)], head: Int) -> [Change] {
+  private static func joined(_ pairs: [(Int, Int)], commonPrefixCount: Int) -> [Change] {
     var changes: [Change] = []
     var (x, y) = (0, 0)
     for (nextX, nextY) in pairs {
       if nextX > x || nextY > y {
         changes.append(
-          Change(old: (head + x)..<(head + nextX), new: (head + y)..<(head + nextY)))
+          Change(
+            old: (commonPrefixCount + x)..<(commonPrefixCount + nextX),
+            new: (commonPrefixCount + y)..<(commonPrefixCount + nextY)))
       }
       (x, y) = (nextX + 1, nextY + 1)
     }

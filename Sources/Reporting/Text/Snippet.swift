@@ -10,41 +10,42 @@ struct Snippet {
   }
 
   /// The most marks to show. The rest are only counted.
-  private static let mostMarks = 6
+  private static let maxMarks = 6
   /// Marks in one file share a block if they are at most this many lines apart.
-  private static let nearLines = 12
+  private static let maxLineDistance = 12
 
   private let files: FileTexts
   private let theme: Theme
   private let role: Theme.Role
   /// The width of the line numbers.
-  private let gutter: Int
+  private let gutterWidth: Int
   /// The columns to the right of the gutter.
-  private let room: Int
+  private let availableWidth: Int
 
   /// Returns the excerpts for `marks`, the first of which is the primary. Its block comes first,
   /// and each block has a location header.
   static func lines(
     _ marks: [Mark], files: FileTexts, theme: Theme, role: Theme.Role, width: Int = .max
   ) -> [String] {
-    let shown = marks.prefix(mostMarks).map { PlacedMark($0, files) }
+    let shown = marks.prefix(maxMarks).map { PlacedMark($0, files) }
     guard let primary = shown.first else { return [] }
     let last = shown.map { files.originalLine($0.lastLine, in: $0.file) }.max() ?? 1
-    let gutter = String(last).count
+    let gutterWidth = String(last).count
     let snippet = Snippet(
-      files: files, theme: theme, role: role, gutter: gutter, room: width - gutter - 3)
+      files: files, theme: theme, role: role, gutterWidth: gutterWidth,
+      availableWidth: width - gutterWidth - 3)
     var lines: [String] = []
     for block in blocks(shown) {
       let isFirst = block.contains { $0.mark.span == primary.mark.span && $0.mark.isPrimary }
       let place = isFirst ? primary : block[0]
       lines.append(
-        "\(snippet.pad)\(theme.paint(isFirst ? "-->" : ":::", .place)) "
+        "\(snippet.gutterPadding)\(theme.paint(isFirst ? "-->" : ":::", .place)) "
           + files.place(place.mark.span))
       lines += snippet.block(block)
     }
     if marks.count > shown.count {
       lines.append(
-        "\(snippet.pad)\(theme.paint("=", .place)) and \(marks.count - shown.count) more")
+        "\(snippet.gutterPadding)\(theme.paint("=", .place)) and \(marks.count - shown.count) more")
     }
     return lines
   }
@@ -59,7 +60,7 @@ struct Snippet {
       var block: [PlacedMark] = []
       var end = 0
       for mark in here {
-        if !block.isEmpty, mark.firstLine > end + nearLines {
+        if !block.isEmpty, mark.firstLine > end + maxLineDistance {
           blocks.append(block)
           block = []
           end = 0
@@ -76,7 +77,7 @@ struct Snippet {
     return blocks
   }
 
-  private var pad: String { String(repeating: " ", count: gutter + 1) }
+  private var gutterPadding: String { String(repeating: " ", count: gutterWidth + 1) }
 
   private var bar: String { theme.paint("|", .place) }
 
@@ -87,7 +88,7 @@ struct Snippet {
     for mark in marks {
       for (line, part) in mark.parts(files) { byLine[line, default: []].append(part) }
     }
-    var lines = ["\(pad)\(bar)"]
+    var lines = ["\(gutterPadding)\(bar)"]
     var previous: Int?
     for (number, parts) in byLine.sorted(by: { $0.key < $1.key }) {
       if let previous, number == previous + 2 {
@@ -111,12 +112,13 @@ struct Snippet {
     repeat {
       let focus = rest.first { $0.isPrimary } ?? rest.first
       let display = DisplayLine(
-        bytes, line: range, focus: focus?.range.lowerBound ?? range.lowerBound, width: room)
+        bytes, line: range, focus: focus?.range.lowerBound ?? range.lowerBound,
+        width: availableWidth)
       let here = rest.filter { display.shows($0.range.lowerBound) || $0 == focus }
       rest.removeAll { here.contains($0) }
       lines.append("\(numbered(files.originalLine(number, in: file))) \(display.text)".trimmedEnd)
-      lines += Underline(here, on: display, width: room).lines(theme, role).map {
-        "\(pad)\(bar) \($0)"
+      lines += Underline(here, on: display, width: availableWidth).lines(theme, role).map {
+        "\(gutterPadding)\(bar) \($0)"
       }
     } while !rest.isEmpty
     return lines
@@ -124,7 +126,7 @@ struct Snippet {
 
   private func numbered(_ number: Int) -> String {
     let label = String(number)
-    let blanks = String(repeating: " ", count: max(0, gutter - label.count))
+    let blanks = String(repeating: " ", count: max(0, gutterWidth - label.count))
     return "\(theme.paint(blanks + label, .place)) \(bar)"
   }
 }

@@ -33,7 +33,7 @@ struct Underline {
     }
     let hanging = marks.indices.filter { $0 != inline && !marks[$0].label.isEmpty }
       .map { marks[$0] }.sorted { $0.range.lowerBound < $1.range.lowerBound }
-    var lines = [signs(theme, role)]
+    var lines = [underlineRow(theme, role)]
     if let inline, !marks[inline].label.isEmpty {
       let mark = marks[inline]
       lines[0] += theme.paint(" " + mark.label, mark.isPrimary ? role : .place)
@@ -64,7 +64,7 @@ struct Underline {
   }
 
   /// Returns the row of `^` and `-`. The primary mark wins where they overlap.
-  private func signs(_ theme: Theme, _ role: Theme.Role) -> String {
+  private func underlineRow(_ theme: Theme, _ role: Theme.Role) -> String {
     var row = [UInt8](repeating: UInt8(ascii: " "), count: marks.map(\.range.upperBound).max() ?? 0)
     for mark in marks.sorted(by: { !$0.isPrimary && $1.isPrimary }) {
       let sign = UInt8(ascii: mark.isPrimary ? "^" : "-")
@@ -74,11 +74,11 @@ struct Underline {
     var rest = row[...]
     while let first = rest.first {
       let run = rest.prefix { $0 == first }
-      let signs = String(decoding: run, as: UTF8.self)
+      let underlineRow = String(decoding: run, as: UTF8.self)
       switch first {
-      case UInt8(ascii: "^"): text += theme.paint(signs, role)
-      case UInt8(ascii: "-"): text += theme.paint(signs, .place)
-      default: text += signs
+      case UInt8(ascii: "^"): text += theme.paint(underlineRow, role)
+      case UInt8(ascii: "-"): text += theme.paint(underlineRow, .place)
+      default: text += underlineRow
       }
       rest = rest.dropFirst(run.count)
     }

@@ -4,7 +4,7 @@ package import Syntax
 /// must match its file, so secrets cannot be masked; the context stops before any line that has
 /// one.
 package struct UnifiedDiff {
-  private static let context = 3
+  private static let contextLines = 3
 
   /// The patch, which is empty if nothing differs.
   package private(set) var bytes: [UInt8] = []
@@ -16,17 +16,18 @@ package struct UnifiedDiff {
   private let before: [ArraySlice<UInt8>]
   private let after: [ArraySlice<UInt8>]
   /// The indices of the old lines that have a secret.
-  private let secret: Set<Int>
+  private let secretLineIndices: Set<Int>
 
   /// Creates the diff. `name` is the path relative to the repository root.
   package init(name: String, from old: [UInt8], to new: [UInt8]) {
     (before, after) = (Self.lines(of: old), Self.lines(of: new))
-    secret = Self.linesWithSecrets(in: old)
+    secretLineIndices = Self.linesWithSecrets(in: old)
     let changes = LineDiff.changes(from: before, to: after)
     guard !changes.isEmpty else { return }
     let added = Self.linesWithSecrets(in: new)
-    exposesSecret = changes.contains { [secret] change in
-      change.old.contains(where: secret.contains) || change.new.contains(where: added.contains)
+    exposesSecret = changes.contains { [secretLineIndices] change in
+      change.old.contains(where: secretLineIndices.contains)
+        || change.new.contains(where: added.contains)
     }
     bytes = Self.header(name)
     for group in grouped(changes) { append(group) }
@@ -48,9 +49,9 @@ package struct UnifiedDiff {
   private static func linesWithSecrets(in bytes: [UInt8]) -> Set<Int> {
     var lines: Set<Int> = []
     var (line, offset) = (0, 0)
-    for secret in SecretScanner.ranges(in: bytes) {
-      line += bytes[offset..<secret.lowerBound].count { $0 == UInt8(ascii: "\n") }
-      offset = secret.lowerBound
+    for secretLineIndices in SecretScanner.ranges(in: bytes) {
+      line += bytes[offset..<secretLineIndices.lowerBound].count { $0 == UInt8(ascii: "\n") }
+      offset = secretLineIndices.lowerBound
       lines.insert(line)
     }
     return lines
@@ -58,8 +59,8 @@ package struct UnifiedDiff {
 
   private static func header(_ name: String) -> [UInt8] {
     var output = Array("diff --git \(quoted("a/\(name)")) \(quoted("b/\(name)"))\n".utf8)
-    output += Array("--- \(quoted("a/\(name)"))\(tab(name))\n".utf8)
-    output += Array("+++ \(quoted("b/\(name)"))\(tab(name))\n".utf8)
+    output += Array("--- \(quoted("a/\(name)"))\(trailingTab(name))\n".utf8)
+    output += Array("+++ \(quoted("b/\(name)"))\(trailingTab(name))\n".utf8)
     return output
   }
 
@@ -80,8 +81,8 @@ package struct UnifiedDiff {
     var groups: [[LineDiff.Change]] = []
     for change in changes {
       if let last = groups.last?.last,
-        change.old.lowerBound - last.old.upperBound <= 2 * Self.context,
-        !(last.old.upperBound..<change.old.lowerBound).contains(where: secret.contains)
+        change.old.lowerBound - last.old.upperBound <= 2 * Self.contextLines,
+        !(last.old.upperBound..<change.old.lowerBound).contains(where: secretLineIndices.contains)
       {
         groups[groups.count - 1].append(change)
       } else {
@@ -93,12 +94,12 @@ package struct UnifiedDiff {
 
   private mutating func append(_ group: [LineDiff.Change]) {
     guard let first = group.first, let last = group.last else { return }
-    let following = (last.old.upperBound..<before.count).prefix(Self.context)
-    let trail = following.prefix { !secret.contains($0) }.count
+    let following = (last.old.upperBound..<before.count).prefix(Self.contextLines)
+    let trail = following.prefix { !secretLineIndices.contains($0) }.count
     // `patch` assumes that a hunk with more leading than trailing context ends the file.
     let preceding = (0..<first.old.lowerBound).suffix(
-      trail < following.count ? trail : Self.context)
-    let lead = preceding.reversed().prefix { !secret.contains($0) }.count
+      trail < following.count ? trail : Self.contextLines)
+    let lead = preceding.reversed().prefix { !secretLineIndices.contains($0) }.count
     if trail == 0, !following.isEmpty { lacksContext = true }
     let old = (first.old.lowerBound - lead)..<(last.old.upperBound + trail)
     let new = (first.new.lowerBound - lead)..<(last.new.upperBound + trail)
@@ -132,7 +133,7 @@ package struct UnifiedDiff {
   }
 
   /// Returns the tab that must follow a name with a space, so that tools do not truncate it.
-  private static func tab(_ name: String) -> String { name.contains(" ") ? "\t" : "" }
+  private static func trailingTab(_ name: String) -> String { name.contains(" ") ? "\t" : "" }
 
   /// Quotes a name with special characters as Git does.
   private static func quoted(_ name: String) -> String {

@@ -3,7 +3,8 @@ package enum Visible {
   /// Returns the text with control characters, line breaks, bidirectional marks and invisible
   /// characters written as `\u{…}`.
   package static func text(_ text: String) -> String {
-    guard text.utf8.contains(where: mayBeginHidden), text.unicodeScalars.contains(where: isHidden)
+    guard text.utf8.contains(where: canStartHiddenScalar),
+      text.unicodeScalars.contains(where: isHidden)
     else { return text }
     return text.escaped { isHidden($0) ? escape($0) : nil }
   }
@@ -25,7 +26,7 @@ package enum Visible {
   }
 
   /// Returns whether a hidden scalar can start with this byte, as a fast precheck.
-  static func mayBeginHidden(_ byte: UInt8) -> Bool {
+  static func canStartHiddenScalar(_ byte: UInt8) -> Bool {
     switch byte {
     case 0..<0x20, 0x7F, 0xC2, 0xD8, 0xE2, 0xEF, 0xF3: true
     default: false

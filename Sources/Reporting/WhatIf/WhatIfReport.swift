@@ -66,13 +66,13 @@ extension WhatIfReport.Answer {
   /// Whether several sides of a partition could form a quorum, so that the etcd leader decides.
   var isLeaderContested: Bool {
     guard case .sides(let sides, let shared) = self else { return false }
-    return !shared.isEmpty && sides.withQuorum > 1
+    return !shared.isEmpty && sides.sidesWithQuorum > 1
   }
 }
 
 extension [WhatIfReport.Side] {
   /// The number of sides that have quorum when each is evaluated on its own.
-  var withQuorum: Int {
+  var sidesWithQuorum: Int {
     count { side in side.services.contains { $0.service == .etcdQuorum && $0.status == .works } }
   }
 }

@@ -20,11 +20,11 @@ package enum WhatIfText {
     case .services(let outcomes, let left):
       let doubt = entry.doubt.map { terminal.paragraph("\($0.sentence).", first: "? ", rest: "  ") }
       return strong(heading(entry)) + rows(outcomes, terminal) + (doubt ?? [])
-        + remainder(left, terminal)
+        + remainingTolerance(left, terminal)
     case .sides(let sides, let shared):
       let split = sides.map { $0.names.joined(separator: ", ") }.joined(separator: " | ")
       return strong(heading(entry) + ", partitioned into \(split)")
-        + terminal.paragraph(quorumRemark(sides, shared.map { entry.memberAliases[$0] ?? $0 }))
+        + terminal.paragraph(quorumNote(sides, shared.map { entry.memberAliases[$0] ?? $0 }))
         + sides.flatMap { lines(of: $0, isContested: entry.answer.isLeaderContested, terminal) }
     case .scenarios(let scenarios): return sweep(entry, scenarios, terminal)
     }
@@ -66,7 +66,9 @@ package enum WhatIfText {
     }
   }
 
-  private static func remainder(_ left: [WhatIfReport.Left], _ terminal: Terminal) -> [String] {
+  private static func remainingTolerance(_ left: [WhatIfReport.Left], _ terminal: Terminal)
+    -> [String]
+  {
     guard !left.isEmpty else { return [] }
     let spare = left.filter { $0.count > 0 }.map {
       Wording.counted($0.count, "more \(Wording.noun(of: $0.failureClass))")
@@ -95,8 +97,8 @@ package enum WhatIfText {
   }
 
   /// Says how many sides can write, which readers need before the status of each side.
-  private static func quorumRemark(_ sides: [WhatIfReport.Side], _ shared: [String]) -> String {
-    guard sides.withQuorum > 1 else {
+  private static func quorumNote(_ sides: [WhatIfReport.Side], _ shared: [String]) -> String {
+    guard sides.sidesWithQuorum > 1 else {
       return "At most one side has etcd quorum, and only that side accepts writes."
     }
     guard !shared.isEmpty else {

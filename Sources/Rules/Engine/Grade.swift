@@ -25,11 +25,11 @@ package struct Grade: Hashable, Sendable {
   /// A warning, lowered to a note in the `lab` profile.
   package static let warning = Grade(lab: .note, standard: .warning, prod: .warning)
   /// A warning in every profile, for a mistake that is unrelated to high availability.
-  package static let flaw = Grade(lab: .warning, standard: .warning, prod: .warning)
+  package static let alwaysWarning = Grade(lab: .warning, standard: .warning, prod: .warning)
   /// A warning that is not reported in the `lab` profile.
-  package static let weakness = Grade(lab: nil, standard: .warning, prod: .warning)
+  package static let warningExceptInLab = Grade(lab: nil, standard: .warning, prod: .warning)
   /// A warning in `prod` and a note in `standard`; not reported in `lab`.
-  package static let caution = Grade(lab: nil, standard: .note, prod: .warning)
+  package static let warningInProd = Grade(lab: nil, standard: .note, prod: .warning)
   /// A note that is not reported in the `lab` profile.
   package static let advice = Grade(lab: nil, standard: .note, prod: .note)
 

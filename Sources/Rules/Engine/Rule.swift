@@ -14,7 +14,7 @@ extension Rule {
   static func mergedViolations(in view: ClusterView) -> [Violation] {
     var mergedViolations: [Violation] = []
     var places: [String: Int] = [:]
-    for violation in Self().violations(in: view) where !violation.isDisproved {
+    for violation in Self().violations(in: view) where !violation.isContradictedByLiveState {
       if let cause = violation.cause {
         if let place = places[cause] {
           mergedViolations[place].merge(violation, "also here")
@@ -25,7 +25,7 @@ extension Rule {
       mergedViolations.append(violation)
     }
     return !mergedViolations.isEmpty && view.cluster.usesDqlite
-      ? mergedViolations.map(\.aboutDqlite) : mergedViolations
+      ? mergedViolations.map(\.rephrasedForDqlite) : mergedViolations
   }
 }
 

@@ -20,9 +20,9 @@ package enum RuleEngine {
   ) -> [Finding] {
     let judged = rules.flatMap { evaluate($0, view, loudness) }
     if judged.isEmpty { return [] }
-    let silenced = Set(judged.flatMap(silences))
+    let silenced = Set(judged.flatMap(supersededKeys))
     let remaining = judged.filter { entry in
-      !silenced.contains(Silence(rule: entry.about.name, subject: entry.violation.subject))
+      !silenced.contains(SupersededKey(rule: entry.about.name, subject: entry.violation.subject))
     }
     var seen: Set<Key> = []
     return
@@ -31,7 +31,7 @@ package enum RuleEngine {
         let (span, message) = (entry.violation.span, entry.violation.message)
         return seen.insert(Key(rule: entry.about.name, span: span, message: message)).inserted
       }
-      .sorted(by: inOrder)
+      .sorted(by: areInIncreasingOrder)
       .map { finding($0, cluster: view.cluster.name, edits) }
   }
 
@@ -42,7 +42,7 @@ package enum RuleEngine {
     let violation: Violation
   }
 
-  private struct Silence: Hashable {
+  private struct SupersededKey: Hashable {
     let rule: String
     let subject: String
   }
@@ -94,7 +94,8 @@ package enum RuleEngine {
     var end = violations[0].span
     for violation in violations {
       if let last = result.last, areAdjacent(end, violation.span, view),
-        pattern(last, view) == pattern(violation, view), let whole = last.with(violation)
+        similarityKey(last, view) == similarityKey(violation, view),
+        let whole = last.with(violation)
       {
         result[result.count - 1] = whole
       } else {
@@ -106,7 +107,7 @@ package enum RuleEngine {
   }
 
   /// Returns a key that is equal for violations that differ only in the offending text.
-  private static func pattern(_ violation: Violation, _ view: ClusterView) -> [String?] {
+  private static func similarityKey(_ violation: Violation, _ view: ClusterView) -> [String?] {
     let text = view.file(violation.span.file)?.text(violation.span) ?? ""
     return [
       text.isEmpty ? violation.message : violation.message.replacing(text, with: ""),
@@ -126,15 +127,15 @@ package enum RuleEngine {
   }
 
   /// Returns the rule and subject pairs that this entry supersedes.
-  private static func silences(of entry: Entry) -> [Silence] {
+  private static func supersededKeys(of entry: Entry) -> [SupersededKey] {
     entry.about.supersedes.flatMap { rule in
       ([entry.violation.subject] + entry.violation.additionalSubjects).map {
-        Silence(rule: rule, subject: $0)
+        SupersededKey(rule: rule, subject: $0)
       }
     }
   }
 
-  private static func inOrder(_ left: Entry, _ right: Entry) -> Bool {
+  private static func areInIncreasingOrder(_ left: Entry, _ right: Entry) -> Bool {
     (left.violation.span, left.about.name, left.violation.message)
       < (right.violation.span, right.about.name, right.violation.message)
   }

@@ -33,9 +33,9 @@ package enum StartupFailures {
     for rule in rules {
       let violations = rule.mergedViolations(in: view)
       isSilent = isSilent && violations.isEmpty
-      for violation in violations where !violation.stops.isEmpty {
+      for violation in violations where !violation.failingInvocations.isEmpty {
         guard !isAccepted(rule.about, violation.span) else { continue }
-        refused += violation.stops.filter { new in !refused.contains { $0 === new } }
+        refused += violation.failingInvocations.filter { new in !refused.contains { $0 === new } }
       }
     }
     return isSilent ? nil : refused

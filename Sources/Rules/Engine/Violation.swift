@@ -47,7 +47,7 @@ package struct Violation: Sendable {
   /// A key for the underlying mistake. A rule's violations with the same key are merged into one.
   package var cause: String?
   /// The invocations that this problem stops from starting. Only `StartupFailures.rules` may set it.
-  package var stops: [Invocation] = []
+  package var failingInvocations: [Invocation] = []
 
   package init(_ message: String, of componentTitle: String? = nil, at span: Span) {
     self.message = componentTitle.map { "\($0): \(message)" } ?? message
@@ -57,7 +57,9 @@ package struct Violation: Sendable {
 
   /// Whether all components that should fail to start are running, which means that the command
   /// line was truncated rather than wrong.
-  var isDisproved: Bool { !stops.isEmpty && stops.allSatisfy(\.isRunning) }
+  var isContradictedByLiveState: Bool {
+    !failingInvocations.isEmpty && failingInvocations.allSatisfy(\.isRunning)
+  }
 
   /// The first fix. Setting it replaces all fixes.
   var fix: Fix? {
@@ -82,7 +84,9 @@ package struct Violation: Sendable {
     if other.span != span { related.append(Related(label, at: other.span)) }
     related += other.related
     additionalSubjects += [other.subject] + other.additionalSubjects
-    stops += other.stops.filter { new in !stops.contains { $0 === new } }
+    failingInvocations += other.failingInvocations.filter { new in
+      !failingInvocations.contains { $0 === new }
+    }
     let all = fixes + other.fixes
     guard let fix = all.first else { return }
     let title = all.allSatisfy { $0.title == fix.title } ? fix.title : help ?? fix.title

@@ -28,7 +28,7 @@ extension ClusterView {
       "systemd ends the command \(place), so later flags are ignored", of: component.program,
       at: end)
     violation.related = marks.dropFirst().map { .init(others, at: $0.span) }
-    violation.stops = invocations(around: end, of: component).filter { invocation in
+    violation.failingInvocations = invocations(around: end, of: component).filter { invocation in
       let given = component.neededFlags.compactMap { invocation.flag($0)?.flag.nameSpan }
       return !given.isEmpty
         && given.allSatisfy { $0.file == end.file && end.start < $0.start }

@@ -9,15 +9,16 @@ struct DetectionLimit {
     /// The detection time in milliseconds.
     let detection: Int64
     let limit: Int64
-    let isGrace: Bool
+    let isGracePeriod: Bool
 
     var comparison: String {
-      let name = isGrace ? "--node-monitor-grace-period" : "the leader election renew deadline"
+      let name =
+        isGracePeriod ? "--node-monitor-grace-period" : "the leader election renew deadline"
       return "\(name) is \(DetectionLimit.text(limit))"
     }
 
     var effect: String {
-      (isGrace ? "nodes turn NotReady" : "controllers lose their leases")
+      (isGracePeriod ? "nodes turn NotReady" : "controllers lose their leases")
         + " after \(DetectionLimit.text(limit))"
     }
   }
@@ -61,10 +62,10 @@ struct DetectionLimit {
   /// Returns the limit that a detection time in milliseconds exceeds, if any.
   func exceeded(by detection: Int64) -> Excess? {
     if let grace, detection > grace {
-      return Excess(detection: detection, limit: grace, isGrace: true)
+      return Excess(detection: detection, limit: grace, isGracePeriod: true)
     }
     if let renewDeadline, detection > renewDeadline {
-      return Excess(detection: detection, limit: renewDeadline, isGrace: false)
+      return Excess(detection: detection, limit: renewDeadline, isGracePeriod: false)
     }
     return nil
   }

@@ -17,7 +17,7 @@ extension Cluster {
 
 extension Violation {
   /// The same violation with dqlite as its subject instead of etcd.
-  var aboutDqlite: Violation {
+  var rephrasedForDqlite: Violation {
     func renamed(_ text: String) -> String {
       text.split(separator: " ", omittingEmptySubsequences: false)
         .map { ["etcd", "etcd:", "etcd's"].contains($0) ? "dqlite" + $0.dropFirst(4) : $0 }

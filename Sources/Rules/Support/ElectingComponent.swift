@@ -61,7 +61,7 @@ final class ElectingComponent {
   }
 
   /// A fix that copies the durations of the other replicas, if they all agree.
-  var fixLikeOthers: Fix? {
+  var fixCopyingReplicas: Fix? {
     view.fixMatchingReplicas(
       invocation,
       LeaderElection.Timing.allCases.map { ($0.flag, GoDuration.format($0.standard)) })

@@ -31,7 +31,7 @@ struct EtcdListeners {
       return .nobody
     }
     if same.isEmpty || IPAddress.parse(url.host)?.isUnspecified == true { return .unknown }
-    let reached = same.filter { Self.reaches($0, url) }
+    let reached = same.filter { Self.canReach($0, url) }
     guard let first = reached.first?.scheme else { return .nobody }
     let isServed = url.scheme == nil || reached.contains { $0.scheme == url.scheme }
     return isServed ? .served : .scheme(first)
@@ -46,7 +46,7 @@ struct EtcdListeners {
 
   /// Returns whether `url` could reach the listener. A hostname may resolve to any address, and any
   /// non-loopback address may be routed to another.
-  private static func reaches(_ listener: EndpointURL, _ url: EndpointURL) -> Bool {
+  private static func canReach(_ listener: EndpointURL, _ url: EndpointURL) -> Bool {
     IPAddress.parse(listener.host)?.isUnspecified == true || url.isNamed
       || listener.isLoopback == url.isLoopback
   }
@@ -90,7 +90,7 @@ extension ClusterView {
   }
 
   /// Returns the invocations of the API servers that can reach no etcd endpoint and so fail to start.
-  func unserved(_ servers: [APIServer]) -> [Invocation] {
+  func invocationsWithoutEtcd(_ servers: [APIServer]) -> [Invocation] {
     servers.filter { server in
       !server.servers.endpoints.isEmpty
         && server.servers.endpoints.allSatisfy { endpoint in

@@ -23,8 +23,8 @@ final class EtcdProcess {
     view.fixMatchingReplicas(
       invocation,
       [
-        (EtcdTiming.heartbeatFlag, String(EtcdTiming.standardHeartbeat)),
-        (EtcdTiming.electionFlag, String(EtcdTiming.standardElection)),
+        (EtcdTiming.heartbeatFlag, String(EtcdTiming.defaultHeartbeat)),
+        (EtcdTiming.electionFlag, String(EtcdTiming.defaultElectionTimeout)),
       ])
   }
 

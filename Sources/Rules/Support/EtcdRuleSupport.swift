@@ -15,7 +15,7 @@ extension EtcdCluster {
   }
 
   /// A phrase that follows a member count if the count was inferred from etcd endpoints, else empty.
-  var countedBy: String {
+  var countSourcePhrase: String {
     guard case .namedByEndpoints = membership else { return "" }
     return " listed in --etcd-servers\(name == nil ? "" : "-overrides")"
   }

@@ -12,7 +12,7 @@ enum ExampleCluster {
   ]
 
   /// The API server flag that lists all three external members.
-  static let everyMember =
+  static let allMembersFlag =
     "etcd-servers: https://10.0.0.21:2379,https://10.0.0.22:2379,https://10.0.0.23:2379"
 
   /// Returns a spec of three nodes with these API server flags, and three external etcd members.

@@ -44,7 +44,7 @@ enum ExampleLoadBalancer {
   }
 
   /// Returns an HAProxy config whose `defaults` section is shared with a web backend.
-  static func besideWeb(_ defaults: String, _ lines: String...) -> String {
+  static func haproxyWithWebBackend(_ defaults: String, _ lines: String...) -> String {
     haproxy(lines.joined(separator: "\n  ")).replacing(
       "  mode tcp\n  timeout connect 5s\n",
       with: "  mode tcp\n  timeout connect 5s\n  \(defaults)\n") + """

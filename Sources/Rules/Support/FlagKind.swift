@@ -4,7 +4,7 @@ import Syntax
 /// The syntax and range of the values that a flag accepts.
 struct FlagKind: Sendable {
   /// A description of the valid values, for use in help.
-  let wanted: String
+  let expectedValues: String
   /// Whether the value is a comma-separated list.
   var isList = false
   /// Whether the component skips an invalid list item instead of exiting.
@@ -16,12 +16,13 @@ struct FlagKind: Sendable {
 
   /// Returns the kind for a comma-separated list whose items satisfy `accepts`.
   private static func list(
-    _ wanted: String, skipsInvalidItems: Bool = false,
+    _ expectedValues: String, skipsInvalidItems: Bool = false,
     guesses: @escaping @Sendable (String) -> [String?] = { _ in [] },
     accepts: @escaping @Sendable (String) -> Bool
   ) -> FlagKind {
     FlagKind(
-      wanted: wanted, isList: true, skipsInvalidItems: skipsInvalidItems, guesses: guesses,
+      expectedValues: expectedValues, isList: true, skipsInvalidItems: skipsInvalidItems,
+      guesses: guesses,
       accepts: accepts)
   }
 
@@ -45,22 +46,22 @@ struct FlagKind: Sendable {
   static func of(_ name: String, _ component: Component) -> FlagKind? {
     let specific: FlagKind? =
       switch component {
-      case .etcd: ofEtcd(name)
+      case .etcd: etcdKind(name)
       case .apiServer: ofAPIServer(name)
-      case .controllerManager, .scheduler: ofController(name, component)
+      case .controllerManager, .scheduler: controllerKind(name, component)
       }
-    return specific ?? ofAnyComponent(name, component)
+    return specific ?? commonKind(name, component)
   }
 
-  private static func ofEtcd(_ name: String) -> FlagKind? {
+  private static func etcdKind(_ name: String) -> FlagKind? {
     switch name {
     case EtcdTiming.heartbeatFlag, EtcdTiming.electionFlag:
       FlagKind(
-        wanted: "milliseconds without a unit, such as 1000",
+        expectedValues: "milliseconds without a unit, such as 1000",
         guesses: { [$0, repairedMilliseconds($0)] }
       ) { EtcdTiming.milliseconds($0) != nil }
     case "initial-cluster-state":
-      FlagKind(wanted: "new or existing", guesses: { [$0, $0.lowercased()] }) {
+      FlagKind(expectedValues: "new or existing", guesses: { [$0, $0.lowercased()] }) {
         $0 == "new" || $0 == "existing"
       }
     case "listen-client-urls", "listen-peer-urls", "listen-metrics-urls":
@@ -70,20 +71,21 @@ struct FlagKind: Sendable {
     case "advertise-client-urls", "initial-advertise-peer-urls":
       list("URLs with a port and no path, such as https://10.0.0.1:2379") { isEtcdURL($0) }
     case "initial-cluster":
-      list("name=URL pairs, such as e1=https://10.0.0.1:2380", accepts: isMember)
+      list("name=URL pairs, such as e1=https://10.0.0.1:2380", accepts: isInitialClusterEntry)
     case "auth-token":
       FlagKind(
-        wanted: "simple, or jwt with options, such as jwt,pub-key=a,priv-key=b,sign-method=RS256"
+        expectedValues:
+          "simple, or jwt with options, such as jwt,pub-key=a,priv-key=b,sign-method=RS256"
       ) {
         $0.isEmpty || $0.hasPrefix("simple") || $0.contains("sign-method=")
       }
     case "auto-compaction-retention":
-      FlagKind(wanted: "a number of hours or a duration, such as 8h") {
+      FlagKind(expectedValues: "a number of hours or a duration, such as 8h") {
         $0.isEmpty || GoInt.parse($0) != nil || duration($0) != nil
       }
     case "log-level":
       FlagKind(
-        wanted: "debug, info, warn, error, dpanic, panic or fatal",
+        expectedValues: "debug, info, warn, error, dpanic, panic or fatal",
         guesses: { [$0, $0.lowercased() == "warning" ? "warn" : nil] }
       ) {
         ["", "debug", "info", "warn", "error", "dpanic", "panic", "fatal"].contains($0.lowercased())
@@ -95,9 +97,9 @@ struct FlagKind: Sendable {
   private static func ofAPIServer(_ name: String) -> FlagKind? {
     switch name {
     case APIServerCount.countFlag:
-      FlagKind(wanted: "a positive integer") { GoInt.parse($0).map { $0 > 0 } ?? false }
+      FlagKind(expectedValues: "a positive integer") { GoInt.parse($0).map { $0 > 0 } ?? false }
     case "advertise-address", "bind-address":
-      FlagKind(wanted: "an IP address", guesses: { _ in [] }, accepts: isAddress)
+      FlagKind(expectedValues: "an IP address", guesses: { _ in [] }, accepts: isAddress)
     case "etcd-servers":
       list(
         "URLs with a port, such as https://10.0.0.1:2379", skipsInvalidItems: true,
@@ -106,55 +108,55 @@ struct FlagKind: Sendable {
       // A resource in the core group is written with a leading slash.
       list(
         "group/resource#url;url, such as /events#https://10.0.0.1:2379", guesses: { ["/" + $0] },
-        accepts: isOverride)
+        accepts: isServersOverride)
     case "service-account-issuer":
-      FlagKind(wanted: "a single issuer (repeat the flag for more)") {
+      FlagKind(expectedValues: "a single issuer (repeat the flag for more)") {
         !$0.isEmpty && !($0.contains(":") && $0.contains(" "))
       }
     case "service-node-port-range":
       FlagKind(
-        wanted: "a port range, such as 30000-32767",
+        expectedValues: "a port range, such as 30000-32767",
         guesses: { [$0, $0.replacing(":", with: "-").filter { $0 != " " }] }, accepts: isPortRange)
     case "service-account-max-token-expiration":
-      FlagKind(wanted: "a duration of at least 1h, such as 24h") {
+      FlagKind(expectedValues: "a duration of at least 1h, such as 24h") {
         duration($0).map { $0 == 0 || $0 >= 3_600_000_000_000 } ?? false
       }
     case "watch-cache-sizes":
-      list("resource#size, such as pods#1000", accepts: isSize)
+      list("resource#size, such as pods#1000", accepts: isWatchCacheSize)
     case "oidc-issuer-url", "service-account-jwks-uri":
-      FlagKind(wanted: "a URL that begins with https://") {
+      FlagKind(expectedValues: "a URL that begins with https://") {
         $0.isEmpty || $0.lowercased().hasPrefix("https://")
       }
     case "oidc-required-claim":
       FlagKind(
-        wanted: "a claim=value pair, such as groups=admins",
+        expectedValues: "a claim=value pair, such as groups=admins",
         guesses: { [$0.replacing(":", with: "=", maxReplacements: 1)] }
       ) { $0.isEmpty || $0.contains("=") }
     case "service-cluster-ip-range":
       list("a CIDR with at least 8 addresses, such as 10.96.0.0/12") {
         IPAddress.hostBits(ofNetwork: $0).map { $0 >= 3 } ?? false
       }
-    case "secure-port": within(1...65535)
-    case "kubernetes-service-node-port": within(0...65535)
+    case "secure-port": integerKind(1...65535)
+    case "kubernetes-service-node-port": integerKind(0...65535)
     default: nil
     }
   }
 
   /// Returns the kind of a flag specific to kube-controller-manager or kube-scheduler.
-  private static func ofController(_ name: String, _ component: Component) -> FlagKind? {
+  private static func controllerKind(_ name: String, _ component: Component) -> FlagKind? {
     switch (component, name) {
     case (_, "bind-address"):
-      FlagKind(wanted: "an IP address", guesses: { _ in [] }, accepts: isAddress)
-    case (_, "secure-port"): within(0...65535)
-    case (_, "kube-api-burst"): within(1...Int.max)
-    case (.controllerManager, "max-endpoints-per-slice"): within(1...1000)
-    case (.controllerManager, "concurrent-service-endpoint-syncs"): within(1...50)
-    case (.controllerManager, "attach-detach-reconcile-sync-period"): lasting(1_000_000_000)
+      FlagKind(expectedValues: "an IP address", guesses: { _ in [] }, accepts: isAddress)
+    case (_, "secure-port"): integerKind(0...65535)
+    case (_, "kube-api-burst"): integerKind(1...Int.max)
+    case (.controllerManager, "max-endpoints-per-slice"): integerKind(1...1000)
+    case (.controllerManager, "concurrent-service-endpoint-syncs"): integerKind(1...50)
+    case (.controllerManager, "attach-detach-reconcile-sync-period"): durationKind(1_000_000_000)
     default: nil
     }
   }
 
-  private static func ofAnyComponent(_ name: String, _ component: Component) -> FlagKind? {
+  private static func commonKind(_ name: String, _ component: Component) -> FlagKind? {
     switch name {
     case "vmodule":
       // k8s.io/klog klog.go, moduleSpec.Set
@@ -164,7 +166,7 @@ struct FlagKind: Sendable {
       }
     case _ where longDurationFlags.contains(name):
       FlagKind(
-        wanted: "a duration with a unit, such as 1h",
+        expectedValues: "a duration with a unit, such as 1h",
         guesses: { [$0, Int64($0).map { $0 < 60 } == true ? nil : repairedDuration($0)] }
       ) { duration($0) != nil }
     default: FlagTable.of(component).entries[name[...]].flatMap { of($0.kind) }
@@ -183,33 +185,34 @@ struct FlagKind: Sendable {
   static func of(_ kind: FlagTable.Kind) -> FlagKind? {
     switch kind {
     case .bool:
-      FlagKind(wanted: "true or false", guesses: { [$0, repairedBoolean($0)] }) {
+      FlagKind(expectedValues: "true or false", guesses: { [$0, repairedBoolean($0)] }) {
         GoBool.parse($0) != nil
       }
     case .duration:
       FlagKind(
-        wanted: "a duration with a unit, such as 15s", guesses: { [$0, repairedDuration($0)] }
+        expectedValues: "a duration with a unit, such as 15s",
+        guesses: { [$0, repairedDuration($0)] }
       ) { duration($0) != nil }
-    case .int: FlagKind(wanted: "an integer") { GoInt.parse($0) != nil }
-    case .float: FlagKind(wanted: "a number, such as 0.1") { Double($0) != nil }
+    case .int: FlagKind(expectedValues: "an integer") { GoInt.parse($0) != nil }
+    case .float: FlagKind(expectedValues: "a number, such as 0.1") { Double($0) != nil }
     case .string, .list, .map: nil
     }
   }
 
   /// Returns the kind for a pflag `IntVar` that must be within `range`.
-  private static func within(_ range: ClosedRange<Int>) -> FlagKind {
+  private static func integerKind(_ range: ClosedRange<Int>) -> FlagKind {
     let bounds =
       range.upperBound == .max
       ? "of at least \(range.lowerBound)" : "from \(range.lowerBound) to \(range.upperBound)"
-    return FlagKind(wanted: "an integer \(bounds)") {
+    return FlagKind(expectedValues: "an integer \(bounds)") {
       GoInt.parse($0).map { range.contains($0) } ?? false
     }
   }
 
   /// Returns the kind for a pflag `DurationVar` that must be at least `least` nanoseconds.
-  private static func lasting(_ least: Int64) -> FlagKind {
+  private static func durationKind(_ least: Int64) -> FlagKind {
     FlagKind(
-      wanted: "a duration of at least \(GoDuration.format(least)) with a unit, such as 15s",
+      expectedValues: "a duration of at least \(GoDuration.format(least)) with a unit, such as 15s",
       guesses: { [$0, repairedDuration($0)] }
     ) { duration($0).map { $0 >= least } ?? false }
   }
@@ -222,7 +225,7 @@ struct FlagKind: Sendable {
       for name in names { limits[name] = (kind, Lifetime(lifetime), needs) }
     }
     add(
-      FlagKind(wanted: "a number from 0.0 to 0.02") {
+      FlagKind(expectedValues: "a number from 0.0 to 0.02") {
         Double($0).map { (0...0.02).contains($0) } ?? false
       }, "1.31-", "goaway-chance")
     add(
@@ -236,17 +239,18 @@ struct FlagKind: Sendable {
           || $0.hasPrefix("max-age=") && Int($0.dropFirst(8)) != nil
       }, "1.31-", "strict-transport-security-directives")
     add(
-      within(0...Int.max), "1.31-", "max-requests-inflight", "max-mutating-requests-inflight",
+      integerKind(0...Int.max), "1.31-", "max-requests-inflight", "max-mutating-requests-inflight",
       "min-request-timeout")
     add(
-      lasting(0), "1.31-", "request-timeout", "livez-grace-period", "shutdown-delay-duration",
+      durationKind(0), "1.31-", "request-timeout", "livez-grace-period", "shutdown-delay-duration",
       "shutdown-watch-termination-grace-period")
     add(
       list("a CIDR with at most 1,048,576 addresses, such as 10.96.0.0/12") {
         IPAddress.hostBits(ofNetwork: $0).map { $0 <= 20 } ?? true
       }, "-1.34", "service-cluster-ip-range")
     add(
-      within(0...Int.max), "-", needs: "audit-log-path", "audit-log-maxage", "audit-log-maxbackup",
+      integerKind(0...Int.max), "-", needs: "audit-log-path", "audit-log-maxage",
+      "audit-log-maxbackup",
       "audit-log-maxsize")
     return limits
   }()
@@ -264,7 +268,7 @@ struct FlagKind: Sendable {
   }
 
   /// Mirrors k8s.io/apiserver pkg/server/options/etcd.go `ParseWatchCacheSizes`.
-  private static func isSize(_ text: String) -> Bool {
+  private static func isWatchCacheSize(_ text: String) -> Bool {
     let halves = text.split(separator: "#", omittingEmptySubsequences: false)
     return halves.count == 2 && Int(halves[1]).map { $0 >= 0 } ?? false
   }
@@ -305,13 +309,13 @@ struct FlagKind: Sendable {
   }
 
   /// Mirrors etcd client/pkg/types/urlsmap.go `NewURLsMap`, which skips empty items.
-  private static func isMember(_ text: String) -> Bool {
+  private static func isInitialClusterEntry(_ text: String) -> Bool {
     let halves = text.split(separator: "=", maxSplits: 1, omittingEmptySubsequences: false)
     return text.isEmpty || halves.count == 2 && isEtcdURL(String(halves[1]))
   }
 
   /// Mirrors k8s.io/apiserver pkg/server/options/etcd.go `ParseEtcdServersOverrides`.
-  private static func isOverride(_ text: String) -> Bool {
+  private static func isServersOverride(_ text: String) -> Bool {
     let halves = text.split(separator: "#", omittingEmptySubsequences: false)
     return halves.count == 2 && halves[0].filter { $0 == "/" }.count == 1
       && !halves[1].split(separator: ";", omittingEmptySubsequences: false).contains("")

@@ -4,7 +4,7 @@ import Syntax
 extension ClusterView {
   /// Returns violations for kubelet flags. A node whose kubelet fails runs no control-plane pods.
   /// `fault` returns the message and help for an invalid flag; its value and release may be unknown.
-  func ofKubelets(
+  func kubeletViolations(
     _ fault: (_ name: String, _ value: String?, _ release: Release?) -> (
       text: String, help: String
     )?
@@ -23,7 +23,7 @@ extension ClusterView {
 
 /// The labels that a kubelet may set on its own node (k8s.io/kubelet pkg/apis/well_known_labels.go).
 enum KubeletLabels {
-  private static let allowed: Set<String> = [
+  private static let allowedLabels: Set<String> = [
     "kubernetes.io/hostname", "kubernetes.io/os", "kubernetes.io/arch",
     "beta.kubernetes.io/instance-type", "beta.kubernetes.io/os", "beta.kubernetes.io/arch",
     "failure-domain.beta.kubernetes.io/zone", "failure-domain.beta.kubernetes.io/region",
@@ -37,7 +37,7 @@ enum KubeletLabels {
       let space = label.prefix { $0 != "/" }
       func isBelow(_ name: String) -> Bool { space == name || space.hasSuffix(".\(name)") }
       return label.contains("/") && (isBelow("kubernetes.io") || isBelow("k8s.io"))
-        && !allowed.contains(label) && !isBelow("kubelet.kubernetes.io")
+        && !allowedLabels.contains(label) && !isBelow("kubelet.kubernetes.io")
         && !isBelow("node.kubernetes.io")
     }
   }

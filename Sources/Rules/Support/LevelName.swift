@@ -4,8 +4,8 @@ import Syntax
 /// Distinguishes a failure domain type that a cluster does not use from a misspelled one.
 enum LevelName {
   /// The types that Kubernetes has topology labels for.
-  private static let standard = ["zone", "region"]
-  private static let common = ["rack", "site", "datacenter", "room", "host", "datastore"]
+  private static let kubernetesLevels = ["zone", "region"]
+  private static let commonLevels = ["rack", "site", "datacenter", "room", "host", "datastore"]
   private static let synonyms: [String: [String]] = [
     "az": ["zone"], "availability-zone": ["zone"], "availabilityzone": ["zone"],
     "dc": ["datacenter", "site"], "datacentre": ["datacenter"], "data-center": ["datacenter"],
@@ -16,8 +16,8 @@ enum LevelName {
   /// Returns whether a name that the cluster does not use is plausible, so that only the facts are
   /// missing. A spec that defines its own types is expected to require one of those.
   static func isPlausible(_ name: String, in cluster: Cluster, isOwn: Bool) -> Bool {
-    FailureClass.names.contains(name) || standard.contains(name)
-      || common.contains(name) && (cluster.levels.isEmpty || !isOwn)
+    FailureClass.names.contains(name) || kubernetesLevels.contains(name)
+      || commonLevels.contains(name) && (cluster.levels.isEmpty || !isOwn)
   }
 
   /// Returns the name that was probably meant.
@@ -27,7 +27,9 @@ enum LevelName {
     {
       return meant.first(where: cluster.levels.contains) ?? meant.first
     }
-    let all = (cluster.levels + FailureClass.names + standard + common).filter { $0 != name }
+    let all = (cluster.levels + FailureClass.names + kubernetesLevels + commonLevels).filter {
+      $0 != name
+    }
     return Spelling.nearest(to: name, among: all)
   }
 }

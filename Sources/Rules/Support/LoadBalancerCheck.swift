@@ -19,7 +19,7 @@ struct LoadBalancerCheck {
   var subject: String { "\(name) \(check.span.start)" }
 
   /// Returns whether `other` has the same kind, path, detection time and response.
-  func isLike(_ other: LoadBalancerCheck) -> Bool {
+  func isEquivalent(_ other: LoadBalancerCheck) -> Bool {
     check.kind.value == other.check.kind.value && check.path?.value == other.check.path?.value
       && check.detection == other.check.detection && answer == other.answer
   }
@@ -58,7 +58,7 @@ extension ClusterView {
         let own = LoadBalancerCheck(
           balancer: index, name: balancer.name, check: check,
           answer: cluster.answer(to: check, from: backend), backends: [backend])
-        if let place = checks.firstIndex(where: own.isLike) {
+        if let place = checks.firstIndex(where: own.isEquivalent) {
           checks[place].backends.append(backend)
         } else {
           checks.append(own)
@@ -84,7 +84,8 @@ extension ClusterView {
 extension Grade {
   /// The grade for a check that always fails but causes no outage, because the load balancer fails
   /// open.
-  static let failsOpen = Grade.flaw.only("if the load balancer then routes to all backends")
+  static let failsOpen = Grade.alwaysWarning.only(
+    "if the load balancer then routes to all backends")
 }
 
 extension [LoadBalancerCheck] {

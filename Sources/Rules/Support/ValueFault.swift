@@ -11,7 +11,7 @@ struct ValueFault {
   var since = ""
   /// The consequence, for use in messages.
   var effect = "so it will not start"
-  let wanted: String
+  let expectedValues: String
   /// The corrected text, if the intent is clear.
   var repaired: String?
   /// Help that replaces the default advice to use a valid value or remove the flag.
@@ -43,7 +43,8 @@ struct ValueFault {
       return late
         + wrong.map { part in
           ValueFault(
-            text: part.value, span: part.span, effect: "so \(kind.effect)", wanted: kind.wanted,
+            text: part.value, span: part.span, effect: "so \(kind.effect)",
+            expectedValues: kind.expectedValues,
             repaired: kind.repaired(part.value),
             isRefused: !kind.skipsInvalidItems || wrong.count == parts.count)
         }
@@ -53,7 +54,7 @@ struct ValueFault {
       release != nil || lifetime?.gone == nil
     else { return late }
     switch FlagTable.of(set.component).entries[flag.name[...]]?.kind {
-    case .map: return view.items(of: flag).compactMap { group($0, table, release) }
+    case .map: return view.items(of: flag).compactMap { runtimeConfigFault($0, table, release) }
     case .list:
       // In documentation, `...,NodeRestriction,...` elides the existing items.
       let parts = view.items(of: flag).filter { set.format != .commandLine || $0.value != "..." }
@@ -80,7 +81,7 @@ struct ValueFault {
       else { return nil }
     }
     var fault = ValueFault(
-      text: text, span: flag.valueSpan, wanted: "a list without spaces after commas",
+      text: text, span: flag.valueSpan, expectedValues: "a list without spaces after commas",
       repaired: bare.joined(separator: ","))
     if flag.name == "etcd-servers" {
       fault.effect = "so it connects only to the first endpoint"
@@ -109,7 +110,7 @@ struct ValueFault {
         ?? isEnumeratedList(flag, set)
     else { return nil }
     return ValueFault(
-      text: text, span: flag.valueSpan, wanted: "a list without empty items",
+      text: text, span: flag.valueSpan, expectedValues: "a list without empty items",
       repaired: filled.isEmpty ? nil : filled.joined(separator: ","))
   }
 
@@ -129,12 +130,12 @@ struct ValueFault {
     default: return nil
     }
     guard !taken.contains(stated.minor) else { return nil }
-    let wanted =
+    let expectedValues =
       taken.count == 1
       ? "1.\(last), the previous minor version"
       : "a version from 1.\(taken.lowerBound) to 1.\(last + 1)"
-    var fault = ValueFault(text: text, span: flag.valueSpan, wanted: wanted)
-    fault.help = "remove the flag, or use \(wanted)"
+    var fault = ValueFault(text: text, span: flag.valueSpan, expectedValues: expectedValues)
+    fault.help = "remove the flag, or use \(expectedValues)"
     return fault
   }
 
@@ -152,8 +153,9 @@ struct ValueFault {
       (base?.accepts(part.value) ?? true) && !limit.kind.accepts(part.value)
     }
     return faults.map { part in
-      var fault = ValueFault(text: part.value, span: part.span, wanted: limit.kind.wanted)
-      fault.help = "use \(limit.kind.wanted)"
+      var fault = ValueFault(
+        text: part.value, span: part.span, expectedValues: limit.kind.expectedValues)
+      fault.help = "use \(limit.kind.expectedValues)"
       if release == nil, let bound = limit.lifetime.first ?? limit.lifetime.gone {
         let isNew = limit.lifetime.first != nil
         fault.since = isNew ? " in \(bound) and later" : " before \(bound)"
@@ -178,8 +180,8 @@ struct ValueFault {
     let word = part.value.dropFirst(isLeftOut ? 1 : 0)
     let verdict = table.verdict(on: word, in: release)
     guard verdict != .taken else { return nil }
-    var fault = ValueFault(text: part.value, span: part.span, wanted: table.wanted)
-    fault.take(verdict, release)
+    var fault = ValueFault(text: part.value, span: part.span, expectedValues: table.expectedValues)
+    fault.applyVerdict(verdict, release)
     if verdict == .unknown {
       fault.repaired = table.nearest(to: String(word)).map { (isLeftOut ? "-" : "") + $0 }
     }
@@ -188,20 +190,20 @@ struct ValueFault {
 
   /// Checks one `--runtime-config` item: `group/version=true`, or a selector such as `api/all`
   /// (k8s.io/apiserver pkg/server/resourceconfig/helpers.go).
-  private static func group(
+  private static func runtimeConfigFault(
     _ part: Located<String>, _ table: ValueTable, _ release: Release?
   ) -> ValueFault? {
     let halves = part.value.split(separator: "=", maxSplits: 1, omittingEmptySubsequences: false)
     let key = halves[0].fields(at: "/", keepsEmpty: true)
     var fault = ValueFault(
       text: part.value, span: part.span,
-      wanted: "a supported API group and version, such as apps/v1=true")
+      expectedValues: "a supported API group and version, such as apps/v1=true")
     guard key.count == 2 || key.count == 3 else { return halves[0] == "v1" ? nil : fault }
     if key[0] == "api" {
       // Up to 1.16, any other value was ignored.
       if ["=true", "=false"].contains(where: part.value.hasSuffix) { return nil }
-      if let release, release < strictWords { return nil }
-      fault.take(.until(strictWords), release)
+      if let release, release < firstStrictRelease { return nil }
+      fault.applyVerdict(.until(firstStrictRelease), release)
       if halves.count == 1 { fault.repaired = "\(part.value)=true" }
       return fault
     }
@@ -211,13 +213,13 @@ struct ValueFault {
     let name = key[0] + "/" + key[1]
     let verdict = table.verdict(on: name, in: release)
     guard verdict != .taken else { return nil }
-    fault.take(verdict, release)
+    fault.applyVerdict(verdict, release)
     return fault
   }
 
-  private static let strictWords = Release(major: 1, minor: 17)
+  private static let firstStrictRelease = Release(major: 1, minor: 17)
 
-  private mutating func take(_ verdict: ValueTable.Verdict, _ release: Release?) {
+  private mutating func applyVerdict(_ verdict: ValueTable.Verdict, _ release: Release?) {
     switch verdict {
     case .taken, .unknown: break
     case .since(let first): since = " before \(first)"
@@ -232,7 +234,7 @@ struct ValueFault {
 
 extension ValueTable {
   /// A description of the valid values that fits on one line.
-  fileprivate var wanted: String {
+  fileprivate var expectedValues: String {
     let words = words
     return words.count <= 6
       ? Words.listed(words, "or") : "one of the \(words.count) known values"

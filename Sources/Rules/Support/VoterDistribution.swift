@@ -32,7 +32,7 @@ struct VoterDistribution {
   var counts: String { voters.map { "\($0.domain): \($0.count)" }.joined(separator: ", ") }
 
   /// The domain with the most voters. Ties go to the first by name.
-  var fullest: (domain: String, count: Int, place: Span)? {
+  var largestDomain: (domain: String, count: Int, place: Span)? {
     voters.max { ($0.count, $1.domain) < ($1.count, $0.domain) }
   }
 

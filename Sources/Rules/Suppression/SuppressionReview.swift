@@ -17,7 +17,7 @@ package struct SuppressionReview {
   private struct Entry {
     let suppression: Suppression
     let isExpired: Bool
-    var used: Set<Int> = []
+    var usedNameIndices: Set<Int> = []
   }
 
   /// Reads the suppressions in `files`. Calls `today` only for those with an expiry date.
@@ -34,11 +34,11 @@ package struct SuppressionReview {
 
   /// Returns whether a finding of `rule` at `place` is suppressed.
   package func accepts(_ rule: String, at place: Span) -> Bool {
-    acceptance(of: rule, at: place) != nil
+    matchingSuppression(of: rule, at: place) != nil
   }
 
   /// Returns the indices of the suppression and rule name that match a finding of `rule` at `place`.
-  private func acceptance(of rule: String, at place: Span) -> (entry: Int, name: Int)? {
+  private func matchingSuppression(of rule: String, at place: Span) -> (entry: Int, name: Int)? {
     guard let (_, lines, entries) = files[place.file] else { return nil }
     let line = lines.position(of: Int(place.start)).line
     for (index, entry) in entries.enumerated()
@@ -53,10 +53,10 @@ package struct SuppressionReview {
   package mutating func filter(_ findings: [Finding]) -> [Finding] {
     findings.filter { finding in
       let file = finding.span.file
-      guard let (entry, name) = acceptance(of: finding.rule, at: finding.span),
+      guard let (entry, name) = matchingSuppression(of: finding.rule, at: finding.span),
         let reason = files[file]?.entries[entry].suppression.reason
       else { return true }
-      files[file]?.entries[entry].used.insert(name)
+      files[file]?.entries[entry].usedNameIndices.insert(name)
       accepted.append(Accepted(finding: finding, reason: reason))
       return false
     }
@@ -73,7 +73,9 @@ package struct SuppressionReview {
         let unused = names.indices.filter { index in
           if entry.isExpired { return true }
           let rule = names[index].rule
-          guard !entry.used.contains(index), rule != Suppression.regression else { return false }
+          guard !entry.usedNameIndices.contains(index), rule != Suppression.regression else {
+            return false
+          }
           return wasAsked(rule, id) || Catalog.rule(named: rule) == nil
         }
         let about = entry.isExpired ? ExpiredSuppression.about : UnusedSuppression.about

@@ -50,7 +50,7 @@ package struct SuppressionScan {
   /// A `# haplan: ignore` comment.
   private struct Comment {
     let start: Int
-    let isForFile: Bool
+    let isFileScoped: Bool
     /// The rest of the line after `ignore` or `ignore-file`.
     let rest: Range<Int>
   }
@@ -59,7 +59,7 @@ package struct SuppressionScan {
     guard line.contains(UInt8(ascii: "#")) else { return nil }
     var afterQuotes = line.startIndex
     for place in line.indices where place >= afterQuotes {
-      if let close = endOfQuote(at: place, in: line) { afterQuotes = close + 1 }
+      if let close = closingQuoteIndex(at: place, in: line) { afterQuotes = close + 1 }
       guard line[place] == UInt8(ascii: "#"), place == line.startIndex || line[place - 1] <= 0x20
       else { continue }
       var rest = line[(place + 1)...].drop(while: \.isBlank)
@@ -67,16 +67,17 @@ package struct SuppressionScan {
       rest = rest.dropFirst(7).drop(while: \.isBlank)
       guard rest.starts(with: "ignore".utf8) else { continue }
       rest = rest.dropFirst(6)
-      let isForFile = rest.starts(with: "-file".utf8)
-      if isForFile { rest = rest.dropFirst(5) }
-      return Comment(start: place, isForFile: isForFile, rest: rest.startIndex..<line.endIndex)
+      let isFileScoped = rest.starts(with: "-file".utf8)
+      if isFileScoped { rest = rest.dropFirst(5) }
+      return Comment(
+        start: place, isFileScoped: isFileScoped, rest: rest.startIndex..<line.endIndex)
     }
     return nil
   }
 
   /// Returns the index of the closing quote if a quoted value starts at `open` and ends on the same
   /// line. A quote counts only at the start of a value, which excludes apostrophes.
-  private static func endOfQuote(at open: Int, in line: ArraySlice<UInt8>) -> Int? {
+  private static func closingQuoteIndex(at open: Int, in line: ArraySlice<UInt8>) -> Int? {
     let mark = line[open]
     guard mark == UInt8(ascii: "\"") || mark == UInt8(ascii: "'"),
       open == line.startIndex || line[open - 1] <= 0x20 || "[{(,:=".utf8.contains(line[open - 1])
@@ -108,7 +109,7 @@ package struct SuppressionScan {
     found.append(
       Suppression(
         span: Span(file.id, comment.start, trimmed(comment.rest).upperBound), names: names,
-        scope: comment.isForFile ? .file : .lines(statement), limit: limit, reason: reason,
+        scope: comment.isFileScoped ? .file : .lines(statement), limit: limit, reason: reason,
         isComment: true))
   }
 

@@ -9,8 +9,8 @@ struct SuppressionTypo {
 
   /// Returns `nil` if the suppression has no recognizable mistake.
   static func find(in suppression: Suppression, of file: SourceFile) -> SuppressionTypo? {
-    if suppression.names.isEmpty { return unbracketed(suppression, in: file) }
-    guard let name = suppression.names.first(where: { !isKnown($0.rule) }) else { return nil }
+    if suppression.names.isEmpty { return missingBracketsTypo(suppression, in: file) }
+    guard let name = suppression.names.first(where: { !isRuleName($0.rule) }) else { return nil }
     if Category(rawValue: name.rule) != nil {
       return SuppressionTypo(
         message: "`\(name.rule)` is a category, and a suppression must name a rule",
@@ -24,7 +24,7 @@ struct SuppressionTypo {
   }
 
   /// Handles `ignore rule`, `ignore=rule`, `ignore(rule)` and the like.
-  private static func unbracketed(_ suppression: Suppression, in file: SourceFile)
+  private static func missingBracketsTypo(_ suppression: Suppression, in file: SourceFile)
     -> SuppressionTypo
   {
     let text = file.text(suppression.span)
@@ -52,13 +52,13 @@ struct SuppressionTypo {
       edits: [TextEdit(suppression.span, reason.isEmpty ? comment : "\(comment) \(reason)")])
   }
 
-  private static func isKnown(_ name: String) -> Bool {
+  private static func isRuleName(_ name: String) -> Bool {
     name == Suppression.regression || Catalog.rule(named: name) != nil
   }
 
   private static let names = Catalog.rules.map { $0.about.name } + [Suppression.regression]
 
   private static func rule(like word: String) -> String? {
-    isKnown(word) ? word : Spelling.nearest(to: word, among: names, most: 4)
+    isRuleName(word) ? word : Spelling.nearest(to: word, among: names, most: 4)
   }
 }

@@ -42,7 +42,7 @@ struct FlagTable {
   private static let etcdTable = FlagTable(etcd)
 
   /// The oldest Kubernetes release for which the tables are complete.
-  static let complete = Release(major: 1, minor: 24)
+  static let oldestCompleteRelease = Release(major: 1, minor: 24)
 
   /// Returns the newest release that the tables cover.
   static func newest(of component: Component) -> Release {
@@ -51,14 +51,14 @@ struct FlagTable {
 
   /// Returns the new name of a renamed flag, including etcd flags that dropped `experimental-`.
   static func newName(of flag: String, _ component: Component) -> String? {
-    if let name = renamed[flag] { return name }
+    if let name = renamedFlags[flag] { return name }
     let prefix = "experimental-"
     guard component == .etcd, flag.hasPrefix(prefix) else { return nil }
     let name = flag.dropFirst(prefix.count)
     return of(.etcd).entries[name] == nil ? nil : String(name)
   }
 
-  private static let renamed = [
+  private static let renamedFlags = [
     "experimental-encryption-provider-config": "encryption-provider-config",
     "service-account-api-audiences": "api-audiences",
     "experimental-cluster-signing-duration": "cluster-signing-duration",

@@ -11,7 +11,7 @@ enum GateTable {
   /// The releases that have each gate.
   static let known = Lifetime.table(lifetimes.fields(at: "\n")) { $1 }
   /// The value that each locked gate is locked to, and the releases in which it is locked.
-  static let onlyValue = Lifetime.table(locked.fields(at: "\n")) {
+  static let lockedValues = Lifetime.table(locked.fields(at: "\n")) {
     (value: $0, lifetime: $1)
   }
 }

@@ -17,9 +17,9 @@ struct StatedFlag {
 
   /// The safety of a fix that assumes the tables have every flag of the program's release. An older
   /// or newer release may accept a flag that they lack.
-  var safetyByTable: Fix.Safety {
+  var tableBasedFixSafety: Fix.Safety {
     guard let release else { return .safe }
-    let isOlder = component != .etcd && release < FlagTable.complete
+    let isOlder = component != .etcd && release < FlagTable.oldestCompleteRelease
     return isOlder || release > FlagTable.newest(of: component) ? .unsafe : .safe
   }
 
@@ -88,7 +88,7 @@ extension FlagSet {
   }
 
   /// Whether the settings are passed as command-line flags to an unmodified upstream component.
-  var isGivenAsFlags: Bool { areFlags && !isVendorBuild }
+  var isGivenAsFlags: Bool { arePassedAsFlags && !isVendorBuild }
 
   private var isVendorBuild: Bool { flags.contains { $0.name.hasPrefix("openshift-") } }
 }

@@ -25,7 +25,7 @@ public struct BlockConfig: Sendable {
     }
 
     /// Returns a copy with the first word replaced by `name`.
-    public func called(_ name: String) -> Directive {
+    public func withName(_ name: String) -> Directive {
       let word = ConfigWord(text: name, span: nameSpan)
       return Directive(words: [word] + arguments, children: children, span: span)
     }

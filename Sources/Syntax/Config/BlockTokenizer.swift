@@ -34,7 +34,7 @@ struct BlockTokenizer {
       if byte == 0x0A, dialect == .keepalived, hasWords {
         hasWords = false
         defer { offset += 1 }
-        return .end(place(1))
+        return .end(spanAtCursor(1))
       }
       if byte.isWhitespace || isComment || has("{%") {
         skip()
@@ -58,14 +58,14 @@ struct BlockTokenizer {
 
   private func has(_ text: StaticString) -> Bool { file.bytes.has(text, at: offset) }
 
-  private func place(_ count: Int) -> Span { Span(file.id, offset, offset + count) }
+  private func spanAtCursor(_ count: Int) -> Span { Span(file.id, offset, offset + count) }
 
   private mutating func punctuation(_ token: (Span) -> Token) -> Token {
     defer {
       offset += 1
       hasWords = false
     }
-    return token(place(1))
+    return token(spanAtCursor(1))
   }
 
   private var isComment: Bool {
@@ -95,7 +95,7 @@ struct BlockTokenizer {
         readQuoted(byte, &text)
       } else if byte == .backslash, dialect == .nginx {
         text.appendEscape(of: file.bytes[...], at: &offset, bare: " ;")
-      } else if let count = braced {
+      } else if let count = bracedExpressionLength {
         text += file.bytes[offset..<(offset + count)]
         offset += count
       } else {
@@ -113,7 +113,7 @@ struct BlockTokenizer {
     if byte.isWhitespace { return true }
     switch byte {
     case UInt8(ascii: ";"): return dialect == .nginx
-    case UInt8(ascii: "{"): return braced == nil
+    case UInt8(ascii: "{"): return bracedExpressionLength == nil
     case UInt8(ascii: "}"): return true
     case UInt8(ascii: "#"), UInt8(ascii: "!"): return dialect == .keepalived && isComment
     default: return false
@@ -121,7 +121,7 @@ struct BlockTokenizer {
   }
 
   /// The length of the `${name}` or `{{ … }}` at the current offset, whose braces open no block.
-  private var braced: Int? {
+  private var bracedExpressionLength: Int? {
     if has("{{") { return (file.bytes.templateEnd(at: offset) ?? offset + 2) - offset }
     guard has("${") else { return nil }
     let rest = file.bytes[offset...].prefix(160).prefix { $0 != 0x0A }

@@ -36,7 +36,7 @@ public struct HAProxyConfig: Sendable {
   public private(set) var sections: [Section] = []
   public private(set) var problems: [InputProblem] = []
   /// The number of lines before the first section, which may be prose.
-  private var strayLines = 0
+  private var leadingLineCount = 0
   /// Whether the path suggests a complete configuration: `haproxy.cfg` outside a `.d` directory.
   public let hasMainConfigName: Bool
 
@@ -78,27 +78,28 @@ public struct HAProxyConfig: Sendable {
   }
 
   /// For each open `.if`, whether the current branch is active and whether any branch was taken.
-  private var branches: [(counts: Bool, isDecided: Bool)] = []
+  private var conditionalBranches: [(isActive: Bool, isDecided: Bool)] = []
 
   /// Tracks `.if`, `.elif`, `.else` and `.endif` (manual, section 2.4). Returns `true` for these
   /// directives and for lines in an inactive branch.
-  private mutating func follow(_ line: Line) -> Bool {
+  private mutating func trackConditional(_ line: Line) -> Bool {
     switch line.keyword {
     case ".if":
-      let counts = Self.holds(line.arguments)
-      branches.append((counts, counts))
+      let isActive = Self.evaluateCondition(line.arguments)
+      conditionalBranches.append((isActive, isActive))
     case ".elif", ".else":
-      guard let last = branches.popLast() else { return true }
-      let counts = !last.isDecided && (line.keyword == ".else" || Self.holds(line.arguments))
-      branches.append((counts, last.isDecided || counts))
-    case ".endif": _ = branches.popLast()
-    default: return branches.contains { !$0.counts }
+      guard let last = conditionalBranches.popLast() else { return true }
+      let isActive =
+        !last.isDecided && (line.keyword == ".else" || Self.evaluateCondition(line.arguments))
+      conditionalBranches.append((isActive, last.isDecided || isActive))
+    case ".endif": _ = conditionalBranches.popLast()
+    default: return conditionalBranches.contains { !$0.isActive }
     }
     return true
   }
 
   /// Evaluates a condition for a typical HAProxy build with no environment variables set.
-  private static func holds(_ condition: ArraySlice<ConfigWord>) -> Bool {
+  private static func evaluateCondition(_ condition: ArraySlice<ConfigWord>) -> Bool {
     let text = condition.first?.text ?? ""
     let isNegative = text.hasPrefix("!")
     let bare = text.drop { $0 == "!" }
@@ -107,7 +108,7 @@ public struct HAProxyConfig: Sendable {
   }
 
   private mutating func add(_ line: Line) {
-    if follow(line) { return }
+    if trackConditional(line) { return }
     if Self.sectionKeywords.contains(line.keyword) {
       sections.append(Section(header: line, keyword: line.keyword))
     } else if let meant = correctedSectionKeyword(line) {
@@ -117,15 +118,17 @@ public struct HAProxyConfig: Sendable {
           + "mean `\(meant)`?",
         line.words[0].span)
     } else if !sections.isEmpty {
-      if line.keyword == "server", sections.last?.keyword == "frontend" { openBackend(above: line) }
+      if line.keyword == "server", sections.last?.keyword == "frontend" {
+        assumeMissingBackendHeader(above: line)
+      }
       sections[sections.count - 1].lines.append(line)
     } else {
-      strayLines += 1
+      leadingLineCount += 1
     }
   }
 
   /// Recovers from a `server` line in a frontend by assuming that a `backend` header is missing.
-  private mutating func openBackend(above line: Line) {
+  private mutating func assumeMissingBackendHeader(above line: Line) {
     let index = sections.count - 1
     let lines = sections[index].lines
     let place = lines.firstIndex { $0.keyword == "default_backend" }
@@ -144,7 +147,7 @@ public struct HAProxyConfig: Sendable {
 
   /// Returns the section keyword that a line such as `Backend masters` misspells.
   private func correctedSectionKeyword(_ line: Line) -> String? {
-    guard line.words.count <= 2, !sections.isEmpty || strayLines < 100 else { return nil }
+    guard line.words.count <= 2, !sections.isEmpty || leadingLineCount < 100 else { return nil }
     let names = sections.isEmpty ? Self.sectionKeywords.sorted() : Self.coreKeywords
     return Spelling.nearest(to: line.keyword, among: names)
   }

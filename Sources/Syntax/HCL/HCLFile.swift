@@ -211,7 +211,7 @@ private struct HCLParser {
     }
     var text = word
     while token != nil {
-      if `is`("."), tokens.indices.contains(position + 1), isPart(tokens[position + 1]) {
+      if `is`("."), tokens.indices.contains(position + 1), isReferencePart(tokens[position + 1]) {
         text += "." + file.text(tokens[position + 1].range)
         position += 2
       } else if `is`("["), `is`("]", 2), tokens[position + 1].kind == .number {
@@ -228,7 +228,7 @@ private struct HCLParser {
     return .reference(Located(text, span(first.range.lowerBound..<end)))
   }
 
-  private func isPart(_ token: HCLTokenizer.Token) -> Bool {
+  private func isReferencePart(_ token: HCLTokenizer.Token) -> Bool {
     token.kind == .identifier || token.kind == .number
       || token.kind == .punctuation(UInt8(ascii: "*"))
   }

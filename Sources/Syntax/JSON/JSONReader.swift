@@ -13,7 +13,7 @@ struct JSONReader {
   private let end: Int
   private var position: Int
   /// The closing bracket of each open collection.
-  private var closers: [UInt8] = []
+  private var closingBrackets: [UInt8] = []
 
   init(bytes: UnsafeBufferPointer<UInt8>, range: Range<Int>) {
     self.bytes = bytes
@@ -56,13 +56,13 @@ struct JSONReader {
     repeat {
       skipBlanks()
       let byte = position < end ? bytes[position] : 0
-      let closer = closers.last ?? 0
+      let closer = closingBrackets.last ?? 0
       let isObject = closer == UInt8(ascii: "}")
       switch expected {
       case .valueOrEnd where byte == closer, .keyOrEnd where byte == closer,
         .separatorOrEnd where byte == closer:
         position += 1
-        closers.removeLast()
+        closingBrackets.removeLast()
         builder.close(end: position)
         expected = .separatorOrEnd
       case .separatorOrEnd:
@@ -81,7 +81,7 @@ struct JSONReader {
       case .value, .valueOrEnd:
         expected = try readValue(byte, &builder)
       }
-    } while !closers.isEmpty && builder.stoppedAt == nil
+    } while !closingBrackets.isEmpty && builder.stoppedAt == nil
   }
 
   private mutating func readValue(
@@ -91,19 +91,19 @@ struct JSONReader {
     case UInt8(ascii: "{"), UInt8(ascii: "["):
       let isObject = byte == UInt8(ascii: "{")
       builder.open(isObject ? .mapping : .sequence, .flow, start: position, bodyStart: position)
-      closers.append(isObject ? UInt8(ascii: "}") : UInt8(ascii: "]"))
+      closingBrackets.append(isObject ? UInt8(ascii: "}") : UInt8(ascii: "]"))
       position += 1
       return isObject ? .keyOrEnd : .valueOrEnd
     case UInt8(ascii: "\""):
       try readString(&builder)
     default:
-      try readWord(&builder)
+      try readLiteral(&builder)
     }
     return .separatorOrEnd
   }
 
   /// Reads a number, `true`, `false` or `null`.
-  private mutating func readWord(_ builder: inout TreeBuilder) throws(Failure) {
+  private mutating func readLiteral(_ builder: inout TreeBuilder) throws(Failure) {
     let start = position
     while position < end, Self.isWordByte(bytes[position]) { position += 1 }
     let word = UnsafeBufferPointer(rebasing: bytes[start..<position])

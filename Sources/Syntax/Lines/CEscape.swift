@@ -8,7 +8,7 @@ struct CEscape {
   /// Decodes the escape whose backslash precedes `offset`, or returns `nil` if it is invalid.
   init?(_ text: MappedText, at offset: Int) {
     guard let first = text.byte(offset) else { return nil }
-    if let byte = Self.simple(first) {
+    if let byte = Self.singleCharacterEscape(first) {
       bytes = [byte]
       length = 1
       return
@@ -38,7 +38,7 @@ struct CEscape {
     }
   }
 
-  private static func simple(_ byte: UInt8) -> UInt8? {
+  private static func singleCharacterEscape(_ byte: UInt8) -> UInt8? {
     switch byte {
     case UInt8(ascii: "a"): 7
     case UInt8(ascii: "b"): 8

@@ -19,7 +19,7 @@ public struct EnvironmentAssignment: Sendable, Hashable {
   ) -> (known: [EnvironmentAssignment], unknownNames: [String]) {
     var splitter = ExecWordSplitter(entry.value)
     var found: (known: [EnvironmentAssignment], unknownNames: [String]) = ([], [])
-    let expansion = ExecExpansion(environment: [:], isOn: false)
+    let expansion = ExecExpansion(environment: [:], expandsVariables: false)
     while true {
       switch splitter.next() {
       case .word(let word):

@@ -51,7 +51,8 @@ public struct ExecCommand: Sendable {
     program.span = first.span
     // The `:` prefix disables variable expansion. The program itself is never expanded.
     let expands = !prefixes.contains(":")
-    var expansion = ExecExpansion(environment: expands ? environment : [:], isOn: expands)
+    var expansion = ExecExpansion(
+      environment: expands ? environment : [:], expandsVariables: expands)
     let arguments = words.dropFirst().flatMap { expansion.expand($0) }
     return ExecCommand(
       prefixes: prefixes, words: [expansion.markingSpecifiers(in: program)] + arguments,

@@ -2,15 +2,15 @@
 /// as a whole word and is split at whitespace. `${NAME}` expands anywhere and is not split.
 struct ExecExpansion {
   let environment: [String: MappedText]
-  let isOn: Bool
+  let expandsVariables: Bool
   /// The number of bytes that expansion may still add. A value that exceeds it becomes unknown.
   var budget = expansionLimit
 
   mutating func expand(_ word: Word) -> [Word] {
     let word = markingSpecifiers(in: word)
-    guard isOn, word.text.bytes.contains(UInt8(ascii: "$")) else { return [word] }
+    guard expandsVariables, word.text.bytes.contains(UInt8(ascii: "$")) else { return [word] }
     if let name = wholeVariable(word) { return split(word, name) }
-    return [replaceBraced(word)]
+    return [expandBracedVariables(word)]
   }
 
   /// Returns the variable name if the whole word is `$NAME`.
@@ -39,7 +39,7 @@ struct ExecExpansion {
   }
 
   /// Replaces `${NAME}` and `$$`.
-  private mutating func replaceBraced(_ word: Word) -> Word {
+  private mutating func expandBracedVariables(_ word: Word) -> Word {
     let text = word.text
     var result = word
     var unknowns = word.unknowns[...]

@@ -37,7 +37,7 @@ extension ShellLexer {
     guard let variables = file.variables, word.contains(UInt8(ascii: "$")) else { return nil }
     var text = MappedText(anchor: file.span)
     text.append(word, from: file.span)
-    var lexer = ShellLexer(text, isDocument: false, variables: variables, opaque: [])
+    var lexer = ShellLexer(text, isDocument: false, variables: variables, preexistingUnknowns: [])
     return lexer.expand(text).bytes
   }
 

@@ -22,7 +22,7 @@ public struct MappedText: Sendable, Hashable {
   public init(_ file: SourceFile) {
     let text = MappedText(file, file.byteOrderMarkLength..<file.bytes.count)
     var lexer = file.variables.map {
-      ShellLexer(text, isDocument: false, variables: $0, opaque: [])
+      ShellLexer(text, isDocument: false, variables: $0, preexistingUnknowns: [])
     }
     self = lexer?.expand(text) ?? text
   }

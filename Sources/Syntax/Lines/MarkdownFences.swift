@@ -66,11 +66,12 @@ public enum MarkdownFences {
     while offset < text.count {
       let line = text.physicalLine(at: offset)
       // The end of a block quote also closes the fence.
-      guard let inner = opening.isQuoted ? unquoted(text, line.content) : line.content else {
+      guard let inner = opening.isQuoted ? removingQuoteMarker(text, line.content) : line.content
+      else {
         break
       }
       offset = line.next
-      if closes(text, inner, opening) { break }
+      if isClosingFence(text, inner, opening) { break }
       let blanks = text.bytes[inner].prefix(opening.indent).prefix(while: \.isBlank).count
       content.append(text.slice(inner.lowerBound + blanks..<line.next))
       end = line.next
@@ -79,7 +80,7 @@ public enum MarkdownFences {
   }
 
   /// Returns a line without its `>` marker, or `nil` if it is not in a block quote.
-  private static func unquoted(_ text: MappedText, _ line: Range<Int>) -> Range<Int>? {
+  private static func removingQuoteMarker(_ text: MappedText, _ line: Range<Int>) -> Range<Int>? {
     var start = line.lowerBound
     while start < line.upperBound, text.bytes[start].isBlank { start += 1 }
     guard start < line.upperBound, text.bytes[start] == UInt8(ascii: ">") else { return nil }
@@ -88,7 +89,9 @@ public enum MarkdownFences {
     return start..<line.upperBound
   }
 
-  private static func closes(_ text: MappedText, _ line: Range<Int>, _ opening: Opening) -> Bool {
+  private static func isClosingFence(_ text: MappedText, _ line: Range<Int>, _ opening: Opening)
+    -> Bool
+  {
     let indent = text.bytes[line].prefix(while: \.isBlank).count
     guard indent <= opening.indent + 3 else { return false }
     let inner = text.trimmed(line)

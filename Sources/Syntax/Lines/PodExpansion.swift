@@ -6,7 +6,7 @@ public struct PodExpansion: Sendable {
   /// The variables whose values are known only at run time.
   private let others: Set<String>
   /// The maximum distance to search for the closing `)`.
-  private static let longestName = 1000
+  private static let maxNameLength = 1000
 
   /// - Parameter others: The names of the variables that are set when the pod starts.
   public init(values: [String: MappedText], others: Set<String>) {
@@ -24,7 +24,7 @@ public struct PodExpansion: Sendable {
     var offset = 0
     while let byte = text.byte(offset) {
       if text.has("$(", at: offset),
-        let end = text.bytes[offset...].prefix(Self.longestName).firstIndex(of: UInt8(ascii: ")"))
+        let end = text.bytes[offset...].prefix(Self.maxNameLength).firstIndex(of: UInt8(ascii: ")"))
       {
         let name = text.string(offset + 2..<end)
         // The kubelet leaves a reference to an undefined variable unchanged.

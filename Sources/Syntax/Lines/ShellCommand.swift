@@ -74,7 +74,7 @@ extension ArraySlice<Word> {
     var rest = self
     while let first = rest.first {
       let word = first.text.string
-      if Self.takesWord(word, before: rest.dropFirst().first?.text.string) {
+      if Self.optionTakesValue(word, before: rest.dropFirst().first?.text.string) {
         rest = rest.dropFirst(2)
       } else if word.hasPrefix("-") || first.equalsSign != nil {
         rest = rest.dropFirst()
@@ -87,7 +87,7 @@ extension ArraySlice<Word> {
 
   /// Returns whether an option of `sudo`, `nice` or `ionice` takes the next word as its value, as
   /// in `-u etcd`, `-Eu etcd` and `-n 5`, but not `sudo -n`.
-  private static func takesWord(_ word: String, before next: String?) -> Bool {
+  private static func optionTakesValue(_ word: String, before next: String?) -> Bool {
     guard let next, let last = word.last, word.hasPrefix("-") else { return false }
     if word.hasPrefix("--") { return ["--user", "--group", "--adjustment"].contains(word) }
     return last == "n" ? Int(next) != nil : "ugpcCh".contains(last)

@@ -7,10 +7,10 @@ struct ShellExpansion {
 
   /// The maximum length of an expansion in bytes, which keeps parsing linear when many are
   /// unclosed. A longer one is read as literal text.
-  static let longest = 16_384
+  static let maxLength = 16_384
 
   /// The maximum nesting depth of brackets and quotes.
-  static let deepest = 64
+  static let maxDepth = 64
   let range: Range<Int>
 
   /// Parses the expansion at the offset, or returns `nil` if the byte there is literal.
@@ -67,12 +67,12 @@ struct ShellExpansion {
   static func closing(_ text: MappedText, _ start: Int) -> Int? {
     var open: [UInt8] = []
     var offset = start
-    while offset < start + longest, open.count < deepest, let byte = text.byte(offset) {
+    while offset < start + maxLength, open.count < maxDepth, let byte = text.byte(offset) {
       let inDoubleQuotes = open.last == UInt8(ascii: "\"")
       switch byte {
       case .backslash: offset += 1
       case UInt8(ascii: "'") where !inDoubleQuotes:
-        let rest = text.bytes[(offset + 1)...].prefix(longest)
+        let rest = text.bytes[(offset + 1)...].prefix(maxLength)
         guard let end = rest.firstIndex(of: byte) else { return nil }
         offset = end
       case UInt8(ascii: "\""):

@@ -21,20 +21,22 @@ struct ShellLexer {
   var offset = 0
   var variables: [String: MappedText]
   /// The parts that were already unknown before shell expansion, keyed by start offset.
-  let opaque: [Int: UnknownPart]
+  let preexistingUnknowns: [Int: UnknownPart]
   /// The number of bytes that expansion may still add. Values that refer to each other can grow
   /// exponentially, so a value that exceeds the budget becomes unknown.
   var expansionBudget = expansionLimit
   private var isAtLineStart = true
 
   init(
-    _ text: MappedText, isDocument: Bool, variables: [String: MappedText], opaque: [UnknownPart]
+    _ text: MappedText, isDocument: Bool, variables: [String: MappedText],
+    preexistingUnknowns: [UnknownPart]
   ) {
     self.text = text
     self.isDocument = isDocument
     self.variables = variables
-    self.opaque = Dictionary(
-      opaque.map { ($0.range.lowerBound, $0) }, uniquingKeysWith: { first, _ in first })
+    self.preexistingUnknowns = Dictionary(
+      preexistingUnknowns.map { ($0.range.lowerBound, $0) }, uniquingKeysWith: { first, _ in first }
+    )
   }
 
   mutating func next() -> Token {
@@ -168,11 +170,11 @@ struct ShellLexer {
   struct PendingHeredoc {
     let delimiter: [UInt8]
     let isQuoted: Bool
-    let dropsTabs: Bool
+    let stripsLeadingTabs: Bool
   }
 
   /// Reads the delimiter after `<<`, in which variables are not expanded.
-  mutating func heredocDelimiter(dropsTabs: Bool) -> PendingHeredoc {
+  mutating func heredocDelimiter(stripsLeadingTabs: Bool) -> PendingHeredoc {
     while let byte = text.byte(offset), byte.isBlank { offset += 1 }
     var delimiter: [UInt8] = []
     var isQuoted = false
@@ -192,7 +194,8 @@ struct ShellLexer {
       }
       offset += 1
     }
-    return PendingHeredoc(delimiter: delimiter, isQuoted: isQuoted, dropsTabs: dropsTabs)
+    return PendingHeredoc(
+      delimiter: delimiter, isQuoted: isQuoted, stripsLeadingTabs: stripsLeadingTabs)
   }
 
   /// Reads a body that begins at the current line.
@@ -206,7 +209,7 @@ struct ShellLexer {
       let line = text.physicalLine(at: offset)
       var content = line.content
       let dropped = text.bytes[content].prefix { $0 == 0x09 }.count
-      if pending.dropsTabs, !isContinued {
+      if pending.stripsLeadingTabs, !isContinued {
         content = content.lowerBound + dropped..<content.upperBound
       }
       let candidate = isDocument ? text.trimmed(content) : content

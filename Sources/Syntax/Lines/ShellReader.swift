@@ -4,21 +4,21 @@ struct ShellReader {
   private var lexer: ShellLexer
   private var current: ShellCommand
   private var isEmpty = true
-  private var pending: [ShellLexer.PendingHeredoc] = []
+  private var pendingHeredocs: [ShellLexer.PendingHeredoc] = []
   /// The number of enclosing `if`, `case` and loop statements.
   private var depth = 0
-  private var parentheses = 0
+  private var parenthesisDepth = 0
   /// For each open brace, whether it starts a function body.
-  private var braces: [Bool] = []
+  private var openBraces: [Bool] = []
   private var isFunctionNext = false
   /// Whether the command follows `&&` or `||`.
   private var isConditional = false
   /// The enclosing loops, with `nil` for a loop whose values are unknown.
   private var loops: [Loop?] = []
   /// The variables whose values are only partly known.
-  private var partial: [String: Word] = [:]
+  private var partlyKnownVariables: [String: Word] = [:]
   /// The number of times that loop bodies have been reread.
-  private var repeats = 0
+  private var loopRepeatCount = 0
 
   /// A `for NAME in A B` loop, whose body is read once per value.
   private struct Loop {
@@ -78,7 +78,7 @@ struct ShellReader {
 
   private mutating func take(_ words: [Word], _ span: Span) {
     extend(to: span)
-    let words = partial.isEmpty ? words : words.flatMap { splitPartlyKnown($0) }
+    let words = partlyKnownVariables.isEmpty ? words : words.flatMap { splitPartlyKnown($0) }
     guard current.words.isEmpty else {
       current.words += words
       return
@@ -99,7 +99,7 @@ struct ShellReader {
   /// `start="kubeadm init --apiserver-advertise-address $(hostname -i)"`.
   private mutating func splitPartlyKnown(_ word: Word) -> [Word] {
     guard !word.isQuoted, let unknown = word.unknowns.first, unknown.range == 0..<word.text.count,
-      case .variable(let name) = unknown.kind, let value = partial[name],
+      case .variable(let name) = unknown.kind, let value = partlyKnownVariables[name],
       value.text.count <= lexer.expansionBudget
     else { return [word] }
     lexer.expansionBudget -= value.text.count
@@ -131,11 +131,11 @@ struct ShellReader {
       depth = max(0, depth - 1)
       return true
     case "{":
-      braces.append(isFunctionNext)
+      openBraces.append(isFunctionNext)
       isFunctionNext = false
       return true
     case "}":
-      _ = braces.popLast()
+      _ = openBraces.popLast()
       return true
     case "then", "elif", "else", "do", "!": return true
     default: return false
@@ -159,8 +159,8 @@ struct ShellReader {
     }
     guard !isEmpty else { return }
     current.isPiped = isPiped
-    current.isInBranch = depth > 0 || braces.contains(true)
-    note(current)
+    current.isInBranch = depth > 0 || openBraces.contains(true)
+    recordAssignments(current)
     let first = current.words.first?.text.string
     if first == "for" || first == "case" || first == "select" {
       if first != "case" { loops.append(loop) }
@@ -177,13 +177,13 @@ struct ShellReader {
       words.allSatisfy(\.isKnown)
     else { return nil }
     return Loop(
-      name: words[1].text.string, values: words.dropFirst(3).flatMap(Self.expanded)[...],
+      name: words[1].text.string, values: words.dropFirst(3).flatMap(Self.expandingBraceRange)[...],
       start: lexer.offset, commands: script.commands.count, heredocs: script.heredocs.count,
       variables: lexer.variables)
   }
 
   /// Expands a brace range such as `{1..3}`.
-  private static func expanded(_ word: Word) -> [MappedText] {
+  private static func expandingBraceRange(_ word: Word) -> [MappedText] {
     let text = word.text.string
     guard !word.isQuoted, text.hasPrefix("{"), text.hasSuffix("}"), text.utf8.count < 12 else {
       return [word.text]
@@ -202,26 +202,27 @@ struct ShellReader {
   /// only once, since the heredoc applies to every value.
   private mutating func repeatBody() -> Bool {
     guard var loop = loops.popLast() ?? nil, let value = loop.values.popFirst(),
-      script.heredocs.count == loop.heredocs, pending.isEmpty,
-      script.commands.count > loop.commands, repeats < Self.maxRepeats
+      script.heredocs.count == loop.heredocs, pendingHeredocs.isEmpty,
+      script.commands.count > loop.commands, loopRepeatCount < Self.maxRepeats
     else { return false }
     let cost = (lexer.offset - loop.start) / Self.bytesPerRepeat
-    guard loop.isRepeating || repeats + cost * (loop.values.count + 1) < Self.maxRepeats else {
+    guard loop.isRepeating || loopRepeatCount + cost * (loop.values.count + 1) < Self.maxRepeats
+    else {
       return false
     }
     if !loop.isRepeating { script.commands.removeSubrange(loop.commands...) }
     loop.isRepeating = true
-    repeats += 1 + cost
+    loopRepeatCount += 1 + cost
     loops.append(loop)
     lexer.variables = loop.variables
     lexer.variables[loop.name] = value
     lexer.offset = loop.start
-    discard()
+    discardCommand()
     return true
   }
 
   /// Records the variables that the command sets.
-  private mutating func note(_ command: ShellCommand) {
+  private mutating func recordAssignments(_ command: ShellCommand) {
     guard let first = command.words.first?.text.string else {
       for assignment in command.assignments { set(assignment.name, assignment.value) }
       return
@@ -232,26 +233,26 @@ struct ShellReader {
         if let assignment = assignment(word) { set(assignment.name, assignment.value) }
       }
     case "for", "select", "read", "unset", "mapfile", "readarray", "getopts":
-      for word in command.words.dropFirst() { forget(word.text.string) }
+      for word in command.words.dropFirst() { markUnknown(word.text.string) }
     default:
       // `NAME+=x` is not evaluated, so the variable becomes unknown.
       let name = command.words[0].text.bytes.prefix(while: \.isNamePart)
       if command.words[0].text.has("+=", at: name.count) {
-        forget(String(decoding: name, as: UTF8.self))
+        markUnknown(String(decoding: name, as: UTF8.self))
       }
     }
   }
 
-  private mutating func forget(_ name: String) {
+  private mutating func markUnknown(_ name: String) {
     lexer.variables[name] = nil
-    partial[name] = nil
+    partlyKnownVariables[name] = nil
   }
 
   /// Sets a variable. A conditional assignment that changes its value makes it unknown.
   private mutating func set(_ name: String, _ value: Word) {
     let isCertain = depth == 0 && !isConditional
     let old = lexer.variables[name]
-    partial[name] = value.isKnown || !isCertain ? nil : value
+    partlyKnownVariables[name] = value.isKnown || !isCertain ? nil : value
     if !value.isKnown || (!isCertain && old != nil && old?.bytes != value.text.bytes) {
       lexer.variables[name] = nil
     } else {
@@ -262,23 +263,23 @@ struct ShellReader {
   private mutating func openParenthesis() {
     // `name ()` begins a function.
     if current.words.count == 1, current.assignments.isEmpty {
-      discard()
+      discardCommand()
       isFunctionNext = true
     }
     finish()
-    parentheses += 1
+    parenthesisDepth += 1
   }
 
   private mutating func closeParenthesis() {
-    if parentheses == 0 {
+    if parenthesisDepth == 0 {
       // An unmatched `)` ends a `case` pattern.
-      return discard()
+      return discardCommand()
     }
-    parentheses -= 1
+    parenthesisDepth -= 1
     finish()
   }
 
-  private mutating func discard() {
+  private mutating func discardCommand() {
     if current.words.first?.text.string == "case" { depth += 1 }
     current = ShellCommand(span: lexer.text.span(of: lexer.offset..<lexer.offset))
     isEmpty = true
@@ -289,10 +290,10 @@ struct ShellReader {
   private mutating func redirect(_ operation: String) {
     if operation == "<<" || operation == "<<-" {
       let start = lexer.offset - operation.utf8.count
-      let heredoc = lexer.heredocDelimiter(dropsTabs: operation == "<<-")
+      let heredoc = lexer.heredocDelimiter(stripsLeadingTabs: operation == "<<-")
       guard !heredoc.delimiter.isEmpty || heredoc.isQuoted else { return }
-      current.heredocs.append(script.heredocs.count + pending.count)
-      pending.append(heredoc)
+      current.heredocs.append(script.heredocs.count + pendingHeredocs.count)
+      pendingHeredocs.append(heredoc)
       extend(to: lexer.text.span(of: start..<lexer.offset))
       return
     }
@@ -307,7 +308,7 @@ struct ShellReader {
   }
 
   private mutating func readHeredocs() {
-    for heredoc in pending { script.heredocs.append(lexer.heredocBody(heredoc)) }
-    pending = []
+    for heredoc in pendingHeredocs { script.heredocs.append(lexer.heredocBody(heredoc)) }
+    pendingHeredocs = []
   }
 }

@@ -17,10 +17,12 @@ public struct ShellScript: Sendable {
   /// - Parameter opaque: The parts that are already unknown, such as systemd specifiers.
   public init(
     _ text: MappedText, isDocument: Bool = false, variables: [String: MappedText] = [:],
-    opaque: [UnknownPart] = []
+    preexistingUnknowns: [UnknownPart] = []
   ) {
     var reader = ShellReader(
-      ShellLexer(text, isDocument: isDocument, variables: variables, opaque: opaque))
+      ShellLexer(
+        text, isDocument: isDocument, variables: variables, preexistingUnknowns: preexistingUnknowns
+      ))
     reader.read()
     self = reader.script
   }
@@ -28,7 +30,7 @@ public struct ShellScript: Sendable {
   /// Parses a documentation code block that continues the shell session of `earlier`.
   public init(_ text: MappedText, after earlier: ShellScript?) {
     var lexer = ShellLexer(
-      text, isDocument: true, variables: earlier?.variables ?? [:], opaque: [])
+      text, isDocument: true, variables: earlier?.variables ?? [:], preexistingUnknowns: [])
     lexer.expansionBudget = earlier?.expansionBudget ?? expansionLimit
     var reader = ShellReader(lexer)
     reader.read()
@@ -60,7 +62,7 @@ public struct ShellScript: Sendable {
       if takesWord { rest = rest.dropFirst() }
     }
     guard hasScript, let script = rest.first else { return nil }
-    return ShellScript(script.text, variables: variables, opaque: script.unknowns)
+    return ShellScript(script.text, variables: variables, preexistingUnknowns: script.unknowns)
   }
 
   private static let shells: Set<String> = ["sh", "bash", "dash", "ash", "zsh", "ksh", "mksh"]

@@ -24,7 +24,8 @@ extension ShellLexer {
     let start = offset
     var builder = Builder(text.span(of: start..<start))
     while let byte = text.byte(offset),
-      !Self.endsWord(byte, text, offset) || isProcess(start) || placeholderEnd != nil
+      !Self.endsWord(byte, text, offset) || startsProcessSubstitutionOrArray(start)
+        || placeholderEnd != nil
     {
       step(byte, &builder)
     }
@@ -45,7 +46,7 @@ extension ShellLexer {
   }
 
   /// Whether `<(` or `>(` begins the word, or `NAME=(` has just been read.
-  private func isProcess(_ start: Int) -> Bool {
+  private func startsProcessSubstitutionOrArray(_ start: Int) -> Bool {
     guard let byte = text.byte(offset) else { return false }
     if byte == UInt8(ascii: "<") || byte == UInt8(ascii: ">") {
       return offset == start && text.byte(offset + 1) == UInt8(ascii: "(")
@@ -100,7 +101,7 @@ extension ShellLexer {
 
   /// Appends the literal byte at the current offset, or the whole unknown part that starts there.
   private mutating func appendLiteral(_ builder: inout Builder) {
-    if let part = opaque[offset] {
+    if let part = preexistingUnknowns[offset] {
       if case .variable = part.kind {
         // The shell's own expansion handles variables.
       } else {

@@ -17,7 +17,7 @@ struct UnitFileReader {
   mutating func read() -> UnitFile {
     while offset < text.count {
       guard let line = nextLine() else { continue }
-      take(line)
+      parseLine(line)
     }
     return unit
   }
@@ -136,20 +136,20 @@ struct UnitFileReader {
 
   // MARK: Headers and assignments
 
-  private mutating func take(_ line: LogicalLine) {
+  private mutating func parseLine(_ line: LogicalLine) {
     let value = line.value
     let content = value.trimmed(0..<value.count)
     guard !content.isEmpty else { return }
     if value.bytes[content.lowerBound] == UInt8(ascii: "[") {
-      takeHeader(value, content, line)
+      parseHeader(value, content, line)
     } else if let equals = value.bytes[content].firstIndex(of: UInt8(ascii: "=")) {
-      takeAssignment(value, content, equals, line)
+      parseAssignment(value, content, equals, line)
     } else {
       addOrphan(line)
     }
   }
 
-  private mutating func takeHeader(
+  private mutating func parseHeader(
     _ value: MappedText, _ content: Range<Int>, _ line: LogicalLine
   ) {
     guard content.count > 2, value.bytes[content.upperBound - 1] == UInt8(ascii: "]") else {
@@ -159,7 +159,7 @@ struct UnitFileReader {
     unit.sections.append(UnitFile.Section(name: name, span: value.span(of: content)))
   }
 
-  private mutating func takeAssignment(
+  private mutating func parseAssignment(
     _ value: MappedText, _ content: Range<Int>, _ equals: Int, _ line: LogicalLine
   ) {
     guard let section = unit.sections.last else { return addOrphan(line) }

@@ -9,7 +9,7 @@ public enum Spelling {
     guard word.unicodeScalars.count <= 64 else { return nil }
     var best: (word: String, distance: Int)?
     let lowercased = word.lowercased()
-    for candidate in candidates where mayBe(within: limit, word, candidate) {
+    for candidate in candidates where passesPrefilter(within: limit, word, candidate) {
       let distance = distance(lowercased, candidate.lowercased())
       if distance <= limit, distance < best?.distance ?? .max { best = (candidate, distance) }
     }
@@ -18,12 +18,12 @@ public enum Spelling {
 
   /// Returns whether the edit distance between two words is at most `limit`.
   public static func isWithin(_ limit: Int, _ left: String, _ right: String) -> Bool {
-    mayBe(within: limit, left, right) && distance(left, right) <= limit
+    passesPrefilter(within: limit, left, right) && distance(left, right) <= limit
   }
 
   /// A fast prefilter on length and letters. A letter that occurs in only one word costs an edit,
   /// and one substitution accounts for at most two such letters.
-  private static func mayBe(within limit: Int, _ left: String, _ right: String) -> Bool {
+  private static func passesPrefilter(within limit: Int, _ left: String, _ right: String) -> Bool {
     let (left, right) = (letters(of: left), letters(of: right))
     return abs(left.count - right.count) <= limit
       && (left.kinds ^ right.kinds).nonzeroBitCount <= 2 * limit

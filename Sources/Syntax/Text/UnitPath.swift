@@ -1,7 +1,7 @@
 /// The identity of a unit across systemd's search path. systemd reads the first unit file with a
 /// given name, plus the drop-ins from every directory (systemd.unit(5)).
 package struct UnitPath: Hashable, Sendable {
-  private static let searched = [
+  private static let searchDirectories = [
     "etc/systemd/system", "run/systemd/system", "usr/local/lib/systemd/system",
     "usr/lib/systemd/system", "lib/systemd/system",
   ]
@@ -15,14 +15,14 @@ package struct UnitPath: Hashable, Sendable {
   /// target, so it comes last.
   package static func rank(_ path: String) -> Int {
     let (folder, isLinked) = folder(of: path)
-    let place = searched.firstIndex { isEnd($0, of: folder) } ?? 0
-    return isLinked ? searched.count + place : place
+    let place = searchDirectories.firstIndex { isPathSuffix($0, of: folder) } ?? 0
+    return isLinked ? searchDirectories.count + place : place
   }
 
   /// Creates the identity shared by all files of the unit at `path`.
   package init(_ path: String) {
     let folder = Self.folder(of: path).folder
-    let end = Self.searched.first { Self.isEnd($0, of: folder) }
+    let end = Self.searchDirectories.first { Self.isPathSuffix($0, of: folder) }
     root = end.map { String(folder.dropLast($0.count)) } ?? (folder == "." ? "" : "\(folder)/")
     isInTree = end != nil
     name = PathName.base(path)
@@ -30,10 +30,10 @@ package struct UnitPath: Hashable, Sendable {
 
   /// The possible paths of the unit, highest precedence first.
   package var places: [String] {
-    isInTree ? Self.searched.map { "\(root)\($0)/\(name)" } : [root + name]
+    isInTree ? Self.searchDirectories.map { "\(root)\($0)/\(name)" } : [root + name]
   }
 
-  private static func isEnd(_ end: String, of folder: String) -> Bool {
+  private static func isPathSuffix(_ end: String, of folder: String) -> Bool {
     folder == end || folder.hasSuffix("/\(end)")
   }
 

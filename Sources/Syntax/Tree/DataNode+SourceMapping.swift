@@ -53,7 +53,7 @@ private struct ScalarScan {
       var count = 1
       switch byte {
       case .backslash? where style == .doubleQuoted:
-        count = UTF8.width(of: wanted)
+        count = UTF8.utf8SequenceLength(of: wanted)
         guard skipEscape(count) else { continue }
       case let byte? where byte.isWhitespace:
         place += 1
@@ -90,7 +90,7 @@ private struct ScalarScan {
 
 extension UTF8 {
   /// Returns the length of the UTF-8 sequence that starts with a byte.
-  fileprivate static func width(of first: UInt8) -> Int {
+  fileprivate static func utf8SequenceLength(of first: UInt8) -> Int {
     switch first {
     case 0xC0...0xDF: 2
     case 0xE0...0xEF: 3

@@ -6,7 +6,7 @@ public enum TemplateScan {
     "mustache", "hbs", "ejs", "mako", "in", "envsubst",
   ]
   /// The opening delimiters of template expressions.
-  private static let marks: [StaticString] = ["{{", "{%", "<%", "${", "%{"]
+  private static let openingDelimiters: [StaticString] = ["{{", "{%", "<%", "${", "%{"]
 
   /// Returns whether a file name has a template extension, as `haproxy.cfg.j2` and `hosts.tpl` do.
   public static func isName(_ name: String) -> Bool {
@@ -21,7 +21,7 @@ public enum TemplateScan {
     let last = file.bytes[start...].firstIndex(of: 0x0A) ?? file.bytes.count
     let line = Array(file.bytes[first..<last])
     let isMarked =
-      marks.contains { ByteSearch.contains($0, in: line) }
+      openingDelimiters.contains { ByteSearch.contains($0, in: line) }
       || Placeholder.find(in: line[...]).contains { $0.kind == .template }
     return isMarked ? Span(file.id, first, last) : nil
   }

@@ -1,13 +1,13 @@
 extension TreeBuilder {
   /// The largest mapping whose keys are compared pairwise instead of hashed.
-  private static var fewKeys: Int { 12 }
+  private static var maxKeysForPairwiseCheck: Int { 12 }
 
   /// Reports each duplicate key in a mapping, except merge keys. Loaders either reject duplicates
   /// or use the last value, as haplan does.
   mutating func reportDuplicateKeys(of mapping: Int) {
     let end = Int(records[mapping].subtreeEnd)
     let count = Int(records[mapping].count)
-    if count <= Self.fewKeys {
+    if count <= Self.maxKeysForPairwiseCheck {
       var key = mapping + 1
       while key < end {
         var earlier = mapping + 1

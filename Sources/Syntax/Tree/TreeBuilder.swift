@@ -6,7 +6,7 @@ struct TreeBuilder {
     let index: Int
     var count = 0
     /// The depth of the deepest descendant, measured from the root and following aliases.
-    var deepest: Int
+    var maxDescendantDepth: Int
     let expandedBefore: Int
     let anchor: String?
   }
@@ -33,10 +33,10 @@ struct TreeBuilder {
   /// The end offset of the most recently closed node.
   private var lastEnd: UInt32 = 0
   private var anchors: [String: Anchor] = [:]
-  private var expanded = 0
+  private var expandedNodeCount = 0
   /// Whether the alias expansion limit has been reported, which happens only once.
   private var hasReportedAliasLimit = false
-  private var aliased = 0
+  private var aliasedNodeCount = 0
   private var documentCount = 0
   private var nodeCount = 0
 
@@ -63,7 +63,7 @@ struct TreeBuilder {
   }
 
   /// Stops parsing truncated input and reports the reason for the truncation.
-  mutating func stopCut(_ message: String, _ start: Int, _ end: Int) {
+  mutating func stopAtTruncation(_ message: String, _ start: Int, _ end: Int) {
     isCut = false
     stoppedAt = nil
     stop(message, start, end)
@@ -114,15 +114,15 @@ struct TreeBuilder {
     pool.removeAll(keepingCapacity: true)
     frames.removeAll(keepingCapacity: true)
     if !anchors.isEmpty { anchors.removeAll() }
-    expanded = 0
-    aliased = 0
+    expandedNodeCount = 0
+    aliasedNodeCount = 0
   }
 
   mutating func addScalar(
     start: Int, end: Int, bodyStart: Int, style: DataNode.Style,
     text: UnsafeBufferPointer<UInt8>?, flags: NodeRecord.Flags = [], anchor: String? = nil
   ) {
-    guard admit(at: start) else { return }
+    guard countNode(at: start) else { return }
     var record = NodeRecord(
       start: UInt32(truncatingIfNeeded: start), end: UInt32(truncatingIfNeeded: end),
       bodyStart: UInt32(truncatingIfNeeded: bodyStart), kind: .scalar, style: style, flags: flags)
@@ -169,11 +169,12 @@ struct TreeBuilder {
       let limit = SyntaxLimits.depth
       return stop("lists and mappings are nested more than \(limit) levels deep", start, start + 1)
     }
-    guard admit(at: start) else { return }
+    guard countNode(at: start) else { return }
     if let anchor { anchors[anchor] = Anchor(index: records.count, size: nil, height: 0) }
     frames.append(
       Frame(
-        index: records.count, deepest: frames.count + 1, expandedBefore: expanded - 1,
+        index: records.count, maxDescendantDepth: frames.count + 1,
+        expandedBefore: expandedNodeCount - 1,
         anchor: anchor))
     lastEnd = UInt32(truncatingIfNeeded: start)
     records.append(
@@ -192,19 +193,20 @@ struct TreeBuilder {
     records[frame.index].subtreeEnd = UInt32(truncatingIfNeeded: records.count)
     records[frame.index].count = UInt32(isMapping ? frame.count / 2 : frame.count)
     if let outer = frames.indices.last {
-      frames[outer].deepest = max(frames[outer].deepest, frame.deepest)
+      frames[outer].maxDescendantDepth = max(
+        frames[outer].maxDescendantDepth, frame.maxDescendantDepth)
     }
     if let anchor = frame.anchor, anchors[anchor]?.index == frame.index {
       anchors[anchor] = Anchor(
-        index: frame.index, size: expanded - frame.expandedBefore,
-        height: frame.deepest - frames.count)
+        index: frame.index, size: expandedNodeCount - frame.expandedBefore,
+        height: frame.maxDescendantDepth - frames.count)
     }
     if isMapping, frame.count > 2 { reportDuplicateKeys(of: frame.index) }
   }
 
   /// Adds an alias. It is null unless its anchor is on an earlier, closed node.
   mutating func addAlias(_ name: String, start: Int, end: Int) {
-    guard admit(at: start) else { return }
+    guard countNode(at: start) else { return }
     var record = NodeRecord(
       start: UInt32(truncatingIfNeeded: start), end: UInt32(truncatingIfNeeded: end),
       bodyStart: UInt32(truncatingIfNeeded: start), kind: .scalar, style: .plain, flags: .alias)
@@ -234,7 +236,7 @@ struct TreeBuilder {
       report(InputProblem("expanding *\(name) nests values more than \(limit) levels deep", span))
       return nil
     }
-    guard aliased + size <= SyntaxLimits.aliasedNodes else {
+    guard aliasedNodeCount + size <= SyntaxLimits.aliasedNodes else {
       let limit = SyntaxLimits.aliasedNodes
       if !hasReportedAliasLimit {
         report(InputProblem("the aliases up to *\(name) expand to more than \(limit) values", span))
@@ -242,10 +244,11 @@ struct TreeBuilder {
       }
       return nil
     }
-    aliased += size
-    expanded += size
+    aliasedNodeCount += size
+    expandedNodeCount += size
     if let innermost = frames.indices.last {
-      frames[innermost].deepest = max(frames[innermost].deepest, frames.count + anchor.height)
+      frames[innermost].maxDescendantDepth = max(
+        frames[innermost].maxDescendantDepth, frames.count + anchor.height)
     }
     return anchor.index
   }
@@ -256,13 +259,13 @@ struct TreeBuilder {
   }
 
   /// Counts a new node in its parent, or returns `false` if the file has too many nodes.
-  private mutating func admit(at offset: Int) -> Bool {
+  private mutating func countNode(at offset: Int) -> Bool {
     guard stoppedAt == nil else { return false }
     guard nodeCount + records.count < SyntaxLimits.nodes else {
       stop("the file has more than \(SyntaxLimits.nodes) values", offset, offset)
       return false
     }
-    expanded += 1
+    expandedNodeCount += 1
     if let innermost = frames.indices.last { frames[innermost].count += 1 }
     return true
   }

@@ -23,15 +23,15 @@ public enum GoDuration {
       case .failure(let failure): return .failure(failure)
       case .success(let value):
         let (sum, isOverflow) = total.addingReportingOverflow(value)
-        guard !isOverflow, sum <= 1 << 63 else { return .failure(tooLong) }
+        guard !isOverflow, sum <= 1 << 63 else { return .failure(overflowFailure) }
         total = sum
       }
     }
     if isNegative { return .success(total == 1 << 63 ? .min : -Int64(total)) }
-    return total < 1 << 63 ? .success(Int64(total)) : .failure(tooLong)
+    return total < 1 << 63 ? .success(Int64(total)) : .failure(overflowFailure)
   }
 
-  private static let tooLong = Failure(message: "longer than 292 years")
+  private static let overflowFailure = Failure(message: "longer than 292 years")
 
   /// Parses one number and its unit into nanoseconds.
   private static func segment(
@@ -59,11 +59,11 @@ public enum GoDuration {
     for digit in bytes[integer] {
       let (product, first) = value.multipliedReportingOverflow(by: 10)
       let (sum, second) = product.addingReportingOverflow(UInt64(digit - 48))
-      guard !first, !second, sum <= 1 << 63 else { return .failure(tooLong) }
+      guard !first, !second, sum <= 1 << 63 else { return .failure(overflowFailure) }
       value = sum
     }
     let (whole, isOverflow) = value.multipliedReportingOverflow(by: scale)
-    guard !isOverflow, whole <= 1 << 63 else { return .failure(tooLong) }
+    guard !isOverflow, whole <= 1 << 63 else { return .failure(overflowFailure) }
     if fraction.isEmpty { return .success(whole) }
     return .success(whole + nanoseconds(ofFraction: bytes[fraction], scale: scale))
   }

@@ -6,7 +6,7 @@ public struct IPAddress: Hashable, Sendable, CustomStringConvertible {
   /// Parses an address and drops any zone (`%eth0`), or returns `nil` if it is invalid.
   public static func parse(_ text: String) -> IPAddress? {
     if text.utf8.contains(UInt8(ascii: ":")) { return parseVersion6(text) }
-    return version4(text).map(IPAddress.init(bytes:))
+    return parseVersion4(text).map(IPAddress.init(bytes:))
   }
 
   /// Returns the number of host bits in a CIDR, such as 20 for `10.96.0.0/12`, or `nil` if it is
@@ -20,7 +20,7 @@ public struct IPAddress: Hashable, Sendable, CustomStringConvertible {
   }
 
   /// Parses four octets without leading zeros, in one pass.
-  private static func version4(_ text: some StringProtocol) -> [UInt8]? {
+  private static func parseVersion4(_ text: some StringProtocol) -> [UInt8]? {
     var address: UInt32 = 0
     var (count, value, digits) = (0, UInt32(0), 0)
     for byte in text.utf8 {
@@ -66,7 +66,7 @@ public struct IPAddress: Hashable, Sendable, CustomStringConvertible {
     let parts = text.fields(at: ":", keepsEmpty: true)
     for (index, part) in parts.enumerated() {
       if isLast, index == parts.count - 1, part.contains(".") {
-        guard let bytes = version4(part) else { return nil }
+        guard let bytes = parseVersion4(part) else { return nil }
         groups += [
           UInt16(bytes[0]) << 8 | UInt16(bytes[1]), UInt16(bytes[2]) << 8 | UInt16(bytes[3]),
         ]
@@ -111,13 +111,13 @@ public struct IPAddress: Hashable, Sendable, CustomStringConvertible {
       UInt16(bytes[$0]) << 8 | UInt16(bytes[$0 + 1])
     }
     let texts = groups.map { String($0, radix: 16) }
-    guard let gap = Self.longestGap(groups) else { return texts.joined(separator: ":") }
+    guard let gap = Self.longestZeroRun(groups) else { return texts.joined(separator: ":") }
     return texts[..<gap.lowerBound].joined(separator: ":") + "::"
       + texts[gap.upperBound...].joined(separator: ":")
   }
 
   /// Returns the first longest run of two or more zero groups.
-  private static func longestGap(_ groups: [UInt16]) -> Range<Int>? {
+  private static func longestZeroRun(_ groups: [UInt16]) -> Range<Int>? {
     var best: Range<Int>?
     var start = 0
     while start < groups.count {

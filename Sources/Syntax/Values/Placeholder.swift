@@ -23,7 +23,7 @@ public struct Placeholder: Hashable, Sendable {
   public let range: Range<Int>
 
   /// The maximum length of a placeholder in bytes, which keeps the search linear.
-  private static let longest = 256
+  private static let maxLength = 256
 
   /// Returns whether a placeholder makes the value unknown.
   public static func isUnknown(_ text: String) -> Bool {
@@ -101,7 +101,7 @@ public struct Placeholder: Hashable, Sendable {
     let rest = value[index...]
     func through(_ open: String, _ close: String, _ kind: Kind) -> Placeholder? {
       guard rest.starts(with: open.utf8) else { return nil }
-      let inner = rest.dropFirst(open.utf8.count).prefix(longest)
+      let inner = rest.dropFirst(open.utf8.count).prefix(maxLength)
       return inner.indices.first { inner[$0...].starts(with: close.utf8) }
         .map { Placeholder(kind: kind, range: index..<($0 + close.utf8.count)) }
     }
@@ -110,7 +110,8 @@ public struct Placeholder: Hashable, Sendable {
       return through("$${", "}", .variable) ?? through("${", "}", .variable)
         ?? through("$(", ")", .variable) ?? bareVariable(rest, index)
     case UInt8(ascii: "{"):
-      return through("{{", "}}", .template) ?? through("{%", "%}", .template) ?? braced(rest, index)
+      return through("{{", "}}", .template) ?? through("{%", "%}", .template)
+        ?? formatField(rest, index)
     case UInt8(ascii: "%"): return through("%{", "}", .variable)
     case UInt8(ascii: "#"): return through("#{", "}#", .variable) ?? through("#{", "}", .variable)
     case UInt8(ascii: "<"): return through("<%", "%>", .template) ?? angle(rest, index)
@@ -131,7 +132,7 @@ public struct Placeholder: Hashable, Sendable {
   }
 
   /// Matches a Python format field such as `{ip}`.
-  private static func braced(_ rest: ArraySlice<UInt8>, _ index: Int) -> Placeholder? {
+  private static func formatField(_ rest: ArraySlice<UInt8>, _ index: Int) -> Placeholder? {
     let name = rest.dropFirst().prefix(while: \.isNamePart)
     guard let first = name.first, first.isLetter, name.endIndex < rest.endIndex,
       rest[name.endIndex] == UInt8(ascii: "}")
@@ -197,10 +198,10 @@ public struct Placeholder: Hashable, Sendable {
     return !word.isEmpty && word.allSatisfy { $0.isNamePart || $0 == 0x2D }
   }
 
-  private static let markWords: Set<String> = [
+  private static let markerWords: Set<String> = [
     "CHANGEME", "TODO", "FIXME", "PLACEHOLDER", "REPLACEME", "TBD", "TBC",
   ]
-  private static let markParts: Set<String> = [
+  private static let markerParts: Set<String> = [
     "IP", "ADDRESS", "ADDR", "HOST", "HOSTNAME", "NAME", "URL", "PORT", "ENDPOINT", "ENDPOINTS",
     "VIP", "DOMAIN", "YOUR", "CHANGE", "REPLACE", "SERVER", "SERVERS", "CLUSTER", "TOKEN", "ME",
     "STATE", "PRIORITY", "INTERFACE", "IFACE", "PASSWORD", "VERSION", "CIDR", "SUBNET",
@@ -210,14 +211,14 @@ public struct Placeholder: Hashable, Sendable {
   /// `K8SHA_IP1`, `CHANGE_ME` or `XXXX`, but not a cipher suite or authorization mode.
   private static func isUppercaseMarker(_ text: String) -> Bool {
     guard text.utf8.contains(UInt8(ascii: "_")) else {
-      return markWords.contains(text) || text.utf8.count > 2 && text.hasSuffix("IP")
+      return markerWords.contains(text) || text.utf8.count > 2 && text.hasSuffix("IP")
         || text.utf8.count >= 3 && text.utf8.allSatisfy { $0 == UInt8(ascii: "X") }
     }
     guard !text.hasPrefix("TLS_") else { return false }
     return text.fields(at: "_").contains { part in
       var part = part
       while let last = part.last, last.isNumber { part = part.dropLast() }
-      return markParts.contains(String(part))
+      return markerParts.contains(String(part))
     }
   }
 

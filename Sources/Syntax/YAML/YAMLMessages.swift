@@ -14,7 +14,7 @@ enum YAMLMessages {
   static func syntax(
     problem: String, context: String, byte: UInt8?
   ) -> (text: String, note: String?) {
-    if let text = known[problem] { return (text, notes[context]) }
+    if let text = knownMessages[problem] { return (text, notes[context]) }
     if problem == "found character that cannot start any token" {
       return (unexpected(byte), nil)
     }
@@ -34,9 +34,9 @@ enum YAMLMessages {
       "an unquoted value cannot start with '\(Character(UnicodeScalar(byte)))'; put it in quotes"
   }
 
-  static let noColon = "missing ':' after the key"
+  static let missingColon = "missing ':' after the key"
 
-  private static let known = [
+  private static let knownMessages = [
     "did not find expected key":
       "expected a key; check the indentation of this line",
     "did not find expected '-' indicator":

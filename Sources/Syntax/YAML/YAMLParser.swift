@@ -11,7 +11,7 @@ public enum YAMLParser {
     let range = range.clamped(to: file.byteOrderMarkLength..<file.bytes.count)
     return file.bytes.withUnsafeBufferPointer { bytes in
       var builder = TreeBuilder(file: file, notation: .yaml, bytes: bytes)
-      if let message = unreadable(UnsafeBufferPointer(rebasing: bytes[range])) {
+      if let message = unparsableReason(UnsafeBufferPointer(rebasing: bytes[range])) {
         builder.stop(message, range.lowerBound, range.lowerBound)
       } else if let fault = read(range, into: &builder) {
         // libyaml decodes far ahead, so one invalid byte hides the content before it. Parse again
@@ -21,7 +21,7 @@ public enum YAMLParser {
           .lastIndex(of: UInt8(ascii: "\n")).map { $0 + 1 }
         builder.isCut = true
         _ = read(range.lowerBound..<(lineStart ?? range.lowerBound), into: &builder)
-        builder.stopCut(fault.message, fault.offset, min(fault.offset + 1, bytes.count))
+        builder.stopAtTruncation(fault.message, fault.offset, min(fault.offset + 1, bytes.count))
       }
       return ParsedDocuments(
         documents: builder.documents, problems: builder.problems,
@@ -41,7 +41,7 @@ public enum YAMLParser {
   }
 
   /// Returns the reason that the text cannot be parsed at all, if there is one.
-  private static func unreadable(_ bytes: UnsafeBufferPointer<UInt8>) -> String? {
+  private static func unparsableReason(_ bytes: UnsafeBufferPointer<UInt8>) -> String? {
     if bytes.count > SyntaxLimits.fileBytes {
       return "the file is larger than \(SyntaxLimits.fileBytes >> 20) MiB"
     }

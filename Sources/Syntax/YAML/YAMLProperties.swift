@@ -11,13 +11,15 @@ enum YAMLProperties {
         bytes[position] == UInt8(ascii: "&") || bytes[position] == UInt8(ascii: "!")
       else { break }
       while position < limit, !isEnd(bytes[position]) { position += 1 }
-      position = skipGap(from: position, bytes, limit: limit)
+      position = skipWhitespaceAndComments(from: position, bytes, limit: limit)
     }
     return position
   }
 
   /// Returns the offset after any whitespace and comments.
-  static func skipGap(from start: Int, _ bytes: UnsafeBufferPointer<UInt8>, limit: Int) -> Int {
+  static func skipWhitespaceAndComments(
+    from start: Int, _ bytes: UnsafeBufferPointer<UInt8>, limit: Int
+  ) -> Int {
     var position = start
     while position < limit {
       if bytes[position] == UInt8(ascii: "#") {

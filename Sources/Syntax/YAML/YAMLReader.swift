@@ -161,7 +161,7 @@ final class YAMLReader {
     {
       builder.cutLastValue(at: word.lowerBound)
       let isGlued = bytes[word].contains(UInt8(ascii: ":"))
-      let text = isGlued ? "missing space after the ':' of this key" : YAMLMessages.noColon
+      let text = isGlued ? "missing space after the ':' of this key" : YAMLMessages.missingColon
       return builder.stop(text, word.lowerBound, word.upperBound)
     }
     builder.cutLastValue(at: lineStart(start))

@@ -30,7 +30,7 @@ public enum YAMLText {
       case "\n": result += "\\n"
       case "\t": result += "\\t"
       default:
-        if isHidden(scalar) {
+        if isNonPrinting(scalar) {
           let digits = String(scalar.value, radix: 16)
           result += "\\u" + String(repeating: "0", count: 4 - digits.count) + digits
         } else {
@@ -43,12 +43,12 @@ public enum YAMLText {
 
   /// Returns a single-quoted scalar, or a double-quoted one if the text needs escapes.
   public static func singleQuoted(_ text: String) -> String {
-    text.unicodeScalars.contains(where: isHidden)
+    text.unicodeScalars.contains(where: isNonPrinting)
       ? quoted(text) : "'\(text.replacing("'", with: "''"))'"
   }
 
   /// Returns whether a scalar is a control character, line separator or bidirectional mark.
-  private static func isHidden(_ scalar: Unicode.Scalar) -> Bool {
+  private static func isNonPrinting(_ scalar: Unicode.Scalar) -> Bool {
     switch scalar.value {
     case 0..<0x20, 0x7F...0xA0, 0x200E...0x200F, 0x2028...0x202E, 0x2066...0x2069, 0xFEFF: true
     default: false

@@ -47,18 +47,18 @@ struct CanDrain: ParsableCommand {
   @OptionGroup(title: "Running clusters") var live: LiveFlags
 
   /// The delay between retries with `--wait`.
-  private static let pauseSeconds = 5
+  private static let retryDelaySeconds = 5
 
   /// The minimum time between the question and the final snapshot.
   ///
   /// A member that has just started to lag can still get one lease renewal committed, because it forwards the
   /// write to the leader. The pod of its API server turns unready only 6 to 9 s after the fault.
-  private static var settleSeconds: Int {
+  private static var minObservationSeconds: Int {
     System.environment("HAPLAN_SETTLE_SECONDS").flatMap { Int($0) }.map { min(max($0, 0), 600) }
       ?? 10
   }
 
-  private var patience: Int? { wait.flatMap(LiveFlags.seconds(in:)) }
+  private var waitSeconds: Int? { wait.flatMap(LiveFlags.seconds(in:)) }
 
   /// The machine names, without the `node/` prefix that `kubectl get nodes -o name` prints.
   private var names: [String] {
@@ -68,18 +68,18 @@ struct CanDrain: ParsableCommand {
   func validate() throws {
     if names.isEmpty { throw ValidationError("name a machine: haplan can-drain NODE[,NODE]") }
     // Catch space-separated names, which kubectl accepts but which would be read as paths here.
-    if let name = input.paths.first(where: Self.isNoPath) {
+    if let name = input.paths.first(where: Self.isNotAPath) {
       throw ValidationError(
         "\(name) is not a file; separate machines with commas: haplan can-drain \(machines),\(name)"
       )
     }
     if leave < 0 { throw ValidationError("--leave must be 0 or more") }
-    if wait != nil, patience == nil {
+    if wait != nil, waitSeconds == nil {
       throw ValidationError("--wait must be a duration, such as 10m")
     }
   }
 
-  private static func isNoPath(_ text: String) -> Bool {
+  private static func isNotAPath(_ text: String) -> Bool {
     text != "-" && !text.contains(where: { "/:".contains($0) }) && System.kind(of: text) == nil
   }
 
@@ -88,12 +88,12 @@ struct CanDrain: ParsableCommand {
     request.options.paths = try live.presentPaths(input.paths)
     request.options.live.machines = names
     request.options.live.progress = LeaseProgress.show
-    let deadline = patience.flatMap { $0 > 0 ? System.milliseconds + $0 * 1000 : nil }
+    let deadline = waitSeconds.flatMap { $0 > 0 ? System.milliseconds + $0 * 1000 : nil }
     request.options.live.deadline = deadline
     var inputs = RepeatedReading()
     var last: DrainReport?
     while true {
-      let (reading, report) = try ask(request, &inputs)
+      let (reading, report) = try query(request, &inputs)
       let left = (deadline ?? 0) - System.milliseconds
       // An attempt that the deadline cut short knows less than the one before it.
       if left <= 0, report?.status ?? .unknown == .unknown, let last {
@@ -105,7 +105,7 @@ struct CanDrain: ParsableCommand {
         let reason =
           report?.message ?? reading.problems.map(\.problem.message).joined(separator: "; ")
         // The last pause ends a second early, which leaves time for one more snapshot.
-        let pause = min(Self.pauseSeconds * 1000, left - 1000)
+        let pause = min(Self.retryDelaySeconds * 1000, left - 1000)
         if pause > 0 {
           Output.notice("\(reason); retrying")
           System.sleep(milliseconds: pause)
@@ -120,7 +120,7 @@ struct CanDrain: ParsableCommand {
 
   /// Reads the inputs, and reads them again after a lease watch if the answer needs one. The report is `nil` if
   /// an input could not be read.
-  private func ask(
+  private func query(
     _ request: InputRequest, _ inputs: inout RepeatedReading
   ) throws -> (Reading, DrainReport?) {
     var question = DrainRequest(machines: names)
@@ -131,7 +131,7 @@ struct CanDrain: ParsableCommand {
     if !hosts.isEmpty {
       var options = request.options
       options.live.awaitedLeases = hosts
-      options.live.settledAt = askedAt + Self.settleSeconds * 1000
+      options.live.earliestWatchEnd = askedAt + Self.minObservationSeconds * 1000
       reading = inputs.read(options)
     }
     try request.requireInputs(reading)

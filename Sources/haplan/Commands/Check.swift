@@ -154,7 +154,7 @@ struct Check: ParsableCommand {
     var names: Set<String> = []
     for piece in list?.split(separator: ",") ?? [] {
       let name = piece.trimmingBlanks
-      try expectKnown(name)
+      try requireKnownRule(name)
       names.insert(name)
     }
     return names
@@ -168,7 +168,7 @@ struct Check: ParsableCommand {
         throw ValidationError(
           "invalid --severity `\(item)`; expected RULE=error, RULE=warning or RULE=note")
       }
-      try expectKnown(pair[0])
+      try requireKnownRule(pair[0])
       severities[pair[0]] = level
     }
     return severities
@@ -184,7 +184,9 @@ struct Check: ParsableCommand {
     return (format, String(pair[1]))
   }
 
-  private static func expectKnown(_ name: String) throws {
-    if let objection = RuleSelector.objection(to: name) { throw ValidationError(objection) }
+  private static func requireKnownRule(_ name: String) throws {
+    if let validationError = RuleSelector.validationError(to: name) {
+      throw ValidationError(validationError)
+    }
   }
 }

@@ -55,7 +55,7 @@ struct Init: ParsableCommand {
       if let ci {
         [(ci.path, Array(ci.text(release: release).utf8))]
       } else {
-        try starters()
+        try starterFiles()
       }
     defer { if release == nil, let help = ci?.releaseHelp { Output.notice(help) } }
     if print { return try Output.print(files[0].text) }
@@ -74,7 +74,7 @@ struct Init: ParsableCommand {
   }
 
   /// Returns the spec and the draft of `clusters`, each if it suits the current directory.
-  private func starters() throws -> [(path: String, text: [UInt8])] {
+  private func starterFiles() throws -> [(path: String, text: [UInt8])] {
     let draft = ClusterDraft()
     let section = [(path: ClusterDraft.path, text: Array(draft.text.utf8))]
     // A new config would hide the one in a directory above.
@@ -85,7 +85,7 @@ struct Init: ParsableCommand {
         "\(existing) already exists and was not changed; use --print to see the section")
       throw ExitStatus.impossible
     }
-    guard draft.isUseful, !print else { return try spec() }
+    guard draft.hasDeclarableFiles, !print else { return try spec() }
     if draft.isDeclared, let existing {
       Output.notice("\(existing) already declares clusters; run `haplan check .`")
       throw ExitStatus.done
@@ -96,11 +96,11 @@ struct Init: ParsableCommand {
     }
     let spec = InitTemplate.spec(in: ".")
     // A blank spec would add a cluster that does not exist.
-    return (spec == nil || spec == InitTemplate.blank ? [] : try self.spec()) + section
+    return (spec == nil || spec == InitTemplate.blankSpec ? [] : try self.spec()) + section
   }
 
   private func spec() throws -> [(path: String, text: [UInt8])] {
-    guard let spec = InitTemplate.spec(in: ".") ?? (print ? InitTemplate.blank : nil) else {
+    guard let spec = InitTemplate.spec(in: ".") ?? (print ? InitTemplate.blankSpec : nil) else {
       Output.notice("this directory already has config for several clusters; run `haplan check .`")
       throw ExitStatus.done
     }

@@ -49,7 +49,7 @@ struct Status: ParsableCommand {
   }
 
   func run() throws {
-    let earlier = try since.map(saved)
+    let earlier = try since.map(savedStatus)
     var request = input.request(live)
     request.options.paths = try live.presentPaths(input.paths)
     let reading = read(request.options)
@@ -73,7 +73,7 @@ struct Status: ParsableCommand {
   }
 
   /// Even the newest lease being this many seconds old means that either writes have stopped or a clock is off.
-  private static let oldestLease = 30
+  private static let staleLeaseSeconds = 30
 
   /// Reads the inputs. If the leases are inconclusive, watches them and reads again.
   private func read(_ options: Options) -> Reading {
@@ -82,7 +82,7 @@ struct Status: ParsableCommand {
     let queried = reading.clusters.map(\.stated.presence).filter { $0.query != nil }
     let isInconclusive = queried.contains { presence in
       let newest = presence.leases.map(\.seconds).max() ?? .max
-      return newest < System.secondsSince1970 - Self.oldestLease
+      return newest < System.secondsSince1970 - Self.staleLeaseSeconds
         || presence.awaitedLeases.contains(where: \.isDisputed)
     }
     guard isInconclusive else { return reading }
@@ -104,11 +104,11 @@ struct Status: ParsableCommand {
     }
   }
 
-  private func saved(_ path: String) throws -> SavedStatus {
+  private func savedStatus(_ path: String) throws -> SavedStatus {
     let text = try Output.document(at: path)
-    guard let saved = SavedStatus(text) else {
+    guard let savedStatus = SavedStatus(text) else {
       throw Refusal("\(path) is not a report from `haplan status -o json`")
     }
-    return saved
+    return savedStatus
   }
 }

@@ -87,9 +87,10 @@ struct Table: ParsableCommand {
       advises: check == nil && (format == .json || !summary && format != .csv && format != .openpsa)
     )
     if let path = check ?? update {
-      let isFresh = try isFresh(TableDocument(at: path, report, reading, request.options), report)
+      let checkOrUpdate = try checkOrUpdate(
+        TableDocument(at: path, report, reading, request.options), report)
       try Output.exitOnProblems(of: reading)
-      if !isFresh { throw ExitStatus.found }
+      if !checkOrUpdate { throw ExitStatus.found }
       return
     }
     let fleet = summary ? TableReporter.summary(of: report, reading, options: request.options) : nil
@@ -124,12 +125,12 @@ struct Table: ParsableCommand {
     case .json: TableJSON.form(report.files).render(report)
     case .csv: TableCSV.render(report)
     case .html: TableHTML.render(report)
-    case .openpsa: model(report)
+    case .openpsa: openPSAModel(report)
     }
   }
 
   /// Returns the Open-PSA model, which has one root gate and so requires exactly one cluster.
-  private func model(_ report: TableReport) -> [UInt8]? {
+  private func openPSAModel(_ report: TableReport) -> [UInt8]? {
     guard report.clusters.count == 1, let assessment = report.clusters.first,
       let service = Service(rawValue: service)
     else {
@@ -146,9 +147,9 @@ struct Table: ParsableCommand {
   }
 
   /// Runs `--check` or `--update`, and returns whether the document is up to date afterward.
-  private func isFresh(_ document: TableDocument, _ report: TableReport) throws -> Bool {
+  private func checkOrUpdate(_ document: TableDocument, _ report: TableReport) throws -> Bool {
     guard check != nil else { return try document.update() }
-    guard exact else { return document.factsHold() }
+    guard exact else { return document.factsAreCurrent() }
     guard let output else { return document.matchesExactly(nil) }
     guard let expected = render(report, output, Terminal()) else { throw ExitStatus.impossible }
     return document.matchesExactly(expected)

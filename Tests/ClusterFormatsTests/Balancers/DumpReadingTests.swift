@@ -48,7 +48,7 @@ struct DumpReadingTests {
     #expect(part.balancers.count == 1)
     let balancer = try #require(part.balancers.first)
     #expect(balancer.kind == .envoy && read.file.text(balancer.span) == "masters")
-    #expect(balancer.listens.map(\.value) == [":6443"])
+    #expect(balancer.listenAddresses.map(\.value) == [":6443"])
     #expect(balancer.backends?.value.map(\.text.value) == ["10.240.0.10:6443", "m2:6443"])
     let check = try #require(balancer.check)
     #expect(check.kind.value == .https && check.path?.value == "/readyz")

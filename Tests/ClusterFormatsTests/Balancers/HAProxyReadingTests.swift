@@ -19,7 +19,7 @@ import Testing
     #expect(part.balancers.count == 1 && !part.isWhole)
     #expect(balancer.kind == .haproxy)
     #expect(read.file.text(balancer.span) == "apiserverbackend")
-    #expect(balancer.listens.map(\.value) == [":8443"])
+    #expect(balancer.listenAddresses.map(\.value) == [":8443"])
     let backends = try #require(balancer.backends).value
     #expect(backends.map(\.text.value) == ["10.240.0.10:6443", "10.240.0.11:6443"])
     #expect(backends.map { read.file.text($0.text.span) } == backends.map(\.text.value))
@@ -55,7 +55,7 @@ import Testing
   @Test func `unusual formatting is read`() throws {
     let read = Rendering(HAProxyFixtures.odd, path: "haproxy.cfg")
     let balancer = try #require(read.result.parts.first?.balancers.first)
-    #expect(balancer.listens.map(\.value) == [":6443"])
+    #expect(balancer.listenAddresses.map(\.value) == [":6443"])
     let backends = try #require(balancer.backends).value
     #expect(backends.map(\.text.value) == ["[fd00::1]:6443", "[fd00::2]:6443"])
     #expect(backends.map(\.label?.value) == ["cp1", "cp2"])

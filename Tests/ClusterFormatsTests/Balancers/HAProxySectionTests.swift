@@ -76,7 +76,7 @@ struct HAProxySectionTests {
       found.compactMap { $0.backends?.value.first?.text.value } == [
         "10.0.0.3:6443", "10.0.0.4:6443",
       ])
-    #expect(found.last?.listens.map(\.value) == [":10443"])
+    #expect(found.last?.listenAddresses.map(\.value) == [":10443"])
   }
 
   /// The kind of health check that a partial config determines when its defaults are in another

@@ -142,7 +142,7 @@ enum KeepalivedFixtures {
     let read = Rendering(KeepalivedFixtures.lvs, path: "keepalived.conf")
     let balancer = try #require(read.result.parts.first?.balancers.first)
     #expect(balancer.vip?.value == "10.240.0.4")
-    #expect(balancer.listens.map(\.value) == ["10.240.0.4:6443"])
+    #expect(balancer.listenAddresses.map(\.value) == ["10.240.0.4:6443"])
     let backends = try #require(balancer.backends).value
     #expect(
       backends.map(\.text.value) == ["10.240.0.10:6443", "10.240.0.11:6443", "10.240.0.12:6443"])

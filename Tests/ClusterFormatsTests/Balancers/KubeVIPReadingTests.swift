@@ -44,7 +44,7 @@ import Testing
     let balancer = try #require(read.result.parts.first?.balancers.first)
     #expect(balancer.kind == .kubeVIP && balancer.name.isEmpty)
     #expect(balancer.vip?.value == "10.240.0.4")
-    #expect(balancer.listens.map(\.value) == ["10.240.0.4:8443"])
+    #expect(balancer.listenAddresses.map(\.value) == ["10.240.0.4:8443"])
     let vip = try #require(balancer.kubeVIP)
     #expect(vip.lease.value == 15 && vip.renewDeadline.value == 10)
     #expect(vip.renewDeadline.span.map { read.file.text($0) } == "10")

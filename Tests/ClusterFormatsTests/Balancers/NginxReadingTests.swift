@@ -64,7 +64,7 @@ enum NginxFixtures {
     let balancer = try #require(part.balancers.first)
     #expect(balancer.kind == .nginx)
     #expect(read.file.text(balancer.span) == "kube_apiserver")
-    #expect(balancer.listens.map(\.value) == [":6443", "[::]:6443"])
+    #expect(balancer.listenAddresses.map(\.value) == [":6443", "[::]:6443"])
     let backends = try #require(balancer.backends).value
     #expect(
       backends.map(\.text.value) == ["10.240.0.10:6443", "10.240.0.11:6443", "10.240.0.12:6443"])
@@ -86,7 +86,7 @@ enum NginxFixtures {
 
   @Test func `one-line configs and CRLF are read`() throws {
     let balancer = try #require(balancers(NginxFixtures.oneLine).first)
-    #expect(balancer.listens.map(\.value) == ["127.0.0.1:6443"])
+    #expect(balancer.listenAddresses.map(\.value) == ["127.0.0.1:6443"])
     let backends = try #require(balancer.backends).value
     #expect(backends.map(\.check?.kind.value) == [.passive, HealthCheck.Kind.none])
     #expect(backends.first?.check?.interval.value == 90_000)
@@ -156,7 +156,7 @@ enum NginxFixtures {
       balancers.map { $0.backends?.value.map(\.text.value) ?? [] } == [
         ["10.1.0.1:6443"], ["10.2.0.1:6443"],
       ])
-    #expect(balancers.map { $0.listens.map(\.value) } == [[":7443"], [":7443"]])
+    #expect(balancers.map { $0.listenAddresses.map(\.value) } == [[":7443"], [":7443"]])
     #expect(!read.lines.contains { $0.hasPrefix("mark") }, "\(read.lines)")
   }
 

@@ -60,7 +60,7 @@ import Testing
     #expect(read.result.problems.isEmpty, "\(read.lines)")
     let balancer = try #require(read.result.parts.first?.balancers.first)
     #expect(balancer.name == "api" && balancer.kind == .cloud)
-    #expect(balancer.listens.map(\.value) == [":6443"])
+    #expect(balancer.listenAddresses.map(\.value) == [":6443"])
     #expect(balancer.backends?.value.map(\.text.value) == ["10.240.0.10:6443", "10.240.0.11:6443"])
     #expect(balancer.backends?.value.map(\.zone?.value) == ["eu-west-1a", nil])
     #expect(balancer.backends?.value.map(\.label?.value) == ["m1", nil])

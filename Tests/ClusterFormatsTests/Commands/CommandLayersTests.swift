@@ -42,7 +42,7 @@ import Testing
     ])
     #expect(machine.flag(.etcd, "election-timeout") == "2000")
     #expect(machine.flag(.etcd, "heartbeat-interval") == nil)
-    #expect(machine.invocation(.etcd)?.incompleteness == nil)
+    #expect(machine.invocation(.etcd)?.incompletenessReason == nil)
   }
 
   @Test func `a missing config file leaves all settings unknown`() {
@@ -50,7 +50,7 @@ import Testing
       "etcd.service": "[Service]\nExecStart=/usr/bin/etcd --config-file /x.yml --name=e1\n"
     ])
     #expect(machine.flag(.etcd, "name") == nil)
-    #expect(machine.invocation(.etcd)?.incompleteness?.contains("/x.yml") == true)
+    #expect(machine.invocation(.etcd)?.incompletenessReason?.contains("/x.yml") == true)
   }
 
   @Test func `a flag overrides its variable`() {
@@ -99,7 +99,7 @@ import Testing
   ]) func `an unknown variable leaves its flag unknown`(lines: String) {
     let machine = Machine(["etcd.service": "[Service]\n\(lines)\n"])
     #expect(machine.flag(.etcd, "name") == nil)
-    #expect(machine.invocation(.etcd)?.incompleteness != nil)
+    #expect(machine.invocation(.etcd)?.incompletenessReason != nil)
   }
 
   @Test func `an empty command resets the earlier ones`() {
@@ -121,7 +121,7 @@ import Testing
       """
     ])
     #expect(machine.flag(.etcd, "name") == "m2")
-    #expect(machine.invocation(.etcd)?.incompleteness == nil)
+    #expect(machine.invocation(.etcd)?.incompletenessReason == nil)
   }
 
   private func pod(_ lines: String) -> Machine {
@@ -141,7 +141,7 @@ import Testing
 
   @Test func `a container's unknown variables leave flags unknown`() {
     let all = pod("envFrom: [{configMapRef: {name: etcd}}]").invocation(.etcd)
-    #expect(all?.incompleteness != nil)
+    #expect(all?.incompletenessReason != nil)
     let one = pod("env: [{name: ETCD_NAME, valueFrom: {fieldRef: {fieldPath: spec.nodeName}}}]")
     let name = one.invocation(.etcd)?.flag("name")?.flag
     #expect(name != nil && name?.text == nil)
@@ -153,6 +153,6 @@ import Testing
       "env: [{name: ETCD_ELECTION_TIMEOUT, value: '5000'}, {name: ETCD_NAME, value: ''}]")
     #expect(machine.flag(.etcd, "election-timeout") == "5000")
     #expect(machine.flag(.etcd, "name") == nil)
-    #expect(machine.invocation(.etcd)?.incompleteness == nil)
+    #expect(machine.invocation(.etcd)?.incompletenessReason == nil)
   }
 }

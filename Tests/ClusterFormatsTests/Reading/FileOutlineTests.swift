@@ -46,9 +46,9 @@ struct FileOutlineTests {
 
   @Test("respects the limits on keys and documents")
   func limits() {
-    let most = FileOutline.mostKeys
+    let most = FileOutline.maxKeys
     let keys = outline(String(repeating: "a:\n", count: most) + "kind: B\n")
-    #expect(keys.documents.map(\.keyPlaces.count) == [most])
+    #expect(keys.documents.map(\.keyRanges.count) == [most])
     #expect(!keys.hasObjects)
     let many = outline(String(repeating: "---\na:\n", count: SyntaxLimits.documents + 1))
     #expect(many.documents.count == SyntaxLimits.documents)

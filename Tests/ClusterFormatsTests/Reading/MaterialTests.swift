@@ -27,7 +27,7 @@ struct MaterialTests {
     #expect(Self.inputs.count > 20)
     for file in Self.inputs {
       let input = FormatInput(file)
-      let asked = Formats.asked(about: input)
+      let asked = Formats.applicableFormats(about: input)
       for (format, _) in Formats.all where format.detect(input) != .none {
         #expect(asked.contains { $0 == format }, "\(format): \(file.path)")
       }
@@ -38,7 +38,7 @@ struct MaterialTests {
   func kinds() {
     func isShown(_ text: String, to format: any Format.Type) -> Bool {
       let input = FormatInput(SourceFile(id: FileID(0), path: "x", text: text))
-      return Formats.asked(about: input).contains { $0 == format }
+      return Formats.applicableFormats(about: input).contains { $0 == format }
     }
     let object = "apiVersion: v1\nkind: Pod\n"
     #expect(isShown(object, to: StaticPodFormat.self))

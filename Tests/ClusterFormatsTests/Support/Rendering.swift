@@ -40,7 +40,7 @@ struct Rendering {
     lines.append("part \(part.format.rawValue) \(part.isWhole ? "whole" : "loose")")
     add("name", part.name)
     add("machine", part.machineHint)
-    add("stands on", part.machineStated)
+    add("stands on", part.explicitMachine)
     add("version", part.kubernetesVersion)
     add("endpoint", part.endpoint)
     add("topology", part.topology?.map(\.rawValue))
@@ -106,7 +106,9 @@ struct Rendering {
   }
 
   private mutating func render(_ group: MachineGroup) {
-    let size = [group.size, group.smallest, group.largest].map { $0.map { "\($0.value)" } ?? "-" }
+    let size = [group.size, group.minimumSize, group.maximumSize].map {
+      $0.map { "\($0.value)" } ?? "-"
+    }
     let places = group.places.map { "\($0.level)=\($0.names.joined(separator: ","))" }
     lines.append(
       "group \(group.kind) \(group.role) \(group.name.value) \(size.joined(separator: " "))"

@@ -29,16 +29,16 @@ package enum CheckGitHub {
     _ entry: CheckEntry, _ files: FileTexts, _ root: SourceRoot
   ) -> String {
     let kind = entry.severity == .note ? "notice" : entry.severity.rawValue
-    let place = entry.span.map { Self.place(of: $0, files) } ?? []
+    let positionProperties = entry.span.map { Self.positionProperties(of: $0, files) } ?? []
     let properties =
-      ["file=\(property(root.relative(entry.path) ?? entry.path))"]
-      + place.map { "\($0)=\($1)" } + ["title=\(property(entry.rule))"]
+      ["file=\(escapedProperty(root.relative(entry.path) ?? entry.path))"]
+      + positionProperties.map { "\($0)=\($1)" } + ["title=\(escapedProperty(entry.rule))"]
     let message = entry.message + (entry.help.map { "\n\($0)" } ?? "")
-    return "::\(kind) \(properties.joined(separator: ","))::\(data(message))"
+    return "::\(kind) \(properties.joined(separator: ","))::\(escapedMessage(message))"
   }
 
   /// Returns the position properties. GitHub accepts columns only for a single-line range.
-  private static func place(of span: Span, _ files: FileTexts) -> [(String, Int)] {
+  private static func positionProperties(of span: Span, _ files: FileTexts) -> [(String, Int)] {
     let (start, end) = (files.start(of: span), files.end(of: span))
     let lines = [("line", start.line), ("endLine", end.line)]
     return start.line == end.line
@@ -46,12 +46,12 @@ package enum CheckGitHub {
   }
 
   /// Escapes a message like actions/toolkit, packages/core/src/command.ts.
-  private static func data(_ text: String) -> String {
+  private static func escapedMessage(_ text: String) -> String {
     text.split(separator: "\n", omittingEmptySubsequences: false)
       .map { Visible.text(String($0).escaped { $0 == "%" ? "%25" : nil }) }.joined(separator: "%0A")
   }
 
-  private static func property(_ text: String) -> String {
+  private static func escapedProperty(_ text: String) -> String {
     Visible.text(text).escaped { ["%": "%25", ":": "%3A", ",": "%2C"][$0] }
   }
 }

@@ -5,7 +5,7 @@ internal import Syntax
 /// Renders a check report as a self-contained HTML page.
 package enum CheckHTML {
   /// The number of characters that fit on one line of a snippet at the page's full width.
-  private static let columns = 100
+  private static let snippetColumns = 100
 
   /// The page as UTF-8.
   package static func render(_ report: CheckReport) -> [UInt8] {
@@ -44,7 +44,8 @@ package enum CheckHTML {
     let fixes = finding.fixes.map { fix in
       let lines = FixDiff.lines(fix.edits, files: files, theme: .plain, indent: "")
       let safety = fix.safety == .safe ? "" : " (\(fix.safety.rawValue))"
-      return "<p><strong>Fix:</strong> \(XMLText.escaped(fix.title))\(safety)</p>\n" + pre(lines)
+      return "<p><strong>Fix:</strong> \(XMLText.escaped(fix.title))\(safety)</p>\n"
+        + preformatted(lines)
     }
     return section(
       finding.severity, finding.rule, finding.message, finding.marks, files,
@@ -67,17 +68,17 @@ package enum CheckHTML {
   ) -> String {
     let lines =
       marks.isEmpty
-      ? [] : Snippet.lines(marks, files: files, theme: .plain, role: .error, width: columns)
+      ? [] : Snippet.lines(marks, files: files, theme: .plain, role: .error, width: snippetColumns)
     return """
       <section class="finding \(severity.rawValue)">
       <h3><span class="tag">\(severity.rawValue)</span> \(HTMLPage.text(message))</h3>
       <p class="notes">\(rule)</p>
-      \(pre(lines))\(rest)</section>
+      \(preformatted(lines))\(rest)</section>
 
       """
   }
 
-  private static func pre(_ lines: [String]) -> String {
+  private static func preformatted(_ lines: [String]) -> String {
     lines.isEmpty ? "" : "<pre>\(lines.map(XMLText.escaped).joined(separator: "\n"))</pre>\n"
   }
 }

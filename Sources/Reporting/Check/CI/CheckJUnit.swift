@@ -12,12 +12,12 @@ package enum CheckJUnit {
   }
 
   /// Returns the report as UTF-8. Findings at or above `failOn` are failures; the others are
-  /// passing cases with output. The `inputs` suite has input problems (as errors) and file-level
+  /// passing cases with output. The `inputsSuite` suite has input problems (as errors) and file-level
   /// findings.
   package static func render(_ report: CheckReport, failOn: Severity? = .note) -> [UInt8] {
     var suites = report.clusters.map { cluster in suite(of: cluster.name, report, failOn) }
-    let inputs = inputs(report, failOn)
-    if !inputs.cases.isEmpty { suites.append(inputs) }
+    let inputsSuite = inputsSuite(report, failOn)
+    if !inputsSuite.cases.isEmpty { suites.append(inputsSuite) }
     let tests = suites.reduce(0) { $0 + $1.cases.count }
     let failures = suites.reduce(0) { $0 + $1.failures }
     let errors = suites.reduce(0) { $0 + $1.errors }
@@ -50,7 +50,7 @@ package enum CheckJUnit {
     return suite
   }
 
-  private static func inputs(_ report: CheckReport, _ failOn: Severity?) -> Suite {
+  private static func inputsSuite(_ report: CheckReport, _ failOn: Severity?) -> Suite {
     let names = Set(report.clusters.map(\.name))
     var suite = Suite(name: "inputs")
     for problem in report.problems.problems {

@@ -67,13 +67,13 @@ package struct CheckSARIF {
 
   private var invocation: JSONValue {
     let problems = report.problems.problems.map { problem -> JSONValue in
-      let place: JSONValue = [
+      let physicalLocation: JSONValue = [
         "artifactLocation": artifact(problem.path), "region": problem.problem.span.map(region),
       ]
       return [
         "descriptor": ["id": "input-problem"], "level": "error",
         "message": ["text": .text(problem.problem.message)],
-        "locations": [["physicalLocation": place]],
+        "locations": [["physicalLocation": physicalLocation]],
       ]
     }
     return [
@@ -110,7 +110,7 @@ package struct CheckSARIF {
     let help = finding.help.map { ". \($0.sentence)" } ?? ""
     let related = finding.related.enumerated().map { index, related -> JSONValue in
       [
-        "id": .integer(index + 1), "physicalLocation": place(related.span),
+        "id": .integer(index + 1), "physicalLocation": physicalLocation(related.span),
         "message": ["text": .text(related.message)],
       ]
     }
@@ -120,7 +120,7 @@ package struct CheckSARIF {
       "level": .text(finding.severity.rawValue), "message": ["text": "\(finding.message)\(help)"],
       "locations": [
         [
-          "physicalLocation": place(finding.span),
+          "physicalLocation": physicalLocation(finding.span),
           "logicalLocations": finding.cluster.map { [["fullyQualifiedName": .text($0)]] },
         ]
       ],
@@ -153,7 +153,7 @@ package struct CheckSARIF {
 
   // MARK: Locations
 
-  private func place(_ span: Span) -> JSONValue {
+  private func physicalLocation(_ span: Span) -> JSONValue {
     [
       "artifactLocation": artifact(files.file(span.file)?.path ?? ""), "region": region(span),
     ]

@@ -6,7 +6,7 @@ internal import Syntax
 package struct Fingerprints {
   private let files: FileTexts
   private let root: SourceRoot
-  private var seen: [String: Int] = [:]
+  private var occurrenceCounts: [String: Int] = [:]
 
   /// The suffix that earlier releases removed from a message before they hashed it.
   private static let legacySuffix = ", if these are all"
@@ -19,7 +19,7 @@ package struct Fingerprints {
   /// Returns 32 hex digits derived from the rule, the file, the cluster, the flag and the source
   /// text. Findings that agree in all of these are numbered in report order.
   package mutating func fingerprint(of finding: Finding) -> String {
-    distinct(content(of: finding, cluster: finding.cluster ?? ""))
+    uniqueFingerprint(content(of: finding, cluster: finding.cluster ?? ""))
   }
 
   private func content(of finding: Finding, cluster: String) -> String {
@@ -31,7 +31,8 @@ package struct Fingerprints {
   /// Returns the fingerprint of an input problem.
   mutating func fingerprint(of problem: ProblemReport.Problem) -> String {
     let path = root.relative(problem.path) ?? problem.path
-    return distinct(Self.joined("input-problem", path, problem.problem.span.map(line) ?? ""))
+    return uniqueFingerprint(
+      Self.joined("input-problem", path, problem.problem.span.map(line) ?? ""))
   }
 
   /// Returns whether an earlier release gave `finding` this fingerprint. Those releases hashed the
@@ -69,9 +70,9 @@ package struct Fingerprints {
     return String((files.file(span.file)?.text(range) ?? "").filter { $0 != " " && $0 != "\t" })
   }
 
-  private mutating func distinct(_ content: String) -> String {
-    let number = seen[content, default: 0]
-    seen[content] = number + 1
+  private mutating func uniqueFingerprint(_ content: String) -> String {
+    let number = occurrenceCounts[content, default: 0]
+    occurrenceCounts[content] = number + 1
     return Self.name(of: content, number)
   }
 

@@ -59,7 +59,7 @@ struct APIServerCountDeprecated: Rule {
       // Another file or an unresolved variable may still select that reconciler.
       let hasNoEffect = view.invocations(with: APIServerCount.countFlag, of: index).allSatisfy {
         guard let (reconciler, _) = $0.flag(APIServerCount.reconcilerFlag) else {
-          return $0.incompleteness == nil
+          return $0.incompletenessReason == nil
         }
         return reconciler.text != nil && reconciler.text != APIServerCount.masterCount
       }

@@ -25,7 +25,7 @@ struct APIServerCountMismatch: Rule {
     ])
 
   /// An API server that uses the master-count reconciler.
-  private struct Counter {
+  private struct CountSetting {
     let server: APIServer
     let count: Int64
     let span: Span
@@ -34,9 +34,9 @@ struct APIServerCountMismatch: Rule {
     init?(_ server: APIServer) {
       let invocation = server.invocation
       let reconciler = invocation.text(
-        APIServerCount.reconcilerFlag, default: APIServerCount.standardReconciler)
+        APIServerCount.reconcilerFlag, default: APIServerCount.defaultReconciler)
       let stated = invocation.value(
-        APIServerCount.countFlag, default: APIServerCount.standardCount
+        APIServerCount.countFlag, default: APIServerCount.defaultCount
       ) { GoInt.parse($0).map { Int64($0) } }
       guard reconciler.value == APIServerCount.masterCount, let count = stated.value, count > 0,
         let span = stated.span ?? reconciler.span,
@@ -51,7 +51,7 @@ struct APIServerCountMismatch: Rule {
   }
 
   func violations(in view: ClusterView) -> [Violation] {
-    let counters = view.cluster.apiServers.compactMap(Counter.init)
+    let counters = view.cluster.apiServers.compactMap(CountSetting.init)
     guard let first = counters.first else { return [] }
     if view.cluster.isControlPlaneComplete {
       let total = view.cluster.apiServers.count
@@ -79,7 +79,8 @@ struct APIServerCountMismatch: Rule {
   /// Returns a violation whose fix switches all API servers to the lease reconciler at once,
   /// because mixed reconcilers overwrite each other's endpoints.
   private func violation(
-    _ message: String, of componentTitle: String, _ counter: Counter, _ counters: [Counter]
+    _ message: String, of componentTitle: String, _ counter: CountSetting,
+    _ counters: [CountSetting]
   ) -> Violation {
     var violation = Violation(message, of: componentTitle, at: counter.span)
     violation.help = "set --endpoint-reconciler-type=lease, which does not need a count"
@@ -91,7 +92,7 @@ struct APIServerCountMismatch: Rule {
     violation.setFix(
       "use the lease reconciler", safety: .safe,
       sets.uniqued.map {
-        .setFlag(flagSet: $0, name: flag, value: APIServerCount.standardReconciler)
+        .setFlag(flagSet: $0, name: flag, value: APIServerCount.defaultReconciler)
       })
     return violation
   }

@@ -113,7 +113,7 @@ struct APIServerFleetFlagsDiffer: Rule {
       return ReplicaFlag(
         name: server.name, invocation: server.invocation, flag: flag.name,
         fact: fact.map {
-          flag.kind == .count ? count == 1 ? "1 file" : "\(count) files" : normalised($0, flag.kind)
+          flag.kind == .count ? count == 1 ? "1 file" : "\(count) files" : normalized($0, flag.kind)
         })
     }
     guard let drift = ReplicaDrift(replicas) else { return nil }
@@ -130,18 +130,18 @@ struct APIServerFleetFlagsDiffer: Rule {
     return violation
   }
 
-  private func normalised(_ text: String, _ kind: Kind) -> String {
+  private func normalized(_ text: String, _ kind: Kind) -> String {
     switch kind {
     case .text, .count: text
     case .presence: text.isEmpty ? "" : "given"
-    case .set: words(text).sorted().joined(separator: ",")
+    case .set: listItems(text).sorted().joined(separator: ",")
     case .path: "/" + text.fields(at: "/").joined(separator: "/")
     case .authorizers:
-      words(text).contains("Webhook") ? text : words(text).sorted().joined(separator: ",")
+      listItems(text).contains("Webhook") ? text : listItems(text).sorted().joined(separator: ",")
     }
   }
 
-  private func words(_ text: String) -> [String] {
+  private func listItems(_ text: String) -> [String] {
     text.fields(at: ",").map { $0.filter { !$0.isWhitespace } }
   }
 

@@ -41,7 +41,7 @@ struct APIServerPortClosed: Rule {
       let cause = [program, door.address == nil ? String(door.port) : nil]
       if let index = causes.firstIndex(of: cause) {
         found[index].related.append(.init("also here", at: flag.valueSpan))
-        found[index].stops.append(elector.invocation)
+        found[index].failingInvocations.append(elector.invocation)
         continue
       }
       var violation = Violation(
@@ -51,7 +51,7 @@ struct APIServerPortClosed: Rule {
       violation.related = door.span.map { [.init("kube-apiserver listens here", at: $0)] } ?? []
       violation.help =
         "point the kubeconfig's `server` or --master at \(door.address ?? "port \(door.port)")"
-      violation.stops = [elector.invocation]
+      violation.failingInvocations = [elector.invocation]
       found.append(violation)
       causes.append(cause)
     }

@@ -33,7 +33,7 @@ struct ControllersOnOneAPIServer: Rule {
     var found: [(server: Int, programs: [Component], places: [Span])] = []
     for electors in [cluster.schedulers, cluster.controllerManagers] where electors.count > 1 {
       let servers = Set(electors.map(cluster.server(of:)))
-      let places = electors.filter { $0.foreignServer != nil }
+      let places = electors.filter { $0.remoteAPIServer != nil }
         .compactMap { $0.invocation.flag("master")?.flag.valueSpan }
       guard servers.count == 1, let server = servers.first ?? nil, let place = places.first else {
         continue

@@ -31,9 +31,9 @@ struct EndpointReconcilerMixed: Rule {
     let replicas = view.cluster.apiServers.map {
       ReplicaFlag(
         name: $0.name, invocation: $0.invocation, flag: flag,
-        fact: $0.invocation.text(flag, default: APIServerCount.standardReconciler))
+        fact: $0.invocation.text(flag, default: APIServerCount.defaultReconciler))
     }
-    guard let drift = ReplicaDrift(replicas, preferring: APIServerCount.standardReconciler) else {
+    guard let drift = ReplicaDrift(replicas, preferring: APIServerCount.defaultReconciler) else {
       return []
     }
     var violation = Violation(
@@ -43,7 +43,7 @@ struct EndpointReconcilerMixed: Rule {
     violation.help = "set --\(flag)=lease on all API servers"
     violation.subject = "kube-apiserver"
     violation.additionalSubjects = view.cluster.flagSets.indices.map(APIServerCount.subject)
-    violation.fix = drift.fix(to: APIServerCount.standardReconciler)
+    violation.fix = drift.fix(to: APIServerCount.defaultReconciler)
     return [violation]
   }
 }

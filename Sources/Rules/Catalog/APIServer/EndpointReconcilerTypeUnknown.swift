@@ -1,10 +1,12 @@
 import ClusterModel
 
 struct EndpointReconcilerTypeUnknown: Rule {
-  private static let none = Grade.warning.only("for `none` with more than one API server")
+  private static let noReconcilerGrade = Grade.warning.only(
+    "for `none` with more than one API server")
 
   static let about = RuleMetadata(
-    name: "endpoint-reconciler-type-unknown", category: .apiServer, grades: [.refused, none],
+    name: "endpoint-reconciler-type-unknown", category: .apiServer,
+    grades: [.refused, noReconcilerGrade],
     summary: "--endpoint-reconciler-type is invalid or set to `none`.",
     rationale: """
       The reconciler maintains the endpoints of the default/kubernetes Service, which pods use to reach \
@@ -29,8 +31,8 @@ struct EndpointReconcilerTypeUnknown: Rule {
 
   /// The valid types (pkg/controlplane/reconcilers/reconcilers.go). An empty value means
   /// master-count.
-  private static let types = [
-    APIServerCount.masterCount, APIServerCount.standardReconciler, "none",
+  private static let validTypes = [
+    APIServerCount.masterCount, APIServerCount.defaultReconciler, "none",
   ]
 
   func violations(in view: ClusterView) -> [Violation] {
@@ -47,23 +49,23 @@ struct EndpointReconcilerTypeUnknown: Rule {
         "the endpoint reconciler is disabled, so a failed API server stays in the kubernetes Service",
         of: title,
         at: flag.valueSpan)
-      violation.grade = Self.none
+      violation.grade = Self.noReconcilerGrade
       violation.help =
         "set --endpoint-reconciler-type=lease, unless something else manages these endpoints"
       violation.subject = "kube-apiserver"
       return violation
     }
-    guard !Self.types.contains(text) else { return nil }
+    guard !Self.validTypes.contains(text) else { return nil }
     var violation = Violation(
       "`\(text)` is not a valid endpoint reconciler, so the API server will not start", of: title,
       at: flag.valueSpan
     )
-    violation.stops = [invocation]
+    violation.failingInvocations = [invocation]
     violation.label = "expected lease, master-count or none"
     violation.help = "set --endpoint-reconciler-type=lease"
     violation.subject = "kube-apiserver"
     let meant = text.lowercased()
-    if Self.types.contains(meant) {
+    if Self.validTypes.contains(meant) {
       violation.setFix(
         "change it to \(meant)", safety: .safe,
         [.setFlag(flagSet: set, name: APIServerCount.reconcilerFlag, value: meant)])

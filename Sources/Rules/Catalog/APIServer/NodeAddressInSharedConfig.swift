@@ -3,11 +3,13 @@ import FaultTolerance
 import Syntax
 
 struct NodeAddressInSharedConfig: Rule {
-  private static let fatal = Grade.refused.only("if etcd starts on only one of its nodes")
-  private static let single = Grade.advice.only("if the endpoint may be that of a single node")
+  private static let etcdFailsGrade = Grade.refused.only("if etcd starts on only one of its nodes")
+  private static let singleNodeGrade = Grade.advice.only(
+    "if the endpoint may be that of a single node")
 
   static let about = RuleMetadata(
-    name: "node-address-in-shared-config", category: .apiServer, grades: [.flaw, fatal, single],
+    name: "node-address-in-shared-config", category: .apiServer,
+    grades: [.alwaysWarning, etcdFailsGrade, singleNodeGrade],
     summary: "A config that all control-plane nodes share contains one node's address.",
     rationale: """
       Every control-plane node gets the flags in kubeadm's ClusterConfiguration, and in the shared \
@@ -38,10 +40,10 @@ struct NodeAddressInSharedConfig: Rule {
   }
 
   /// The flags that take a machine's own address. A component exits if it cannot bind the address.
-  private static let binding = [
+  private static let bindFlags = [
     "bind-address", "listen-peer-urls", "listen-client-urls", "listen-metrics-urls",
   ]
-  private static let advertising = [
+  private static let advertiseFlags = [
     "advertise-address", "initial-advertise-peer-urls", "advertise-client-urls",
   ]
 
@@ -50,13 +52,15 @@ struct NodeAddressInSharedConfig: Rule {
     return sets.indices.compactMap { index in
       let set = sets[index]
       guard set.machines == .all, !set.isCommandLine, set.format != .etcdConfig else { return nil }
-      let uses = (Self.binding + Self.advertising).compactMap { use(of: $0, in: index, view) }
+      let uses = (Self.bindFlags + Self.advertiseFlags).compactMap {
+        addressFlag(of: $0, in: index, view)
+      }
       return uses.isEmpty || !isForSeveralNodes(set, view.cluster)
         ? nil : violation(uses, of: index, view)
     }
   }
 
-  private struct Use {
+  private struct AddressFlag {
     let flag: String
     let host: String
     let span: Span
@@ -64,7 +68,7 @@ struct NodeAddressInSharedConfig: Rule {
 
   /// Returns the first address in a flag that only one machine can have, unless all nodes override
   /// the flag.
-  private func use(of name: String, in set: Int, _ view: ClusterView) -> Use? {
+  private func addressFlag(of name: String, in set: Int, _ view: ClusterView) -> AddressFlag? {
     guard let flag = view.cluster.flagSets[set].flag(name),
       !view.invocations(with: name, of: set).isEmpty
     else { return nil }
@@ -73,11 +77,11 @@ struct NodeAddressInSharedConfig: Rule {
       $0.machines == .all && $0.component == view.cluster.flagSets[set].component
     }
     guard Set(shared.compactMap { $0.flag(name)?.text }).count == 1 else { return nil }
-    return view.items(of: flag).lazy.compactMap { item -> Use? in
+    return view.items(of: flag).lazy.compactMap { item -> AddressFlag? in
       let host = AddressRoles.key(item.value)
       guard let address = IPAddress.parse(host), !address.isLoopback, !address.isUnspecified
       else { return nil }
-      return Use(flag: name, host: host, span: item.span)
+      return AddressFlag(flag: name, host: host, span: item.span)
     }.first
   }
 
@@ -94,11 +98,11 @@ struct NodeAddressInSharedConfig: Rule {
     return set.format == .kubeadm && cluster.endpoint != nil && cluster.endpointNode == nil
   }
 
-  private func violation(_ uses: [Use], of set: Int, _ view: ClusterView) -> Violation? {
+  private func violation(_ uses: [AddressFlag], of set: Int, _ view: ClusterView) -> Violation? {
     let cluster = view.cluster
     let component = cluster.flagSets[set].component
     guard let first = uses.first else { return nil }
-    let binds = Self.binding.contains(first.flag)
+    let binds = Self.bindFlags.contains(first.flag)
     let role = AddressRoles(cluster)[first.host]
     let isEndpoint = cluster.endpoint.map { AddressRoles.key($0.value) } == first.host
     var violation = Violation(
@@ -109,7 +113,7 @@ struct NodeAddressInSharedConfig: Rule {
     violation.related = uses.dropFirst().map { .init("also shared by all nodes", at: $0.span) }
     violation.help =
       "remove \(Words.listed(uses.map { "--\($0.flag)" })) here so that each node uses its own address"
-    if isEndpoint, !cluster.isControlPlaneComplete { violation.grade = Self.single }
+    if isEndpoint, !cluster.isControlPlaneComplete { violation.grade = Self.singleNodeGrade }
     violation.subject = binds ? "" : first.host
     if component == .etcd {
       // kubeadm copies the advertised client URL into every API server's --etcd-servers.
@@ -122,11 +126,11 @@ struct NodeAddressInSharedConfig: Rule {
       let users = view.invocations(with: first.flag, of: set)
       var owner = users.first?.machine
       if case .node(let node) = role { owner = cluster.nodes[node].name }
-      violation.stops = users.filter {
+      violation.failingInvocations = users.filter {
         $0.machine != owner || $0.machine == nil && component == .etcd
       }
-      if component == .etcd, !violation.stops.isEmpty {
-        violation.grade = Self.fatal
+      if component == .etcd, !violation.failingInvocations.isEmpty {
+        violation.grade = Self.etcdFailsGrade
         violation.basis = cluster.controlPlaneBasis
       }
     }

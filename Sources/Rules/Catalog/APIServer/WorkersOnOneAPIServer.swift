@@ -21,7 +21,7 @@ struct WorkersOnOneAPIServer: Rule {
     supersedes: ["lb-backend-missing"],
     examples: [
       .bad(
-        k0s(
+        k0sExample(
           "controlPlaneLoadBalancing",
           "keepalived: {vrrpInstances: [{virtualIPs: [⟦10.0.0.9/24⟧]}]}"),
         file: "k0sctl.yaml"),
@@ -31,10 +31,10 @@ struct WorkersOnOneAPIServer: Rule {
           "  nodes: [{name: m1, address: 10.0.0.1}, {name: m2, address: 10.0.0.2}]",
           "etcd: {topology: external, count: 3}",
           "loadBalancers: [{name: hosts-file, kind: node-local, backends: ⟦[\"10.0.0.1:6443\"]⟧}]")),
-      .good(k0s("nodeLocalLoadBalancing", "type: EnvoyProxy"), file: "k0sctl.yaml"),
+      .good(k0sExample("nodeLocalLoadBalancing", "type: EnvoyProxy"), file: "k0sctl.yaml"),
     ])
 
-  private static func k0s(_ balancing: String, _ settings: String) -> String {
+  private static func k0sExample(_ balancing: String, _ settings: String) -> String {
     """
     apiVersion: k0sctl.k0sproject.io/v1beta1
     kind: Cluster

@@ -2,7 +2,7 @@ import ClusterModel
 
 struct CertificateExpiring: Rule {
   static let about = RuleMetadata(
-    name: "certificate-expiring", category: .pki, grades: [.flaw],
+    name: "certificate-expiring", category: .pki, grades: [.alwaysWarning],
     summary: "A certificate expires within 28 days, or a CA within a year.",
     rationale: """
       The certificates of all nodes are usually issued on the same day, so redundancy does not help \
@@ -15,11 +15,11 @@ struct CertificateExpiring: Rule {
       "k8s.io/apiserver pkg/server/options/serving_with_loopback.go",
     ],
     examples: [
-      .bad(pod(started: "⟦2024-03-04T08:15:00Z⟧"), file: "pod.yaml"),
-      .good(pod(started: "2025-01-10T08:15:00Z"), file: "pod.yaml"),
+      .bad(examplePod(started: "⟦2024-03-04T08:15:00Z⟧"), file: "pod.yaml"),
+      .good(examplePod(started: "2025-01-10T08:15:00Z"), file: "pod.yaml"),
     ])
 
-  private static func pod(started: String) -> String {
+  private static func examplePod(started: String) -> String {
     """
     apiVersion: v1
     kind: Pod

@@ -2,10 +2,10 @@ import ClusterModel
 import Syntax
 
 struct CertificateLacksEndpoint: Rule {
-  private static let everywhere = Grade.refused.only("no API server has the name")
+  private static let allServersGrade = Grade.refused.only("no API server has the name")
 
   static let about = RuleMetadata(
-    name: "certificate-lacks-endpoint", category: .pki, grades: [.flaw, everywhere],
+    name: "certificate-lacks-endpoint", category: .pki, grades: [.alwaysWarning, allServersGrade],
     summary: "An API server's serving certificate is not valid for the control-plane endpoint.",
     rationale: """
       Clients that reach this API server through the endpoint reject its certificate. Health checks \
@@ -15,13 +15,15 @@ struct CertificateLacksEndpoint: Rule {
     sources: ["kubernetes.io, PKI certificates and requirements", "Go crypto/x509 VerifyHostname"],
     examples: [
       .bad(
-        unit("⟦/etc/pki/api.crt⟧"), file: "m1/kube-apiserver.service", beside: beside("k8s.example")
+        exampleUnit("⟦/etc/pki/api.crt⟧"), file: "m1/kube-apiserver.service",
+        beside: beside("k8s.example")
       ),
       .good(
-        unit("/etc/pki/api.crt"), file: "m1/kube-apiserver.service", beside: beside("api.example")),
+        exampleUnit("/etc/pki/api.crt"), file: "m1/kube-apiserver.service",
+        beside: beside("api.example")),
     ])
 
-  private static func unit(_ path: String) -> String {
+  private static func exampleUnit(_ path: String) -> String {
     "[Service]\nExecStart=/usr/bin/kube-apiserver --etcd-servers=http://127.0.0.1:2379 "
       + "--tls-private-key-file=/etc/pki/api.key --tls-cert-file=\(path)\n"
   }
@@ -57,7 +59,7 @@ struct CertificateLacksEndpoint: Rule {
       violation.notes = ["it is valid for \(names.prefix(12).joined(separator: ", "))"]
     }
     violation.help = "reissue the certificate with the name \(host), and restart kube-apiserver"
-    if cluster.isEndpointUncertified { violation.grade = Self.everywhere }
+    if cluster.isEndpointUncertified { violation.grade = Self.allServersGrade }
     return [violation]
   }
 }

@@ -2,10 +2,11 @@ import ClusterModel
 import Syntax
 
 struct DependsOnItself: Rule {
-  private static let deadlock = Grade.refused.only("the plugin needs a Secret that it encrypts")
+  private static let deadlockGrade = Grade.refused.only(
+    "the plugin needs a Secret that it encrypts")
 
   static let about = RuleMetadata(
-    name: "depends-on-itself", category: .recovery, grades: [.flaw, deadlock],
+    name: "depends-on-itself", category: .recovery, grades: [.alwaysWarning, deadlockGrade],
     summary: "A KMS plugin needs the API server that it unlocks.",
     rationale: """
       An API server is not ready until its KMS plugin responds. A kubelet starts the pods of a DaemonSet \
@@ -40,7 +41,7 @@ struct DependsOnItself: Rule {
           + (secret.map { "read Secret \($0.value)" } ?? "start the DaemonSet's pod")
       ]
       if secret != nil {
-        violation.grade = Self.deadlock
+        violation.grade = Self.deadlockGrade
         violation.notes.append("the outage is stuck until you start the plugin by hand on one node")
       }
       violation.help = "run the plugin as a static pod, with its credentials in a file"

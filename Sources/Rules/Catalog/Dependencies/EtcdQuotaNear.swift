@@ -2,10 +2,10 @@ import ClusterModel
 import Syntax
 
 struct EtcdQuotaNear: Rule {
-  private static let alarmed = Grade.refused.only("the NOSPACE alarm is raised")
+  private static let alarmRaisedGrade = Grade.refused.only("the NOSPACE alarm is raised")
 
   static let about = RuleMetadata(
-    name: "etcd-quota-near", category: .recovery, grades: [.flaw, alarmed],
+    name: "etcd-quota-near", category: .recovery, grades: [.alwaysWarning, alarmRaisedGrade],
     summary: "An etcd member's database has reached 80% of its quota.",
     rationale: """
       When one member's database file reaches the quota, etcd raises an alarm and all members reject \
@@ -14,11 +14,11 @@ struct EtcdQuotaNear: Rule {
     remedy: "Defragment etcd, delete unused objects, or raise --quota-backend-bytes.",
     sources: ["etcd server/storage/quota.go", "etcd.io docs, Maintenance: space quota"],
     examples: [
-      .bad(status(size: "⟦2088763392⟧"), file: "status.json"),
-      .good(status(size: "208876339"), file: "status.json"),
+      .bad(exampleStatus(size: "⟦2088763392⟧"), file: "status.json"),
+      .good(exampleStatus(size: "208876339"), file: "status.json"),
     ])
 
-  private static func status(size: String) -> String {
+  private static func exampleStatus(size: String) -> String {
     """
     [{"Endpoint": "https://10.0.0.1:2379",
       "Status": {"header": {"member_id": 1}, "leader": 1, "raftTerm": 4, "version": "3.6.6",
@@ -29,13 +29,13 @@ struct EtcdQuotaNear: Rule {
 
   func violations(in view: ClusterView) -> [Violation] {
     if var violation = view.alarmViolation("NOSPACE", "a member has reached its quota") {
-      violation.grade = Self.alarmed
+      violation.grade = Self.alarmRaisedGrade
       violation.help =
         "run `etcdctl compact` and `etcdctl defrag`, or raise --quota-backend-bytes; then run "
         + "`etcdctl alarm disarm`"
       return [violation]
     }
-    let crowded = view.cluster.crowdedDatabases
+    let crowded = view.cluster.nearlyFullDatabases
     guard let fullest = crowded.first else { return [] }
     var violation = Violation(
       "\(fullest.clause), and one full member stops writes on all members", at: fullest.span)

@@ -3,7 +3,7 @@ import Syntax
 
 struct EtcdSnapshotsFailing: Rule {
   static let about = RuleMetadata(
-    name: "etcd-snapshots-failing", category: .backup, grades: [.flaw],
+    name: "etcd-snapshots-failing", category: .backup, grades: [.alwaysWarning],
     summary: "The latest etcd snapshot of every k3s or RKE2 server has failed.",
     rationale: """
       A failed snapshot does not affect the running cluster, so it often goes unnoticed until a \
@@ -12,11 +12,11 @@ struct EtcdSnapshotsFailing: Rule {
     remedy: "Fix the error in the ETCDSnapshotFile, then take a snapshot by hand to confirm.",
     sources: ["docs.k3s.io, k3s etcd-snapshot", "k3s pkg/etcd/snapshot"],
     examples: [
-      .bad(snapshot("error: {message: ⟦Access Denied⟧}"), file: "snapshots.yaml"),
-      .good(snapshot("readyToUse: true"), file: "snapshots.yaml"),
+      .bad(exampleSnapshot("error: {message: ⟦Access Denied⟧}"), file: "snapshots.yaml"),
+      .good(exampleSnapshot("readyToUse: true"), file: "snapshots.yaml"),
     ])
 
-  private static func snapshot(_ status: String) -> String {
+  private static func exampleSnapshot(_ status: String) -> String {
     """
     apiVersion: k3s.cattle.io/v1
     kind: ETCDSnapshotFile

@@ -2,7 +2,7 @@ import ClusterModel
 
 struct EtcdSnapshotsOff: Rule {
   static let about = RuleMetadata(
-    name: "etcd-snapshots-off", category: .backup, grades: [.caution],
+    name: "etcd-snapshots-off", category: .backup, grades: [.warningInProd],
     summary: "Every k3s or RKE2 server turns off etcd snapshots.",
     rationale: """
       Without a snapshot, the cluster's state cannot be restored after data corruption, an accidental \
@@ -13,13 +13,13 @@ struct EtcdSnapshotsOff: Rule {
     examples: [
       .bad(
         "cluster-init: true\n⟦etcd-disable-snapshots⟧: true\n", file: "m1/config.yaml",
-        beside: others("true")),
+        beside: otherServerConfigs("true")),
       .good(
         "cluster-init: true\netcd-disable-snapshots: true\n", file: "m1/config.yaml",
-        beside: others("false")),
+        beside: otherServerConfigs("false")),
     ])
 
-  private static func others(_ value: String) -> [String: String] {
+  private static func otherServerConfigs(_ value: String) -> [String: String] {
     let text = "server: https://k3s.example:6443\netcd-disable-snapshots: \(value)\n"
     return ["m2/config.yaml": text, "m3/config.yaml": text]
   }

@@ -2,11 +2,12 @@ import ClusterModel
 import Syntax
 
 struct WebhookBlocksControlPlane: Rule {
-  private static let stuck = Grade.refused.only(
+  private static let unrecoverableGrade = Grade.refused.only(
     "it is down, or one machine can take it down for good")
 
   static let about = RuleMetadata(
-    name: "webhook-blocks-control-plane", category: .recovery, grades: [.flaw, stuck],
+    name: "webhook-blocks-control-plane", category: .recovery,
+    grades: [.alwaysWarning, unrecoverableGrade],
     summary: "A fail-closed admission webhook intercepts requests that the control plane needs.",
     rationale: """
       While a webhook with failurePolicy Fail is down, the API server rejects every request that it \
@@ -44,7 +45,7 @@ struct WebhookBlocksControlPlane: Rule {
       let only = machines.count == 1 ? dependency.replicas[0].machine : nil
       violation.label = only.map { "its ready pods are all on \($0)" }
       if dependency.hasFailed || only != nil && webhook.preventsOwnRecovery {
-        violation.grade = Self.stuck
+        violation.grade = Self.unrecoverableGrade
       }
       if let recovery = dependency.recovery {
         violation.notes = ["once its pods are lost, the outage is stuck until you \(recovery)"]

@@ -3,7 +3,7 @@ import Syntax
 
 struct WebhookOutlastsLease: Rule {
   static let about = RuleMetadata(
-    name: "webhook-outlasts-lease", category: .leaderElection, grades: [.flaw],
+    name: "webhook-outlasts-lease", category: .leaderElection, grades: [.alwaysWarning],
     summary: "A fail-open admission webhook can delay lease renewals until they time out.",
     rationale: """
       With failurePolicy Ignore, the API server still waits for timeoutSeconds before it admits a \

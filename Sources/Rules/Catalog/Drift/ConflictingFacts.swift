@@ -2,12 +2,12 @@ import ClusterModel
 import Syntax
 
 struct ConflictingFacts: Rule {
-  private static let counts = Grade(
+  private static let affectsCountGrade = Grade(
     "the conflict affects a count or a member list", lab: .warning, standard: .error, prod: .error)
 
   static let about = RuleMetadata(
     name: "conflicting-facts", category: .drift,
-    grades: [Grade(lab: .warning, standard: .warning, prod: .error), counts],
+    grades: [Grade(lab: .warning, standard: .warning, prod: .error), affectsCountGrade],
     summary: "Two sources give different values for the same setting.",
     rationale: """
       One of the values is out of date, so plans based on it may rely on a member that does not \
@@ -61,7 +61,7 @@ struct ConflictingFacts: Rule {
       violation.related = [
         .init("\(conflict.fact): \(conflict.first.value)", at: conflict.first.span)
       ]
-      violation.grade = conflict.changesCount ? Self.counts : nil
+      violation.grade = conflict.changesCount ? Self.affectsCountGrade : nil
       violation.help = "update whichever value is out of date"
       violation.subject = conflict.fact
       return violation

@@ -2,7 +2,7 @@ import ClusterModel
 import Syntax
 
 struct EtcdAdvertiseClientURLsMissing: Rule {
-  private static let unservedURL = Grade.flaw.only(
+  private static let unservedURL = Grade.alwaysWarning.only(
     "etcd advertises a URL that it does not serve, but no API server uses it")
 
   static let about = RuleMetadata(
@@ -39,14 +39,14 @@ struct EtcdAdvertiseClientURLsMissing: Rule {
     ])
 
   func violations(in view: ClusterView) -> [Violation] {
-    missing(in: view) + unservedURL(in: view) + unreachablePeerURLs(in: view)
-      + peerSchemes(in: view)
+    missingURLViolations(in: view) + unservedURL(in: view) + unreachablePeerURLs(in: view)
+      + peerSchemeViolations(in: view)
   }
 
   /// Finds members that serve peers with a scheme other than the one they advertise. One reachable
   /// end is enough for two members to communicate, so etcd is down only if every member has this
   /// fault.
-  private func peerSchemes(in view: ClusterView) -> [Violation] {
+  private func peerSchemeViolations(in view: ClusterView) -> [Violation] {
     let all = view.cluster.invocations(of: .etcd)
     let found = all.compactMap {
       invocation -> (Invocation, url: Located<EndpointURL>, served: String)? in
@@ -65,7 +65,7 @@ struct EtcdAdvertiseClientURLsMissing: Rule {
     violation.related = found.dropFirst().map { .init("also here", at: $0.url.span) }
     violation.help = "use \(told):// in --listen-peer-urls"
     if found.count == all.count, all.count > 1, view.cluster.stated.outages == nil {
-      violation.stops = found.map(\.0)
+      violation.failingInvocations = found.map(\.0)
     } else {
       violation.grade = Self.unservedURL
     }
@@ -91,7 +91,7 @@ struct EtcdAdvertiseClientURLsMissing: Rule {
     violation.related = found.dropFirst().map { .init("also here", at: $0.1) }
     violation.help = "add the address to --listen-peer-urls"
     if found.count == all.count, all.count > 1 {
-      violation.stops = found.map(\.0)
+      violation.failingInvocations = found.map(\.0)
     } else {
       violation.grade = Self.unservedURL
     }
@@ -109,7 +109,7 @@ struct EtcdAdvertiseClientURLsMissing: Rule {
         let answer = listeners.answer(to: url.value)
         guard answer != .served, answer != .unknown else { return nil }
         var violation = unservedURL(url, answer, isAsked: asked.contains(url.value), view)
-        violation.stops = view.unserved(servers)
+        violation.failingInvocations = view.invocationsWithoutEtcd(servers)
         return violation
       }
     }
@@ -142,19 +142,19 @@ struct EtcdAdvertiseClientURLsMissing: Rule {
     return violation
   }
 
-  private func missing(in view: ClusterView) -> [Violation] {
+  private func missingURLViolations(in view: ClusterView) -> [Violation] {
     view.cluster.invocations(of: .etcd).compactMap { invocation in
       // With a config file, etcd applies a default instead of failing.
       guard let (flag, set) = invocation.flag("listen-client-urls"), flag.text?.isEmpty == false,
         invocation.flag("advertise-client-urls") == nil, invocation.flag("config-file") == nil,
-        invocation.incompleteness == nil,
+        invocation.incompletenessReason == nil,
         invocation.layers.allSatisfy({ view.cluster.flagSets[$0].isCommandLine })
       else { return nil }
       var violation = Violation(
         "--listen-client-urls is set without --advertise-client-urls, so etcd will not start",
         of: view.title(ofFlagSet: set), at: flag.valueSpan)
       violation.help = "add --advertise-client-urls with the member's own address"
-      violation.stops = [invocation]
+      violation.failingInvocations = [invocation]
       return violation
     }
   }

@@ -2,11 +2,12 @@ import ClusterModel
 import Syntax
 
 struct EtcdPeerURLNotOwn: Rule {
-  private static let alone = Grade(
+  private static let singleMemberGrade = Grade(
     "if the only member is on loopback", lab: .note, standard: .note, prod: .warning)
 
   static let about = RuleMetadata(
-    name: "etcd-peer-url-not-own", category: .etcdEndpoints, grades: [.flaw, alone],
+    name: "etcd-peer-url-not-own", category: .etcdEndpoints,
+    grades: [.alwaysWarning, singleMemberGrade],
     summary: "An etcd member's peer URL is a loopback address, a VIP or a load balancer.",
     rationale: """
       Members connect to each other at the peer URLs in the member list. A loopback URL leads each peer \
@@ -75,7 +76,7 @@ struct EtcdPeerURLNotOwn: Rule {
         + (isAlone ? "no other member can join" : "its peers cannot connect to it"),
       of: etcd.title, at: url.span)
     violation.help = (isAlone ? "before adding members, " : "") + help(member, view.cluster)
-    violation.grade = isAlone ? Self.alone : nil
+    violation.grade = isAlone ? Self.singleMemberGrade : nil
     violation.subject = InitialCluster.key(url.value)
     return violation
   }

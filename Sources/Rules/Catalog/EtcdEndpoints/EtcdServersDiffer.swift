@@ -33,25 +33,25 @@ struct EtcdServersDiffer: Rule {
 
   func violations(in view: ClusterView) -> [Violation] {
     let servers = view.serversWithStatedLists.filter {
-      !isLocal($0, view.cluster) && !$0.servers.hasUnresolvedHost
+      !listsOnlyLocalMember($0, view.cluster) && !$0.servers.hasUnresolvedHost
     }
     guard let first = servers.first, let firstSpan = first.servers.span else { return [] }
-    let expected = keys(first, view)
-    guard let other = servers.first(where: { keys($0, view) != expected }),
+    let expected = endpointKeys(first, view)
+    guard let other = servers.first(where: { endpointKeys($0, view) != expected }),
       let span = other.servers.span
     else { return [] }
     var violation = Violation(
       "\(other.name) and \(first.name) list different etcd members: \(other.name) has "
-        + difference(keys(other, view), expected), at: span)
+        + difference(endpointKeys(other, view), expected), at: span)
     violation.related = [.init("list on \(first.name)", at: firstSpan)]
     violation.help = "list every voting member in --etcd-servers on every API server"
     violation.subject = EtcdServersUnknownEndpoint.subject(
-      of: keys(other, view).isSuperset(of: expected) ? first : other)
+      of: endpointKeys(other, view).isSuperset(of: expected) ? first : other)
     return [violation]
   }
 
   /// Returns whether the API server lists only its local stacked member, as kubeadm configures it.
-  private func isLocal(_ server: APIServer, _ cluster: Cluster) -> Bool {
+  private func listsOnlyLocalMember(_ server: APIServer, _ cluster: Cluster) -> Bool {
     !server.servers.members.isEmpty
       && server.servers.endpoints.allSatisfy { endpoint in
         guard let member = endpoint.member, let node = server.node else { return false }
@@ -64,7 +64,7 @@ struct EtcdServersDiffer: Rule {
 
   /// Returns a key for each endpoint: its member if known, or else its URL. Skips the endpoints
   /// that etcd-servers-unknown-endpoint reports.
-  private func keys(_ server: APIServer, _ view: ClusterView) -> Set<String> {
+  private func endpointKeys(_ server: APIServer, _ view: ClusterView) -> Set<String> {
     let named = EtcdServersUnknownEndpoint.endpoints(of: server, view).map(\.text.span)
     return Set(
       server.servers.endpoints.filter { !named.contains($0.text.span) }.map { endpoint in

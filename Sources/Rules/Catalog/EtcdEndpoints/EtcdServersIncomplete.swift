@@ -3,15 +3,16 @@ import FaultTolerance
 import Syntax
 
 struct EtcdServersIncomplete: Rule {
-  private static let fatal = Grade(
+  private static let outageRiskGrade = Grade(
     "a failure that etcd tolerates can take the API server down", lab: .warning, standard: .error,
     prod: .error)
-  private static let fragile = Grade.flaw.only("some members are not listed")
-  private static let stacked = Grade(
+  private static let partialListGrade = Grade.alwaysWarning.only("some members are not listed")
+  private static let localMemberOnlyGrade = Grade(
     "stacked etcd with only the local member listed", lab: nil, standard: nil, prod: .note)
 
   static let about = RuleMetadata(
-    name: "etcd-servers-incomplete", category: .etcdEndpoints, grades: [fatal, fragile, stacked],
+    name: "etcd-servers-incomplete", category: .etcdEndpoints,
+    grades: [outageRiskGrade, partialListGrade, localMemberOnlyGrade],
     summary: "An API server lists only some of the etcd members.",
     rationale: """
       An API server connects only to the members in --etcd-servers and does not discover others. \
@@ -31,11 +32,11 @@ struct EtcdServersIncomplete: Rule {
     examples: [
       .bad(
         ExampleCluster.external("etcd-servers: ⟦https://10.0.0.21:2379⟧"),
-        fixed: ExampleCluster.external(ExampleCluster.everyMember)),
+        fixed: ExampleCluster.external(ExampleCluster.allMembersFlag)),
       .bad(
         ExampleCluster.external("etcd-servers: ⟦https://10.0.0.21:2379,https://10.0.0.22:2379⟧"),
-        fixed: ExampleCluster.external(ExampleCluster.everyMember)),
-      .good(ExampleCluster.external(ExampleCluster.everyMember)),
+        fixed: ExampleCluster.external(ExampleCluster.allMembersFlag)),
+      .good(ExampleCluster.external(ExampleCluster.allMembersFlag)),
       .bad(
         ExampleCluster.spec(
           "controlPlane:",
@@ -48,7 +49,7 @@ struct EtcdServersIncomplete: Rule {
       .good(
         kubeadm("https://10.0.0.1:2379,https://10.0.0.2:2379,https://10.0.0.3:2379"),
         file: "kubeadm.yaml"),
-      .good(ExampleCluster.external(ExampleCluster.everyMember)),
+      .good(ExampleCluster.external(ExampleCluster.allMembersFlag)),
     ])
 
   /// Returns a kubeadm config whose external etcd endpoints are overridden by --etcd-servers.
@@ -77,7 +78,7 @@ struct EtcdServersIncomplete: Rule {
     // If the membership is inferred from these lists, etcd-servers-differ reports differences.
     if case .namedByEndpoints = etcd.membership, Set(lists).count > 1 { return [] }
     // Members that never started, or no longer exist, should not be listed.
-    let there = etcd.voters.count(where: \.isThere)
+    let there = etcd.voters.count(where: \.canVote)
     let partial = zip(servers, lists).filter { !$1.isEmpty && $1.count < there }
     let isJoint =
       view.cluster.isControlPlaneComplete && servers.count == view.cluster.apiServers.count
@@ -86,8 +87,8 @@ struct EtcdServersIncomplete: Rule {
     // A shared list can be local for one API server and remote for the others, so check those
     // first.
     let ordered =
-      partial.filter { !isLocal($0, $1, view.cluster) }
-      + partial.filter { isLocal($0, $1, view.cluster) }
+      partial.filter { !listsOnlyLocalMember($0, $1, view.cluster) }
+      + partial.filter { listsOnlyLocalMember($0, $1, view.cluster) }
     return ordered.compactMap { server, listed in
       guard let span = server.servers.span, spans.insert(span).inserted else { return nil }
       return violation(server, listed, isJoint, at: span, view)
@@ -110,12 +111,12 @@ struct EtcdServersIncomplete: Rule {
       etcd.members[$0].isPresentVoter && !listed.contains($0)
     }
     let names = missing.map { etcd.members[$0].name }.joined(separator: ", ")
-    if !isJoint, isLocal(server, listed, view.cluster) {
+    if !isJoint, listsOnlyLocalMember(server, listed, view.cluster) {
       var violation = Violation(
         "only the local etcd member is listed, so the API server goes down with it",
         of: view.title(of: server),
         at: span)
-      violation.grade = Self.stacked
+      violation.grade = Self.localMemberOnlyGrade
       return violation
     }
     let isFatal = isJoint || listed.count <= etcd.tolerance
@@ -139,14 +140,16 @@ struct EtcdServersIncomplete: Rule {
       .init("not an etcd member", at: $0.text.span)
     }
     violation.help = "list every voting member in \(view.endpointsSetting(of: server))"
-    violation.grade = isFatal ? Self.fatal : Self.fragile
+    violation.grade = isFatal ? Self.outageRiskGrade : Self.partialListGrade
     violation.fix = fix(server, missing.map { etcd.members[$0] }, view)
     return violation
   }
 
   /// Returns whether the list has only the member on the API server's own node, and either uses a
   /// loopback address or every API server has a local member.
-  private func isLocal(_ server: APIServer, _ listed: Set<Int>, _ cluster: Cluster) -> Bool {
+  private func listsOnlyLocalMember(_ server: APIServer, _ listed: Set<Int>, _ cluster: Cluster)
+    -> Bool
+  {
     guard listed.count == 1, let member = listed.first, let node = server.node,
       cluster.etcd.members[member].node == node
     else { return false }
@@ -161,7 +164,7 @@ struct EtcdServersIncomplete: Rule {
   /// Returns a fix that adds the client URLs of the missing members, if all of them are known.
   private func fix(_ server: APIServer, _ missing: [Member], _ view: ClusterView) -> Fix? {
     guard case .flag(let set) = server.servers.source else { return nil }
-    let urls = missing.compactMap(\.urlForOthers)
+    let urls = missing.compactMap(\.remoteClientURL)
     guard urls.count == missing.count else { return nil }
     // An unknown endpoint is a typo to replace if the list has no spare entry, or if another API
     // server lists exactly the voting members.
@@ -170,11 +173,12 @@ struct EtcdServersIncomplete: Rule {
       server.servers.endpoints.count <= count
       || view.serversWithStatedLists.contains { other in
         voters(listedBy: other, view.cluster).count == count
-          && other.servers.endpoints.allSatisfy { $0.member != nil || $0.isOpen }
+          && other.servers.endpoints.allSatisfy { $0.member != nil || $0.isUnresolved }
       }
     var open = urls[...]
     let kept = server.servers.endpoints.compactMap { endpoint in
-      isTypo && endpoint.member == nil && !endpoint.isOpen ? open.popFirst() : endpoint.text.value
+      isTypo && endpoint.member == nil && !endpoint.isUnresolved
+        ? open.popFirst() : endpoint.text.value
     }
     let value = (kept.uniqued + open).joined(separator: ",")
     return Fix(
@@ -185,10 +189,10 @@ struct EtcdServersIncomplete: Rule {
 
 extension Member {
   /// Whether the member votes, has started and still exists.
-  fileprivate var isPresentVoter: Bool { !isLearner && isThere }
+  fileprivate var isPresentVoter: Bool { !isLearner && canVote }
 
   /// The first client URL that is reachable from other machines.
-  fileprivate var urlForOthers: String? {
+  fileprivate var remoteClientURL: String? {
     clientURLs.first { EndpointURL.parse($0.value)?.isLoopback == false }?.value
   }
 }

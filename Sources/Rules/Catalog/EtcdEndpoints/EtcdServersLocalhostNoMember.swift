@@ -32,7 +32,7 @@ struct EtcdServersLocalhostNoMember: Rule {
     if var first = deaf.first {
       first.basis = .stated
       first.related += deaf.dropFirst().map { .init("also here", at: $0.span) }
-      first.stops = deaf.flatMap(\.stops)
+      first.failingInvocations = deaf.flatMap(\.failingInvocations)
       return [first]
     }
     guard cluster.etcd.isComplete, cluster.etcd.members.allSatisfy({ $0.node != nil }) else {
@@ -67,7 +67,7 @@ struct EtcdServersLocalhostNoMember: Rule {
     violation.related = [.init("etcd members defined here", at: etcd.statedAt)]
     violation.basis = etcd.basis
     violation.help = "list the members' client URLs in \(view.endpointsSetting(of: server))"
-    violation.stops = view.unserved([server])
+    violation.failingInvocations = view.invocationsWithoutEtcd([server])
     return violation
   }
 }

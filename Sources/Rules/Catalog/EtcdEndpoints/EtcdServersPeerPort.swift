@@ -16,14 +16,14 @@ struct EtcdServersPeerPort: Rule {
       .bad(
         ExampleCluster.external(
           "etcd-servers: https://10.0.0.21:2379,⟦https://10.0.0.22:2380⟧,https://10.0.0.23:2379"),
-        fixed: ExampleCluster.external(ExampleCluster.everyMember)),
+        fixed: ExampleCluster.external(ExampleCluster.allMembersFlag)),
       .bad(
         ExampleText.unit("/usr/local/bin/kube-apiserver", "--etcd-servers=⟦http://127.0.0.1:2380⟧"),
         file: "kube-apiserver.service", becomes: "http://127.0.0.1:2379"),
       .bad(
         ExampleText.externalEtcd("⟦https://10.0.0.21:2380⟧"), file: "kubeadm.yaml",
         becomes: "https://10.0.0.21:2379"),
-      .good(ExampleCluster.external(ExampleCluster.everyMember)),
+      .good(ExampleCluster.external(ExampleCluster.allMembersFlag)),
     ])
 
   func violations(in view: ClusterView) -> [Violation] {

@@ -15,7 +15,7 @@ struct EtcdServersSchemeMismatch: Rule {
       .bad(
         ExampleCluster.external(
           "etcd-servers: ⟦http://10.0.0.21:2379⟧,https://10.0.0.22:2379,https://10.0.0.23:2379"),
-        fixed: ExampleCluster.external(ExampleCluster.everyMember)),
+        fixed: ExampleCluster.external(ExampleCluster.allMembersFlag)),
       .bad(
         ExampleText.unit(
           "/usr/local/bin/kube-apiserver",
@@ -26,14 +26,14 @@ struct EtcdServersSchemeMismatch: Rule {
         ExampleText.externalEtcd("⟦http://10.0.0.1:2379⟧", "caFile: /pki/ca.crt"),
         file: "kubeadm.yaml"),
       .good(ExampleText.externalEtcd("http://10.0.0.1:2379"), file: "kubeadm.yaml"),
-      .good(ExampleCluster.external(ExampleCluster.everyMember)),
+      .good(ExampleCluster.external(ExampleCluster.allMembersFlag)),
     ])
 
   func violations(in view: ClusterView) -> [Violation] {
     var spans: Set<Span> = []
     return view.serversWithStatedLists.compactMap { server in
-      hasFiles(server, view.cluster)
-        ? refused(server, view) : violation(wrong(server, view), server, view)
+      hasTLSFiles(server, view.cluster)
+        ? refused(server, view) : violation(mismatchedEndpoints(server, view), server, view)
     }.filter { spans.insert($0.span).inserted }
   }
 
@@ -52,11 +52,13 @@ struct EtcdServersSchemeMismatch: Rule {
   }
 
   /// Returns the endpoints with the wrong scheme, each with the correct one if it is known.
-  private func wrong(
+  private func mismatchedEndpoints(
     _ server: APIServer, _ view: ClusterView
   ) -> [(EtcdEndpoint, expected: String?)] {
     let endpoints = server.servers.endpoints.compactMap { endpoint in
-      EndpointURL.parse(endpoint.text.value).flatMap { Self.isKnown($0) ? (endpoint, $0) : nil }
+      EndpointURL.parse(endpoint.text.value).flatMap {
+        Self.hasKnownScheme($0) ? (endpoint, $0) : nil
+      }
     }
     let known = endpoints.compactMap { endpoint, url -> (EtcdEndpoint, expected: String?)? in
       scheme(of: endpoint, url, view).map { (endpoint, $0) }
@@ -68,7 +70,7 @@ struct EtcdServersSchemeMismatch: Rule {
   }
 
   /// Returns whether a kubeadm config sets TLS files for its external etcd endpoints.
-  private func hasFiles(_ server: APIServer, _ cluster: Cluster) -> Bool {
+  private func hasTLSFiles(_ server: APIServer, _ cluster: Cluster) -> Bool {
     guard server.servers.source == .list else { return false }
     return ["etcd-cafile", "etcd-certfile", "etcd-keyfile"].contains { name in
       guard let (flag, set) = server.invocation.flag(name), flag.text != "" else { return false }
@@ -99,21 +101,22 @@ struct EtcdServersSchemeMismatch: Rule {
   private func clientScheme(_ member: Member, _ url: EndpointURL) -> String? {
     let urls = member.clientURLs.compactMap { EndpointURL.parse($0.value) }
     let same = urls.filter { $0.host == url.host && $0.port == url.port }
-    guard let scheme = same.first(where: Self.isKnown)?.scheme,
+    guard let scheme = same.first(where: Self.hasKnownScheme)?.scheme,
       same.allSatisfy({ $0.scheme == scheme })
     else { return nil }
     return scheme
   }
 
-  private static func isKnown(_ url: EndpointURL) -> Bool {
+  private static func hasKnownScheme(_ url: EndpointURL) -> Bool {
     url.scheme == "http" || url.scheme == "https"
   }
 
   /// Returns one violation, with one fix, for all wrong endpoints in a list.
   private func violation(
-    _ wrong: [(EtcdEndpoint, expected: String?)], _ server: APIServer, _ view: ClusterView
+    _ mismatchedEndpoints: [(EtcdEndpoint, expected: String?)], _ server: APIServer,
+    _ view: ClusterView
   ) -> Violation? {
-    guard let (endpoint, expected) = wrong.first else { return nil }
+    guard let (endpoint, expected) = mismatchedEndpoints.first else { return nil }
     let text = endpoint.text.value
     let actual = EndpointURL.parse(text)?.scheme ?? ""
     let name = endpoint.member.map { view.cluster.etcd.members[$0].name } ?? "the member"
@@ -127,13 +130,13 @@ struct EtcdServersSchemeMismatch: Rule {
     {
       violation.related = [.init("\(name)'s client URL", at: url.span)]
     }
-    violation.related += wrong.dropFirst().map {
+    violation.related += mismatchedEndpoints.dropFirst().map {
       .init("also has the wrong scheme", at: $0.0.text.span)
     }
-    violation.stops = view.unserved([server])
+    violation.failingInvocations = view.invocationsWithoutEtcd([server])
     violation.help = "use \(expected ?? "https"):// in \(view.endpointsSetting(of: server))"
     if expected != "http", view.isOnCommandLine(server.invocation),
-      server.invocation.incompleteness == nil, server.invocation.flag("etcd-cafile") == nil
+      server.invocation.incompletenessReason == nil, server.invocation.flag("etcd-cafile") == nil
     {
       // Switching to https without the TLS files would fail too, so offer no fix.
       violation.help =
@@ -144,13 +147,13 @@ struct EtcdServersSchemeMismatch: Rule {
       violation.help = "configure \(name) to serve https, or use http:// in this endpoint"
       return violation
     }
-    let changes = wrong.compactMap { endpoint, expected in
+    let changes = mismatchedEndpoints.compactMap { endpoint, expected in
       expected.flatMap { new in
         EndpointURL.parse(endpoint.text.value)?.scheme
           .flatMap { view.change($0, at: endpoint.text.span, to: new) }
       }
     }
-    if let expected, changes.count == wrong.count {
+    if let expected, changes.count == mismatchedEndpoints.count {
       violation.setFix("change the scheme to \(expected)://", safety: .safe, changes)
     }
     return violation

@@ -2,10 +2,11 @@ import ClusterModel
 import Syntax
 
 struct EtcdServersUnknownEndpoint: Rule {
-  private static let all = Grade.error.only("none of the endpoints is a member")
+  private static let allUnknownGrade = Grade.error.only("none of the endpoints is a member")
 
   static let about = RuleMetadata(
-    name: "etcd-servers-unknown-endpoint", category: .etcdEndpoints, grades: [.warning, all],
+    name: "etcd-servers-unknown-endpoint", category: .etcdEndpoints,
+    grades: [.warning, allUnknownGrade],
     summary: "An API server lists an endpoint that is not an etcd member.",
     rationale: """
       The endpoint of a removed member delays new connections, and its address may later be \
@@ -18,8 +19,8 @@ struct EtcdServersUnknownEndpoint: Rule {
         ExampleCluster.external(
           "etcd-servers: https://10.0.0.21:2379,https://10.0.0.22:2379,https://10.0.0.23:2379,"
             + "⟦https://10.0.0.99:2379⟧"),
-        fixed: ExampleCluster.external(ExampleCluster.everyMember)),
-      .good(ExampleCluster.external(ExampleCluster.everyMember)),
+        fixed: ExampleCluster.external(ExampleCluster.allMembersFlag)),
+      .good(ExampleCluster.external(ExampleCluster.allMembersFlag)),
     ])
 
   func violations(in view: ClusterView) -> [Violation] {
@@ -49,7 +50,7 @@ struct EtcdServersUnknownEndpoint: Rule {
 
   private static func isUnknown(_ endpoint: EtcdEndpoint, _ view: ClusterView) -> Bool {
     let cluster = view.cluster
-    guard endpoint.member == nil, !endpoint.isOpen,
+    guard endpoint.member == nil, !endpoint.isUnresolved,
       let url = EndpointURL.parse(endpoint.text.value),
       !EtcdServersPeerPort.isPeerPort(url, cluster), !url.isLoopback
     else { return false }
@@ -72,7 +73,7 @@ struct EtcdServersUnknownEndpoint: Rule {
       of: view.title(of: server), at: endpoint.text.span)
     violation.related = [.init("etcd members defined here", at: members)]
     violation.help = "remove the endpoint, or replace it with a current member's client URL"
-    violation.grade = isAlone ? Self.all : nil
+    violation.grade = isAlone ? Self.allUnknownGrade : nil
     violation.subject = Self.subject(of: server)
     if !isAlone, case .flag(let set) = server.servers.source,
       let flag = view.cluster.flagSets[set].flag("etcd-servers")

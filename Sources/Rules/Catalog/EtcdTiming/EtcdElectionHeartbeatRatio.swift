@@ -1,11 +1,11 @@
 import ClusterModel
 
 struct EtcdElectionHeartbeatRatio: Rule {
-  private static let few = Grade.warning.only("at least 5 but fewer than 10 heartbeats")
+  private static let lowRatioGrade = Grade.warning.only("at least 5 but fewer than 10 heartbeats")
 
   static let about = RuleMetadata(
     name: "etcd-election-heartbeat-ratio", category: .etcdTiming,
-    grades: [.refused.only("fewer than 5 heartbeats"), few],
+    grades: [.refused.only("fewer than 5 heartbeats"), lowRatioGrade],
     summary: "etcd's election timeout is too short for its heartbeat interval.",
     rationale: """
       A follower starts an election if it receives no heartbeat within the election timeout. etcd \
@@ -34,7 +34,7 @@ struct EtcdElectionHeartbeatRatio: Rule {
   func violations(in view: ClusterView) -> [Violation] {
     view.etcdProcesses.compactMap { process in
       var violation = violation(of: process)
-      if violation?.stops.isEmpty == false {
+      if violation?.failingInvocations.isEmpty == false {
         violation?.setFix(by: process.fixMatchingReplicas(in: view))
       }
       return violation
@@ -44,31 +44,33 @@ struct EtcdElectionHeartbeatRatio: Rule {
   private func violation(of process: EtcdProcess) -> Violation? {
     guard let heartbeat = process.timing.heartbeat.value,
       let election = process.timing.election.value,
-      election < heartbeat.saturatingMultiply(EtcdTiming.advisedHeartbeats),
+      election < heartbeat.saturatingMultiply(EtcdTiming.recommendedHeartbeatRatio),
       let span = process.timing.election.span ?? process.timing.heartbeat.span
     else { return nil }
-    let isRefused = election < heartbeat.saturatingMultiply(EtcdTiming.fewestHeartbeats)
+    let isRefused = election < heartbeat.saturatingMultiply(EtcdTiming.minimumHeartbeatRatio)
     let effect =
       isRefused ? "etcd will not start" : "late heartbeats can trigger elections"
     var violation = Violation(
       "election timeout \(election) ms is less than \(isRefused ? 5 : 10) times the "
         + "\(heartbeat) ms heartbeat, so \(effect)",
       of: process.title, at: span)
-    violation.grade = isRefused ? nil : Self.few
+    violation.grade = isRefused ? nil : Self.lowRatioGrade
     violation.related = process.related(besides: span)
     violation.subject = process.subject
-    violation.stops = isRefused ? [process.invocation] : []
+    violation.failingInvocations = isRefused ? [process.invocation] : []
     let safety: Fix.Safety = isRefused ? .safe : .unsafe
-    if heartbeat > EtcdTiming.longestHeartbeat, election <= EtcdTiming.longestElection,
-      election >= EtcdTiming.standardElection,
+    if heartbeat > EtcdTiming.maximumPlausibleHeartbeat,
+      election <= EtcdTiming.maximumElectionTimeout,
+      election >= EtcdTiming.defaultElectionTimeout,
       let change = process.change(EtcdTiming.heartbeatFlag, to: election / 10)
     {
       violation.setFix("set heartbeat-interval to \(election / 10)", safety: safety, [change])
       return violation
     }
     let repaired = min(
-      heartbeat.saturatingMultiply(EtcdTiming.advisedHeartbeats), EtcdTiming.longestElection)
-    let least = isRefused ? EtcdTiming.fewestHeartbeats : EtcdTiming.advisedHeartbeats
+      heartbeat.saturatingMultiply(EtcdTiming.recommendedHeartbeatRatio),
+      EtcdTiming.maximumElectionTimeout)
+    let least = isRefused ? EtcdTiming.minimumHeartbeatRatio : EtcdTiming.recommendedHeartbeatRatio
     guard repaired >= heartbeat.saturatingMultiply(least),
       let change = process.change(EtcdTiming.electionFlag, to: repaired)
     else {

@@ -35,7 +35,7 @@ struct EtcdElectionTimeoutRange: Rule {
     if case .stated(0, let span) = process.timing.heartbeat {
       faults.append(Located("heartbeat interval is 0", span))
     }
-    let longest = EtcdTiming.longestElection
+    let longest = EtcdTiming.maximumElectionTimeout
     if case .stated(let election, let span) = process.timing.election,
       election == 0 || election > longest
     {
@@ -48,7 +48,7 @@ struct EtcdElectionTimeoutRange: Rule {
       of: process.title, at: first.span)
     violation.related = process.related(besides: first.span)
     violation.subject = process.subject
-    violation.stops = [process.invocation]
+    violation.failingInvocations = [process.invocation]
     violation.help = "set election-timeout to 10 times heartbeat-interval, between 1 and 50000 ms"
     violation.fix = fix(process)
     return violation
@@ -60,13 +60,13 @@ struct EtcdElectionTimeoutRange: Rule {
     guard let heartbeat = process.timing.heartbeat.value,
       let election = process.timing.election.value
     else { return nil }
-    let ratio = EtcdTiming.advisedHeartbeats
-    let keepsElection = election >= ratio && election <= EtcdTiming.longestElection
+    let ratio = EtcdTiming.recommendedHeartbeatRatio
+    let keepsElection = election >= ratio && election <= EtcdTiming.maximumElectionTimeout
     let newHeartbeat =
       heartbeat > 0
-      ? heartbeat : keepsElection ? election / ratio : EtcdTiming.standardHeartbeat
+      ? heartbeat : keepsElection ? election / ratio : EtcdTiming.defaultHeartbeat
     let newElection = keepsElection ? election : newHeartbeat.saturatingMultiply(ratio)
-    guard newElection <= EtcdTiming.longestElection else { return nil }
+    guard newElection <= EtcdTiming.maximumElectionTimeout else { return nil }
     let changes = [
       newHeartbeat == heartbeat ? nil : process.change(EtcdTiming.heartbeatFlag, to: newHeartbeat),
       newElection == election ? nil : process.change(EtcdTiming.electionFlag, to: newElection),

@@ -2,11 +2,14 @@ import ClusterModel
 import Syntax
 
 struct EtcdElectionVsLeaderLease: Rule {
-  private static let possible = Grade.advice.only("renew deadline within two election timeouts")
+  private static let narrowMarginGrade = Grade.advice.only(
+    "renew deadline within two election timeouts")
 
   static let about = RuleMetadata(
     name: "etcd-election-vs-leader-lease", category: .etcdTiming,
-    grades: [.weakness.only("renew deadline within one election timeout"), possible],
+    grades: [
+      .warningExceptInLab.only("renew deadline within one election timeout"), narrowMarginGrade,
+    ],
     summary: "An etcd election can outlast a component's lease renew deadline.",
     rationale: """
       Leases cannot be renewed while etcd has no leader, and followers wait between one and two \
@@ -36,7 +39,7 @@ struct EtcdElectionVsLeaderLease: Rule {
     ])
 
   func violations(in view: ClusterView) -> [Violation] {
-    guard let elections = Elections(view.etcdProcesses, in: view) else { return [] }
+    guard let elections = ElectionTimeouts(view.etcdProcesses, in: view) else { return [] }
     let limit = elections.longest.saturatingMultiply(2)
     let close = view.electingComponents.compactMap { elector in
       elector.election.renewDeadline.value.flatMap { $0 > 0 && $0 <= limit ? (elector, $0) : nil }
@@ -56,14 +59,14 @@ struct EtcdElectionVsLeaderLease: Rule {
 
   private func violation(
     _ title: String, _ elector: ElectingComponent, _ deadline: Int64, _ span: Span,
-    _ elections: Elections
+    _ elections: ElectionTimeouts
   ) -> Violation {
     let isCertain = deadline <= elections.shortest
     let longest = GoDuration.format(elections.longest)
     var violation = Violation(
       "an etcd election \(isCertain ? "will" : "can") outlast \(elector.describe(.renewDeadline)) "
         + "and force a restart", of: title, at: span)
-    violation.grade = isCertain ? nil : Self.possible
+    violation.grade = isCertain ? nil : Self.narrowMarginGrade
     violation.notes = [
       "etcd's election timeout is \(longest), and followers wait up to twice that to start an election"
     ]
@@ -74,13 +77,15 @@ struct EtcdElectionVsLeaderLease: Rule {
     violation.help =
       "keep --leader-elect-renew-deadline above twice etcd's election timeout, and below the lease duration"
     violation.fixes = [
-      elections.fix(renewDeadline: deadline), Self.longerLease(elector, elections),
+      elections.fix(renewDeadline: deadline), Self.longerLeaseFix(elector, elections),
     ].compactMap { $0 }
     return violation
   }
 
   /// Returns a fix that sets the durations common in large clusters, if those are long enough.
-  private static func longerLease(_ elector: ElectingComponent, _ elections: Elections) -> Fix? {
+  private static func longerLeaseFix(_ elector: ElectingComponent, _ elections: ElectionTimeouts)
+    -> Fix?
+  {
     let second = LeaseTimings.second
     guard elections.longest.saturatingMultiply(2) < 40 * second else { return nil }
     let changes = [
@@ -96,7 +101,7 @@ struct EtcdElectionVsLeaderLease: Rule {
 }
 
 /// The election timeouts of the main etcd cluster, in nanoseconds.
-private struct Elections {
+private struct ElectionTimeouts {
   let longest: Int64
   /// The minimum wait before any member starts an election, or 0 if a timeout is unknown.
   let shortest: Int64
@@ -108,7 +113,7 @@ private struct Elections {
     func nanoseconds(_ process: EtcdProcess) -> Int64? {
       // etcd-election-timeout-range reports values that etcd rejects.
       guard let election = process.timing.election.value,
-        (1...EtcdTiming.longestElection).contains(election)
+        (1...EtcdTiming.maximumElectionTimeout).contains(election)
       else { return nil }
       return election * 1_000_000
     }
@@ -132,7 +137,8 @@ private struct Elections {
         let heartbeat = process.timing.heartbeat.value
       else { return nil }
       let lowered = max(
-        heartbeat.saturatingMultiply(EtcdTiming.advisedHeartbeats), EtcdTiming.standardElection)
+        heartbeat.saturatingMultiply(EtcdTiming.recommendedHeartbeatRatio),
+        EtcdTiming.defaultElectionTimeout)
       let least = min(lowered, election)
       guard least.saturatingMultiply(2_000_000) < renewDeadline else { return nil }
       guard lowered < election else { continue }

@@ -31,7 +31,7 @@ struct EtcdTimingMismatch: Rule {
     ])
 
   /// A known timing value of one member.
-  private struct Value {
+  private struct MemberTiming {
     let process: EtcdProcess
     let milliseconds: Int64
     let span: Span?
@@ -49,8 +49,8 @@ struct EtcdTimingMismatch: Rule {
   func violations(in view: ClusterView) -> [Violation] {
     // Other rules report timings that stop etcd from starting.
     let processes = view.etcdProcesses.filter { view.cluster.starts($0.invocation) }
-    let heartbeats = processes.compactMap { Value($0, $0.timing.heartbeat) }
-    let elections = processes.compactMap { Value($0, $0.timing.election) }
+    let heartbeats = processes.compactMap { MemberTiming($0, $0.timing.heartbeat) }
+    let elections = processes.compactMap { MemberTiming($0, $0.timing.election) }
     let differing =
       [("election timeout", elections), ("heartbeat interval", heartbeats)].first { _, values in
         Set(values.map(\.milliseconds)).count > 1
@@ -77,7 +77,7 @@ struct EtcdTimingMismatch: Rule {
   /// Returns a fix that applies the majority's timings, or else the longest, to all members.
   /// Requires that etcd accepts the pair and that every differing value can be edited.
   private func fix(
-    _ heartbeats: [Value], _ elections: [Value], _ processes: [EtcdProcess]
+    _ heartbeats: [MemberTiming], _ elections: [MemberTiming], _ processes: [EtcdProcess]
   ) -> Fix? {
     guard heartbeats.count == processes.count, elections.count == processes.count else {
       return nil
@@ -85,7 +85,7 @@ struct EtcdTimingMismatch: Rule {
     let most = zip(heartbeats, elections).map { [$0.milliseconds, $1.milliseconds] }.majority
     guard let heartbeat = most?.first ?? heartbeats.map(\.milliseconds).max(),
       let election = most?.last ?? elections.map(\.milliseconds).max(),
-      election >= heartbeat.saturatingMultiply(EtcdTiming.fewestHeartbeats)
+      election >= heartbeat.saturatingMultiply(EtcdTiming.minimumHeartbeatRatio)
     else { return nil }
     var changes: [Change] = []
     let wanted = [

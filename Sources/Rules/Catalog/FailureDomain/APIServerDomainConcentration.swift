@@ -3,7 +3,7 @@ import FaultTolerance
 
 struct APIServerDomainConcentration: Rule {
   static let about = RuleMetadata(
-    name: "apiserver-domain-concentration", category: .failureDomain, grades: [.weakness],
+    name: "apiserver-domain-concentration", category: .failureDomain, grades: [.warningExceptInLab],
     summary: "All API servers are in one failure domain, although the cluster spans several.",
     rationale: """
       Losing that failure domain takes down every API server, even if etcd keeps quorum. API \

@@ -3,11 +3,14 @@ import FaultTolerance
 import Syntax
 
 struct DuplicateHostIdentity: Rule {
-  private static let folded = Grade.warning.only("the tool merges the entries into one host")
-  private static let seen = Grade.warning.only("the duplicate is not in an explicit host list")
+  private static let mergedEntriesGrade = Grade.warning.only(
+    "the tool merges the entries into one host")
+  private static let inferredListGrade = Grade.warning.only(
+    "the duplicate is not in an explicit host list")
 
   static let about = RuleMetadata(
-    name: "duplicate-host-identity", category: .failureDomain, grades: [.refused, folded, seen],
+    name: "duplicate-host-identity", category: .failureDomain,
+    grades: [.refused, mergedEntriesGrade, inferredListGrade],
     summary: "A host list contains the same name or address twice.",
     rationale: """
       If two entries are the same machine, the cluster has one host fewer than the list suggests: \
@@ -92,13 +95,13 @@ struct DuplicateHostIdentity: Rule {
 
   func violations(in view: ClusterView) -> [Violation] {
     let hosts = view.cluster.stated.hosts
-    return lists(hosts).flatMap(repeats) + sameAddresses(hosts)
-      + sameAddresses(unlisted(view.cluster), Self.seen)
+    return hostLists(hosts).flatMap(duplicateNameViolations) + duplicateAddressViolations(hosts)
+      + duplicateAddressViolations(unlistedHosts(view.cluster), Self.inferredListGrade)
   }
 
   /// Returns the control-plane nodes whose IP address is in no host list and in no
   /// --advertise-address flag, which another rule checks.
-  private func unlisted(_ cluster: Cluster) -> [HostFact] {
+  private func unlistedHosts(_ cluster: Cluster) -> [HostFact] {
     let hosts = cluster.stated.hosts
     let listed = Set((hosts.flatMap(\.addresses) + hosts.compactMap(\.name)).map(\.value))
     let told = Set(
@@ -120,13 +123,13 @@ struct DuplicateHostIdentity: Rule {
   }
 
   /// Groups the hosts by file and list.
-  private func lists(_ hosts: [HostFact]) -> [[HostFact]] {
+  private func hostLists(_ hosts: [HostFact]) -> [[HostFact]] {
     Dictionary(grouping: hosts) { "\($0.span.file.rawValue) \($0.list)" }
       .sorted { $0.key < $1.key }.map(\.value)
   }
 
   /// Finds host names that appear twice in a list.
-  private func repeats(in list: [HostFact]) -> [Violation] {
+  private func duplicateNameViolations(in list: [HostFact]) -> [Violation] {
     var first: [String: Located<String>] = [:]
     var found: [Violation] = []
     let names = list.compactMap(\.name)
@@ -146,7 +149,7 @@ struct DuplicateHostIdentity: Rule {
       violation.label = "duplicate"
       violation.related = [.init("first listed here", at: place.span)]
       violation.help = "remove the duplicate, or replace it with another host"
-      violation.grade = host.mergesDuplicates ? Self.folded : .refused
+      violation.grade = host.mergesDuplicates ? Self.mergedEntriesGrade : .refused
       violation.subject = "host \(name.value)"
       found.append(violation)
     }
@@ -154,10 +157,11 @@ struct DuplicateHostIdentity: Rule {
   }
 
   /// Finds addresses shared by two hosts. Entries with the same name count as one host.
-  private func sameAddresses(_ hosts: [HostFact], _ grade: Grade? = nil) -> [Violation] {
+  private func duplicateAddressViolations(_ hosts: [HostFact], _ grade: Grade? = nil) -> [Violation]
+  {
     var first: [String: (host: HostFact, place: Located<String>)] = [:]
     var found: [Violation] = []
-    lazy var numbers = self.numbers(hosts)
+    lazy var listPositions = self.listPositions(hosts)
     for host in hosts {
       for address in host.addresses {
         let key = IPAddress.parse(address.value)?.description ?? address.value.lowercased()
@@ -171,7 +175,7 @@ struct DuplicateHostIdentity: Rule {
           (host.list == HostFact.localEndpoints) == (other.host.list == HostFact.localEndpoints)
         guard !isSame, isOneTool, other.place.span != address.span else { continue }
         var violation = Violation(
-          "\(title(other.host, numbers)) and \(title(host, numbers)) share the address "
+          "\(title(other.host, listPositions)) and \(title(host, listPositions)) share the address "
             + "\(address.value), so they are the same machine or one is unreachable",
           at: address.span)
         violation.label = "duplicate"
@@ -185,16 +189,16 @@ struct DuplicateHostIdentity: Rule {
   }
 
   /// Returns each host's 1-based position in its list, keyed by its location.
-  private func numbers(_ hosts: [HostFact]) -> [Span: Int] {
-    var numbers: [Span: Int] = [:]
-    for list in lists(hosts) {
-      for (index, host) in list.enumerated() { numbers[host.span] = index + 1 }
+  private func listPositions(_ hosts: [HostFact]) -> [Span: Int] {
+    var listPositions: [Span: Int] = [:]
+    for list in hostLists(hosts) {
+      for (index, host) in list.enumerated() { listPositions[host.span] = index + 1 }
     }
-    return numbers
+    return listPositions
   }
 
   /// Returns the host's name, or its position in the list if it has none.
-  private func title(_ host: HostFact, _ numbers: [Span: Int]) -> String {
-    host.name?.value ?? "entry \(numbers[host.span] ?? 0) of \(host.list)"
+  private func title(_ host: HostFact, _ listPositions: [Span: Int]) -> String {
+    host.name?.value ?? "entry \(listPositions[host.span] ?? 0) of \(host.list)"
   }
 }

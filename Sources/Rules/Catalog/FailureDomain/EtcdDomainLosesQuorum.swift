@@ -2,11 +2,12 @@ import ClusterModel
 import FaultTolerance
 
 struct EtcdDomainLosesQuorum: Rule {
-  private static let required = Grade(
+  private static let requiredLevelGrade = Grade(
     "a requirement covers this failure-domain type", lab: nil, standard: .warning, prod: .error)
 
   static let about = RuleMetadata(
-    name: "etcd-domain-loses-quorum", category: .failureDomain, grades: [.weakness, required],
+    name: "etcd-domain-loses-quorum", category: .failureDomain,
+    grades: [.warningExceptInLab, requiredLevelGrade],
     summary: "One failure domain has so many etcd members that losing it loses quorum.",
     rationale: """
       When a zone or rack fails, all the members in it fail together. etcd stays available only if \
@@ -27,20 +28,20 @@ struct EtcdDomainLosesQuorum: Rule {
     return view.checkEachEtcdCluster { etcd in
       cluster.levels.compactMap { level -> Violation? in
         let places = VoterDistribution(etcd, at: level, in: cluster)
-        guard places.voters.count >= 3, let fullest = places.fullest,
-          fullest.count > etcd.tolerance
+        guard places.voters.count >= 3, let largestDomain = places.largestDomain,
+          largestDomain.count > etcd.tolerance
         else { return nil }
-        let left = etcd.voters.count - fullest.count
+        let left = etcd.voters.count - largestDomain.count
         var violation = Violation(
-          "\(level) \(fullest.domain) has \(fullest.count) of \(etcd.voters.count) "
+          "\(level) \(largestDomain.domain) has \(largestDomain.count) of \(etcd.voters.count) "
             + "\(etcd.memberNoun)s, so losing it loses quorum",
-          of: etcd.title, at: fullest.place)
+          of: etcd.title, at: largestDomain.place)
         violation.notes = [
           "members per \(level): \(places.counts); \(left) would remain, but quorum is \(etcd.quorum)"
         ]
         violation.help =
           "run at most \(Words.counted(etcd.tolerance, etcd.memberNoun)) in each \(level)"
-        violation.grade = cluster.requires(level) ? Self.required : nil
+        violation.grade = cluster.requires(level) ? Self.requiredLevelGrade : nil
         return violation
       }
     }

@@ -34,28 +34,28 @@ struct FailureDomainAmbiguous: Rule {
     let cluster = view.cluster
     let sites =
       cluster.nodes.map(\.domains) + cluster.balancers.filter { $0.node == nil }.map(\.domains)
-    return pairs(cluster).flatMap { wide, narrow in
-      ambiguous(wide: wide, narrow: narrow, sites)
+    return adjacentLevelPairs(cluster).flatMap { wide, narrow in
+      ambiguityViolations(wide: wide, narrow: narrow, sites)
     }
   }
 
   /// Returns the pairs of adjacent failure domain types, with the wider type first.
-  private func pairs(_ cluster: Cluster) -> [(String, String)] {
+  private func adjacentLevelPairs(_ cluster: Cluster) -> [(String, String)] {
     guard cluster.levels.count > 1 else { return [] }
     let declared = cluster.stated.levels.filter(cluster.levels.contains)
     let order = declared.count > 1 ? declared : Self.known.filter(cluster.levels.contains)
     return Array(zip(order, order.dropFirst()))
   }
 
-  private func ambiguous(
+  private func ambiguityViolations(
     wide: String, narrow: String, _ sites: [[FailureDomain]]
   ) -> [Violation] {
     var first: [String: (wider: String, place: FailureDomain)] = [:]
     var told: Set<String> = []
     return sites.compactMap { places in
-      guard let wider = single(places, wide),
+      guard let wider = soleDomainName(places, wide),
         let place = places.first(where: { $0.level == narrow }),
-        let name = single(places, narrow)
+        let name = soleDomainName(places, narrow)
       else { return nil }
       guard let known = first[name] else {
         first[name] = (wider, place)
@@ -72,7 +72,7 @@ struct FailureDomainAmbiguous: Rule {
     }
   }
 
-  private func single(_ places: [FailureDomain], _ level: String) -> String? {
+  private func soleDomainName(_ places: [FailureDomain], _ level: String) -> String? {
     let names = places.filter { $0.level == level }.flatMap(\.names)
     return names.count == 1 ? names[0] : nil
   }

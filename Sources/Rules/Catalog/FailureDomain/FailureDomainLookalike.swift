@@ -30,9 +30,9 @@ struct FailureDomainLookalike: Rule {
     var first: [[String]: (name: String, place: FailureDomain)] = [:]
     var told: Set<[String]> = []
     return (levels + names).compactMap { what, name, place in
-      let key = [Self.plain(what), Self.plain(name)]
+      let key = [Self.normalized(what), Self.normalized(name)]
       // A short hostname also matches its fully qualified form.
-      let short = Self.host(ofFullName: name).map { [key[0], Self.plain($0)] }
+      let short = Self.host(ofFullName: name).map { [key[0], Self.normalized($0)] }
       guard let known = first[key] ?? short.flatMap({ first[$0] }) ?? first[key + ["in full"]]
       else {
         first[key] = (name, place)
@@ -62,17 +62,17 @@ struct FailureDomainLookalike: Rule {
 
   /// Normalizes the differences that a reader overlooks: case, digit width, whitespace, quotes, a
   /// trailing dot and the choice of word separator, which is dropped between a letter and a digit.
-  private static func plain(_ name: String) -> String {
+  private static func normalized(_ name: String) -> String {
     let isQuote: (Character) -> Bool = { "\"'`“”„‘’‚«»".contains($0) }
     let words = name.lowercased().split {
       $0.isWhitespace || isQuote($0) || "-_\u{200B}".contains($0)
     }
-    var plain = ""
+    var normalized = ""
     for word in words {
       let word = word.map { $0.wholeNumberValue.map { String($0) } ?? String($0) }.joined()
-      let isApart = plain.last?.isNumber == word.first?.isNumber
-      plain += (plain.isEmpty || !isApart ? "" : "-") + word
+      let isApart = normalized.last?.isNumber == word.first?.isNumber
+      normalized += (normalized.isEmpty || !isApart ? "" : "-") + word
     }
-    return plain.hasSuffix(".") ? String(plain.dropLast()) : plain
+    return normalized.hasSuffix(".") ? String(normalized.dropLast()) : normalized
   }
 }

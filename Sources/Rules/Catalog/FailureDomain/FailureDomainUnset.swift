@@ -31,7 +31,7 @@ struct FailureDomainUnset: Rule {
       return []
     }
     return nodes.filter { node in
-      !node.domains.contains { $0.level == Self.level } && !mayMove(node, cluster)
+      !node.domains.contains { $0.level == Self.level } && !isInMultiZoneGroup(node, cluster)
     }.map { node in
       var violation = Violation(
         "\(node.name) has no \(Self.level), but \(placed.count) of \(nodes.count) control-plane "
@@ -51,7 +51,7 @@ struct FailureDomainUnset: Rule {
   }
 
   /// Returns whether the node's group spans several zones, which another rule reports.
-  private func mayMove(_ node: Node, _ cluster: Cluster) -> Bool {
+  private func isInMultiZoneGroup(_ node: Node, _ cluster: Cluster) -> Bool {
     cluster.machineGroups.contains {
       $0.name.value == node.name && $0.places.count { $0.level == Self.level } > 1
     }

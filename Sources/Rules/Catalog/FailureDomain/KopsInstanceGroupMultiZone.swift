@@ -3,12 +3,12 @@ import FaultTolerance
 import Syntax
 
 struct KopsInstanceGroupMultiZone: Rule {
-  private static let wrong = Grade.refused.only(
+  private static let invalidGroup = Grade.refused.only(
     "the group does not exist or is not a control-plane group")
 
   static let about = RuleMetadata(
     name: "kops-instance-group-multi-zone", category: .failureDomain,
-    grades: [.warning, wrong],
+    grades: [.warning, invalidGroup],
     summary: "An etcd member's instance group spans several zones, is shared, or is invalid.",
     rationale: """
       A member's volume is tied to one zone. If a replacement machine starts in another zone, it \
@@ -70,7 +70,7 @@ struct KopsInstanceGroupMultiZone: Rule {
     return etcd.members.compactMap { member in
       guard let node = member.node, let own = byNode[node] else { return nil }
       let name = member.statedNode?.value ?? cluster.nodes[node].name
-      if let violation = wrong(name, member, etcd, cluster) { return violation }
+      if let violation = invalidGroup(name, member, etcd, cluster) { return violation }
       guard own.count > 1, shared.insert(node).inserted else { return nil }
       var violation = Violation(
         "members \(Words.listed(own.map(\.name))) share instance group \(name), so only one of "
@@ -87,7 +87,7 @@ struct KopsInstanceGroupMultiZone: Rule {
 
   /// Reports a member whose instance group has the wrong role or does not exist. A group counts as
   /// missing only if the Cluster's file also defines instance groups.
-  private func wrong(
+  private func invalidGroup(
     _ name: String, _ member: Member, _ etcd: EtcdCluster, _ cluster: Cluster
   ) -> Violation? {
     let groups = cluster.machineGroups.filter { $0.format == .kops }
@@ -100,7 +100,7 @@ struct KopsInstanceGroupMultiZone: Rule {
       at: member.nodeSpan)
     if let group { violation.related = [.init("instance group defined here", at: group.name.span)] }
     violation.help = "set `instanceGroup` to a control-plane instance group"
-    violation.grade = Self.wrong
+    violation.grade = Self.invalidGroup
     violation.subject = name
     violation.additionalSubjects = cluster.overrides.map(\.subject)
     return violation

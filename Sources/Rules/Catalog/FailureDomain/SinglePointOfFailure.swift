@@ -31,7 +31,7 @@ struct SinglePointOfFailure: Rule {
     let (cluster, assessment) = (view.cluster, view.assessment)
     guard assessment.standing == .fatal else { return [] }
     guard let all = assessment.singlePointsOfFailure(of: .controlPlane) else {
-      return outage(view)
+      return outageViolations(view)
     }
     // Webhooks and certificates have rules of their own for the outages that they cause.
     let points = all.filter { point in
@@ -52,7 +52,8 @@ struct SinglePointOfFailure: Rule {
 
   /// Returns the violation for single points of one type, unless others report all of them.
   private func violation(_ points: [Element], _ view: ClusterView) -> Violation? {
-    guard let failureClass = points.first?.failureClass, !isRequired(points, view) else {
+    guard let failureClass = points.first?.failureClass, !isCoveredByRequirement(points, view)
+    else {
       return nil
     }
     let isMachine = failureClass == .machine
@@ -62,8 +63,10 @@ struct SinglePointOfFailure: Rule {
       (isMachine ? .etcdMachine : .etcdDomain, ofEtcd),
       (isMachine ? .otherMachine : .otherDomain, others),
     ]
-    let open = causes.filter { !$0.points.isEmpty && !isReported($0.cause, failureClass, view) }
-      .flatMap(\.points)
+    let open = causes.filter {
+      !$0.points.isEmpty && !isReportedElsewhere($0.cause, failureClass, view)
+    }
+    .flatMap(\.points)
     guard let first = open.first, !(isMachine && isDueToRefusal(view)) else { return nil }
     let names = open.map(\.name)
     let shown = names.count > 3 ? names.prefix(2) + ["\(names.count - 2) more"] : names
@@ -124,8 +127,8 @@ struct SinglePointOfFailure: Rule {
   // MARK: Other findings for the same cause
 
   /// Returns whether requirement-unmet reports the loss of one of these points.
-  private func isRequired(_ points: [Element], _ view: ClusterView) -> Bool {
-    (view.cluster.stated.requirements?.allSurvived ?? []).contains { entry in
+  private func isCoveredByRequirement(_ points: [Element], _ view: ClusterView) -> Bool {
+    (view.cluster.stated.requirements?.allFailuresToSurvive ?? []).contains { entry in
       guard
         case .fails(let witness) = view.assessment.survives(entry.failures, service: entry.service),
         witness.count == 1
@@ -138,7 +141,7 @@ struct SinglePointOfFailure: Rule {
 
   /// Returns whether another rule reports this cause, at least as severely as this rule would. The
   /// rules are run here, so that ignoring one of them does not make this rule take its place.
-  private func isReported(
+  private func isReportedElsewhere(
     _ cause: OutageCause, _ failureClass: FailureClass, _ view: ClusterView
   ) -> Bool {
     let least = Grade.warning.severity(in: view.profile) ?? .note
@@ -158,7 +161,7 @@ struct SinglePointOfFailure: Rule {
   }
 
   /// Returns whether a component rejects its config, which is always an error or an input problem.
-  private func hasRefusal(_ cluster: Cluster) -> Bool {
+  private func hasStartupFailure(_ cluster: Cluster) -> Bool {
     !cluster.refused.isEmpty
       || cluster.balancers.contains { $0.isRefused || $0.kubeVIP?.isRefused == true }
   }
@@ -166,8 +169,9 @@ struct SinglePointOfFailure: Rule {
   /// Returns whether no machine would be a single point of failure if every component started.
   private func isDueToRefusal(_ view: ClusterView) -> Bool {
     let cluster = view.cluster
-    guard hasRefusal(cluster) else { return false }
-    let started = cluster.with(balancers: cluster.balancers.map { $0.starting() }, refused: [])
+    guard hasStartupFailure(cluster) else { return false }
+    let started = cluster.with(
+      balancers: cluster.balancers.map { $0.withoutStartupFaults() }, refused: [])
     let row = Assessment(started).tolerance(of: .controlPlane, against: .machine)
     return row?.figures?.guaranteed != 0
   }
@@ -175,9 +179,9 @@ struct SinglePointOfFailure: Rule {
   // MARK: An outage
 
   /// Returns a violation for a control plane that is down, unless another rule reports an error.
-  private func outage(_ view: ClusterView) -> [Violation] {
-    let isReported =
-      hasRefusal(view.cluster)
+  private func outageViolations(_ view: ClusterView) -> [Violation] {
+    let isReportedElsewhere =
+      hasStartupFailure(view.cluster)
       || Catalog.rules.contains { rule in
         rule != Self.self
           && rule.mergedViolations(in: view).contains {
@@ -185,7 +189,7 @@ struct SinglePointOfFailure: Rule {
           }
       }
     let service = Service.allCases.first { view.assessment.status(of: $0) == .down }
-    guard !isReported, let service else { return [] }
+    guard !isReportedElsewhere, let service else { return [] }
     var violation = Violation(
       "the control plane is down with this config (unavailable: \(service.spoken))",
       at: view.cluster.controlPlaneStatedAt ?? view.cluster.anchor)

@@ -1,11 +1,12 @@
 import ClusterModel
 
 struct TwoZoneControlPlane: Rule {
-  private static let required = Grade(
+  private static let requiredLevelGrade = Grade(
     "a requirement covers this failure-domain type", lab: nil, standard: .warning, prod: .error)
 
   static let about = RuleMetadata(
-    name: "two-zone-control-plane", category: .failureDomain, grades: [.weakness, required],
+    name: "two-zone-control-plane", category: .failureDomain,
+    grades: [.warningExceptInLab, requiredLevelGrade],
     summary: "etcd spans only two failure domains, so losing one of them can lose quorum.",
     rationale: """
       With two zones, one always has at least half of the voting members, and losing that zone \
@@ -28,18 +29,19 @@ struct TwoZoneControlPlane: Rule {
     return view.checkEachEtcdCluster { etcd in
       cluster.levels.compactMap { level -> Violation? in
         let places = VoterDistribution(etcd, at: level, in: cluster)
-        guard places.voters.count == 2, places.unnamed == 0, let fullest = places.fullest,
-          fullest.count > etcd.tolerance
+        guard places.voters.count == 2, places.unnamed == 0,
+          let largestDomain = places.largestDomain,
+          largestDomain.count > etcd.tolerance
         else { return nil }
         let fatal = places.voters.filter { $0.count > etcd.tolerance }.map(\.domain)
-        let name = fatal.count == 2 ? "either \(level)" : "\(level) \(fullest.domain)"
+        let name = fatal.count == 2 ? "either \(level)" : "\(level) \(largestDomain.domain)"
         var violation = Violation(
           "the members span only 2 \(places.title(2)) (\(places.counts)), so losing \(name) "
             + "blocks \(view.writes(of: etcd))",
-          of: etcd.title, at: fullest.place)
+          of: etcd.title, at: largestDomain.place)
         violation.notes = ["adding members to these \(places.title(2)) will not help"]
         violation.help = "move one etcd member to a third \(level)"
-        violation.grade = cluster.requires(level) ? Self.required : nil
+        violation.grade = cluster.requires(level) ? Self.requiredLevelGrade : nil
         return violation
       }
     }

@@ -41,7 +41,7 @@ struct ArgumentRefused: Rule {
   func violations(in view: ClusterView) -> [Violation] {
     let breaks = view.commandBreaks([.whitespaceAfterBackslash, .noBackslash, .doubledBackslash])
       .flatMap(\.marks)
-    return Self.groups(in: view).compactMap { marks in
+    return Self.rejectedArgumentGroups(in: view).compactMap { marks in
       // If systemd truncates the command here, the unit rules report that as the cause.
       guard case .refusedArgument(let component, let fault) = marks[0].kind,
         !breaks.contains(where: { Self.areAdjacent(marks[marks.count - 1], $0, view) })
@@ -51,7 +51,7 @@ struct ArgumentRefused: Rule {
       var violation = Violation(
         "\(Self.reason(fault, text))\(more), so it will not start", of: component.program,
         at: marks[0].span)
-      violation.stops = view.invocations(around: marks[0].span, of: component)
+      violation.failingInvocations = view.invocations(around: marks[0].span, of: component)
       violation.help = Self.help(fault, marks[0].text)
       let place = marks[0].span
       let own = Self.flag(component, view) {
@@ -64,12 +64,12 @@ struct ArgumentRefused: Rule {
         violation.setFix(
           "remove --\(flag.name)", safety: .safe, [.removeFlag(flagSet: set, name: flag.name)])
       }
-      if fault == .noFlag, let (set, flag) = Self.cutFlag(before: marks[0], component, view) {
+      if fault == .noFlag, let (set, flag) = Self.truncatedFlag(before: marks[0], component, view) {
         violation.subject = FlagKind.subject(flagSet: set, name: flag.name)
         violation.help = "remove the space that cuts off the value of --\(flag.name)"
-        violation.fix = Self.joining(flag, marks, view)
+        violation.fix = Self.spaceRemovalFix(flag, marks, view)
       }
-      if marks.count == 1, let right = Self.rightText(fault, marks[0].text),
+      if marks.count == 1, let right = Self.correctedArgument(fault, marks[0].text),
         view.file(marks[0].span.file)?.text(marks[0].span) == marks[0].text
       {
         violation.fix = Fix(
@@ -80,19 +80,19 @@ struct ArgumentRefused: Rule {
   }
 
   /// Returns the rejected arguments, with consecutive non-flag arguments grouped together.
-  private static func groups(in view: ClusterView) -> [[TextMark]] {
-    var groups: [[TextMark]] = []
+  private static func rejectedArgumentGroups(in view: ClusterView) -> [[TextMark]] {
+    var rejectedArgumentGroups: [[TextMark]] = []
     for mark in view.marks {
       guard case .refusedArgument(_, let fault) = mark.kind else { continue }
-      if fault == .noFlag, let last = groups.last?.last, last.kind == mark.kind,
+      if fault == .noFlag, let last = rejectedArgumentGroups.last?.last, last.kind == mark.kind,
         areAdjacent(last, mark, view)
       {
-        groups[groups.count - 1].append(mark)
+        rejectedArgumentGroups[rejectedArgumentGroups.count - 1].append(mark)
       } else {
-        groups.append([mark])
+        rejectedArgumentGroups.append([mark])
       }
     }
-    return groups
+    return rejectedArgumentGroups
   }
 
   /// Returns whether only whitespace and line continuations separate two marks.
@@ -109,18 +109,18 @@ struct ArgumentRefused: Rule {
   }
 
   /// The duration units that a stray space can separate from their number.
-  private static let units: Set<String> = ["ns", "us", "µs", "ms", "s", "m", "h"]
+  private static let durationUnits: Set<String> = ["ns", "us", "µs", "ms", "s", "m", "h"]
 
   /// Returns the flag whose value was cut off by the space before `mark`: the value is empty, ends
   /// in a comma, or lacks its unit or `=`.
-  private static func cutFlag(
+  private static func truncatedFlag(
     before mark: TextMark, _ component: Component, _ view: ClusterView
   ) -> (set: Int, flag: Flag)? {
     guard let bytes = view.file(mark.span.file)?.bytes else { return nil }
     let before = bytes[..<min(Int(mark.span.start), bytes.count)]
     guard let end = before.lastIndex(where: { $0 > 0x20 && $0 != UInt8(ascii: "\\") }),
       ",=".utf8.contains(bytes[end]) || mark.text.hasPrefix("=")
-        || bytes[end].isDigit && units.contains(mark.text)
+        || bytes[end].isDigit && durationUnits.contains(mark.text)
     else { return nil }
     let cut = flag(component, view) { $0.file == mark.span.file && Int($0.end) == end + 1 }
     guard bytes[end].isDigit, !mark.text.hasPrefix("="), let flag = cut?.flag else { return cut }
@@ -139,7 +139,9 @@ struct ArgumentRefused: Rule {
   }
 
   /// Returns a fix that removes the spaces in a value, if only spaces separate its parts.
-  private static func joining(_ flag: Flag, _ marks: [TextMark], _ view: ClusterView) -> Fix? {
+  private static func spaceRemovalFix(_ flag: Flag, _ marks: [TextMark], _ view: ClusterView)
+    -> Fix?
+  {
     guard let bytes = view.file(flag.entrySpan.file)?.bytes else { return nil }
     let ends = [flag.entrySpan.end] + marks.dropLast().map(\.span.end)
     var missingFacts = zip(ends, marks).map {
@@ -186,7 +188,7 @@ struct ArgumentRefused: Rule {
   }
 
   /// Returns the corrected argument, if the intent is clear.
-  private static func rightText(_ fault: RefusedArgument, _ text: String) -> String? {
+  private static func correctedArgument(_ fault: RefusedArgument, _ text: String) -> String? {
     switch fault {
     case .noFlag:
       if text.hasPrefix("\u{A0}-") { return String(text.dropFirst()) }

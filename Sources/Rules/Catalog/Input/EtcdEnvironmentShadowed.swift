@@ -2,10 +2,12 @@ import ClusterModel
 import Syntax
 
 struct EtcdEnvironmentShadowed: Rule {
-  private static let unread = Grade.flaw.only("if a config file overrides flags and variables")
+  private static let configFileOverrideGrade = Grade.alwaysWarning.only(
+    "if a config file overrides flags and variables")
 
   static let about = RuleMetadata(
-    name: "etcd-environment-shadowed", category: .input, grades: [.refused, unread],
+    name: "etcd-environment-shadowed", category: .input,
+    grades: [.refused, configFileOverrideGrade],
     summary: "An etcd setting is given both as a flag and as an environment variable.",
     rationale: """
       Every etcd flag has a matching ETCD_* environment variable. etcd 3.4 and later exit at startup \
@@ -48,11 +50,11 @@ struct EtcdEnvironmentShadowed: Rule {
 
   func violations(in view: ClusterView) -> [Violation] {
     view.cluster.invocations(of: .etcd).flatMap { violations(of: $0, in: view) }
-      + ignored(in: view)
+      + ignoredSettingViolations(in: view)
   }
 
   /// Finds flags and variables that etcd ignores because it is given a config file.
-  private func ignored(in view: ClusterView) -> [Violation] {
+  private func ignoredSettingViolations(in view: ClusterView) -> [Violation] {
     let marks = view.marks.filter { $0.kind == .overruledFlag }
     guard let first = marks.first else { return [] }
     let names = marks.map(\.text).uniqued
@@ -64,7 +66,7 @@ struct EtcdEnvironmentShadowed: Rule {
     violation.related = marks.dropFirst().prefix(8).map { .init("also ignored", at: $0.span) }
     violation.help =
       "move \(names.count == 1 ? "the setting" : "these settings") to the config file"
-    violation.grade = Self.unread
+    violation.grade = Self.configFileOverrideGrade
     return [violation]
   }
 
@@ -112,7 +114,7 @@ struct EtcdEnvironmentShadowed: Rule {
         at: $0.variable.valueSpan)
     }
     violation.help = "remove either the flag or the variable\(isSingle ? "" : " for each setting")"
-    violation.stops = [invocation]
+    violation.failingInvocations = [invocation]
     violation.fix = fix(duplicates)
     return [violation]
   }

@@ -56,22 +56,26 @@ struct FlagPartnerRefused: Rule {
     let programs: [Component]
     let first: String
     let second: String
-    var excludes = false
+    var isMutuallyExclusive = false
     /// Whether tools that generate manifests add the second flag automatically.
     var isAddedByTools = false
     /// Whether kubeadm, unlike other tools, does not add the second flag.
     var isLeftOutByKubeadm = false
   }
 
-  private static let kubernetes: [Component] = [.apiServer, .controllerManager, .scheduler]
+  private static let kubernetesComponents: [Component] = [
+    .apiServer, .controllerManager, .scheduler,
+  ]
 
   private static let constraints =
-    pair("oidc-issuer-url", "oidc-client-id", of: [.apiServer])
-    + pair("authorization-mode=ABAC", "authorization-policy-file", of: [.apiServer])
-    + pair("authorization-mode=Webhook", "authorization-webhook-config-file", of: [.apiServer])
-    + pair("tls-cert-file", "tls-private-key-file", of: kubernetes, isAddedByTools: true)
-    + pair("cert-file", "key-file", of: [.etcd], isAddedByTools: true)
-    + pair("peer-cert-file", "peer-key-file", of: [.etcd], isAddedByTools: true)
+    mutuallyRequired("oidc-issuer-url", "oidc-client-id", of: [.apiServer])
+    + mutuallyRequired("authorization-mode=ABAC", "authorization-policy-file", of: [.apiServer])
+    + mutuallyRequired(
+      "authorization-mode=Webhook", "authorization-webhook-config-file", of: [.apiServer])
+    + mutuallyRequired(
+      "tls-cert-file", "tls-private-key-file", of: kubernetesComponents, isAddedByTools: true)
+    + mutuallyRequired("cert-file", "key-file", of: [.etcd], isAddedByTools: true)
+    + mutuallyRequired("peer-cert-file", "peer-key-file", of: [.etcd], isAddedByTools: true)
     + [
       Constraint(
         programs: [.apiServer], first: "encryption-provider-config-automatic-reload=true",
@@ -100,11 +104,11 @@ struct FlagPartnerRefused: Rule {
   private static func mutuallyExclusive(_ pairs: [(String, String)], of program: Component)
     -> [Constraint]
   {
-    pairs.map { Constraint(programs: [program], first: $0, second: $1, excludes: true) }
+    pairs.map { Constraint(programs: [program], first: $0, second: $1, isMutuallyExclusive: true) }
   }
 
   /// Returns constraints for two flags that require each other.
-  private static func pair(
+  private static func mutuallyRequired(
     _ first: String, _ second: String, of programs: [Component], isAddedByTools: Bool = false
   ) -> [Constraint] {
     [(first, second), (second, first)].map {
@@ -113,7 +117,7 @@ struct FlagPartnerRefused: Rule {
   }
 
   func violations(in view: ClusterView) -> [Violation] {
-    view.cluster.invocations.filter { $0.incompleteness == nil }
+    view.cluster.invocations.filter { $0.incompletenessReason == nil }
       .flatMap { Self.faults(of: $0, view) }
   }
 
@@ -123,7 +127,7 @@ struct FlagPartnerRefused: Rule {
     var violation = Violation(
       "\(text), so it will not start", of: invocation.component.program, at: span)
     violation.help = help
-    violation.stops = [invocation]
+    violation.failingInvocations = [invocation]
     violation.cause = violation.message
     return violation
   }
@@ -135,22 +139,25 @@ struct FlagPartnerRefused: Rule {
     let broken = constraints.compactMap { bond -> Violation? in
       guard bond.programs.contains(invocation.component),
         isWhole || !bond.isAddedByTools || bond.isLeftOutByKubeadm && isOfKubeadm,
-        let place = place(of: bond.first, in: invocation, view),
-        isGiven(bond.second, in: invocation, view) == bond.excludes
+        let sourceRange = sourceRange(of: bond.first, in: invocation, view),
+        mayBeSet(bond.second, in: invocation, view) == bond.isMutuallyExclusive
       else { return nil }
-      return bond.excludes
+      return bond.isMutuallyExclusive
         ? fault(
           "--\(bond.first) conflicts with --\(bond.second)",
-          help: "remove either --\(bond.first) or --\(bond.second)", at: place, invocation)
+          help: "remove either --\(bond.first) or --\(bond.second)", at: sourceRange, invocation)
         : fault(
           "--\(bond.first) is set without --\(bond.second)",
-          help: "add --\(bond.second), or remove --\(bond.first)", at: place, invocation)
+          help: "add --\(bond.second), or remove --\(bond.first)", at: sourceRange, invocation)
     }
-    return invocation.component == .apiServer ? broken + doubled(in: invocation, view) : broken
+    return invocation.component == .apiServer
+      ? broken + duplicateValueViolations(in: invocation, view) : broken
   }
 
   /// Finds API server flags with duplicate or contradictory values.
-  private static func doubled(in invocation: Invocation, _ view: ClusterView) -> [Violation] {
+  private static func duplicateValueViolations(in invocation: Invocation, _ view: ClusterView)
+    -> [Violation]
+  {
     let off = Set(view.list("disable-admission-plugins", invocation).map(\.value))
     let both = view.list("enable-admission-plugins", invocation)
       .filter { off.contains($0.value) }
@@ -192,15 +199,15 @@ struct FlagPartnerRefused: Rule {
         )
       }
     return faults.map { fault($1, help: $2, at: $0.span, invocation) }
-      + [closed].compactMap(\.self).map { place in
+      + [closed].compactMap(\.self).map { sourceRange in
         fault(
           "--max-requests-inflight and --max-mutating-requests-inflight are both 0",
-          help: "remove both flags to use the defaults, 400 and 200", at: place, invocation)
+          help: "remove both flags to use the defaults, 400 and 200", at: sourceRange, invocation)
       }
   }
 
   /// Returns the location of a flag or list item, if it is known to be set.
-  private static func place(
+  private static func sourceRange(
     of term: String, in invocation: Invocation, _ view: ClusterView
   ) -> Span? {
     if term.utf8.contains(UInt8(ascii: "=")) {
@@ -212,10 +219,10 @@ struct FlagPartnerRefused: Rule {
   }
 
   /// Returns whether a flag or list item is set, or may be set because the value is unknown.
-  private static func isGiven(
+  private static func mayBeSet(
     _ term: String, in invocation: Invocation, _ view: ClusterView
   ) -> Bool {
     guard let flag = invocation.flag(String(term.prefix { $0 != "=" }))?.flag else { return false }
-    return flag.text == nil || place(of: term, in: invocation, view) != nil
+    return flag.text == nil || sourceRange(of: term, in: invocation, view) != nil
   }
 }

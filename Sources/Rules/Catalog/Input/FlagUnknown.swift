@@ -2,11 +2,11 @@ import ClusterModel
 import Syntax
 
 struct FlagUnknown: Rule {
-  private static let uncertain = Grade.warning.only(
+  private static let mayStillStartGrade = Grade.warning.only(
     "if etcd ignores the setting, or a custom build may have the flag")
 
   static let about = RuleMetadata(
-    name: "flag-unknown", category: .input, grades: [.refused, uncertain],
+    name: "flag-unknown", category: .input, grades: [.refused, mayStillStartGrade],
     summary: "A flag does not exist in any known version of the component.",
     rationale: """
       Control-plane components exit at startup on an unknown flag. A single typo in a shared \
@@ -39,14 +39,14 @@ struct FlagUnknown: Rule {
       violation.setFix("rename to --\(meant)", safety: .safe, [.replaceText(mark.span, meant)])
       return violation
     }
-    let ofKubelets = view.ofKubelets { name, _, _ in
+    let kubeletViolations = view.kubeletViolations { name, _, _ in
       let table = FlagTable.kubelet.entries
       guard table[name[...]] == nil,
         let guess = Spelling.meant(by: name, among: table.keys)
       else { return nil }
       return ("kubelet: unknown flag --\(name)", "did you mean --\(guess)?")
     }
-    return commands + unknownFlags(in: view) + ignoredVariables(in: view) + ofKubelets
+    return commands + unknownFlags(in: view) + ignoredVariables(in: view) + kubeletViolations
   }
 
   /// Finds misspelled variables, which etcd ignores with a warning (pkg/flags `verifyEnv`).
@@ -62,24 +62,27 @@ struct FlagUnknown: Rule {
     return unknown.compactMap { flag in
       guard
         let guess = known.first(where: { Spelling.isWithin(2, $0, flag.name) })
-          ?? longer(flag.name, known), !sets.contains(where: { $0.flag(guess) != nil })
+          ?? longerKnownName(flag.name, known), !sets.contains(where: { $0.flag(guess) != nil })
       else { return nil }
       let variable = "ETCD_" + guess.uppercased().replacing("-", with: "_")
-      return ignored(flag, "did you mean \(variable)?", [.replaceText(flag.nameSpan, variable)])
+      return ignoredSettingViolation(
+        flag, "did you mean \(variable)?", [.replaceText(flag.nameSpan, variable)])
     }
   }
 
   /// Returns the only known name that contains all words of `name`, such as `initial-cluster-state`
   /// for `initial-state`.
-  private func longer(_ name: String, _ known: [String]) -> String? {
+  private func longerKnownName(_ name: String, _ known: [String]) -> String? {
     let words = name.split(separator: "-")
     let found = known.filter { Set($0.split(separator: "-")).isSuperset(of: words) }
     return words.count > 1 && found.count == 1 ? found.first : nil
   }
 
-  private func ignored(_ flag: Flag, _ help: String, _ changes: [Change]) -> Violation {
+  private func ignoredSettingViolation(_ flag: Flag, _ help: String, _ changes: [Change])
+    -> Violation
+  {
     var violation = Violation("etcd ignores this unknown setting", at: flag.nameSpan)
-    violation.grade = Self.uncertain
+    violation.grade = Self.mayStillStartGrade
     violation.help = help
     violation.setFix("correct the setting's name", safety: .unsafe, changes)
     return violation
@@ -88,9 +91,9 @@ struct FlagUnknown: Rule {
   /// Returns changes that move a flag to the component that accepts it, because deleting it would
   /// lose the setting. The result is empty if that component has no flags in the file, and `nil` if
   /// the file configures only one component.
-  private static func moves(of stated: StatedFlag, _ cluster: Cluster) -> [Change]? {
+  private static func relocationChanges(of stated: StatedFlag, _ cluster: Cluster) -> [Change]? {
     let sets = cluster.flagSets
-    var moves: [Change] = []
+    var relocationChanges: [Change] = []
     for (flag, place) in stated.places {
       let others = sets.indices.filter { other in
         sets[other].component != stated.component && sets[other].isGivenAsFlags
@@ -103,18 +106,19 @@ struct FlagUnknown: Rule {
           && FlagTable.of(sets[other].component).entries[stated.name[...]] != nil
       }
       guard let owner, let text = flag.text else { return [] }
-      moves.append(.removeFlag(flagSet: place, name: stated.name))
+      relocationChanges.append(.removeFlag(flagSet: place, name: stated.name))
       if sets[owner].flag(stated.name) == nil {
-        moves.append(.setFlag(flagSet: owner, name: stated.name, value: text))
+        relocationChanges.append(.setFlag(flagSet: owner, name: stated.name, value: text))
       }
     }
-    return moves
+    return relocationChanges
   }
 
   /// Describes the releases for which the flag table is complete.
-  private static func releases(of component: Component) -> String {
+  private static func coveredReleases(of component: Component) -> String {
     let newest = FlagTable.newest(of: component)
-    return component == .etcd ? "\(newest) or earlier" : "\(FlagTable.complete) to \(newest)"
+    return component == .etcd
+      ? "\(newest) or earlier" : "\(FlagTable.oldestCompleteRelease) to \(newest)"
   }
 
   private func unknownFlags(in view: ClusterView) -> [Violation] {
@@ -127,12 +131,13 @@ struct FlagUnknown: Rule {
       by: stated.name, among: FlagTable.of(stated.component).entries.keys)
     if view.isSkipped(stated) {
       return guess.map {
-        ignored(stated.first, "did you mean \($0)?", [.replaceText(stated.first.nameSpan, $0)])
+        ignoredSettingViolation(
+          stated.first, "did you mean \($0)?", [.replaceText(stated.first.nameSpan, $0)])
       }
     }
     var violation = Violation(
       guess == nil
-        ? "flag --\(stated.name) does not exist in \(Self.releases(of: stated.component)), "
+        ? "flag --\(stated.name) does not exist in \(Self.coveredReleases(of: stated.component)), "
           + "so those versions will not start"
         : "unknown flag --\(stated.name), so it will not start",
       of: stated.component.program, at: stated.first.nameSpan)
@@ -144,37 +149,39 @@ struct FlagUnknown: Rule {
         }.map(\.program)
         + (FlagTable.kubelet.entries[stated.name[...]] == nil ? [] : ["kubelet"])
       let isCertain =
-        stated.component != .etcd && stated.release.map { $0 >= FlagTable.complete } ?? false
+        stated.component != .etcd
+        && stated.release.map { $0 >= FlagTable.oldestCompleteRelease } ?? false
       let invocations = view.invocations(with: stated)
       if others.isEmpty, !isCertain {
         // A running process evidently accepts the flag.
         if !invocations.isEmpty, invocations.allSatisfy(\.isRunning) { return nil }
-        violation.grade = Self.uncertain
+        violation.grade = Self.mayStillStartGrade
       } else {
-        violation.stops = invocations
+        violation.failingInvocations = invocations
       }
       let owners = others.joined(separator: " and ")
       // Several flags of another component have one cause: a lost heading or a copied block.
       violation.cause = others.first.map { "\($0) \(stated.places[0].flagSet)" }
-      if !others.isEmpty, let moves = Self.moves(of: stated, view.cluster) {
+      if !others.isEmpty, let relocationChanges = Self.relocationChanges(of: stated, view.cluster) {
         violation.help =
-          moves.isEmpty
+          relocationChanges.isEmpty
           ? "move the flag to `\(others[0])-arg:`; it belongs to \(owners)"
           : "move the flag to \(owners), where it belongs"
-        if !moves.isEmpty {
-          violation.setFix("move the flag to \(owners)", safety: stated.safetyByTable, moves)
+        if !relocationChanges.isEmpty {
+          violation.setFix(
+            "move the flag to \(owners)", safety: stated.tableBasedFixSafety, relocationChanges)
         }
       } else if !others.isEmpty {
         violation.help = "remove the flag; it belongs to \(owners)"
         violation.setFix(
-          "remove --\(stated.name)", safety: stated.safetyByTable,
+          "remove --\(stated.name)", safety: stated.tableBasedFixSafety,
           stated.places.map { .removeFlag(flagSet: $0.flagSet, name: stated.name) })
       }
       return violation
     }
-    violation.stops = view.invocations(with: stated)
+    violation.failingInvocations = view.invocations(with: stated)
     violation.help = "did you mean --\(guess)?"
-    violation.fix = view.renaming(stated, to: guess, safety: stated.safetyByTable)
+    violation.fix = view.renaming(stated, to: guess, safety: stated.tableBasedFixSafety)
     return violation
   }
 }

@@ -2,11 +2,11 @@ import ClusterModel
 import Syntax
 
 struct FlagValueInvalid: Rule {
-  private static let later = Grade.caution.only(
+  private static let unknownVersionGrade = Grade.warningInProd.only(
     "if the version is unknown and may still accept the value")
 
   static let about = RuleMetadata(
-    name: "flag-value-invalid", category: .input, grades: [.refused, later],
+    name: "flag-value-invalid", category: .input, grades: [.refused, unknownVersionGrade],
     summary: "A component rejects the value of one of its flags.",
     rationale: """
       A component exits at startup if a flag has an invalid value, such as a duration without a \
@@ -70,10 +70,10 @@ struct FlagValueInvalid: Rule {
         }
       }
     }
-    return violations + view.ofKubelets(Self.faultOfKubelet)
+    return violations + view.kubeletViolations(Self.kubeletFault)
   }
 
-  private static func faultOfKubelet(
+  private static func kubeletFault(
     _ name: String, _ value: String?, _ release: Release?
   ) -> (text: String, help: String)? {
     // Quotes in a kubeadm config are stripped before the value reaches the kubelet.
@@ -86,7 +86,7 @@ struct FlagValueInvalid: Rule {
     }
     let kind = FlagTable.kubelet.entries[name[...]].flatMap { FlagKind.of($0.kind) }
     if let kind, !kind.accepts(value) {
-      return ("kubelet: invalid value `\(value)` for --\(name)", "use \(kind.wanted)")
+      return ("kubelet: invalid value `\(value)` for --\(name)", "use \(kind.expectedValues)")
     }
     guard name == "cloud-provider", let release,
       let table = ValueTable.of(name[...], of: "kubelet"),
@@ -102,16 +102,17 @@ struct FlagValueInvalid: Rule {
     var violation = Violation(
       "invalid \(value) for --\(flag.name)\(fault.since), \(fault.effect)",
       of: view.title(ofFlagSet: index), at: fault.span)
-    violation.label = "expected \(fault.wanted)"
+    violation.label = "expected \(fault.expectedValues)"
     violation.flag = flag.name
     violation.help =
       fault.help
       ?? (fault.since.isEmpty
-        ? "use \(fault.wanted)"
+        ? "use \(fault.expectedValues)"
         : FlagTable.advice[flag.name] ?? "remove the value from --\(flag.name)")
     violation.subject = FlagKind.subject(flagSet: index, name: flag.name)
-    violation.grade = fault.isRefused || fault.since.isEmpty ? nil : Self.later
-    violation.stops = fault.isRefused ? view.invocations(with: flag.name, of: index) : []
+    violation.grade = fault.isRefused || fault.since.isEmpty ? nil : Self.unknownVersionGrade
+    violation.failingInvocations =
+      fault.isRefused ? view.invocations(with: flag.name, of: index) : []
     if let repaired = fault.repaired {
       violation.help = "change to `\(repaired)`"
       violation.fix = fix(fault, repaired, flag, index, view)

@@ -4,7 +4,7 @@ import Syntax
 struct KubeadmKeyIgnored: Rule {
   static let about = RuleMetadata(
     name: "kubeadm-key-ignored", category: .input,
-    grades: [.flaw],
+    grades: [.alwaysWarning],
     summary: "kubeadm ignores an unknown key in its configuration.",
     rationale: """
       kubeadm only warns about a misspelled or misplaced key, and then installs the cluster without \
@@ -46,7 +46,7 @@ struct KubeadmKeyIgnored: Rule {
   }
 
   /// Help for plausible keys that kubeadm has never supported.
-  private static let instead = [
+  private static let helpByUnsupportedKey = [
     "labels": "set `node-labels` in kubeletExtraArgs instead",
     "replicas": "run `kubeadm join --control-plane` on each additional node instead",
     "controlPlaneReplicas": "run `kubeadm join --control-plane` on each additional node instead",
@@ -70,7 +70,7 @@ struct KubeadmKeyIgnored: Rule {
     case .ignoredKey(let meant, let isThere):
       guard let first = meant.first else {
         violation.help =
-          Self.instead[mark.text]
+          Self.helpByUnsupportedKey[mark.text]
           ?? "remove the key; `kubeadm config print init-defaults` shows valid keys"
         return violation
       }

@@ -49,7 +49,9 @@ struct KubeadmValueRefused: Rule {
 
   func violations(in view: ClusterView) -> [Violation] {
     view.marks.compactMap { mark in
-      if mark.kind == .kubeadmGate { return gate(mark, view.cluster.version.map(Release.init)) }
+      if mark.kind == .kubeadmGate {
+        return featureGateViolation(mark, view.cluster.version.map(Release.init))
+      }
       guard case .refusedValue(let fault) = mark.kind else { return nil }
       var violation = Violation(Self.message(fault, mark.text), at: mark.span)
       if let (help, text) = Self.repair(fault, mark.text) {
@@ -64,7 +66,7 @@ struct KubeadmValueRefused: Rule {
 
   /// Checks a kubeadm feature gate. kubeadm may be the cluster's version or one minor version
   /// newer.
-  private func gate(_ mark: TextMark, _ release: Release?) -> Violation? {
+  private func featureGateViolation(_ mark: TextMark, _ release: Release?) -> Violation? {
     guard let table = ValueTable.of("featureGates", of: "kubeadm") else { return nil }
     func refused(_ release: String, _ when: String) -> Violation {
       Violation(
@@ -99,8 +101,8 @@ struct KubeadmValueRefused: Rule {
     case .noScheme: "kubeadm rejects `\(text)`: an etcd endpoint must be a URL"
     case .noPort: "etcd endpoint `\(text)` has no port, so API servers cannot connect to it"
     case .noEndpoints: "external etcd has no endpoints, so kube-apiserver will not start"
-    case .form(.shorterPeriod): "the kubelet rejects `\(text)`: \(wanted(.shorterPeriod))"
-    case .form(let form): "kubeadm rejects `\(text)`: \(wanted(form))"
+    case .form(.shorterPeriod): "the kubelet rejects `\(text)`: \(expectedFormat(.shorterPeriod))"
+    case .form(let form): "kubeadm rejects `\(text)`: \(expectedFormat(form))"
     }
   }
 
@@ -121,7 +123,7 @@ struct KubeadmValueRefused: Rule {
     }
   }
 
-  private static func wanted(_ form: RefusedValue.Form) -> String {
+  private static func expectedFormat(_ form: RefusedValue.Form) -> String {
     switch form {
     case .version: "expected a three-part version, such as v1.34.3"
     case .number: "expected an unquoted number"

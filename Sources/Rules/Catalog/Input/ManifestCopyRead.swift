@@ -3,7 +3,7 @@ import ClusterModel
 struct ManifestCopyRead: Rule {
   static let about = RuleMetadata(
     name: "manifest-copy-read", category: .input,
-    grades: [.flaw],
+    grades: [.alwaysWarning],
     summary: "The kubelet's manifest directory contains a copy of a static pod manifest.",
     rationale: """
       The kubelet loads every file in its manifest directory whose name does not begin with a dot, \

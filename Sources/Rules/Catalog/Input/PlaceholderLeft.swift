@@ -2,12 +2,12 @@ import ClusterModel
 import Syntax
 
 struct PlaceholderLeft: Rule {
-  private static let runnable = Grade.warning.only(
+  private static let runnableFileGrade = Grade.warning.only(
     "in a unit or manifest named on the command line")
 
   static let about = RuleMetadata(
     name: "placeholder-left", category: .input,
-    grades: [Grade(lab: .note, standard: .note, prod: .warning), runnable],
+    grades: [Grade(lab: .note, standard: .note, prod: .warning), runnableFileGrade],
     summary: "A placeholder has not been replaced with a real value.",
     rationale: """
       A value such as $(ADDRESS), <address> or an IP address reserved for documentation does not \
@@ -40,15 +40,15 @@ struct PlaceholderLeft: Rule {
     ])
 
   func violations(in view: ClusterView) -> [Violation] {
-    let marks = view.marks.filter { $0.kind == .placeholder && !isVariable($0, in: view) }
+    let marks = view.marks.filter { $0.kind == .placeholder && !isExpectedVariable($0, in: view) }
     return Dictionary(grouping: marks, by: \.span.file).values.compactMap { marks in
       guard let first = marks.first else { return nil }
       let others = Set(marks.map(\.span)).count - 1
       let more = others == 0 ? "" : " (and \(others) more)"
       // A documentation address is a real value, so other rules still check it.
-      let isAddress = marks.allSatisfy { Self.isAddress($0.text) }
+      let isDocumentationAddress = marks.allSatisfy { Self.isDocumentationAddress($0.text) }
       var violation = Violation(
-        isAddress
+        isDocumentationAddress
           ? "this address\(more) is reserved for documentation and looks like a placeholder"
           : "unresolved placeholder\(more), so checks that need the real value are skipped",
         at: first.span)
@@ -57,18 +57,18 @@ struct PlaceholderLeft: Rule {
         .init("another placeholder", at: $0)
       }
       violation.help =
-        isAddress
+        isDocumentationAddress
         ? "use the real address" : "replace the placeholder, or render the template first"
       violation.grade =
-        first.isInRunnable && view.namedFiles.contains(first.span.file)
-        ? Self.runnable : nil
+        first.isInUnitOrManifest && view.namedFiles.contains(first.span.file)
+        ? Self.runnableFileGrade : nil
       return violation
     }
   }
 
   /// Returns whether the placeholder is expected: a shell variable in a script or documentation
   /// page, or any placeholder in a page that was found by scanning.
-  private func isVariable(_ mark: TextMark, in view: ClusterView) -> Bool {
+  private func isExpectedVariable(_ mark: TextMark, in view: ClusterView) -> Bool {
     guard let file = view.file(mark.span.file) else { return false }
     let isPage = PathName.isPage(file.name)
     if isPage, !view.namedFiles.contains(file.id) { return true }
@@ -84,7 +84,7 @@ struct PlaceholderLeft: Rule {
 
   /// Returns whether all placeholders in `text` are documentation addresses. Marked text with no
   /// generic placeholder has a format-specific one.
-  private static func isAddress(_ text: String) -> Bool {
+  private static func isDocumentationAddress(_ text: String) -> Bool {
     let found = Placeholder.find(in: text)
     return !found.isEmpty && found.allSatisfy { !$0.kind.hidesValue }
   }

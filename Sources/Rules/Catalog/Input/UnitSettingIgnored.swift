@@ -2,10 +2,11 @@ import ClusterModel
 import Syntax
 
 struct UnitSettingIgnored: Rule {
-  private static let loss = Grade.refused.only("if the component loses environment variables")
+  private static let lostEnvironmentGrade = Grade.refused.only(
+    "if the component loses environment variables")
 
   static let about = RuleMetadata(
-    name: "unit-setting-ignored", category: .input, grades: [.flaw, loss],
+    name: "unit-setting-ignored", category: .input, grades: [.alwaysWarning, lostEnvironmentGrade],
     summary: "systemd, keepalived, HAProxy or kOps ignores or rejects a line of its config.",
     rationale: """
       systemd logs an unknown setting to the journal and continues without it. The component runs, \
@@ -38,7 +39,7 @@ struct UnitSettingIgnored: Rule {
     view.marks.compactMap { mark in
       guard case .ignoredSetting(let why, let losesFlags) = mark.kind else { return nil }
       var violation = Violation(why, at: mark.span)
-      violation.grade = losesFlags ? Self.loss : nil
+      violation.grade = losesFlags ? Self.lostEnvironmentGrade : nil
       if view.file(mark.span.file)?.bytes.count == Int(mark.span.end), mark.text.count == 1 {
         violation.setFix(
           "add a newline at the end of the file", safety: .safe,

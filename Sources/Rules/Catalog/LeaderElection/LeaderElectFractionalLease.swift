@@ -50,7 +50,7 @@ struct LeaderElectFractionalLease: Rule {
     violation.label = "not a whole number of seconds"
     violation.grade = isRefused ? Self.refused : nil
     violation.subject = elector.subject
-    violation.stops = isRefused ? [elector.invocation] : []
+    violation.failingInvocations = isRefused ? [elector.invocation] : []
     elector.setFix(
       &violation, .lease, to: LeaseRepair.wholeSeconds(lease), safety: isRefused ? .safe : .unsafe)
     return violation

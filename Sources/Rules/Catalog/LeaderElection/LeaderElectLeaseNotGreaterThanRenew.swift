@@ -61,7 +61,7 @@ struct LeaderElectLeaseNotGreaterThanRenew: Rule {
           + "will not start")
     else { return nil }
     violation.label = "the lease duration must exceed \(GoDuration.format(renewDeadline))"
-    violation.stops = [elector.invocation]
+    violation.failingInvocations = [elector.invocation]
     // A renew deadline of more than twice a normal lease is the likelier typo.
     let shorter = LeaseRepair.renewDeadline(lease: lease)
     if elector.election.lease.isStated, lease >= LeaderElection.Timing.lease.standard,
@@ -69,7 +69,7 @@ struct LeaderElectLeaseNotGreaterThanRenew: Rule {
       shorter / 5 >= elector.election.retryPeriod.value ?? .max
     {
       elector.setFix(&violation, .renewDeadline, to: shorter, safety: .safe)
-      violation.setFix(by: elector.fixLikeOthers)
+      violation.setFix(by: elector.fixCopyingReplicas)
       return violation
     }
     let longer = LeaseRepair.lease(
@@ -82,7 +82,7 @@ struct LeaderElectLeaseNotGreaterThanRenew: Rule {
     } else {
       violation.help = "lower \(elector.settingName(of: .renewDeadline)) below the lease duration"
     }
-    violation.setFix(by: elector.fixLikeOthers)
+    violation.setFix(by: elector.fixCopyingReplicas)
     return violation
   }
 }

@@ -2,11 +2,11 @@ import ClusterModel
 import Syntax
 
 struct LeaderElectLockType: Rule {
-  private static let old = Grade.warning.only(
+  private static let deprecatedGrade = Grade.warning.only(
     "the Kubernetes version is unknown or still supports it")
 
   static let about = RuleMetadata(
-    name: "leader-elect-lock-type", category: .leaderElection, grades: [.refused, old],
+    name: "leader-elect-lock-type", category: .leaderElection, grades: [.refused, deprecatedGrade],
     summary: "Leader election uses a lock type that Kubernetes has removed.",
     rationale: """
       Kubernetes 1.24 removed the `endpoints` and `configmaps` lock types, and 1.27 removed \
@@ -57,7 +57,7 @@ struct LeaderElectLockType: Rule {
       ?? "is invalid and prevents startup"
     var violation = Violation(
       "leader election lock type `\(text)` \(effect)", of: title, at: flag.valueSpan)
-    violation.grade = isRefused ? nil : Self.old
+    violation.grade = isRefused ? nil : Self.deprecatedGrade
     // Switching directly to `leases` would let an old and a new replica both lead.
     let isSingle = !isRefused && gone == 24
     let next = isSingle && version != nil ? "\(text)leases" : "leases"
@@ -65,7 +65,7 @@ struct LeaderElectLockType: Rule {
       isSingle
       ? "switch all replicas to `\(text)leases` first, then to `leases`, to avoid having two leaders"
       : "set --\(ElectionLock.kindFlag) to `leases`"
-    violation.stops = isRefused ? [invocation] : []
+    violation.failingInvocations = isRefused ? [invocation] : []
     violation.setFix(
       "set the lock type to \(next)", safety: isRefused ? .safe : .unsafe,
       [.setFlag(flagSet: set, name: ElectionLock.kindFlag, value: next)])

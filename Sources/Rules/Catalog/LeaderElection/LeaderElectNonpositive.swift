@@ -46,7 +46,7 @@ struct LeaderElectNonpositive: Rule {
     violation.label = "must be greater than 0"
     violation.help = "set a positive duration, or remove the flag to use the default"
     violation.fix = fix(elector)
-    violation.stops = [elector.invocation]
+    violation.failingInvocations = [elector.invocation]
     return violation
   }
 

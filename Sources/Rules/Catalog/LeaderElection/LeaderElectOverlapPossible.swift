@@ -2,11 +2,11 @@ import ClusterModel
 import Syntax
 
 struct LeaderElectOverlapPossible: Rule {
-  private static let atZero = Grade.caution.only("the margin is zero")
+  private static let zeroMarginGrade = Grade.warningInProd.only("the margin is zero")
 
   static let about = RuleMetadata(
     name: "leader-elect-overlap-possible", category: .leaderElection,
-    grades: [.warning.only("the margin is negative"), atZero],
+    grades: [.warning.only("the margin is negative"), zeroMarginGrade],
     summary: "The lease timings allow a standby to take over while the old leader is still active.",
     rationale: """
       After its last renewal, a leader can take up to the renew deadline plus the retry period to \
@@ -52,7 +52,7 @@ struct LeaderElectOverlapPossible: Rule {
     guard var violation = elector.violation(LeaderElection.Timing.allCases, effect) else {
       return nil
     }
-    violation.grade = timings.overlapMargin < 0 ? nil : Self.atZero
+    violation.grade = timings.overlapMargin < 0 ? nil : Self.zeroMarginGrade
     violation.notes = [
       "margin: \(GoDuration.format(timings.storedLease)) stored lease − "
         + "\(elector.describe(.renewDeadline)) − \(elector.describe(.retryPeriod)) = "

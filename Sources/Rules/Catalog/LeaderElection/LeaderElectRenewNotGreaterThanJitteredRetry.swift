@@ -48,7 +48,7 @@ struct LeaderElectRenewNotGreaterThanJitteredRetry: Rule {
     else { return nil }
     let least = GoDuration.format(LeaseTimings.jittered(retryPeriod))
     violation.notes = ["with this retry period, client-go requires a renew deadline above \(least)"]
-    violation.stops = [elector.invocation]
+    violation.failingInvocations = [elector.invocation]
     // A subsecond retry period would make leadership fragile, so treat the deadline as the typo.
     let longer = elector.election.lease.value.map(LeaseRepair.renewDeadline) ?? 0
     if renewDeadline < 5 * LeaseTimings.second, longer > renewDeadline,
@@ -62,7 +62,7 @@ struct LeaderElectRenewNotGreaterThanJitteredRetry: Rule {
     }
     violation.help =
       violation.help ?? "raise \(elector.settingName(of: .renewDeadline)) above \(least)"
-    violation.setFix(by: elector.fixLikeOthers)
+    violation.setFix(by: elector.fixCopyingReplicas)
     return violation
   }
 }

@@ -2,11 +2,12 @@ import ClusterModel
 import Syntax
 
 struct LeaderElectTooFewRenewAttempts: Rule {
-  private static let belowFive = Grade("3 or 4 attempts", lab: nil, standard: nil, prod: .note)
+  private static let fewAttemptsGrade = Grade(
+    "3 or 4 attempts", lab: nil, standard: nil, prod: .note)
 
   static let about = RuleMetadata(
     name: "leader-elect-too-few-renew-attempts", category: .leaderElection,
-    grades: [.weakness.only("fewer than 3 attempts"), belowFive],
+    grades: [.warningExceptInLab.only("fewer than 3 attempts"), fewAttemptsGrade],
     summary: "The renew deadline allows too few attempts to renew the lease.",
     rationale: """
       A leader exits if it cannot renew its lease before the deadline. With few attempts, a brief \
@@ -43,7 +44,7 @@ struct LeaderElectTooFewRenewAttempts: Rule {
           + "\(GoDuration.format(retryPeriod)), so a brief stall can lose the lease")
     else { return nil }
     let isBelowThree = renewDeadline < retryPeriod.saturatingMultiply(3)
-    violation.grade = isBelowThree ? nil : Self.belowFive
+    violation.grade = isBelowThree ? nil : Self.fewAttemptsGrade
     violation.notes = [
       "if the API server hangs, only two attempts fit, because each waits half the renew deadline"
     ]

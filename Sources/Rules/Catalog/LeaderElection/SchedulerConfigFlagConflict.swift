@@ -38,7 +38,7 @@ struct SchedulerConfigFlagConflict: Rule {
         // Two config files belong to two schedulers or two revisions, so neither overrides the
         // other.
         guard let (flag, set) = invocation.flag(field.name), !files.contains(set),
-          let text = flag.text, let other = field.text, !means(field.name, text, other)
+          let text = flag.text, let other = field.text, !areEquivalent(field.name, text, other)
         else { return nil }
         var violation = Violation(
           "--\(field.name)=\(text) overrides the value \(other) in the config file",
@@ -54,7 +54,7 @@ struct SchedulerConfigFlagConflict: Rule {
   }
 
   /// Returns whether two values of a flag are equivalent, such as `1m` and `60s`.
-  private func means(_ flag: String, _ first: String, _ second: String) -> Bool {
+  private func areEquivalent(_ flag: String, _ first: String, _ second: String) -> Bool {
     if first == second { return true }
     if LeaderElection.Timing(rawValue: flag) != nil {
       let values = [first, second].map { try? GoDuration.parse($0).get() }

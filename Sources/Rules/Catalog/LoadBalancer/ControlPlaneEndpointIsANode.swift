@@ -2,12 +2,12 @@ import ClusterModel
 import Syntax
 
 struct ControlPlaneEndpointIsANode: Rule {
-  private static let kubeadm = Grade.warning.only("without a haplan spec")
+  private static let withoutSpecGrade = Grade.warning.only("without a haplan spec")
   private static let nodeLocal = Grade.warning.only("if nodes use node-local load balancing")
 
   static let about = RuleMetadata(
     name: "control-plane-endpoint-is-a-node", category: .loadBalancer,
-    grades: [.error.only("in a haplan spec"), kubeadm, nodeLocal],
+    grades: [.error.only("in a haplan spec"), withoutSpecGrade, nodeLocal],
     summary: "The control-plane endpoint is the address of a single node.",
     rationale: """
       If the endpoint is one node's own address, every kubelet and client connects to that node. \
@@ -56,7 +56,7 @@ struct ControlPlaneEndpointIsANode: Rule {
     }
     violation.help = "point the endpoint at a load balancer or VIP"
     violation.subject = AddressRoles.key(endpoint.value)
-    let own = cluster.formats.contains(.haplan) ? nil : Self.kubeadm
+    let own = cluster.formats.contains(.haplan) ? nil : Self.withoutSpecGrade
     violation.grade = isBesides ? Self.nodeLocal : own
     return [violation]
   }

@@ -3,7 +3,7 @@ import Syntax
 
 struct EndpointNotInTLSSAN: Rule {
   static let about = RuleMetadata(
-    name: "endpoint-not-in-tls-san", category: .loadBalancer, grades: [.flaw],
+    name: "endpoint-not-in-tls-san", category: .loadBalancer, grades: [.alwaysWarning],
     summary: "The endpoint or VIP is missing from tls-san in k3s or RKE2.",
     rationale: """
       A k3s or RKE2 server's certificate covers only its own name and addresses, plus the entries in \
@@ -31,12 +31,12 @@ struct EndpointNotInTLSSAN: Rule {
     let servers = cluster.stated.servingNames
     // A load balancer that terminates TLS presents its own certificate.
     guard !servers.isEmpty, cluster.balancers.allSatisfy({ $0.endsTLS == nil }) else { return [] }
-    let fronts = fronts(cluster)
+    let clientFacingAddresses = clientFacingAddresses(cluster)
     let lacking = servers.filter { server in
-      !fronts.contains { server.mayCover(AddressRoles.key($0.value)) }
-        && !(cluster.endpoint == nil && hasOtherName(server, cluster))
+      !clientFacingAddresses.contains { server.mayCover(AddressRoles.key($0.value)) }
+        && !(cluster.endpoint == nil && hasPossibleDNSAlias(server, cluster))
     }
-    guard let front = fronts.first, let first = lacking.first,
+    guard let front = clientFacingAddresses.first, let first = lacking.first,
       lacking.count == servers.count || !servers.allSatisfy(\.isShared)
     else { return [] }
     let host = AddressRoles.key(front.value)
@@ -52,7 +52,7 @@ struct EndpointNotInTLSSAN: Rule {
   }
 
   /// Returns the addresses that clients may use: the endpoint, or else the load balancer addresses.
-  private func fronts(_ cluster: Cluster) -> [Located<String>] {
+  private func clientFacingAddresses(_ cluster: Cluster) -> [Located<String>] {
     if let endpoint = cluster.endpoint {
       switch AddressRoles(cluster)[endpoint.value] {
       case .loopback, .node: return []
@@ -66,9 +66,9 @@ struct EndpointNotInTLSSAN: Rule {
   }
 
   /// Returns whether tls-san has a DNS name that may resolve to the load balancer.
-  private func hasOtherName(_ server: ServingNames, _ cluster: Cluster) -> Bool {
+  private func hasPossibleDNSAlias(_ server: ServingNames, _ cluster: Cluster) -> Bool {
     let roles = AddressRoles(cluster)
-    return (server.extra ?? []).contains {
+    return (server.additionalNames ?? []).contains {
       IPAddress.parse($0.value) == nil && roles[$0.value] == .unknown
     }
   }

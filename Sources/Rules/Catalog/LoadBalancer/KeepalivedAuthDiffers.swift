@@ -84,7 +84,7 @@ struct KeepalivedAuthDiffers: Rule {
   }
 
   /// Returns the `auth_type`, which precedes the password.
-  private static func type(_ authentication: String) -> Substring {
+  private static func authType(_ authentication: String) -> Substring {
     authentication.prefix { $0 != " " }
   }
 
@@ -100,7 +100,7 @@ struct KeepalivedAuthDiffers: Rule {
     case (let one?, let two?):
       guard let left = one.value, let right = two.value, left != right else { return nil }
       what =
-        Self.type(left) == Self.type(right)
+        Self.authType(left) == Self.authType(right)
         ? "use different VRRP passwords" : "use different auth_type values"
     case (nil, let one?), (let one?, nil):
       guard let text = one.value else { return nil }

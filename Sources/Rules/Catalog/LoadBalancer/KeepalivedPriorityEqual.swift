@@ -2,10 +2,10 @@ import ClusterModel
 import Syntax
 
 struct KeepalivedPriorityEqual: Rule {
-  private static let masters = Grade.advice.only("if more than one starts as MASTER")
+  private static let multipleMasters = Grade.advice.only("if more than one starts as MASTER")
 
   static let about = RuleMetadata(
-    name: "keepalived-priority-equal", category: .loadBalancer, grades: [.advice, masters],
+    name: "keepalived-priority-equal", category: .loadBalancer, grades: [.advice, multipleMasters],
     summary: "keepalived peers have the same priority, or several start as MASTER.",
     rationale: """
       With equal priorities, the machine with the highest IP address wins the election, so the config \
@@ -32,7 +32,7 @@ struct KeepalivedPriorityEqual: Rule {
 
   func violations(in view: ClusterView) -> [Violation] {
     view.cluster.vrrpGroups.filter { $0.members.count >= 2 }.compactMap { group in
-      masters(group) ?? equal(group)
+      multipleMasters(group) ?? equalPriorityViolation(group)
     }
   }
 
@@ -42,7 +42,7 @@ struct KeepalivedPriorityEqual: Rule {
     return values.first
   }
 
-  private func equal(_ group: VRRPGroup) -> Violation? {
+  private func equalPriorityViolation(_ group: VRRPGroup) -> Violation? {
     guard let priority = commonPriority(group), let last = group.members.last else { return nil }
     var violation = Violation(
       "\(group.members.count == 2 ? "both" : "all \(group.members.count)") machines for VIP "
@@ -57,7 +57,7 @@ struct KeepalivedPriorityEqual: Rule {
 
   /// Reports several machines that start as MASTER. They usually share a copied file, and so a
   /// priority too.
-  private func masters(_ group: VRRPGroup) -> Violation? {
+  private func multipleMasters(_ group: VRRPGroup) -> Violation? {
     let members = group.members.filter { $0.instance.state.value == .master }
     let places = members.compactMap(\.instance.state.span)
     guard places.count == members.count, members.count > 1 else { return nil }
@@ -68,7 +68,7 @@ struct KeepalivedPriorityEqual: Rule {
     violation.notes = [
       "in keepalived 1.4 and earlier, each claims the VIP until it receives a peer's advertisement"
     ]
-    violation.grade = Self.masters
+    violation.grade = Self.multipleMasters
     violation.related =
       [.init("also MASTER on \(names[0])", at: places[0])]
       + zip(names, places).dropFirst(2).map { .init("also MASTER on \($0)", at: $1) }

@@ -35,7 +35,7 @@ struct KeepalivedRouterIDMismatch: Rule {
 
   func violations(in view: ClusterView) -> [Violation] {
     let groups = view.cluster.vrrpGroups
-    return groups.flatMap(mismatches) + reuses(groups)
+    return groups.flatMap(mismatches) + reusedIDViolations(groups)
   }
 
   private func mismatches(in group: VRRPGroup) -> [Violation] {
@@ -59,14 +59,14 @@ struct KeepalivedRouterIDMismatch: Rule {
   }
 
   /// Finds a virtual_router_id that two multicast VIPs in the same /24 network share.
-  private func reuses(_ groups: [VRRPGroup]) -> [Violation] {
-    var first: [Network: (group: VRRPGroup, member: VRRPGroup.Member, span: Span)] = [:]
+  private func reusedIDViolations(_ groups: [VRRPGroup]) -> [Violation] {
+    var first: [RouterIDInNetwork: (group: VRRPGroup, member: VRRPGroup.Member, span: Span)] = [:]
     return groups.compactMap { group in
       guard let member = group.members.first(where: { $0.instance.unicastPeers == nil }),
         case .stated(let id, let span) = member.instance.routerID,
         let address = IPAddress.parse(group.address), address.bytes.count == 4
       else { return nil }
-      let key = Network(prefix: Array(address.bytes.prefix(3)), id: id)
+      let key = RouterIDInNetwork(prefix: Array(address.bytes.prefix(3)), id: id)
       guard let other = first[key] else {
         first[key] = (group, member, span)
         return nil
@@ -85,7 +85,7 @@ struct KeepalivedRouterIDMismatch: Rule {
     }
   }
 
-  private struct Network: Hashable {
+  private struct RouterIDInNetwork: Hashable {
     let prefix: [UInt8]
     let id: Int
   }

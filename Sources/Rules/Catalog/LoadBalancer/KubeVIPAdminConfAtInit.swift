@@ -2,12 +2,13 @@ import ClusterModel
 import Syntax
 
 struct KubeVIPAdminConfAtInit: Rule {
-  private static let declared = Grade(
+  private static let impliedInitGrade = Grade(
     "if only an InitConfiguration or Cluster API implies `kubeadm init`", lab: .note,
     standard: .note, prod: .note)
 
   static let about = RuleMetadata(
-    name: "kube-vip-admin-conf-at-init", category: .loadBalancer, grades: [.flaw, declared],
+    name: "kube-vip-admin-conf-at-init", category: .loadBalancer,
+    grades: [.alwaysWarning, impliedInitGrade],
     summary: "kube-vip uses admin.conf during `kubeadm init` on Kubernetes 1.29 or later.",
     rationale: """
       Since 1.29, admin.conf has no permissions until kubeadm creates its ClusterRoleBinding. kubeadm \
@@ -20,12 +21,12 @@ struct KubeVIPAdminConfAtInit: Rule {
       """,
     sources: ["kube-vip/kube-vip#684"],
     examples: [
-      .bad(script("⟦/etc/kubernetes/admin.conf⟧", "v1.32.3"), file: "first-node.sh"),
-      .good(script("/etc/kubernetes/super-admin.conf", "v1.32.3"), file: "first-node.sh"),
-      .good(script("/etc/kubernetes/admin.conf", "v1.28.9"), file: "first-node.sh"),
+      .bad(exampleScript("⟦/etc/kubernetes/admin.conf⟧", "v1.32.3"), file: "first-node.sh"),
+      .good(exampleScript("/etc/kubernetes/super-admin.conf", "v1.32.3"), file: "first-node.sh"),
+      .good(exampleScript("/etc/kubernetes/admin.conf", "v1.28.9"), file: "first-node.sh"),
     ])
 
-  private static func script(_ kubeconfig: String, _ version: String) -> String {
+  private static func exampleScript(_ kubeconfig: String, _ version: String) -> String {
     "#!/bin/sh\ncat > /etc/kubernetes/manifests/kube-vip.yaml <<EOF\n"
       + ExampleAddresses.kubeVIP(kubeconfig: kubeconfig)
       + "EOF\nkubeadm init --kubernetes-version \(version) --control-plane-endpoint 10.0.0.9:6443\n"
@@ -54,7 +55,7 @@ struct KubeVIPAdminConfAtInit: Rule {
         + "1.29, so creating the cluster times out", at: first.span)
     violation.help =
       "mount /etc/kubernetes/super-admin.conf on the first node until `kubeadm init` has finished"
-    violation.grade = runsInit ? nil : Self.declared
+    violation.grade = runsInit ? nil : Self.impliedInitGrade
     return [violation]
   }
 }

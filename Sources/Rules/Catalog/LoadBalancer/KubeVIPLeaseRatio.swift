@@ -1,12 +1,14 @@
 import ClusterModel
 
 struct KubeVIPLeaseRatio: Rule {
-  private static let etcd = Grade.weakness.only(
+  private static let etcd = Grade.warningExceptInLab.only(
     "if the renew deadline does not exceed etcd's election timeout")
-  private static let split = Grade.advice.only("if it does not exceed twice the election timeout")
+  private static let narrowMarginGrade = Grade.advice.only(
+    "if it does not exceed twice the election timeout")
 
   static let about = RuleMetadata(
-    name: "kube-vip-lease-ratio", category: .leaderElection, grades: [.refused, etcd, split],
+    name: "kube-vip-lease-ratio", category: .leaderElection,
+    grades: [.refused, etcd, narrowMarginGrade],
     summary: "kube-vip's lease timings are invalid, or too short for etcd's election timeout.",
     rationale: """
       kube-vip uses client-go leader election to choose the node that holds the virtual IP. It exits \
@@ -24,18 +26,19 @@ struct KubeVIPLeaseRatio: Rule {
       "kube-vip/kube-vip#282, #665",
     ],
     examples: [
-      .bad(pod("⟦2⟧", "3", "1"), file: "kube-vip.yaml", becomes: "5"),
-      .bad(pod("10", "⟦4⟧", "4"), file: "kube-vip.yaml"),
+      .bad(examplePod("⟦2⟧", "3", "1"), file: "kube-vip.yaml", becomes: "5"),
+      .bad(examplePod("10", "⟦4⟧", "4"), file: "kube-vip.yaml"),
       .bad(
-        pod("5", "⟦3⟧", "1"), file: "m1/manifests/kube-vip.yaml",
+        examplePod("5", "⟦3⟧", "1"), file: "m1/manifests/kube-vip.yaml",
         beside: [
           "cluster.yaml": ExampleText.etcd("heartbeat-interval: 500", "election-timeout: 5000")
         ]),
-      .good(pod("5", "3", "1"), file: "kube-vip.yaml"),
-      .good(pod("15", "10", "2"), file: "kube-vip.yaml"),
+      .good(examplePod("5", "3", "1"), file: "kube-vip.yaml"),
+      .good(examplePod("15", "10", "2"), file: "kube-vip.yaml"),
     ])
 
-  private static func pod(_ lease: String, _ renewDeadline: String, _ retryPeriod: String) -> String
+  private static func examplePod(_ lease: String, _ renewDeadline: String, _ retryPeriod: String)
+    -> String
   {
     """
     apiVersion: v1
@@ -66,7 +69,7 @@ struct KubeVIPLeaseRatio: Rule {
     let retryPeriod: Int64
   }
 
-  private static let written = Timings(lease: 5, renewDeadline: 3, retryPeriod: 1)
+  private static let manifestDefaults = Timings(lease: 5, renewDeadline: 3, retryPeriod: 1)
   private static let help = "set vip_leaseduration=15, vip_renewdeadline=10 and vip_retryperiod=2"
 
   func violations(in view: ClusterView) -> [Violation] {
@@ -84,7 +87,7 @@ struct KubeVIPLeaseRatio: Rule {
       let timings = Timings(lease: values[0], renewDeadline: values[1], retryPeriod: values[2])
       var violation = violation(timings, facts, election: election)
       // Both values are defaults: `kube-vip manifest` generates these, and RKE2 and k3s set etcd's.
-      if timings == Self.written, !isChosen { violation?.concernsDefaultValue = true }
+      if timings == Self.manifestDefaults, !isChosen { violation?.concernsDefaultValue = true }
       return violation
     }
   }
@@ -113,7 +116,7 @@ struct KubeVIPLeaseRatio: Rule {
         + " etcd's election timeout (\(DetectionLimit.text(election))), or an etcd election "
         + (isCertain ? "drops" : "can drop") + " the VIP",
       at: first.renewDeadline.span ?? first.span)
-    violation.grade = isCertain ? Self.etcd : Self.split
+    violation.grade = isCertain ? Self.etcd : Self.narrowMarginGrade
     violation.help = "raise vip_leaseduration and vip_renewdeadline, for example to 15 and 10"
     return violation
   }

@@ -3,10 +3,11 @@ import FaultTolerance
 import Syntax
 
 struct LBBackendMissing: Rule {
-  private static let none = Grade.refused.only("if no load balancer routes to any API server")
+  private static let noBackendsGrade = Grade.refused.only(
+    "if no load balancer routes to any API server")
 
   static let about = RuleMetadata(
-    name: "lb-backend-missing", category: .loadBalancer, grades: [.warning, none],
+    name: "lb-backend-missing", category: .loadBalancer, grades: [.warning, noBackendsGrade],
     summary: "An API server is missing from a load balancer's backends.",
     rationale: """
       An API server that no load balancer routes to adds no redundancy for clients. A cluster with \
@@ -69,14 +70,16 @@ struct LBBackendMissing: Rule {
       }
       var violation = violation(balancer, backends, list, missing, cluster)
       violation.fix = fix(index, backends, missing, view)
-      let typos = typos(backends, missing, cluster)
-      if violation.fix == nil, typos.count == missing.count, let typo = typos.first {
+      let mistypedBackends = mistypedBackends(backends, missing, cluster)
+      if violation.fix == nil, mistypedBackends.count == missing.count,
+        let typo = mistypedBackends.first
+      {
         violation.help =
           "correct whichever address is wrong, \(typo.host) or \(typo.backend.fact.host)"
         violation.cause = violation.help
       }
       if missing.count == cluster.apiServers.count, view.assessment.status(of: .apiWrite) == .down {
-        violation.grade = Self.none
+        violation.grade = Self.noBackendsGrade
       }
       return violation
     }
@@ -88,21 +91,21 @@ struct LBBackendMissing: Rule {
   ) -> Violation {
     let left = cluster.apiServers.count - missing.count
     // If backends were matched to API servers by a guess, the missing ones cannot be named.
-    let isSupposed = backends.contains(where: \.isSupposed)
+    let isInferred = backends.contains(where: \.isInferred)
     let names =
-      isSupposed
+      isInferred
       ? Words.counted(missing.count, "API server")
       : Words.listed(missing.map { cluster.apiServers[$0].name })
     let total = Words.counted(cluster.apiServers.count, "API server")
     var violation = Violation(
       "\(balancer.name) routes to \(left == 0 ? "0" : "only \(left)") of \(total)"
-        + (isSupposed ? "" : ": \(names) \(missing.count == 1 ? "is" : "are") missing"), at: list)
+        + (isInferred ? "" : ": \(names) \(missing.count == 1 ? "is" : "are") missing"), at: list)
     violation.label = "does not route to \(names)"
     violation.subject = balancer.name
     let disabled = backends.filter { backend in
       backend.fact.isDisabled && backend.apiServer.map(missing.contains) == true
     }
-    if isSupposed {
+    if isInferred {
       violation.help = "add every API server to the backends"
       return violation
     }
@@ -112,19 +115,19 @@ struct LBBackendMissing: Rule {
           .init("receives no traffic from \(balancer.name)", at: cluster.nodes[$0].span)
         }
       } + disabled.map { .init("listed, but disabled", at: $0.fact.entry) }
-    let typos = typos(backends, missing, cluster)
-    violation.related += typos.map {
+    let mistypedBackends = mistypedBackends(backends, missing, cluster)
+    violation.related += mistypedBackends.map {
       .init("the node's address is \($0.host)", at: $0.backend.text.span)
     }
     // A mistyped address is both a stale and a missing backend; report it once.
     let unmatched = backends.filter { $0.apiServer == nil && $0.isAddress && !$0.fact.isBootstrap }
     violation.related += unmatched.filter { stranger in
-      !typos.contains { $0.backend.text.span == stranger.text.span }
+      !mistypedBackends.contains { $0.backend.text.span == stranger.text.span }
     }.map { .init("not an API server", at: $0.text.span) }
     violation.help =
       disabled.count == missing.count
       ? "enable the \(missing.count == 1 ? "backend" : "backends") for \(names)"
-      : typos.count == missing.count
+      : mistypedBackends.count == missing.count
         ? "correct the backend address for \(names)" : "add \(names) to the backends"
     return violation
   }
@@ -132,7 +135,7 @@ struct LBBackendMissing: Rule {
   /// Returns the backends that look like a typo for a missing API server: they have its name but
   /// another address, its address with swapped digits, or one wrong digit if it is the only one
   /// missing.
-  private func typos(
+  private func mistypedBackends(
     _ backends: [Backend], _ missing: [Int], _ cluster: Cluster
   ) -> [(backend: Backend, host: String)] {
     let unmatched = backends.filter { $0.apiServer == nil && $0.isAddress && !$0.fact.isBootstrap }
@@ -173,15 +176,15 @@ struct LBBackendMissing: Rule {
     _ balancer: Int, _ backends: [Backend], _ missing: [Int], _ view: ClusterView
   ) -> Fix? {
     let cluster = view.cluster
-    let typos = typos(backends, missing, cluster)
-    if !typos.isEmpty {
+    let mistypedBackends = mistypedBackends(backends, missing, cluster)
+    if !mistypedBackends.isEmpty {
       // To decide which address is right, require live state or a majority of files.
-      let areConfirmed = typos.allSatisfy { typo in
+      let areConfirmed = mistypedBackends.allSatisfy { typo in
         cluster.stated.outages != nil
           || view.files(naming: typo.host) > view.files(naming: typo.backend.fact.host)
       }
-      guard areConfirmed, typos.count == missing.count else { return nil }
-      let changes = typos.map { typo -> Change in
+      guard areConfirmed, mistypedBackends.count == missing.count else { return nil }
+      let changes = mistypedBackends.map { typo -> Change in
         let port = HostPort.parse(typo.backend.text.value)?.port
         return .replaceText(typo.backend.text.span, HostPort(host: typo.host, port: port).text)
       }

@@ -40,20 +40,20 @@ struct LBBackendStale: Rule {
     let cluster = view.cluster
     let isKnown = cluster.controlPlaneNodes.allSatisfy { $0.address != nil }
     guard let place = cluster.controlPlaneStatedAt, isKnown, !cluster.apiServers.isEmpty
-    else { return cluster.balancers.flatMap(repeats) }
+    else { return cluster.balancers.flatMap(duplicateBackendViolations) }
     // If the node list may be incomplete, a backend is evidence of another node, unless other load
     // balancers lack it.
     let isSeen = cluster.controlPlaneBasis == .seen
     return cluster.balancers.indices.flatMap { index in
       let balancer = cluster.balancers[index]
       let isOpen = isSeen && !cluster.apiServers(missingBehind: balancer).isEmpty
-      return (isSeen ? repeats(of: balancer) : [])
+      return (isSeen ? duplicateBackendViolations(of: balancer) : [])
         + (isOpen ? [] : violations(of: index, view, nodes: place))
     }
   }
 
   /// Finds duplicate backends. Used when no complete node list shows which API server is missing.
-  private func repeats(of balancer: LoadBalancer) -> [Violation] {
+  private func duplicateBackendViolations(of balancer: LoadBalancer) -> [Violation] {
     var first: [String: Span] = [:]
     return balancer.listedBackends.compactMap { backend in
       let text = backend.text

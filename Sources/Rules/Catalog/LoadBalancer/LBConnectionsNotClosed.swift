@@ -3,13 +3,13 @@ import FaultTolerance
 import Syntax
 
 struct LBConnectionsNotClosed: Rule {
-  private static let option = "on-marked-down shutdown-sessions"
-  private static let controllers = Grade.advice.only(
+  private static let shutdownSessionsOption = "on-marked-down shutdown-sessions"
+  private static let controllersAffectedGrade = Grade.advice.only(
     "if the controller manager or scheduler connects through the endpoint")
 
   static let about = RuleMetadata(
     name: "lb-connections-not-closed", category: .loadBalancer,
-    grades: [Grade(lab: nil, standard: nil, prod: .note), controllers],
+    grades: [Grade(lab: nil, standard: nil, prod: .note), controllersAffectedGrade],
     summary: "HAProxy leaves connections to a dead API server open.",
     rationale: """
       A node that loses power resets no connections, and a failed health check stops only new ones. \
@@ -17,7 +17,7 @@ struct LBConnectionsNotClosed: Rule {
       controller manager or scheduler on such a connection takes over that much later.
       """,
     remedy: """
-      Add `\(option)` to the `server` or `default-server` lines. Every failed health check then also \
+      Add `\(shutdownSessionsOption)` to the `server` or `default-server` lines. Every failed health check then also \
       ends the watches and exec sessions on that API server.
       """,
     sources: [
@@ -27,8 +27,12 @@ struct LBConnectionsNotClosed: Rule {
     examples: [
       .bad(
         servers("⟦server m1 10.0.0.1:6443 check⟧", ""), file: "haproxy.cfg",
-        fixed: servers("server m1 10.0.0.1:6443 check \(option)", " \(option)")),
-      .good(servers("server m1 10.0.0.1:6443 check \(option)", " \(option)"), file: "haproxy.cfg"),
+        fixed: servers(
+          "server m1 10.0.0.1:6443 check \(shutdownSessionsOption)", " \(shutdownSessionsOption)")),
+      .good(
+        servers(
+          "server m1 10.0.0.1:6443 check \(shutdownSessionsOption)", " \(shutdownSessionsOption)"),
+        file: "haproxy.cfg"),
     ])
 
   private static func servers(_ first: String, _ options: String) -> String {
@@ -56,12 +60,12 @@ struct LBConnectionsNotClosed: Rule {
     if let latest = view.assessment.timing(.takeoverAfterHang).latestSeconds {
       let components = Words.listed(view.assessment.componentsUsingEndpoint.map(\.program))
       violation.notes = ["a takeover of \(components) can take \(Int(latest.rounded(.up))) s"]
-      violation.grade = Self.controllers
+      violation.grade = Self.controllersAffectedGrade
     }
     violation.setFix(
-      "add `\(Self.option)` to every `server` line", safety: .unsafe,
+      "add `\(Self.shutdownSessionsOption)` to every `server` line", safety: .unsafe,
       open.flatMap(\.lines).uniqued.map {
-        .replaceText(Span($0.file, Int($0.end), Int($0.end)), " \(Self.option)")
+        .replaceText(Span($0.file, Int($0.end), Int($0.end)), " \(Self.shutdownSessionsOption)")
       })
     return [violation]
   }

@@ -2,13 +2,16 @@ import ClusterModel
 import Syntax
 
 struct LBDetectionTime: Rule {
-  private static let grace = Grade.error.only("if longer than the node monitor grace period")
-  private static let lease = Grade.weakness.only(
+  private static let exceedsGracePeriodGrade = Grade.error.only(
+    "if longer than the node monitor grace period")
+  private static let exceedsRenewDeadlineGrade = Grade.warningExceptInLab.only(
     "if longer than the renew deadline of a controller that uses the load balancer")
-  private static let missingUnit = Grade.flaw.only("if a missing unit makes it a few milliseconds")
+  private static let missingUnitGrade = Grade.alwaysWarning.only(
+    "if a missing unit makes it a few milliseconds")
 
   static let about = RuleMetadata(
-    name: "lb-detection-time", category: .loadBalancer, grades: [grace, lease, missingUnit],
+    name: "lb-detection-time", category: .loadBalancer,
+    grades: [exceedsGracePeriodGrade, exceedsRenewDeadlineGrade, missingUnitGrade],
     summary: "A load balancer takes too long to detect a failed API server.",
     rationale: """
       Until the load balancer marks a failed backend down, connections routed to that backend hang. If \
@@ -34,7 +37,7 @@ struct LBDetectionTime: Rule {
           "default-server inter ⟦20s⟧ fall 3", "server m1 10.0.0.1:6443 check",
           "server m2 10.0.0.2:6443 check"), file: "haproxy.cfg", becomes: "1s"),
       .bad(
-        ExampleLoadBalancer.besideWeb(
+        ExampleLoadBalancer.haproxyWithWebBackend(
           "default-server inter ⟦20s⟧", "server m1 10.0.0.1:6443 check"), file: "haproxy.cfg"),
       .bad(
         ExampleKeepalived.instance("virtual_router_id 51", script: "weight -20")
@@ -59,18 +62,18 @@ struct LBDetectionTime: Rule {
   /// The interval and timeout that the fix sets, in milliseconds. Detection then takes at most 9s,
   /// which is below the default renew deadline. A busy API server can take a second to respond.
   private static let (wantedInterval, patience): (Int64, Int64) = (1000, 2000)
-  private static let wantedFall = 3
+  private static let recommendedFall = 3
   /// The interval that the fix sets for keepalived scripts, which finish quickly.
-  private static let wantedScriptInterval: Int64 = 2000
+  private static let recommendedScriptInterval: Int64 = 2000
 
   func violations(in view: ClusterView) -> [Violation] {
     if view.cluster.balancers.isEmpty { return [] }
     let limit = DetectionLimit(view)
-    return checks(view, limit) + scripts(view, limit) + missingUnits(view)
+    return slowCheckViolations(view, limit) + scripts(view, limit) + missingUnitViolations(view)
   }
 
   /// Finds times that lack a unit, which HAProxy reads as milliseconds.
-  private func missingUnits(_ view: ClusterView) -> [Violation] {
+  private func missingUnitViolations(_ view: ClusterView) -> [Violation] {
     let times = view.loadBalancerChecks.flatMap { item in
       [
         ("probes its backends every", item.check.interval),
@@ -88,30 +91,33 @@ struct LBDetectionTime: Rule {
       var violation = Violation("\(name) \(verb) \(value)ms", at: span)
       violation.setFix("change it to \(value)s", safety: .unsafe, [.replaceText(span, "\(value)s")])
       violation.label = "a number without a unit means milliseconds"
-      violation.grade = Self.missingUnit
+      violation.grade = Self.missingUnitGrade
       violation.cause = "\(verb) \(value)"
       return violation
     }
   }
 
-  private func checks(_ view: ClusterView, _ limit: DetectionLimit) -> [Violation] {
-    view.loadBalancerChecks { limit.exceeded(by: $0.check) }.compactMap { excess, checks in
-      guard let first = checks.first else { return nil }
+  private func slowCheckViolations(_ view: ClusterView, _ limit: DetectionLimit) -> [Violation] {
+    view.loadBalancerChecks { limit.exceeded(by: $0.check) }.compactMap {
+      excess, slowCheckViolations in
+      guard let first = slowCheckViolations.first else { return nil }
       let check = first.check
       let seconds = DetectionLimit.text(excess.detection)
       var violation = Violation(
-        "\(checks.names) \(checks.isSingular ? "takes" : "take") up to \(seconds) to detect a hung API "
+        "\(slowCheckViolations.names) \(slowCheckViolations.isSingular ? "takes" : "take") up to \(seconds) to detect a hung API "
           + "server, so \(excess.effect)",
         at: check.interval.span ?? check.fall.span ?? check.timeout?.span ?? check.span)
       violation.label = "marked down after up to \(seconds)"
-      violation.notes = [Self.arithmetic(check), excess.comparison]
-      violation.related = checks.dropFirst().map {
+      violation.notes = [Self.detectionTimeBreakdown(check), excess.comparison]
+      violation.related = slowCheckViolations.dropFirst().map {
         .init("also here", at: $0.check.interval.span ?? $0.check.span)
       }
       violation.help =
-        check.quickest.isEmpty
-        ? "lower the health check's interval and failure threshold" : "set `\(check.quickest)`"
-      violation.grade = excess.isGrace ? Self.grace : Self.lease
+        check.fastestDetectionSettings.isEmpty
+        ? "lower the health check's interval and failure threshold"
+        : "set `\(check.fastestDetectionSettings)`"
+      violation.grade =
+        excess.isGracePeriod ? Self.exceedsGracePeriodGrade : Self.exceedsRenewDeadlineGrade
       violation.concernsDefaultValue = !check.isTimingStated
       violation.subject = first.subject
       let quick = view.loadBalancerChecks.filter { item in
@@ -120,7 +126,7 @@ struct LBDetectionTime: Rule {
       }
       let model = (quick.first { $0.balancer == first.balancer } ?? quick.first)?.check
       if model != nil { violation.help = "use the same timings as the faster health checks" }
-      let changes = fasterTimings(checks, like: model, view.cluster)
+      let changes = fasterTimings(slowCheckViolations, like: model, view.cluster)
       let usual = check.kind.value == .passive ? "lower the timeout to 2s" : "probe every second"
       if !changes.isEmpty {
         violation.setFix(
@@ -150,7 +156,8 @@ struct LBDetectionTime: Rule {
             check.retryInterval, to: model?.retryInterval?.value ?? shortest, HAProxyTime.format),
           Self.lowered(wait, to: model?.timeout?.value ?? Self.patience, HAProxyTime.format),
           isPassive
-            ? nil : Self.lowered(check.fall, to: model?.fall.value ?? Self.wantedFall) { "\($0)" },
+            ? nil
+            : Self.lowered(check.fall, to: model?.fall.value ?? Self.recommendedFall) { "\($0)" },
         ].compactMap(\.self)
         let isShared = lowered.contains { change in
           if case .replaceText(let span, _) = change { balancer.isShared(span) } else { false }
@@ -189,12 +196,13 @@ struct LBDetectionTime: Rule {
     violation.label = "the VIP moves after \(seconds)"
     violation.notes = [excess.comparison]
     violation.help = "set `interval 2` and `fall 3` in the vrrp_script"
-    violation.grade = excess.isGrace ? Self.grace : Self.lease
+    violation.grade =
+      excess.isGracePeriod ? Self.exceedsGracePeriodGrade : Self.exceedsRenewDeadlineGrade
     violation.concernsDefaultValue = !script.interval.isStated && !script.fall.isStated
-    violation.cause = "\(excess.detection) \(excess.isGrace)"
+    violation.cause = "\(excess.detection) \(excess.isGracePeriod)"
     let changes = [
-      Self.lowered(script.interval, to: Self.wantedScriptInterval) { String($0 / 1000) },
-      Self.lowered(script.fall, to: Self.wantedFall) { String($0) },
+      Self.lowered(script.interval, to: Self.recommendedScriptInterval) { String($0 / 1000) },
+      Self.lowered(script.fall, to: Self.recommendedFall) { String($0) },
     ].compactMap(\.self)
     if !changes.isEmpty { violation.setFix("run the script every 2s", safety: .unsafe, changes) }
     return violation
@@ -208,7 +216,7 @@ struct LBDetectionTime: Rule {
   }
 
   /// Explains how the interval, timeout and failure threshold add up to the detection time.
-  private static func arithmetic(_ check: HealthCheck) -> String {
+  private static func detectionTimeBreakdown(_ check: HealthCheck) -> String {
     let fall = check.fall.value ?? 0
     let interval = DetectionLimit.text(check.interval.value ?? 0)
     let failures = "detection requires \(fall == 1 ? "1 failure" : "\(fall) consecutive failures")"

@@ -2,11 +2,12 @@ import ClusterModel
 import Syntax
 
 struct LBHealthCheckRefused: Rule {
-  private static let elsewhere = Grade.flaw.only("if another process may serve the probed port")
+  private static let otherProcessGrade = Grade.alwaysWarning.only(
+    "if another process may serve the probed port")
 
   static let about = RuleMetadata(
     name: "lb-health-check-refused", category: .loadBalancer,
-    grades: [.refused, .failsOpen, elsewhere],
+    grades: [.refused, .failsOpen, otherProcessGrade],
     summary: "A load balancer's health check fails even for healthy API servers.",
     rationale: """
       Anonymous clients can only GET /readyz, /livez, /healthz and /version. Other paths return 403, \
@@ -35,7 +36,7 @@ struct LBHealthCheckRefused: Rule {
           "option httpchk", "http-check connect ssl", "http-check send meth GET uri ⟦/readyz/⟧",
           "server m1 10.0.0.1:6443 check verify none"), file: "haproxy.cfg", becomes: "/readyz"),
       .bad(
-        ExampleLoadBalancer.besideWeb(
+        ExampleLoadBalancer.haproxyWithWebBackend(
           "⟦option httpchk GET /readyz⟧", "http-check expect status 200",
           "server m1 10.0.0.1:6443 check check-ssl verify none"), file: "haproxy.cfg"),
       .bad(
@@ -71,7 +72,7 @@ struct LBHealthCheckRefused: Rule {
     view.loadBalancerChecks(grouped: Self.cause).map { cause, checks in
       let (sentence, label) = Self.described(cause, isSingular: checks.isSingular)
       var violation = checks.violation("\(sentence), so \(checks.loss(in: view.cluster))") {
-        Self.place(cause, $0)
+        Self.sourceRange(cause, $0)
       }
       violation.label = label
       if checks.failOpen { violation.grade = .failsOpen }
@@ -81,8 +82,8 @@ struct LBHealthCheckRefused: Rule {
         ]
       }
       if case .name = cause {
-        if let place = view.cluster.anonymousRefusal(of: checks[0].backends.first) {
-          violation.related.append(.init("anonymous auth is disabled here", at: place))
+        if let sourceRange = view.cluster.anonymousRefusal(of: checks[0].backends.first) {
+          violation.related.append(.init("anonymous auth is disabled here", at: sourceRange))
         } else if let tool = view.cluster.stated.anonymousAuthDisabledBy {
           violation.related.append(
             .init("\(tool.value) disables anonymous auth by default", at: tool.span))
@@ -106,16 +107,18 @@ struct LBHealthCheckRefused: Rule {
         }
       }
       return violation
-    } + insecurePorts(in: view)
+    } + insecurePortViolations(in: view)
   }
 
   /// Finds checks on the insecure port that kube-apiserver stopped serving in 1.20
   /// (kubernetes#95856), unless a load balancer listens there.
-  private func insecurePorts(in view: ClusterView) -> [Violation] {
+  private func insecurePortViolations(in view: ClusterView) -> [Violation] {
     let port = 8080
     guard let version = view.cluster.version,
       version >= KubernetesVersion(major: 1, minor: 20, patch: nil),
-      !view.cluster.balancers.flatMap(\.listens).contains(where: { $0.value.hasSuffix(":\(port)") })
+      !view.cluster.balancers.flatMap(\.listenAddresses).contains(where: {
+        $0.value.hasSuffix(":\(port)")
+      })
     else { return [] }
     return view.loadBalancerChecks { item in
       let isApart = item.backends.allSatisfy { !$0.text.value.hasSuffix(":\(port)") }
@@ -125,7 +128,7 @@ struct LBHealthCheckRefused: Rule {
         "\(checks.isSingular ? "probes" : "probe") port \(port), which kube-apiserver stopped serving in 1.20"
       ) { $0.port?.span ?? $0.span }
       violation.notes = ["every backend is marked down unless another process serves this port"]
-      violation.grade = Self.elsewhere
+      violation.grade = Self.otherProcessGrade
       violation.help = "probe /readyz over HTTPS on the backend's own port"
       return violation
     }
@@ -146,7 +149,7 @@ struct LBHealthCheckRefused: Rule {
       ? .path(path) : statuses.first.map { .answer($0) }
   }
 
-  private static func place(_ cause: Cause, _ check: HealthCheck) -> Span {
+  private static func sourceRange(_ cause: Cause, _ check: HealthCheck) -> Span {
     let own: Span? =
       switch cause {
       case .method: check.method.span

@@ -3,7 +3,7 @@ import ClusterModel
 struct LBHealthCheckTCPOnly: Rule {
   static let about = RuleMetadata(
     name: "lb-health-check-tcp-only", category: .loadBalancer,
-    grades: [.caution],
+    grades: [.warningInProd],
     summary: "A load balancer only checks that the API servers accept connections.",
     rationale: """
       An API server that cannot reach etcd, or is shutting down, still accepts connections. It keeps \

@@ -1,12 +1,13 @@
 import ClusterModel
 
 struct LBHealthCheckWrongPath: Rule {
-  private static let healthz = Grade.advice.only("for /healthz")
-  private static let livez = Grade.caution.only("for /livez")
-  private static let other = Grade.weakness.only("for any other path")
+  private static let healthzGrade = Grade.advice.only("for /healthz")
+  private static let livezGrade = Grade.warningInProd.only("for /livez")
+  private static let otherPathGrade = Grade.warningExceptInLab.only("for any other path")
 
   static let about = RuleMetadata(
-    name: "lb-health-check-wrong-path", category: .loadBalancer, grades: [healthz, livez, other],
+    name: "lb-health-check-wrong-path", category: .loadBalancer,
+    grades: [healthzGrade, livezGrade, otherPathGrade],
     summary: "A load balancer probes a path other than /readyz.",
     rationale: """
       Only /readyz fails as soon as an API server starts shutting down, which lets the load balancer \
@@ -29,7 +30,7 @@ struct LBHealthCheckWrongPath: Rule {
           "option httpchk", "http-check connect ssl", "http-check send meth GET uri ⟦/version⟧",
           "server m1 10.0.0.1:6443 check verify none"), file: "haproxy.cfg", becomes: "/readyz"),
       .bad(
-        ExampleLoadBalancer.besideWeb(
+        ExampleLoadBalancer.haproxyWithWebBackend(
           "option httpchk GET ⟦/healthz⟧", "server m1 10.0.0.1:6443 check check-ssl verify none"),
         file: "haproxy.cfg"),
       .bad(
@@ -54,7 +55,8 @@ struct LBHealthCheckWrongPath: Rule {
       violation.label = "expected /readyz"
       violation.help = "probe /readyz instead"
       violation.grade =
-        path == "/healthz" ? Self.healthz : path == "/livez" ? Self.livez : Self.other
+        path == "/healthz"
+        ? Self.healthzGrade : path == "/livez" ? Self.livezGrade : Self.otherPathGrade
       violation.concernsDefaultValue = checks[0].check.path?.isStated == false
       let places = Set(checks.compactMap { $0.check.path?.span })
       if !places.isEmpty, checks.allSatisfy({ Self.canProbeReadyz($0, view.cluster) }) {

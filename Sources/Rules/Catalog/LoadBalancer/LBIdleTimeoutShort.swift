@@ -19,7 +19,7 @@ struct LBIdleTimeoutShort: Rule {
         ExampleLoadBalancer.haproxy("timeout server ⟦30s⟧", "server m1 10.0.0.1:6443 check"),
         file: "haproxy.cfg", becomes: "5m"),
       .bad(
-        ExampleLoadBalancer.besideWeb("", "server m1 10.0.0.1:6443 check").replacing(
+        ExampleLoadBalancer.haproxyWithWebBackend("", "server m1 10.0.0.1:6443 check").replacing(
           "client 4h", with: "client ⟦20s⟧"), file: "haproxy.cfg"),
       .good(
         ExampleLoadBalancer.haproxy("timeout server 35s", "server m1 10.0.0.1:6443 check"),
@@ -27,7 +27,7 @@ struct LBIdleTimeoutShort: Rule {
     ])
 
   /// The idle time in milliseconds after which client-go sends a ping (`readIdleTimeout`).
-  private static let shortest: Int64 = 30_000
+  private static let minimumIdleTimeout: Int64 = 30_000
 
   func violations(in view: ClusterView) -> [Violation] {
     var first: [Int64: Int] = [:]
@@ -35,7 +35,7 @@ struct LBIdleTimeoutShort: Rule {
     for balancer in view.cluster.balancers {
       // A timeout of 0 means no limit.
       guard case .stated(let time, let span) = balancer.idleTimeout,
-        (1...Self.shortest).contains(time)
+        (1...Self.minimumIdleTimeout).contains(time)
       else { continue }
       if let index = first[time] {
         found[index].related.append(.init("also here", at: span))

@@ -41,15 +41,15 @@ struct LBOnControlPlanePortConflict: Rule {
   }
 
   /// The port that kubeadm's example uses (docs/ha-considerations.md).
-  private static let freePort = 8443
+  private static let suggestedPort = 8443
   /// The default --bind-address (cmd/kube-apiserver/app/options `NewSecureServingOptions`).
-  private static let everyAddress = "0.0.0.0"
+  private static let wildcardAddress = "0.0.0.0"
 
   func violations(in view: ClusterView) -> [Violation] {
     view.cluster.balancers.compactMap { balancer in
       guard let node = balancer.node, balancer.runsProcess,
         let server = view.cluster.apiServers.first(where: { $0.node == node }),
-        view.isKnown(server.invocation)
+        view.hasRealCommandLine(server.invocation)
       else { return nil }
       return violation(balancer, server, view)
     }
@@ -59,9 +59,9 @@ struct LBOnControlPlanePortConflict: Rule {
     _ balancer: LoadBalancer, _ server: APIServer, _ view: ClusterView
   ) -> Violation? {
     let port = server.invocation.value("secure-port", default: StandardPort.apiServer) { Int($0) }
-    let host = server.invocation.text("bind-address", default: Self.everyAddress)
+    let host = server.invocation.text("bind-address", default: Self.wildcardAddress)
     guard let wanted = port.value, let own = host.value,
-      let listen = balancer.listens.first(where: { Self.collides($0.value, wanted, own) })
+      let listen = balancer.listenAddresses.first(where: { Self.collides($0.value, wanted, own) })
     else { return nil }
     var violation = Violation(
       "\(balancer.name) and kube-apiserver on \(server.name) both listen on port \(wanted), so "
@@ -73,17 +73,17 @@ struct LBOnControlPlanePortConflict: Rule {
     ]
     violation.help =
       "move the load balancer to another port, such as 8443, or bind the two to different addresses"
-    violation.fix = otherPort(listen.span, wanted, view)
+    violation.fix = portChangeFix(listen.span, wanted, view)
     return violation
   }
 
   /// Returns a fix that moves the load balancer to another port. It is only a suggestion, because
   /// every client must be updated too.
-  private func otherPort(_ span: Span, _ port: Int, _ view: ClusterView) -> Fix? {
+  private func portChangeFix(_ span: Span, _ port: Int, _ view: ClusterView) -> Fix? {
     view.place(ofPort: port, at: span).map { place in
       Fix(
-        "listen on port \(Self.freePort)", safety: .suggestion,
-        [.replaceText(place, String(Self.freePort))])
+        "listen on port \(Self.suggestedPort)", safety: .suggestion,
+        [.replaceText(place, String(Self.suggestedPort))])
     }
   }
 
@@ -93,12 +93,12 @@ struct LBOnControlPlanePortConflict: Rule {
     else {
       return false
     }
-    if isEvery || isAny(hostPort.host) || isAny(own) { return true }
+    if isEvery || isWildcard(hostPort.host) || isWildcard(own) { return true }
     return IPAddress.parse(hostPort.host) != nil
       && IPAddress.parse(hostPort.host) == IPAddress.parse(own)
   }
 
-  private static func isAny(_ host: String) -> Bool {
+  private static func isWildcard(_ host: String) -> Bool {
     host == "0.0.0.0" || host == "::" || host.isEmpty
   }
 }
@@ -115,7 +115,7 @@ extension LoadBalancer {
 
 extension ClusterView {
   /// Returns whether a real command line was read. A spec alone does not show the listen port.
-  fileprivate func isKnown(_ invocation: Invocation) -> Bool {
+  fileprivate func hasRealCommandLine(_ invocation: Invocation) -> Bool {
     invocation.layers.contains { layer in
       let set = cluster.flagSets[layer]
       return [.commandLine, .argumentList].contains(set.style) && set.format != .haplan

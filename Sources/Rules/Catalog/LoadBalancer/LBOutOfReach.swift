@@ -2,13 +2,14 @@ import ClusterModel
 import Syntax
 
 struct LBOutOfReach: Rule {
-  private static let elsewhere = Grade.warning.only(
+  private static let unknownHolderGrade = Grade.warning.only(
     "if no known machine holds the endpoint's address")
   private static let closed = Grade.warning.only("if only some backends are wrong")
   private static let shut = Grade.refused.only("if no connection is accepted or forwarded")
 
   static let about = RuleMetadata(
-    name: "lb-out-of-reach", category: .loadBalancer, grades: [.error, elsewhere, closed, shut],
+    name: "lb-out-of-reach", category: .loadBalancer,
+    grades: [.error, unknownHolderGrade, closed, shut],
     summary: "A load balancer listens on, or routes to, the wrong address or port.",
     rationale: """
       Clients connect to the address and port in controlPlaneEndpoint. A load balancer receives none of \
@@ -18,17 +19,23 @@ struct LBOutOfReach: Rule {
     remedy: "Bind the load balancer to the endpoint's port on all addresses.",
     sources: ["haproxy configuration manual, bind", "nginx ngx_stream_core_module, listen"],
     examples: [
-      .bad(bound(to: "⟦*:8443⟧"), file: "lb-1/haproxy.cfg", beside: ["cluster.yaml": spec]),
-      .bad(bound(to: "⟦127.0.0.1:6443⟧"), file: "lb-1/haproxy.cfg", beside: ["cluster.yaml": spec]),
-      .bad(bound(to: "⟦10.0.0.8:6443⟧"), file: "lb-1/haproxy.cfg", beside: ["cluster.yaml": spec]),
+      .bad(exampleConfig(to: "⟦*:8443⟧"), file: "lb-1/haproxy.cfg", beside: ["cluster.yaml": spec]),
       .bad(
-        bound(to: "*:6443").replacing("frontend kube-apiserver", with: "⟦frontend kube-apiserver⟧")
-          .replacing(
-            "  default_backend masters\n", with: ""), file: "haproxy.cfg"),
-      .good(bound(to: "*:6443"), file: "lb-1/haproxy.cfg", beside: ["cluster.yaml": spec]),
+        exampleConfig(to: "⟦127.0.0.1:6443⟧"), file: "lb-1/haproxy.cfg",
+        beside: ["cluster.yaml": spec]),
+      .bad(
+        exampleConfig(to: "⟦10.0.0.8:6443⟧"), file: "lb-1/haproxy.cfg",
+        beside: ["cluster.yaml": spec]),
+      .bad(
+        exampleConfig(to: "*:6443").replacing(
+          "frontend kube-apiserver", with: "⟦frontend kube-apiserver⟧"
+        )
+        .replacing(
+          "  default_backend masters\n", with: ""), file: "haproxy.cfg"),
+      .good(exampleConfig(to: "*:6443"), file: "lb-1/haproxy.cfg", beside: ["cluster.yaml": spec]),
     ])
 
-  private static func bound(to place: String) -> String {
+  private static func exampleConfig(to place: String) -> String {
     ExampleLoadBalancer.haproxy("server m1 10.0.0.1:6443 check", "server m2 10.0.0.2:6443 check")
       .replacing("bind *:6443", with: "bind \(place)")
   }
@@ -192,7 +199,7 @@ struct LBOutOfReach: Rule {
     violation.label = "does not match the endpoint"
     violation.related = [.init("clients connect here", at: endpoint.span)]
     violation.help = "use the same address for the VIP and the endpoint"
-    violation.grade = Self.elsewhere
+    violation.grade = Self.unknownHolderGrade
     return [violation]
   }
 }

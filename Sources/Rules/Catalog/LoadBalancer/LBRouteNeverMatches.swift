@@ -2,10 +2,12 @@ import ClusterModel
 import Syntax
 
 struct LBRouteNeverMatches: Rule {
-  private static let racy = Grade.flaw.only("if the condition does not wait for the SNI")
+  private static let raceConditionGrade = Grade.alwaysWarning.only(
+    "if the condition does not wait for the SNI")
 
   static let about = RuleMetadata(
-    name: "lb-route-never-matches", category: .loadBalancer, grades: [.refused, racy],
+    name: "lb-route-never-matches", category: .loadBalancer,
+    grades: [.refused, raceConditionGrade],
     summary: "HAProxy routes to the API servers on a condition that cannot match in TCP mode.",
     rationale: """
       With TLS passthrough, HAProxy sees neither the HTTP request nor the TLS session, so conditions on \
@@ -18,22 +20,22 @@ struct LBRouteNeverMatches: Rule {
       """,
     sources: ["haproxy configuration manual 7.3.5, req.ssl_sni; seen with 2.6"],
     examples: [
-      .bad(routing(on: "⟦hdr(host)⟧"), file: "haproxy.cfg"),
-      .bad(routing(on: "⟦req.ssl_sni⟧"), file: "haproxy.cfg"),
+      .bad(exampleRouting(on: "⟦hdr(host)⟧"), file: "haproxy.cfg"),
+      .bad(exampleRouting(on: "⟦req.ssl_sni⟧"), file: "haproxy.cfg"),
       .good(
-        routing(
+        exampleRouting(
           on: "req.ssl_sni",
           after: "tcp-request inspect-delay 5s\n  "
             + "tcp-request content accept if { req.ssl_hello_type 1 }\n  "), file: "haproxy.cfg"),
     ])
 
-  private static func routing(on fetch: String, after lines: String = "") -> String {
+  private static func exampleRouting(on fetch: String, after lines: String = "") -> String {
     ExampleLoadBalancer.haproxy("server m1 10.0.0.1:6443 check", "server m2 10.0.0.2:6443 check")
       .replacing(
         "default_backend masters", with: "\(lines)use_backend masters if { \(fetch) -i api.lan }")
   }
 
-  private static let wait =
+  private static let exampleInspectDelay =
     "`tcp-request inspect-delay 5s` and `tcp-request content accept if { req.ssl_hello_type 1 }`"
 
   func violations(in view: ClusterView) -> [Violation] {
@@ -52,8 +54,11 @@ struct LBRouteNeverMatches: Rule {
         case .needsTermination: "set only if `bind` has `ssl`"
         case .needsDelay: "read before the ClientHello arrives"
         }
-      violation.help = isCertain ? "match on req.ssl_sni, after \(Self.wait)" : "add \(Self.wait)"
-      violation.grade = isCertain ? nil : Self.racy
+      violation.help =
+        isCertain
+        ? "match on req.ssl_sni, after \(Self.exampleInspectDelay)"
+        : "add \(Self.exampleInspectDelay)"
+      violation.grade = isCertain ? nil : Self.raceConditionGrade
       violation.cause = violation.label
       return violation
     }

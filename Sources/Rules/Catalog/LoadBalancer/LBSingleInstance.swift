@@ -46,7 +46,7 @@ struct LBSingleInstance: Rule {
     guard cluster.stated.balancersStatedAt != nil, cluster.endpointNode == nil,
       cluster.apiServers.count >= 2 || !cluster.isControlPlaneComplete
     else { return [] }
-    let door = clientPath(cluster)
+    let door = clientFacingBalancers(cluster)
     guard let balancer = door.first, balancer.kind.isSelfHosted,
       door.dropFirst().allSatisfy({ balancer.program != nil && $0.program == balancer.program })
     else { return [] }
@@ -76,7 +76,7 @@ struct LBSingleInstance: Rule {
 
   /// Returns the load balancers that clients depend on: those that hold the endpoint's VIP if there
   /// are several VIPs, or else all of them.
-  private func clientPath(_ cluster: Cluster) -> [LoadBalancer] {
+  private func clientFacingBalancers(_ cluster: Cluster) -> [LoadBalancer] {
     let addresses = Set(cluster.balancers.compactMap(\.vip?.value))
     guard addresses.count > 1, let endpoint = cluster.endpoint else { return cluster.balancers }
     let host = HostPort.parse(endpoint.value)?.host ?? endpoint.value

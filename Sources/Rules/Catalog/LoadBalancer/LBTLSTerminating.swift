@@ -2,10 +2,10 @@ import ClusterModel
 import Syntax
 
 struct LBTLSTerminating: Rule {
-  private static let closed = Grade.refused.only("if no client can connect")
+  private static let connectionFailure = Grade.refused.only("if no client can connect")
 
   static let about = RuleMetadata(
-    name: "lb-tls-terminating", category: .loadBalancer, grades: [.warning, closed],
+    name: "lb-tls-terminating", category: .loadBalancer, grades: [.warning, connectionFailure],
     summary: "A load balancer terminates TLS instead of passing it through to the API servers.",
     rationale: """
       Kubelets and kubeadm's kubeconfig files authenticate with client certificates, which are visible \
@@ -31,7 +31,7 @@ struct LBTLSTerminating: Rule {
         fixed: ExampleLoadBalancer.haproxy("mode tcp", "server m1 10.0.0.1:6443 check").replacing(
           "  bind", with: "  mode tcp\n  bind")),
       .bad(
-        ExampleLoadBalancer.besideWeb("mode ⟦http⟧", "server m1 10.0.0.1:6443 check"),
+        ExampleLoadBalancer.haproxyWithWebBackend("mode ⟦http⟧", "server m1 10.0.0.1:6443 check"),
         file: "haproxy.cfg"),
       .bad(
         ExampleLoadBalancer.haproxy("mode ⟦http⟧", "server m1 10.0.0.1:6443 check").replacing(
@@ -81,11 +81,13 @@ struct LBTLSTerminating: Rule {
     view.cluster.balancers.indices.compactMap { index in
       let balancer = view.cluster.balancers[index]
       guard let sign = balancer.mismatch?.span ?? balancer.endsTLS?.span,
-        balancer.mismatch?.value.isClosed != true,
+        balancer.mismatch?.value.blocksConnections != true,
         !balancer.listedBackends.isEmpty || balancer.kind == .cloud
       else { return nil }
       var violation = Violation(
-        "\(balancer.name) " + (balancer.mismatch.map { Self.closed($0.value) } ?? ends(balancer)),
+        "\(balancer.name) "
+          + (balancer.mismatch.map { Self.connectionFailure($0.value) }
+            ?? tlsTerminationPhrase(balancer)),
         at: sign)
       let announces = balancer.mismatch?.value == .announces
       let awaits = balancer.mismatch?.value == .awaitsHeader
@@ -96,7 +98,7 @@ struct LBTLSTerminating: Rule {
       violation.help =
         awaits || announces
         ? "disable the PROXY protocol" : "use TLS passthrough" + Self.passthroughHint(balancer)
-      if balancer.mismatch != nil { violation.grade = Self.closed }
+      if balancer.mismatch != nil { violation.grade = Self.connectionFailure }
       let isDoubled = balancer.mismatch?.value == .wrapsTwice
       if isDoubled || announces || balancer.endsTLS?.value == "http" {
         let title =
@@ -121,7 +123,7 @@ struct LBTLSTerminating: Rule {
     }
   }
 
-  private static func closed(_ mismatch: ConnectionFault) -> String {
+  private static func connectionFailure(_ mismatch: ConnectionFault) -> String {
     switch mismatch {
     case .readsPlain: "expects plain HTTP but clients use TLS, so every request fails"
     case .sendsPlain:
@@ -136,7 +138,7 @@ struct LBTLSTerminating: Rule {
     }
   }
 
-  private func ends(_ balancer: LoadBalancer) -> String {
+  private func tlsTerminationPhrase(_ balancer: LoadBalancer) -> String {
     let sign = balancer.endsTLS?.value.lowercased() ?? ""
     let isTLS = ["ssl", "tls", "https", "terminated_https"].contains(sign)
     return "\(isTLS ? "terminates TLS" : "proxies HTTP instead of passing TLS through")"

@@ -3,10 +3,11 @@ import FaultTolerance
 import Syntax
 
 struct KCPMaxSurge: Rule {
-  private static let bare = Grade.weakness.only("if 3 replicas shrink to 2 during a rollout")
+  private static let shrinksToTwoGrade = Grade.warningExceptInLab.only(
+    "if 3 replicas shrink to 2 during a rollout")
 
   static let about = RuleMetadata(
-    name: "kcp-max-surge", category: .maintenance, grades: [.refused, bare],
+    name: "kcp-max-surge", category: .maintenance, grades: [.refused, shrinksToTwoGrade],
     summary: "A KubeadmControlPlane's maxSurge is invalid or leaves no redundancy in a rollout.",
     rationale: """
       Cluster API replaces control-plane machines one at a time. With maxSurge 1 it creates the new \
@@ -61,7 +62,7 @@ struct KCPMaxSurge: Rule {
       }
       var violation = Violation("maxSurge \(surge.value)\(fault)", at: surge.span)
       violation.help = "set maxSurge to 1, and allow capacity for one extra machine"
-      violation.grade = isBare ? Self.bare : nil
+      violation.grade = isBare ? Self.shrinksToTwoGrade : nil
       violation.setFix(
         "set maxSurge to 1", safety: isBare ? .suggestion : .safe, [.replaceText(surge.span, "1")])
       return violation

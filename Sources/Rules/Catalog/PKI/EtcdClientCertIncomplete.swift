@@ -3,13 +3,14 @@ import Syntax
 
 struct EtcdClientCertIncomplete: Rule {
   private static let kubeadmWithoutCA = Grade.refused.only("if a kubeadm config has no CA")
-  private static let withoutCA = Grade.flaw.only(
+  private static let missingCAGrade = Grade.alwaysWarning.only(
     "if any other config has no CA, or an https endpoint has none of the three")
 
   static let about = RuleMetadata(
     name: "etcd-client-cert-incomplete", category: .pki,
     grades: [
-      .refused.only("if only the certificate or only the key is set"), kubeadmWithoutCA, withoutCA,
+      .refused.only("if only the certificate or only the key is set"), kubeadmWithoutCA,
+      missingCAGrade,
     ],
     summary: "An API server is missing the CA, client certificate or key for etcd.",
     rationale: """
@@ -48,7 +49,7 @@ struct EtcdClientCertIncomplete: Rule {
         file: "kubeadm.yaml"),
       .good(
         ExampleCluster.external(
-          ExampleCluster.everyMember,
+          ExampleCluster.allMembersFlag,
           "etcd-cafile: /etc/etcd/ca.crt", "etcd-certfile: /etc/etcd/client.crt",
           "etcd-keyfile: /etc/etcd/client.key")),
       .good(
@@ -64,7 +65,7 @@ struct EtcdClientCertIncomplete: Rule {
     view.cluster.invocations(of: .apiServer).compactMap { violation($0, view) }
   }
 
-  private static let authority = "etcd-cafile"
+  private static let caFileFlag = "etcd-cafile"
   private static let certificate = "etcd-certfile"
   private static let key = "etcd-keyfile"
 
@@ -76,26 +77,26 @@ struct EtcdClientCertIncomplete: Rule {
     let (certificate, key) = (file(Self.certificate), file(Self.key))
     if let half = certificate ?? key, certificate == nil || key == nil {
       // Flags after a truncated command never reach the process, so the pair really is incomplete.
-      guard invocation.incompleteness == nil || view.cluster.isTruncated(invocation) else {
+      guard invocation.incompletenessReason == nil || view.cluster.isTruncated(invocation) else {
         return nil
       }
       let missing = certificate == nil ? Self.certificate : Self.key
-      var violation = lack(
+      var violation = missingPartnerViolation(
         of: missing, beside: half,
         "--\(half.flag.name) is set without --\(missing), so the API server will not start", view)
-      violation.stops = [invocation]
+      violation.failingInvocations = [invocation]
       return violation
     }
-    guard invocation.incompleteness == nil, file(Self.authority) == nil else { return nil }
+    guard invocation.incompletenessReason == nil, file(Self.caFileFlag) == nil else { return nil }
     if let certificate {
       let isKubeadm = view.cluster.flagSets[certificate.flagSet].format == .kubeadm
       let effect =
         isKubeadm
         ? "kubeadm rejects the config" : "only the system CAs can verify etcd"
-      var violation = lack(
-        of: Self.authority, beside: certificate,
-        "the etcd client certificate is set without --\(Self.authority), so \(effect)", view)
-      violation.grade = isKubeadm ? Self.kubeadmWithoutCA : Self.withoutCA
+      var violation = missingPartnerViolation(
+        of: Self.caFileFlag, beside: certificate,
+        "the etcd client certificate is set without --\(Self.caFileFlag), so \(effect)", view)
+      violation.grade = isKubeadm ? Self.kubeadmWithoutCA : Self.missingCAGrade
       return violation
     }
     guard view.isOnCommandLine(invocation), let anchor = invocation.anchor,
@@ -107,13 +108,13 @@ struct EtcdClientCertIncomplete: Rule {
       of: view.title(ofFlagSet: invocation.layers.last ?? 0), at: anchor)
     violation.related = [.init("https endpoint", at: endpoint.span)]
     violation.notes = ["etcd rejects the connection if it requires client certificates"]
-    violation.grade = Self.withoutCA
-    violation.help = "set --\(Self.authority), --\(Self.certificate) and --\(Self.key)"
+    violation.grade = Self.missingCAGrade
+    violation.help = "set --\(Self.caFileFlag), --\(Self.certificate) and --\(Self.key)"
     return violation
   }
 
   /// Returns a violation for a flag that is set without the flag that it requires.
-  private func lack(
+  private func missingPartnerViolation(
     of missing: String, beside given: (flag: Flag, flagSet: Int), _ what: String,
     _ view: ClusterView
   ) -> Violation {

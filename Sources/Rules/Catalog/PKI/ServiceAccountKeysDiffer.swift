@@ -19,14 +19,15 @@ struct ServiceAccountKeysDiffer: Rule {
       "kubernetes.io/docs/setup/best-practices/certificates: sa.key and sa.pub",
     ],
     examples: [
-      .bad(keys(one, two), file: "up.sh"), .good(keys(one, one), file: "up.sh"),
+      .bad(keys(firstExampleKey, secondExampleKey), file: "up.sh"),
+      .good(keys(firstExampleKey, firstExampleKey), file: "up.sh"),
     ])
 
-  private static let one = """
+  private static let firstExampleKey = """
     MFwwDQYJKoZIhvcNAQEBBQADSwAwSAJBALkw38aD8LPbUVAgnJGsQFGtCe0PkQJ9
     5liFnR1/l8causglngCufbAatN1vXsFUIMFhLFgmwBCK0KJ+ux7ZWRECAwEAAQ==
     """
-  private static let two = """
+  private static let secondExampleKey = """
     MFwwDQYJKoZIhvcNAQEBBQADSwAwSAJBALts6aPIHZmoaMy+T9HMYgxWwSLtv6yC
     D99KO5r0ylKrU8hsc/XASrz2/98Am01zSF7ROiTS9L8L2PPUyE5UC2MCAwEAAQ==
     """

@@ -2,14 +2,14 @@ import ClusterModel
 
 struct EtcdBootstrapStateWrong: Rule {
   private static let stateFlag = "initial-cluster-state"
-  private static let states = ["new", "existing"]
+  private static let validStates = ["new", "existing"]
   /// The mutually exclusive ways to find peers (etcd server/embed/config.go `Validate`).
-  private static let ways = [
+  private static let bootstrapFlags = [
     "initial-cluster", "discovery", "discovery-srv", "discovery-endpoints",
   ]
 
   /// The discovery flags that etcd rejects with the state `existing`. DNS discovery is allowed.
-  private static let services = ["discovery", "discovery-endpoints"]
+  private static let discoveryFlags = ["discovery", "discovery-endpoints"]
 
   static let about = RuleMetadata(
     name: "etcd-bootstrap-state-wrong", category: .quorum, grades: [.refused],
@@ -48,13 +48,13 @@ struct EtcdBootstrapStateWrong: Rule {
 
   func violations(in view: ClusterView) -> [Violation] {
     view.cluster.invocations(of: .etcd).compactMap { invocation in
-      wrongState(invocation, view) ?? severalWays(invocation, view)
+      invalidStateViolation(invocation, view) ?? conflictingBootstrapViolation(invocation, view)
     }
   }
 
-  private func wrongState(_ invocation: Invocation, _ view: ClusterView) -> Violation? {
+  private func invalidStateViolation(_ invocation: Invocation, _ view: ClusterView) -> Violation? {
     guard let (flag, set) = invocation.flag(Self.stateFlag), let text = flag.text,
-      !Self.states.contains(text)
+      !Self.validStates.contains(text)
     else { return nil }
     var violation = Violation(
       "invalid value `\(text)` for --\(Self.stateFlag), so etcd will not start",
@@ -64,7 +64,7 @@ struct EtcdBootstrapStateWrong: Rule {
     violation.subject = ElectingComponent.subject(of: invocation)
     violation.additionalSubjects = [FlagKind.subject(flagSet: set, name: Self.stateFlag)]
     let meant = text.lowercased().filter { !$0.isWhitespace }
-    if Self.states.contains(meant) {
+    if Self.validStates.contains(meant) {
       violation.setFix(
         "set --\(Self.stateFlag) to \(meant)", safety: .safe,
         [.setFlag(flagSet: set, name: Self.stateFlag, value: meant)])
@@ -72,8 +72,10 @@ struct EtcdBootstrapStateWrong: Rule {
     return violation
   }
 
-  private func severalWays(_ invocation: Invocation, _ view: ClusterView) -> Violation? {
-    let given = Self.ways.compactMap { name -> Flag? in
+  private func conflictingBootstrapViolation(_ invocation: Invocation, _ view: ClusterView)
+    -> Violation?
+  {
+    let given = Self.bootstrapFlags.compactMap { name -> Flag? in
       invocation.flag(name).flatMap { $0.flag.text.map(\.isEmpty) == false ? $0.flag : nil }
     }
     let joins = invocation.flag(Self.stateFlag)?.flag.text == "existing"
@@ -87,7 +89,7 @@ struct EtcdBootstrapStateWrong: Rule {
         at: last.valueSpan)
       violation.related = given.dropLast().map { .init("--\($0.name) set here", at: $0.valueSpan) }
       violation.help = "keep only one of these flags"
-    } else if joins, Self.services.contains(last.name) {
+    } else if joins, Self.discoveryFlags.contains(last.name) {
       violation = Violation(
         "\(names) cannot be used to join an existing cluster, so etcd will not start", of: title,
         at: last.valueSpan)

@@ -1,12 +1,12 @@
 import ClusterModel
 
 struct EtcdDuplicateMemberName: Rule {
-  private static let unnamed = Grade.warning.only(
+  private static let defaultName = Grade.warning.only(
     "a member has etcd's default name, `default`")
 
   static let about = RuleMetadata(
     name: "etcd-duplicate-member-name", category: .quorum,
-    grades: [.refused.only("two members have the same name"), unnamed],
+    grades: [.refused.only("two members have the same name"), defaultName],
     summary: "Two etcd members have the same name, or a member has the default name.",
     rationale: """
       An etcd member finds itself in the member list by name. With a duplicate name, the members \
@@ -36,14 +36,17 @@ struct EtcdDuplicateMemberName: Rule {
         guard member.isNameStated else { return nil }
         if case .namedByEndpoints = etcd.membership { return nil }
         guard let other = first.updateValue(member, forKey: member.name) else {
-          return etcd.members.count > 1 && member.name == "default" ? unnamed(etcd, member) : nil
+          return etcd.members.count > 1 && member.name == "default"
+            ? defaultName(etcd, member) : nil
         }
-        return duplicate(etcd, member, other)
+        return duplicateNameViolation(etcd, member, other)
       }
     }
   }
 
-  private func duplicate(_ etcd: EtcdCluster, _ member: Member, _ other: Member) -> Violation {
+  private func duplicateNameViolation(_ etcd: EtcdCluster, _ member: Member, _ other: Member)
+    -> Violation
+  {
     var violation = Violation(
       "two members are named `\(member.name)`, so one of them can fail to restart",
       of: etcd.title, at: member.span)
@@ -58,12 +61,12 @@ struct EtcdDuplicateMemberName: Rule {
     return violation
   }
 
-  private func unnamed(_ etcd: EtcdCluster, _ member: Member) -> Violation {
+  private func defaultName(_ etcd: EtcdCluster, _ member: Member) -> Violation {
     var violation = Violation(
       "a member has the default name `default`, which every unnamed member shares", of: etcd.title,
       at: member.span)
     violation.help = "give the member a unique name, such as its hostname"
-    violation.grade = Self.unnamed
+    violation.grade = Self.defaultName
     return violation
   }
 }

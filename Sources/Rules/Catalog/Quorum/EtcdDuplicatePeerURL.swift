@@ -26,8 +26,8 @@ struct EtcdDuplicatePeerURL: Rule {
           "    - {name: e3, peerURL: \"https://10.0.0.3:2380\"}")),
       .bad(
         ExampleText.etcdPods(
-          ["--name=e1", copied, "--initial-advertise-peer-urls=http://10.0.0.1:2380"],
-          ["--name=e1", copied, "--initial-advertise-peer-urls=⟦http://10.0.0.1:2380⟧"]),
+          ["--name=e1", copiedConfig, "--initial-advertise-peer-urls=http://10.0.0.1:2380"],
+          ["--name=e1", copiedConfig, "--initial-advertise-peer-urls=⟦http://10.0.0.1:2380⟧"]),
         file: "etcd.yaml"),
       .bad(
         ExampleText.etcdPods(
@@ -38,15 +38,15 @@ struct EtcdDuplicatePeerURL: Rule {
           ]), file: "etcd.yaml"),
     ])
 
-  private static let copied =
+  private static let copiedConfig =
     "--initial-cluster=e1=http://10.0.0.1:2380,e2=http://10.0.0.2:2380,e3=http://10.0.0.3:2380"
 
   func violations(in view: ClusterView) -> [Violation] {
-    let copied = copied(in: view)
-    let stopped = copied.flatMap(\.stops)
-    return listed(in: view) + copied
-      + misplaced(in: view).filter { violation in
-        !violation.stops.contains { new in stopped.contains { $0 === new } }
+    let copiedConfig = copiedConfig(in: view)
+    let stopped = copiedConfig.flatMap(\.failingInvocations)
+    return memberListViolations(in: view) + copiedConfig
+      + foreignAddressViolations(in: view).filter { violation in
+        !violation.failingInvocations.contains { new in stopped.contains { $0 === new } }
       }
   }
 
@@ -58,7 +58,7 @@ struct EtcdDuplicatePeerURL: Rule {
     let isForPeers: Bool
     /// The strength of the evidence that this machine owns the address: its other URLs use the
     /// address, and the member is named after the machine.
-    let weight: Int
+    let ownershipScore: Int
 
     var key: String { "\(HostName.key(url.value.host)) \(url.value.port)" }
 
@@ -76,7 +76,7 @@ struct EtcdDuplicatePeerURL: Rule {
           let votes = hosts.count { $0.contains(url.value.host) }
           return Listener(
             invocation: invocation, machine: machine, url: url, isForPeers: name == flags[0],
-            weight: 2 * votes + (isNamedAfterMachine ? 1 : 0))
+            ownershipScore: 2 * votes + (isNamedAfterMachine ? 1 : 0))
         }
       }
     }
@@ -84,14 +84,14 @@ struct EtcdDuplicatePeerURL: Rule {
 
   /// Finds members that fail to start because they listen on another machine's address, or use one
   /// port for both clients and peers.
-  private func misplaced(in view: ClusterView) -> [Violation] {
+  private func foreignAddressViolations(in view: ClusterView) -> [Violation] {
     // If the cluster's live state is known, it takes precedence over what the flags suggest.
     guard view.cluster.stated.outages == nil else { return [] }
     let all = view.cluster.invocations(of: .etcd).flatMap { Listener.all(of: $0, view) }
     var stopped: [Invocation] = []
     return Dictionary(grouping: all, by: \.key).sorted { $0.key < $1.key }.flatMap {
       _, group -> [Violation] in
-      let owner = group.max { $0.weight < $1.weight } ?? group[0]
+      let owner = group.max { $0.ownershipScore < $1.ownershipScore } ?? group[0]
       let isAddress = IPAddress.parse(owner.url.value.host).map { !$0.isUnspecified } ?? false
       return group.compactMap { listener -> Violation? in
         // A machine named after this address, such as `10.0.0.1-2`, is the owner listed again.
@@ -119,14 +119,14 @@ struct EtcdDuplicatePeerURL: Rule {
           isOther
           ? "listen on an address of \(listener.machine)"
           : "use port 2379 in --listen-client-urls and 2380 in --listen-peer-urls"
-        violation.stops = [listener.invocation]
+        violation.failingInvocations = [listener.invocation]
         return violation
       }
     }.sorted { $0.span < $1.span }
   }
 
   /// Finds machines that run etcd with a copy of another machine's name and peer URL.
-  private func copied(in view: ClusterView) -> [Violation] {
+  private func copiedConfig(in view: ClusterView) -> [Violation] {
     struct Copy {
       let invocation: Invocation
       let machine: String
@@ -160,12 +160,12 @@ struct EtcdDuplicatePeerURL: Rule {
       violation.related = [.init("peer URL of \(owner.machine)", at: owner.url.span)]
       violation.related += copies.dropFirst().map { .init("also used here", at: $0.url.span) }
       violation.help = "set a unique --name and --initial-advertise-peer-urls on each machine"
-      violation.stops = copies.map(\.invocation)
+      violation.failingInvocations = copies.map(\.invocation)
       return violation
     }.sorted { $0.span < $1.span }
   }
 
-  private func listed(in view: ClusterView) -> [Violation] {
+  private func memberListViolations(in view: ClusterView) -> [Violation] {
     view.cluster.etcdClusters.flatMap { etcd -> [Violation] in
       var owners: [String: (member: Member, url: Span)] = [:]
       return etcd.members.flatMap { member in

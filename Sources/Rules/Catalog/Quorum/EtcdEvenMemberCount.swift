@@ -2,12 +2,12 @@ import ClusterModel
 import FaultTolerance
 
 struct EtcdEvenMemberCount: Rule {
-  private static let fewest = 4
-  private static let supported = Grade.advice.only(
+  private static let smallestReportedCount = 4
+  private static let openShiftGrade = Grade.advice.only(
     "OpenShift, which supports 4 control-plane nodes")
 
   static let about = RuleMetadata(
-    name: "etcd-even-member-count", category: .quorum, grades: [.warning, supported],
+    name: "etcd-even-member-count", category: .quorum, grades: [.warning, openShiftGrade],
     summary: "etcd has an even number of voting members, which adds no fault tolerance.",
     rationale: """
       Quorum is a majority of the voting members. Four members need 3 for quorum and tolerate 1 \
@@ -32,16 +32,16 @@ struct EtcdEvenMemberCount: Rule {
   func violations(in view: ClusterView) -> [Violation] {
     view.checkEachEtcdCluster { etcd in
       let count = etcd.voters.count
-      guard count >= Self.fewest, count.isMultiple(of: 2) else { return [] }
+      guard count >= Self.smallestReportedCount, count.isMultiple(of: 2) else { return [] }
       var violation = Violation(
-        "\(count) \(etcd.memberNoun)s\(etcd.countedBy) tolerate only "
+        "\(count) \(etcd.memberNoun)s\(etcd.countSourcePhrase) tolerate only "
           + "\(Words.counted(etcd.tolerance, "failure")), the same as \(count - 1) members",
         of: etcd.title, at: etcd.statedAt)
       violation.label = "quorum is \(etcd.quorum) of \(count)"
       violation.help =
         "run \(count + 1) members to tolerate \(count / 2) failures, or scale down to \(count - 1)"
       if count == 4, view.cluster.formats.contains(.openShift) {
-        violation.grade = Self.supported
+        violation.grade = Self.openShiftGrade
       }
       return [violation]
     }

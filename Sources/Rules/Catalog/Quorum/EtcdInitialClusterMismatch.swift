@@ -2,11 +2,12 @@ import ClusterModel
 import Syntax
 
 struct EtcdInitialClusterMismatch: Rule {
-  private static let joining = Grade.flaw.only(
+  private static let joiningMemberGrade = Grade.alwaysWarning.only(
     "a joining member, which uses the list only until it has data")
 
   static let about = RuleMetadata(
-    name: "etcd-initial-cluster-mismatch", category: .quorum, grades: [.refused, joining],
+    name: "etcd-initial-cluster-mismatch", category: .quorum,
+    grades: [.refused, joiningMemberGrade],
     summary:
       "An etcd member is missing from its --initial-cluster, or the members' lists differ.",
     rationale: """
@@ -78,7 +79,7 @@ struct EtcdInitialClusterMismatch: Rule {
     }
 
     /// Whether the member is known to bootstrap a new cluster.
-    var isNew: Bool {
+    var bootstrapsNewCluster: Bool {
       invocation.text("initial-cluster-state", default: "new").value == "new"
     }
 
@@ -96,25 +97,30 @@ struct EtcdInitialClusterMismatch: Rule {
   }
 
   /// The subject of findings that compare the lists of all members.
-  private static let lists = "etcd members"
+  private static let listComparisonSubject = "etcd members"
 
   func violations(in view: ClusterView) -> [Violation] {
     let configured = view.cluster.invocations(of: .etcd).filter { $0.machine != nil }
       .compactMap { ConfiguredMember($0, view) }
     let own = configured.map { member in
       var violation =
-        missingSelf(member, view) ?? copiedName(member, view) ?? otherAddress(member, view)
+        missingOwnEntryViolation(member, view) ?? copiedNameViolation(member, view)
+        ?? peerURLMismatchViolation(member, view)
         ?? omittedMembers(member, view)
       violation?.subject = ElectingComponent.subject(of: member.invocation)
-      if violation?.grade == nil { violation?.additionalSubjects += [member.subject, Self.lists] }
+      if violation?.grade == nil {
+        violation?.additionalSubjects += [member.subject, Self.listComparisonSubject]
+      }
       return violation
     }
     // A member with a fault in its own entry would otherwise be reported again as differing.
     let others = zip(configured, own).filter { $1 == nil }.map(\.0)
-    return own.compactMap(\.self) + (differing(others).map { [$0] } ?? [])
+    return own.compactMap(\.self) + (differingListsViolation(others).map { [$0] } ?? [])
   }
 
-  private func missingSelf(_ configured: ConfiguredMember, _ view: ClusterView) -> Violation? {
+  private func missingOwnEntryViolation(_ configured: ConfiguredMember, _ view: ClusterView)
+    -> Violation?
+  {
     guard let name = configured.name.value, configured.own == nil else { return nil }
     let names = configured.list.entries.map(\.name.value).joined(separator: ", ")
     var violation = Violation(
@@ -129,7 +135,9 @@ struct EtcdInitialClusterMismatch: Rule {
   }
 
   /// Reports a name with the URLs of two machines, when another name has only one machine.
-  private func copiedName(_ configured: ConfiguredMember, _ view: ClusterView) -> Violation? {
+  private func copiedNameViolation(_ configured: ConfiguredMember, _ view: ClusterView)
+    -> Violation?
+  {
     func hosts(_ entry: InitialCluster.Entry) -> Int {
       Set(entry.urls.compactMap { EndpointURL.parse($0.value)?.host }).count
     }
@@ -141,27 +149,29 @@ struct EtcdInitialClusterMismatch: Rule {
       of: configured.title, at: copied.span)
     violation.related = copied.urls.dropFirst().map { .init("same name used here", at: $0.span) }
     violation.help = "give each member a unique name in --initial-cluster"
-    violation.grade = Self.joining
+    violation.grade = Self.joiningMemberGrade
     violation.additionalSubjects = [view.cluster.etcd.subject]
     return violation
   }
 
   /// Reports an advertised peer URL that differs from the member's entry. Only IP addresses are
   /// compared, because a hostname could resolve to either.
-  private func otherAddress(_ configured: ConfiguredMember, _ view: ClusterView) -> Violation? {
+  private func peerURLMismatchViolation(_ configured: ConfiguredMember, _ view: ClusterView)
+    -> Violation?
+  {
     guard let own = configured.own, own.urls.allSatisfy({ FlagKind.isEtcdURL($0.value) }),
       let (flag, _) = configured.invocation.flag("initial-advertise-peer-urls"),
       case let advertised = view.items(of: flag), !advertised.isEmpty,
       advertised.allSatisfy({ FlagKind.isEtcdURL($0.value) }),
-      (advertised + own.urls).allSatisfy({ isAddress($0.value) }),
+      (advertised + own.urls).allSatisfy({ hasIPAddress($0.value) }),
       Set(advertised.map { InitialCluster.key($0.value) })
         != Set(own.urls.map { InitialCluster.key($0.value) })
     else { return nil }
     var violation = Violation(
       "\(own.name.value)'s advertised peer URL differs from --initial-cluster, so it "
-        + (configured.isNew ? "will not start" : "cannot join or be reached"),
+        + (configured.bootstrapsNewCluster ? "will not start" : "cannot join or be reached"),
       of: configured.title, at: flag.valueSpan)
-    violation.grade = configured.isNew ? nil : Self.joining
+    violation.grade = configured.bootstrapsNewCluster ? nil : Self.joiningMemberGrade
     violation.related = own.urls.map { .init("peer URL of \(own.name.value)", at: $0.span) }
     violation.help = "use the same URLs in --initial-advertise-peer-urls and --initial-cluster"
     violation.additionalSubjects = own.urls.map { InitialCluster.key($0.value) }
@@ -185,12 +195,13 @@ struct EtcdInitialClusterMismatch: Rule {
     // The URLs belong to an entry that no other member uses, so the name is what was copied.
     var named = Violation(
       "the member is named \(own.name.value) but has the peer URL of \(right), so it "
-        + (configured.isNew ? "will not start" : "cannot join"), of: configured.title,
+        + (configured.bootstrapsNewCluster ? "will not start" : "cannot join"),
+      of: configured.title,
       at: name.valueSpan)
     named.related = [.init("peer URL of \(right)", at: flag.valueSpan)]
     named.grade = violation.grade
     named.help = "set --name to \(right)"
-    if configured.isNew, !view.isShared(flagSet: set) {
+    if configured.bootstrapsNewCluster, !view.isShared(flagSet: set) {
       named.setFix(
         "set --name to \(right)", safety: .safe,
         [.setFlag(flagSet: set, name: "name", value: right)])
@@ -201,7 +212,9 @@ struct EtcdInitialClusterMismatch: Rule {
   /// Reports a member that was added but never started, and whose list omits existing members.
   private func omittedMembers(_ configured: ConfiguredMember, _ view: ClusterView) -> Violation? {
     let members = view.cluster.etcd.members
-    guard !configured.isNew, let own = configured.own, members.allSatisfy({ $0.id != nil }) else {
+    guard !configured.bootstrapsNewCluster, let own = configured.own,
+      members.allSatisfy({ $0.id != nil })
+    else {
       return nil
     }
     let listed = Set(configured.list.members.values.joined())
@@ -224,19 +237,19 @@ struct EtcdInitialClusterMismatch: Rule {
     return violation
   }
 
-  private func isAddress(_ url: String) -> Bool {
+  private func hasIPAddress(_ url: String) -> Bool {
     EndpointURL.parse(url).map { IPAddress.parse($0.host) != nil } ?? false
   }
 
   /// Reports members of a new cluster whose lists differ. Single-entry lists are skipped, because
   /// the first member of a growing cluster has one.
-  private func differing(_ configured: [ConfiguredMember]) -> Violation? {
-    let new = configured.filter { $0.isNew && $0.list.entries.count > 1 }
+  private func differingListsViolation(_ configured: [ConfiguredMember]) -> Violation? {
+    let new = configured.filter { $0.bootstrapsNewCluster && $0.list.entries.count > 1 }
     let right = own(new)
     let wanted = right.mapValues { Set($0.urls.map { InitialCluster.key($0.value) }) }
     guard let first = new.first(where: { $0.list.members == wanted }) ?? new.first,
       let other = new.first(where: { $0.list.members != first.list.members })
-    else { return otherToken(new) }
+    else { return tokenMismatchViolation(new) }
     var violation = Violation(
       "--initial-cluster differs from the list on \(first.invocation.machine ?? "another member"), "
         + "so the members reject each other at bootstrap", of: other.title, at: other.list.span)
@@ -244,14 +257,14 @@ struct EtcdInitialClusterMismatch: Rule {
     violation.notes = difference(first.list.members, other.list.members)
     violation.help = "set the same --initial-cluster on all members"
     violation.fix = fix(new, right, wanted)
-    violation.subject = Self.lists
+    violation.subject = Self.listComparisonSubject
     violation.additionalSubjects = [other.subject]
     return violation
   }
 
   /// Reports a member whose token differs from the majority's. The cluster ID derives from the
   /// token.
-  private func otherToken(_ new: [ConfiguredMember]) -> Violation? {
+  private func tokenMismatchViolation(_ new: [ConfiguredMember]) -> Violation? {
     let tokens = new.map { member in
       ReplicaFlag(
         name: member.invocation.machine ?? "etcd", invocation: member.invocation,

@@ -3,13 +3,13 @@ import FaultTolerance
 import Syntax
 
 struct EtcdLearnerCounted: Rule {
-  private static let useless = Grade.error.only("the voting members tolerate no failures")
+  private static let noToleranceGrade = Grade.error.only("the voting members tolerate no failures")
   /// etcd's `DefaultMaxLearners` (server/etcdserver/api/membership/cluster_opts.go). The limit is
   /// not configurable before 3.6.
-  private static let standardLimit = 1
+  private static let defaultMaxLearners = 1
 
   static let about = RuleMetadata(
-    name: "etcd-learner-counted", category: .quorum, grades: [.warning, useless],
+    name: "etcd-learner-counted", category: .quorum, grades: [.warning, noToleranceGrade],
     summary: "An etcd learner has not been promoted, which reduces fault tolerance.",
     rationale: """
       A learner replicates data but does not vote. It is meant to be promoted within minutes of \
@@ -38,7 +38,7 @@ struct EtcdLearnerCounted: Rule {
 
   func violations(in view: ClusterView) -> [Violation] {
     view.countedEtcdClusters.flatMap { etcd in
-      [counted(etcd, in: view.cluster), tooMany(etcd, view)].compactMap(\.self)
+      [counted(etcd, in: view.cluster), tooManyLearnersViolation(etcd, view)].compactMap(\.self)
     }
   }
 
@@ -48,14 +48,14 @@ struct EtcdLearnerCounted: Rule {
     }
     let voters = etcd.voters.count
     // The tolerance after promotion. A member that never started raises the quorum but cannot vote.
-    let after = etcd.members.count(where: \.isThere) - EtcdCluster.quorum(of: etcd.members.count)
+    let after = etcd.members.count(where: \.canVote) - EtcdCluster.quorum(of: etcd.members.count)
     guard after > etcd.tolerance else { return nil }
     var violation = Violation(
       "only \(voters) of \(etcd.members.count) members vote, so the cluster tolerates "
         + "\(Words.counted(etcd.tolerance, "failure")) instead of \(after)",
       of: etcd.title, at: learner.span)
     violation.label = "learners do not vote"
-    violation.grade = etcd.tolerance == 0 ? Self.useless : nil
+    violation.grade = etcd.tolerance == 0 ? Self.noToleranceGrade : nil
     violation.help =
       promotionHelp(for: learner, in: cluster)
       ?? "run `etcdctl member promote \(learner.id ?? "ID")` once the learner has caught up"
@@ -75,18 +75,18 @@ struct EtcdLearnerCounted: Rule {
       "OpenShift": "oc logs -n openshift-etcd-operator deploy/etcd-operator",
     ]
     let installer =
-      cluster.stated.presence.promoter ?? cluster.formats.compactMap { byFormat[$0] }.first
+      cluster.stated.presence.learnerPromoter ?? cluster.formats.compactMap { byFormat[$0] }.first
     guard let installer, let command = logs[installer] else { return nil }
     return "check that \(learner.name) is running and can reach the other members (`\(command)`); "
       + "\(installer) promotes a learner automatically once it has caught up"
   }
 
-  private func tooMany(_ etcd: EtcdCluster, _ view: ClusterView) -> Violation? {
+  private func tooManyLearnersViolation(_ etcd: EtcdCluster, _ view: ClusterView) -> Violation? {
     let learners = etcd.members.filter(\.isLearner)
     let limits = view.cluster.invocations(of: .etcd).map {
-      $0.value("max-learners", default: Self.standardLimit) { GoInt.parse($0).map { Int($0) } }
+      $0.value("max-learners", default: Self.defaultMaxLearners) { GoInt.parse($0).map { Int($0) } }
     }
-    let limit = limits.isEmpty ? Self.standardLimit : limits.compactMap(\.value).max()
+    let limit = limits.isEmpty ? Self.defaultMaxLearners : limits.compactMap(\.value).max()
     guard let limit, learners.count > limit, learners.count > 1 else { return nil }
     var violation = Violation(
       "\(learners.count) learners exceed the limit of \(limit)", of: etcd.title,

@@ -1,12 +1,14 @@
 import ClusterModel
 
 struct EtcdSingleMember: Rule {
-  private static let declared = Grade(
+  private static let inSpecGrade = Grade(
     "in a haplan spec", lab: .note, standard: .warning, prod: .error)
-  private static let shared = Grade.error.only("two or more API servers share the member")
+  private static let sharedMemberGrade = Grade.error.only(
+    "two or more API servers share the member")
 
   static let about = RuleMetadata(
-    name: "etcd-single-member", category: .quorum, grades: [.warning, declared, shared],
+    name: "etcd-single-member", category: .quorum,
+    grades: [.warning, inSpecGrade, sharedMemberGrade],
     summary: "etcd has a single member, which is a single point of failure.",
     rationale: """
       If the only member goes down, nothing can be written or scheduled. If its disk is lost, so \
@@ -43,7 +45,7 @@ struct EtcdSingleMember: Rule {
       + alone.dropFirst().filter { !falls($0) }.map { self.violation($0, in: view) }
   }
 
-  private static let writtenByHand: Set<FormatName> = [
+  private static let handWrittenFormats: Set<FormatName> = [
     .haplan, .systemdUnit, .commandLine, .etcdConfig, .environmentFile, .etcdctl, .haproxy, .nginx,
     .keepalived,
   ]
@@ -58,13 +60,13 @@ struct EtcdSingleMember: Rule {
     violation.label = "losing this member blocks \(view.writes(of: etcd))"
     if servers == 1 { violation.notes = ["the control plane also has only 1 API server"] }
     // Installers add members in their own way, so the learner advice does not apply to them.
-    let isByHand = Set(view.cluster.formats).isSubset(of: Self.writtenByHand)
+    let isByHand = Set(view.cluster.formats).isSubset(of: Self.handWrittenFormats)
     violation.help = view.cluster.helpToGrow(
       etcd: "run 3 etcd members to tolerate 1 failure"
         + (isByHand ? "; add each as a learner first" : ""))
     // Installers default to one machine, but a spec shows that the team intends to run just one.
-    let single = view.cluster.formats.contains(.haplan) ? Self.declared : nil
-    violation.grade = servers > 1 ? Self.shared : single
+    let single = view.cluster.formats.contains(.haplan) ? Self.inSpecGrade : nil
+    violation.grade = servers > 1 ? Self.sharedMemberGrade : single
     violation.basis = etcd.basis
     violation.subject = etcd.subject
     return violation

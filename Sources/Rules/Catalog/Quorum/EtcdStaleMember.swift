@@ -2,10 +2,11 @@ import ClusterModel
 import Syntax
 
 struct EtcdStaleMember: Rule {
-  private static let useless = Grade.error.only("the remaining members tolerate no failures")
+  private static let noToleranceGrade = Grade.error.only(
+    "the remaining members tolerate no failures")
 
   static let about = RuleMetadata(
-    name: "etcd-stale-member", category: .quorum, grades: [.warning, useless],
+    name: "etcd-stale-member", category: .quorum, grades: [.warning, noToleranceGrade],
     summary: "An etcd member never started, or its machine no longer exists.",
     rationale: """
       A member that never started, or whose machine is gone, still counts toward quorum, so the \
@@ -43,9 +44,9 @@ struct EtcdStaleMember: Rule {
   func violations(in view: ClusterView) -> [Violation] {
     let etcd = view.cluster.etcd
     guard case .stated = etcd.membership,
-      etcd.members.contains(where: { $0.id != nil || $0.isGone })
+      etcd.members.contains(where: { $0.id != nil || $0.isMachineGone })
     else { return [] }
-    let stale = etcd.members.filter { !$0.isThere }
+    let stale = etcd.members.filter { !$0.canVote }
     return stale.map { violation($0, stale.count { !$0.isLearner }, etcd) }
   }
 
@@ -67,7 +68,7 @@ struct EtcdStaleMember: Rule {
         "quorum is \(etcd.quorum) of \(voters), with \(max(0, voters - staleVoters)) present"
       ]
     }
-    violation.grade = !member.isLearner && left <= 0 ? Self.useless : nil
+    violation.grade = !member.isLearner && left <= 0 ? Self.noToleranceGrade : nil
     // k0s does not report member IDs.
     let host = member.peerURLs.first.flatMap { EndpointURL.parse($0.value)?.host } ?? "ADDRESS"
     let removal =
@@ -78,7 +79,7 @@ struct EtcdStaleMember: Rule {
       : "start the member, or remove it with `\(removal)`"
     violation.subject = "etcd"
     // Other member lists lack this member, which needs no second finding.
-    if member.isGone { violation.additionalSubjects = ["etcd members"] }
+    if member.isMachineGone { violation.additionalSubjects = ["etcd members"] }
     return violation
   }
 }

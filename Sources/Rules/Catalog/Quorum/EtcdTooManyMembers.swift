@@ -2,12 +2,12 @@ import ClusterModel
 
 struct EtcdTooManyMembers: Rule {
   /// The recommended maximum (etcd FAQ, "maximum cluster size").
-  private static let most = 7
-  private static let seven = Grade.advice.only("exactly 7 voting members")
+  private static let recommendedMaximum = 7
+  private static let sevenMembersGrade = Grade.advice.only("exactly 7 voting members")
 
   static let about = RuleMetadata(
     name: "etcd-too-many-members", category: .quorum,
-    grades: [.warning.only("more than 7 voting members"), seven],
+    grades: [.warning.only("more than 7 voting members"), sevenMembersGrade],
     summary: "etcd has more voting members than recommended.",
     rationale: """
       Every write waits for a majority of the members, so larger clusters have slower writes. The \
@@ -29,17 +29,17 @@ struct EtcdTooManyMembers: Rule {
   func violations(in view: ClusterView) -> [Violation] {
     view.checkEachEtcdCluster { etcd in
       let count = etcd.voters.count
-      guard count >= Self.most else { return [] }
-      let isSeven = count == Self.most
+      guard count >= Self.recommendedMaximum else { return [] }
+      let isSeven = count == Self.recommendedMaximum
       var violation = Violation(
         isSeven
           ? "7 \(etcd.memberNoun)s tolerate 3 failures, but 5 are usually enough"
-          : "\(count) \(etcd.memberNoun)s exceed the recommended maximum of \(Self.most), which "
+          : "\(count) \(etcd.memberNoun)s exceed the recommended maximum of \(Self.recommendedMaximum), which "
             + "slows writes",
         of: etcd.title, at: etcd.statedAt)
       violation.label = "every write waits for \(etcd.quorum) of \(count) members"
       violation.help = "run 5 members to tolerate 2 failures, or 7 if you need to tolerate 3"
-      violation.grade = isSeven ? Self.seven : nil
+      violation.grade = isSeven ? Self.sevenMembersGrade : nil
       return [violation]
     }
   }

@@ -40,7 +40,7 @@ struct EtcdTwoMembers: Rule {
     return view.checkEachEtcdCluster { etcd in
       guard etcd.voters.count == 2 else { return [] }
       var violation = Violation(
-        "each of the 2 \(etcd.memberNoun)s\(etcd.countedBy) is a single point of failure"
+        "each of the 2 \(etcd.memberNoun)s\(etcd.countSourcePhrase) is a single point of failure"
           + (view.outageScope(of: etcd) ?? ""),
         of: etcd.title, at: etcd.statedAt)
       violation.label = "quorum is 2 of 2, so losing either blocks \(view.writes(of: etcd))"

@@ -3,11 +3,13 @@ import FaultTolerance
 import Syntax
 
 struct ServersJoinNobody: Rule {
-  private static let ofEtcd = Grade.flaw.only("etcd members that each bootstrap alone")
-  private static let wrongJoinAddress = Grade.refused.only("a server has a wrong join address")
+  private static let etcdMembersGrade = Grade.alwaysWarning.only(
+    "etcd members that each bootstrap alone")
+  private static let wrongJoinAddressGrade = Grade.refused.only("a server has a wrong join address")
 
   static let about = RuleMetadata(
-    name: "servers-join-nobody", category: .quorum, grades: [.warning, ofEtcd, wrongJoinAddress],
+    name: "servers-join-nobody", category: .quorum,
+    grades: [.warning, etcdMembersGrade, wrongJoinAddressGrade],
     summary: "Servers or etcd members do not form a single cluster.",
     rationale: """
       The first server initializes the cluster and the others join it. A server that initializes \
@@ -44,12 +46,12 @@ struct ServersJoinNobody: Rule {
 
   func violations(in view: ClusterView) -> [Violation] {
     let members = view.cluster.invocations(of: .etcd)
-    if !view.cluster.etcd.isComplete, members.count > 1, members.allSatisfy(\.startsAlone) {
+    if !view.cluster.etcd.isComplete, members.count > 1, members.allSatisfy(\.hasNoPeers) {
       var violation = separateClusters(
         members.compactMap { member in
           member.machine.flatMap { machine in member.anchor.map { (machine, $0) } }
         }, "no --initial-cluster lists the other members")
-      violation?.grade = Self.ofEtcd
+      violation?.grade = Self.etcdMembersGrade
       violation?.help =
         "list all members in --initial-cluster on each member that has no data yet"
       return [violation].compactMap(\.self)
@@ -134,7 +136,7 @@ struct ServersJoinNobody: Rule {
           + (right == nil
             ? "the join address is its own address" : "no server accepts joins at this address"),
         at: server.place)
-      violation.grade = Self.wrongJoinAddress
+      violation.grade = Self.wrongJoinAddressGrade
       violation.help = "set the join address to \(right ?? "the address of the first server")"
       if let right {
         violation.setFix(

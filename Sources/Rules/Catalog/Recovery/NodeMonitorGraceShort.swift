@@ -5,12 +5,12 @@ struct NodeMonitorGraceShort: Rule {
   private static let flag = "node-monitor-grace-period"
   /// The time in nanoseconds that client-go takes to detect a dead connection: `readIdleTimeout`
   /// plus `pingTimeout`.
-  private static let deadConnection = 45 * LeaseTimings.second
+  private static let deadConnectionTimeout = 45 * LeaseTimings.second
   private static let first = Release(major: 1, minor: 32)
 
   static let about = RuleMetadata(
     name: "node-monitor-grace-short", category: .recovery,
-    grades: [.caution],
+    grades: [.warningInProd],
     summary: "Nodes turn NotReady before the kubelet can detect a dead connection.",
     rationale: """
       A kubelet takes 45 seconds to detect that its API server is gone. With a shorter grace period, \
@@ -39,7 +39,7 @@ struct NodeMonitorGraceShort: Rule {
         view.isWritten(Self.flag, in: invocation),
         let release = view.release(of: view.cluster.flagSets[set]), release >= Self.first,
         let grace = flag.text.flatMap({ try? GoDuration.parse($0).get() }), grace > 0,
-        grace <= Self.deadConnection
+        grace <= Self.deadConnectionTimeout
       else { return nil }
       var violation = Violation(
         "nodes turn NotReady after \(GoDuration.format(grace)), but a kubelet takes 45s to detect "

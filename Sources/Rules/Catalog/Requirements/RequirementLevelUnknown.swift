@@ -3,10 +3,12 @@ import FaultTolerance
 import Syntax
 
 struct RequirementLevelUnknown: Rule {
-  private static let misspelled = Grade.refused.only("the name is not a known failure-domain type")
+  private static let misspelledGrade = Grade.refused.only(
+    "the name is not a known failure-domain type")
 
   static let about = RuleMetadata(
-    name: "requirement-level-unknown", category: .requirements, grades: [.flaw, misspelled],
+    name: "requirement-level-unknown", category: .requirements,
+    grades: [.alwaysWarning, misspelledGrade],
     summary: "A requirement cannot be checked because failure domains or assumptions are missing.",
     rationale: """
       A zone requirement can be checked only if the zone of each machine is known. If no node, etcd \
@@ -44,11 +46,13 @@ struct RequirementLevelUnknown: Rule {
     return requirements.uncheckable(view.cluster.levels, hasBalancers: hasBalancers).map { entry in
       let isOwn = view.isOwn(requirementAt: entry.span)
       return LevelName.isPlausible(entry.level, in: view.cluster, isOwn: isOwn)
-        ? missing(entry, view) : unknown(entry, view)
-    } + [availability(requirements, view)].compactMap(\.self)
+        ? missingLevelViolation(entry, view) : unknownLevelViolation(entry, view)
+    } + [availabilityViolation(requirements, view)].compactMap(\.self)
   }
 
-  private func missing(_ entry: Requirements.UncheckableRequirement, _ view: ClusterView)
+  private func missingLevelViolation(
+    _ entry: Requirements.UncheckableRequirement, _ view: ClusterView
+  )
     -> Violation
   {
     var violation = view.violation(
@@ -61,7 +65,9 @@ struct RequirementLevelUnknown: Rule {
     return violation
   }
 
-  private func unknown(_ entry: Requirements.UncheckableRequirement, _ view: ClusterView)
+  private func unknownLevelViolation(
+    _ entry: Requirements.UncheckableRequirement, _ view: ClusterView
+  )
     -> Violation
   {
     let meant = LevelName.suggestion(for: entry.level, in: view.cluster)
@@ -70,7 +76,7 @@ struct RequirementLevelUnknown: Rule {
         + (meant.map { "; did you mean \"\($0)\"?" } ?? ""), ofRequirementAt: entry.span)
     violation.help =
       meant.map { "write `\($0)` instead of `\(entry.level)`" } ?? help(entry.level, view.cluster)
-    violation.grade = Self.misspelled
+    violation.grade = Self.misspelledGrade
     return violation
   }
 
@@ -81,7 +87,9 @@ struct RequirementLevelUnknown: Rule {
       + (known.isEmpty ? "" : ", or require \(known) instead")
   }
 
-  private func availability(_ requirements: Requirements, _ view: ClusterView) -> Violation? {
+  private func availabilityViolation(_ requirements: Requirements, _ view: ClusterView)
+    -> Violation?
+  {
     let assessment = view.assessment
     guard let limit = requirements.unavailability, assessment.status(of: .apiWrite) != .down,
       assessment.unavailability(of: .apiWrite) == nil

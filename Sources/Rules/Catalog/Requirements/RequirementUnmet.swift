@@ -35,7 +35,7 @@ struct RequirementUnmet: Rule {
     guard let requirements = view.cluster.stated.requirements else { return [] }
     return requirements.survive.compactMap { survive($0, view) }
       + [
-        maintenance(requirements, view), availability(requirements, view),
+        maintenanceViolation(requirements, view), availability(requirements, view),
         takeover(requirements, view),
       ].compactMap(\.self) + view.upkeepViolations(isMet: false, "is not met")
   }
@@ -46,18 +46,19 @@ struct RequirementUnmet: Rule {
     else { return nil }
     let service = entry.service == .controlPlane ? "the control plane" : entry.service.rawValue
     return violation(
-      "requirement \"\(entry.failures.described)\" is not met: \(reason(witness, service))",
+      "requirement \"\(entry.failures.described)\" is not met: \(failureReason(witness, service))",
       at: entry.span, witness, view)
   }
 
-  private func maintenance(_ requirements: Requirements, _ view: ClusterView) -> Violation? {
+  private func maintenanceViolation(_ requirements: Requirements, _ view: ClusterView) -> Violation?
+  {
     guard let entry = requirements.duringMaintenance,
       case .fails(let witness) = view.assessment.duringMaintenance(
         entry.value, service: .controlPlane)
     else { return nil }
     return violation(
       "requirement \"\(entry.value.described)\" is not met with a node drained: "
-        + reason(witness, "the control plane"), at: entry.span, witness, view)
+        + failureReason(witness, "the control plane"), at: entry.span, witness, view)
   }
 
   private func availability(_ requirements: Requirements, _ view: ClusterView) -> Violation? {
@@ -113,7 +114,7 @@ struct RequirementUnmet: Rule {
     witness.map { "\($0.failureClass.name) \($0.name)" }.joined(separator: " plus ")
   }
 
-  private func reason(_ witness: [Element], _ service: String) -> String {
+  private func failureReason(_ witness: [Element], _ service: String) -> String {
     if witness.isEmpty { return "\(service) is already down with this config" }
     return "losing \(spoken(witness)) takes \(service) down"
   }

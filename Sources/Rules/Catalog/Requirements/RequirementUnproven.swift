@@ -4,7 +4,7 @@ import Syntax
 
 struct RequirementUnproven: Rule {
   static let about = RuleMetadata(
-    name: "requirement-unproven", category: .requirements, grades: [.flaw],
+    name: "requirement-unproven", category: .requirements, grades: [.alwaysWarning],
     summary: "A requirement can be neither confirmed nor refuted, because a fact is missing.",
     rationale: """
       A requirement that was not verified must not look like one that is met. For example, two \
@@ -32,7 +32,8 @@ struct RequirementUnproven: Rule {
     // requirement-level-unknown reports these.
     let undefined = requirements.uncheckable(
       cluster.levels, hasBalancers: !cluster.balancers.isEmpty)
-    return requirements.allSurvived.filter { entry in !undefined.contains { $0.span == entry.span }
+    return requirements.allFailuresToSurvive.filter { entry in
+      !undefined.contains { $0.span == entry.span }
     }
     .compactMap { survive($0, view) } + [takeover(requirements, view)].compactMap(\.self)
       + view.upkeepViolations(isMet: nil, "cannot be proven")

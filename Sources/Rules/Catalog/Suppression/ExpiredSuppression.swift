@@ -4,7 +4,7 @@ import ClusterModel
 struct ExpiredSuppression: Rule {
   static let about = RuleMetadata(
     name: "expired-suppression", category: .suppression,
-    grades: [.flaw],
+    grades: [.alwaysWarning],
     summary: "A suppression is past its `until=` date.",
     rationale: """
       The date was a deadline for fixing the problem. After that date the finding is reported again, \

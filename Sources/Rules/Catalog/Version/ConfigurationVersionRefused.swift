@@ -2,10 +2,11 @@ import ClusterModel
 import Syntax
 
 struct ConfigurationVersionRefused: Rule {
-  private static let system = Grade.flaw.only("for Talos, which may have been upgraded since")
+  private static let talosGrade = Grade.alwaysWarning.only(
+    "for Talos, which may have been upgraded since")
 
   static let about = RuleMetadata(
-    name: "configuration-version-refused", category: .version, grades: [.refused, system],
+    name: "configuration-version-refused", category: .version, grades: [.refused, talosGrade],
     summary: "A config file has an API version that the component's version does not support.",
     rationale: """
       Each component supports only a few API versions of its config files, and new releases drop the \
@@ -39,7 +40,7 @@ struct ConfigurationVersionRefused: Rule {
     ])
 
   /// The program that reads a kind of config, and the releases that support each API version.
-  private struct Reader {
+  private struct ConfigConsumer {
     let program: String
     let versions: [(name: String, lifetime: Lifetime)]
 
@@ -58,43 +59,45 @@ struct ConfigurationVersionRefused: Rule {
 
   /// The readers by kind, or by API group if all its kinds share versions. The Talos entry lists
   /// the Kubernetes releases that each Talos release supports (pkg/machinery/compatibility).
-  private static let readers = [
-    "kubeadm.k8s.io": Reader(
+  private static let consumers = [
+    "kubeadm.k8s.io": ConfigConsumer(
       "kubeadm",
       [
         "v1alpha1": "-1.12", "v1alpha2": "1.11-1.13", "v1alpha3": "1.12-1.15",
         "v1beta1": "1.13-1.22", "v1beta2": "1.15-1.27", "v1beta3": "1.22-1.37", "v1beta4": "1.31-",
       ]),
-    "kubescheduler.config.k8s.io": Reader(
+    "kubescheduler.config.k8s.io": ConfigConsumer(
       "kube-scheduler",
       [
         "v1alpha1": "-1.20", "v1alpha2": "1.18-1.20", "v1beta1": "1.19-1.23",
         "v1beta2": "1.22-1.28", "v1beta3": "1.23-1.29", "v1": "1.25-",
       ]),
-    "KubeletConfiguration": Reader("kubelet", ["v1beta1": "-"]),
-    "KubeProxyConfiguration": Reader("kube-proxy", ["v1alpha1": "-"]),
-    "audit.k8s.io": Reader("kube-apiserver", ["v1alpha1": "-1.24", "v1beta1": "-1.24", "v1": "-"]),
-    "AuthenticationConfiguration": Reader(
+    "KubeletConfiguration": ConfigConsumer("kubelet", ["v1beta1": "-"]),
+    "KubeProxyConfiguration": ConfigConsumer("kube-proxy", ["v1alpha1": "-"]),
+    "audit.k8s.io": ConfigConsumer(
+      "kube-apiserver", ["v1alpha1": "-1.24", "v1beta1": "-1.24", "v1": "-"]),
+    "AuthenticationConfiguration": ConfigConsumer(
       "kube-apiserver", ["v1alpha1": "1.29-", "v1beta1": "1.30-", "v1": "1.34-"]),
-    "AuthorizationConfiguration": Reader(
+    "AuthorizationConfiguration": ConfigConsumer(
       "kube-apiserver", ["v1alpha1": "1.29-", "v1beta1": "1.30-", "v1": "1.32-"]),
-    "AdmissionConfiguration": Reader("kube-apiserver", ["v1alpha1": "-", "v1": "-"]),
-    "PodSecurityConfiguration": Reader(
+    "AdmissionConfiguration": ConfigConsumer("kube-apiserver", ["v1alpha1": "-", "v1": "-"]),
+    "PodSecurityConfiguration": ConfigConsumer(
       "kube-apiserver", ["v1alpha1": "1.22-", "v1beta1": "1.23-", "v1": "1.25-"]),
-    "EgressSelectorConfiguration": Reader("kube-apiserver", ["v1alpha1": "-", "v1beta1": "-"]),
-    "LeaderMigrationConfiguration": Reader(
+    "EgressSelectorConfiguration": ConfigConsumer(
+      "kube-apiserver", ["v1alpha1": "-", "v1beta1": "-"]),
+    "LeaderMigrationConfiguration": ConfigConsumer(
       "kube-controller-manager", ["v1alpha1": "-", "v1beta1": "1.22-", "v1": "1.24-"]),
-    "EncryptionConfiguration": Reader("kube-apiserver", ["v1": "-"]),
-    "TracingConfiguration": Reader(
+    "EncryptionConfiguration": ConfigConsumer("kube-apiserver", ["v1": "-"]),
+    "TracingConfiguration": ConfigConsumer(
       "kube-apiserver", ["v1alpha1": "1.22-", "v1beta1": "1.26-", "v1": "1.34-"]),
-    talos: Reader(
+    talos: ConfigConsumer(
       talos,
       [
         "1.3": "-1.27", "1.4": "-1.28", "1.5": "-1.29", "1.6": "-1.30", "1.7": "1.25-1.31",
         "1.8": "1.26-1.32", "1.9": "1.27-1.33", "1.10": "1.28-1.34", "1.11": "1.29-1.35",
         "1.12": "1.30-1.36", "1.13": "1.31-1.37",
       ]),
-    "KMS plugins": Reader("kube-apiserver", ["v1": "-1.29", "v2": "1.25-"]),
+    "KMS plugins": ConfigConsumer("kube-apiserver", ["v1": "-1.29", "v2": "1.25-"]),
   ]
 
   func violations(in view: ClusterView) -> [Violation] {
@@ -104,15 +107,15 @@ struct ConfigurationVersionRefused: Rule {
       let parts = (words.first ?? "").fields(at: "/").map(String.init)
       guard words.count == 2, let name = parts.last else { return nil }
       if words[1] == Self.talos { return Self.talosRefusal(of: name, in: release, at: mark.span) }
-      let isOfKind = Self.readers[words[1]] != nil
-      guard let reader = Self.readers[isOfKind ? words[1] : parts[0]],
+      let isOfKind = Self.consumers[words[1]] != nil
+      guard let reader = Self.consumers[isOfKind ? words[1] : parts[0]],
         let (when, help) = Self.refusal(of: name, by: reader, in: release)
       else { return nil }
       let title = isOfKind ? "\(words[1]) \(name)" : words[0]
       let program = reader.program + (when.isEmpty ? "" : release.map { " \($0)" } ?? "")
       var violation = Violation("\(program) does not support \(title)\(when)", at: mark.span)
       (violation.help, violation.cause) = (help, title)
-      violation.stops = view.invocations(reading: mark.span.file)
+      violation.failingInvocations = view.invocations(reading: mark.span.file)
       return violation
     }
   }
@@ -122,7 +125,7 @@ struct ConfigurationVersionRefused: Rule {
     of version: String, in release: Release?, at place: Span
   ) -> Violation? {
     guard let release,
-      let lifetime = readers[talos]?.versions.first(where: { $0.name == version })?.lifetime,
+      let lifetime = consumers[talos]?.versions.first(where: { $0.name == version })?.lifetime,
       lifetime.state(in: release) != .known
     else { return nil }
     let isNew = lifetime.state(in: release) == .gone
@@ -130,14 +133,14 @@ struct ConfigurationVersionRefused: Rule {
       "Kubernetes \(release) is too \(isNew ? "new" : "old") for Talos \(version)",
       at: place)
     violation.help = "upgrade \(isNew ? "Talos" : "Kubernetes") first"
-    violation.grade = system
+    violation.grade = talosGrade
     return violation
   }
 
   /// Returns a message suffix such as " yet" and the help, or `nil` if the version may be
   /// supported.
   private static func refusal(
-    of name: String, by reader: Reader, in release: Release?
+    of name: String, by reader: ConfigConsumer, in release: Release?
   ) -> (when: String, help: String)? {
     let newest = reader.newest(in: release ?? FlagTable.newest(of: .apiServer))
     let conversionHelp = "convert the config to \(newest ?? "a supported version")"
@@ -158,14 +161,16 @@ struct ConfigurationVersionRefused: Rule {
       }
       return (
         " anymore",
-        reader.program == "kubeadm" ? migration(of: name, reader, release) : conversionHelp
+        reader.program == "kubeadm" ? migrationHelp(of: name, reader, release) : conversionHelp
       )
     }
   }
 
   /// Returns help that lists the kubeadm releases to migrate with. Each must read the old API
   /// version, and writes the newest one that it supports.
-  private static func migration(of name: String, _ reader: Reader, _ release: Release) -> String {
+  private static func migrationHelp(of name: String, _ reader: ConfigConsumer, _ release: Release)
+    -> String
+  {
     var programs: [String] = []
     var name = name
     while let lifetime = reader.versions.first(where: { $0.name == name })?.lifetime,

@@ -2,10 +2,11 @@ import ClusterModel
 import Syntax
 
 struct FeatureGateRefused: Rule {
-  private static let later = Grade.caution.only("if the Kubernetes version is unknown")
+  private static let unknownVersionGrade = Grade.warningInProd.only(
+    "if the Kubernetes version is unknown")
 
   static let about = RuleMetadata(
-    name: "feature-gate-refused", category: .version, grades: [.refused, later],
+    name: "feature-gate-refused", category: .version, grades: [.refused, unknownVersionGrade],
     summary: "The cluster's Kubernetes version rejects a feature gate or its value.",
     rationale: """
       After a feature graduates, its gate is locked to one value for a few releases and then \
@@ -34,7 +35,7 @@ struct FeatureGateRefused: Rule {
     ])
 
   func violations(in view: ClusterView) -> [Violation] {
-    ofKubelets(in: view)
+    kubeletViolations(in: view)
       + view.statedFlags.filter { $0.name == "feature-gates" && $0.component != .etcd }
       .flatMap { stated in
         stated.places.flatMap { flag, index in
@@ -46,7 +47,7 @@ struct FeatureGateRefused: Rule {
   }
 
   /// Checks the kubelet's gates. A node whose kubelet fails runs no control-plane pods.
-  private func ofKubelets(in view: ClusterView) -> [Violation] {
+  private func kubeletViolations(in view: ClusterView) -> [Violation] {
     guard let release = view.cluster.version.map(Release.init) else { return [] }
     return view.marks.compactMap { mark in
       guard mark.kind == .kubeletGate,
@@ -62,21 +63,22 @@ struct FeatureGateRefused: Rule {
     _ item: Located<String>, of flag: Flag, _ index: Int, _ stated: StatedFlag, _ view: ClusterView
   ) -> Violation? {
     let invocations = view.invocations(with: flag.name, of: index)
-    let emulated = Self.emulated(by: invocations, view.cluster.flagSets[index], stated.release)
+    let emulatedRelease = Self.emulatedRelease(
+      by: invocations, view.cluster.flagSets[index], stated.release)
     let gate = Gate(item.value)
     let others = gate.component.isEmpty ? [] : view.items(of: flag).map { Gate($0.value) }
     guard
       let fault = prefixFault(gate, among: others, stated.release)
-        ?? fault(gate, stated.release, lockedAsIn: emulated)
+        ?? fault(gate, stated.release, lockedAsIn: emulatedRelease)
     else { return nil }
     var violation = Violation("\(stated.program) \(fault.text)", at: item.span)
-    violation.grade = fault.isCertain ? nil : Self.later
+    violation.grade = fault.isCertain ? nil : Self.unknownVersionGrade
     violation.help = fault.help ?? Self.removalHelp
-    if fault.isCertain { violation.stops = invocations }
+    if fault.isCertain { violation.failingInvocations = invocations }
     if fault.isCertain, fault.help == nil {
       // Flags that are not visible may include --emulated-version, which unlocks gates.
       let mayBeUnlocked =
-        invocations.contains { $0.incompleteness != nil }
+        invocations.contains { $0.incompletenessReason != nil }
         && self.fault(gate, stated.release, lockedAsIn: nil) == nil
       violation.setFix(
         "remove \(item.value)", safety: mayBeUnlocked ? .unsafe : .safe,
@@ -87,7 +89,7 @@ struct FeatureGateRefused: Rule {
 
   /// Returns the release that decides which gates are locked, or `nil` if it is unknown. If several
   /// nodes share the flag, the oldest release counts.
-  private static func emulated(
+  private static func emulatedRelease(
     by invocations: [Invocation], _ set: FlagSet, _ release: Release?
   ) -> Release? {
     let name = "emulated-version"
@@ -102,7 +104,7 @@ struct FeatureGateRefused: Rule {
 
   private static let removalHelp = "remove the feature gate"
   /// The first release that accepts `kube:Name=true` (component-base compatibility/registry.go).
-  private static let prefixesSince = Release(major: 1, minor: 31)
+  private static let firstReleaseWithPrefixes = Release(major: 1, minor: 31)
 
   /// One item of --feature-gates, `[component:]Name=value`. Components trim each part.
   private struct Gate {
@@ -134,15 +136,19 @@ struct FeatureGateRefused: Rule {
       let text = "will not start: feature gate \(gate.name) has the unknown prefix"
       return ("\(text) `\(gate.component):`", help, true)
     }
-    if let release, release < Self.prefixesSince {
-      return ("will not start: the `kube:` prefix requires \(Self.prefixesSince)", help, true)
+    if let release, release < Self.firstReleaseWithPrefixes {
+      return (
+        "will not start: the `kube:` prefix requires \(Self.firstReleaseWithPrefixes)", help, true
+      )
     }
     guard all.contains(where: { $0.component.isEmpty && !$0.name.isEmpty }) else { return nil }
     return ("will not start: only some feature gates have the `kube:` prefix", help, true)
   }
 
-  /// The binary's `release` decides which gates exist, and the `emulated` one which are locked.
-  private func fault(_ gate: Gate, _ release: Release?, lockedAsIn emulated: Release?) -> Fault? {
+  /// The binary's `release` decides which gates exist, and the `emulatedRelease` one which are locked.
+  private func fault(_ gate: Gate, _ release: Release?, lockedAsIn emulatedRelease: Release?)
+    -> Fault?
+  {
     let (name, value) = (gate.name, gate.value)
     guard !name.isEmpty else { return nil }
     if GoBool.parse(String(value)) == nil {
@@ -172,8 +178,8 @@ struct FeatureGateRefused: Rule {
     case .notYet:
       return ("will not start: feature gate \(name) requires a later version", nil, true)
     case .known:
-      guard let emulated, let only = GateTable.onlyValue[name],
-        only.lifetime.state(in: emulated) == .known,
+      guard let emulatedRelease, let only = GateTable.lockedValues[name],
+        only.lifetime.state(in: emulatedRelease) == .known,
         GoBool.parse(String(value)) != GoBool.parse(String(only.value))
       else { return nil }
       return (

@@ -2,11 +2,11 @@ import ClusterModel
 import Syntax
 
 struct FlagNotInVersion: Rule {
-  private static let later = Grade.caution.only(
+  private static let unknownVersionGrade = Grade.warningInProd.only(
     "if the version is unknown and may still have the flag")
 
   static let about = RuleMetadata(
-    name: "flag-not-in-version", category: .version, grades: [.refused, later],
+    name: "flag-not-in-version", category: .version, grades: [.refused, unknownVersionGrade],
     summary: "A flag does not exist in the component's version.",
     rationale: """
       A component exits at startup on a flag that was removed from its version or was added in a \
@@ -47,17 +47,18 @@ struct FlagNotInVersion: Rule {
         removedLater.append((stated, gone))
       }
     }
-    violations += view.ofKubelets { name, _, release in
+    violations += view.kubeletViolations { name, _, release in
       guard let release, let gone = FlagTable.kubelet.entries[name[...]]?.lifetime.gone,
         gone <= release
       else { return nil }
       return ("kubelet \(release) no longer supports --\(name)", "remove --\(name)")
     }
-    return removedLater.isEmpty ? violations : violations + [Self.forecast(removedLater)]
+    return removedLater.isEmpty ? violations : violations + [Self.upgradeViolation(removedLater)]
   }
 
   /// Returns one violation for all flags that an upgrade would break, when the version is unknown.
-  private static func forecast(_ flags: [(stated: StatedFlag, gone: Release)]) -> Violation {
+  private static func upgradeViolation(_ flags: [(stated: StatedFlag, gone: Release)]) -> Violation
+  {
     let names = flags.map { "--\($0.stated.name) (\($0.gone))" }.uniqued
     let more = names.count > 5 ? " and \(names.count - 5) more" : ""
     let noun = names.count == 1 ? "flag" : "flags"
@@ -69,7 +70,7 @@ struct FlagNotInVersion: Rule {
       .init(
         "removed in \($0.stated.component.program) \($0.gone)", at: $0.stated.first.nameSpan)
     }
-    violation.grade = later
+    violation.grade = unknownVersionGrade
     violation.help = "remove the \(noun) before upgrading"
     return violation
   }
@@ -88,7 +89,7 @@ struct FlagNotInVersion: Rule {
     var violation = Violation(
       "\(stated.program) \(text), so it will not start", at: stated.first.nameSpan)
     violation.related = stated.related
-    violation.stops = view.invocations(with: stated)
+    violation.failingInvocations = view.invocations(with: stated)
     if state == .notYet {
       violation.help = "remove --\(stated.name) until you upgrade"
     } else {

@@ -2,10 +2,11 @@ import ClusterModel
 import Syntax
 
 struct VersionSkew: Rule {
-  private static let unready = Grade.refused.only("if etcd is too old for kubeadm's probes")
+  private static let unsupportedProbes = Grade.refused.only(
+    "if etcd is too old for kubeadm's probes")
 
   static let about = RuleMetadata(
-    name: "version-skew", category: .version, grades: [.flaw, unready],
+    name: "version-skew", category: .version, grades: [.alwaysWarning, unsupportedProbes],
     summary: "Component versions differ by more than the version skew policy allows.",
     rationale: """
       API servers may differ by one minor version during an upgrade. kube-controller-manager and \
@@ -100,35 +101,36 @@ struct VersionSkew: Rule {
     }
     let members = programs(.etcd) + running(.etcd) { _ in "etcd" }
     let etcd =
-      Self.skew(
+      Self.replicaSkewViolation(
         members, "etcd members",
         help: "upgrade all members to each minor version before starting on the next")
       ?? Self.unsafeUpgradeTo36(members)
     let kubelets = running(.kubelet) { "kubelet on \($0)" }
     let servers = programs(.apiServer) + running(.apiServer) { "kube-apiserver on \($0)" }
-    let differing = Self.skew(servers, "API servers", help: Self.help)
-    let found = [etcd, differing, Self.unready(in: view)].compactMap(\.self)
-    let isSupposed = servers.isEmpty
+    let differing = Self.replicaSkewViolation(servers, "API servers", help: Self.help)
+    let found = [etcd, differing, Self.unsupportedProbes(in: view)].compactMap(\.self)
+    let isInferred = servers.isEmpty
     // If the API server version is unknown, the control-plane kubelets give a lower bound.
     let masters = Set(view.cluster.controlPlaneNodes.map(\.name))
     let known =
-      isSupposed ? kubelets.filter { $0.machine.map(masters.contains) ?? false } : servers
+      isInferred ? kubelets.filter { $0.machine.map(masters.contains) ?? false } : servers
     guard let oldest = known.min(by: { $0.release < $1.release }),
       let newest = known.max(by: { $0.release < $1.release })
     else { return found }
     // If API server skew is already reported, compare other components only with the newest.
     let serverVersions = ServerVersions(
-      own: Dictionary(known.compactMap { server in server.machine.map { ($0, server) } }) {
+      byMachine: Dictionary(known.compactMap { server in server.machine.map { ($0, server) } }) {
         first, _ in first
-      }, oldest: differing == nil && !isSupposed ? oldest : newest, newest: newest,
-      isSupposed: isSupposed)
-    let upgraded = ServerVersions(own: [:], oldest: newest, newest: newest, isSupposed: isSupposed)
+      }, oldest: differing == nil && !isInferred ? oldest : newest, newest: newest,
+      isInferred: isInferred)
+    let upgraded = ServerVersions(
+      byMachine: [:], oldest: newest, newest: newest, isInferred: isInferred)
     return found
       + [Component.controllerManager, .scheduler].flatMap {
         serverVersions.violations(programs($0), mostBehind: 1)
       }
       // API servers may be one release apart, and none is older than its own node's kubelet.
-      + (isSupposed ? upgraded.violations(known, mostBehind: 4) : [])
+      + (isInferred ? upgraded.violations(known, mostBehind: 4) : [])
       // Before Kubernetes 1.28, kubelets could be only two minor versions behind.
       + serverVersions.violations(kubelets, mostBehind: newest.release.minor < 28 ? 2 : 3)
       // kube-proxy is upgraded with the first control-plane node or after the last.
@@ -154,7 +156,7 @@ struct VersionSkew: Rule {
 
   /// Reports an etcd older than 3.5.11, which lacks the /livez and /readyz endpoints that kubeadm
   /// 1.31 and later probes (Kubernetes CHANGELOG-1.31).
-  private static func unready(in view: ClusterView) -> Violation? {
+  private static func unsupportedProbes(in view: ClusterView) -> Violation? {
     let first = KubernetesVersion(major: 3, minor: 5, patch: 11)
     guard let kubernetes = view.cluster.version,
       Release(kubernetes) >= Release(major: 1, minor: 31),
@@ -167,13 +169,13 @@ struct VersionSkew: Rule {
     var violation = Violation(
       "etcd will never become ready: kubeadm \(Release(kubernetes)) probes /readyz, which "
         + "requires etcd 3.5.11 or later", at: text.span)
-    violation.grade = unready
+    violation.grade = unsupportedProbes
     violation.help = "remove the etcd image tag to use kubeadm's default etcd version"
     return violation
   }
 
   /// Reports replicas that are more than one minor version apart.
-  private static func skew(
+  private static func replicaSkewViolation(
     _ programs: [Program], _ title: String, help: String
   ) -> Violation? {
     guard let oldest = programs.min(by: { $0.release < $1.release }),
@@ -188,17 +190,17 @@ struct VersionSkew: Rule {
   private struct ServerVersions {
     /// The API server on each machine. Local components use only that one, which rolling upgrades
     /// rely on.
-    let own: [String: Program]
+    let byMachine: [String: Program]
     let oldest: Program
     let newest: Program
     /// Whether the versions are inferred from the control-plane kubelets.
-    let isSupposed: Bool
+    let isInferred: Bool
 
     /// Reports components that are newer than their API server, or more than `mostBehind` minor
     /// versions older.
     func violations(_ programs: [Program], mostBehind: Int) -> [Violation] {
       let pairs = programs.map { program in
-        let beside = program.machine.flatMap { own[$0] }
+        let beside = program.machine.flatMap { byMachine[$0] }
         return (program, oldest: beside ?? oldest, newest: beside ?? newest)
       }
       let new = pairs.filter { $0.0.release > $0.oldest.release }.map { ($0.0, $0.oldest) }
@@ -213,7 +215,7 @@ struct VersionSkew: Rule {
         var found = violation(
           "\(first.title) at \(first.release) \(relation) an API server at \(server.release)\(others)",
           first, server, help: help)
-        if isSupposed {
+        if isInferred {
           found.notes = ["the API server version is inferred from the control-plane kubelets"]
         }
         return found
