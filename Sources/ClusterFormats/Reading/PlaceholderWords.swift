@@ -34,10 +34,11 @@ enum PlaceholderWords {
 
   /// Rewrites the placeholder at the start of `range`, if any, and returns the offset after it.
   private static func join(_ bytes: inout [UInt8], _ range: Range<Int>) -> Int? {
-    let text = bytes[range]
-    let isDouble = text.starts(with: "{{".utf8)
-    let isAngle = text.first == UInt8(ascii: "<")
-    let close = text.first.map { isAngle ? UInt8(ascii: ">") : $0 == 0x23 ? 0x23 : 0x7D } ?? 0
+    // Holding a slice here would make every write below copy the whole file.
+    let first = bytes[range.lowerBound]
+    let isDouble = range.count > 1 && first == 0x7B && bytes[range.lowerBound + 1] == 0x7B
+    let isAngle = first == UInt8(ascii: "<")
+    let close: UInt8 = isAngle ? UInt8(ascii: ">") : first == 0x23 ? 0x23 : 0x7D
     let start = range.lowerBound + (isDouble ? 2 : 1)
     guard start < range.upperBound, let end = bytes[start..<range.upperBound].firstIndex(of: close)
     else { return nil }
