@@ -105,7 +105,8 @@ enum HTMLPage {
       h1,.headline{font-size:22px;line-height:27px}header{column-gap:12px}.why{font-size:16px}
       table{font-size:14px;line-height:19px}th,td{padding-right:8px}
       .rows td{width:19%}thead th{font-size:13px}td i{display:block;line-height:15px}
-      tbody th small{font-size:13px}.summary{grid-template-columns:minmax(0,1fr);row-gap:2px}}
+      tbody th small{font-size:13px}.summary{grid-template-columns:minmax(0,1fr);row-gap:2px}
+      .limits th,.limits td{padding-right:4px}.limits thead th{font-size:11px}}
     @page{margin:14mm}
     @media print{body{font-size:10.5pt}main{max-width:none;padding:0}
       .wide{display:block!important}.narrow{display:none!important}h2,h3,.part{break-after:avoid}
