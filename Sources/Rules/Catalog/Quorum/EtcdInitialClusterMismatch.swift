@@ -145,7 +145,7 @@ struct EtcdInitialClusterMismatch: Rule {
       configured.list.entries.contains(where: { hosts($0) == 1 })
     else { return nil }
     var violation = Violation(
-      "--initial-cluster names two machines \(copied.name.value), so etcd treats them as one member",
+      "--initial-cluster uses the name \(copied.name.value) twice, so etcd merges the two members",
       of: configured.title, at: copied.span)
     violation.related = copied.urls.dropFirst().map { .init("same name used here", at: $0.span) }
     violation.help = "give each member a unique name in --initial-cluster"

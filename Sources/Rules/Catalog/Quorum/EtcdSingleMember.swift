@@ -52,7 +52,7 @@ struct EtcdSingleMember: Rule {
 
   private func violation(_ etcd: EtcdCluster, in view: ClusterView) -> Violation {
     let servers = view.cluster.isControlPlaneComplete ? view.cluster.apiServers.count : 0
-    let sharing = servers > 1 ? " for all \(servers) API servers" : ""
+    let sharing = servers > 1 ? " for the \(servers) API servers" : ""
     var violation = Violation(
       "the only \(etcd.memberNoun) is a single point of failure\(view.outageScope(of: etcd) ?? sharing)",
       of: etcd.title,
