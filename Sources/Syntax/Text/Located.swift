@@ -3,13 +3,13 @@ public struct Located<Value> {
   public let value: Value
   public let span: Span
 
-  public init(_ value: Value, _ span: Span) {
+  @inlinable public init(_ value: Value, _ span: Span) {
     self.value = value
     self.span = span
   }
 
   /// Returns a transformed value with the same location.
-  public func map<Other>(_ transform: (Value) -> Other) -> Located<Other> {
+  @inlinable public func map<Other>(_ transform: (Value) -> Other) -> Located<Other> {
     Located<Other>(transform(value), span)
   }
 }

@@ -31,10 +31,12 @@ public enum Spelling {
 
   /// Returns a word's length and a case-insensitive bit set of its ASCII characters.
   private static func letters(of word: String) -> (count: Int, kinds: UInt32) {
-    var (count, kinds) = (0, UInt32(0))
-    for byte in word.utf8 where byte & 0xC0 != 0x80 {
-      count += 1
-      if byte < 0x80 { kinds |= 1 << (byte & 0x1F) }
+    var (word, count, kinds) = (word, 0, UInt32(0))
+    word.withUTF8 { bytes in
+      for byte in bytes where byte & 0xC0 != 0x80 {
+        count += 1
+        if byte < 0x80 { kinds |= 1 << (byte & 0x1F) }
+      }
     }
     return (count, kinds)
   }

@@ -13,6 +13,9 @@ extension Substring {
 
   /// Returns whether the text contains `other`, comparing bytes.
   public func contains(_ other: String) -> Bool { firstRange(of: other) != nil }
+
+  /// See `String.lowercased`.
+  public func lowercased() -> String { String(self).lowercased() }
 }
 
 extension String {
@@ -21,4 +24,13 @@ extension String {
 
   /// See `Substring.firstRange`.
   public func contains(_ other: String) -> Bool { self[...].firstRange(of: other) != nil }
+
+  /// Returns the text in lowercase. The standard library consults Unicode tables for every scalar,
+  /// although most names are lowercase ASCII already.
+  public func lowercased() -> String {
+    func convert(_ text: some StringProtocol) -> String { text.lowercased() }
+    var text = self
+    let isLowercase = text.withUTF8 { $0.allSatisfy { $0 < 0x80 && !$0.isUppercase } }
+    return isLowercase ? self : convert(self)
+  }
 }

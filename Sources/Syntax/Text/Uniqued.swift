@@ -1,8 +1,14 @@
 extension Sequence where Element: Hashable {
   /// The elements in order, with duplicates removed.
-  public var uniqued: [Element] {
-    var seen: Set<Element> = []
-    return filter { seen.insert($0).inserted }
+  @inlinable public var uniqued: [Element] {
+    let all = Array(self)
+    // Comparing a few elements with each other is faster than hashing them.
+    guard all.count <= 16 else { return all.uniqued { $0 } }
+    guard all.count > 1 else { return all }
+    var result: [Element] = []
+    result.reserveCapacity(all.count)
+    for element in all where !result.contains(element) { result.append(element) }
+    return result
   }
 }
 

@@ -33,6 +33,9 @@ extension DataNode {
   public var isString: Bool {
     guard kind == .scalar else { return false }
     guard isTyped else { return true }
-    return !isNull && !PlainScalar.isTyped(text)
+    let isNumber =
+      withText(PlainScalar.mayBeInt) && PlainScalar.int(text) != nil
+      || withText(PlainScalar.mayBeFloat) && PlainScalar.isFloat(text)
+    return !isNull && bool() == nil && !isNumber
   }
 }

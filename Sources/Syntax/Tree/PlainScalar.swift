@@ -32,12 +32,13 @@ enum PlainScalar {
     text.hasPrefix("_") ? nil : GoInt.parse(text.filter { $0 != "_" })
   }
 
-  /// Whether a plain scalar is a null, a boolean or a number rather than a string.
-  static func isTyped(_ text: String) -> Bool {
-    isNull(text) || bool(text) != nil || int(text) != nil || isFloat(text)
+  /// A fast prefilter that accepts every floating-point number and few other strings.
+  static func mayBeFloat(_ bytes: UnsafeBufferPointer<UInt8>) -> Bool {
+    bytes.first.map { $0 <= UInt8(ascii: "9") } == true
+      && bytes.allSatisfy { $0 <= UInt8(ascii: "9") || "_eEnNaAiIfF".utf8.contains($0) }
   }
 
-  private static func isFloat(_ text: String) -> Bool {
+  static func isFloat(_ text: String) -> Bool {
     switch text {
     case ".nan", ".NaN", ".NAN", ".inf", ".Inf", ".INF", "+.inf", "+.Inf", "+.INF", "-.inf",
       "-.Inf", "-.INF":

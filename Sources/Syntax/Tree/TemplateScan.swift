@@ -10,8 +10,10 @@ public enum TemplateScan {
 
   /// Returns whether a file name has a template extension, as `haproxy.cfg.j2` and `hosts.tpl` do.
   public static func isName(_ name: String) -> Bool {
-    guard let dot = name.lastIndex(of: "."), dot > name.startIndex else { return false }
-    return templateExtensions.contains(name[name.index(after: dot)...].lowercased())
+    guard let dot = name.utf8.lastIndex(of: UInt8(ascii: ".")), dot > name.startIndex else {
+      return false
+    }
+    return templateExtensions.contains(name[name.utf8.index(after: dot)...].lowercased())
   }
 
   /// Returns the line that contains a span, if that line has a template expression.

@@ -15,6 +15,10 @@ public enum GoInt {
   /// Parses a signed integer with an optional `0x`, `0o`, `0` or `0b` prefix. `_` is allowed after
   /// the prefix and between digits.
   public static func parse(_ text: String) -> Int? {
+    // Nearly all integers are plain decimals.
+    if let first = text.utf8.first, first.isDigit, first != 48, let plain = Int(text) {
+      return plain
+    }
     var digits = text[...]
     var sign = ""
     if digits.hasPrefix("-") || digits.hasPrefix("+") {

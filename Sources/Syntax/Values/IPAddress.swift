@@ -1,29 +1,47 @@
 /// A normalized IP address. As in Go's `netip.ParseAddr`, IPv4 octets cannot have leading zeros.
 public struct IPAddress: Hashable, Sendable, CustomStringConvertible {
+  /// An IPv4 address is stored inline, so parsing one allocates nothing.
+  private enum Storage: Hashable {
+    case version4(UInt32)
+    case version6([UInt8])
+  }
+
+  private let storage: Storage
+
   /// The 4 or 16 address bytes. An IPv4-mapped IPv6 address is stored as IPv4.
-  public let bytes: [UInt8]
+  public var bytes: [UInt8] {
+    switch storage {
+    case .version4(let address): withUnsafeBytes(of: address.bigEndian) { Array($0) }
+    case .version6(let bytes): bytes
+    }
+  }
 
   /// Parses an address and drops any zone (`%eth0`), or returns `nil` if it is invalid.
   public static func parse(_ text: String) -> IPAddress? {
-    if text.utf8.contains(UInt8(ascii: ":")) { return parseVersion6(text) }
-    return parseVersion4(text).map(IPAddress.init(bytes:))
+    if let address = parseVersion4(text) { return IPAddress(storage: .version4(address)) }
+    return text.contains(":") ? parseVersion6(text) : nil
   }
 
   /// Returns the number of host bits in a CIDR, such as 20 for `10.96.0.0/12`, or `nil` if it is
   /// invalid.
   public static func hostBits(ofNetwork text: String) -> Int? {
     let halves = text.fields(at: "/", keepsEmpty: true)
-    guard halves.count == 2, let address = parse(String(halves[0])), let length = Int(halves[1]),
-      (0...8 * address.bytes.count).contains(length)
+    guard halves.count == 2, let address = parse(String(halves[0])), let length = Int(halves[1])
     else { return nil }
-    return 8 * address.bytes.count - length
+    let bits = 8 * address.bytes.count
+    return (0...bits).contains(length) ? bits - length : nil
   }
 
   /// Parses four octets without leading zeros, in one pass.
-  private static func parseVersion4(_ text: some StringProtocol) -> [UInt8]? {
+  private static func parseVersion4(_ text: String) -> UInt32? {
+    var text = text
+    return text.withUTF8(parseVersion4)
+  }
+
+  private static func parseVersion4(_ bytes: UnsafeBufferPointer<UInt8>) -> UInt32? {
     var address: UInt32 = 0
     var (count, value, digits) = (0, UInt32(0), 0)
-    for byte in text.utf8 {
+    for byte in bytes {
       if byte == UInt8(ascii: ".") {
         guard digits > 0, count < 3 else { return nil }
         address = address << 8 | value
@@ -36,7 +54,7 @@ public struct IPAddress: Hashable, Sendable, CustomStringConvertible {
       }
     }
     guard count == 3, digits > 0 else { return nil }
-    return withUnsafeBytes(of: (address << 8 | value).bigEndian) { Array($0) }
+    return address << 8 | value
   }
 
   private static func parseVersion6(_ text: String) -> IPAddress? {
@@ -57,7 +75,8 @@ public struct IPAddress: Hashable, Sendable, CustomStringConvertible {
     guard groups.count == 8 else { return nil }
     let bytes = groups.flatMap { [UInt8($0 >> 8), UInt8($0 & 0xFF)] }
     let isMapped = bytes.prefix(10).allSatisfy { $0 == 0 } && bytes[10] == 0xFF && bytes[11] == 0xFF
-    return IPAddress(bytes: isMapped ? Array(bytes.suffix(4)) : bytes)
+    let mapped = UInt32(groups[6]) << 16 | UInt32(groups[7])
+    return IPAddress(storage: isMapped ? .version4(mapped) : .version6(bytes))
   }
 
   private static func groups(_ text: Substring, isLast: Bool) -> [UInt16]? {
@@ -66,10 +85,8 @@ public struct IPAddress: Hashable, Sendable, CustomStringConvertible {
     let parts = text.fields(at: ":", keepsEmpty: true)
     for (index, part) in parts.enumerated() {
       if isLast, index == parts.count - 1, part.contains(".") {
-        guard let bytes = parseVersion4(part) else { return nil }
-        groups += [
-          UInt16(bytes[0]) << 8 | UInt16(bytes[1]), UInt16(bytes[2]) << 8 | UInt16(bytes[3]),
-        ]
+        guard let address = parseVersion4(String(part)) else { return nil }
+        groups += [UInt16(address >> 16), UInt16(address & 0xFFFF)]
       } else {
         guard (1...4).contains(part.utf8.count), part.allSatisfy(\.isHexDigit),
           let group = UInt16(part, radix: 16)
@@ -82,7 +99,10 @@ public struct IPAddress: Hashable, Sendable, CustomStringConvertible {
 
   /// Whether the address is in `127.0.0.0/8` or is `::1`.
   public var isLoopback: Bool {
-    bytes.count == 4 ? bytes[0] == 127 : bytes.dropLast().allSatisfy { $0 == 0 } && bytes[15] == 1
+    switch storage {
+    case .version4(let address): address >> 24 == 127
+    case .version6(let bytes): bytes.dropLast().allSatisfy { $0 == 0 } && bytes[15] == 1
+    }
   }
 
   /// Returns whether a string is a loopback address. Most other strings are rejected without
@@ -100,12 +120,14 @@ public struct IPAddress: Hashable, Sendable, CustomStringConvertible {
   /// Whether the address is reserved for documentation: 192.0.2.0/24, 198.51.100.0/24,
   /// 203.0.113.0/24 (RFC 5737) or 2001:db8::/32 (RFC 3849).
   public var isDocumentation: Bool {
+    let bytes = bytes
     if bytes.count == 16 { return bytes.starts(with: [0x20, 0x01, 0x0D, 0xB8]) }
     return [[192, 0, 2], [198, 51, 100], [203, 0, 113]].contains { bytes.starts(with: $0) }
   }
 
   /// The canonical form: dotted decimal for IPv4, and RFC 5952 for IPv6.
   public var description: String {
+    let bytes = bytes
     if bytes.count == 4 { return bytes.map { String($0) }.joined(separator: ".") }
     let groups = stride(from: 0, to: 16, by: 2).map {
       UInt16(bytes[$0]) << 8 | UInt16(bytes[$0 + 1])
