@@ -27,6 +27,7 @@ func tests(
 
 let package = Package(
   name: "haplan",
+  platforms: [.macOS(.v15)],
   products: [.executable(name: "haplan", targets: ["haplan"])],
   dependencies: [
     .package(url: "https://github.com/apple/swift-argument-parser", from: "1.8.2"),

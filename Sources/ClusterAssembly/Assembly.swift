@@ -18,6 +18,8 @@ package struct Assembly {
     package var currentFolder = "."
     /// The scanned files that no format recognized.
     package var otherFiles: [SourceFile] = []
+    /// Calls a function for each index below a count, and may do so in parallel.
+    package var map: (Int, @escaping @Sendable (Int) -> Cluster) -> [Cluster] = { (0..<$0).map($1) }
 
     package init() {}
   }
@@ -37,7 +39,9 @@ package struct Assembly {
   package private(set) var problems: [InputProblem] = []
 
   /// Assembles `documents`, whose order does not matter. `file` returns the text of a file.
-  package init(_ documents: [Document], options: Options, file: @escaping (FileID) -> SourceFile?) {
+  package init(
+    _ documents: [Document], options: Options, file: @escaping @Sendable (FileID) -> SourceFile?
+  ) {
     // The sort is stable, so the documents of one file keep their reader's order.
     let all = documents.sorted { $0.file < $1.file }
     let resolved = resolve(applyingReferences(all), options)
@@ -47,12 +51,13 @@ package struct Assembly {
     let merged = candidates.map {
       CommonFiles.applyingSharedFiles(RepeatedOutputs.latest($0.documents))
     }
-    let models = zip(merged, ClusterNames.of(candidates)).map { documents, names in
+    let (allNames, assumed) = (ClusterNames.of(candidates), options.controlPlanes)
+    let models = options.map(merged.count) { index in
+      let (documents, names) = (merged[index], allNames[index])
       let declared = documents.lazy.compactMap(\.part.stated.declaration?.machines?.value).first
       return Cluster(
         merging: documents, name: names.name, formerName: names.former,
-        assuming: options.controlPlanes ?? declared ?? Self.provisionedMachines(documents),
-        file: file)
+        assuming: assumed ?? declared ?? Self.provisionedMachines(documents), file: file)
     }
     let hasCompleteCluster = models.contains(where: CandidateFilter.hasStatedSize)
     for (index, model) in models.enumerated() {
@@ -149,7 +154,7 @@ package struct Assembly {
   }
 
   private static func provisionedMachines(_ documents: [Document]) -> AssumedMachines? {
-    let counts = Set(documents.compactMap(\.provisionedCount))
+    let counts = documents.compactMap(\.provisionedCount).uniqued
     guard counts.count == 1, let count = counts.first else { return nil }
     var machines = AssumedMachines(count: count)
     machines.isFromProvisioner = true

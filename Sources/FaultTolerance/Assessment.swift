@@ -15,8 +15,7 @@ package final class Assessment {
     model.classes.flatMap(\.elements).map { ($0.element, $0.event) }
       + model.inventory.workers.map { (Element(.node, $0.key), $0.value) },
     uniquingKeysWith: { first, _ in first })
-  private var statuses: [Service: ServiceStatus] = [:]
-  private var rows: [Service: [ToleranceRow]] = [:]
+  private var rows = ServiceMap<[ToleranceRow]>()
   private var toleranceCaches: [ClassToleranceCache] = []
   /// The cached results of the worst-case model for each failure domain level.
   private var worstCaseToleranceCaches: [FailureClass: ClassToleranceCache] = [:]
@@ -29,9 +28,11 @@ package final class Assessment {
   /// or would still not be up.
   package private(set) lazy var onceStarted = findOnceStarted()
   /// The assessment under default assumptions for the missing facts; `nil` if none are needed.
-  package private(set) lazy var supposed = cluster.supposed.map {
+  package private(set) lazy var supposed = cluster.supposed().map {
     Assessment($0, without: gone)
   }
+  /// The grade that corresponds to the verdict.
+  package private(set) lazy var standing = findStanding()
   /// The smallest change that meets the requirements, or else removes the single points of failure;
   /// `nil` if none is needed or the cluster is not known well enough.
   package private(set) lazy var improvement = findImprovement()
@@ -85,10 +86,7 @@ package final class Assessment {
 
   /// Returns the status of a service with no additional failures.
   package func status(of service: Service) -> ServiceStatus {
-    if let status = statuses[service] { return status }
-    let status = model.status(of: service, in: model.formulas.states(failed: []))
-    statuses[service] = status
-    return status
+    model.status(of: service, in: model.initialStates)
   }
 
   /// Returns one row for each of `classes`.
@@ -107,13 +105,19 @@ package final class Assessment {
     let known = rows[service]?.first { $0.failureClass == elements.failureClass }
     if let known { return known }
     let row = findTolerance(of: service, against: elements)
-    rows[service, default: []].append(row)
+    rows[service] = (rows[service] ?? []) + [row]
     return row
   }
 
   /// Returns a formula's tolerance for the given events while all others stay up, or `nil` if that
   /// exceeds the budget. The events must be in name order.
   func classTolerance(to formula: Formula, failing events: [Int]) -> ClassTolerance? {
+    func compute() -> ClassTolerance? { findClassTolerance(to: formula, failing: events) }
+    return model.sharedAnswers.map { $0.tolerance(to: formula, failing: events, compute: compute) }
+      ?? compute()
+  }
+
+  private func findClassTolerance(to formula: Formula, failing events: [Int]) -> ClassTolerance? {
     if events.count <= Self.maxQueryElements {
       return toleranceCaches(events).cachedTolerance(to: formula)
     }
@@ -190,8 +194,8 @@ package final class Assessment {
   }
 
   private func findOnceStarted() -> Assessment? {
-    guard status(of: .controlPlane) == .down,
-      !cluster.refused.isEmpty || cluster.balancers.contains(where: \.isRefused)
+    guard !cluster.refused.isEmpty || cluster.balancers.contains(where: \.isRefused),
+      status(of: .controlPlane) == .down
     else { return nil }
     let onceStarted = Assessment(
       cluster.with(

@@ -1,4 +1,5 @@
 package import ClusterModel
+internal import Syntax
 
 /// A machine, component, failure domain or dependency that can fail.
 package struct Element: Hashable, Sendable {
@@ -15,6 +16,6 @@ package struct Element: Hashable, Sendable {
 
   /// Compares names by Unicode scalar, so that `node-10` precedes `node-2`.
   static func precedes(_ left: String, _ right: String) -> Bool {
-    left.utf8.lexicographicallyPrecedes(right.utf8)
+    ByteSearch.isOrdered(left, right)
   }
 }

@@ -13,11 +13,19 @@ package struct FailureModel: Sendable {
   }
 
   private(set) var nodes: [Node] = [.never, .always]
-  /// Indices of nodes by a hash of their parts.
-  private var nodesByHash: [Int: [Int]] = [:]
+  /// The index of each node, by the two halves of its hash and the number of earlier collisions.
+  private var nodesByHash = TripleTable()
+  /// A hash of all nodes in order.
+  private var modelHash = 0
 
   /// Creates a model that contains only the two constants.
-  package init() {}
+  package init() { nodes.reserveCapacity(64) }
+
+  /// The number of distinct formulas, including the constants.
+  package var count: Int { nodes.count }
+
+  /// Returns whether the model has a formula with this handle.
+  package func contains(_ formula: Formula) -> Bool { formula.index < nodes.count }
 
   /// Returns the formula for the failure of an element. The caller chooses IDs, which may be
   /// sparse.
@@ -26,17 +34,16 @@ package struct FailureModel: Sendable {
   /// Returns a formula that holds if any part does, or `.never` if there are no parts.
   package mutating func any(of parts: [Formula]) -> Formula {
     if parts.contains(.always) { return .always }
-    let parts = distinct(parts, without: .never)
-    if parts.isEmpty { return .never }
-    return parts.count == 1 ? parts[0] : formula(.atLeast(1, parts))
+    if let only = soleElement(of: parts, besides: .never) { return only }
+    return formula(.atLeast(1, distinct(parts, without: .never)))
   }
 
   /// Returns a formula that holds if every part does, or `.always` if there are no parts.
   package mutating func all(of parts: [Formula]) -> Formula {
     if parts.contains(.never) { return .never }
+    if let only = soleElement(of: parts, besides: .always) { return only }
     let parts = distinct(parts, without: .always)
-    if parts.isEmpty { return .always }
-    return parts.count == 1 ? parts[0] : formula(.atLeast(parts.count, parts))
+    return formula(.atLeast(parts.count, parts))
   }
 
   /// Returns a formula that holds if at least `k` parts do. A repeated part counts each time.
@@ -57,12 +64,12 @@ package struct FailureModel: Sendable {
   }
 
   /// Returns the indices of the nodes reachable from `root`, children first. The traversal skips
-  /// any node with a non-negative entry in `nodesByHash`.
-  func indices(under root: Formula, besides nodesByHash: [Int32] = []) -> [Int] {
+  /// any node with a non-negative entry in `built`.
+  func indices(under root: Formula, besides built: [Int32] = []) -> [Int] {
     var isUsed = Array(repeating: false, count: root.index + 1)
     isUsed[root.index] = true
     for index in isUsed.indices.reversed() where isUsed[index] {
-      if index < nodesByHash.count, nodesByHash[index] >= 0 {
+      if index < built.count, built[index] >= 0 {
         isUsed[index] = false
         continue
       }
@@ -75,26 +82,41 @@ package struct FailureModel: Sendable {
   }
 
   private mutating func formula(_ node: Node) -> Formula {
-    let key = hash(node)
-    if let same = nodesByHash[key]?.first(where: { nodes[$0] == node }) {
-      return Formula(index: same)
+    let hash = Self.hash(of: node)
+    let (low, high) = (Int32(truncatingIfNeeded: hash), Int32(truncatingIfNeeded: hash >> 32))
+    var collisions: Int32 = 0
+    while let index = nodesByHash.value(low, high, collisions) {
+      if nodes[Int(index)] == node { return Formula(index: Int(index)) }
+      collisions += 1
     }
-    let formula = Formula(index: nodes.count)
+    nodesByHash.insert(Int32(nodes.count), low, high, collisions)
     nodes.append(node)
-    nodesByHash[key, default: []].append(formula.index)
-    return formula
+    modelHash = modelHash &* 31 &+ hash
+    return Formula(index: nodes.count - 1)
+  }
+
+  /// Returns the only part that is not `constant`, or `constant` if there is none. Returns `nil` if
+  /// there are several.
+  private func soleElement(of parts: [Formula], besides constant: Formula) -> Formula? {
+    let first = parts.first { $0 != constant } ?? constant
+    return parts.allSatisfy { $0 == constant || $0 == first } ? first : nil
   }
 
   /// Returns the parts sorted, without duplicates or `constant`.
   private func distinct(_ parts: [Formula], without constant: Formula) -> [Formula] {
-    var result: [Formula] = []
-    for part in parts.sorted() where part != constant && part != result.last {
-      result.append(part)
+    var result = parts
+    result.sort()
+    var count = 0
+    for index in result.indices
+    where result[index] != constant && (count == 0 || result[index] != result[count - 1]) {
+      result[count] = result[index]
+      count += 1
     }
+    result.removeLast(result.count - count)
     return result
   }
 
-  private func hash(_ node: Node) -> Int {
+  private static func hash(of node: Node) -> Int {
     var hash = 0
     func mix(_ value: Int) { hash = (hash &+ value) &* 0x2545_F491_4F6C_DD1D }
     switch node {
@@ -109,4 +131,14 @@ package struct FailureModel: Sendable {
     }
     return hash
   }
+}
+
+extension FailureModel: Hashable {
+  /// Returns whether both models have the same formulas under the same handles.
+  package static func == (left: FailureModel, right: FailureModel) -> Bool {
+    left.modelHash == right.modelHash && left.nodes == right.nodes
+  }
+
+  /// Hashes the formulas in constant time.
+  package func hash(into hasher: inout Hasher) { hasher.combine(modelHash) }
 }

@@ -4,10 +4,10 @@ package struct Formula: Hashable, Comparable, Sendable {
   let index: Int
 
   /// The formula that never holds.
-  package static let never = Formula(index: 0)
+  package static var never: Formula { Formula(index: 0) }
 
   /// The formula that holds even if nothing has failed.
-  package static let always = Formula(index: 1)
+  package static var always: Formula { Formula(index: 1) }
 
   /// Orders subformulas before the formulas that contain them.
   package static func < (left: Formula, right: Formula) -> Bool { left.index < right.index }

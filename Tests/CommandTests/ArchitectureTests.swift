@@ -11,7 +11,7 @@ import Testing
     "ClusterFormats": ["ClusterModel", "Syntax", "SwiftASN1"],
     "ClusterAssembly": ["ClusterModel", "Syntax"],
     "Reliability": [],
-    "FaultTolerance": ["Reliability", "ClusterModel", "Syntax"],
+    "FaultTolerance": ["Reliability", "ClusterModel", "Syntax", "Synchronization"],
     "Rules": ["FaultTolerance", "ClusterModel", "Syntax"],
     "Reporting": ["Rules", "FaultTolerance", "ClusterModel", "Syntax"],
     "Planning": [

@@ -16,7 +16,7 @@ extension PathClassifier {
     "copy", "kopie", "kopia", "kopi", "kopio", "kopya", "copie", "copia", "c\u{F3}pia",
     "m\u{E1}solat", "копия", "копія", "副本", "拷贝", "コピー", "のコピー", "사본", "복사본",
   ]
-  static let separators: Set<Character> = [".", "-", "_", " "]
+  static let separators: [Character] = [".", "-", "_", " "]
 
   /// Returns whether a name can only be a backup: it has lost its extension, or a file manager
   /// generated it. By contrast, `prod-backup.yaml` may describe another cluster.
@@ -190,7 +190,7 @@ extension PathClassifier {
 
   /// Whether a file is in a directory of examples or docs below the scanned directory.
   package static func isInGuide(_ path: String, below root: String) -> Bool {
-    path.dropFirst(root == "." ? 0 : root.count).split(separator: "/").dropLast()
+    path.dropFirst(root == "." ? 0 : root.count).fields(at: "/").dropLast()
       .contains { isExampleDirectory(String($0)) }
   }
 
@@ -259,7 +259,9 @@ extension PathClassifier {
     // `.old2`, ` copy 2`, `_BACKUP_4711`
     var word = name
     while word.last?.isNumber == true { word.removeLast() }
-    if word.count < name.count, let last = word.last, " _".contains(last) { word.removeLast() }
+    if word.endIndex < name.endIndex, let last = word.last, " _".contains(last) {
+      word.removeLast()
+    }
     // `.dpkg-new` contains two separators.
     let places = word.utf8.indices.reversed().lazy.filter { " ._-".utf8.contains(word.utf8[$0]) }
       .prefix(2)
@@ -291,6 +293,7 @@ extension PathClassifier {
 
   /// Removes a trailing date and optional time, with the separator before it.
   private static func withoutDate(_ name: Substring) -> Substring? {
+    guard name.contains("20") else { return nil }
     let tail = name.reversed().prefix { $0.isNumber || dateTimeSeparators.contains($0) }.count
     var date = name.suffix(tail)
     while date.count >= 6 {

@@ -56,7 +56,8 @@ package enum PathClassifier {
   ]
 
   private static func fileExtension(of path: String) -> Substring? {
-    PathName.base(path).fields(at: ".", keepsEmpty: true).dropFirst().last
+    let name = PathName.base(path)
+    return name.utf8.lastIndex(of: UInt8(ascii: ".")).map { name[name.utf8.index(after: $0)...] }
   }
 
   // MARK: Documentation
@@ -76,6 +77,7 @@ package enum PathClassifier {
   /// Whether a file is named like personal notes.
   package static func isNote(_ name: String) -> Bool {
     if fileExtension(of: name).map(markupExtensions.contains) == true { return true }
+    guard name.lowercased().contains("txt") else { return false }
     let words = name.lowercased().split { !$0.isLetter }
     return words.count > 1 && words.last == "txt"
       && (isDated(name) || words.contains(where: noteWords.contains))

@@ -12,9 +12,11 @@ enum SpecMachinesRule: LinkRule {
   static func links(in index: CandidateIndex) -> [Link] {
     let specs = index.withKnownMachines.filter { index[$0].first?.part.format == .haplan }
     guard !specs.isEmpty else { return [] }
+    let sources = index.withKnownMachines.filter { index[$0].consistsOf(isMachineFile) }
+    guard !sources.isEmpty else { return [] }
     let byMachine = index.table(specs, keys: machines)
     let neighborhood = Neighborhood(specs.map { index[$0][0] })
-    return index.withKnownMachines.filter { index[$0].consistsOf(isMachineFile) }.map { source in
+    return sources.map { source in
       let documents = index[source]
       let directory = documents[0].clusterDirectory
       let near = Set(neighborhood.indices(near: directory).map { specs[$0] })

@@ -35,7 +35,7 @@ struct BalancerDrafts {
   /// if they differ.
   init(_ documents: [Document], endpoint: Located<String>?, nodeNames: [String: String]) {
     var described: [Draft] = []
-    let servers = Set(
+    lazy var servers = Set(
       documents.filter { $0.part.roles.contains(Component.apiServer.program) }.map(\.file))
     for document in documents {
       // A standalone script sets up a separate machine, and a page names its machine only in prose.
@@ -62,8 +62,9 @@ struct BalancerDrafts {
   /// Assigns unplaced configs to an inventory's load balancer hosts. A single config applies to all
   /// hosts, and an equal number of configs is assigned one each.
   private mutating func assignUnplacedConfigs(over hosts: [Draft]) {
+    if hosts.isEmpty { return }
     let programs = Set(all.map(\.program)).sorted { ($0?.name ?? "") < ($1?.name ?? "") }
-    guard !hosts.isEmpty, !programs.contains(nil), [1, hosts.count].contains(programs.count),
+    guard !programs.contains(nil), [1, hosts.count].contains(programs.count),
       !hosts.contains(where: { host in all.contains { $0.host == host.name } })
     else { return }
     all = hosts.enumerated().flatMap { place, host in
@@ -121,10 +122,10 @@ struct BalancerDrafts {
 
   /// Returns whether all backends are other load balancers that have backends.
   func routesToOtherBalancers(_ draft: Draft) -> Bool {
-    let hosts = (draft.fact.backends?.value ?? []).map { HostName.key($0.host) }
+    guard let backends = draft.fact.backends?.value, !backends.isEmpty else { return false }
     let doors = all.filter { $0.name != draft.name && $0.fact.backends?.value.isEmpty == false }
       .flatMap { [$0.fact.address, $0.fact.vip] }.compactMap { $0.map { HostName.key($0.value) } }
-    return !hosts.isEmpty && hosts.allSatisfy(doors.contains)
+    return backends.allSatisfy { doors.contains(HostName.key($0.host)) }
   }
 
   /// Returns whether a socket bound to `host` accepts connections to `wanted`. Names are not
@@ -139,6 +140,7 @@ struct BalancerDrafts {
   /// Merges each VIP-only keepalived into the proxies on its machine. A loopback-only proxy stays
   /// node-local, unless the VIP is the cluster's endpoint.
   private mutating func mergeKeepalived(_ endpoint: Located<String>?) {
+    guard all.contains(where: Self.onlyHoldsAddresses) else { return }
     let door = endpoint.flatMap { HostPort.parse($0.value) }.map { HostName.key($0.host) }
     var proxies: [String: [Int]] = [:]
     for (index, draft) in all.enumerated() where !Self.onlyHoldsAddresses(draft) {

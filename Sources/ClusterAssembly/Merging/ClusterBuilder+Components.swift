@@ -42,6 +42,7 @@ extension ClusterBuilder {
     func isAbove(_ index: Int) -> Bool {
       flagSets[index].machines != .all && flagSets[index].style != .configurationFields
     }
+    guard own.count > 1 else { return own }
     return own.filter { !isAbove($0) } + own.filter(isAbove)
   }
 

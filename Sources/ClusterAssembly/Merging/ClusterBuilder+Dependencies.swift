@@ -4,6 +4,11 @@ internal import Syntax
 extension ClusterBuilder {
   /// Sets the dependencies of all documents in `stated`. Of several with one kind and name, the first counts.
   mutating func resolveDependencies(_ stated: inout StatedFacts, balancers: [LoadBalancer]) {
+    let hasAny = documents.contains {
+      !$0.part.stated.dependencies.isEmpty || !$0.part.stated.webhooks.isEmpty
+        || !$0.part.stated.objects.isEmpty
+    }
+    guard hasAny else { return }
     var all: [Dependency] = []
     for document in documents {
       let machine = node(of: document)

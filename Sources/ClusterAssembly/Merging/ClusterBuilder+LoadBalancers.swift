@@ -4,8 +4,9 @@ internal import Syntax
 extension ClusterBuilder {
   /// Gives each node without a zone the one that a load balancer reports for it.
   mutating func adoptBackendZones() {
-    let seen = documents.flatMap { $0.part.balancers }.flatMap { $0.backends?.value ?? [] }
-    guard seen.contains(where: { $0.zone != nil }) else { return }
+    let seen = documents.flatMap { $0.part.balancers }
+      .flatMap { $0.backends?.value.filter { $0.zone != nil } ?? [] }
+    if seen.isEmpty { return }
     let hosts = hosts()
     for backend in seen {
       guard let zone = backend.zone, let index = hosts[backend.host],
@@ -63,9 +64,9 @@ extension ClusterBuilder {
   private func spreadingKubeVIP(
     _ balancers: [LoadBalancer], over apiServers: [APIServer]
   ) -> [LoadBalancer] {
-    guard documents.contains(where: { $0.part.stated.balancersStatedAt != nil }) else {
-      return balancers
-    }
+    guard balancers.contains(where: { $0.kind == .kubeVIP }),
+      documents.contains(where: { $0.part.stated.balancersStatedAt != nil })
+    else { return balancers }
     return balancers.flatMap { balancer -> [LoadBalancer] in
       guard balancer.kind == .kubeVIP, balancer.node == nil, balancer.domains.isEmpty else {
         return [balancer]
@@ -82,7 +83,8 @@ extension ClusterBuilder {
   /// Returns the location of the first VIP holder if the holders are known to be the complete list
   /// of load balancers. That requires the config of every control-plane node that is not a holder.
   func completeHolderListSpan(_ balancers: [LoadBalancer], of endpoint: Located<String>?) -> Span? {
-    guard number.basis != .unknown, let host = endpoint.flatMap({ HostPort.parse($0.value)?.host })
+    guard number.basis != .unknown, !balancers.isEmpty,
+      let host = endpoint.flatMap({ HostPort.parse($0.value)?.host })
     else { return nil }
     let holders = balancers.filter { balancer in
       balancer.vip.map { HostName.key(HostPort.parse($0.value)?.host ?? $0.value) }
@@ -167,6 +169,10 @@ struct BackendMatcher {
   /// Pairs unmatched backends with unmatched API servers in order, and returns the first such
   /// backend. A host name can match any server, and an IP address only one with no known address.
   mutating func matchUnknownBackends(of drafts: [BalancerDrafts.Draft]) -> Located<String>? {
+    let areAllKnown = drafts.allSatisfy { draft in
+      draft.fact.backends?.value.allSatisfy { node(of: $0, from: draft.host) != nil } ?? true
+    }
+    if areAllKnown { return nil }
     var taken: Set<Int> = []
     var leading: Set<LoadBalancer.Program> = []
     for draft in drafts {

@@ -151,9 +151,10 @@ extension ClusterBuilder {
   /// Whether the machines form separate clusters, because each etcd bootstraps alone or the servers
   /// do not join each other.
   private var bootstrapSeparately: Bool {
+    guard separate.isEmpty else { return true }
+    guard flagSets.count(where: { $0.component == .etcd }) > 1 else { return false }
     let members = commands(of: .etcd)
     return members.count > 1 && members.allSatisfy(\.invocation.hasNoPeers)
-      || !separate.isEmpty
   }
 
   /// Returns the servers whose current config does not put them in one cluster with the others.

@@ -35,8 +35,9 @@ extension ClusterBuilder {
   /// nodes by name. They are matched to those names later.
   private var unnamedNodes: [DiscoveredMachine] {
     let lists = documents.filter { !$0.part.isWhole && $0.part.nodesStatedAt != nil }
+    if lists.isEmpty { return [] }
     let own = documents.filter(\.part.isWhole).flatMap(\.part.nodes)
-    guard !lists.isEmpty, own.allSatisfy({ $0.name == $0.address?.value }),
+    guard own.allSatisfy({ $0.name == $0.address?.value }),
       lists.allSatisfy({ $0.part.nodes.allSatisfy(\.addresses.isEmpty) })
     else { return [] }
     return own.map { node in
@@ -340,6 +341,7 @@ struct NodeGatherer {
 
   /// Resolves the failure domains of nodes that several documents describe.
   mutating func resolveFailureDomains() {
+    if additionalDomains.isEmpty { return }
     for (index, words) in additionalDomains.sorted(by: { $0.key < $1.key }) {
       let node = nodes[index]
       let all = node.domains.map { RankedValue(value: $0, precedence: precedences[index]) } + words

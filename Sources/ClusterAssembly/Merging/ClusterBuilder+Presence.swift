@@ -6,7 +6,7 @@ extension ClusterBuilder {
   mutating func resolvePresence(
     _ stated: inout StatedFacts, etcd: EtcdCluster, overrides: [EtcdCluster], servers: [APIServer]
   ) {
-    stated.presence.learnerPromoter = mergedPresence.learnerPromoter
+    stated.presence.learnerPromoter = learnerPromoter
     guard stated.outages != nil || !stated.respondingEndpoints.isEmpty || !stated.serving.isEmpty
     else {
       return
@@ -36,14 +36,18 @@ extension ClusterBuilder {
     }
   }
 
+  private var learnerPromoter: String? {
+    first {
+      $0.part.stated.presence.learnerPromoter ?? $0.part.stated.anonymousAuthDisabledBy?.value
+    }
+  }
+
   /// The observations of all documents. A document without outages says nothing about the present.
   private var mergedPresence: Presence {
     var merged = Presence()
+    merged.learnerPromoter = learnerPromoter
     for part in documents.map(\.part) {
       let presence = part.stated.presence
-      merged.learnerPromoter =
-        merged.learnerPromoter ?? presence.learnerPromoter
-        ?? part.stated.anonymousAuthDisabledBy?.value
       merged.embedsDatastore = merged.embedsDatastore || presence.embedsDatastore
       if part.format == .etcdctl {
         merged.sightings += part.stated.respondingEndpoints.map {

@@ -8,7 +8,7 @@ extension Cluster {
   /// to locate individual endpoints in a list.
   package convenience init(
     merging parts: [ClusterFragment], name: String, assuming machines: AssumedMachines? = nil,
-    file: @escaping (FileID) -> SourceFile?
+    file: @escaping @Sendable (FileID) -> SourceFile?
   ) {
     let own = parts.lazy.compactMap { $0.name?.value }.first
     self.init(
@@ -22,7 +22,7 @@ extension Cluster {
   convenience init(
     merging documents: [Document], name: String, formerName: String? = nil,
     assuming machines: AssumedMachines?,
-    isInferred: Bool = false, file: @escaping (FileID) -> SourceFile?
+    isInferred: Bool = false, file: @escaping @Sendable (FileID) -> SourceFile?
   ) {
     var builder = ClusterBuilder(documents: documents, isInferred: isInferred, file: file)
     builder.resolveMachines(assuming: machines)
@@ -57,13 +57,12 @@ extension Cluster {
     let areMembersUnplaced =
       !apiServers.isEmpty && !etcd.members.isEmpty && etcd.members.allSatisfy { $0.node == nil }
       && documents.contains(where: \.part.isLive)
-    let supposed =
-      !isInferred && (!isCounted || areMembersUnplaced || builder.isDatastoreUnknown)
-      ? Cluster(
-        merging: documents, name: name,
-        assuming: isCounted ? machines : ClusterBuilder.defaultMachines, isInferred: true,
-        file: file)
-      : nil
+    let supposedMachines = isCounted ? machines : ClusterBuilder.defaultMachines
+    @Sendable func supposed() -> Cluster {
+      Cluster(
+        merging: documents, name: name, assuming: supposedMachines, isInferred: true, file: file)
+    }
+    let isIncomplete = !isCounted || areMembersUnplaced || builder.isDatastoreUnknown
     self.init(
       name: name, stated: stated, anchor: builder.anchor, files: builder.files,
       formats: documents.map(\.part.format).uniqued, kubernetesVersion: kubernetesVersion,
@@ -79,7 +78,7 @@ extension Cluster {
       machineGroups: builder.machineGroups, levels: levels,
       missingFacts: builder.missingFacts
         + (stated.requirements?.missingFacts(levels, hasBalancers: !balancers.isEmpty) ?? []),
-      conflicts: builder.conflicts, supposed: supposed)
+      conflicts: builder.conflicts, supposed: isIncomplete && !isInferred ? supposed : nil)
   }
 }
 
@@ -110,7 +109,7 @@ struct ClusterBuilder {
   let isInferred: Bool
   let file: (FileID) -> SourceFile?
 
-  init(documents: [Document], isInferred: Bool, file: @escaping (FileID) -> SourceFile?) {
+  init(documents: [Document], isInferred: Bool, file: @escaping @Sendable (FileID) -> SourceFile?) {
     let documents = documents.joinedByNode
     self.documents = documents
     self.isInferred = isInferred
@@ -142,27 +141,14 @@ struct ClusterBuilder {
     facts.anonymousAuthDisabledBy = strongest { $0.part.stated.anonymousAuthDisabledBy }
     facts.fencing = strongest { $0.part.stated.fencing }
     facts.balancersStatedAt = strongest { $0.part.stated.balancersStatedAt }
-    facts.isPartialView = documents.contains { $0.part.stated.isPartialView }
     facts.levels = declaredLevels
     facts.requirements = resolveRequirements()
     facts.assumptions = strongest { $0.part.stated.assumptions }
     facts.kubeletPath = kubeletPathFromConfigs() ?? strongest { $0.part.stated.kubeletPath }
-    let outages = documents.compactMap(\.part.stated.outages)
-    facts.outages = outages.isEmpty ? nil : Array(outages.joined())
-    facts.workerNames = documents.reduce(into: []) { $0.formUnion($1.part.stated.workerNames) }
-    facts.showsLabels = documents.contains { $0.part.stated.showsLabels }
-    facts.additionalDomains = documents.flatMap(\.part.stated.additionalDomains)
-    facts.workerNames.subtract(nodes.map(\.name))
-    facts.versions = documents.flatMap(\.part.stated.versions)
-    facts.serving = documents.flatMap(\.part.stated.serving)
-    facts.leaseHolders = documents.flatMap(\.part.stated.leaseHolders)
-    facts.respondingEndpoints = documents.flatMap(\.part.stated.respondingEndpoints)
+    for document in documents { facts.append(listsOf: document.part.stated) }
+    if !facts.workerNames.isEmpty { facts.workerNames.subtract(nodes.map(\.name)) }
     facts.leader = strongest { $0.part.stated.leader }
-    facts.keyRings = documents.flatMap(\.part.stated.keyRings)
-    facts.servingNames = documents.flatMap(\.part.stated.servingNames)
     facts.separate = separate
-    facts.hosts = documents.flatMap { $0.part.stated.hosts }
-    facts.marks = documents.flatMap { $0.part.stated.marks }
     facts.localAndExternal = strongest { $0.part.stated.localAndExternal }
     facts.declaration = declaration
     return facts
@@ -192,7 +178,8 @@ struct ClusterBuilder {
 
   /// Returns the value from the document of the highest precedence, or the first of equals.
   private func strongest<Value>(_ property: (Document) -> Value?) -> Value? {
-    documents.filter { property($0) != nil }.max { $0.part.precedence < $1.part.precedence }
+    if documents.count == 1 { return property(documents[0]) }
+    return documents.filter { property($0) != nil }.max { $0.part.precedence < $1.part.precedence }
       .flatMap(property)
   }
 
@@ -203,7 +190,9 @@ struct ClusterBuilder {
       else { return nil }
       return Located(survive.map(\.failures.described).sorted(), first.span)
     }
-    _ = resolveValue("requirements", failures) { $0.joined(separator: ", ") }
+    if documents.count > 1 {
+      _ = resolveValue("requirements", failures) { $0.joined(separator: ", ") }
+    }
     return strongest { $0.part.stated.requirements }
   }
 
@@ -238,14 +227,16 @@ struct ClusterBuilder {
 
   /// The failure domain levels in use: the declared ones in order, then the others by name.
   var levels: [String] {
-    let members = documents.flatMap { $0.part.members + $0.part.overrides.flatMap(\.members) }
-    let places =
-      nodes.flatMap(\.domains) + members.flatMap(\.domains)
-      + documents.flatMap(\.part.balancers).flatMap(\.domains)
-    let used = Set(places.map(\.level))
-    let levels = declaredLevels
-    return levels.filter(used.contains)
-      + used.subtracting(levels).sorted(by: ByteSearch.isOrdered)
+    var places = nodes.flatMap(\.domains)
+    for document in documents {
+      places += document.part.members.flatMap(\.domains)
+      places += document.part.overrides.flatMap { $0.members.flatMap(\.domains) }
+      places += document.part.balancers.flatMap(\.domains)
+    }
+    if places.isEmpty { return [] }
+    let (used, declared) = (places.map(\.level).uniqued, declaredLevels)
+    return declared.filter(used.contains)
+      + used.filter { !declared.contains($0) }.sorted(by: ByteSearch.isOrdered)
   }
 
   mutating func gatherFlagSets() {
@@ -255,7 +246,7 @@ struct ClusterBuilder {
       return part.isWhole && part.nodesStatedAt == nil && part.nodes.count == 1
         ? part.nodes[0].name : nil
     }
-    let areApart = Set(owners.compactMap(\.self)).count > 1
+    let areApart = owners.compactMap(\.self).uniqued.count > 1
     for (document, owner) in zip(documents, owners) {
       let own = document.part.flagSets.map { set in
         set.machines.name.flatMap { machineNames[$0] }.map(set.on) ?? set
@@ -307,6 +298,7 @@ struct ClusterBuilder {
 
   /// Returns the Kubernetes version. `v1.33.1`, `1.33.1` and `stable-1.33` do not conflict.
   mutating func resolveVersion() -> Located<String>? {
+    if documents.count == 1 { return documents[0].part.kubernetesVersion }
     // A documentation page shows an upgrade after the version that it upgrades.
     if documents.allSatisfy(\.isPage) {
       return documents.compactMap(\.part.kubernetesVersion).last
@@ -351,5 +343,24 @@ struct ClusterBuilder {
     let host = HostPort.parse(endpoint)?.host ?? endpoint
     guard let index = hosts()[host], nodes[index].isControlPlane else { return nil }
     return index
+  }
+}
+
+extension StatedFacts {
+  /// Adds the facts that accumulate over documents.
+  fileprivate mutating func append(listsOf other: StatedFacts) {
+    isPartialView = isPartialView || other.isPartialView
+    showsLabels = showsLabels || other.showsLabels
+    if let more = other.outages { outages = (outages.take() ?? []) + more }
+    if !other.workerNames.isEmpty { workerNames.formUnion(other.workerNames) }
+    additionalDomains += other.additionalDomains
+    versions += other.versions
+    serving += other.serving
+    leaseHolders += other.leaseHolders
+    respondingEndpoints += other.respondingEndpoints
+    keyRings += other.keyRings
+    servingNames += other.servingNames
+    hosts += other.hosts
+    marks += other.marks
   }
 }

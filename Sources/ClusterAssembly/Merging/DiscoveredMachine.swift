@@ -21,6 +21,7 @@ struct DiscoveredMachine {
   /// Returns the machines of the per-machine documents, in order.
   static func all(in documents: [Document]) -> [DiscoveredMachine] {
     let loose = documents.filter { !$0.part.isWhole }
+    if loose.isEmpty { return [] }
     let parts = Dictionary(grouping: loose, by: \.machine)
     var machines = loose.compactMap(\.machine).uniqued.map { name in
       var machine = DiscoveredMachine(name: name)

@@ -43,13 +43,15 @@ struct EndpointMatcher {
     let urls = etcd.members.map(URLs.init)
     // A member that both listens on and advertises a URL takes precedence over one that does only
     // one.
-    for isSure in [true, false] {
-      for (index, urls) in urls.enumerated() {
-        let (listening, told) = (
-          urls.listen.map(EndpointKey.init), urls.client.map(EndpointKey.init)
-        )
-        for key in isSure ? listening.filter(told.contains) : listening + told
-        where clientURLs[key] == nil { clientURLs[key] = index }
+    for (index, urls) in urls.enumerated() where !urls.listen.isEmpty {
+      let advertised = urls.client.map(EndpointKey.init)
+      for key in urls.listen.map(EndpointKey.init)
+      where advertised.contains(key) && clientURLs[key] == nil { clientURLs[key] = index }
+    }
+    for (index, urls) in urls.enumerated() {
+      for url in urls.listen + urls.client {
+        let key = EndpointKey(url)
+        if clientURLs[key] == nil { clientURLs[key] = index }
       }
     }
     for (index, member) in etcd.members.enumerated() {

@@ -8,10 +8,11 @@ extension ClusterBuilder {
   var isImplicitlyStacked: Bool {
     let lists = documents.flatMap(\.part.flagSets).filter { $0.component == .apiServer }
       .compactMap { $0.flag("etcd-servers")?.text }
+    if lists.isEmpty { return isEtcdSeenOnSome }
     let isNamed = documents.flatMap(\.part.members).contains {
       $0.name != nil || !$0.peerURLs.isEmpty || !$0.clientURLs.isEmpty
     }
-    return (isEtcdSeenOnSome || !lists.isEmpty && !isNamed)
+    return (isEtcdSeenOnSome || !isNamed)
       && lists.allSatisfy { list in
         list.split(separator: ",").allSatisfy {
           EndpointURL.parse(String($0))?.isLoopback == true
@@ -20,14 +21,16 @@ extension ClusterBuilder {
   }
 
   private var isEtcdSeenOnSome: Bool {
-    guard nodesStatedAt != nil else { return false }
+    guard nodesStatedAt != nil, documents.allSatisfy({ $0.part.memberList == .partial }) else {
+      return false
+    }
     let masters = Set(nodes.filter(\.isControlPlane).map(\.name))
     var named: Set<String> = []
-    for part in documents.map(\.part) where !part.members.isEmpty || part.memberList != .partial {
+    for part in documents.map(\.part) where !part.members.isEmpty {
       // This is the output of `crictl ps` on one machine.
       let isLook = part.format == .nodeDump && part.members.count == 1 && part.nodes.count == 1
       // In a live pod list, a missing etcd pod is really missing.
-      guard part.memberList == .partial, part.explicitMachine == nil,
+      guard part.explicitMachine == nil,
         isLook || part.flagSets.contains(where: \.usesKubeadmEtcdCA),
         [.staticPod, .commandLine, .nodeDump].contains(part.format)
       else { return false }
@@ -42,7 +45,7 @@ extension ClusterBuilder {
       return told.value == .stacked
     }
     if isImplicitlyStacked { return true }
-    let masters = Set(nodes.filter(\.isControlPlane).map(\.name))
+    lazy var masters = Set(nodes.filter(\.isControlPlane).map(\.name))
     return documents.contains { document in
       document.part.isWhole
         && document.part.members.contains { $0.node.map { masters.contains($0.value) } ?? false }
@@ -52,13 +55,12 @@ extension ClusterBuilder {
   /// Whether an installer stacks etcd, so that every member implies a control-plane node. Manually
   /// managed members can run anywhere.
   var isStackedByInstaller: Bool {
-    appearsStacked
-      && documents.contains { document in
-        document.part.determinesMemberPlacement
-          || document.part.flagSets.contains { set in
-            set.component == .etcd && (document.part.format == .staticPod || set.usesKubeadmEtcdCA)
-          }
-      }
+    documents.contains { document in
+      document.part.determinesMemberPlacement
+        || document.part.flagSets.contains { set in
+          set.component == .etcd && (document.part.format == .staticPod || set.usesKubeadmEtcdCA)
+        }
+    } && appearsStacked
   }
 
   /// Whether a file declares external etcd.

@@ -13,6 +13,7 @@ struct InitialClusterLists {
 
   init(_ documents: [Document]) {
     self.documents = documents
+    guard documents.count > 1 else { return }
     let own = documents.indices.compactMap { index in
       Self.own(documents[index].part).map { (index, $0) }
     }

@@ -105,6 +105,7 @@ extension ClusterBuilder {
     skipping membersWithoutMachines: Set<Int>,
     topology: EtcdCluster.Topology?, placesAll: Bool
   ) {
+    guard places.contains(nil) else { return }
     let isAnyPlaced = places.contains { $0 != nil }
     let areAddressesConclusive = unmatchedAddressesAreElsewhere(isAnyPlaced: isAnyPlaced)
     let areNodesFull =
@@ -204,6 +205,7 @@ extension ClusterBuilder {
 
   /// Returns the worker node that a member runs on, if any.
   private func worker(of fact: borrowing MemberFact) -> String? {
+    if documents.allSatisfy(\.part.workers.isEmpty) { return nil }
     let own = (Self.hosts(of: fact) + [fact.name?.value ?? ""]).map(HostName.key)
     return documents.lazy.compactMap { document in
       own.lazy.compactMap { document.part.workers[$0] }.first

@@ -121,6 +121,7 @@ extension ClusterBuilder {
 
   /// Removes the mistyped addresses, so that they stay unmatched backends and do not become nodes.
   private mutating func removingMistypedAddresses(_ machines: [NamedMachine]) -> [NamedMachine] {
+    if machines.isEmpty { return [] }
     let hosts = hosts()
     let open = unaddressedNodes
     let known = nodes.indices.filter { nodes[$0].isControlPlane && !open.contains($0) }
@@ -165,6 +166,7 @@ extension ClusterBuilder {
   /// Renames nodes that are known only by address after their directory or backend name, if other
   /// nodes have names.
   private mutating func nameAddressOnlyNodes(_ machines: [NamedMachine]) {
+    if nodes.allSatisfy({ Self.isName($0.name) }) { return }
     let named = Set(nodes.map(\.name) + machines.compactMap(\.label)).filter(Self.isName)
     guard named.count > 1 else { return }
     for index in nodes.indices where !Self.isName(nodes[index].name) {
@@ -201,7 +203,7 @@ extension ClusterBuilder {
     for index in machines.compactMap({ hosts[$0.host.value] }) {
       nodes[index].isControlPlane = true
     }
-    var open = unaddressedNodes[...]
+    var open = machines.isEmpty ? [] : unaddressedNodes[...]
     for machine in machines where hosts[machine.host.value] == nil {
       if let open = open.popFirst() {
         nodes[open].addAddresses(at: [machine.host])
@@ -274,6 +276,7 @@ extension ClusterBuilder {
       let leaseHolders = documents.flatMap(\.part.stated.leaseHolders)
       lists.append(leaseHolders.map { NamedMachine(host: $0, label: nil) })
     }
+    if lists.allSatisfy(\.isEmpty) { return [] }
     let told = Set(lists[count...].joined().map { HostName.key($0.host.value) })
     lists.removeAll(where: \.isEmpty)
     let known = hosts()
@@ -370,8 +373,9 @@ extension ClusterBuilder {
       }
     }
     var number = known.count
+    let hosts = hosts()
     for zone in zones {
-      repeat { number += 1 } while hosts()["master-\(number)"] != nil
+      repeat { number += 1 } while hosts["master-\(number)"] != nil
       add(named: "master-\(number)", zone: zone, at: anchor)
     }
   }
@@ -388,7 +392,10 @@ extension Node {
   }
 
   /// Whether the node has a known IP address.
-  var hasIP: Bool { addresses.contains { IPAddress.parse($0.value) != nil } }
+  var hasIP: Bool {
+    address.flatMap { IPAddress.parse($0.value) } != nil
+      || otherAddresses.contains { IPAddress.parse($0.value) != nil }
+  }
 }
 
 extension ClusterFragment {

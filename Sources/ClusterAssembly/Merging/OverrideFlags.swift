@@ -59,11 +59,13 @@ extension ClusterBuilder {
   mutating func buildFlagOverrides(
     _ described: [EtcdCluster], main: EtcdCluster, _ lists: [EndpointList]
   ) -> [EtcdCluster] {
+    let stores = OverrideFlags(flagSets, file: file).stores
+    if stores.isEmpty { return [] }
     func key(_ resource: String) -> String { resource.contains("/") ? resource : "/\(resource)" }
     let known = Set(described.flatMap(\.resources).map { key($0.value) })
     let urls = main.members.flatMap { $0.clientURLs + $0.listenURLs } + lists.flatMap(\.endpoints)
     let own = Set(urls.compactMap { EndpointURL.parse($0.value) }.map(EndpointKey.init))
-    return OverrideFlags(flagSets, file: file).stores.compactMap { store in
+    return stores.compactMap { store in
       let keys = store.endpoints.compactMap { EndpointURL.parse($0.url.value) }
         .map(EndpointKey.init)
       guard let first = store.resources.first, !keys.isEmpty, !keys.allSatisfy(own.contains),

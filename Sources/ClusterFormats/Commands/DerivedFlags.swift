@@ -34,9 +34,7 @@ extension FlagSet {
     _ component: Component, format: FormatName, tool: String = "", at span: Span,
     known: [(String, String)], perMachine: [String] = [], absence: Absence = .isDefault
   ) -> FlagSet {
-    let values =
-      known.map { ($0.0, Flag.Value.text($0.1)) }
-      + perMachine.map { ($0, .unknown("\(tool) sets --\($0) separately for each machine")) }
+    let values = Flag.values(known: known, perMachine: perMachine, of: tool)
     return FlagSet(
       component: component, flags: values.map { Flag($0, $1, at: span) }, absence: absence,
       style: .derived, anchor: span, format: format)
@@ -55,5 +53,15 @@ extension FlagSet {
         "advertise-client-urls", "listen-peer-urls", "initial-advertise-peer-urls", "cert-file",
         "key-file", "trusted-ca-file", "peer-cert-file", "peer-key-file", "peer-trusted-ca-file",
       ].filter { name in !known.contains { $0.0 == name } })
+  }
+}
+
+extension Flag {
+  /// Returns the values of a tool's flags. Those that it sets for each machine are unknown.
+  static func values(
+    known: [(String, String)], perMachine: [String], of tool: String
+  ) -> [(String, Value)] {
+    known.map { ($0.0, .text($0.1)) }
+      + perMachine.map { ($0, .unknown("\(tool) sets --\($0) separately for each machine")) }
   }
 }

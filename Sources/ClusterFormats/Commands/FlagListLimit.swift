@@ -15,7 +15,8 @@ enum FlagListLimit {
 
   /// Returns a problem for each flag that exceeds the limit.
   static func problems(in parts: [ClusterFragment]) -> [InputProblem] {
-    parts.flatMap(\.flagSets).flatMap(\.flags).filter { $0.value == .unknown(reason) }.map {
+    let sets = parts.flatMap(\.flagSets).filter { !$0.isBuiltIn }
+    return sets.flatMap { $0.flags.filter { $0.value == .unknown(reason) } }.map {
       InputProblem(
         "--\($0.name) has more than \(ClusterSchema.maxListCount) items and was skipped",
         $0.valueSpan)

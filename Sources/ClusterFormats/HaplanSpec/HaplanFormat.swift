@@ -33,6 +33,7 @@ package enum HaplanFormat: Format {
 
   /// Returns whether the problems leave the topology in doubt, so that any summary could be wrong.
   private static func affectTopology(_ problems: [InputProblem], _ spec: DataNode) -> Bool {
+    if problems.isEmpty { return false }
     let sections = ["controlPlane", "etcd", "loadBalancers"]
     let places = spec.entries.compactMap { entry -> Span? in
       let key = entry.key.text

@@ -71,10 +71,9 @@ package struct RequirementsReader {
   /// other text.
   package static func parseFailures(_ text: String) -> [Requirements.Failures]? {
     var failures: [Requirements.Failures] = []
-    let terms = text.replacing(" and ", with: "+").split(
-      separator: "+", omittingEmptySubsequences: false)
-    for term in terms {
-      var words = term.split(separator: " ").map(String.init)
+    let sum = text.contains(" and ") ? text.replacing(" and ", with: "+") : text
+    for term in sum.fields(at: "+", keepsEmpty: true) {
+      var words = term.fields(at: " ").map(String.init)
       if words.count == 3, words[0] == "any" { words.removeFirst() }
       guard words.count == 2, let count = Int(words[0]) ?? countWords[words[0]],
         (0...ClusterSchema.maxListCount).contains(count)

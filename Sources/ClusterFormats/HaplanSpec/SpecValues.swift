@@ -167,10 +167,10 @@ extension ClusterSpecReader {
       facts.report("`\(url.value.prefix(60))` must start with https:// or http://", url.span)
     }
     let texts = [part.endpoint].compactMap(\.self) + nodes + balancers + urls
-    let open = texts.uniqued(by: \.span).filter { text in
+    let open = texts.filter { text in
       Placeholder.find(in: text.value).contains { !$0.kind.hidesValue }
     }
-    part.stated.marks += open.map {
+    part.stated.marks += open.uniqued(by: \.span).map {
       TextMark(kind: .placeholder, span: $0.span, text: $0.value, isInUnitOrManifest: false)
     }
   }

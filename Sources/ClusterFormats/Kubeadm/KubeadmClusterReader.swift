@@ -227,34 +227,44 @@ struct KubeadmClusterReader {
 /// The flags that kubeadm sets when etcd is local. A flag that is absent from `extraArgs` has this
 /// value rather than the component's default. Per-node values are unknown.
 enum KubeadmDefaults {
+  private static let apiServerValues = Flag.values(
+    known: [
+      ("etcd-cafile", "\(pkiDirectory)/etcd/ca.crt"),
+      ("etcd-certfile", "\(pkiDirectory)/apiserver-etcd-client.crt"),
+      ("etcd-keyfile", "\(pkiDirectory)/apiserver-etcd-client.key"),
+    ], perMachine: ["advertise-address"], of: "kubeadm")
+
+  private static let etcdValues = Flag.values(
+    known: [
+      ("client-cert-auth", "true"), ("peer-client-cert-auth", "true"),
+      ("cert-file", "\(pkiDirectory)/etcd/server.crt"),
+      ("key-file", "\(pkiDirectory)/etcd/server.key"),
+      ("trusted-ca-file", "\(pkiDirectory)/etcd/ca.crt"),
+      ("peer-cert-file", "\(pkiDirectory)/etcd/peer.crt"),
+      ("peer-key-file", "\(pkiDirectory)/etcd/peer.key"),
+      ("peer-trusted-ca-file", "\(pkiDirectory)/etcd/ca.crt"),
+    ],
+    perMachine: [
+      "name", "initial-cluster", "initial-cluster-state", "listen-client-urls",
+      "advertise-client-urls", "listen-peer-urls", "initial-advertise-peer-urls",
+    ], of: "kubeadm")
+
   /// cmd/kubeadm/app/phases/controlplane/manifests.go, getAPIServerCommand.
   static func apiServer(at span: Span) -> FlagSet {
-    .derived(
-      .apiServer, format: .kubeadm, tool: "kubeadm", at: span,
-      known: [
-        ("etcd-cafile", "\(pkiDirectory)/etcd/ca.crt"),
-        ("etcd-certfile", "\(pkiDirectory)/apiserver-etcd-client.crt"),
-        ("etcd-keyfile", "\(pkiDirectory)/apiserver-etcd-client.key"),
-      ], perMachine: ["advertise-address"])
+    flagSet(.apiServer, apiServerValues, at: span)
   }
 
   /// cmd/kubeadm/app/phases/etcd/local.go, getEtcdCommand.
   static func etcd(at span: Span) -> FlagSet {
-    .derived(
-      .etcd, format: .kubeadm, tool: "kubeadm", at: span,
-      known: [
-        ("client-cert-auth", "true"), ("peer-client-cert-auth", "true"),
-        ("cert-file", "\(pkiDirectory)/etcd/server.crt"),
-        ("key-file", "\(pkiDirectory)/etcd/server.key"),
-        ("trusted-ca-file", "\(pkiDirectory)/etcd/ca.crt"),
-        ("peer-cert-file", "\(pkiDirectory)/etcd/peer.crt"),
-        ("peer-key-file", "\(pkiDirectory)/etcd/peer.key"),
-        ("peer-trusted-ca-file", "\(pkiDirectory)/etcd/ca.crt"),
-      ],
-      perMachine: [
-        "name", "initial-cluster", "initial-cluster-state", "listen-client-urls",
-        "advertise-client-urls", "listen-peer-urls", "initial-advertise-peer-urls",
-      ])
+    flagSet(.etcd, etcdValues, at: span)
+  }
+
+  private static func flagSet(
+    _ component: Component, _ values: [(String, Flag.Value)], at span: Span
+  ) -> FlagSet {
+    FlagSet(
+      component: component, flags: values.map { Flag($0, $1, at: span) }, style: .derived,
+      anchor: span, format: .kubeadm, isBuiltIn: true)
   }
 
   private static let pkiDirectory = "/etc/kubernetes/pki"

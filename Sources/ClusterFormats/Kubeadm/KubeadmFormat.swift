@@ -87,7 +87,7 @@ struct KubeadmReader {
     let isKnown = KubeadmVersion(of: apiVersion.text) != nil
     if isKnown { ConfigurationVersions.mark(document, facts) }
     // Two `kind` keys mean that the `---` between two documents is missing.
-    let isOne = document.entries.count { $0.key.text == "kind" } == 1
+    let isOne = document.entries.count { $0.key.textEquals("kind") } == 1
     if isKnown, isOne, version >= .v1beta1 {
       KubeadmKeys(facts: facts, version: version).check(document, kind.rawValue)
     }
@@ -128,8 +128,9 @@ struct KubeadmReader {
   /// Returns an etcd-only fragment if the file is meant for `kubeadm init phase etcd local` on an
   /// external etcd host. Only such files list several members in `initial-cluster`.
   private func externalEtcdFragment(_ part: ClusterFragment) -> ClusterFragment? {
+    guard part.isWhole, part.endpoint == nil else { return nil }
     let etcd = part.flagSets.filter { $0.component == .etcd }
-    guard part.isWhole, part.endpoint == nil,
+    guard
       etcd.contains(where: { $0.flag(InitialCluster.flag)?.text?.contains(",") == true })
     else { return nil }
     return ComponentFacts.part(of: etcd, file: facts.file)

@@ -4,7 +4,34 @@ internal import Syntax
 /// Validates keys against kubeadm's v1beta1 to v1beta4 APIs. kubeadm ignores unknown keys with a
 /// warning (cmd/kubeadm/app/util/config/strict).
 struct KubeadmKeys {
-  private static let knownKeys: [String: [String]] = [
+  /// A valid key with everything that the tables say about it, so that a document needs no lookups.
+  private final class Key: Sendable {
+    let name: String
+    /// The path of the key's value.
+    let path: String
+    let move: (since: KubeadmVersion, place: String)?
+    let since: KubeadmVersion?
+    let isRemoved: Bool
+    let values: KubeadmValues
+
+    init(_ name: String, in parent: String) {
+      self.name = name
+      path = "\(parent).\(name)"
+      move = movedKeys[name]
+      since = introducingVersions[name]
+      isRemoved = removedKeys.contains(name)
+      values = KubeadmValues(key: name)
+    }
+  }
+
+  private static func table(_ names: [String: String]) -> [String: [Key]] {
+    Dictionary(
+      uniqueKeysWithValues: names.map { path, names in
+        (path, names.fields(at: " ").map { Key(String($0), in: path) })
+      })
+  }
+
+  private static let knownKeys = table([
     "ClusterConfiguration": """
     apiVersion kind etcd networking kubernetesVersion controlPlaneEndpoint apiServer \
     controllerManager scheduler dns proxy certificatesDir imageRepository useHyperKubeImage \
@@ -43,7 +70,7 @@ struct KubeadmKeys {
       "token apiServerEndpoint caCertHashes unsafeSkipCAVerification",
     "JoinConfiguration.controlPlane": "localAPIEndpoint certificateKey",
     "JoinConfiguration.controlPlane.localAPIEndpoint": "advertiseAddress bindPort",
-  ].mapValues { $0.split(separator: " ").map(String.init) }
+  ])
 
   private static let nodeRegistration = """
     name criSocket taints kubeletExtraArgs ignorePreflightErrors imagePullPolicy imagePullSerial
@@ -57,11 +84,11 @@ struct KubeadmKeys {
   private static let volume = "name hostPath mountPath readOnly pathType"
 
   /// The keys of list items, keyed by the name of the list, wherever it appears.
-  private static let listItemKeys = [
+  private static let listItemKeys = table([
     "extraArgs": "name value", "kubeletExtraArgs": "name value",
     "extraEnvs": "name value valueFrom",
     "taints": "key value effect timeAdded",
-  ].mapValues { $0.split(separator: " ").map(String.init) }
+  ])
 
   /// The keys that moved, with the version that moved them and their new path.
   private static let movedKeys: [String: (since: KubeadmVersion, place: String)] = [
@@ -101,27 +128,31 @@ struct KubeadmKeys {
   /// Recursively marks the keys that kubeadm ignores. For Cluster API, marks only those whose
   /// intended key is known.
   func check(_ node: DataNode, _ path: String, isItem: Bool = false) {
-    for item in node.children { check(item, path, isItem: true) }
+    for item in node.items { check(item, path, isItem: true) }
+    guard node.kind == .mapping else { return }
     let own = isItem ? path.fields(at: ".").last.flatMap { Self.listItemKeys[String($0)] } : nil
-    guard node.kind == .mapping, let keys = own ?? Self.knownKeys[path] else { return }
+    guard let keys = own ?? Self.knownKeys[path] else { return }
     if isReadByKubeadm, path == "JoinConfiguration.discovery" { checkDiscovery(node) }
     if isReadByKubeadm, path == "ClusterConfiguration" { checkPodNetwork(node) }
     for entry in node.entries where entry.key.kind == .scalar {
-      let key = entry.key.text
+      let known = keys.first { entry.key.textEquals($0.name) }
+      let key = known?.name ?? entry.key.text
       let place = Located(key, entry.key.valueSpan)
-      if let (since, new) = Self.movedKeys[key], version >= since {
+      if let (since, new) = known == nil ? Self.movedKeys[key] : known?.move, version >= since {
         facts.mark(place, .ignoredKey(meant: [new]))
-      } else if keys.contains(key) {
-        if isReadByKubeadm, let since = Self.introducingVersions[key], version < since {
+      } else if let known {
+        if isReadByKubeadm, let since = known.since, version < since {
           facts.mark(place, .keyOfOtherVersion(since: since.rawValue))
-        } else if Self.removedKeys.contains(key), version >= .v1beta3 {
+        } else if known.isRemoved, version >= .v1beta3 {
           facts.mark(place, .keyOfOtherVersion(since: nil))
         }
-        if own == nil { checkValue(entry, key) }
-        if entry.value.kind != .scalar { check(entry.value, "\(path).\(key)") }
+        if own == nil { checkValue(entry, known) }
+        if entry.value.kind != .scalar {
+          check(entry.value, own == nil ? known.path : "\(path).\(key)")
+        }
       } else {
-        let meant = suggestions(of: key, among: keys)
-        if own != nil, node[keys[0]] == nil { continue }
+        let meant = suggestions(of: key, among: keys.map(\.name))
+        if own != nil, node[keys[0].name] == nil { continue }
         // `metadata` is harmless, and templates and unusual characters are reported elsewhere.
         let isOdd = isReadByKubeadm && key != "metadata" && key.utf8.allSatisfy(\.isNamePart)
         if !meant.isEmpty || isOdd {
@@ -148,24 +179,24 @@ struct KubeadmKeys {
   /// Checks that the pod subnet can be split into per-node /24 or /64 ranges, unless controller
   /// manager flags change the allocation (ValidatePodSubnetNodeMask).
   private func checkPodNetwork(_ node: DataNode) {
-    let arguments = node["controllerManager"]?["extraArgs"]
-    let names =
-      (arguments?.entries.map(\.key.text) ?? [])
-      + (arguments?.children.compactMap { $0["name"]?.text } ?? [])
-    guard let subnet = node["networking"]?["podSubnet"], subnet.kind == .scalar,
-      !names.contains(where: { $0.hasPrefix("node-cidr-mask") || $0 == "allocate-node-cidrs" })
-    else { return }
-    let isWrong = subnet.text.split(separator: ",").contains { network in
+    guard let subnet = node["networking"]?["podSubnet"], subnet.kind == .scalar else { return }
+    let isWrong = subnet.text.fields(at: ",").contains { network in
       IPAddress.hostBits(ofNetwork: String(network)).map { bits in
         !(network.contains(":") ? 64...80 : 8...24).contains(bits)
       } ?? false
     }
-    if isWrong {
+    guard isWrong else { return }
+    let arguments = node["controllerManager"]?["extraArgs"]
+    let names =
+      (arguments?.entries.map(\.key.text) ?? [])
+      + (arguments?.children.compactMap { $0["name"]?.text } ?? [])
+    if !names.contains(where: { $0.hasPrefix("node-cidr-mask") || $0 == "allocate-node-cidrs" }) {
       facts.mark(Located(subnet.text, subnet.valueSpan), .refusedValue(.form(.podNetwork)))
     }
   }
 
-  private func checkValue(_ entry: (key: DataNode, value: DataNode), _ key: String) {
+  private func checkValue(_ entry: (key: DataNode, value: DataNode), _ known: Key) {
+    let key = known.name
     if key == "kubeletExtraArgs", [.mapping, .sequence].contains(entry.value.kind),
       (entry.value.kind == .sequence) != (version >= .v1beta4)
         || entry.value.items.contains(where: { $0["name"] == nil })
@@ -174,7 +205,7 @@ struct KubeadmKeys {
       facts.mark(Located(key, entry.key.valueSpan), .refusedValue(.form(form)))
     }
     if key == "kubeletExtraArgs" { facts.markKubelet(flags: entry.value) }
-    var faults = KubeadmValues.faults(in: entry.value, of: key)
+    var faults = known.values.faults(in: entry.value)
     if key == "endpoints" { faults += KubeadmValues.faults(inEndpoints: entry.value) }
     for (node, fault) in faults {
       let place = fault == .noEndpoints || node.kind != .scalar ? entry.key : node
@@ -193,8 +224,9 @@ struct KubeadmKeys {
   /// Returns the similarly spelled valid key or, failing that, the paths at which `key` is valid.
   private func suggestions(of key: String, among keys: [String]) -> [String] {
     if let near = Spelling.nearest(to: key, among: keys) { return [near] }
-    let places = Self.knownKeys.filter { $0.value.contains(key) && !$0.key.hasSuffix("Volumes") }
-      .keys.sorted()
-    return places.map { "\($0).\(key)" }
+    let places = Self.knownKeys.filter { path, keys in
+      keys.contains { $0.name == key } && !path.hasSuffix("Volumes")
+    }
+    return places.keys.sorted().map { "\($0).\(key)" }
   }
 }

@@ -2,10 +2,36 @@ internal import ClusterModel
 internal import Syntax
 
 /// Finds values that kubeadm rejects (cmd/kubeadm/app/apis/kubeadm/validation/validation.go).
-enum KubeadmValues {
-  /// Returns why kubeadm rejects the value of `key`, or `nil` if it is valid or not checked.
-  private static func fault(in node: DataNode, of key: String) -> RefusedValue? {
+struct KubeadmValues {
+  private let key: String
+  private let type: RefusedValue.Form?
+  private let form: RefusedValue.Form?
+  private let hasCustomValidation: Bool
+
+  /// Looks up the checks for the values of a key.
+  init(key: String) {
+    self.key = key
+    type = Self.types.type(of: key)
+    form = Self.expectedForms[key]
+    hasCustomValidation = Self.keysWithCustomValidation.contains(key)
+  }
+
+  /// Returns why kubeadm rejects a value, or `nil` if it is valid or not checked.
+  private func fault(in node: DataNode) -> RefusedValue? {
     let text = node.located?.value
+    guard let form else { return Self.customFault(in: node, text, of: key) }
+    if form == .duration, node.int() != nil, !node.isString { return .form(.duration) }
+    if form == .port, node.isString, text != nil { return .form(.number) }
+    // kubeadm lowercases node names and API server SANs.
+    let isLowered = key == "name" || key == "certSANs"
+    return text.flatMap {
+      Self.matchesForm(form, isLowered ? $0.lowercased() : $0) ? nil : .form(form)
+    }
+  }
+
+  private static func customFault(
+    in node: DataNode, _ text: String?, of key: String
+  ) -> RefusedValue? {
     switch key {
     case "controlPlaneEndpoint":
       return text.flatMap { isHostPort($0) ? nil : .endpoint(hasScheme: $0.contains("://")) }
@@ -15,9 +41,6 @@ enum KubeadmValues {
           ? nil : .endpoint(hasScheme: text.contains("://"))
       }
     case "taints": return node.kind == .scalar && !node.isNull ? .form(.taint) : nil
-    case _ where expectedForms[key] == .duration && node.int() != nil && !node.isString:
-      return .form(.duration)
-    case "bindPort" where node.isString && text != nil: return .form(.number)
     case "advertiseAddress":
       return text.flatMap { text in
         IPAddress.parse(text).map { $0.isLoopback ? .form(.reachable) : nil } ?? .noAddress
@@ -25,13 +48,7 @@ enum KubeadmValues {
     case "endpoints":
       guard node.kind == .sequence else { return nil }
       return node.items.first { _ in true } == nil ? .noEndpoints : nil
-    default:
-      guard let form = expectedForms[key] else { return nil }
-      // kubeadm lowercases node names and API server SANs.
-      let isLowered = key == "name" || key == "certSANs"
-      return text.flatMap {
-        matchesForm(form, isLowered ? $0.lowercased() : $0) ? nil : .form(form)
-      }
+    default: return nil
     }
   }
 
@@ -61,7 +78,7 @@ enum KubeadmValues {
     duration: certificateValidityPeriod caCertificateValidityPeriod timeoutForControlPlane
     """)
 
-  /// The keys with custom validation in `fault(in:of:)`.
+  /// The keys with custom validation in `customFault`.
   private static let keysWithCustomValidation = [
     "controlPlaneEndpoint", "apiServerEndpoint", "advertiseAddress", "endpoints", "taints",
   ]
@@ -102,7 +119,7 @@ enum KubeadmValues {
       return isHost(text.hasPrefix("*.") ? String(text.dropFirst(2)) : text)
     case .network, .serviceNetwork:
       let parts = text.fields(at: ",", keepsEmpty: true)
-      return Set(parts.map { $0.contains(":") }).count == parts.count
+      return parts.map { $0.contains(":") }.uniqued.count == parts.count
         && parts.allSatisfy { part in
           guard let bits = IPAddress.hostBits(ofNetwork: String(part)) else { return false }
           // The service subnet needs at least 10 addresses and at most 20 host bits.
@@ -113,14 +130,14 @@ enum KubeadmValues {
   }
 
   /// Returns the value or list items that kubeadm rejects, skipping placeholders.
-  static func faults(in node: DataNode, of key: String) -> [(DataNode, RefusedValue)] {
-    if let form = types.fault(in: node, of: key) { return [(node, .form(form))] }
-    guard expectedForms[key] != nil || keysWithCustomValidation.contains(key) else { return [] }
-    let items = node.kind == .sequence && key != "endpoints" ? Array(node.items) : [node]
-    return items.compactMap { item in fault(in: item, of: key).map { (item, $0) } }.filter {
-      item, _ in
-      !Placeholder.find(in: item.text).contains(where: \.kind.hidesValue)
+  func faults(in node: DataNode) -> [(DataNode, RefusedValue)] {
+    if let type, FieldTypes.fault(in: node, ofType: type) != nil { return [(node, .form(type))] }
+    guard form != nil || hasCustomValidation else { return [] }
+    func refusal(_ item: DataNode) -> (DataNode, RefusedValue)? {
+      fault(in: item).flatMap { Placeholder.isUnknown(item.text) ? nil : (item, $0) }
     }
+    if node.kind == .sequence, key != "endpoints" { return node.items.compactMap(refusal) }
+    return refusal(node).map { [$0] } ?? []
   }
 
   /// Whether `token` is a truncated token, such as `9a08jv.` or `9a08jv`, rather than a placeholder.
@@ -157,8 +174,12 @@ enum KubeadmValues {
   }
 
   private static func isDomain(_ name: String) -> Bool {
-    name.utf8.count <= 253
-      && name.fields(at: ".", keepsEmpty: true).allSatisfy(isLabel)
+    var name = name
+    return name.withUTF8 { bytes in
+      bytes.count <= 253
+        && bytes.split(separator: UInt8(ascii: "."), omittingEmptySubsequences: false)
+          .allSatisfy(isLabel)
+    }
   }
 
   /// Whether `text` is a release (`v1.34.3`) or a label (`stable-1.34`) that kubeadm accepts
@@ -181,10 +202,9 @@ enum KubeadmValues {
     return isOfNumbers(release) && release.count { $0 == "." } == 2 && !name.hasSuffix("-00")
   }
 
-  private static func isLabel(_ label: Substring) -> Bool {
-    let isPlain = label.utf8.allSatisfy { byte in
-      byte.isDigit || (0x61...0x7A).contains(byte) || byte == UInt8(ascii: "-")
-    }
-    return isPlain && !label.isEmpty && !label.hasPrefix("-") && !label.hasSuffix("-")
+  private static func isLabel(_ label: Slice<UnsafeBufferPointer<UInt8>>) -> Bool {
+    let dash = UInt8(ascii: "-")
+    return !label.isEmpty && label.first != dash && label.last != dash
+      && label.allSatisfy { $0.isDigit || $0.isLowercase || $0 == dash }
   }
 }

@@ -22,7 +22,15 @@ struct FieldTypes {
 
   /// Returns the expected type if the value has another one, or `nil` if it is valid or a placeholder.
   func fault(in node: DataNode, of name: String) -> RefusedValue.Form? {
-    guard let form = forms[name] ?? nil, !node.isNull, !node.isTemplateExpression,
+    type(of: name).flatMap { Self.fault(in: node, ofType: $0) }
+  }
+
+  /// Returns the type of a field, if it is checked.
+  func type(of name: String) -> RefusedValue.Form? { forms[name] ?? nil }
+
+  /// Returns `form` if the value has another type, or `nil` if it is valid or a placeholder.
+  static func fault(in node: DataNode, ofType form: RefusedValue.Form) -> RefusedValue.Form? {
+    guard !node.isNull, !node.isTemplateExpression,
       node.kind != .scalar || !Placeholder.isUnknown(node.text)
     else { return nil }
     let isRight =

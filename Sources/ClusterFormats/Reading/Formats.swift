@@ -229,12 +229,18 @@ package enum Formats {
   /// Reports invalid node and load balancer addresses such as 10.0.0.300. kubeadm and keepalived
   /// files have their own checks.
   private static func addresses(in result: ReadResult, of file: FileID) -> [InputProblem] {
-    let parts = result.parts.filter { ![.kubeadm, .keepalived].contains($0.format) }
-    let texts =
-      parts.flatMap(\.nodes).flatMap { [$0.address] + $0.otherAddresses }
-      + parts.flatMap(\.balancers).flatMap { [$0.vip, $0.address] }
-    return texts.compactMap(\.self).uniqued(by: \.span)
-      .filter { $0.span.file == file }
+    var texts: [Located<String>?] = []
+    var balancers: [LoadBalancerFact] = []
+    for part in result.parts where part.format != .kubeadm && part.format != .keepalived {
+      texts += part.nodes.flatMap(\.addresses)
+      balancers += part.balancers
+    }
+    texts += balancers.flatMap { [$0.vip, $0.address] }
+    let others = texts.compactMap(\.self).filter {
+      $0.span.file == file && IPAddress.parse($0.value) == nil
+    }
+    if others.isEmpty { return [] }
+    return others.uniqued(by: \.span)
       .compactMap { InputProblem(noAddress: $0.value.prefix { $0 != ":" }, $0.span) }
   }
 

@@ -13,7 +13,7 @@ package enum MachineLimit {
 
   /// Returns whether a cluster exceeds the limit, which several files can do together.
   package static func isExceeded(by cluster: Cluster) -> Bool {
-    max(cluster.controlPlaneNodes.count, cluster.etcd.members.count) > most
+    max(cluster.nodes.count(where: \.isControlPlane), cluster.etcd.members.count) > most
   }
 
   /// Returns a rejection if the parts of one file exceed the limit, in one list or as one part each.

@@ -130,6 +130,7 @@ enum PastedText {
     var frame: [Range<Int>] = []
     let isFilled = { (line: Range<Int>) in !file.bytes[line].allSatisfy(isBlank) }
     if let title = file.lines.first(where: isFilled), title.count < 200,
+      file.bytes[title.lowerBound] != UInt8(ascii: "#"),
       let next = file.lines.first(where: { $0.lowerBound > title.lowerBound && isFilled($0) }),
       isFileTitle(file.text(title).trimmed, file.bytes[next])
     {
@@ -145,7 +146,7 @@ enum PastedText {
 
   private static func isFileTitle(_ text: Substring, _ next: ArraySlice<UInt8>) -> Bool {
     if text.hasPrefix("GNU nano ") { return true }
-    let bare = text.drop { "-=>*• ".contains($0) }
+    let bare = text.first?.isLetter == true ? text : text.drop { "-=>*• ".contains($0) }
     let name = bare.hasSuffix(":") ? bare.dropLast() : bare
     guard bare.count < text.count || bare.hasSuffix(":"), !next.starts(with: "- ".utf8),
       !["#", ";", "!", "{", "//", "/*"].contains(where: name.hasPrefix), !name.contains(": "),

@@ -3,49 +3,70 @@ package import Syntax
 /// Validates a document against a `Shape` and reports each mismatch with its location.
 package struct ShapeCheck {
   private var problems: [InputProblem] = []
-  /// The key whose value is being compared, and its path.
-  private var currentKey: (key: ObjectShape.Key, name: String)?
+  /// The name of the root in messages.
+  private let rootName: String
+  /// The steps from the root to the current node. They are joined only for a message.
+  private var path: [Step] = []
+
+  private enum Step {
+    case key(ObjectShape.Key)
+    case entry(DataNode)
+    case item(Int)
+  }
+
+  /// The path of the current node, such as `spec.nodes[0].name`.
+  private var name: String {
+    path.reduce(rootName) { name, step in
+      switch step {
+      case .key(let key): name.isEmpty ? key.name : "\(name).\(key.name)"
+      case .entry(let key): "\(name).\(key.text)"
+      case .item(let index): "\(name)[\(index)]"
+      }
+    }
+  }
 
   /// Returns the mismatches in document order.
   package static func problems(of node: DataNode, shape: Shape, name: String) -> [InputProblem] {
-    var check = ShapeCheck()
-    check.compare(node, shape, name, depth: 0)
+    var check = ShapeCheck(rootName: name)
+    check.compare(node, shape, depth: 0)
     return check.problems
   }
 
-  private mutating func compare(_ node: DataNode, _ shape: Shape, _ name: String, depth: Int) {
+  private mutating func compare(_ node: DataNode, _ shape: Shape, at step: Step, depth: Int) {
+    path.append(step)
+    compare(node, shape, depth: depth + 1)
+    path.removeLast()
+  }
+
+  private mutating func compare(_ node: DataNode, _ shape: Shape, depth: Int) {
     guard depth < SyntaxLimits.depth else { return }
     switch shape {
-    case .object(let object): compareObject(node, object, name, depth)
+    case .object(let object): compareObject(node, object, depth)
     case .map(let value, _):
-      guard expectMapping(node, shape, name) else { return }
+      guard expectMapping(node, shape) else { return }
       for entry in node.entries {
-        compare(entry.value, value, "\(name).\(entry.key.text)", depth: depth + 1)
+        compare(entry.value, value, at: .entry(entry.key), depth: depth)
       }
     case .list(let item, let least, let most):
-      compareList(node, shape, item, least...most, name, depth)
-    case .either(let shapes): compareEither(node, shape, shapes, name, depth)
+      compareList(node, shape, item, least...most, depth)
+    case .either(let shapes): compareEither(node, shape, shapes, depth)
     case .nullable(let inner):
-      if !node.isNull { compare(node, inner, name, depth: depth + 1) }
+      if !node.isNull { compare(node, inner, depth: depth + 1) }
     case .text, .integer, .fraction, .number, .boolean, .choice, .scalar:
-      if !matches(node, shape) { report(node, shape, name) }
+      if !matches(node, shape) { report(node, shape) }
     }
   }
 
   private mutating func compareObject(
-    _ node: DataNode, _ object: ObjectShape, _ name: String, _ depth: Int
+    _ node: DataNode, _ object: ObjectShape, _ depth: Int
   ) {
-    guard expectMapping(node, .object(object), name) else { return }
+    guard expectMapping(node, .object(object)) else { return }
     for entry in node.entries {
-      let key = entry.key.text
-      guard !key.hasPrefix("x-"), key != "<<" else { continue }
-      guard let known = object.key(key) else {
-        reportUnknown(entry.key, object, name)
-        continue
+      if let known = object.keys.first(where: { entry.key.textEquals($0.name) }) {
+        compare(entry.value, known.shape, at: .key(known), depth: depth)
+      } else if !entry.key.text.hasPrefix("x-"), entry.key.text != "<<" {
+        reportUnknown(entry.key, object)
       }
-      let path = name.isEmpty ? key : "\(name).\(key)"
-      currentKey = (known, path)
-      compare(entry.value, known.shape, path, depth: depth + 1)
     }
     for key in object.keys where key.isRequired && node[key.name] == nil {
       let place = name.isEmpty ? key.name : "\(name).\(key.name)"
@@ -56,34 +77,34 @@ package struct ShapeCheck {
   }
 
   private mutating func compareList(
-    _ node: DataNode, _ shape: Shape, _ item: Shape, _ range: ClosedRange<Int>, _ name: String,
+    _ node: DataNode, _ shape: Shape, _ item: Shape, _ range: ClosedRange<Int>,
     _ depth: Int
   ) {
-    guard node.kind == .sequence else { return report(node, shape, name) }
+    guard node.kind == .sequence else { return report(node, shape) }
     var count = 0
     for child in node.items {
-      compare(child, item, "\(name)[\(count)]", depth: depth + 1)
+      compare(child, item, at: .item(count), depth: depth)
       count += 1
     }
-    if count < range.lowerBound { report(node, shape, name) }
+    if count < range.lowerBound { report(node, shape) }
     if count > range.upperBound {
       problems.report("\(name) has \(count) items, but the limit is \(range.upperBound)", node.span)
     }
   }
 
   private mutating func compareEither(
-    _ node: DataNode, _ shape: Shape, _ shapes: [Shape], _ name: String, _ depth: Int
+    _ node: DataNode, _ shape: Shape, _ shapes: [Shape], _ depth: Int
   ) {
     let candidates = shapes.filter { Self.accepts($0, node.kind) }
     if candidates.count == 1, let only = candidates.first {
-      return compare(node, only, name, depth: depth + 1)
+      return compare(node, only, depth: depth + 1)
     }
-    if !candidates.contains(where: { matches(node, $0) }) { report(node, shape, name) }
+    if !candidates.contains(where: { matches(node, $0) }) { report(node, shape) }
   }
 
-  private mutating func expectMapping(_ node: DataNode, _ shape: Shape, _ name: String) -> Bool {
+  private mutating func expectMapping(_ node: DataNode, _ shape: Shape) -> Bool {
     guard node.kind != .mapping else { return true }
-    report(node, shape, name)
+    report(node, shape)
     return false
   }
 
@@ -99,7 +120,7 @@ package struct ShapeCheck {
   private func matches(_ node: DataNode, _ shape: Shape) -> Bool {
     guard node.kind == .scalar, !node.isNull else { return false }
     return switch shape {
-    case .text: !node.text.isEmpty && !node.text.unicodeScalars.contains(where: isControlCharacter)
+    case .text: isPlainText(node.text)
     case .integer(let range): node.int().map(range.contains) ?? false
     case .fraction: Double(node.text).map { (0...1).contains($0) } ?? false
     case .number: Double(node.text) != nil
@@ -110,26 +131,28 @@ package struct ShapeCheck {
     }
   }
 
-  private func isControlCharacter(_ scalar: Unicode.Scalar) -> Bool {
-    scalar.value < 0x20 || (0x7F..<0xA0).contains(scalar.value)
+  /// Returns whether the text is not empty and has no control character.
+  private func isPlainText(_ text: String) -> Bool {
+    !text.isEmpty
+      && !text.unicodeScalars.contains { $0.value < 0x20 || (0x7F..<0xA0).contains($0.value) }
   }
 
-  private mutating func report(_ node: DataNode, _ shape: Shape, _ name: String) {
+  private mutating func report(_ node: DataNode, _ shape: Shape) {
     let subject = name.isEmpty ? "the document" : name
     let isQuoted = node.kind == .scalar && node.style != .plain && Self.rejectsStrings(shape)
     problems.report(
       "\(subject) must be \(shape.description), not \(isQuoted ? "the string " : "")"
-        + Self.describe(node) + hint(node, shape, name), node.span)
+        + Self.describe(node) + hint(node, shape), node.span)
   }
 
   /// Returns the valid word that was probably meant, or an example of the right form.
-  private func hint(_ node: DataNode, _ shape: Shape, _ name: String) -> String {
+  private func hint(_ node: DataNode, _ shape: Shape) -> String {
     if node.kind == .scalar, let word = SpecSynonyms.match(node.text, among: Self.words(of: shape))
     {
       return "; did you mean `\(word)`?"
     }
-    guard let currentKey, currentKey.name == name else { return "" }
-    return Self.example(of: currentKey.key)
+    guard case .key(let key)? = path.last else { return "" }
+    return Self.example(of: key)
   }
 
   private static func words(of shape: Shape) -> [String] {
@@ -146,7 +169,7 @@ package struct ShapeCheck {
     return key.exampleEntry.map { "; for example, `\($0)`" } ?? ""
   }
 
-  private mutating func reportUnknown(_ key: DataNode, _ object: ObjectShape, _ name: String) {
+  private mutating func reportUnknown(_ key: DataNode, _ object: ObjectShape) {
     let place = name.isEmpty ? "the document" : name
     let names = object.keys.map(\.name)
     let guess =

@@ -10,7 +10,7 @@ public enum Fact<Value> {
   case unknown(String)
 
   /// The value, if it is known.
-  public var value: Value? {
+  @inlinable public var value: Value? {
     switch self {
     case .stated(let value, _), .defaulted(let value): value
     case .unknown: nil
@@ -18,15 +18,15 @@ public enum Fact<Value> {
   }
 
   /// The location of the value; `nil` if it is a default or unknown.
-  public var span: Span? {
+  @inlinable public var span: Span? {
     if case .stated(_, let span) = self { span } else { nil }
   }
 
   /// Whether a file states the value.
-  public var isStated: Bool { span != nil }
+  @inlinable public var isStated: Bool { span != nil }
 
   /// Transforms the value, and keeps its location or the reason why it is unknown.
-  public func map<Other>(_ transform: (Value) -> Other) -> Fact<Other> {
+  @inlinable public func map<Other>(_ transform: (Value) -> Other) -> Fact<Other> {
     switch self {
     case .stated(let value, let span): .stated(transform(value), span)
     case .defaulted(let value): .defaulted(transform(value))

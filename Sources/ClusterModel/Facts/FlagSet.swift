@@ -74,13 +74,16 @@ public final class FlagSet: Sendable {
   public let isRunning: Bool
   /// Whether the launcher, such as systemd, refuses to start the component.
   public let isRefused: Bool
+  /// Whether the flags are an installer's constant defaults, which are valid and correctly spelled.
+  public let isBuiltIn: Bool
   /// The lengths of the flag names. Most lookups miss, and this makes a miss cheap.
   let lengths: NameLengths
 
   public init(
     component: Component, machines: Machines = .all, flags: [Flag], absence: Absence = .isDefault,
     style: Style, anchor: Span, format: FormatName, version: Located<String>? = nil,
-    arePassedAsFlags: Bool? = nil, isRunning: Bool = false, isRefused: Bool = false
+    arePassedAsFlags: Bool? = nil, isRunning: Bool = false, isRefused: Bool = false,
+    isBuiltIn: Bool = false
   ) {
     self.component = component
     self.machines = machines
@@ -93,6 +96,7 @@ public final class FlagSet: Sendable {
     self.arePassedAsFlags = arePassedAsFlags ?? style.isFlagStyle
     self.isRunning = isRunning
     self.isRefused = isRefused
+    self.isBuiltIn = isBuiltIn
     lengths = NameLengths(flags)
   }
 
@@ -135,7 +139,7 @@ public final class FlagSet: Sendable {
       absence: absence ?? self.absence, style: style ?? self.style, anchor: anchor, format: format,
       version: version ?? self.version, arePassedAsFlags: arePassedAsFlags,
       isRunning: isRunning ?? self.isRunning,
-      isRefused: isRefused ?? self.isRefused)
+      isRefused: isRefused ?? self.isRefused, isBuiltIn: isBuiltIn)
   }
 
   /// The kube-apiserver flags that accumulate when repeated: pflag's StringSlice, and maps
@@ -153,10 +157,10 @@ public final class FlagSet: Sendable {
       flags[$0].name.utf8.count == length && flags[$0].name == name
     }
     guard let place else { return nil }
-    let last = flags[place]
-    guard component == .apiServer, flags[..<place].contains(where: { $0.name == name }),
+    guard component == .apiServer, (0..<place).contains(where: { flags[$0].name == name }),
       Self.accumulatingFlags.contains(name)
-    else { return last }
+    else { return flags[place] }
+    let last = flags[place]
     let parts = flags.filter { $0.name == name }
     let unknown = parts.first { $0.text == nil }?.value
     let text = parts.compactMap(\.text).joined(separator: ",")

@@ -31,7 +31,7 @@ public final class Invocation: Sendable {
   public var isRefused: Bool { sets.contains(where: \.isRefused) }
 
   /// Whether any flag is known.
-  var hasKnownFlags: Bool { sets.contains { !$0.flags.isEmpty } }
+  public var hasKnownFlags: Bool { sets.contains { !$0.flags.isEmpty } }
 
   /// Returns the effective flag, and the index of the flag set that contains it.
   public func flag(_ name: String) -> (flag: Flag, flagSet: Int)? {
@@ -89,17 +89,22 @@ public final class Invocation: Sendable {
   func timing<Value>(
     _ name: String, default standard: Value, parse: (String) -> Value?
   ) -> Fact<Value> {
-    if flag(name) == nil,
-      let other = sets.lazy.flatMap(\.flags).first(where: { Spelling.isWithin(2, $0.name, name) })
-    {
-      return .unknown("--\(other.name) may be a misspelling of this flag")
+    if flag(name) == nil, let other = misspelling(of: name) {
+      return .unknown("--\(other) may be a misspelling of this flag")
     }
     return value(name, default: standard, parse: parse)
   }
 
+  private func misspelling(of name: String) -> String? {
+    for set in sets where !set.isBuiltIn {
+      for flag in set.flags where Spelling.isWithin(2, flag.name, name) { return flag.name }
+    }
+    return nil
+  }
+
   /// Returns the parsed value of a flag, or `standard` if a complete command line omits it. An
   /// invalid value is unknown, and a separate rule reports it.
-  public func value<Value>(
+  @inlinable public func value<Value>(
     _ name: String, default standard: Value, parse: (String) -> Value?
   ) -> Fact<Value> {
     guard let (flag, _) = flag(name) else {

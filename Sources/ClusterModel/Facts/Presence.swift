@@ -9,7 +9,7 @@ public struct Presence: Sendable {
   /// The identity leases of the API servers.
   public var leases: [IdentityLease] = []
   /// The record of the live query; `nil` for a saved dump.
-  public var query: LiveQuery?
+  @Boxed public var query: LiveQuery?
   /// The installer that promotes etcd learners by itself, such as Talos.
   public var learnerPromoter: String?
   /// Whether the datastore runs as part of the node's own service, so that a Ready node vouches for it.

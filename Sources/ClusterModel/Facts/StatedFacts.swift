@@ -24,9 +24,9 @@ public struct StatedFacts: Sendable {
   /// The failure domain levels whose order is specified, widest first.
   public var levels: [String] = []
   /// The failures that the cluster is required to survive.
-  public var requirements: Requirements?
+  @Boxed public var requirements: Requirements?
   /// The assumed failure rates and repair times.
-  public var assumptions: Assumptions?
+  @Boxed public var assumptions: Assumptions?
   /// The route from kubelets to the API, if they bypass the endpoint.
   public var kubeletPath: Located<KubeletPath>?
   /// The API server to which the machine's kubelet connects. Only fragments set this.
@@ -81,9 +81,9 @@ public struct StatedFacts: Sendable {
   /// The locations at which a kubeadm config sets both a local and an external etcd.
   public var localAndExternal: (local: Span, external: Span)?
   /// The entry of `clusters` in `.haplan.yaml` that declares the cluster.
-  public var declaration: Declaration?
+  @Boxed public var declaration: Declaration?
   /// The origin of the control-plane node count, if that is a guess.
-  public var countSource: CountSource?
+  @Boxed public var countSource: CountSource?
   /// The name that earlier releases gave the cluster, which stored tables and baselines may use.
   public var formerName: String?
 

@@ -7,7 +7,7 @@ public struct Upkeep: Sendable {
   /// The snapshot settings of each k3s or RKE2 server.
   public var serverBackups: [Backup] = []
   /// The backup that a spec declares, which overrides `serverBackups`.
-  public var declaredBackup: Backup?
+  @Boxed public var declaredBackup: Backup?
   public var snapshots: [SnapshotAttempt] = []
 
   public init() {}

@@ -19,7 +19,7 @@ public struct LoadBalancerFact: Sendable {
   /// Whether a template or another file may add backends.
   public var mayHaveMoreBackends = false
   /// The health check for all backends. A per-backend check overrides it.
-  public var check: HealthCheck?
+  @Boxed public var check: HealthCheck?
   /// The setting that terminates TLS or parses HTTP, such as `mode http` or `ssl`; `nil` for TCP
   /// passthrough, or if the mode is unknown.
   public var endsTLS: Located<String>?
@@ -34,7 +34,7 @@ public struct LoadBalancerFact: Sendable {
   /// The keepalived instances on the machine.
   public var vrrp: [VRRPInstance] = []
   /// The leader election settings of kube-vip.
-  public var kubeVIP: KubeVIPFact?
+  @Boxed public var kubeVIP: KubeVIPFact?
   public var span: Span
 
   public init(name: String, span: Span) {
@@ -54,7 +54,7 @@ public struct BackendFact: Sendable {
   /// Whether the backend is listed but gets no traffic: `disabled`, `down` or weight 0.
   public var isDisabled = false
   /// The backend's own health check; `nil` if it uses that of the load balancer.
-  public var check: HealthCheck?
+  @Boxed public var check: HealthCheck?
   /// The state that a running load balancer reports, such as `healthy` or `draining`.
   public var state: Located<String>?
   /// The zone that the load balancer reports for the backend.

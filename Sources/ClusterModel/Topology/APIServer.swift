@@ -58,7 +58,7 @@ public struct EtcdServers: Sendable {
   public var hasUnresolvedHost: Bool { endpoints.contains(where: \.isUnresolved) }
 
   /// The sorted, unique indices of the members that the list reaches.
-  public var members: [Int] { Array(Set(endpoints.compactMap(\.member))).sorted() }
+  public var members: [Int] { endpoints.compactMap(\.member).uniqued.sorted() }
 }
 
 /// One endpoint of an API server's list.

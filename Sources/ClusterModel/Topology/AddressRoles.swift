@@ -18,29 +18,37 @@ public struct AddressRoles: Sendable {
   private var roles: [String: AddressRole] = [:]
 
   public init(_ cluster: Cluster) {
-    for balancer in cluster.balancers {
+    roles.reserveCapacity(2 * (cluster.nodes.count + cluster.balancers.count))
+    for balancer in cluster.balancers where !balancer.vrrp.isEmpty {
       // The owner of a VRRP address has it as its real address.
       let owned = balancer.vrrp.filter { $0.healthyPriority.value == VRRPInstance.ownerPriority }
         .flatMap(\.addresses)
-      if let node = balancer.node { add(owned, .node(node)) }
+      guard let node = balancer.node else { continue }
+      for address in owned { add(address.value, .node(node)) }
     }
     for balancer in cluster.balancers where balancer.kind != .nodeLocal {
-      let front = [balancer.vip, balancer.kind.isSelfHosted ? nil : balancer.address]
-      for address in front.compactMap(\.self) + balancer.vrrp.flatMap(\.addresses) {
-        add([address], .shared(address.span))
+      if let vip = balancer.vip { add(vip.value, .shared(vip.span)) }
+      if let own = balancer.address, !balancer.kind.isSelfHosted {
+        add(own.value, .shared(own.span))
+      }
+      for address in balancer.vrrp.flatMap(\.addresses) {
+        add(address.value, .shared(address.span))
       }
     }
     for (index, node) in cluster.nodes.enumerated() {
-      add(node.addresses + [Located(node.name, node.span)], .node(index))
+      for address in node.addresses { add(address.value, .node(index)) }
+      add(node.name, .node(index))
     }
     for (index, balancer) in cluster.balancers.enumerated() where balancer.kind.isSelfHosted {
       guard let address = balancer.address else { continue }
-      add([address], balancer.node.map { .node($0) } ?? .balancerMachine(index))
+      add(address.value, balancer.node.map { .node($0) } ?? .balancerMachine(index))
     }
   }
 
-  private mutating func add(_ addresses: [Located<String>], _ role: AddressRole) {
-    for key in addresses.map({ Self.key($0.value) }) where roles[key] == nil { roles[key] = role }
+  /// Assigns a role, unless the address already has one.
+  private mutating func add(_ address: String, _ role: AddressRole) {
+    let key = Self.key(address)
+    if let earlier = roles.updateValue(role, forKey: key) { roles[key] = earlier }
   }
 
   /// Returns the role of a host, which may have a scheme and a port.
@@ -51,7 +59,8 @@ public struct AddressRoles: Sendable {
 
   /// Returns the host of an address or URL in the form in which hosts are compared.
   public static func key(_ address: String) -> String {
-    HostName.key(EndpointURL.parse(address)?.host ?? address)
+    HostName.isNormalized(address)
+      ? address : HostName.key(EndpointURL.parse(address)?.host ?? address)
   }
 }
 
@@ -63,6 +72,9 @@ extension Cluster {
       return []
     }
     let host = AddressRoles.key(endpoint.value)
+    // This is the usual case, and needs no table of roles.
+    let isVIP = balancers.contains { $0.kind != .nodeLocal && $0.vip?.value == host }
+    if isVIP, HostName.isNormalized(host), balancers.allSatisfy(\.vrrp.isEmpty) { return [] }
     let candidates = balancers.indices.filter { balancers[$0].kind.isSelfHosted }
     switch AddressRoles(self)[host] {
     case .loopback, .shared: return []

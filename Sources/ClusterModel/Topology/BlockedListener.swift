@@ -15,16 +15,10 @@ extension Cluster {
   /// if it does, if its flags are unknown, or if a local proxy may forward the connection.
   public func blockedListener(of apiServer: Int, at host: String, _ port: Int) -> BlockedListener? {
     let server = apiServers[apiServer]
-    // k3s listens on behalf of its API server, and is recognizable by --advertise-port.
-    let isKnown =
-      server.invocation.flag("advertise-port") == nil
-      && (server.invocation.flag("secure-port") != nil
-        || server.invocation.layers.contains {
-          flagSets[$0].isCommandLine && flagSets[$0].format != .environmentFile
-        })
+    guard hasKnownListener(apiServer) else { return nil }
     // kube-apiserver's default (cmd/kube-apiserver/app/options).
     let secure = server.invocation.value("secure-port", default: 6443) { Int($0) }
-    guard isKnown, let wanted = secure.value, !isForwarded(port, by: server, asked: host) else {
+    guard let wanted = secure.value, !isForwarded(port, by: server, asked: host) else {
       return nil
     }
     if port != wanted {
@@ -39,6 +33,17 @@ extension Cluster {
     let isLoopback = host == "localhost" || IPAddress.isLoopback(host)
     return isLoopback == own.isLoopback
       ? nil : BlockedListener(port: wanted, address: text, span: flag.valueSpan)
+  }
+
+  /// Returns whether the flags of an API server show where it listens.
+  private func hasKnownListener(_ apiServer: Int) -> Bool {
+    let invocation = apiServers[apiServer].invocation
+    // k3s listens on behalf of its API server, and is recognizable by --advertise-port.
+    return invocation.flag("advertise-port") == nil
+      && (invocation.flag("secure-port") != nil
+        || invocation.layers.contains {
+          flagSets[$0].isCommandLine && flagSets[$0].format != .environmentFile
+        })
   }
 
   /// Returns whether a load balancer on the server's machine forwards `port` to another port.
@@ -57,7 +62,7 @@ extension Cluster {
 
   /// Returns the reason why a backend's address does not reach its API server, if there is one.
   public func blockedListener(of backend: Backend) -> BlockedListener? {
-    guard let server = backend.apiServer, !backend.isInferred,
+    guard let server = backend.apiServer, !backend.isInferred, hasKnownListener(server),
       let door = HostPort.parse(backend.text.value), let port = door.port
     else { return nil }
     return blockedListener(of: server, at: door.host, port)

@@ -71,7 +71,7 @@ extension Cluster {
     }
     stated.dependencies += with(stated: stated).upkeepDependencies
     return with(
-      supposed: supposed?.checkingUpkeep(at: time, isRequested: isRequested), stated: stated)
+      supposed: { $0.checkingUpkeep(at: time, isRequested: isRequested) }, stated: stated)
   }
 
   private var upkeepDependencies: [Dependency] {

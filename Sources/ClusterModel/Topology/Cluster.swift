@@ -32,13 +32,14 @@ public final class Cluster: Sendable {
   public let controlPlaneBasis: Basis
   /// The best source for the number of control-plane nodes; `nil` if the number is unknown.
   public let controlPlaneStatedAt: Span?
-  /// A hypothetical version with three control-plane nodes, if the input does not give their
-  /// number.
-  public let supposed: Cluster?
+  /// Builds `supposed`. It is not stored, because it would double the memory that a cluster needs.
+  private let makeSupposed: (@Sendable () -> Cluster)?
   /// The main etcd cluster.
   public let etcd: EtcdCluster
   /// The etcd clusters of `--etcd-servers-overrides`.
   public let overrides: [EtcdCluster]
+  /// Every etcd cluster, the main one first.
+  public let etcdClusters: [EtcdCluster]
   /// The individually known API servers, in node order.
   public let apiServers: [APIServer]
   /// The API server config that applies to every machine, if no API server is known individually.
@@ -72,8 +73,8 @@ public final class Cluster: Sendable {
     overrides: [EtcdCluster], apiServers: [APIServer], controllerManagers: [ControllerInstance],
     schedulers: [ControllerInstance], balancers: [LoadBalancer], commonAPIServer: APIServer?,
     flagSets: [FlagSet], invocations: [Invocation], machineGroups: [MachineGroup],
-    levels: [String], missingFacts: [MissingFact], conflicts: [Conflict], supposed: Cluster?,
-    refused: [Invocation] = []
+    levels: [String], missingFacts: [MissingFact], conflicts: [Conflict],
+    supposed: (@Sendable () -> Cluster)?, refused: [Invocation] = []
   ) {
     self.name = name
     self.stated = stated
@@ -99,7 +100,7 @@ public final class Cluster: Sendable {
     self.endpointNode = endpointNode
     self.controlPlaneBasis = controlPlaneBasis
     self.controlPlaneStatedAt = controlPlaneStatedAt
-    self.supposed = supposed
+    makeSupposed = supposed
     self.nodes = nodes
     self.etcd = etcd
     self.apiServers = apiServers
@@ -107,6 +108,7 @@ public final class Cluster: Sendable {
     self.schedulers = schedulers
     self.balancers = balancers
     self.overrides = overrides
+    etcdClusters = [etcd] + overrides
     self.commonAPIServer = commonAPIServer
     self.flagSets = flagSets
     self.invocations = invocations
@@ -135,7 +137,16 @@ public final class Cluster: Sendable {
   public var isControlPlaneComplete: Bool { controlPlaneBasis != .unknown }
 
   /// The nodes that run control-plane components, in the order of `nodes`.
-  public var controlPlaneNodes: [Node] { nodes.filter(\.isControlPlane) }
+  public var controlPlaneNodes: [Node] {
+    nodes.allSatisfy(\.isControlPlane) ? nodes : nodes.filter(\.isControlPlane)
+  }
+
+  /// Whether the input lacks the number of control-plane nodes or the location of etcd, so that a
+  /// typical topology can be supposed.
+  public var hasSupposed: Bool { makeSupposed != nil }
+
+  /// Builds a hypothetical version with three control-plane nodes or stacked etcd, if `hasSupposed`.
+  public func supposed() -> Cluster? { makeSupposed?() }
 
   /// Returns the command lines of one component.
   public func invocations(of component: Component) -> [Invocation] {
@@ -158,9 +169,6 @@ public final class Cluster: Sendable {
     }
   }
 
-  /// Every etcd cluster, the main one first.
-  public var etcdClusters: [EtcdCluster] { [etcd] + overrides }
-
   /// The name of the datastore that replaces etcd. It is not modeled, and is assumed never to fail.
   public var datastoreName: String? {
     // SQLite is local to one machine.
@@ -173,22 +181,25 @@ public final class Cluster: Sendable {
   /// Whether the datastore is unknown and there is only one control-plane node. Losing that node
   /// stops writes wherever the data is stored.
   private var isOnOneMachine: Bool {
-    supposed != nil && isControlPlaneComplete && controlPlaneNodes.count == 1
+    hasSupposed && isControlPlaneComplete && controlPlaneNodes.count == 1
   }
 }
 
 extension Cluster {
   /// Returns a copy with some machines, components or load balancers replaced. The `endpointNode`
-  /// closure maps the old index of the endpoint's node to the new one.
+  /// closure maps the old index of the endpoint's node to the new one, and `supposed` changes the
+  /// hypothetical version when that is built.
   public func with(
     nodes: [Node]? = nil, etcd: EtcdCluster? = nil, overrides: [EtcdCluster]? = nil,
     apiServers: [APIServer]? = nil, controllerManagers: [ControllerInstance]? = nil,
     schedulers: [ControllerInstance]? = nil, balancers: [LoadBalancer]? = nil,
     levels: [String]? = nil,
-    refused: [Invocation]? = nil, supposed: Cluster? = nil, stated: StatedFacts? = nil,
-    endpointNode: (Int?) -> Int? = { $0 }
+    refused: [Invocation]? = nil, supposed: (@Sendable (Cluster) -> Cluster)? = nil,
+    stated: StatedFacts? = nil, endpointNode: (Int?) -> Int? = { $0 }
   ) -> Cluster {
-    Cluster(
+    var makeSupposed = makeSupposed
+    if let make = makeSupposed, let supposed { makeSupposed = { supposed(make()) } }
+    return Cluster(
       name: name, stated: stated ?? self.stated, anchor: anchor, files: files, formats: formats,
       kubernetesVersion: kubernetesVersion, endpoint: endpoint,
       endpointNode: endpointNode(self.endpointNode),
@@ -200,6 +211,6 @@ extension Cluster {
       schedulers: schedulers ?? self.schedulers, balancers: balancers ?? self.balancers,
       commonAPIServer: commonAPIServer, flagSets: flagSets, invocations: invocations,
       machineGroups: machineGroups, levels: levels ?? self.levels, missingFacts: missingFacts,
-      conflicts: conflicts, supposed: supposed ?? self.supposed, refused: refused ?? self.refused)
+      conflicts: conflicts, supposed: makeSupposed, refused: refused ?? self.refused)
   }
 }

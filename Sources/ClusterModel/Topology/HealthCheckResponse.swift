@@ -128,8 +128,14 @@ extension Cluster {
   public func apiServers(missingBehind balancer: LoadBalancer) -> [Int] {
     let backends = balancer.listedBackends
     guard !backends.isEmpty, balancer.hasAllBackends else { return [] }
-    let known = Set(backends.filter { !$0.fact.isDisabled }.compactMap(\.apiServer))
-    let missing = apiServers.indices.filter { !known.contains($0) }
+    var isListed = Array(repeating: false, count: apiServers.count)
+    for backend in backends where !backend.fact.isDisabled {
+      if let server = backend.apiServer, isListed.indices.contains(server) {
+        isListed[server] = true
+      }
+    }
+    let missing = apiServers.indices.filter { !isListed[$0] }
+    if missing.isEmpty { return [] }
     let unmatched = backends.filter { $0.apiServer == nil && !$0.fact.isBootstrap }
     let areAddresses = unmatched.allSatisfy { $0.isAddress || $0.fact.isBackup }
     let isCertain =

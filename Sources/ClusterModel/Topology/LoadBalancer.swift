@@ -45,7 +45,7 @@ public struct LoadBalancer: Sendable {
   /// Whether the list of backends is complete.
   public let hasAllBackends: Bool
   /// The health check for all backends. A per-backend check overrides it.
-  public private(set) var check: HealthCheck?
+  @Boxed public private(set) var check: HealthCheck?
   /// The setting that terminates TLS or parses HTTP, if there is one.
   public let endsTLS: Located<String>?
   /// The reason why no client can connect through the load balancer.
@@ -59,7 +59,7 @@ public struct LoadBalancer: Sendable {
   /// The keepalived instances on its machine.
   public private(set) var vrrp: [VRRPInstance]
   /// The leader election settings of kube-vip.
-  public private(set) var kubeVIP: KubeVIPFact?
+  @Boxed public private(set) var kubeVIP: KubeVIPFact?
   public let span: Span
 
   /// The API servers behind a load balancer.
@@ -86,17 +86,18 @@ public struct LoadBalancer: Sendable {
     domains = fact.domains
     self.backends = backends
     hasAllBackends = !fact.mayHaveMoreBackends
-    check = fact.check
     endsTLS = fact.endsTLS
     // Backends on the insecure port do not need TLS.
-    let wantsTLS = fact.backends?.value.contains { !$0.isInsecure } ?? true
+    let hasFault = fact.mismatch != nil || fact.routeFault != nil
+    let wantsTLS = hasFault && fact.backends?.value.contains { !$0.isInsecure } ?? true
     mismatch = wantsTLS ? fact.mismatch : nil
     routeFault = wantsTLS ? fact.routeFault : nil
     idleTimeout = fact.idleTimeout
     sharedSettingRanges = fact.sharedSettingRanges
     vrrp = fact.vrrp
-    kubeVIP = fact.kubeVIP
     span = fact.span
+    check = fact.check
+    kubeVIP = fact.kubeVIP
   }
 
   /// Returns a copy in other failure domains.

@@ -5,13 +5,7 @@ public enum HostName {
   /// Returns the form in which hosts are compared. Addresses are canonicalized, and names are
   /// lowercased with `-` for `_`, which node names cannot contain.
   public static func key(_ host: String) -> String {
-    let isPlain = host.utf8.withContiguousStorageIfAvailable { bytes in
-      bytes.allSatisfy { byte in
-        byte != UInt8(ascii: ":") && byte != UInt8(ascii: "_") && !(65...90).contains(byte)
-          && byte < 0x80
-      }
-    }
-    if isPlain == true { return host }
+    if isNormalized(host) { return host }
     // An IPv4 address has only one spelling.
     if host.utf8.contains(UInt8(ascii: ":")), let address = IPAddress.parse(host) {
       return address.description
@@ -19,6 +13,16 @@ public enum HostName {
     let name = host.lowercased()
     return name.utf8.contains(UInt8(ascii: "_"))
       ? String(name.map { $0 == "_" ? "-" : $0 }) : name
+  }
+
+  /// Returns whether the text is a bare IPv4 address or lowercase name, and so is its own key.
+  static func isNormalized(_ host: String) -> Bool {
+    var host = host
+    return host.withUTF8 { bytes in
+      bytes.allSatisfy {
+        $0.isLowercase || $0.isDigit || $0 == UInt8(ascii: ".") || $0 == UInt8(ascii: "-")
+      }
+    }
   }
 
   /// Returns whether two addresses differ only in the last byte. One machine rarely has both.

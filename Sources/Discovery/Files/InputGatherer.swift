@@ -291,8 +291,8 @@ package struct InputGatherer {
     _ path: String, _ name: String, root: String, _ ignores: [Ignores], _ copy: Copy?,
     isLink: Bool = false
   ) {
-    guard !ConfigurationFinder.isName(name), name != ".gitignore", !SourceCodeDetector.isName(name),
-      !isGitIgnored(path, isFolder: false, ignores)
+    guard !ConfigurationFinder.isName(name), name != ".gitignore",
+      !(isLink && SourceCodeDetector.isName(name)), !isGitIgnored(path, isFolder: false, ignores)
     else { return }
     guard !seen.contains(path) else { return }
     do throws(System.Failure) {

@@ -32,7 +32,6 @@ extension Assessment {
     case .unknown(let reason): return .unknown(reason)
     case .works: break
     }
-    let classes = failures.compactMap { model.elementClass($0.failureClass) }
     guard let witness = witness(failures, service, in: model) else {
       return .unknown(Self.budgetReason)
     }
@@ -40,6 +39,8 @@ extension Assessment {
     for failure in failures {
       if let reason = missing(failure.failureClass, for: service) { return .unknown(reason) }
     }
+    if model.unplaced.isEmpty { return .survives }
+    let classes = failures.compactMap { model.elementClass($0.failureClass) }
     let levels = Set(classes.map(\.failureClass.name)).intersection(model.unplaced.keys)
     if !levels.isEmpty {
       guard let worst = self.witness(failures, service, in: model(suspecting: levels)),
@@ -66,16 +67,23 @@ extension Assessment {
     _ failures: [Requirements.Failures], _ service: Service, in model: SystemModel
   ) -> [Element]? {
     guard case .when(let formula)? = model.failing[service] else { return nil }
-    let limits = FailureLimits(failures, model.classes)
-    guard limits.events.count <= Self.maxQueryElements else { return nil }
-    do {
-      let diagram = try DecisionDiagram(
-        model.formulas, root: formula, order: model.inOrder(limits.events))
-      let cut = try diagram.smallestJointCut(limits: limits.limits, inOrder: limits.ranking)
-      return elements(of: cut ?? [], failures)
-    } catch {
-      return nil
+    let limits = FailureLimits(failures, in: model)
+    func search() -> [Int]? {
+      guard limits.events.count <= Self.maxQueryElements else { return nil }
+      do {
+        let diagram = try DecisionDiagram(
+          model.formulas, root: formula, order: model.inOrder(limits.events))
+        return try diagram.smallestJointCut(
+          limits: limits.limits(inOrderOf: model.classes.map(\.failureClass)),
+          inOrder: limits.ranking) ?? []
+      } catch {
+        return nil
+      }
     }
+    let cut =
+      model.sharedAnswers.map { $0.witness(of: formula, within: limits, compute: search) }
+      ?? search()
+    return cut.map { $0.isEmpty ? [] : elements(of: $0, failures) }
   }
 
   /// Returns the elements of a cut set, each under the first requested class that contains it.

@@ -2,40 +2,55 @@ internal import ClusterModel
 internal import Reliability
 
 /// Simultaneous failures of several classes, expressed as limits on base events.
-struct FailureLimits {
-  let limits: [FailureLimit]
-  /// The events that may occur.
-  let events: Set<Int>
-  /// The events in the requested class order, and by name within each class.
-  let ranking: [Int]
+struct FailureLimits: Hashable {
+  /// The base events of a class, and how many of them may occur.
+  private struct Allowance: Hashable {
+    let failureClass: FailureClass
+    let events: [Int]
+    var count: Int
+  }
 
-  /// A node is in both `node` and `machine`, so its failure may count against either limit.
-  init(_ failures: [Requirements.Failures], _ classes: [ElementClass]) {
-    let asked = failures.compactMap { failure in
-      classes.first { $0.failureClass == failure.failureClass }.map { ($0, max(0, failure.count)) }
+  private var allowances: [Allowance] = []
+  /// The events in the requested class order, and by name within each class.
+  private(set) var ranking: [Int] = []
+
+  init(_ failures: [Requirements.Failures], in model: SystemModel) {
+    for failure in failures {
+      guard let elements = model.elementClass(failure.failureClass) else { continue }
+      let (events, count) = (elements.events, max(0, failure.count))
+      ranking += events
+      if let index = allowances.firstIndex(where: { $0.failureClass == elements.failureClass }) {
+        allowances[index].count = Self.sum(allowances[index].count, count)
+      } else {
+        allowances.append(
+          Allowance(failureClass: elements.failureClass, events: events, count: count))
+      }
     }
-    ranking = asked.flatMap { $0.0.events }
-    events = Set(ranking)
-    var counts: [FailureClass: Int] = [:]
-    for (elements, count) in asked {
-      counts[elements.failureClass] = Self.sum(counts[elements.failureClass] ?? 0, count)
+  }
+
+  /// The events that may occur.
+  var events: Set<Int> { Set(ranking) }
+
+  /// Returns the limits in the order of `classes`. A node is in both `node` and `machine`, so its
+  /// failure may count against either limit.
+  func limits(inOrderOf classes: [FailureClass]) -> [FailureLimit] {
+    func allowance(_ failureClass: FailureClass) -> Allowance? {
+      allowances.first { $0.failureClass == failureClass }
     }
-    let nodes = Set(classes.first { $0.failureClass == .node }?.events ?? [])
     var limits: [FailureLimit] = []
-    for elements in classes {
-      guard let count = counts[elements.failureClass] else { continue }
-      var events = Set(elements.events)
-      var most = count
-      if elements.failureClass == .machine, let more = counts[.node] {
-        let hosts = events.subtracting(nodes)
-        limits.append(FailureLimit(atMost: min(count, hosts.count), of: hosts))
-        most = Self.sum(count, more)
-      } else if elements.failureClass == .node, counts[.machine] != nil {
+    for own in classes.compactMap(allowance) {
+      var events = Set(own.events)
+      var most = own.count
+      if own.failureClass == .machine, let nodes = allowance(.node) {
+        let hosts = events.subtracting(nodes.events)
+        limits.append(FailureLimit(atMost: min(own.count, hosts.count), of: hosts))
+        most = Self.sum(own.count, nodes.count)
+      } else if own.failureClass == .node, allowance(.machine) != nil {
         events = []
       }
       limits.append(FailureLimit(atMost: min(most, events.count), of: events))
     }
-    self.limits = limits
+    return limits
   }
 
   private static func sum(_ left: Int, _ right: Int) -> Int {

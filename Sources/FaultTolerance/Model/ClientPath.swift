@@ -40,14 +40,14 @@ enum ClientPath {
     self = Self.failoverGroup(shared.isEmpty ? all : shared, cluster)
   }
 
-  /// Returns the known working load balancers, if the list may be incomplete.
-  static func knownWorkingBalancers(of cluster: Cluster) -> ClientPath? {
-    guard case .open = ClientPath(of: cluster) else { return nil }
+  /// Returns the known working load balancers, if this path means that the list may be incomplete.
+  func knownWorkingBalancers(of cluster: Cluster) -> ClientPath? {
+    guard case .open = self else { return nil }
     let known = cluster.balancers.indices.filter {
       cluster.balancers[$0].kind != .nodeLocal
         && !cluster.apiServers(behind: cluster.balancers[$0]).isEmpty
     }
-    return known.isEmpty ? nil : failoverGroup(known, cluster)
+    return known.isEmpty ? nil : Self.failoverGroup(known, cluster)
   }
 
   /// Returns whether a load balancer routes to none of its API servers even when they are healthy.
@@ -75,12 +75,12 @@ enum ClientPath {
 
   /// Returns the load balancers that can hold the VIP that clients use, or all if there is no VIP.
   private static func failoverGroup(_ balancers: [Int], _ cluster: Cluster) -> ClientPath {
-    let vips = Set(balancers.compactMap { cluster.balancers[$0].vip.map { host(of: $0.value) } })
+    let hosts = balancers.map { cluster.balancers[$0].vip.map { host(of: $0.value) } }
+    let vips = hosts.compactMap(\.self).uniqued
     if vips.isEmpty { return .balancers(balancers) }
     let endpoint = cluster.endpoint.map { host(of: $0.value) }
     if let endpoint, vips.contains(endpoint) {
-      return .balancers(
-        balancers.filter { cluster.balancers[$0].vip.map { host(of: $0.value) } == endpoint })
+      return .balancers(zip(balancers, hosts).filter { $1 == endpoint }.map(\.0))
     }
     guard vips.count > 1 else { return .balancers(balancers) }
     let names = vips.sorted(by: Element.precedes).joined(separator: ", ")
@@ -107,6 +107,7 @@ enum ClientPath {
   /// Returns the normalized host of an address with or without a port.
   private static func host(of endpoint: String) -> String {
     let host = EndpointURL.parse(endpoint)?.host ?? endpoint
-    return IPAddress.parse(host).map { String(describing: $0) } ?? host.lowercased()
+    // An IPv4 address has only one spelling.
+    return (host.contains(":") ? IPAddress.parse(host)?.description : nil) ?? host.lowercased()
   }
 }

@@ -25,7 +25,7 @@ extension SystemModel {
 
   /// Returns the condition under which a service lacks one of its own dependencies.
   func lacksDependency(_ service: Service) -> Formula {
-    anyDependency { $0.dependents.contains(.service(service)) }
+    dependenciesDown.isEmpty ? .never : anyDependency { $0.dependents.contains(.service(service)) }
   }
 
   private func anyDependency(where isNeeded: (Dependency) -> Bool) -> Formula {

@@ -16,7 +16,7 @@ struct ElementClass {
   /// Returns the class without these events, or `nil` if it would be empty.
   func without(_ events: Set<Int>) -> ElementClass? {
     var left = self
-    left.elements.removeAll { events.contains($0.event) }
+    if !events.isEmpty { left.elements.removeAll { events.contains($0.event) } }
     return left.elements.isEmpty ? nil : left
   }
 

@@ -5,7 +5,7 @@ internal import Syntax
 /// can fail on its own.
 struct Inventory {
   private(set) var events: [Element] = []
-  private(set) var classes: [ElementClass] = []
+  private let levels: [String]
   private(set) var nodes: [Int] = []
   /// The events of the etcd members, grouped by etcd cluster with the main one first.
   private(set) var members: [[Int]] = []
@@ -22,6 +22,8 @@ struct Inventory {
   private(set) var workers: [String: Int] = [:]
 
   init(_ cluster: Cluster) {
+    levels = cluster.levels
+    events.reserveCapacity(6 * cluster.nodes.count + 2 * cluster.balancers.count)
     nodes = cluster.nodes.map { add(.node, $0.name) }
     members = cluster.etcdClusters.map { etcd in
       etcd.members.map { add(.etcdMember, $0.name) }
@@ -38,7 +40,6 @@ struct Inventory {
         events.append(Element(.domain(place.level), name))
       }
     }
-    classes = makeClasses(cluster)
   }
 
   /// Adds the load balancers. Sections of one process share a machine and fail together.
@@ -78,26 +79,28 @@ struct Inventory {
     return events.count - 1
   }
 
-  private func makeClasses(_ cluster: Cluster) -> [ElementClass] {
-    let numbers: [(FailureClass, [Int])] = [
-      (.node, nodes), (.etcdMember, members.flatMap(\.self)), (.apiServer, apiServers),
-      (.controllerManager, controllerManagers), (.scheduler, schedulers),
+  /// The classes that may have elements, in report order.
+  var failureClasses: [FailureClass] {
+    [.node, .etcdMember, .apiServer, .controllerManager, .scheduler, .loadBalancer, .machine]
+      + levels.map(FailureClass.domain) + Dependency.Kind.allCases.map(FailureClass.dependency)
+  }
+
+  /// Returns the elements of a class, which may be none.
+  func elementClass(_ failureClass: FailureClass) -> ElementClass {
+    let numbers: [Int] =
+      switch failureClass {
+      case .node: nodes
+      case .etcdMember: members.flatMap(\.self)
+      case .apiServer: apiServers
+      case .controllerManager: controllerManagers
+      case .scheduler: schedulers
       // Sections of one process share an event.
-      (.loadBalancer, balancers.compactMap(\.self).uniqued),
-      (.machine, nodes + hosts.compactMap(\.self).uniqued + workers.values),
-    ]
-    var classes = numbers.map { failureClass, numbers in
-      ElementClass(failureClass, numbers.map { (events[$0].name, $0) })
-    }
-    for level in cluster.levels {
-      classes.append(
-        ElementClass(.domain(level), (domains[level] ?? [:]).map { ($0.key, $0.value) }))
-    }
-    for kind in Dependency.Kind.allCases where !dependencies.isEmpty {
-      let own = dependencies.filter { events[$0].failureClass == .dependency(kind) }
-      classes.append(ElementClass(.dependency(kind), own.map { (events[$0].name, $0) }))
-    }
-    return classes.filter { !$0.elements.isEmpty }
+      case .loadBalancer: balancers.compactMap(\.self).uniqued
+      case .machine: nodes + hosts.compactMap(\.self).uniqued + workers.values
+      case .domain(let level): levels.contains(level) ? Array((domains[level] ?? [:]).values) : []
+      case .dependency: dependencies.filter { events[$0].failureClass == failureClass }
+      }
+    return ElementClass(failureClass, numbers.map { (events[$0].name, $0) })
   }
 }
 

@@ -23,9 +23,9 @@ final class SystemModel {
   /// The indices of the override clusters that API servers need in order to be ready.
   let requiredOverrides: [Int]
   var formulas = FailureModel()
-  var failing: [Service: Failing] = [:]
+  var failing = ServiceMap<Failing>()
   /// The reason why machine failures cannot be counted, for each affected service.
-  var unknownMachinesReasons: [Service: String] = [:]
+  var unknownMachinesReasons = ServiceMap<String>()
   /// True when every known load balancer is lost, if the list may be incomplete.
   var knownBalancersLost = Formula.never
   /// True when the VIP is lost because no remaining kube-vip can reach its lease.
@@ -52,9 +52,14 @@ final class SystemModel {
   /// The variable order for decision diagrams.
   private(set) lazy var order = inventory.order(of: cluster)
   /// The classes with elements that can still fail, in report order.
-  private(set) lazy var classes = inventory.classes.compactMap { [lost = alreadyDownEvents] in
-    $0.without(lost)
-  }
+  private(set) lazy var classes = inventory.failureClasses.compactMap(elementClass)
+  /// The classes that have been requested. Most commands need only one or two.
+  private var knownClasses: [(failureClass: FailureClass, elements: ElementClass?)] = []
+  private lazy var alreadyDownEvents = findAlreadyDownEvents()
+  /// The value of every formula if nothing else fails.
+  private(set) lazy var initialStates = formulas.states(failed: [])
+  /// The answers of all clusters with the same formulas; `nil` if the model is too large to share.
+  private(set) lazy var sharedAnswers = SharedAnswers.of(formulas)
 
   /// The base events, each under the class that reports use.
   var events: [Element] { inventory.events }
@@ -88,10 +93,11 @@ final class SystemModel {
   /// Returns the condition that one of the failure domains is down. Several names at one level are
   /// redundant feeds, so all of them must fail.
   func down(_ places: [FailureDomain]) -> Formula {
-    formulas.any(
-      of: places.filter { inventory.domains[$0.level] != nil }.map { place in
-        let events = place.names.compactMap { inventory.domains[place.level]?[$0] }
-        return formulas.all(of: events.map { formulas.event($0) })
+    if places.isEmpty { return .never }
+    return formulas.any(
+      of: places.compactMap { place in
+        guard let events = inventory.domains[place.level] else { return nil }
+        return formulas.all(of: place.names.compactMap { events[$0].map { formulas.event($0) } })
       })
   }
 
@@ -100,9 +106,10 @@ final class SystemModel {
   private func worstCaseCondition(
     _ event: Int, _ span: Span, own: [FailureDomain], node: Int? = nil
   ) -> Formula {
-    let host = node.map { cluster.nodes[$0] }
-    if host?.isControlPlane == true { return .never }
-    let places = own + (host?.domains ?? [])
+    if cluster.levels.isEmpty || node.map({ cluster.nodes[$0].isControlPlane }) == true {
+      return .never
+    }
+    let places = cluster.places(own, on: node)
     let missing = cluster.levels.filter { level in !places.contains { $0.level == level } }
     for level in missing { unplaced[level, default: []].append((events[event], span)) }
     return formulas.any(of: missing.compactMap { anyDomainDown[$0] })
@@ -189,8 +196,8 @@ final class SystemModel {
       })
   }
 
-  /// The events that are already down because of `gone`, and so cannot fail again.
-  private var alreadyDownEvents: Set<Int> {
+  /// Returns the events that are already down because of `gone`, and so cannot fail again.
+  private func findAlreadyDownEvents() -> Set<Int> {
     if gone.isEmpty { return [] }
     var lost = Set(events.indices.filter { gone.contains(events[$0]) })
     func add(_ events: [Int?], _ formulas: [Formula]) {
@@ -228,8 +235,12 @@ final class SystemModel {
     return failed.subtracting(gone.compactMap { inventory.balancers[$0] })
   }
 
+  /// Returns the elements of a class that can still fail, or `nil` if there are none.
   func elementClass(_ failureClass: FailureClass) -> ElementClass? {
-    classes.first { $0.failureClass == failureClass }
+    for known in knownClasses where known.failureClass == failureClass { return known.elements }
+    let elements = inventory.elementClass(failureClass).without(alreadyDownEvents)
+    knownClasses.append((failureClass, elements))
+    return elements
   }
 
   /// Returns the status of a service, given the evaluated formulas.

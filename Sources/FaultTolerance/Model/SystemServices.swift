@@ -16,7 +16,7 @@ extension SystemModel {
     set(
       .apiWrite, unknown: missingServingFact ?? missingFact(of: clientPath),
       formulas.any(of: [store, door]))
-    if case .balancers(let known)? = ClientPath.knownWorkingBalancers(of: cluster) {
+    if case .balancers(let known)? = clientPath.knownWorkingBalancers(of: cluster) {
       knownBalancersLost = unreachableCondition(.balancers(known))
       if formulas.isDown(knownBalancersLost, failed: []) { knownBalancersLost = .never }
     }

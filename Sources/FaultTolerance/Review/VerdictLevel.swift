@@ -11,8 +11,9 @@ package enum VerdictLevel: String, Sendable, CaseIterable {
 }
 
 extension Assessment {
-  /// The grade that corresponds to the verdict.
-  package var standing: VerdictLevel {
+  func findStanding() -> VerdictLevel {
+    // Without either count, no service has a known status.
+    guard cluster.isControlPlaneComplete || cluster.etcd.isComplete else { return .open }
     switch status(of: .controlPlane) {
     case .down: return .fatal
     case .unknown: return .open

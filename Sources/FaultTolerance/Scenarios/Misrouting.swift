@@ -26,7 +26,8 @@ extension ClientPath {
     case .balancers(let balancers): return balancers
     case .server, .unknown: return []
     case .open:
-      guard case .balancers(let known)? = ClientPath.knownWorkingBalancers(of: cluster) else {
+      guard case .balancers(let known)? = ClientPath(of: cluster).knownWorkingBalancers(of: cluster)
+      else {
         return []
       }
       return known

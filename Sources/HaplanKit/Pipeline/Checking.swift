@@ -16,17 +16,20 @@ package enum Checking {
     let rules =
       settings.isUniform && !settings.runsAllRules
       ? Catalog.rules.filter { settings.isEnabled($0.about) } : Catalog.rules
-    let others =
-      reading.isUnrendered
-      ? [] : rules.filter { rule in !StartupFailures.rules.contains { $0 == rule } }
+    @Sendable func without(_ silent: [any Rule.Type]) -> [any Rule.Type] {
+      rules.filter { rule in !silent.contains { $0 == rule } }
+    }
+    let others = reading.isUnrendered ? [] : without(StartupFailures.rules)
     let models = reading.models
     let illustrative = Set(reading.inputs.filter { $0.limit <= .sample }.map(\.file.id))
     let judged = Parallel.map(count: models.count, jobs: options.jobs) { index in
-      checkCluster(
-        models[index],
-        reading.isUnrendered || reading.clustersThatStart.contains(index) ? others : rules,
-        of: reading,
-        settings, illustrative: illustrative)
+      let silent = reading.isUnrendered ? StartupFailures.rules : reading.silentRules[index]
+      let own =
+        silent.count == StartupFailures.rules.count
+        ? others : silent.isEmpty ? rules : without(silent)
+      return checkCluster(
+        models[index], own, silent: silent, hasSummary: index < reading.describedClusters.count,
+        of: reading, settings, illustrative: illustrative)
     }
     let misread = reading.problems.compactMap(\.problem.misread)
     var findings = zip(models, judged).flatMap { cluster, judged in
@@ -34,12 +37,12 @@ package enum Checking {
     }
     var profiles: [FileID: Profile] = [:]
     for (cluster, judged) in zip(models, judged) {
-      for file in cluster.files { profiles[file] = judged.cluster.profile }
+      for file in cluster.files { profiles[file] = judged.profile }
     }
     let accepted = applySuppressions(&findings, reading, settings, profiles)
     var report = CheckReport(
       version: HaplanVersion.text,
-      clusters: judged.dropLast(reading.fragments.count).map(\.cluster),
+      clusters: judged.compactMap(\.report),
       findings: deduplicated(findings, reading), problems: problems(of: reading),
       skipped: reading.skipped,
       fileCount: reading.fileCount, rules: rules.map { $0.about }, suppressed: accepted)
@@ -94,20 +97,33 @@ package enum Checking {
     return review.accepted.map { ($0.finding, isInSource: true, $0.reason) }
   }
 
-  /// Returns the findings and the summary of one cluster.
+  /// The result for one cluster. A fragment has no report.
+  private final class CheckedCluster: Sendable {
+    let findings: [Finding]
+    let profile: Profile
+    let report: ClusterReport?
+
+    init(findings: [Finding], profile: Profile, report: ClusterReport?) {
+      self.findings = findings
+      self.profile = profile
+      self.report = report
+    }
+  }
+
+  /// Runs `rules` on one cluster. The `silent` ones have already run and found nothing.
   private static func checkCluster(
-    _ cluster: Cluster, _ rules: [any Rule.Type], of reading: Reading, _ settings: RuleSettings,
-    illustrative: Set<FileID>
-  ) -> (findings: [Finding], cluster: ClusterReport) {
+    _ cluster: Cluster, _ rules: [any Rule.Type], silent: [any Rule.Type], hasSummary: Bool,
+    of reading: Reading, _ settings: RuleSettings, illustrative: Set<FileID>
+  ) -> CheckedCluster {
     let assessment = Assessment(cluster)
     let profile = settings.profile(of: cluster)
     let view = ClusterView(
       cluster: cluster, assessment: assessment, profile: profile, files: reading.files,
-      namedFiles: reading.namedFiles)
+      namedFiles: reading.namedFiles, silentRules: silent)
     // No cluster runs from documentation or an example, so a mistake there is at most a warning.
     let guides = cluster.formats.contains(.haplan) ? [] : illustrative
     let edits = EditBuilder(cluster: cluster, files: reading.files)
-    return (
+    return CheckedCluster(
       findings: RuleEngine.findings(
         in: view, rules: rules,
         loudness: { about, file, graded in
@@ -115,9 +131,11 @@ package enum Checking {
           return settings.severity(of: about, in: file, graded: graded)
         },
         edits: edits.edits),
-      cluster: ClusterReport(
-        cluster, assessment: assessment, profile: profile,
-        paths: cluster.files.compactMap { reading.file($0)?.path })
+      profile: profile,
+      report: hasSummary
+        ? ClusterReport(
+          cluster, assessment: assessment, profile: profile,
+          paths: cluster.files.compactMap { reading.file($0)?.path }) : nil
     )
   }
 

@@ -58,6 +58,7 @@ extension Reading {
     settings.controlPlanes = options.controlPlanes
     settings.currentFolder = System.currentDirectoryName
     settings.otherFiles = readings.filter { !$0.isRecognized }.map(\.file)
+    settings.map = { Parallel.map(count: $0, jobs: options.jobs, $1) }
     let assembly = Assembly(documents, options: settings) { [files] in files[$0] }
     let oversized = (assembly.clusters + assembly.fragments).filter(MachineLimit.isExceeded)
     for problem in assembly.problems + oversized.map({ MachineLimit.problem(at: $0.anchor) }) {

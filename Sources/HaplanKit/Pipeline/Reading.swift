@@ -18,8 +18,8 @@ package struct Reading: Sendable {
   package var describedClusters: [Cluster] = []
   /// The models of scanned files that are linted, but are too incomplete for a verdict.
   package var fragments: [Cluster] = []
-  /// The indices of the `models` in which the `StartupFailures` rules found nothing.
-  var clustersThatStart: Set<Int> = []
+  /// For each of the `models`, the `StartupFailures` rules that found nothing.
+  var silentRules: [[any Rule.Type]] = []
   package var problems: [ProblemReport.Problem] = []
   package var skipped: [CheckReport.Skipped] = []
   /// The number of inputs that were read, had problems, or were skipped.
@@ -230,31 +230,34 @@ extension Reading {
     let settings = RuleSettings(options, self)
     let (clusters, files, named) = (models, files, namedFiles)
     let misread = problems.compactMap(\.problem.misread)
-    let judged = Parallel.map(count: clusters.count, jobs: options.jobs) { index in
-      let cluster = clusters[index]
-      let refused = Self.refused(in: cluster, files, named, settings, misread)
-      guard let refused, !refused.isEmpty else { return (cluster, isCalm: refused == nil) }
-      let supposed = cluster.supposed.map {
-        $0.with(refused: Self.refused(in: $0, files, named, settings, misread) ?? [])
-      }
-      return (cluster.with(refused: refused, supposed: supposed), false)
+    @Sendable func check(
+      _ cluster: Cluster
+    ) -> (refused: [Invocation], silentRules: [any Rule.Type]) {
+      Self.checkStartup(of: cluster, files, named, settings, misread)
     }
-    fragments = judged.suffix(fragments.count).map(\.0)
-    describedClusters = judged.dropLast(fragments.count).map(\.0)
-    clustersThatStart = Set(judged.indices.filter { judged[$0].isCalm })
+    let checked = Parallel.map(count: clusters.count, jobs: options.jobs) { index in
+      let (refused, silent) = check(clusters[index])
+      guard !refused.isEmpty else { return (cluster: clusters[index], silent: silent) }
+      let cluster = clusters[index].with(
+        refused: refused, supposed: { $0.with(refused: check($0).refused) })
+      return (cluster, silent)
+    }
+    fragments = checked.suffix(fragments.count).map(\.cluster)
+    describedClusters = checked.dropLast(fragments.count).map(\.cluster)
+    silentRules = checked.map(\.silent)
   }
 
-  private static func refused(
-    in cluster: Cluster, _ files: [SourceFile], _ named: Set<FileID>, _ settings: RuleSettings,
+  private static func checkStartup(
+    of cluster: Cluster, _ files: [SourceFile], _ named: Set<FileID>, _ settings: RuleSettings,
     _ misread: [Span]
-  ) -> [Invocation]? {
+  ) -> (refused: [Invocation], silentRules: [any Rule.Type]) {
     let view = ClusterView(
       cluster: cluster, assessment: Assessment(cluster), profile: .standard, files: files,
       namedFiles: named)
     lazy var comments = SuppressionReview(files: cluster.files.compactMap { files[$0] }) {
       CalendarDay(daysSince1970: System.daysSince1970)
     }
-    return StartupFailures.refused(in: view) { rule, place in
+    return StartupFailures.check(view) { rule, place in
       settings.isIgnored(rule, in: place.file) || comments.accepts(rule.name, at: place)
         || misread.contains { $0.overlaps(place) }
     }

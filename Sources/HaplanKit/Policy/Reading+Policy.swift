@@ -78,6 +78,6 @@ extension Cluster {
       let named = requirements.normalizingClassNames(levels)
       stated.requirements = stated.requirements?.adding(named) ?? named
     }
-    return with(supposed: supposed?.requiring(added), stated: stated)
+    return with(supposed: { $0.requiring(added) }, stated: stated)
   }
 }

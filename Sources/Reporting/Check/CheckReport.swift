@@ -74,7 +74,7 @@ package struct CheckReport {
 
 extension String {
   /// Returns whether this string sorts before `other` by UTF-8 bytes, without normalization.
-  func precedes(_ other: String) -> Bool { utf8.lexicographicallyPrecedes(other.utf8) }
+  func precedes(_ other: String) -> Bool { ByteSearch.isOrdered(self, other) }
 }
 
 /// The errors in the input files, with the files needed to display them.
@@ -111,7 +111,7 @@ package struct ProblemReport {
 }
 
 /// The per-cluster part of a check report.
-package struct ClusterReport {
+package struct ClusterReport: Sendable {
   package let name: String
   package let sources: [String]
   package let profile: Profile
@@ -120,6 +120,8 @@ package struct ClusterReport {
   package let summary: Summary
   package let conditions: [Condition]
   let cluster: Cluster
+  /// Whether a search could add a fix to the summary.
+  let mayHaveFix: Bool
 
   package init(_ cluster: Cluster, assessment: Assessment, profile: Profile, paths: [String]) {
     name = cluster.name
@@ -129,6 +131,8 @@ package struct ClusterReport {
     summary = assessment.summaryWithoutFix
     conditions = cluster.conditions
     self.cluster = cluster
+    mayHaveFix =
+      summary.standing == .fatal || summary.standing == .open && assessment.isStandaloneServer
   }
 
   /// The name that earlier releases gave the cluster, if it differs.
@@ -148,7 +152,7 @@ extension CheckReport {
     var fixes = 0
     return clusters.map { report in
       var summary = report.summary
-      if summary.standing != .sound, fixes < Self.maxFixes {
+      if report.mayHaveFix, fixes < Self.maxFixes {
         summary.fix = Assessment(report.cluster).smallestFix
         if summary.standing == .fatal { fixes += 1 }
       }

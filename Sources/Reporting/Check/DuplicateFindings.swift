@@ -20,7 +20,9 @@ extension CheckReport {
     }
     // Findings in a file that describes several clusters are not merged.
     var names: [FileID: MachineNameIndex?] = [:]
-    for (index, cluster) in clusters.enumerated() {
+    let affected = Set(findings.map(\.span.file))
+    for (index, cluster) in clusters.enumerated()
+    where !affected.isDisjoint(with: cluster.cluster.files) {
       let own = MachineNameIndex(cluster.cluster, index)
       for file in cluster.cluster.files { names[file] = names[file] == nil ? own : .some(nil) }
     }

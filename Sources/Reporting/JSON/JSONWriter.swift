@@ -46,7 +46,7 @@ struct JSONWriter {
   private mutating func newLine(_ depth: Int) {
     guard !isCompact else { return }
     bytes.append(UInt8(ascii: "\n"))
-    bytes += repeatElement(UInt8(ascii: " "), count: depth * 2)
+    for _ in 0..<depth * 2 { bytes.append(UInt8(ascii: " ")) }
   }
 
   /// Returns the shortest form that round-trips, or `null` for infinity and NaN.
@@ -58,8 +58,9 @@ struct JSONWriter {
 
   private mutating func write(_ text: String) {
     // Most text needs no escape.
-    let isPlain = !text.utf8.contains {
-      $0 == 0x22 || $0 == 0x5C || Visible.canStartHiddenScalar($0)
+    var text = text
+    let isPlain = text.withUTF8 { text in
+      !text.contains { $0 == 0x22 || $0 == 0x5C || Visible.canStartHiddenScalar($0) }
     }
     bytes.append(UInt8(ascii: "\""))
     bytes += (isPlain ? text : text.escaped(Self.escape)).utf8

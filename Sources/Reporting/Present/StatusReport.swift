@@ -111,7 +111,7 @@ extension Assessment {
     let clauses = [outageSentence].compactMap(\.self) + cluster.maintenanceClauses
     let trouble = clauses.isEmpty ? nil : clauses.joined(separator: "; ")
     let headline = isAtRisk && design.onceFixed == nil ? trouble : nil
-    let isSurvivable = design.standing != .fatal && cluster.supposed == nil
+    let isSurvivable = design.standing != .fatal && !cluster.hasSupposed
     let calm =
       now == nil
       ? "the input does not show what is running"

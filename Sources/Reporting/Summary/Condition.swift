@@ -29,7 +29,7 @@ extension Cluster {
   }
 
   private var controlPlaneCondition: Condition? {
-    let count = controlPlaneNodes.count
+    let count = nodes.count(where: \.isControlPlane)
     switch controlPlaneBasis {
     case .stated: return nil
     case .seen:
@@ -46,7 +46,7 @@ extension Cluster {
           "there \(count == 1 ? "is" : "are") \(nodes) (from --control-planes or Terraform)",
         confirmation: nodeListCommand, step: "to confirm, add \(nodeListCommand)")
     case .unknown:
-      guard supposed != nil else { return nil }
+      guard hasSupposed else { return nil }
       return Condition(
         unknown: "no file gives the number of control-plane nodes",
         confirmation: "\(nodeListCommand), or --control-planes 3",
@@ -56,7 +56,7 @@ extension Cluster {
 
   private var etcdCondition: Condition? {
     let count = etcd.members.count
-    if isControlPlaneComplete, supposed != nil {
+    if isControlPlaneComplete, hasSupposed {
       let command = memberListCommand(orPods: true)
       return Condition(
         unknown: "no file says where etcd runs", confirmation: command, step: "add \(command)")

@@ -9,6 +9,7 @@ struct Evidence {
   private var steps: [String] = []
 
   private let assessment: Assessment
+  private let headline: String
   private var cluster: Cluster { assessment.cluster }
 
   /// A summary lists at most this many of the gaps that readers report; `table` lists them all.
@@ -18,8 +19,9 @@ struct Evidence {
   /// The most useful steps first.
   var next: [String] { Array(steps.uniqued.prefix(Self.maxSteps)) }
 
-  init(_ assessment: Assessment) {
+  init(_ assessment: Assessment, headline: String) {
     self.assessment = assessment
+    self.headline = headline
     // Only the provider knows the topology of a managed control plane.
     if cluster.stated.managedProvider != nil, cluster.nodes.isEmpty { return }
     if assessment.isStandaloneServer {
@@ -58,7 +60,7 @@ struct Evidence {
     guard !cluster.isControlPlaneComplete else { return }
     if assessment.isEtcdOnly {
       unknown.append("the API servers (only etcd's config was found)")
-    } else if !assessment.verdict.contains("control-plane node") {
+    } else if !headline.contains("control-plane node") {
       unknown.append("the number of control-plane nodes")
     }
     if steps.isEmpty {
@@ -69,7 +71,6 @@ struct Evidence {
 
   /// Adds the facts that the readers could not resolve, such as templates and missing files.
   private mutating func addUnresolvedInputs() {
-    let headline = assessment.verdict
     let missingFacts = cluster.missingFacts.filter { gap in
       // The datastore has a line of its own, and the version affects no tolerance by itself.
       let isCovered = gap.fact == "etcd" && cluster.datastoreName != nil || gap.fact == "dqlite"

@@ -192,6 +192,6 @@ extension Assessment {
   /// Whether the input describes etcd and no other part of the control plane.
   var isEtcdOnly: Bool {
     !cluster.isControlPlaneComplete && cluster.controlPlaneNodes.isEmpty
-      && cluster.supposed == nil && !cluster.etcd.members.isEmpty
+      && !cluster.hasSupposed && !cluster.etcd.members.isEmpty
   }
 }

@@ -53,11 +53,13 @@ extension Assessment {
 
   /// The summary without the fix, which needs a search and is by far its most expensive part.
   package var summaryWithoutFix: Summary {
-    let (claim, evidence) = (Headline(self), Evidence(self))
+    let claim = Headline(self)
+    let headline = claim.headline
+    let evidence = Evidence(self, headline: headline)
     // A cluster whose client path is unknown may still have a single point of failure there.
     let isUnproven = standing == .sound && !coversClientAccess
     return Summary(
-      standing: isUnproven ? .open : standing, headline: claim.headline,
+      standing: isUnproven ? .open : standing, headline: headline,
       source: cluster.stated.countSource?.text, now: presentSentence,
       onceFixed: claim.onceFixed, hypothetical: claim.hypothetical, assumed: evidence.assumed,
       unknown: evidence.unknown,

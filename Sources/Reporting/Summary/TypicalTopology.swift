@@ -5,10 +5,10 @@ internal import Syntax
 extension Assessment {
   /// Whether the only server found keeps its state in a local file, so that no other can join it.
   package var isStandaloneServer: Bool {
-    let isLone = cluster.controlPlaneNodes.count == 1
-    let isAssumed = cluster.controlPlaneBasis == .assumed && cluster.files.count == 1
-    return (cluster.isControlPlaneComplete ? isAssumed : isLone)
-      && cluster.stated.start != nil && cluster.etcd.members.isEmpty
+    guard cluster.stated.start != nil, cluster.etcd.members.isEmpty else { return false }
+    return cluster.isControlPlaneComplete
+      ? cluster.controlPlaneBasis == .assumed && cluster.files.count == 1
+      : cluster.controlPlaneNodes.count == 1
   }
 
   /// The typical topology that is evaluated when the input is incomplete, and a phrase naming it.

@@ -12,20 +12,26 @@ package protocol Rule: Sendable {
 extension Rule {
   /// Returns the rule's violations, merging those with the same cause into the first.
   static func mergedViolations(in view: ClusterView) -> [Violation] {
-    var mergedViolations: [Violation] = []
+    let found = Self().violations(in: view)
+    return found.isEmpty ? found : found.mergedByCause(usesDqlite: view.cluster.usesDqlite)
+  }
+}
+
+extension [Violation] {
+  fileprivate func mergedByCause(usesDqlite: Bool) -> [Violation] {
+    var merged: [Violation] = []
     var places: [String: Int] = [:]
-    for violation in Self().violations(in: view) where !violation.isContradictedByLiveState {
+    for violation in self where !violation.isContradictedByLiveState {
       if let cause = violation.cause {
         if let place = places[cause] {
-          mergedViolations[place].merge(violation, "also here")
+          merged[place].merge(violation, "also here")
           continue
         }
-        places[cause] = mergedViolations.count
+        places[cause] = merged.count
       }
-      mergedViolations.append(violation)
+      merged.append(violation)
     }
-    return !mergedViolations.isEmpty && view.cluster.usesDqlite
-      ? mergedViolations.map(\.rephrasedForDqlite) : mergedViolations
+    return usesDqlite ? merged.map(\.rephrasedForDqlite) : merged
   }
 }
 
@@ -63,16 +69,37 @@ package final class ClusterView {
   private(set) lazy var etcdListeners: [EtcdListeners?] = gatherEtcdListeners()
   /// The cached result of `gatherStatedFlags()`, which every flag rule uses.
   private(set) lazy var statedFlags: [StatedFlag] = gatherStatedFlags()
+  private(set) lazy var addressRoles = AddressRoles(cluster)
+  /// The health checks of all load balancers.
+  private(set) lazy var loadBalancerChecks: [LoadBalancerCheck] = gatherLoadBalancerChecks()
+  /// The rules that an earlier pass has run without a result.
+  private let silentRules: [any Rule.Type]
+  private var results: [(rule: ObjectIdentifier, violations: [Violation])] = []
 
   package init(
     cluster: Cluster, assessment: Assessment, profile: Profile, files: [SourceFile],
-    namedFiles: Set<FileID>
+    namedFiles: Set<FileID>, silentRules: [any Rule.Type] = []
   ) {
+    self.silentRules = silentRules
     self.cluster = cluster
     self.assessment = assessment
     self.profile = profile
     self.files = files
     self.namedFiles = namedFiles
+  }
+
+  /// Runs a rule, and keeps its violations for the rules that depend on it.
+  func run(_ rule: any Rule.Type) -> [Violation] {
+    let violations = rule.mergedViolations(in: self)
+    if results.isEmpty { results.reserveCapacity(Catalog.rules.count) }
+    results.append((ObjectIdentifier(rule), violations))
+    return violations
+  }
+
+  /// Returns the violations of another rule, which is run only if it has not run yet.
+  func violations(of rule: any Rule.Type) -> [Violation] {
+    if silentRules.contains(where: { $0 == rule }) { return [] }
+    return results.first { $0.rule == ObjectIdentifier(rule) }?.violations ?? run(rule)
   }
 
   /// Returns the leader election settings of a controller manager or scheduler.

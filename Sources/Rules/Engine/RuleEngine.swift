@@ -18,7 +18,11 @@ package enum RuleEngine {
     in view: ClusterView, rules: [any Rule.Type] = Catalog.rules,
     loudness: Loudness = { $2 }, edits: (Fix) -> [TextEdit]
   ) -> [Finding] {
-    let judged = rules.flatMap { evaluate($0, view, loudness) }
+    var judged: [Entry] = []
+    // This rule reads the results of the others, so it runs last.
+    let last = SinglePointOfFailure.self
+    for rule in rules where rule != last { evaluate(rule, view, loudness, into: &judged) }
+    if rules.contains(where: { $0 == last }) { evaluate(last, view, loudness, into: &judged) }
     if judged.isEmpty { return [] }
     let silenced = Set(judged.flatMap(supersededKeys))
     let remaining = judged.filter { entry in
@@ -66,9 +70,11 @@ package enum RuleEngine {
   }
 
   private static func evaluate(
-    _ rule: any Rule.Type, _ view: ClusterView, _ loudness: Loudness
-  ) -> [Entry] {
-    mergingListItems(rule.mergedViolations(in: view), view).compactMap { violation in
+    _ rule: any Rule.Type, _ view: ClusterView, _ loudness: Loudness, into entries: inout [Entry]
+  ) {
+    let violations = view.run(rule)
+    if violations.isEmpty { return }
+    entries += mergingListItems(violations, view).compactMap { violation in
       let about = rule.about
       var grade = (violation.grade ?? about.grades.first)?.severity(in: view.profile)
       if dependsOnGuessedCount(violation, about, view.cluster) {

@@ -21,24 +21,24 @@ package enum StartupFailures {
     UnitDoubledBackslash.self,
   ]
 
-  /// Returns the invocations that fail to start, or `nil` if these rules have no findings at all.
-  /// Suppressed findings are treated as false positives, because a patched component may accept
-  /// other flags.
-  package static func refused(
-    in view: ClusterView, isAccepted: (RuleMetadata, Span) -> Bool
-  ) -> [Invocation]? {
-    if view.cluster.flagSets.isEmpty { return [] }
+  /// Returns the invocations that fail to start, and the rules that found nothing and need not run
+  /// again. Suppressed findings are treated as false positives, because a patched component may
+  /// accept other flags.
+  package static func check(
+    _ view: ClusterView, isAccepted: (RuleMetadata, Span) -> Bool
+  ) -> (refused: [Invocation], silentRules: [any Rule.Type]) {
+    if view.cluster.flagSets.isEmpty { return ([], []) }
     var refused = view.cluster.invocations.filter(\.isRefused)
-    var isSilent = refused.isEmpty
+    var silent = rules
     for rule in rules {
       let violations = rule.mergedViolations(in: view)
-      isSilent = isSilent && violations.isEmpty
+      if !violations.isEmpty { silent.removeAll { $0 == rule } }
       for violation in violations where !violation.failingInvocations.isEmpty {
         guard !isAccepted(rule.about, violation.span) else { continue }
         refused += violation.failingInvocations.filter { new in !refused.contains { $0 === new } }
       }
     }
-    return isSilent ? nil : refused
+    return (refused, silent)
   }
 }
 

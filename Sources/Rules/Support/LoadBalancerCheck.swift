@@ -41,8 +41,8 @@ struct LoadBalancerCheck {
 }
 
 extension ClusterView {
-  /// The health checks of all load balancers. Backends with the same check share one entry.
-  var loadBalancerChecks: [LoadBalancerCheck] {
+  /// Returns the health checks of all load balancers. Backends with the same check share one entry.
+  func gatherLoadBalancerChecks() -> [LoadBalancerCheck] {
     cluster.balancers.enumerated().flatMap { index, balancer -> [LoadBalancerCheck] in
       let script = cluster.alwaysFailingScriptCheck(of: balancer)
       if script != nil || balancer.listedBackends.isEmpty {
@@ -73,6 +73,7 @@ extension ClusterView {
   func loadBalancerChecks<Key: Hashable>(
     grouped key: (LoadBalancerCheck) -> Key?
   ) -> [(key: Key, checks: [LoadBalancerCheck])] {
+    if loadBalancerChecks.isEmpty { return [] }
     let keyed = loadBalancerChecks.compactMap { check in key(check).map { (key: $0, check: check) }
     }
     return keyed.map(\.key).uniqued.map { key in

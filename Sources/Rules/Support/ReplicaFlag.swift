@@ -91,6 +91,7 @@ struct ReplicaDrift {
   /// `standard`, or else to the first.
   init?(_ known: [ReplicaFlag?], preferring standard: String? = nil) {
     let replicas = known.compactMap(\.self)
+    guard replicas.contains(where: { $0.text != replicas[0].text }) else { return nil }
     let counts = Dictionary(grouping: replicas, by: \.text).mapValues(\.count)
     func weight(_ replica: ReplicaFlag) -> (Int, Int) {
       (counts[replica.text, default: 0], replica.text == standard ? 1 : 0)

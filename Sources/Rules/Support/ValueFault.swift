@@ -34,8 +34,8 @@ struct ValueFault {
       return [fault]
     }
     // The burst is ignored when rate limiting is disabled.
-    let rate = set.flag("kube-api-qps")?.text.flatMap { Double($0) }
-    if flag.name == "kube-api-burst", let rate, rate <= 0 { return [] }
+    let rate = flag.name == "kube-api-burst" ? set.flag("kube-api-qps")?.text : nil
+    if let rate = rate.flatMap({ Double($0) }), rate <= 0 { return [] }
     let late = conditionalLimits(flag, text, set, release, view)
     if let kind = FlagKind.of(flag.name, set.component) {
       let parts = kind.isList ? view.items(of: flag) : [Located(text, flag.valueSpan)]

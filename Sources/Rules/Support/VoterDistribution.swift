@@ -18,10 +18,9 @@ struct VoterDistribution {
     for member in etcd.voters {
       let places = cluster.places(member.domains, on: member.node).filter { $0.level == level }
       if places.isEmpty { unnamed += 1 }
-      let names = Set(places.filter { $0.names.count == 1 }.flatMap(\.names))
-      for name in names {
-        let span = places.first { $0.names == [name] }?.span ?? member.span
-        counts[name] = ((counts[name]?.0 ?? 0) + 1, counts[name]?.1 ?? span)
+      let own = places.filter { $0.names.count == 1 }
+      for place in own.count > 1 ? own.uniqued(by: \.names) : own {
+        counts[place.names[0], default: (0, place.span)].0 += 1
       }
     }
     voters = counts.sorted { $0.key < $1.key }.map { ($0.key, $0.value.0, $0.value.1) }

@@ -40,11 +40,11 @@ extension ClusterView {
     }
     var flags: [StatedFlag] = []
     var indices: [Key: Int] = [:]
-    for (index, set) in cluster.flagSets.enumerated() {
-      let release = release(of: set)
+    for (index, set) in cluster.flagSets.enumerated() where !set.isBuiltIn {
+      let (release, isGivenAsFlags) = (release(of: set), set.isGivenAsFlags)
       // Tools pass feature gates through unchanged, whatever they call the setting.
       for flag in set.flags
-      where set.isGivenAsFlags || !flag.parts.isEmpty || set.isPassedThrough(flag) {
+      where isGivenAsFlags || !flag.parts.isEmpty || set.isPassedThrough(flag) {
         let key = Key(component: set.component, name: flag.name, release: release)
         if let known = indices[key] {
           flags[known].places.append((flag, index))

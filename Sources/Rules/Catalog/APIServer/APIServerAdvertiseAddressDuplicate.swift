@@ -78,7 +78,7 @@ struct APIServerAdvertiseAddressDuplicate: Rule {
     }
     violation.help = "set --advertise-address to each node's own address"
     violation.subject = AddressRoles.key(first.address)
-    if let owner = AddressRoles(view.cluster)[first.address].balancerOwner(in: view.cluster) {
+    if let owner = view.addressRoles[first.address].balancerOwner(in: view.cluster) {
       violation.related.append(owner.related)
     }
     violation.fix = fix(group, view)

@@ -95,7 +95,8 @@ struct APIServerFleetFlagsDiffer: Rule {
 
   func violations(in view: ClusterView) -> [Violation] {
     let servers = view.cluster.apiServers
-    return servers.count > 1 ? Self.flags.compactMap { violation($0, servers, view) } : []
+    let canDiffer = servers.contains { $0.invocation.layers != servers[0].invocation.layers }
+    return canDiffer ? Self.flags.compactMap { violation($0, servers, view) } : []
   }
 
   private func violation(

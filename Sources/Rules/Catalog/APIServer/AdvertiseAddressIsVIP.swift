@@ -30,7 +30,7 @@ struct AdvertiseAddressIsVIP: Rule {
   func violations(in view: ClusterView) -> [Violation] {
     let cluster = view.cluster
     guard !cluster.balancers.isEmpty else { return [] }
-    let roles = AddressRoles(cluster)
+    let roles = view.addressRoles
     let flags = cluster.invocations(of: .apiServer).compactMap { invocation in
       invocation.flag("advertise-address").flatMap { flag, _ in
         flag.text.map { (owner: invocation.machine, address: Located($0, flag.valueSpan)) }

@@ -28,6 +28,9 @@ struct EndpointReconcilerMixed: Rule {
 
   func violations(in view: ClusterView) -> [Violation] {
     let flag = APIServerCount.reconcilerFlag
+    guard view.cluster.apiServers.contains(where: { $0.invocation.flag(flag) != nil }) else {
+      return []
+    }
     let replicas = view.cluster.apiServers.map {
       ReplicaFlag(
         name: $0.name, invocation: $0.invocation, flag: flag,

@@ -35,10 +35,10 @@ struct EtcdPeerURLNotOwn: Rule {
 
   func violations(in view: ClusterView) -> [Violation] {
     let cluster = view.cluster
-    let roles = AddressRoles(cluster)
     return cluster.etcdClusters.flatMap { etcd in
       etcd.members.compactMap { member -> Violation? in
         guard let url = member.peerURLs.first else { return nil }
+        let roles = view.addressRoles
         if member.peerURLs.allSatisfy({ roles[$0.value] == .loopback }) {
           return loopback(url, of: member, in: etcd, roles, view)
         }
@@ -69,7 +69,7 @@ struct EtcdPeerURLNotOwn: Rule {
     }
     // An etcd that is entirely on loopback is a local test setup.
     guard remote || isAlone && member.id != nil,
-      EtcdPeerURLClientPort().violations(in: view).isEmpty
+      view.violations(of: EtcdPeerURLClientPort.self).isEmpty
     else { return nil }
     var violation = Violation(
       "\(member.name)'s peer URL is a loopback address, so "

@@ -32,6 +32,7 @@ struct EtcdServersDiffer: Rule {
   }
 
   func violations(in view: ClusterView) -> [Violation] {
+    guard view.serversWithStatedLists.count > 1 else { return [] }
     let servers = view.serversWithStatedLists.filter {
       !listsOnlyLocalMember($0, view.cluster) && !$0.servers.hasUnresolvedHost
     }

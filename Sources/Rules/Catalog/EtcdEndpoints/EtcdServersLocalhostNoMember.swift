@@ -35,9 +35,9 @@ struct EtcdServersLocalhostNoMember: Rule {
       first.failingInvocations = deaf.flatMap(\.failingInvocations)
       return [first]
     }
-    guard cluster.etcd.isComplete, cluster.etcd.members.allSatisfy({ $0.node != nil }) else {
-      return []
-    }
+    guard !view.serversWithStatedLists.isEmpty, cluster.etcd.isComplete,
+      cluster.etcd.members.allSatisfy({ $0.node != nil })
+    else { return [] }
     // If the member list is inferred, require that the same URL reaches a member on another node.
     let isStated = if case .stated = cluster.etcd.membership { true } else { false }
     let found = cluster.apiServers.flatMap(\.servers.endpoints).filter { $0.member != nil }

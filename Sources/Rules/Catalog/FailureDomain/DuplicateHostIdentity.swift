@@ -95,8 +95,12 @@ struct DuplicateHostIdentity: Rule {
 
   func violations(in view: ClusterView) -> [Violation] {
     let hosts = view.cluster.stated.hosts
-    return hostLists(hosts).flatMap(duplicateNameViolations) + duplicateAddressViolations(hosts)
-      + duplicateAddressViolations(unlistedHosts(view.cluster), Self.inferredListGrade)
+    let listed =
+      hosts.count > 1
+      ? hostLists(hosts).flatMap(duplicateNameViolations) + duplicateAddressViolations(hosts) : []
+    let addresses = view.cluster.nodes.flatMap(\.addresses).map { HostName.key($0.value) }
+    guard addresses.uniqued.count < addresses.count else { return listed }
+    return listed + duplicateAddressViolations(unlistedHosts(view.cluster), Self.inferredListGrade)
   }
 
   /// Returns the control-plane nodes whose IP address is in no host list and in no

@@ -1,5 +1,6 @@
 import ClusterModel
 import FaultTolerance
+import Syntax
 
 struct FailureDomainLookalike: Rule {
   static let about = RuleMetadata(
@@ -20,10 +21,13 @@ struct FailureDomainLookalike: Rule {
 
   func violations(in view: ClusterView) -> [Violation] {
     let cluster = view.cluster
-    let places =
+    let all =
       cluster.nodes.flatMap(\.domains) + cluster.balancers.flatMap(\.domains)
       + cluster.etcdClusters.flatMap { $0.members.flatMap(\.domains) }
-    let levels = places.map { (what: "levels", name: $0.level, place: $0) }
+    if all.isEmpty { return [] }
+    // A repeated spelling adds nothing.
+    let places = all.uniqued { [$0.level] + $0.names }
+    let levels = places.uniqued(by: \.level).map { (what: "levels", name: $0.level, place: $0) }
     let names = places.flatMap { place in
       place.names.map { (what: place.level, name: $0, place: place) }
     }
@@ -53,7 +57,7 @@ struct FailureDomainLookalike: Rule {
 
   /// Returns the first label of a fully qualified name, such as `esx-4` for `esx-4.corp.example`.
   private static func host(ofFullName name: String) -> String? {
-    let labels = name.split(separator: ".", omittingEmptySubsequences: false)
+    let labels = name.fields(at: ".", keepsEmpty: true)
     guard labels.count > 2, let end = labels.last, end.count > 1, end.allSatisfy(\.isLetter) else {
       return nil
     }
@@ -63,13 +67,17 @@ struct FailureDomainLookalike: Rule {
   /// Normalizes the differences that a reader overlooks: case, digit width, whitespace, quotes, a
   /// trailing dot and the choice of word separator, which is dropped between a letter and a digit.
   private static func normalized(_ name: String) -> String {
-    let isQuote: (Character) -> Bool = { "\"'`“”„‘’‚«»".contains($0) }
-    let words = name.lowercased().split {
-      $0.isWhitespace || isQuote($0) || "-_\u{200B}".contains($0)
+    if name.utf8.allSatisfy(\.isLowercase) { return name }
+    let words = name.lowercased().split { character in
+      character.isWhitespace
+        || character.asciiValue.map("\"'`-_".utf8.contains)
+          ?? "“”„‘’‚«»\u{200B}".contains(character)
     }
     var normalized = ""
     for word in words {
-      let word = word.map { $0.wholeNumberValue.map { String($0) } ?? String($0) }.joined()
+      let word =
+        word.allSatisfy(\.isASCII)
+        ? String(word) : word.map { $0.wholeNumberValue.map { String($0) } ?? String($0) }.joined()
       let isApart = normalized.last?.isNumber == word.first?.isNumber
       normalized += (normalized.isEmpty || !isApart ? "" : "-") + word
     }

@@ -139,8 +139,8 @@ struct SinglePointOfFailure: Rule {
     }
   }
 
-  /// Returns whether another rule reports this cause, at least as severely as this rule would. The
-  /// rules are run here, so that ignoring one of them does not make this rule take its place.
+  /// Returns whether another rule reports this cause, at least as severely as this rule would. Ignored
+  /// rules count too, so that ignoring one of them does not make this rule take its place.
   private func isReportedElsewhere(
     _ cause: OutageCause, _ failureClass: FailureClass, _ view: ClusterView
   ) -> Bool {
@@ -151,7 +151,7 @@ struct SinglePointOfFailure: Rule {
       guard cause.isNamed(by: about, isError: about.grades.contains { $0.prod == .error }) else {
         return false
       }
-      return rule.mergedViolations(in: view).contains { violation in
+      return view.violations(of: rule).contains { violation in
         let grade = violation.grade ?? about.grades.first
         return cause.isNamed(by: about, isError: grade?.prod == .error)
           && grade?.severity(in: view.profile).map { $0 >= least } == true
@@ -184,7 +184,7 @@ struct SinglePointOfFailure: Rule {
       hasStartupFailure(view.cluster)
       || Catalog.rules.contains { rule in
         rule != Self.self
-          && rule.mergedViolations(in: view).contains {
+          && view.violations(of: rule).contains {
             ($0.grade ?? rule.about.grades.first)?.prod == .error
           }
       }

@@ -61,6 +61,9 @@ struct FlagPartnerRefused: Rule {
     var isAddedByTools = false
     /// Whether kubeadm, unlike other tools, does not add the second flag.
     var isLeftOutByKubeadm = false
+
+    /// The name of the first flag.
+    var flag: String { String(first.prefix { $0 != "=" }) }
   }
 
   private static let kubernetesComponents: [Component] = [
@@ -100,6 +103,12 @@ struct FlagPartnerRefused: Rule {
       ].map { ("cluster-signing-\($0)-cert-file", "cluster-signing-cert-file") },
       of: .controllerManager)
 
+  /// The constraints on each component, with the flag that triggers them.
+  private static let constraintsByComponent = Dictionary(
+    uniqueKeysWithValues: Component.allCases.map { component in
+      (component, constraints.filter { $0.programs.contains(component) }.map { ($0.flag, $0) })
+    })
+
   /// Returns constraints for pairs of mutually exclusive flags.
   private static func mutuallyExclusive(_ pairs: [(String, String)], of program: Component)
     -> [Constraint]
@@ -117,7 +126,7 @@ struct FlagPartnerRefused: Rule {
   }
 
   func violations(in view: ClusterView) -> [Violation] {
-    view.cluster.invocations.filter { $0.incompletenessReason == nil }
+    view.cluster.invocations.filter { $0.hasKnownFlags && $0.incompletenessReason == nil }
       .flatMap { Self.faults(of: $0, view) }
   }
 
@@ -136,8 +145,9 @@ struct FlagPartnerRefused: Rule {
     let layers = invocation.layers.map { view.cluster.flagSets[$0] }
     let isWhole = layers.allSatisfy(\.isCommandLine)
     let isOfKubeadm = layers.allSatisfy { $0.isCommandLine || $0.format == .kubeadm }
-    let broken = constraints.compactMap { bond -> Violation? in
-      guard bond.programs.contains(invocation.component),
+    let constraints = constraintsByComponent[invocation.component] ?? []
+    let broken = constraints.compactMap { flag, bond -> Violation? in
+      guard invocation.flag(flag) != nil,
         isWhole || !bond.isAddedByTools || bond.isLeftOutByKubeadm && isOfKubeadm,
         let sourceRange = sourceRange(of: bond.first, in: invocation, view),
         mayBeSet(bond.second, in: invocation, view) == bond.isMutuallyExclusive

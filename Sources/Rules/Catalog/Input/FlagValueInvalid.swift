@@ -63,7 +63,7 @@ struct FlagValueInvalid: Rule {
 
   func violations(in view: ClusterView) -> [Violation] {
     var violations: [Violation] = []
-    for (index, set) in view.cluster.flagSets.enumerated() {
+    for (index, set) in view.cluster.flagSets.enumerated() where !set.isBuiltIn {
       for flag in set.flags {
         for fault in ValueFault.all(in: flag, of: set, view) {
           violations.append(violation(fault, flag, index, view))

@@ -41,7 +41,8 @@ struct LeaderElectIdentitySplit: Rule {
   private func violation(
     _ flag: String, _ electors: [ControllerInstance], _ view: ClusterView
   ) -> Violation? {
-    guard let component = electors.first?.invocation.component else { return nil }
+    let isSet = electors.contains { $0.invocation.flag(flag) != nil }
+    guard isSet, let component = electors.first?.invocation.component else { return nil }
     let standard = ElectionLock.standard(flag, component)
     let replicas = electors.map { elector -> ReplicaFlag? in
       guard view.election(of: elector.invocation).elect.value == true else { return nil }

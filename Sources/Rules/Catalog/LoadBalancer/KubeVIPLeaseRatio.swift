@@ -76,6 +76,7 @@ struct KubeVIPLeaseRatio: Rule {
     let facts = view.cluster.balancers.compactMap(\.kubeVIP).filter {
       $0.electsLeader.value != false
     }
+    if facts.isEmpty { return [] }
     let groups = Dictionary(grouping: facts) { fact in
       [fact.lease.value, fact.renewDeadline.value, fact.retryPeriod.value].compactMap(\.self)
     }

@@ -67,7 +67,9 @@ struct LBDetectionTime: Rule {
   private static let recommendedScriptInterval: Int64 = 2000
 
   func violations(in view: ClusterView) -> [Violation] {
-    if view.cluster.balancers.isEmpty { return [] }
+    if view.loadBalancerChecks.isEmpty, view.cluster.balancers.allSatisfy(\.vrrp.isEmpty) {
+      return []
+    }
     let limit = DetectionLimit(view)
     return slowCheckViolations(view, limit) + scripts(view, limit) + missingUnitViolations(view)
   }

@@ -88,18 +88,18 @@ struct LBOutOfReach: Rule {
   private func portTypos(_ view: ClusterView) -> [Violation] {
     let all = view.cluster.balancers.flatMap { balancer in
       balancer.listedBackends.compactMap { backend in
-        HostPort.parse(backend.text.value)?.port.map { (balancer, backend: backend, port: $0) }
+        HostPort.parse(backend.text.value)?.port.map { (balancer.name, backend: backend, port: $0) }
       }
     }
     let wanted = StandardPort.apiServer
     let odd = all.filter { $0.port != wanted }
-    guard Set(odd.map(\.backend.text.value)).count == 1,
+    guard !odd.isEmpty, Set(odd.map(\.backend.text.value)).count == 1,
       Set(all.map(\.backend.fact.host)).count > 2,
       let (balancer, backend, port) = odd.first,
       !backend.fact.isBackup, backend.isAddress, view.cluster.blockedListener(of: backend) == nil
     else { return [] }
     var violation = Violation(
-      "\(balancer.name) routes to \(backend.text.value), but all other backends use port \(wanted)",
+      "\(balancer) routes to \(backend.text.value), but all other backends use port \(wanted)",
       at: backend.text.span)
     violation.grade = Self.closed
     violation.help = "change the backend port to \(wanted)"
@@ -116,6 +116,10 @@ struct LBOutOfReach: Rule {
   /// Finds backends whose API server listens on another port or address, grouped by cause.
   private func closed(_ view: ClusterView) -> [Violation] {
     let cluster = view.cluster
+    let isAnyBlocked = cluster.balancers.contains { balancer in
+      balancer.listedBackends.contains { cluster.blockedListener(of: $0) != nil }
+    }
+    guard isAnyBlocked else { return [] }
     let all = cluster.balancers.flatMap { balancer in
       balancer.listedBackends.filter { !$0.fact.isDisabled && $0.apiServer != nil }
         .map { (balancer, $0, cluster.blockedListener(of: $0)) }

@@ -103,7 +103,8 @@ struct ConfigurationVersionRefused: Rule {
   func violations(in view: ClusterView) -> [Violation] {
     let release = view.cluster.version.map(Release.init)
     return view.marks.filter { $0.kind == .configurationVersion }.compactMap { mark in
-      let words = mark.text.split(separator: " ", maxSplits: 1).map(String.init)
+      let words = mark.text.utf8.split(separator: UInt8(ascii: " "), maxSplits: 1)
+        .map { String(Substring($0)) }
       let parts = (words.first ?? "").fields(at: "/").map(String.init)
       guard words.count == 2, let name = parts.last else { return nil }
       if words[1] == Self.talos { return Self.talosRefusal(of: name, in: release, at: mark.span) }
