@@ -9,8 +9,10 @@ package struct Document: Sendable {
     let path: String
     let root: String?
     let file: FileID
+    let locatesEtcd: Bool
 
     init(_ part: ClusterFragment, _ path: String, _ root: String?, _ file: FileID) {
+      locatesEtcd = part.locatesEtcd
       self.part = part
       self.file = file
       self.path = path
@@ -77,6 +79,8 @@ package struct Document: Sendable {
 
   /// The facts in the document.
   package var part: ClusterFragment { content.part }
+  /// Whether the fragment says where etcd runs.
+  var locatesEtcd: Bool { content.locatesEtcd }
   /// The path of its file.
   package var path: String { content.path }
   /// The ID of its file.

@@ -104,15 +104,16 @@ package struct FailureModel: Sendable {
 
   /// Returns the parts sorted, without duplicates or `constant`.
   private func distinct(_ parts: [Formula], without constant: Formula) -> [Formula] {
-    var result = parts
+    var result: [Formula] = []
+    result.reserveCapacity(parts.count)
+    for part in parts where part != constant { result.append(part) }
     result.sort()
     var count = 0
-    for index in result.indices
-    where result[index] != constant && (count == 0 || result[index] != result[count - 1]) {
+    for index in result.indices where count == 0 || result[index] != result[count - 1] {
       result[count] = result[index]
       count += 1
     }
-    result.removeLast(result.count - count)
+    if count < result.count { result.removeLast(result.count - count) }
     return result
   }
 

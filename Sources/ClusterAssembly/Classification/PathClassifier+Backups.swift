@@ -16,7 +16,8 @@ extension PathClassifier {
     "copy", "kopie", "kopia", "kopi", "kopio", "kopya", "copie", "copia", "c\u{F3}pia",
     "m\u{E1}solat", "копия", "копія", "副本", "拷贝", "コピー", "のコピー", "사본", "복사본",
   ]
-  static let separators: [Character] = [".", "-", "_", " "]
+  static let separators = Array("\(separatorBytes)")
+  private static let separatorBytes: StaticString = ".-_ "
 
   /// Returns whether a name can only be a backup: it has lost its extension, or a file manager
   /// generated it. By contrast, `prod-backup.yaml` may describe another cluster.
@@ -28,7 +29,7 @@ extension PathClassifier {
   }
 
   /// Suffixes that mark a file or directory as disabled.
-  private static let disabledSuffixes: Set<Substring> = [
+  private static let disabledSuffixes: Set<String> = [
     "off", "disabled", "inactive", "old", "bak", "unused", "retired", "removed", "replaced",
     "broken",
   ]
@@ -38,7 +39,7 @@ extension PathClassifier {
   /// loads every other file.
   package static func isDisabled(_ name: String, in folder: String, isFolder: Bool) -> Bool {
     if name.hasPrefix(".") { return !isFolder }
-    let words = name.lowercased().split(whereSeparator: separators.contains)
+    let words = name.lowercased().words(separatedBy: separatorBytes)
     return words.count > 1 && words.last.map(disabledSuffixes.contains) ?? false
       && (isFolder || isCertainBackup(name) && !folder.hasSuffix("manifests"))
   }
@@ -56,25 +57,35 @@ extension PathClassifier {
     if name == "cluster-completed.spec" || name == "cluster.spec" {
       return names.contains("config")
     }
-    let dot = name.lastIndex(of: ".") ?? name.endIndex
-    return name.indices.dropFirst().contains { place in
-      guard separators.contains(name[place]) else { return false }
-      let (head, tail) = (name[..<place], name[name.index(after: place)...])
-      let isWhole =
-        head.dropFirst().contains(".") && !companionExtensions.contains(String(tail))
-        && !TemplateScan.isName(name)
-      return isWhole && names.contains(String(head))
+    let dot = name.offset(ofLast: ".") ?? name.utf8.count
+    return separatorOffsets(in: name).contains { place in
+      let (head, tail) = (name.slice(to: place), name.slice(from: place + 1))
+      let isOriginal =
+        names.contains(head) && head.dropFirst().contains(".")
+        && !companionExtensions.contains(tail) && !TemplateScan.isName(name)
+      return isOriginal
         // `old-haproxy.cfg`, `2026-01-31-haproxy.cfg`
-        || names.contains(String(tail)) && removingBackupSuffixes("x-\(head)"[...]) == "x"
-        || place < dot && names.contains(String(head + name[dot...])) && isOfTwo(name[place..<dot])
+        || names.contains(tail) && removingBackupSuffixes("x-\(head)"[...]) == "x"
+        || place < dot && names.contains(head + name.slice(from: dot))
+          && isOfTwo(name.slice(from: place, to: dot)[...])
+    }
+  }
+
+  /// Returns the byte offsets of the separators after the first character.
+  private static func separatorOffsets(in name: String) -> [Int] {
+    var name = name
+    return name.withUTF8 { bytes in
+      separatorBytes.withUTF8Buffer { separators in
+        bytes.indices.dropFirst().filter { separators.contains(bytes[$0]) }
+      }
     }
   }
 
   /// Returns whether a name extends that of a sibling, as `hosts-v1.ini` extends `hosts.ini`.
   static func isVariant(_ name: String, among names: Set<String>) -> Bool {
-    guard let dot = name.lastIndex(of: ".") else { return false }
-    return name[..<dot].indices.dropFirst().contains {
-      separators.contains(name[$0]) && names.contains(String(name[..<$0] + name[dot...]))
+    guard let dot = name.offset(ofLast: ".") else { return false }
+    return separatorOffsets(in: name).contains { place in
+      place < dot && names.contains(name.slice(to: place) + name.slice(from: dot))
     }
   }
 
@@ -104,6 +115,7 @@ extension PathClassifier {
 
   /// Returns the name of the original file, or `nil` if `name` does not look like a copy.
   package static func original(of name: String) -> String? {
+    guard mayHaveBackupMarker(name) else { return nil }
     var text = name[...]
     while text.hasSuffix("~") || text.hasSuffix("#") { text = text.dropLast() }
     for mark in ["#", ".#", "._cfg0000_"] where text.hasPrefix(mark) {
@@ -225,7 +237,7 @@ extension PathClassifier {
   }
 
   /// The words that mark examples, vendored code and local virtual machines.
-  private static let sampleWords: Set<Substring> = [
+  private static let sampleWords: Set<String> = [
     "example", "examples", "sample", "samples", "vendor", "third_party", "ansible_collections",
     ".vagrant",
   ]
@@ -233,9 +245,10 @@ extension PathClassifier {
   /// Returns whether a file's path below `root` marks it as an example or as vendored. Such a file
   /// is used only as a fallback. Every copy of kubespray includes an inventory for localhost.
   package static func isSample(_ path: String, below root: String) -> Bool {
-    let steps = path.dropFirst(root == "." ? 0 : root.utf8.count).lowercased().fields(at: "/")
+    let steps = path.dropFirst(root == "." ? 0 : root.utf8.count).lowercased()
+      .words(separatedBy: "/")
     // `inventory-sample.yml`, `hosts.ini.example`
-    let words = steps.last?.split(whereSeparator: separators.contains) ?? []
+    let words = steps.last?.words(separatedBy: separatorBytes) ?? []
     return steps.dropLast().contains(where: sampleWords.contains)
       || (words.prefix(1) + words.suffix(2)).contains(where: sampleWords.contains)
       || steps.suffix(3) == ["inventory", "local", "hosts.ini"]
@@ -308,5 +321,18 @@ extension PathClassifier {
       date = date.dropFirst()
     }
     return nil
+  }
+
+  /// A fast prefilter for `original(of:)`. It accepts every name with a date, a backup word or an
+  /// unusual character, and few others.
+  private static func mayHaveBackupMarker(_ name: String) -> Bool {
+    var name = name
+    let isPlain = name.withUTF8 { bytes in
+      bytes.allSatisfy { $0.isNamePart || $0 == UInt8(ascii: ".") || $0 == UInt8(ascii: "-") }
+    }
+    guard isPlain, !name.contains("20"), !name.hasPrefix(".") else { return true }
+    return name.lowercased().words(separatedBy: "._-0123456789").contains { word in
+      backupSuffixes.contains(word) || localizedCopyWords.contains(word)
+    }
   }
 }

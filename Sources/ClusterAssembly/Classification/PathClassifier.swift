@@ -55,14 +55,14 @@ package enum PathClassifier {
     "host", "hosts", "inventory", "inventories", "modules", "nodes", "machines", "servers",
   ]
 
-  private static func fileExtension(of path: String) -> Substring? {
+  private static func fileExtension(of path: String) -> String? {
     let name = PathName.base(path)
-    return name.utf8.lastIndex(of: UInt8(ascii: ".")).map { name[name.utf8.index(after: $0)...] }
+    return name.offset(ofLast: ".").map { name.slice(from: $0 + 1) }
   }
 
   // MARK: Documentation
 
-  private static let markupExtensions: Set<Substring> = [
+  private static let markupExtensions: Set<String> = [
     "org", "mediawiki", "wiki", "textile", "typ", "texi", "texinfo",
   ]
   private static let noteWords: Set<Substring> = [
@@ -85,14 +85,15 @@ package enum PathClassifier {
 
   /// Whether a file belongs to a CI system or a task runner.
   package static func isPipeline(_ path: String) -> Bool {
-    path.fields(at: "/").contains { step in
-      pipelineNames.contains(String(step)) || pipelineNames.contains(PathName.stem(String(step)))
+    path.words(separatedBy: "/").contains { step in
+      pipelineNames.contains(step) || pipelineNames.contains(PathName.stem(step))
     }
   }
 
   /// Whether a file is in a directory of templates.
   package static func isInTemplateDirectory(_ path: String) -> Bool {
-    path.fields(at: "/").contains { $0 == "templates" || $0 == "template" }
+    path.contains("template")
+      && path.fields(at: "/").contains { $0 == "templates" || $0 == "template" }
   }
 
   /// Whether each subdirectory of this directory is a separate example.

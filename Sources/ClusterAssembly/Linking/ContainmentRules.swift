@@ -62,9 +62,9 @@ enum SameMachinesRule: LinkRule {
 
   private static func isList(_ documents: [Document]) -> Bool {
     guard documents.count == 1, documents[0].root != nil else { return false }
-    let part = documents[0].part
-    return [.ansibleInventory, .machinePools].contains(part.format) && !part.nodes.isEmpty
-      && part.nodes.allSatisfy { $0.address != nil }
+    let (format, nodes) = (documents[0].part.format, documents[0].part.nodes)
+    return [.ansibleInventory, .machinePools].contains(format) && !nodes.isEmpty
+      && nodes.allSatisfy { $0.address != nil }
   }
 
   /// Returns the etcd members, the load balancers and the etcd topology.

@@ -14,8 +14,15 @@ extension ClusterBuilder {
         .map { (nil, $0) }
       : nodes.indices.filter { runs(component, $0) }.map { ($0, nodes[$0].name) }
     guard machines.isEmpty else {
+      let isUniform = flagSets.allSatisfy { $0.component != component || $0.machines == .all }
+      let shared = isUniform ? self.layers(of: component, on: "") : nil
+      let sets = shared?.map { flagSets[$0] }
       return machines.map { node, name in
-        (node, invocation(component, machine: name, self.layers(of: component, on: name)))
+        let layers = shared ?? self.layers(of: component, on: name)
+        let invocation = Invocation(
+          component: component, machine: name, layers: layers,
+          sets: sets ?? layers.map { flagSets[$0] })
+        return (node, invocation)
       }
     }
     let layers = flagSets.indices.filter { flagSets[$0].component == component }
@@ -26,7 +33,7 @@ extension ClusterBuilder {
   func runs(_ component: Component, _ index: Int) -> Bool {
     guard nodes[index].isControlPlane else { return false }
     if let components = nodeFacts[nodes[index].name]?.components {
-      return components.contains(component)
+      return components.count == Component.all.count || components.contains(component)
     }
     // If the nodes were inferred, some of their files may be missing from the input.
     if number.basis == .seen || number.basis == .assumed { return true }

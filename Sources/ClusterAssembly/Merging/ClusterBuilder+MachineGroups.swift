@@ -16,6 +16,7 @@ extension ClusterBuilder {
 
   /// Gives nodes the failure domains of their machine groups.
   mutating func placeByGroups() {
+    if machineGroups.isEmpty { return }
     let byName = Dictionary(machineGroups.map { ($0.name.value, $0) }) { first, _ in first }
     var numbers: [String: Int] = [:]
     for (index, node) in nodes.enumerated() {

@@ -223,6 +223,7 @@ extension ClusterBuilder {
       let facts = removingFormerMembers(seen.entries.map(\.fact))
       return (facts, membership(of: facts))
     }
+    if seen.entries.isEmpty { return (named.map(\.namedAfterHost), .namedByEndpoints(span)) }
     // A unit whose settings are missing runs one of the listed members.
     let hasAnonymousMember = seen.entries.contains(where: \.fact.isAnonymous)
     let list = MemberSource(
@@ -241,16 +242,7 @@ extension ClusterBuilder {
     if several.isEmpty, !further.isEmpty {
       return (seen.entries.map(\.fact), membership(of: seen.entries.map(\.fact)))
     }
-    let facts = (members + further).map { entry in
-      // An unnamed member is named after its host.
-      var fact = table.entries[entry].fact
-      if fact.name == nil, let url = fact.clientURLs.first,
-        let host = EndpointURL.parse(url.value)?.host
-      {
-        fact.name = Located(host, url.span)
-      }
-      return fact
-    }
+    let facts = (members + further).map { table.entries[$0].fact.namedAfterHost }
     return (facts, .namedByEndpoints(span))
   }
 
@@ -319,6 +311,15 @@ extension ClusterBuilder {
 }
 
 extension MemberFact {
+  /// A copy in which an unnamed member has the name of its host.
+  fileprivate var namedAfterHost: MemberFact {
+    guard name == nil, let url = clientURLs.first, let host = EndpointURL.parse(url.value)?.host
+    else { return self }
+    var fact = self
+    fact.name = Located(host, url.span)
+    return fact
+  }
+
   /// Whether the member has neither a name nor a URL.
   fileprivate var isAnonymous: Bool { name == nil && clientURLs.isEmpty && peerURLs.isEmpty }
 }

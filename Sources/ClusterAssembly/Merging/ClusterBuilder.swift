@@ -33,7 +33,7 @@ extension Cluster {
     var overrides = builder.buildOverrides()
     overrides += builder.buildFlagOverrides(overrides, main: etcd, lists)
     let commands = Component.allCases.flatMap { builder.commands(of: $0) }
-    let matcher = EndpointMatcher(etcd: etcd, nodes: builder.nodes)
+    let matcher = EndpointMatcher(etcd: etcd, nodes: builder.nodes, hasEndpoints: !lists.isEmpty)
     let apiServers = builder.buildAPIServers(commands, matcher)
     let endpointNode = endpoint.flatMap { builder.endpointNode($0.value) }
     let balancers = builder.buildBalancers(
@@ -256,7 +256,9 @@ struct ClusterBuilder {
     }
     // Nodes that a running cluster lists are assumed to be configured alike.
     let areTold = documents.contains { $0.part.isLive && $0.part.nodes.count > 1 }
-    guard number.basis == .seen && !areTold || number.basis == .assumed else { return }
+    guard number.basis == .seen && !areTold || number.basis == .assumed,
+      flagSets.contains(where: { $0.machines != .all })
+    else { return }
     for node in nodes where node.isControlPlane { addUnknownFlags(of: node) }
   }
 

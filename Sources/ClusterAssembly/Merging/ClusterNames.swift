@@ -5,8 +5,10 @@ internal import Syntax
 enum ClusterNames {
   /// Returns each candidate's name, and the one that earlier releases used if it differs.
   static func of(_ candidates: [Candidate]) -> [(name: String, former: String?)] {
-    let names = unique(candidates.map { name(of: $0) }, candidates)
-    let former = unique(candidates.map { name(of: $0, isFormer: true) }, candidates)
+    let own = candidates.map { name(of: $0) }
+    let earlier = candidates.map { name(of: $0, isFormer: true) }
+    let names = unique(own, candidates)
+    let former = earlier == own ? names : unique(earlier, candidates)
     return zip(names, former).map { ($0, $0 == $1 ? nil : $1) }
   }
 

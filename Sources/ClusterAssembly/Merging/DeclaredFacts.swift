@@ -88,10 +88,9 @@ extension ClusterBuilder {
 
   /// Records a conflict if the files list another number of nodes than the user has declared.
   mutating func noteDeclaredCount() {
+    guard let machines = declaration?.machines, let place = number.place else { return }
     let names = nodes.filter(\.isControlPlane).map(\.name)
-    guard let machines = declaration?.machines, machines.value.zones.count != names.count,
-      let place = number.place
-    else { return }
+    guard machines.value.zones.count != names.count else { return }
     conflicts.append(
       Conflict(
         fact: "control-plane nodes", first: Located(Conflict.list(names), place),

@@ -38,8 +38,10 @@ struct EndpointMatcher {
     }
   }
 
-  init(etcd: EtcdCluster, nodes: [Node]) {
+  /// Indexes the members, unless no file lists endpoints to look up.
+  init(etcd: EtcdCluster, nodes: [Node], hasEndpoints: Bool) {
     self.etcd = etcd
+    guard hasEndpoints else { return }
     let urls = etcd.members.map(URLs.init)
     // A member that both listens on and advertises a URL takes precedence over one that does only
     // one.

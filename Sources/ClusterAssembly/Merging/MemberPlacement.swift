@@ -14,7 +14,7 @@ extension ClusterBuilder {
     let isLive = hasLiveOutput
     let names = memberNames(facts, prefix: prefix)
     var places = placesByHost(facts, names: names, topology: topology, hosts: hosts)
-    if topology != .external, places.allSatisfy({ $0 == nil }) {
+    if topology != .external, !facts.isEmpty, places.allSatisfy({ $0 == nil }) {
       places = placesByName(names) ?? places
     }
     let membersWithoutMachines = membersWithoutMachines(facts, places, topology: topology)
@@ -205,7 +205,7 @@ extension ClusterBuilder {
 
   /// Returns the worker node that a member runs on, if any.
   private func worker(of fact: borrowing MemberFact) -> String? {
-    if documents.allSatisfy(\.part.workers.isEmpty) { return nil }
+    if documents.allSatisfy({ $0.part.workers.isEmpty }) { return nil }
     let own = (Self.hosts(of: fact) + [fact.name?.value ?? ""]).map(HostName.key)
     return documents.lazy.compactMap { document in
       own.lazy.compactMap { document.part.workers[$0] }.first

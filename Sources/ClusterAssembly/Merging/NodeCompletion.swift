@@ -20,7 +20,7 @@ extension ClusterBuilder {
 
   /// Whether control-plane nodes are known, but their datastore is not.
   var isDatastoreUnknown: Bool {
-    nodes.contains(where: \.isControlPlane) && !documents.contains(where: \.part.locatesEtcd)
+    nodes.contains(where: \.isControlPlane) && !documents.contains(where: \.locatesEtcd)
   }
 
   /// Whether more control-plane nodes may exist. Those of a managed control plane are never
@@ -216,7 +216,7 @@ extension ClusterBuilder {
       }
     }
     // kubectl prints three endpoints and only counts the rest.
-    let counted = documents.map(\.part.stated.serving).first { $0.contains(where: \.value.isEmpty) }
+    let counted = documents.map(\.part.stated.serving).first { $0.contains { $0.value.isEmpty } }
     for place in (counted ?? []).dropFirst(nodes.count(where: \.isControlPlane)) {
       let number = nodes.count(where: \.isControlPlane) + 1
       add(named: "master-\(number)", at: place.span)

@@ -101,11 +101,12 @@ package struct References {
   private mutating func joinMachines(_ tied: [Int]) {
     var firsts: [IdentityIndex.Place: [Int]] = [:]
     for index in tied {
-      let part = documents[index].part
-      let home = MachineDirectories.home(of: documents[index])
-      let etcd = home.machine == nil ? nil : part.endpointList?.value.map(\.value).joined()
-      guard part.isWhole, part.nodesStatedAt == nil, part.nodes.count == 1 || home.machine != nil,
-        let key = etcd ?? part.identities.first
+      let document = documents[index]
+      guard document.part.isWhole, document.part.nodesStatedAt == nil else { continue }
+      let (home, nodes) = (MachineDirectories.home(of: document), document.part.nodes)
+      let etcd = home.machine == nil ? nil : document.part.endpointList?.value.map(\.value).joined()
+      guard nodes.count == 1 || home.machine != nil,
+        let key = etcd ?? document.part.identities.first
       else { continue }
       var places = [IdentityIndex.Place(key: key, folder: home.folder)]
       // `m1/kubeadm.yaml` beside `m2/kubeadm.yaml`
@@ -120,7 +121,7 @@ package struct References {
         if let machine = home.machine {
           return machine == MachineDirectories.home(of: documents[other]).machine
         }
-        guard let first = documents[other].part.nodes.first, let node = part.nodes.first else {
+        guard let first = documents[other].part.nodes.first, let node = nodes.first else {
           return false
         }
         return first.name == node.name || first.address?.value == node.address?.value

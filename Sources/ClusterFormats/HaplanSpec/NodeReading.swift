@@ -2,7 +2,7 @@ package import Syntax
 
 extension DataNode {
   /// Whether the node is a scalar that is neither null nor empty.
-  package var isNonEmptyScalar: Bool { kind == .scalar && !isNull && !text.isEmpty }
+  package var isNonEmptyScalar: Bool { hasText && !isNull }
 
   /// The node's text and span, if it is a non-empty scalar.
   package var located: Located<String>? { isNonEmptyScalar ? Located(text, valueSpan) : nil }

@@ -142,6 +142,7 @@ extension ClusterSpecReader {
   }
 
   mutating func checkUnique(_ names: [Located<String>], _ what: String) {
+    guard names.map(\.value).uniqued.count < names.count else { return }
     var seen: [String: Span] = [:]
     for name in names {
       if let first = seen[name.value] {
@@ -157,19 +158,26 @@ extension ClusterSpecReader {
   /// Marks addresses in the ranges reserved for documentation, and reports member URLs with a wrong
   /// scheme.
   mutating func markDocumentationAddresses() {
-    let nodes = part.nodes.flatMap(\.addresses)
     let members = part.members + part.overrides.flatMap(\.members)
-    let balancers = part.balancers.flatMap { fact in
-      [fact.address, fact.vip].compactMap(\.self) + (fact.backends?.value.map(\.text) ?? [])
-    }
     let urls = members.flatMap { $0.clientURLs + $0.peerURLs }
     for url in urls where !["http", "https", nil].contains(EndpointURL.parse(url.value)?.scheme) {
       facts.report("`\(url.value.prefix(60))` must start with https:// or http://", url.span)
     }
-    let texts = [part.endpoint].compactMap(\.self) + nodes + balancers + urls
-    let open = texts.filter { text in
-      Placeholder.find(in: text.value).contains { !$0.kind.hidesValue }
+    var open: [Located<String>] = []
+    func add(_ text: Located<String>?) {
+      guard let text, Placeholder.find(in: text.value).contains(where: { !$0.kind.hidesValue })
+      else { return }
+      open.append(text)
     }
+    add(part.endpoint)
+    for address in part.nodes.flatMap(\.addresses) { add(address) }
+    for balancer in part.balancers {
+      add(balancer.address)
+      add(balancer.vip)
+      for backend in balancer.backends?.value ?? [] { add(backend.text) }
+    }
+    for url in urls { add(url) }
+    if open.isEmpty { return }
     part.stated.marks += open.uniqued(by: \.span).map {
       TextMark(kind: .placeholder, span: $0.span, text: $0.value, isInUnitOrManifest: false)
     }

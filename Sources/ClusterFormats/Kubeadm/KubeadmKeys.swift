@@ -9,6 +9,10 @@ struct KubeadmKeys {
     let name: String
     /// The path of the key's value.
     let path: String
+    /// The valid keys of the value, if they are known.
+    let children: [Key]?
+    /// Whether `checkValue` has a check of its own for this key.
+    let hasOwnCheck: Bool
     let move: (since: KubeadmVersion, place: String)?
     let since: KubeadmVersion?
     let isRemoved: Bool
@@ -17,6 +21,8 @@ struct KubeadmKeys {
     init(_ name: String, in parent: String) {
       self.name = name
       path = "\(parent).\(name)"
+      children = keys(at: path)
+      hasOwnCheck = ["kubeletExtraArgs", "endpoints", "featureGates"].contains(name)
       move = movedKeys[name]
       since = introducingVersions[name]
       isRemoved = removedKeys.contains(name)
@@ -24,14 +30,15 @@ struct KubeadmKeys {
     }
   }
 
-  private static func table(_ names: [String: String]) -> [String: [Key]] {
-    Dictionary(
-      uniqueKeysWithValues: names.map { path, names in
-        (path, names.fields(at: " ").map { Key(String($0), in: path) })
-      })
+  private static func keys(at path: String) -> [Key]? {
+    knownKeys[path]?.words(separatedBy: " ").map { Key($0, in: path) }
   }
 
-  private static let knownKeys = table([
+  /// The keys of each kind of document.
+  private static let documentKeys = Dictionary(
+    uniqueKeysWithValues: knownKeys.keys.filter { !$0.contains(".") }.map { ($0, keys(at: $0)) })
+
+  private static let knownKeys: [String: String] = [
     "ClusterConfiguration": """
     apiVersion kind etcd networking kubernetesVersion controlPlaneEndpoint apiServer \
     controllerManager scheduler dns proxy certificatesDir imageRepository useHyperKubeImage \
@@ -70,7 +77,7 @@ struct KubeadmKeys {
       "token apiServerEndpoint caCertHashes unsafeSkipCAVerification",
     "JoinConfiguration.controlPlane": "localAPIEndpoint certificateKey",
     "JoinConfiguration.controlPlane.localAPIEndpoint": "advertiseAddress bindPort",
-  ])
+  ]
 
   private static let nodeRegistration = """
     name criSocket taints kubeletExtraArgs ignorePreflightErrors imagePullPolicy imagePullSerial
@@ -84,11 +91,11 @@ struct KubeadmKeys {
   private static let volume = "name hostPath mountPath readOnly pathType"
 
   /// The keys of list items, keyed by the name of the list, wherever it appears.
-  private static let listItemKeys = table([
+  private static let listItemKeys = [
     "extraArgs": "name value", "kubeletExtraArgs": "name value",
     "extraEnvs": "name value valueFrom",
     "taints": "key value effect timeAdded",
-  ])
+  ].mapValues { $0.words(separatedBy: " ").map { Key($0, in: "") } }
 
   /// The keys that moved, with the version that moved them and their new path.
   private static let movedKeys: [String: (since: KubeadmVersion, place: String)] = [
@@ -127,11 +134,15 @@ struct KubeadmKeys {
 
   /// Recursively marks the keys that kubeadm ignores. For Cluster API, marks only those whose
   /// intended key is known.
-  func check(_ node: DataNode, _ path: String, isItem: Bool = false) {
-    for item in node.items { check(item, path, isItem: true) }
+  func check(_ node: DataNode, _ path: String) {
+    check(node, path, keys: Self.documentKeys[path] ?? Self.keys(at: path), isItem: false)
+  }
+
+  private func check(_ node: DataNode, _ path: String, keys: [Key]?, isItem: Bool) {
+    for item in node.items { check(item, path, keys: keys, isItem: true) }
     guard node.kind == .mapping else { return }
     let own = isItem ? path.fields(at: ".").last.flatMap { Self.listItemKeys[String($0)] } : nil
-    guard let keys = own ?? Self.knownKeys[path] else { return }
+    guard let keys = own ?? keys else { return }
     if isReadByKubeadm, path == "JoinConfiguration.discovery" { checkDiscovery(node) }
     if isReadByKubeadm, path == "ClusterConfiguration" { checkPodNetwork(node) }
     for entry in node.entries where entry.key.kind == .scalar {
@@ -147,9 +158,9 @@ struct KubeadmKeys {
           facts.mark(place, .keyOfOtherVersion(since: nil))
         }
         if own == nil { checkValue(entry, known) }
-        if entry.value.kind != .scalar {
-          check(entry.value, own == nil ? known.path : "\(path).\(key)")
-        }
+        guard entry.value.kind != .scalar else { continue }
+        let below = own == nil ? known.path : "\(path).\(key)"
+        check(entry.value, below, keys: known.children, isItem: false)
       } else {
         let meant = suggestions(of: key, among: keys.map(\.name))
         if own != nil, node[keys[0].name] == nil { continue }
@@ -196,7 +207,8 @@ struct KubeadmKeys {
   }
 
   private func checkValue(_ entry: (key: DataNode, value: DataNode), _ known: Key) {
-    let key = known.name
+    // Most keys have no check of their own, and the empty name is cheap to compare.
+    let key = known.hasOwnCheck ? known.name : ""
     if key == "kubeletExtraArgs", [.mapping, .sequence].contains(entry.value.kind),
       (entry.value.kind == .sequence) != (version >= .v1beta4)
         || entry.value.items.contains(where: { $0["name"] == nil })
@@ -225,7 +237,7 @@ struct KubeadmKeys {
   private func suggestions(of key: String, among keys: [String]) -> [String] {
     if let near = Spelling.nearest(to: key, among: keys) { return [near] }
     let places = Self.knownKeys.filter { path, keys in
-      keys.contains { $0.name == key } && !path.hasSuffix("Volumes")
+      keys.words(separatedBy: " ").contains(key) && !path.hasSuffix("Volumes")
     }
     return places.keys.sorted().map { "\($0).\(key)" }
   }

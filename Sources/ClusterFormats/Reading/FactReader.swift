@@ -98,7 +98,7 @@ final class FactReader {
       reportWrongType(node, name(), "a single value")
       return nil
     }
-    return node.text.isEmpty ? nil : Located(node.text, node.valueSpan)
+    return node.hasText ? Located(node.text, node.valueSpan) : nil
   }
 
   /// Returns the text of a scalar. A placeholder returns `nil` and is recorded as a missing fact.

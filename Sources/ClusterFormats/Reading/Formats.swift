@@ -229,15 +229,21 @@ package enum Formats {
   /// Reports invalid node and load balancer addresses such as 10.0.0.300. kubeadm and keepalived
   /// files have their own checks.
   private static func addresses(in result: ReadResult, of file: FileID) -> [InputProblem] {
-    var texts: [Located<String>?] = []
-    var balancers: [LoadBalancerFact] = []
-    for part in result.parts where part.format != .kubeadm && part.format != .keepalived {
-      texts += part.nodes.flatMap(\.addresses)
-      balancers += part.balancers
+    var others: [Located<String>] = []
+    func add(_ text: Located<String>?) {
+      guard let text, text.span.file == file, IPAddress.parse(text.value) == nil else { return }
+      others.append(text)
     }
-    texts += balancers.flatMap { [$0.vip, $0.address] }
-    let others = texts.compactMap(\.self).filter {
-      $0.span.file == file && IPAddress.parse($0.value) == nil
+    let parts = result.parts.indices.filter {
+      ![.kubeadm, .keepalived].contains(result.parts[$0].format)
+    }
+    for node in parts.flatMap({ result.parts[$0].nodes }) {
+      add(node.address)
+      for address in node.otherAddresses { add(address) }
+    }
+    for balancer in parts.flatMap({ result.parts[$0].balancers }) {
+      add(balancer.vip)
+      add(balancer.address)
     }
     if others.isEmpty { return [] }
     return others.uniqued(by: \.span)

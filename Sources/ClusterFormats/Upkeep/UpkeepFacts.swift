@@ -5,8 +5,9 @@ internal import Syntax
 enum UpkeepFacts {
   static func add(to result: inout ReadResult, of input: FormatInput) {
     guard !result.parts.isEmpty, !input.isPage else { return }
-    for (index, part) in result.parts.enumerated()
-    where input.isFile && part.isPerMachine && !part.isLive && part.explicitMachine == nil {
+    for index in result.parts.indices where input.isFile && result.parts[index].isPerMachine {
+      let part = result.parts[index]
+      guard !part.isLive, part.explicitMachine == nil else { continue }
       let files = CertificateFiles(of: part, input)
       result.parts[index].stated.upkeep.certificates += files.certificates
       result.problems += files.problems

@@ -89,20 +89,21 @@ public struct ClusterFragment: Sendable {
 
   /// Whether `topology` determines where the etcd members run. For kubeadm, external etcd means
   /// only that kubeadm does not manage it, so it may still run on the control-plane nodes.
-  public var determinesMemberPlacement: Bool {
+  @inlinable public var determinesMemberPlacement: Bool {
     topology.map { $0.value == .stacked || format != .kubeadm && format != .clusterAPI } ?? false
   }
 
   /// Whether the fragment describes a single machine.
-  public var isPerMachine: Bool {
+  @inlinable public var isPerMachine: Bool {
     !isWhole
-      && (machineHint != nil || explicitMachine != nil || !flagSets.isEmpty || !roles.isEmpty
-        || stated.kubeletServer != nil)
+      && (machineHint != nil || explicitMachine != nil || !flagSets.isEmpty
+        || stated.kubeletServer != nil || balancers.contains { $0.name.isEmpty }
+        || nodes.contains { $0.name.isEmpty })
   }
 
   /// Whether the fragment declares intended state, as a spec or an inventory does. Files that
   /// components load, and live output, take precedence over such a fragment.
-  public var declaresIntendedState: Bool {
+  @inlinable public var declaresIntendedState: Bool {
     isWhole || format == .kubeadm || !identities.isEmpty || !refersTo.isEmpty
   }
 

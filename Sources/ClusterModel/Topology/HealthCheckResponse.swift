@@ -97,14 +97,25 @@ extension Cluster {
       let isOut = balancer.check.map { !$0.failsOpen && answer(to: $0).passes == false } ?? false
       return isOut ? [] : Array(apiServers.indices)
     }
-    let backends = all.filter { !$0.fact.isDisabled && blockedListener(of: $0) == nil }
+    let isPlain = all.allSatisfy { backend in
+      !backend.fact.isDisabled && balancer.check(of: backend) == nil
+        && blockedListener(of: backend) == nil
+    }
+    let used = isPlain ? all : usedBackends(of: balancer)
+    let known = used.compactMap(\.apiServer).filter(apiServers.indices.contains)
+    return known.isEmpty && used.contains(where: mayBeAPIServer) ? Array(apiServers.indices) : known
+  }
+
+  /// Returns the backends that get traffic: those that pass their checks, or all if the check fails open.
+  private func usedBackends(of balancer: LoadBalancer) -> [Backend] {
+    let backends = balancer.listedBackends.filter {
+      !$0.fact.isDisabled && blockedListener(of: $0) == nil
+    }
     let passing = backends.filter { backend in
       balancer.check(of: backend).map { answer(to: $0, from: backend).passes != false } ?? true
     }
     let failsOpen = backends.contains { balancer.check(of: $0)?.failsOpen == true }
-    let used = passing.isEmpty && failsOpen ? backends : passing
-    let known = used.compactMap(\.apiServer).filter(apiServers.indices.contains)
-    return known.isEmpty && used.contains(where: mayBeAPIServer) ? Array(apiServers.indices) : known
+    return passing.isEmpty && failsOpen ? backends : passing
   }
 
   /// Returns the check of a keepalived script that always fails and keeps every machine from

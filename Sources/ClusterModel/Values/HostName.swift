@@ -47,10 +47,9 @@ public enum HostName {
   /// Returns the first label, such as `m1` for `m1.example.com`, or `nil` for an IP address or an
   /// unqualified name.
   public static func label(_ key: String) -> String? {
-    let end = key.utf8.firstIndex(of: UInt8(ascii: ".")) ?? key.startIndex
-    guard end > key.startIndex, !key.utf8.contains(UInt8(ascii: ":")),
-      key.utf8.first.map({ (48...57).contains($0) }) == false || IPAddress.parse(key) == nil
+    guard let end = key.offset(ofFirst: "."), end > 0, key.offset(ofFirst: ":") == nil,
+      IPAddress.parse(key) == nil
     else { return nil }
-    return String(key[..<end])
+    return key.slice(to: end)
   }
 }

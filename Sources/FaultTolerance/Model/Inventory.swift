@@ -107,7 +107,8 @@ struct Inventory {
 extension Cluster {
   /// Returns a component's own failure domains plus those of its node.
   package func places(_ own: [FailureDomain], on node: Int?) -> [FailureDomain] {
-    own + (node.map { nodes[$0].domains } ?? [])
+    let inherited = node.map { nodes[$0].domains } ?? []
+    return own.isEmpty ? inherited : own + inherited
   }
 
   /// The failure domains of all nodes, etcd members and load balancers.

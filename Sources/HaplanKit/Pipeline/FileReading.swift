@@ -147,11 +147,12 @@ struct FileReading: Sendable {
       result.template = template(formatInput, result)
     }
     reading.limit = authorityLimit(of: formatInput, result, root: root)
-    let parts = result.template == nil ? result.parts : result.parts.map(\.unrendered)
-    reading.documents = parts.map { [limit = reading.limit] part in
-      var part = part
-      part.provenance.lower(to: result.template == nil ? limit : .template)
-      return Document(part, path: input.file.path, root: input.origin.root, file: input.file.id)
+    if result.template != nil { result.parts = result.parts.map(\.unrendered) }
+    for index in result.parts.indices {
+      result.parts[index].provenance.lower(to: result.template == nil ? reading.limit : .template)
+    }
+    reading.documents = result.parts.map {
+      Document($0, path: input.file.path, root: input.origin.root, file: input.file.id)
     }
     reading.notes = result.notes
     reading.readWith = formatInput.readWith
@@ -242,7 +243,7 @@ struct FileReading: Sendable {
     let parts = result.parts
     // A script that names neither a machine nor an address only shows how to install.
     let isHowTo =
-      !parts.isEmpty
+      parts.first?.format == .commandLine
       && parts.allSatisfy {
         $0.format == .commandLine && $0.topology?.value == .stacked && $0.machineHint == nil
           && $0.endpoint == nil && !$0.isWhole
@@ -253,7 +254,7 @@ struct FileReading: Sendable {
       return .documentation
     }
     let isEmptyInventory =
-      result.template == nil && !parts.isEmpty
+      result.template == nil && parts.first?.format == .ansibleInventory
       && parts.allSatisfy { $0.format == .ansibleInventory && $0.nodes.isEmpty }
     return isEmptyInventory || PathClassifier.isSample(input.file.path, below: root)
       ? .sample : .observed

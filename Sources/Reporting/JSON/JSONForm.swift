@@ -26,7 +26,12 @@ package struct JSONForm<Value> {
     describe(&keys)
     let parts = keys.parts
     return JSONForm(shape: .object(about, keys.keys)) { whole in
-      .object(parts.compactMap { $0(whole) })
+      var entries: [(key: String, value: JSONValue)] = []
+      entries.reserveCapacity(parts.count)
+      for part in parts {
+        if let entry = part(whole) { entries.append(entry) }
+      }
+      return .object(entries)
     }
   }
 

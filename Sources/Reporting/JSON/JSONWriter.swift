@@ -23,7 +23,8 @@ struct JSONWriter {
     case .object(let entries):
       collection("{", "}", entries, depth) { writer, entry in
         writer.write(entry.key)
-        writer.bytes += (writer.isCompact ? ":" : ": ").utf8
+        writer.bytes.append(UInt8(ascii: ":"))
+        if !writer.isCompact { writer.bytes.append(UInt8(ascii: " ")) }
         writer.write(entry.value, depth: depth + 1)
       }
     }
@@ -59,11 +60,12 @@ struct JSONWriter {
   private mutating func write(_ text: String) {
     // Most text needs no escape.
     var text = text
-    let isPlain = text.withUTF8 { text in
-      !text.contains { $0 == 0x22 || $0 == 0x5C || Visible.canStartHiddenScalar($0) }
+    let isPlain = text.withUTF8 {
+      $0.allSatisfy { $0 >= 0x20 && $0 < 0x7F && $0 != 0x22 && $0 != 0x5C }
     }
+    if !isPlain { text = text.escaped(Self.escape) }
     bytes.append(UInt8(ascii: "\""))
-    bytes += (isPlain ? text : text.escaped(Self.escape)).utf8
+    text.withUTF8 { bytes.append(contentsOf: $0) }
     bytes.append(UInt8(ascii: "\""))
   }
 

@@ -72,9 +72,12 @@ package final class ClusterView {
   private(set) lazy var addressRoles = AddressRoles(cluster)
   /// The health checks of all load balancers.
   private(set) lazy var loadBalancerChecks: [LoadBalancerCheck] = gatherLoadBalancerChecks()
-  /// The rules that an earlier pass has run without a result.
-  private let silentRules: [any Rule.Type]
-  private var results: [(rule: ObjectIdentifier, violations: [Violation])] = []
+  /// The distribution of each etcd cluster's voting members at each level, once it was requested.
+  var voterDistributions: [(etcd: EtcdCluster, distribution: VoterDistribution)] = []
+  /// The rules that have run and found nothing, here or in an earlier pass.
+  private var silentRules: [any Rule.Type]
+  /// The rules that have run and found something.
+  private var results: [(rule: any Rule.Type, violations: [Violation])] = []
 
   package init(
     cluster: Cluster, assessment: Assessment, profile: Profile, files: [SourceFile],
@@ -91,15 +94,14 @@ package final class ClusterView {
   /// Runs a rule, and keeps its violations for the rules that depend on it.
   func run(_ rule: any Rule.Type) -> [Violation] {
     let violations = rule.mergedViolations(in: self)
-    if results.isEmpty { results.reserveCapacity(Catalog.rules.count) }
-    results.append((ObjectIdentifier(rule), violations))
+    if violations.isEmpty { silentRules.append(rule) } else { results.append((rule, violations)) }
     return violations
   }
 
   /// Returns the violations of another rule, which is run only if it has not run yet.
   func violations(of rule: any Rule.Type) -> [Violation] {
     if silentRules.contains(where: { $0 == rule }) { return [] }
-    return results.first { $0.rule == ObjectIdentifier(rule) }?.violations ?? run(rule)
+    return results.first { $0.rule == rule }?.violations ?? run(rule)
   }
 
   /// Returns the leader election settings of a controller manager or scheduler.

@@ -25,7 +25,7 @@ struct ValueFault {
     let release = view.release(of: set)
     let lifetime = FlagTable.of(set.component).entries[flag.name[...]]?.lifetime
     // A flag that the release does not have is reported by another rule, whatever its value.
-    if let release, let lifetime, set.isGivenAsFlags, lifetime.state(in: release) != .known {
+    if let release, let lifetime, lifetime.state(in: release) != .known, set.isGivenAsFlags {
       return []
     }
     if let fault = spaceFault(in: flag, text, set) ?? emptyItemFault(in: flag, text, set)
@@ -66,7 +66,7 @@ struct ValueFault {
   /// Finds a space after a comma, which components treat as part of the next item. In etcd's
   /// --initial-cluster, this matters only for the member's own name.
   private static func spaceFault(in flag: Flag, _ text: String, _ set: FlagSet) -> ValueFault? {
-    guard text.utf8.contains(UInt8(ascii: " ")) else { return nil }
+    guard text.contains(" ") else { return nil }
     let pieces = text.fields(at: ",")
     guard pieces.dropFirst().contains(where: { $0.hasPrefix(" ") }) else { return nil }
     let bare = pieces.map { $0.drop { $0 == " " } }
@@ -102,7 +102,7 @@ struct ValueFault {
         part.text.flatMap { emptyItemFault(in: part, $0, set) }
       }.first
     }
-    guard text.utf8.contains(UInt8(ascii: ",")) else { return nil }
+    guard text.contains(",") else { return nil }
     let pieces = text.fields(at: ",", keepsEmpty: true)
     let filled = pieces.filter { !$0.allSatisfy { $0 == " " } }
     guard pieces.count > 1, filled.count < pieces.count,

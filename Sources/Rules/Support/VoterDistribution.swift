@@ -42,6 +42,17 @@ struct VoterDistribution {
   }
 }
 
+extension ClusterView {
+  /// Returns how an etcd cluster's voting members are spread over one type of failure domain.
+  func voterDistribution(of etcd: EtcdCluster, at level: String) -> VoterDistribution {
+    let known = voterDistributions.first { $0.etcd === etcd && $0.distribution.level == level }
+    if let known { return known.distribution }
+    let distribution = VoterDistribution(etcd, at: level, in: cluster)
+    voterDistributions.append((etcd, distribution))
+    return distribution
+  }
+}
+
 extension Cluster {
   /// Returns whether a requirement includes failures of this class.
   func requires(_ className: String) -> Bool {

@@ -37,9 +37,12 @@ extension ClusterView {
       let component: Component
       let name: String
       let release: Release?
+
+      func hash(into hasher: inout Hasher) { hasher.combine(name) }
     }
     var flags: [StatedFlag] = []
     var indices: [Key: Int] = [:]
+    indices.reserveCapacity(cluster.flagSets.isEmpty ? 0 : 12)
     for (index, set) in cluster.flagSets.enumerated() where !set.isBuiltIn {
       let (release, isGivenAsFlags) = (release(of: set), set.isGivenAsFlags)
       // Tools pass feature gates through unchanged, whatever they call the setting.

@@ -14,10 +14,8 @@ package enum PathName {
   /// Returns the last component without its last extension. `stdin` and dotfiles are unchanged.
   package static func stem(_ path: String) -> String {
     let name = base(path)
-    guard let dot = name.utf8.lastIndex(of: UInt8(ascii: ".")), dot != name.startIndex else {
-      return name
-    }
-    return String(name[..<dot])
+    guard let dot = name.offset(ofLast: "."), dot > 0 else { return name }
+    return name.slice(to: dot)
   }
 
   private static let documentationExtensions: Set<String> = [
@@ -26,22 +24,20 @@ package enum PathName {
 
   /// Returns whether the extension marks a documentation file, whose code is indented or fenced.
   package static func isPage(_ path: String) -> Bool {
-    let fileExtension = path.utf8.suffix(10).split(
-      separator: UInt8(ascii: "."), omittingEmptySubsequences: false)
-    guard fileExtension.count > 1, let last = fileExtension.last else { return false }
-    return documentationExtensions.contains(String(Substring(last)).lowercased())
+    guard let dot = path.offset(ofLast: "."), path.utf8.count - dot <= 10 else { return false }
+    return documentationExtensions.contains(path.slice(from: dot + 1).lowercased())
   }
 
   /// Returns the last component.
   package static func base(_ path: String) -> String {
-    var path = path[...]
+    var path = path
     while path.utf8.count > 1, path.utf8.last == UInt8(ascii: "/") { path.removeLast() }
-    guard let slash = path.utf8.lastIndex(of: UInt8(ascii: "/")) else { return String(path) }
-    return String(path[path.utf8.index(after: slash)...])
+    return path.offset(ofLast: "/").map { path.slice(from: $0 + 1) } ?? path
   }
 
   /// Returns the deepest directory that contains all the paths.
   package static func common(_ paths: [String]) -> String {
+    if paths.count == 1, !paths[0].isEmpty { return paths[0] }
     let steps = paths.map { $0.fields(at: "/", keepsEmpty: true) }
     guard var shared = steps.first?[...] else { return "." }
     for other in steps {
@@ -62,7 +58,6 @@ package enum PathName {
 
   /// Returns the parent directory, or `nil` if the path has no slash.
   package static func folder(of path: String) -> String? {
-    guard let slash = path.utf8.lastIndex(of: UInt8(ascii: "/")) else { return nil }
-    return slash == path.startIndex ? "/" : String(path[..<slash])
+    path.offset(ofLast: "/").map { $0 == 0 ? "/" : path.slice(to: $0) }
   }
 }

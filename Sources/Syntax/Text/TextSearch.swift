@@ -23,7 +23,11 @@ extension String {
   public func firstRange(of other: String) -> Range<Index>? { self[...].firstRange(of: other) }
 
   /// See `Substring.firstRange`.
-  public func contains(_ other: String) -> Bool { self[...].firstRange(of: other) != nil }
+  public func contains(_ other: String) -> Bool {
+    var (text, other) = (self, other)
+    return text.withUTF8 { text in other.withUTF8 { ByteSearch.firstIndex(of: $0, in: text) != nil }
+    }
+  }
 
   /// Returns the text in lowercase. The standard library consults Unicode tables for every scalar,
   /// although most names are lowercase ASCII already.

@@ -65,6 +65,9 @@ public struct DataNode: Sendable {
   /// The scalar's decoded value; empty for the other kinds.
   public var text: String { withText { String(decoding: $0, as: UTF8.self) } }
 
+  /// Whether `text` is not empty; allocates nothing.
+  public var hasText: Bool { withText { !$0.isEmpty } }
+
   /// Calls `body` with the decoded value in UTF-8, without a copy; empty for the other kinds.
   public func withText<Result>(
     _ body: (UnsafeBufferPointer<UInt8>) -> Result

@@ -10,10 +10,8 @@ public enum TemplateScan {
 
   /// Returns whether a file name has a template extension, as `haproxy.cfg.j2` and `hosts.tpl` do.
   public static func isName(_ name: String) -> Bool {
-    guard let dot = name.utf8.lastIndex(of: UInt8(ascii: ".")), dot > name.startIndex else {
-      return false
-    }
-    return templateExtensions.contains(name[name.utf8.index(after: dot)...].lowercased())
+    guard let dot = name.offset(ofLast: "."), dot > 0 else { return false }
+    return templateExtensions.contains(name.slice(from: dot + 1).lowercased())
   }
 
   /// Returns the line that contains a span, if that line has a template expression.

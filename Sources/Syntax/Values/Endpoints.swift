@@ -95,7 +95,8 @@ public struct EndpointURL: Hashable, Sendable {
     {
       let name = bytes[..<colon]
       guard !name.isEmpty, name.allSatisfy(\.isLetter) else { return nil }
-      scheme = lowercased(String(decoding: name, as: UTF8.self), name)
+      let isHTTPS = ByteSearch.starts(with: "https:", at: 0, in: bytes, limit: bytes.count)
+      scheme = isHTTPS ? "https" : lowercased(String(decoding: name, as: UTF8.self), name)
       start = colon + 3
     }
     var end = start

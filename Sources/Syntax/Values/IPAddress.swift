@@ -25,8 +25,8 @@ public struct IPAddress: Hashable, Sendable, CustomStringConvertible {
   /// Returns the number of host bits in a CIDR, such as 20 for `10.96.0.0/12`, or `nil` if it is
   /// invalid.
   public static func hostBits(ofNetwork text: String) -> Int? {
-    let halves = text.fields(at: "/", keepsEmpty: true)
-    guard halves.count == 2, let address = parse(String(halves[0])), let length = Int(halves[1])
+    guard let slash = text.offset(ofFirst: "/"), let length = Int(text.slice(from: slash + 1)),
+      let address = parse(text.slice(to: slash))
     else { return nil }
     let bits = 8 * address.bytes.count
     return (0...bits).contains(length) ? bits - length : nil

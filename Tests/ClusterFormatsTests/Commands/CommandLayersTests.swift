@@ -26,7 +26,7 @@ import Testing
 
     func invocation(_ component: Component) -> Invocation? {
       let parts = Formats.read(FormatInput(files[0], companions: self)).parts
-      let cluster = Cluster(merging: parts, name: "m") { self.files[Int($0.rawValue)] }
+      let cluster = Cluster(merging: parts, name: "m") { [files] in files[Int($0.rawValue)] }
       return cluster.invocations(of: component).first
     }
   }

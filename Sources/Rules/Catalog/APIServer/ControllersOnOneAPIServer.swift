@@ -32,6 +32,7 @@ struct ControllersOnOneAPIServer: Rule {
     let cluster = view.cluster
     var found: [(server: Int, programs: [Component], places: [Span])] = []
     for electors in [cluster.schedulers, cluster.controllerManagers] where electors.count > 1 {
+      guard electors.contains(where: { $0.remoteAPIServer != nil }) else { continue }
       let servers = Set(electors.map(cluster.server(of:)))
       let places = electors.filter { $0.remoteAPIServer != nil }
         .compactMap { $0.invocation.flag("master")?.flag.valueSpan }

@@ -46,15 +46,15 @@ struct NodeAddressInSharedConfig: Rule {
   private static let advertiseFlags = [
     "advertise-address", "initial-advertise-peer-urls", "advertise-client-urls",
   ]
+  private static let addressFlags = bindFlags + advertiseFlags
 
   func violations(in view: ClusterView) -> [Violation] {
     let sets = view.cluster.flagSets
     return sets.indices.compactMap { index in
       let set = sets[index]
-      guard set.machines == .all, !set.isCommandLine, set.format != .etcdConfig else { return nil }
-      let uses = (Self.bindFlags + Self.advertiseFlags).compactMap {
-        addressFlag(of: $0, in: index, view)
-      }
+      guard set.machines == .all, !set.isCommandLine, !set.isBuiltIn, set.format != .etcdConfig
+      else { return nil }
+      let uses = Self.addressFlags.compactMap { addressFlag(of: $0, in: index, view) }
       return uses.isEmpty || !isForSeveralNodes(set, view.cluster)
         ? nil : violation(uses, of: index, view)
     }

@@ -27,7 +27,7 @@ struct EtcdDomainLosesQuorum: Rule {
     let cluster = view.cluster
     return view.checkEachEtcdCluster { etcd in
       cluster.levels.compactMap { level -> Violation? in
-        let places = VoterDistribution(etcd, at: level, in: cluster)
+        let places = view.voterDistribution(of: etcd, at: level)
         guard places.voters.count >= 3, let largestDomain = places.largestDomain,
           largestDomain.count > etcd.tolerance
         else { return nil }

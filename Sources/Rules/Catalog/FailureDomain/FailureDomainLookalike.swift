@@ -21,13 +21,15 @@ struct FailureDomainLookalike: Rule {
 
   func violations(in view: ClusterView) -> [Violation] {
     let cluster = view.cluster
-    let all =
+    let places =
       cluster.nodes.flatMap(\.domains) + cluster.balancers.flatMap(\.domains)
       + cluster.etcdClusters.flatMap { $0.members.flatMap(\.domains) }
-    if all.isEmpty { return [] }
-    // A repeated spelling adds nothing.
-    let places = all.uniqued { [$0.level] + $0.names }
-    let levels = places.uniqued(by: \.level).map { (what: "levels", name: $0.level, place: $0) }
+    let spellings = (places.map(\.level) + places.flatMap(\.names)).uniqued
+    let mayLookAlike =
+      spellings.contains { $0.contains(".") }
+      || spellings.map(Self.normalized).uniqued.count < spellings.count
+    guard mayLookAlike else { return [] }
+    let levels = places.map { (what: "levels", name: $0.level, place: $0) }
     let names = places.flatMap { place in
       place.names.map { (what: place.level, name: $0, place: place) }
     }

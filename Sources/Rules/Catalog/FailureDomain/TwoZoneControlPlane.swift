@@ -28,7 +28,7 @@ struct TwoZoneControlPlane: Rule {
     let cluster = view.cluster
     return view.checkEachEtcdCluster { etcd in
       cluster.levels.compactMap { level -> Violation? in
-        let places = VoterDistribution(etcd, at: level, in: cluster)
+        let places = view.voterDistribution(of: etcd, at: level)
         guard places.voters.count == 2, places.unnamed == 0,
           let largestDomain = places.largestDomain,
           largestDomain.count > etcd.tolerance

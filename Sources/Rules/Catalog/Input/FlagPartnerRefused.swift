@@ -146,9 +146,10 @@ struct FlagPartnerRefused: Rule {
     let isWhole = layers.allSatisfy(\.isCommandLine)
     let isOfKubeadm = layers.allSatisfy { $0.isCommandLine || $0.format == .kubeadm }
     let constraints = constraintsByComponent[invocation.component] ?? []
-    let broken = constraints.compactMap { flag, bond -> Violation? in
-      guard invocation.flag(flag) != nil,
-        isWhole || !bond.isAddedByTools || bond.isLeftOutByKubeadm && isOfKubeadm,
+    let broken = constraints.indices.compactMap { index -> Violation? in
+      guard invocation.flag(constraints[index].0) != nil else { return nil }
+      let bond = constraints[index].1
+      guard isWhole || !bond.isAddedByTools || bond.isLeftOutByKubeadm && isOfKubeadm,
         let sourceRange = sourceRange(of: bond.first, in: invocation, view),
         mayBeSet(bond.second, in: invocation, view) == bond.isMutuallyExclusive
       else { return nil }
@@ -220,8 +221,8 @@ struct FlagPartnerRefused: Rule {
   private static func sourceRange(
     of term: String, in invocation: Invocation, _ view: ClusterView
   ) -> Span? {
-    if term.utf8.contains(UInt8(ascii: "=")) {
-      let halves = term.fields(at: "=").map(String.init)
+    if term.contains("=") {
+      let halves = term.words(separatedBy: "=")
       return view.list(halves[0], invocation).first { $0.value == halves[1] }?.span
     }
     guard let flag = invocation.flag(term)?.flag, flag.text?.isEmpty == false else { return nil }

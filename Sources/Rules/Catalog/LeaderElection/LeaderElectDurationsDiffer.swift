@@ -37,7 +37,9 @@ struct LeaderElectDurationsDiffer: Rule {
   private static let flag = LeaderElection.Timing.lease.flag
 
   private func violation(of electors: [ControllerInstance], _ view: ClusterView) -> Violation? {
-    guard electors.count > 1 else { return nil }
+    guard electors.contains(where: { $0.invocation.layers != electors[0].invocation.layers }) else {
+      return nil
+    }
     // Compare only the replicas that start and have a known lease duration.
     let replicas = electors.filter { elector in
       let election = view.election(of: elector.invocation)

@@ -38,6 +38,7 @@ struct LeaderElectNonpositive: Rule {
     let bad = LeaderElection.Timing.allCases.filter { timing in
       elector.election.duration(timing).value.map(LeaseTimings.isTooShort) ?? false
     }
+    if bad.isEmpty { return nil }
     let described = Words.listed(bad.map(elector.describe))
     guard
       var violation = elector.violation(

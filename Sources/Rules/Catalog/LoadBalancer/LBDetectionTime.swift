@@ -67,7 +67,7 @@ struct LBDetectionTime: Rule {
   private static let recommendedScriptInterval: Int64 = 2000
 
   func violations(in view: ClusterView) -> [Violation] {
-    if view.loadBalancerChecks.isEmpty, view.cluster.balancers.allSatisfy(\.vrrp.isEmpty) {
+    if view.loadBalancerChecks.isEmpty, view.cluster.balancers.allSatisfy({ $0.vrrp.isEmpty }) {
       return []
     }
     let limit = DetectionLimit(view)

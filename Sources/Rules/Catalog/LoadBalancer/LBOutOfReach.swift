@@ -4,6 +4,7 @@ import Syntax
 struct LBOutOfReach: Rule {
   private static let unknownHolderGrade = Grade.warning.only(
     "if no known machine holds the endpoint's address")
+  private static let standardPortSuffix = ":\(StandardPort.apiServer)"
   private static let closed = Grade.warning.only("if only some backends are wrong")
   private static let shut = Grade.refused.only("if no connection is accepted or forwarded")
 
@@ -86,6 +87,10 @@ struct LBOutOfReach: Rule {
 
   /// Finds the only backend whose port differs from the standard port that all others use.
   private func portTypos(_ view: ClusterView) -> [Violation] {
+    let areAllStandard = view.cluster.balancers.allSatisfy { balancer in
+      balancer.listedBackends.allSatisfy { $0.text.value.hasSuffix(Self.standardPortSuffix) }
+    }
+    if areAllStandard { return [] }
     let all = view.cluster.balancers.flatMap { balancer in
       balancer.listedBackends.compactMap { backend in
         HostPort.parse(backend.text.value)?.port.map { (balancer.name, backend: backend, port: $0) }
@@ -93,7 +98,7 @@ struct LBOutOfReach: Rule {
     }
     let wanted = StandardPort.apiServer
     let odd = all.filter { $0.port != wanted }
-    guard !odd.isEmpty, Set(odd.map(\.backend.text.value)).count == 1,
+    guard Set(odd.map(\.backend.text.value)).count == 1,
       Set(all.map(\.backend.fact.host)).count > 2,
       let (balancer, backend, port) = odd.first,
       !backend.fact.isBackup, backend.isAddress, view.cluster.blockedListener(of: backend) == nil

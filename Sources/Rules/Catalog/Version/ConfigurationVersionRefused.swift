@@ -105,7 +105,7 @@ struct ConfigurationVersionRefused: Rule {
     return view.marks.filter { $0.kind == .configurationVersion }.compactMap { mark in
       let words = mark.text.utf8.split(separator: UInt8(ascii: " "), maxSplits: 1)
         .map { String(Substring($0)) }
-      let parts = (words.first ?? "").fields(at: "/").map(String.init)
+      let parts = (words.first ?? "").words(separatedBy: "/")
       guard words.count == 2, let name = parts.last else { return nil }
       if words[1] == Self.talos { return Self.talosRefusal(of: name, in: release, at: mark.span) }
       let isOfKind = Self.consumers[words[1]] != nil
@@ -143,8 +143,10 @@ struct ConfigurationVersionRefused: Rule {
   private static func refusal(
     of name: String, by reader: ConfigConsumer, in release: Release?
   ) -> (when: String, help: String)? {
-    let newest = reader.newest(in: release ?? FlagTable.newest(of: .apiServer))
-    let conversionHelp = "convert the config to \(newest ?? "a supported version")"
+    var conversionHelp: String {
+      let newest = reader.newest(in: release ?? FlagTable.newest(of: .apiServer))
+      return "convert the config to \(newest ?? "a supported version")"
+    }
     guard let lifetime = reader.versions.first(where: { $0.name == name })?.lifetime else {
       return ("", conversionHelp)
     }
