@@ -3,7 +3,6 @@
 #pragma once
 
 #ifdef __linux__
-#include <features.h>
 #include <sys/syscall.h>
 
 long syscall(long number, ...);
@@ -18,12 +17,3 @@ static inline int exchange_paths(const char *one, const char *two) {
   return (int)syscall(SYS_renameat2, current_folder, one, current_folder, two, exchange);
 }
 #endif
-
-/// glibc grows a thread's heap page by page, with a system call each. Untouched pages cost nothing.
-static inline void grow_heap_in_large_steps(void) {
-#ifdef __GLIBC__
-  extern int mallopt(int parameter, int value);
-  const int top_pad = -2; // M_TOP_PAD
-  mallopt(top_pad, 4 << 20);
-#endif
-}

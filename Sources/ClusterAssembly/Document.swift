@@ -9,10 +9,13 @@ package struct Document: Sendable {
     let path: String
     let root: String?
     let file: FileID
+    /// These are stored because computing them in a loop would copy the whole fragment.
     let locatesEtcd: Bool
+    let determinesMemberPlacement: Bool
 
     init(_ part: ClusterFragment, _ path: String, _ root: String?, _ file: FileID) {
       locatesEtcd = part.locatesEtcd
+      determinesMemberPlacement = part.determinesMemberPlacement
       self.part = part
       self.file = file
       self.path = path
@@ -81,6 +84,8 @@ package struct Document: Sendable {
   package var part: ClusterFragment { content.part }
   /// Whether the fragment says where etcd runs.
   var locatesEtcd: Bool { content.locatesEtcd }
+  /// Whether the fragment's topology determines where the etcd members run.
+  var determinesMemberPlacement: Bool { content.determinesMemberPlacement }
   /// The path of its file.
   package var path: String { content.path }
   /// The ID of its file.

@@ -1,5 +1,3 @@
-internal import CSystem
-
 #if canImport(Glibc)
   internal import Glibc
 #elseif canImport(Musl)
@@ -27,7 +25,6 @@ package enum Parallel {
     let most = count / minItemsPerThread
     let threads = most > 1 ? min(jobs ?? processorCount, most) : 1
     guard threads > 1 else { return (0..<count).map(transform) }
-    grow_heap_in_large_steps()
     let places = UnsafeMutableBufferPointer<Item?>.allocate(capacity: count)
     places.initialize(repeating: nil)
     defer {

@@ -26,9 +26,9 @@ extension ClusterBuilder {
 
   /// Builds the main etcd cluster.
   mutating func buildEtcd(_ lists: [EndpointList]) -> EtcdCluster {
-    let isPlaced = documents.contains { $0.part.determinesMemberPlacement }
+    let isPlaced = documents.contains { $0.determinesMemberPlacement }
     let topology = resolveValue(
-      "etcd topology", { isPlaced && !$0.part.determinesMemberPlacement ? nil : $0.part.topology }
+      "etcd topology", { isPlaced && !$0.determinesMemberPlacement ? nil : $0.part.topology }
     ) { $0.rawValue }
     let place = first { $0.part.etcdAnchor } ?? lists.first?.span ?? documents.first?.part.anchor
     let (facts, membership) = memberFacts(lists)

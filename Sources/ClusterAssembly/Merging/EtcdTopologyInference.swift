@@ -41,7 +41,7 @@ extension ClusterBuilder {
 
   /// Whether a file declares stacked etcd, or some machine runs both etcd and the control plane.
   var appearsStacked: Bool {
-    if let told = first({ $0.part.determinesMemberPlacement ? $0.part.topology : nil }) {
+    if let told = first({ $0.determinesMemberPlacement ? $0.part.topology : nil }) {
       return told.value == .stacked
     }
     if isImplicitlyStacked { return true }
@@ -56,7 +56,7 @@ extension ClusterBuilder {
   /// managed members can run anywhere.
   var isStackedByInstaller: Bool {
     documents.contains { document in
-      document.part.determinesMemberPlacement
+      document.determinesMemberPlacement
         || document.part.flagSets.contains { set in
           set.component == .etcd && (document.part.format == .staticPod || set.usesKubeadmEtcdCA)
         }

@@ -207,8 +207,10 @@ struct KubeadmKeys {
   }
 
   private func checkValue(_ entry: (key: DataNode, value: DataNode), _ known: Key) {
-    // Most keys have no check of their own, and the empty name is cheap to compare.
-    let key = known.hasOwnCheck ? known.name : ""
+    guard known.hasOwnCheck else {
+      return mark(known.values.faults(in: entry.value), at: entry.key)
+    }
+    let key = known.name
     if key == "kubeletExtraArgs", [.mapping, .sequence].contains(entry.value.kind),
       (entry.value.kind == .sequence) != (version >= .v1beta4)
         || entry.value.items.contains(where: { $0["name"] == nil })
@@ -219,10 +221,7 @@ struct KubeadmKeys {
     if key == "kubeletExtraArgs" { facts.markKubelet(flags: entry.value) }
     var faults = known.values.faults(in: entry.value)
     if key == "endpoints" { faults += KubeadmValues.faults(inEndpoints: entry.value) }
-    for (node, fault) in faults {
-      let place = fault == .noEndpoints || node.kind != .scalar ? entry.key : node
-      facts.mark(Located(place.text, place.valueSpan), .refusedValue(fault))
-    }
+    mark(faults, at: entry.key)
     if key == "featureGates" {
       for gate in entry.value.entries where entry.value.kind == .mapping {
         facts.mark(Located(gate.key.text, gate.key.valueSpan), .kubeadmGate)
@@ -230,6 +229,13 @@ struct KubeadmKeys {
           facts.mark(Located(gate.value.text, gate.value.valueSpan), .refusedValue(.form(.truth)))
         }
       }
+    }
+  }
+
+  private func mark(_ faults: [(DataNode, RefusedValue)], at key: DataNode) {
+    for (node, fault) in faults {
+      let place = fault == .noEndpoints || node.kind != .scalar ? key : node
+      facts.mark(Located(place.text, place.valueSpan), .refusedValue(fault))
     }
   }
 

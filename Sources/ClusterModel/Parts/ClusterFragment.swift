@@ -89,7 +89,7 @@ public struct ClusterFragment: Sendable {
 
   /// Whether `topology` determines where the etcd members run. For kubeadm, external etcd means
   /// only that kubeadm does not manage it, so it may still run on the control-plane nodes.
-  @inlinable public var determinesMemberPlacement: Bool {
+  public var determinesMemberPlacement: Bool {
     topology.map { $0.value == .stacked || format != .kubeadm && format != .clusterAPI } ?? false
   }
 

@@ -4,18 +4,28 @@ package import Syntax
 package struct JSONForm<Value> {
   package let shape: Shape
   let value: (Value) -> JSONValue
+  /// Writes a value. Arrays and objects are written part by part, so that a large report is never
+  /// held as a tree.
+  fileprivate var write: (inout JSONWriter, Value) -> Void
 
   package init(shape: Shape, value: @escaping (Value) -> JSONValue) {
     self.shape = shape
     self.value = value
+    write = { $0.write(value($1)) }
   }
 
   /// Returns `value` as a complete JSON document.
-  package func render(_ value: Value) -> [UInt8] { self.value(value).render() }
+  package func render(_ value: Value) -> [UInt8] {
+    JSONWriter(isCompact: false) { write(&$0, value) }.bytes
+  }
 
   /// A nullable version of this form.
   package var orNull: JSONForm<Value?> {
-    JSONForm<Value?>(shape: .nullable(shape)) { $0.map(value) ?? .null }
+    var form = JSONForm<Value?>(shape: .nullable(shape)) { [value] in $0.map(value) ?? .null }
+    form.write = { [write] writer, part in
+      if let part { write(&writer, part) } else { writer.write(.null) }
+    }
+    return form
   }
 
   /// An object with these keys.
@@ -24,15 +34,14 @@ package struct JSONForm<Value> {
   ) -> JSONForm {
     var keys = JSONKeys<Value>()
     describe(&keys)
-    let parts = keys.parts
-    return JSONForm(shape: .object(about, keys.keys)) { whole in
-      var entries: [(key: String, value: JSONValue)] = []
-      entries.reserveCapacity(parts.count)
-      for part in parts {
-        if let entry = part(whole) { entries.append(entry) }
-      }
-      return .object(entries)
+    let (parts, writers) = (keys.parts, keys.writers)
+    var form = JSONForm(shape: .object(about, keys.keys)) { whole in
+      .object(parts.compactMap { $0(whole) })
     }
+    form.write = { writer, whole in
+      writer.writeObject { for write in writers { write(&$0, whole) } }
+    }
+    return form
   }
 
   /// Returns the form of a report's top-level object, which starts with `formatVersion`.
@@ -47,7 +56,9 @@ package struct JSONForm<Value> {
 
   /// An array of items of one form.
   package static func list<Item>(of item: JSONForm<Item>) -> JSONForm where Value == [Item] {
-    JSONForm(shape: .list(of: item.shape)) { .list($0.map(item.value)) }
+    var form = JSONForm(shape: .list(of: item.shape)) { .list($0.map(item.value)) }
+    form.write = { $0.writeList($1, item.write) }
+    return form
   }
 
   /// Returns the form of an object with arbitrary keys, which `keys` describes.
@@ -62,6 +73,7 @@ package struct JSONForm<Value> {
 package struct JSONKeys<Value> {
   fileprivate var keys: [ObjectShape.Key] = []
   fileprivate var parts: [(Value) -> (key: String, value: JSONValue)?] = []
+  fileprivate var writers: [(inout JSONWriter, Value) -> Void] = []
 
   /// Adds a required key. `about` documents it in the schema, and `part` extracts its value.
   package mutating func key<Part>(
@@ -71,6 +83,10 @@ package struct JSONKeys<Value> {
     let shape = form.shape
     keys.append(.init(name, shape, isRequired: true, about))
     parts.append { (name, form.value(part($0))) }
+    writers.append { writer, whole in
+      writer.write(key: name)
+      form.write(&writer, part(whole))
+    }
   }
 
   /// Adds a key whose value is `null` if `part` returns `nil`.
@@ -89,6 +105,11 @@ package struct JSONKeys<Value> {
     let shape = form.shape
     keys.append(.init(name, shape, about))
     parts.append { part($0).map { (name, form.value($0)) } }
+    writers.append { writer, whole in
+      guard let value = part(whole) else { return }
+      writer.write(key: name)
+      form.write(&writer, value)
+    }
   }
 }
 

@@ -31,7 +31,7 @@ package enum JSONValue: Sendable {
 
   /// Returns the value as a JSON document, pretty-printed or on one line.
   package func render(isCompact: Bool = false) -> [UInt8] {
-    JSONWriter(self, isCompact: isCompact).bytes
+    JSONWriter(isCompact: isCompact) { $0.write(self) }.bytes
   }
 }
 

@@ -3,48 +3,76 @@
 struct JSONWriter {
   private(set) var bytes: [UInt8] = []
   private let isCompact: Bool
+  /// The number of open arrays and objects.
+  private var depth = 0
+  /// Whether the innermost open array or object has no item yet.
+  private var isEmpty = true
 
   /// Writes a whole document, ended by a line break.
-  init(_ value: JSONValue, isCompact: Bool) {
+  init(isCompact: Bool, _ writeRoot: (inout JSONWriter) -> Void) {
     self.isCompact = isCompact
     bytes.reserveCapacity(4096)
-    write(value, depth: 0)
+    writeRoot(&self)
     bytes.append(UInt8(ascii: "\n"))
   }
 
-  private mutating func write(_ value: JSONValue, depth: Int) {
+  mutating func write(_ value: JSONValue) {
     switch value {
-    case .text(let text): write(text)
+    case .text(let text): write(text: text)
     case .number(let decimals): bytes += Self.shortestDecimal(decimals).utf8
     case .boolean(let flag): bytes += (flag ? "true" : "false").utf8
     case .null: bytes += "null".utf8
-    case .list(let items):
-      collection("[", "]", items, depth) { $0.write($1, depth: depth + 1) }
+    case .list(let items): writeList(items) { $0.write($1) }
     case .object(let entries):
-      collection("{", "}", entries, depth) { writer, entry in
-        writer.write(entry.key)
-        writer.bytes.append(UInt8(ascii: ":"))
-        if !writer.isCompact { writer.bytes.append(UInt8(ascii: " ")) }
-        writer.write(entry.value, depth: depth + 1)
+      writeObject { writer in
+        for entry in entries {
+          writer.write(key: entry.key)
+          writer.write(entry.value)
+        }
       }
     }
   }
 
-  private mutating func collection<Item>(
-    _ open: Unicode.Scalar, _ close: Unicode.Scalar, _ items: [Item], _ depth: Int,
-    _ write: (inout JSONWriter, Item) -> Void
+  mutating func writeList<Item>(_ items: [Item], _ write: (inout JSONWriter, Item) -> Void) {
+    enclose("[", "]") { writer in
+      for item in items {
+        writer.beginItem()
+        write(&writer, item)
+      }
+    }
+  }
+
+  /// Writes an object. `writeEntries` alternates between `write(key:)` and a value.
+  mutating func writeObject(_ writeEntries: (inout JSONWriter) -> Void) {
+    enclose("{", "}", writeEntries)
+  }
+
+  mutating func write(key: String) {
+    beginItem()
+    write(text: key)
+    bytes.append(UInt8(ascii: ":"))
+    if !isCompact { bytes.append(UInt8(ascii: " ")) }
+  }
+
+  private mutating func enclose(
+    _ open: Unicode.Scalar, _ close: Unicode.Scalar, _ writeItems: (inout JSONWriter) -> Void
   ) {
     bytes.append(UInt8(ascii: open))
-    for (index, item) in items.enumerated() {
-      if index > 0 { bytes.append(UInt8(ascii: ",")) }
-      newLine(depth + 1)
-      write(&self, item)
-    }
-    if !items.isEmpty { newLine(depth) }
+    (depth, isEmpty) = (depth + 1, true)
+    writeItems(&self)
+    depth -= 1
+    if !isEmpty { newLine() }
+    isEmpty = false
     bytes.append(UInt8(ascii: close))
   }
 
-  private mutating func newLine(_ depth: Int) {
+  private mutating func beginItem() {
+    if !isEmpty { bytes.append(UInt8(ascii: ",")) }
+    isEmpty = false
+    newLine()
+  }
+
+  private mutating func newLine() {
     guard !isCompact else { return }
     bytes.append(UInt8(ascii: "\n"))
     for _ in 0..<depth * 2 { bytes.append(UInt8(ascii: " ")) }
@@ -57,7 +85,7 @@ struct JSONWriter {
     return number.isFinite ? number.description : "null"
   }
 
-  private mutating func write(_ text: String) {
+  private mutating func write(text: String) {
     // Most text needs no escape.
     var text = text
     let isPlain = text.withUTF8 {

@@ -6,7 +6,9 @@ extension SecretScanner {
   mutating func scanURL(at start: Int) {
     var at: Int?
     var index = start
-    while !self[index].isWhitespace, !self[index].isOne(of: "\"`"), !hasText("://", at: index) {
+    while !self[index].isWhitespace, !self[index].isOne(of: "\"`"),
+      self[index] != UInt8(ascii: ":") || !hasText("://", at: index)
+    {
       if self[index] == UInt8(ascii: "@") { at = index }
       // Markup and compact JSON have no spaces to end a URL.
       if source == .document, self[index].isOne(of: "<\\") { break }
