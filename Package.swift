@@ -21,8 +21,8 @@ func tests(
   of name: String, _ dependencies: [Target.Dependency] = [], exclude: [String] = []
 ) -> Target {
   .testTarget(
-    name: "\(name)Tests", dependencies: [.byName(name: name)] + dependencies, exclude: exclude,
-    swiftSettings: settings)
+    name: "\(name)Tests", dependencies: [.byName(name: name), "TestSupport"] + dependencies,
+    exclude: exclude, swiftSettings: settings)
 }
 
 let package = Package(
@@ -96,6 +96,7 @@ let package = Package(
         "SystemCalls", "Syntax", .product(name: "ArgumentParser", package: "swift-argument-parser"),
       ],
       swiftSettings: settings),
+    .target(name: "TestSupport", path: "Tests/TestSupport", swiftSettings: settings),
     tests(of: "Syntax"),
     tests(of: "SystemCalls", ["CSystem"]),
     tests(of: "ClusterModel", ["ClusterAssembly", "Syntax"]),
@@ -128,7 +129,7 @@ let package = Package(
     tests(
       of: "Fixing", ["HaplanKit", "Discovery", "Reporting", "Rules", "ClusterModel", "Syntax"]),
     .testTarget(
-      name: "CommandTests", dependencies: ["haplan"], exclude: ["Fixtures"],
+      name: "CommandTests", dependencies: ["haplan", "TestSupport"], exclude: ["Fixtures"],
       swiftSettings: settings),
   ],
   swiftLanguageModes: [.v6]

@@ -2,6 +2,7 @@ import ClusterAssembly
 import ClusterModel
 import Foundation
 import Syntax
+import TestSupport
 import Testing
 
 /// Runs the cases in `testdata`. Each has one fragment per line, then `----`, then the merged
@@ -69,7 +70,7 @@ import Testing
     try Self.checkRepeats(example.lines)
   }
 
-  @Test func `the properties hold for random fragments`() throws {
+  @Test(.slow) func `the properties hold for random fragments`() throws {
     var random = SeededRandom(state: 20_261_218)
     for _ in 0..<400 {
       let parts = try (0..<Int.random(in: 1...4, using: &random)).map {

@@ -1,4 +1,5 @@
 import Foundation
+import TestSupport
 import Testing
 
 /// The input files of every example, turned into templates or truncated.
@@ -9,7 +10,7 @@ import Testing
     ((try? example.inputs()) ?? []).map { (example, $0) }
   }.filter { !$0.path.hasSuffix(".tf") && !$0.path.hasSuffix(".haplan.yaml") }
 
-  @Test func `a template is reported at its first delimiter`() throws {
+  @Test(.slow) func `a template is reported at its first delimiter`() throws {
     let folder = try Folder()
     #expect(Self.files.count > 100)
     for (example, path) in Self.files {
@@ -25,7 +26,7 @@ import Testing
     }
   }
 
-  @Test func `a truncated file is read or gets a located error`() throws {
+  @Test(.slow) func `a truncated file is read or gets a located error`() throws {
     let folder = try Folder()
     for (example, path) in Self.files {
       let bytes = try Data(contentsOf: example.url.appendingPathComponent(path))

@@ -1,4 +1,5 @@
 import Foundation
+import TestSupport
 import Testing
 
 /// Malformed, hostile and unrelated inputs. They exit 2 with a located message, within the time and
@@ -174,7 +175,7 @@ import Testing
   }
 
   /// The cases are at the limit, just over it and far over it.
-  @Test(arguments: [(1000, false), (1001, true), (20_000, true)])
+  @Test(.slow, arguments: [(1000, false), (1001, true), (20_000, true)])
   func `a flag cannot list more entries than the cluster size limit`(
     _ count: Int, _ isTooMany: Bool
   ) throws {
@@ -206,7 +207,7 @@ import Testing
     }
   }
 
-  @Test func `an inventory with too many hosts is rejected`() throws {
+  @Test(.slow) func `an inventory with too many hosts is rejected`() throws {
     let folder = try Folder()
     let head = "[kube_control_plane]\nm-1\n[etcd]\nm-1\n[others]\n"
     // With the two entries above, this exceeds the limit by one.

@@ -1,9 +1,10 @@
 import Foundation
+import TestSupport
 import Testing
 
 /// Renders the pages of all examples in a real browser, at three widths and in light and dark mode.
 /// Nothing may be clipped, overlap or be illegible.
-@Suite struct BrowserTests {
+@Suite(.slow) struct BrowserTests {
   /// The browser's observations.
   struct Seen: Decodable {
     let views: Int

@@ -1,4 +1,5 @@
 import Foundation
+import TestSupport
 import Testing
 
 /// The built-in documentation: help, `explain`, completions and generated files.
@@ -44,7 +45,7 @@ import Testing
     }
   }
 
-  @Test func `every rule and topic is explained`() throws {
+  @Test(.slow) func `every rule and topic is explained`() throws {
     let report = try Haplan.run(["rules", "-o", "json"]).json()
     let rules = try #require(report["rules"] as? [[String: Any]]).compactMap {
       $0["name"] as? String

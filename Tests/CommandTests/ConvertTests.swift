@@ -1,4 +1,5 @@
 import Foundation
+import TestSupport
 import Testing
 
 /// `convert` turns any input into one spec that produces the same table.
@@ -27,7 +28,7 @@ import Testing
   }
 
   /// The size of etcd's database is an observation, which a spec does not record.
-  @Test(arguments: Example.all.filter { $0.name != "etcd-space" })
+  @Test(.slow, arguments: Example.all.filter { $0.name != "etcd-space" })
   func `the converted spec gives the same table`(_ example: Example) throws {
     let converted = try Haplan.run(["convert", example.path])
     #expect(converted.status == 0, "\(converted.stderr)")
@@ -55,7 +56,7 @@ import Testing
   }
 
   /// The conversion must finish within the CPU limit of a run.
-  @Test func `1,000 nodes are converted`() throws {
+  @Test(.slow) func `1,000 nodes are converted`() throws {
     let spec = Specs.spec(named: "big", "controlPlane: {count: 1000}", "etcd: stacked")
     let converted = try Haplan.run(["convert", "-"], text: spec)
     #expect(converted.status == 0)

@@ -1,11 +1,14 @@
+import TestSupport
 import Testing
 
 /// The same inputs produce byte-identical output, in any order.
 @Suite struct DeterminismTests {
-  @Test(arguments: [
-    ["check"], ["check", "-o", "json"], ["check", "-o", "concise"], ["table", "-o", "json"],
-    ["table", "-o", "markdown"], ["table", "-o", "csv"],
-  ])
+  @Test(
+    .slow,
+    arguments: [
+      ["check"], ["check", "-o", "json"], ["check", "-o", "concise"], ["table", "-o", "json"],
+      ["table", "-o", "markdown"], ["table", "-o", "csv"],
+    ])
   func `the order of the paths does not matter`(_ words: [String]) throws {
     let paths = Example.all.map(\.path)
     let first = try Haplan.run(words + paths)
@@ -27,7 +30,7 @@ import Testing
 
   /// Uses enough files for several threads: valid ones, broken ones, and units that reference other
   /// files, which are numbered in the order in which they are loaded.
-  @Test func `the number of jobs does not matter with many files`() throws {
+  @Test(.slow) func `the number of jobs does not matter with many files`() throws {
     let folder = try Folder()
     for index in 0..<200 {
       try folder.write("spec-\(index).yaml", index % 7 == 0 ? Specs.twoMembers : Specs.sound)
@@ -56,7 +59,7 @@ import Testing
   }
 
   /// `check PATH…` has a fast path that bypasses the argument parser.
-  @Test(arguments: Example.all)
+  @Test(.slow, arguments: Example.all)
   func `the fast path and the argument parser give the same output`(_ example: Example) throws {
     let plain = try Haplan.run(["check", "-o", "json", example.path])
     let parsed = try Haplan.run(["check", "--color", "auto", "--output=json", example.path])

@@ -1,4 +1,5 @@
 import Foundation
+import TestSupport
 import Testing
 
 /// The content of diagrams, and their validity for Mermaid, Graphviz and SVG renderers.
@@ -69,7 +70,7 @@ import Testing
   }
 
   /// Only syntax that GitHub has long supported is allowed, with every label quoted.
-  @Test(arguments: Example.all)
+  @Test(.slow, arguments: Example.all)
   func `Mermaid output uses a small subset of the language`(_ example: Example) throws {
     let text = try Haplan.run(["diagram", example.path]).stdout
     let label = #""([^"`<>\\]|<br>)*""#
@@ -88,7 +89,7 @@ import Testing
     #expect(opened - 1 == closed)
   }
 
-  @Test func `Graphviz renders the DOT output`() throws {
+  @Test(.slow) func `Graphviz renders the DOT output`() throws {
     guard try Haplan.shell("command -v dot", ["sh"]).status == 0 else {
       return print("SKIPPED: DOT is not checked: graphviz is not installed")
     }

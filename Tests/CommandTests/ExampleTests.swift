@@ -1,4 +1,5 @@
 import Foundation
+import TestSupport
 import Testing
 
 /// The output of every example matches its recorded, reviewed copy.
@@ -80,7 +81,7 @@ import Testing
     }
   }
 
-  @Test(arguments: Example.all)
+  @Test(.slow, arguments: Example.all)
   func `exits with the status for its kind`(_ example: Example) throws {
     // A bad example must produce at least a warning.
     let level = example.kind == .bad ? ["--fail-on", "warning"] : []
@@ -93,7 +94,7 @@ import Testing
     #expect(try Haplan.run(["table", example.path]).status == 0)
   }
 
-  @Test(arguments: Example.all)
+  @Test(.slow, arguments: Example.all)
   func `recorded output is not read as input`(_ example: Example) throws {
     let result = try Haplan.run(["check", "-o", "json", example.path])
     let summary = try #require(try result.json()["summary"] as? [String: Any])
@@ -103,7 +104,7 @@ import Testing
     #expect(!result.stdout.contains("\(example.path)/expected"))
   }
 
-  @Test(arguments: Example.all.filter { $0.kind == .stock })
+  @Test(.slow, arguments: Example.all.filter { $0.kind == .stock })
   func `a tool's default config produces few findings`(_ example: Example) throws {
     let standard = try summary(of: ["check", "-o", "json", example.path])
     #expect(standard["errors"] == 0)

@@ -1,4 +1,5 @@
 import Foundation
+import TestSupport
 import Testing
 
 /// `inputs` reports each file's detected format, its facts, and missing files.
@@ -106,7 +107,7 @@ import Testing
       try facts(input("m1/etcd.service", report)).contains { $0.hasPrefix("etcd --name=e1@") })
   }
 
-  @Test(arguments: Example.all)
+  @Test(.slow, arguments: Example.all)
   func `every example is fully read and every fact has a location`(_ example: Example) throws {
     let result = try Haplan.run(["inputs", "-o", "json", example.path])
     let inputs = try #require(try result.json()["inputs"] as? [[String: Any]])

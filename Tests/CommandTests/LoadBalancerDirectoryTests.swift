@@ -1,4 +1,5 @@
 import Foundation
+import TestSupport
 import Testing
 
 /// Load balancer configs in a directory with the other files of a cluster.
@@ -240,7 +241,7 @@ import Testing
     ),
   ]
 
-  @Test(arguments: hostile.indices)
+  @Test(.slow, arguments: hostile.indices)
   func `large and pathological files do not hang`(_ index: Int) throws {
     let folder = try Folder()
     let (name, text) = Self.hostile[index]
@@ -249,7 +250,7 @@ import Testing
     #expect(result.status < 128, "\(result.stderr.prefix(500))")
   }
 
-  @Test func `a pool is read up to 1,000 servers and the next one is reported`() throws {
+  @Test(.slow) func `a pool is read up to 1,000 servers and the next one is reported`() throws {
     let servers = (1...1001).map { " server s\($0) 10.0.\($0 / 250).\($0 % 250 + 1):6443 check\n" }
     let whole = try Haplan.run(
       ["check", "-o", "json", "-"], text: "backend api\n" + servers.dropLast().joined())

@@ -1,4 +1,5 @@
 import Foundation
+import TestSupport
 import Testing
 
 /// Runs every command that the README and docs show with output, in order, in a directory with the
@@ -69,7 +70,7 @@ import Testing
   }
 
   /// Covers the `haplan …` lines in shell code blocks.
-  @Test func `every documented command line parses`() throws {
+  @Test(.slow) func `every documented command line parses`() throws {
     let (folder, environment) = try place()
     try FileManager.default.copyItem(
       at: folder.file("examples/good/three-zones/cluster.yaml"), to: folder.file("cluster.yaml"))

@@ -1,3 +1,4 @@
+import TestSupport
 import Testing
 
 /// Quorum for one to nine members. The expected figures come from etcd's documentation.
@@ -5,7 +6,7 @@ import Testing
   static let quorums = [1, 2, 2, 3, 3, 4, 4, 5, 5]
   static let tolerances = [0, 0, 1, 1, 2, 2, 3, 3, 4]
 
-  @Test(arguments: 1...9, ["stacked", "external"])
+  @Test(.slow, arguments: 1...9, ["stacked", "external"])
   func `quorum and tolerance match etcd's table`(_ count: Int, _ topology: String) throws {
     let masters = topology == "stacked" ? count : 3
     let spec = Specs.spec(

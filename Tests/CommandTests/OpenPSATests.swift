@@ -1,4 +1,5 @@
 import Foundation
+import TestSupport
 import Testing
 
 /// Cross-checks exported models with SCRAM, which must find the same probability and the same
@@ -8,7 +9,7 @@ import Testing
   static let rounds =
     ProcessInfo.processInfo.environment["HAPLAN_LONG_TESTS"] == nil ? 24 : 240
 
-  @Test(arguments: 0..<4) func `results match SCRAM`(_ quarter: Int) throws {
+  @Test(.slow, arguments: 0..<4) func `results match SCRAM`(_ quarter: Int) throws {
     guard try Haplan.shell("command -v scram", ["sh"]).status == 0 else {
       return print("SKIPPED: exported models are not checked: scram is not installed")
     }

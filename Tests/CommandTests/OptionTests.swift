@@ -1,4 +1,5 @@
 import Foundation
+import TestSupport
 import Testing
 
 /// The behavior of command-line options.
@@ -19,7 +20,7 @@ import Testing
     ["completions"], ["rules", "-o", "xml"],
   ]
 
-  @Test(arguments: wrongCalls)
+  @Test(.slow, arguments: wrongCalls)
   func `a usage error exits 2 with a message on standard error`(_ words: [String]) throws {
     let result = try Haplan.run(words, text: Specs.sound)
     #expect(result.status == 2)

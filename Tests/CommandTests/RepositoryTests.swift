@@ -1,4 +1,5 @@
 import Foundation
+import TestSupport
 import Testing
 
 /// Scanning a whole repository: which files describe a cluster, and which do not.
@@ -86,13 +87,17 @@ import Testing
       result.stderr == "haplan: skipped \(name): templates must be rendered first [template]\n")
   }
 
-  @Test(arguments: [
-    "cluster.yaml.bak", "cluster.yaml~", "#cluster.yaml#", "cluster (1).yaml", "cluster.yaml.orig",
-    "cluster.yaml.dpkg-old", "cluster.yaml.rpmnew", "cluster-2025-01-31.yaml", "cluster_old2.yaml",
-    "cluster.yaml.20250131", "cluster - Copy.yaml", "cluster.yaml.2025-01-31@10:11:12~",
-    "backup/cluster.yaml", "old/cluster.yaml.bak", "pkg/testdata/other.yaml",
-    "tmp/kubeadm-backup-manifests-2025-01-31/x.yaml",
-  ])
+  @Test(
+    .slow,
+    arguments: [
+      "cluster.yaml.bak", "cluster.yaml~", "#cluster.yaml#", "cluster (1).yaml",
+      "cluster.yaml.orig",
+      "cluster.yaml.dpkg-old", "cluster.yaml.rpmnew", "cluster-2025-01-31.yaml",
+      "cluster_old2.yaml",
+      "cluster.yaml.20250131", "cluster - Copy.yaml", "cluster.yaml.2025-01-31@10:11:12~",
+      "backup/cluster.yaml", "old/cluster.yaml.bak", "pkg/testdata/other.yaml",
+      "tmp/kubeadm-backup-manifests-2025-01-31/x.yaml",
+    ])
   func `a copy next to its original is skipped`(name: String) throws {
     let text = Specs.twoMembers.replacing("pair", with: "sound")
     #expect(try check(beside: name, Data(text.utf8)).status == 0)

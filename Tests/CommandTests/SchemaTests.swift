@@ -1,4 +1,5 @@
 import Foundation
+import TestSupport
 import Testing
 
 /// An independent validator confirms that the schemas accept haplan's inputs and outputs, and
@@ -12,7 +13,7 @@ import Testing
     try expect("cluster", accepts: true, specs)
   }
 
-  @Test func `example reports are valid`() throws {
+  @Test(.slow) func `example reports are valid`() throws {
     let folder = try Folder()
     var files: [String: [String]] = [:]
     for (index, example) in Example.all.enumerated() {
@@ -28,7 +29,7 @@ import Testing
     try expect("improve-report", accepts: true, files["improve"] ?? [])
   }
 
-  @Test func `converted specs are valid`() throws {
+  @Test(.slow) func `converted specs are valid`() throws {
     let folder = try Folder()
     var files: [String] = []
     for (index, example) in Example.all.enumerated() {
@@ -58,11 +59,14 @@ import Testing
     }
   }
 
-  @Test(arguments: [
-    "controlPlain: {count: 3}", "controlPlane: {count: 0}", "controlPlane: {count: three}",
-    "controlPlane: null", "etcd: stackd", "etcd: {count: 1001}", "loadBalancers: [{kind: haprxy}]",
-    "profile: strict", "controlPlane: {nodes: [{adress: 10.0.0.1}]}", "workers: {count: -1}",
-  ])
+  @Test(
+    .slow,
+    arguments: [
+      "controlPlain: {count: 3}", "controlPlane: {count: 0}", "controlPlane: {count: three}",
+      "controlPlane: null", "etcd: stackd", "etcd: {count: 1001}",
+      "loadBalancers: [{kind: haprxy}]",
+      "profile: strict", "controlPlane: {nodes: [{adress: 10.0.0.1}]}", "workers: {count: -1}",
+    ])
   func `the schema rejects the specs that haplan rejects`(_ line: String) throws {
     let folder = try Folder()
     let spec = Specs.spec(named: "wrong", line)

@@ -1,4 +1,5 @@
 import Foundation
+import TestSupport
 import Testing
 
 /// Plants a marker secret in every format, on and next to lines with findings and syntax errors.
@@ -36,7 +37,7 @@ import Testing
     ("plan unit", "text json yaml"),
   ].flatMap { command, formats in formats.split(separator: " ").map { "\(command) -o \($0)" } }
 
-  @Test(arguments: commands)
+  @Test(.slow, arguments: commands)
   func `no command prints the marker`(_ command: String) throws {
     let folder = try Folder()
     try Self.plant(in: folder)

@@ -1,4 +1,5 @@
 import Foundation
+import TestSupport
 import Testing
 
 /// Tables from earlier releases keep passing `table --check`, and edited figures never do.
@@ -48,7 +49,7 @@ import Testing
     }
   }
 
-  @Test(arguments: releases, formats)
+  @Test(.slow, arguments: releases, formats)
   func `an older layout passes and can be updated`(_ release: String, _ format: String) throws {
     let sample = try Sample(release, format)
     #expect(try sample.run("--check").status == 0)
@@ -60,7 +61,7 @@ import Testing
     #expect(updated.status == 0 && updated.stderr.isEmpty, "\(updated.stderr)")
   }
 
-  @Test(arguments: releases + ["current"], formats)
+  @Test(.slow, arguments: releases + ["current"], formats)
   func `an edited figure or a changed cluster fails`(_ release: String, _ format: String) throws {
     let sample = try Sample(release, format)
     switch format {

@@ -1,4 +1,5 @@
 import Foundation
+import TestSupport
 import Testing
 
 /// The output formats of `table`, and the staleness check for saved tables.
@@ -108,7 +109,7 @@ import Testing
   }
 
   /// COLUMNS is unset, as in a pipe.
-  @Test(arguments: Example.all)
+  @Test(.slow, arguments: Example.all)
   func `the table of every example fits 80 columns`(_ example: Example) throws {
     let text = try Haplan.run(["table", "-o", "text", example.path]).stdout
     for line in text.split(separator: "\n") { #expect(line.count <= 80, "\(line)") }

@@ -1,4 +1,5 @@
 import Foundation
+import TestSupport
 import Testing
 
 /// Terraform roots are read as Terraform reads them.
@@ -106,7 +107,7 @@ import Testing
     }
   }
 
-  @Test func `circular and exponentially growing definitions do not hang`() throws {
+  @Test(.slow) func `circular and exponentially growing definitions do not hang`() throws {
     let doubling = (1...60).map { "  l\($0) = [local.l\($0 - 1), local.l\($0 - 1)]\n" }.joined()
     let files = [
       "main.tf": "locals {\n  l0 = local.l60\n\(doubling)}\n"

@@ -1,5 +1,6 @@
 import ClusterModel
 import Foundation
+import TestSupport
 import Testing
 
 @testable import FaultTolerance
@@ -11,7 +12,9 @@ import Testing
   static let rounds =
     ProcessInfo.processInfo.environment["HAPLAN_LONG_TESTS"] == nil ? 220 : 2_200
 
-  @Test(arguments: 0..<4) func `every availability figure matches brute force`(of quarter: Int)
+  @Test(.slow, arguments: 0..<4) func `every availability figure matches brute force`(
+    of quarter: Int
+  )
     throws
   {
     var known = 0

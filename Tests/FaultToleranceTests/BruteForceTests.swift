@@ -1,5 +1,6 @@
 import ClusterModel
 import Foundation
+import TestSupport
 import Testing
 
 @testable import FaultTolerance
@@ -37,7 +38,7 @@ import Testing
 
   /// Machines that were only observed, or are assumed to be complete, give the same figures as
   /// declared ones.
-  @Test func `observed and assumed machines match declared ones`() {
+  @Test(.slow) func `observed and assumed machines match declared ones`() {
     var count = 0
     for round in 0..<(Self.rounds / 2) {
       var random = SeededRandom(seed: UInt64(round))

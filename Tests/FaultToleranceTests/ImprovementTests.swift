@@ -1,6 +1,7 @@
 import ClusterModel
 import Foundation
 import Syntax
+import TestSupport
 import Testing
 
 @testable import FaultTolerance
@@ -28,7 +29,7 @@ import Testing
     .init(failures: .init(balancers: 1), entry: [.init(className: "load-balancer", count: 1)]),
   ]
 
-  @Test func `the number of changes matches an exhaustive search`() throws {
+  @Test(.slow) func `the number of changes matches an exhaustive search`() throws {
     var random = SeededRandom(seed: 20)
     var (changed, compared) = (0, 0)
     for round in 0..<Self.count {

@@ -1,5 +1,6 @@
 import ClusterModel
 import Foundation
+import TestSupport
 import Testing
 
 @testable import FaultTolerance
@@ -43,7 +44,7 @@ import Testing
     answers.map { $0.map { $0 ? "works" : "down" } ?? "unknown" }
   }
 
-  @Test func `outcomes of failures match the simulator`() {
+  @Test(.slow) func `outcomes of failures match the simulator`() {
     var down = 0
     for round in 0..<Self.rounds {
       var it = Case(round)
@@ -84,7 +85,7 @@ import Testing
   }
 
   /// Assigns zones and nodes to two or three sides at random.
-  @Test func `outcomes of partitions match the simulator`() {
+  @Test(.slow) func `outcomes of partitions match the simulator`() {
     var (split, shared) = (0, 0)
     for round in 0..<Self.rounds {
       var it = Case(round)

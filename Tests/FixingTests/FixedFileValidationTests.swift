@@ -1,5 +1,6 @@
 import ClusterModel
 import Foundation
+import TestSupport
 import Testing
 
 /// Checks that the real programs accept the fixed files that `MutatedFileTests` expects.
@@ -63,6 +64,7 @@ struct FixedFileValidationTests {
     .first { $0.hasPrefix("e") }
 
   @Test(
+    .slow,
     .enabled(if: has("/usr/bin/systemd-analyze"), "systemd-analyze is not on this machine"))
   func `systemd accepts the fixed units`() throws {
     let ask = "/usr/bin/systemd-analyze verify \"$0\""

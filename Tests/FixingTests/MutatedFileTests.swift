@@ -1,5 +1,6 @@
 import Foundation
 import Rules
+import TestSupport
 import Testing
 
 /// Checks that fixes change only the intended bytes, in every format and formatting style.
@@ -7,7 +8,7 @@ struct MutatedFileTests {
   static let isLong = ProcessInfo.processInfo.environment["HAPLAN_LONG_TESTS"] == "1"
   static let count: UInt64 = isLong ? 3000 : 300
 
-  @Test(arguments: FlagFault.all.indices)
+  @Test(.slow, arguments: FlagFault.all.indices)
   func `every flag fault is fixed in every format`(number: Int) throws {
     let files = Shape.allCases.compactMap { MutatedFile(FlagFault.all[number], $0) }
     #expect(!files.isEmpty)
@@ -18,7 +19,7 @@ struct MutatedFileTests {
     for fault in TextFault.all { try expectFixed(MutatedFile(fault)) }
   }
 
-  @Test func `fixes preserve comments and formatting`() throws {
+  @Test(.slow) func `fixes preserve comments and formatting`() throws {
     for seed in 0..<Self.count {
       var random = SeededRandom(seed)
       guard !random.oneIn(4) else {

@@ -4,6 +4,7 @@ import Reporting
 import Rules
 import Settings
 import Syntax
+import TestSupport
 import Testing
 
 @testable import HaplanKit
@@ -27,7 +28,7 @@ import Testing
     return files.sorted { $0.path < $1.path }
   }()
 
-  @Test func `extreme numbers in the recorded cases do not crash`() throws {
+  @Test(.slow) func `extreme numbers in the recorded cases do not crash`() throws {
     for seed in 0..<400 {
       var random = SeededRandom(UInt64(seed))
       let file = random.pick(random.pick(AnswerTests.cases.filter { !$0.files.isEmpty }).files)

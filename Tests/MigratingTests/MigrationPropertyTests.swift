@@ -1,3 +1,4 @@
+import TestSupport
 import Testing
 
 @testable import Migrating
@@ -29,7 +30,7 @@ struct MigrationPropertyTests {
     ),
   ]
 
-  @Test(arguments: named.map(\.title))
+  @Test(.slow, arguments: named.map(\.title))
   func `common migrations`(_ title: String) throws {
     let problem = try #require(Self.named.first { $0.title == title }?.problem)
     agree(problem)

@@ -1,3 +1,4 @@
+import TestSupport
 import Testing
 
 @testable import Migrating
@@ -109,7 +110,7 @@ import Testing
   }
 
   /// The largest realistic migration is searched exhaustively.
-  @Test func `seven members replaced by seven over three zones`() {
+  @Test(.slow) func `seven members replaced by seven over three zones`() {
     let zones = ["a", "b", "c"]
     let old = (1...7).map { "-e\($0)@\(zones[$0 % 3])" }
     let new = (8...14).map { "+e\($0)@\(zones[$0 % 3])" }

@@ -1,5 +1,6 @@
 import ClusterModel
 import Syntax
+import TestSupport
 import Testing
 
 @testable import Planning
@@ -21,7 +22,7 @@ struct PublishedTablesTests {
     (7, 2, 2, 13), (7, 2, 3, 19),
   ]
 
-  @Test("the fewest members for simultaneous zone and node failures", arguments: fewest)
+  @Test("the fewest members for simultaneous zone and node failures", .slow, arguments: fewest)
   func minMembers(row: (zones: Int, fallen: Int, nodes: Int, members: Int?)) {
     var request = Sample.request(
       zones: row.zones, survive: [[("zone", row.fallen), ("node", row.nodes)]])

@@ -1,5 +1,6 @@
 import ClusterModel
 import Syntax
+import TestSupport
 import Testing
 
 @testable import Planning
@@ -15,7 +16,7 @@ struct RandomRequestTests {
   /// A tenth of the requests, unless the long tests are enabled.
   static let count = getenv("HAPLAN_LONG_TESTS") == nil ? 40 : 400
 
-  @Test("cost, machine count and unavailability match")
+  @Test("cost, machine count and unavailability match", .slow)
   func random() {
     var generator = SplitMix(state: 20_261_125)
     var feasible = 0

@@ -1,5 +1,6 @@
 import Foundation
 import Reliability
+import TestSupport
 import Testing
 
 struct MajorityTests {
@@ -45,7 +46,8 @@ struct MajorityTests {
   /// Computes Σ C(n, k) p^k (1 − p)^(n − k) from the ratio of consecutive terms. All terms are
   /// positive and accurate to n roundings. An event is critical if just enough of the others are
   /// down.
-  @Test(arguments: Array(1...9) + Array(stride(from: 11, through: 201, by: 2)), [0.004, 0.2])
+  @Test(
+    .slow, arguments: Array(1...9) + Array(stride(from: 11, through: 201, by: 2)), [0.004, 0.2])
   func `the probability of quorum loss is the binomial tail`(voters: Int, p: Double) throws {
     let least = voters - voters / 2
     let terms = Self.binomial(voters, p)

@@ -1,4 +1,5 @@
 import Reliability
+import TestSupport
 import Testing
 
 /// Compares every query with brute force on 2,400 random coherent formulas of up to ten events,
@@ -35,7 +36,7 @@ struct RandomFormulaTests {
 
   static let batchSize = 100
 
-  @Test(arguments: 0..<24)
+  @Test(.slow, arguments: 0..<24)
   func resultsMatchBruteForce(batch: Int) throws {
     for seed in (batch * Self.batchSize)..<((batch + 1) * Self.batchSize) {
       let it = try Case(seed: seed)
@@ -48,7 +49,7 @@ struct RandomFormulaTests {
   }
 
   /// The generator would prove little if it mostly made constants and single events.
-  @Test func manyOfTheFormulasAreNontrivial() throws {
+  @Test(.slow) func manyOfTheFormulasAreNontrivial() throws {
     let counts = try (0..<2400).map { seed in
       let it = try Case(seed: seed)
       return try it.diagram.minimalCutSets().count.asInt ?? 0

@@ -1,3 +1,4 @@
+import TestSupport
 import Testing
 
 @testable import Syntax
@@ -62,7 +63,7 @@ struct LinesMalformedInputTests {
   }
 
   @Test(
-    "texts that repeat one thing cost time in proportion to their length",
+    "texts that repeat one thing cost time in proportion to their length", .slow,
     .timeLimit(.minutes(1)),
     arguments: [
       "$(", "${", "`", "'", "\"", "\\", "\\\\\n", "<<E\n", "<<E ", "((", "|a", "A=$A$A\n", "%i",

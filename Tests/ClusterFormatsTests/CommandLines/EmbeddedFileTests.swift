@@ -1,3 +1,4 @@
+import TestSupport
 import Testing
 
 /// Tests config files that are embedded in scripts and documentation pages.
@@ -91,7 +92,7 @@ import Testing
   ]
 
   /// Each heredoc is copied along with the preceding text, so their number must be limited.
-  @Test func `many heredocs stay within the budget`() {
+  @Test(.slow) func `many heredocs stay within the budget`() {
     let heredoc = "cat <<EOF\napiVersion: kubeadm.k8s.io/v1beta3\nkind: X\nEOF\n"
     let text =
       "#!/bin/sh\nkube-apiserver --etcd-servers=http://10.2.0.1:2379\n"

@@ -1,6 +1,7 @@
 import ClusterFormats
 import ClusterModel
 import Syntax
+import TestSupport
 import Testing
 
 /// Properties of flag edits that hold for every document in the reader tests.
@@ -52,7 +53,7 @@ import Testing
     }
   }
 
-  @Test(arguments: inputs)
+  @Test(.slow, arguments: inputs)
   func `a truncated file does not crash`(_ input: String) {
     let bytes = Array(input.utf8)
     for length in 0...bytes.count {

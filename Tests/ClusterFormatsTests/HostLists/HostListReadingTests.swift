@@ -1,3 +1,4 @@
+import TestSupport
 import Testing
 
 @Suite struct HostListReadingTests {
@@ -10,7 +11,7 @@ import Testing
     }
   }
 
-  @Test func `long lists are truncated`() {
+  @Test(.slow) func `long lists are truncated`() {
     let hosts = (1...1002).map {
       "  - {role: controller, ssh: {address: 10.0.\($0 / 250).\($0 % 250)}}"
     }

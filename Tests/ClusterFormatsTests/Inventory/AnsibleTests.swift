@@ -2,6 +2,7 @@ import ClusterFormats
 import ClusterModel
 import Foundation
 import Syntax
+import TestSupport
 import Testing
 
 /// Compares haplan with Ansible on random inventories. Both must find the same hosts, groups and
@@ -15,7 +16,7 @@ import Testing
 
   static let count = ProcessInfo.processInfo.environment["HAPLAN_LONG_TESTS"] == "1" ? 1500 : 80
 
-  @Test func `inventories are read as Ansible reads them`() throws {
+  @Test(.slow) func `inventories are read as Ansible reads them`() throws {
     let folder = FileManager.default.temporaryDirectory
       .appendingPathComponent("haplan-ansible-\(UUID().uuidString)")
     defer { try? FileManager.default.removeItem(at: folder) }

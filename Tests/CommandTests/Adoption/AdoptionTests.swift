@@ -1,4 +1,5 @@
 import Foundation
+import TestSupport
 import Testing
 
 /// Repository setup: `init`, CI jobs, pre-commit hooks, completions and watch mode.
@@ -36,7 +37,7 @@ import Testing
     #expect(try verdict() == before && before != nil)
   }
 
-  @Test func `every commented-out line of the spec can be enabled`() throws {
+  @Test(.slow) func `every commented-out line of the spec can be enabled`() throws {
     let folder = try Folder()
     let spec = try Haplan.run(["init", "--print"]).stdout
     // Commented-out keys begin with a lowercase letter or a dash, unlike sentences.

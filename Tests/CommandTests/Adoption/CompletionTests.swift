@@ -1,4 +1,5 @@
 import Foundation
+import TestSupport
 import Testing
 
 /// Completion scripts, tested in the real shells.
@@ -58,7 +59,7 @@ import Testing
         """))
   }
 
-  @Test(.enabled(if: has("fish"), "fish is not installed")) func fish() throws {
+  @Test(.slow, .enabled(if: has("fish"), "fish is not installed")) func fish() throws {
     expectAnswers(
       try answers(
         "fish",

@@ -1,4 +1,5 @@
 import Foundation
+import TestSupport
 import Testing
 
 /// The CI jobs that `init --ci` writes, the action, and the project's own workflow.
@@ -7,7 +8,7 @@ import Testing
     (try? Haplan.shell("command -v \(program)", []).status) == 0
   }
 
-  @Test(arguments: ["github", "gitlab", "action"])
+  @Test(.slow, arguments: ["github", "gitlab", "action"])
   func `a job installs a release, passes a good change and fails a bad one`(system: String) throws {
     let folder = try Folder()
     let result = try Haplan.shell(

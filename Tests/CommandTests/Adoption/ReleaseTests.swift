@@ -1,4 +1,5 @@
 import Foundation
+import TestSupport
 import Testing
 
 /// The artifacts that `bin/release` builds, including the man pages.
@@ -85,7 +86,7 @@ import Testing
 
   /// Runs the real lintian, if it is installed. Warnings that arise because a script replaces the
   /// binary are ignored.
-  @Test(.enabled(if: CompletionTests.has("lintian"), "lintian is not installed"))
+  @Test(.slow, .enabled(if: CompletionTests.has("lintian"), "lintian is not installed"))
   func `lintian reports nothing`() throws {
     let folder = try Folder()
     let script = """

@@ -1,4 +1,5 @@
 import Foundation
+import TestSupport
 import Testing
 
 /// Writing a file loses no data and leaves no temporary files.
@@ -54,7 +55,7 @@ import Testing
     #expect(try folder.read("other").contains("c19.yaml"))
   }
 
-  @Test func `a large baseline can be read back`() throws {
+  @Test(.slow) func `a large baseline can be read back`() throws {
     let folder = try Folder()
     let texts = (0..<1001).map { Specs.twoMembers.replacingOccurrences(of: "pair", with: "c\($0)") }
     try folder.write("c.yaml", texts.joined(separator: "---\n"))
@@ -63,7 +64,7 @@ import Testing
     #expect(try Haplan.run(["check", "--baseline", "b.json", "."], cwd: folder.url).status == 0)
   }
 
-  @Test func `findings in many files are accepted in one run`() throws {
+  @Test(.slow) func `findings in many files are accepted in one run`() throws {
     let folder = try Folder()
     for number in 0..<300 { try folder.write("c\(number).yaml", Specs.twoMembers) }
     let result = try Haplan.run(["check", "--add-ignore", "."], cwd: folder.url)

@@ -1,4 +1,5 @@
 import Foundation
+import TestSupport
 import Testing
 
 /// Killing haplan during `--fix` leaves each file either unchanged or completely fixed.
@@ -6,7 +7,7 @@ import Testing
   static let files = 40
   static let rounds = ProcessInfo.processInfo.environment["HAPLAN_LONG_TESTS"] == "1" ? 100 : 8
 
-  @Test func `a killed run leaves no partial files`() throws {
+  @Test(.slow) func `a killed run leaves no partial files`() throws {
     let folder = try Folder()
     var outcomes: Set<Int> = []
     for round in 0..<Self.rounds {

@@ -1,4 +1,5 @@
 import Foundation
+import TestSupport
 import Testing
 
 /// Dumps over 16 MiB give the same answers as small ones, at their own locations.
@@ -34,7 +35,7 @@ import Testing
       + #""command":["kube-apiserver","\#(flag)"]}]}}]}"#
   }
 
-  @Test(arguments: [false, true])
+  @Test(.slow, arguments: [false, true])
   func `findings point into the original file`(isJSON: Bool) throws {
     func findings(_ text: String) throws -> [(rule: String?, start: [String: Int])] {
       try Haplan.run(["check", "-", "-o", "json"], text: text).findings().map {

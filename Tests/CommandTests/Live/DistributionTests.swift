@@ -1,8 +1,9 @@
+import TestSupport
 import Testing
 
 /// Running clusters of distributions that expose control-plane state in their own ways.
 @Suite struct DistributionTests {
-  @Test(arguments: Distribution.allCases)
+  @Test(.slow, arguments: Distribution.allCases)
   func `one of three nodes can be drained, but not a second`(
     _ distribution: Distribution
   ) throws {
@@ -65,7 +66,7 @@ import Testing
       result.stdout.contains("nothing is known to be down") && result.status == 0, "\(result)")
   }
 
-  @Test func `thousands of workers do not change the answer`() throws {
+  @Test(.slow) func `thousands of workers do not change the answer`() throws {
     let folder = try Folder()
     let masters = (1...3).map { "m\($0)  Ready  control-plane,etcd  9d  v1.33.1+rke2r1\n" }
     let workers = (1...5000).map { "w\($0)  Ready  <none>  9d  v1.33.1+rke2r1\n" }

@@ -1,3 +1,4 @@
+import TestSupport
 import Testing
 
 /// Random faults and random request failures, checked against quorum arithmetic.
@@ -54,7 +55,7 @@ import Testing
     machine.isInService = false
   }
 
-  @Test(arguments: Distribution.allCases.enumerated().map { ($1, UInt64($0)) })
+  @Test(.slow, arguments: Distribution.allCases.enumerated().map { ($1, UInt64($0)) })
   func `the answer is never yes if quorum would be lost`(
     _ distribution: Distribution, seed: UInt64
   ) throws {

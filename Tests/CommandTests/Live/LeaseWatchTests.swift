@@ -1,9 +1,10 @@
 import Foundation
+import TestSupport
 import Testing
 
 /// The lease watch, `--wait`, `--context`, and cordons as a lock between operators.
 @Suite struct LeaseWatchTests {
-  @Test func `a machine that has just died is caught, except by --quick`() throws {
+  @Test(.slow) func `a machine that has just died is caught, except by --quick`() throws {
     var cluster = RecordedCluster(3)
     cluster.machines[2].silence = 2
     let quick = try cluster.run("can-drain", "m1", "--quick")
@@ -12,7 +13,7 @@ import Testing
     #expect(watched.stdout.contains("m3 is not responding") && watched.status == 1, "\(watched)")
   }
 
-  @Test func `status detects that no lease is renewed, as under a NOSPACE alarm`() throws {
+  @Test(.slow) func `status detects that no lease is renewed, as under a NOSPACE alarm`() throws {
     var cluster = RecordedCluster(3)
     cluster.start = Date() - 60
     for index in 0..<3 { cluster.machines[index].silence = 0 }
@@ -53,7 +54,7 @@ import Testing
     #expect(try cluster.run("can-drain", "w1").status == 2)
   }
 
-  @Test func `a pod that turns unready after the renewals is still seen`() throws {
+  @Test(.slow) func `a pod that turns unready after the renewals is still seen`() throws {
     var degraded = RecordedCluster(3)
     degraded.machines[2].stopped = ["kube-apiserver"]
     let (folder, later) = (try Folder(), try Folder())
@@ -68,7 +69,7 @@ import Testing
     #expect(result.stdout.hasPrefix("cannot tell: etcd member m3"), "\(result)")
   }
 
-  @Test func `--wait survives a kubectl error`() throws {
+  @Test(.slow) func `--wait survives a kubectl error`() throws {
     var cluster = RecordedCluster(3)
     cluster.broken = [
       "nodes --selector node-role.kubernetes.io/control-plane":

@@ -1,4 +1,5 @@
 import Foundation
+import TestSupport
 import Testing
 
 /// `live:`, `status` and `can-drain`, tested against a kubectl stub.
@@ -69,7 +70,9 @@ import Testing
 
   /// Checks every node against quorum arithmetic, for every way in which up to two of three or five
   /// machines can be down.
-  @Test(arguments: [3, 5]) func `a node can be drained as long as quorum remains`(_ count: Int)
+  @Test(.slow, arguments: [3, 5]) func `a node can be drained as long as quorum remains`(
+    _ count: Int
+  )
     throws
   {
     let folder = try Folder()
@@ -136,7 +139,7 @@ import Testing
     #expect(wholly.stderr.contains("kubectl: Error from server (Forbidden): not allowed"))
   }
 
-  @Test func `a missing or truncated response leaves its facts unknown`() throws {
+  @Test(.slow) func `a missing or truncated response leaves its facts unknown`() throws {
     var cluster = RecordedCluster(3)
     for (command, said) in [
       ("exec sleep 30", "kubectl timed out after 2 s"),

@@ -1,3 +1,4 @@
+import TestSupport
 import Testing
 
 /// Questions about the current state, answered from saved command output.
@@ -300,7 +301,7 @@ import Testing
       "all services are up", 0),
   ]
 
-  @Test(arguments: questions) func answer(_ question: Question) throws {
+  @Test(.slow, arguments: questions) func answer(_ question: Question) throws {
     let result = try Haplan.run(question.words, text: question.table)
     let text = result.stdout.split(whereSeparator: \.isWhitespace).joined(separator: " ")
     #expect(text.contains(question.answer), "\(result)")

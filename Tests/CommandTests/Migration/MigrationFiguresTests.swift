@@ -1,4 +1,5 @@
 import Foundation
+import TestSupport
 import Testing
 
 /// A runbook's figures for the first and last state match `table` for the two specs.
@@ -8,7 +9,7 @@ import Testing
     "{a: 1, b: 1, c: 1, d: 1, e: 1}", "{a: 3, b: 2, c: 2}",
   ]
 
-  @Test(arguments: spreads, spreads)
+  @Test(.slow, arguments: spreads, spreads)
   func `tolerance agrees with the engine`(_ from: String, _ to: String) throws {
     guard from != to else { return }
     let folder = try Folder()

@@ -1,4 +1,5 @@
 import Foundation
+import TestSupport
 import Testing
 
 /// Runbooks use the commands of the tool that manages the cluster, and are valid shell.
@@ -32,7 +33,7 @@ import Testing
     ),
   ]
 
-  @Test(arguments: tools, sides.map(\.title))
+  @Test(.slow, arguments: tools, sides.map(\.title))
   func `every command is valid shell`(_ tool: String, _ title: String) throws {
     let side = try #require(Self.sides.first { $0.title == title })
     let folder = try Folder()

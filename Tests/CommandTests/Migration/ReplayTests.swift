@@ -1,9 +1,10 @@
 import Foundation
+import TestSupport
 import Testing
 
 /// Replays the etcd steps of runbooks verbatim on real etcd, while a client keeps writing. Only ssh
 /// and systemctl are stubbed.
-@Suite struct ReplayTests {
+@Suite(.slow) struct ReplayTests {
   /// A migration between numbered members. The `dead` members are killed before the first step.
   struct Case: Sendable, CustomTestStringConvertible {
     let title: String

@@ -1,4 +1,5 @@
 import Foundation
+import TestSupport
 import Testing
 
 /// Compares haplan with real etcd. A config is an error or a problem exactly if etcd rejects it at
@@ -56,7 +57,7 @@ import Testing
     FileManager.default.isExecutableFile(atPath: $0)
   }
 
-  @Test(.enabled(if: etcd != nil, "etcd is not on this machine"), arguments: cases)
+  @Test(.slow, .enabled(if: etcd != nil, "etcd is not on this machine"), arguments: cases)
   func `etcd rejects the configs that haplan says it rejects`(_ item: Case) throws {
     let folder = try Folder()
     let head = [

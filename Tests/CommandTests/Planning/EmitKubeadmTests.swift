@@ -1,8 +1,9 @@
 import Foundation
+import TestSupport
 import Testing
 
 /// Emitted kubeadm configs use only fields that kubeadm defines.
-@Suite struct EmitKubeadmTests {
+@Suite(.slow) struct EmitKubeadmTests {
   /// The fields that plans need, from cmd/kubeadm/app/apis/kubeadm/{v1beta3,v1beta4}/types.go. The
   /// versions differ only in that extra arguments are a map in v1beta3 and a list in v1beta4.
   static let fields: Set<String> = [

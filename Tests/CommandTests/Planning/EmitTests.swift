@@ -1,8 +1,9 @@
 import Foundation
+import TestSupport
 import Testing
 
 /// Reads the output of `plan --emit` back with haplan.
-@Suite struct EmitTests {
+@Suite(.slow) struct EmitTests {
   @Test func `the test plans cover every kind`() throws {
     let plans = try EmittedPlan.all.get()
     #expect(plans.count >= 60)

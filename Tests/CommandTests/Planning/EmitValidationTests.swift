@@ -1,8 +1,9 @@
 import Foundation
+import TestSupport
 import Testing
 
 /// Validates the output of `plan --emit` with the real programs that read it.
-@Suite struct EmitValidationTests {
+@Suite(.slow) struct EmitValidationTests {
   /// A program's output for a file, and whether it accepts the file.
   struct Verdict {
     let accepts: Bool

@@ -1,4 +1,5 @@
 import Foundation
+import TestSupport
 import Testing
 
 /// End-to-end tests of `improve`.
@@ -130,7 +131,7 @@ import Testing
   }
 
   /// Every single point of failure gets advice, in any input format.
-  @Test(arguments: Example.all.filter { $0.kind == .bad })
+  @Test(.slow, arguments: Example.all.filter { $0.kind == .bad })
   func `every bad example has an answer`(_ example: Example) throws {
     let report = try Haplan.run(["improve", "-o", "json", example.path]).json()
     for cluster in try #require(report["clusters"] as? [[String: Any]]) {
@@ -147,7 +148,7 @@ import Testing
   }
 
   /// A flag that a release lacks would prevent its components from starting.
-  @Test(arguments: ["1.20.0", "1.24.0", "1.29.0", "1.33.0", "1.37.0"])
+  @Test(.slow, arguments: ["1.20.0", "1.24.0", "1.29.0", "1.33.0", "1.37.0"])
   func `planned files have only flags of their release`(_ version: String) throws {
     let folder = try Folder()
     for tool in ["systemd", "kubeadm"] where tool == "systemd" || version != "1.20.0" {

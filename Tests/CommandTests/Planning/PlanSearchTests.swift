@@ -1,4 +1,5 @@
 import Foundation
+import TestSupport
 import Testing
 
 /// Long plan searches, and the explanations of their results.
@@ -65,6 +66,7 @@ import Testing
 
   /// `script` provides the terminal. Without a terminal, no progress is shown.
   @Test(
+    .slow,
     .enabled(
       if: FileManager.default.isExecutableFile(atPath: "/usr/bin/script"),
       "script is not on this machine"))
@@ -84,32 +86,34 @@ import Testing
     #expect(shown.stdout.hasSuffix("\r\u{1B}[K") || shown.stdout.contains("\r\u{1B}[Khaplan: "))
   }
 
-  @Test(arguments: [
-    (
-      ["--zones", "a,b,c", "--survive", "3 zones"],
-      "a cluster in 3 zones cannot survive the loss of any 3, because some 3 hold at least half "
-        + "of the etcd members; it is possible with 4 more zones"
-    ),
-    (
-      ["--zones", "a,b,c", "--survive", "1 zone", "--nodes", "2"],
-      "no placement within the limits meets the requirement \"1 zone\"; it is possible with 3 machines"
-    ),
-    (
-      ["--zones", "a,b,c", "--survive", "1 zone", "--members", "2"],
-      "no placement within the limits meets the requirement \"1 zone\"; it is possible with "
-        + "3 etcd members"
-    ),
-    (
-      ["--zones", "a,b,c", "--survive", "1 zone", "--members", "2", "--nodes", "2"],
-      "no placement within the limits meets the requirement \"1 zone\"; it is possible with "
-        + "3 etcd members and enough machines for them"
-    ),
-    (
-      ["--zones", "a,b", "--load-balancers", "1", "--survive", "1 load-balancer"],
-      "no placement within the limits meets the requirement \"1 load-balancer\"; it is possible "
-        + "with up to 2 load balancers"
-    ),
-  ])
+  @Test(
+    .slow,
+    arguments: [
+      (
+        ["--zones", "a,b,c", "--survive", "3 zones"],
+        "a cluster in 3 zones cannot survive the loss of any 3, because some 3 hold at least half "
+          + "of the etcd members; it is possible with 4 more zones"
+      ),
+      (
+        ["--zones", "a,b,c", "--survive", "1 zone", "--nodes", "2"],
+        "no placement within the limits meets the requirement \"1 zone\"; it is possible with 3 machines"
+      ),
+      (
+        ["--zones", "a,b,c", "--survive", "1 zone", "--members", "2"],
+        "no placement within the limits meets the requirement \"1 zone\"; it is possible with "
+          + "3 etcd members"
+      ),
+      (
+        ["--zones", "a,b,c", "--survive", "1 zone", "--members", "2", "--nodes", "2"],
+        "no placement within the limits meets the requirement \"1 zone\"; it is possible with "
+          + "3 etcd members and enough machines for them"
+      ),
+      (
+        ["--zones", "a,b", "--load-balancers", "1", "--survive", "1 load-balancer"],
+        "no placement within the limits meets the requirement \"1 load-balancer\"; it is possible "
+          + "with up to 2 load balancers"
+      ),
+    ])
   func `the smallest change that helps is suggested`(_ words: [String], _ reason: String) throws {
     let result = try Haplan.run(["plan", "-o", "text"] + words)
     #expect(result.status == 1)
@@ -118,7 +122,7 @@ import Testing
         == "cluster: not possible \(reason)")
   }
 
-  @Test func `each rejected alternative has a reason`() throws {
+  @Test(.slow) func `each rejected alternative has a reason`() throws {
     let result = try Haplan.run(
       ["plan", "-", "-o", "text", "--survive", "1 zone", "--survive", "1 load-balancer"],
       text: PlanTests.request)
@@ -133,7 +137,7 @@ import Testing
     #expect(words.contains(third), "\(result.stdout)")
   }
 
-  @Test func `an availability target without failure rates is not silently met`() throws {
+  @Test(.slow) func `an availability target without failure rates is not silently met`() throws {
     let words = ["plan", "--zones", "a,b,c", "--survive", "zone=1", "--availability", "99.99%"]
     for output in ["yaml", "json"] {
       let result = try Haplan.run(words + ["-o", output])

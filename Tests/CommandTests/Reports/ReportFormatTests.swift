@@ -1,4 +1,5 @@
 import Foundation
+import TestSupport
 import Testing
 
 /// Every output format has the same findings, as read by independent parsers.
@@ -23,7 +24,7 @@ import Testing
     return result.stdout
   }
 
-  @Test func `examples have the same findings in every format`() throws {
+  @Test(.slow) func `examples have the same findings in every format`() throws {
     let folder = try Folder()
     for example in Example.all where example.kind == .bad {
       for input in try example.inputs() {

@@ -1,4 +1,5 @@
 import Foundation
+import TestSupport
 import Testing
 
 /// Suppression comments and annotations.
@@ -25,7 +26,7 @@ import Testing
   }
 
   /// Both a long run of comments and a statement with many comments must stay within the CPU limit.
-  @Test func `10,000 comments are handled`() throws {
+  @Test(.slow) func `10,000 comments are handled`() throws {
     let comment = "# haplan: ignore[etcd-two-members]\n"
     let run = try rules(Specs.twoMembers + String(repeating: comment, count: 10_000))
     #expect(run.filter { $0 == "unused-suppression" }.count == 10_000)

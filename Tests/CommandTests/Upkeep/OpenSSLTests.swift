@@ -1,4 +1,5 @@
 import Foundation
+import TestSupport
 import Testing
 
 private let hasOpenSSL = (try? Haplan.shell("command -v openssl", ["sh"]))?.status == 0
@@ -48,6 +49,7 @@ private let hasOpenSSL = (try? Haplan.shell("command -v openssl", ["sh"]))?.stat
 
   /// Dates from 2050 on have a different encoding.
   @Test(
+    .slow,
     arguments: ["ed25519", "rsa:2048", "ec -pkeyopt ec_paramgen_curve:P-256"],
     [1, 365, 3650, 20_000, 36_500])
   func `expiry dates agree`(key: String, days: Int) throws {

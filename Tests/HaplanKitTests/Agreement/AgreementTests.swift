@@ -6,6 +6,7 @@ import Reporting
 import Rules
 import Settings
 import Syntax
+import TestSupport
 import Testing
 
 @testable import HaplanKit
@@ -17,7 +18,7 @@ import Testing
   static let rounds =
     ProcessInfo.processInfo.environment["HAPLAN_LONG_TESTS"] == nil ? 200 : 10_000
 
-  @Test(arguments: 0..<4) func `every result matches the simulator`(of quarter: Int) throws {
+  @Test(.slow, arguments: 0..<4) func `every result matches the simulator`(of quarter: Int) throws {
     for round in stride(from: quarter, to: Self.rounds, by: 4) {
       var random = SeededRandom(UInt64(round))
       let plant = FaultyCluster(from: &random)

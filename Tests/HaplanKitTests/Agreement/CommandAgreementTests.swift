@@ -5,6 +5,7 @@ import Planning
 import Reporting
 import Rules
 import Settings
+import TestSupport
 import Testing
 
 @testable import HaplanKit
@@ -89,7 +90,9 @@ import Testing
     }
   }
 
-  @Test func `improve and plan --fewest-changes agree with check on whether to change`() throws {
+  @Test(.slow) func `improve and plan --fewest-changes agree with check on whether to change`()
+    throws
+  {
     for design in Self.designs {
       let (_, assessment) = try assess(design.spec)
       let mustChange = assessment.standing == .fatal || missesRequirement(assessment)

@@ -2,6 +2,7 @@ import FaultTolerance
 import HaplanKit
 import Reporting
 import Rules
+import TestSupport
 import Testing
 
 /// Properties of `check` as a gate, over seeded random specs.
@@ -73,7 +74,7 @@ import Testing
     return worst
   }
 
-  @Test(arguments: 0..<60 as Range<UInt64>)
+  @Test(.slow, arguments: 0..<60 as Range<UInt64>)
   func `an x has a finding, and a worse design never passes where a better one fails`(seed: UInt64)
     throws
   {

@@ -4,6 +4,7 @@ import Foundation
 import HaplanKit
 import Reporting
 import Syntax
+import TestSupport
 import Testing
 
 /// Properties of cluster assembly that hold for every recorded case.
@@ -34,7 +35,7 @@ import Testing
     }
   }
 
-  @Test(arguments: cases)
+  @Test(.slow, arguments: cases)
   func `an unrelated cluster changes nothing unless a rule is named`(_ item: AnswerTests.Case)
     throws
   {
@@ -56,7 +57,7 @@ import Testing
     }
   }
 
-  @Test(arguments: AnswerTests.cases.filter { $0.files.count > 1 })
+  @Test(.slow, arguments: AnswerTests.cases.filter { $0.files.count > 1 })
   func `the order of paths changes nothing`(_ item: AnswerTests.Case) throws {
     let repository = try TestRepository(item.files.reversed())
     let paths = Set(item.files.map { String($0.path.prefix { $0 != "/" }) }).sorted()
