@@ -11,7 +11,7 @@ import Testing
 
 @Suite("Migrations agree with an exhaustive search")
 struct MigrationPropertyTests {
-  /// A tenth of the cases, unless the long tests are enabled.
+  /// A sample of the cases, except in `bin/test --exhaustive`.
   static let count = getenv("HAPLAN_LONG_TESTS") == nil ? 60 : 1500
 
   static let named: [(title: String, problem: MigrationProblem)] = [

@@ -13,7 +13,7 @@ import Testing
 
 @Suite("Plans agree with an exhaustive search")
 struct RandomRequestTests {
-  /// A tenth of the requests, unless the long tests are enabled.
+  /// A tenth of the requests, except in `bin/test --exhaustive`.
   static let count = getenv("HAPLAN_LONG_TESTS") == nil ? 40 : 400
 
   @Test("cost, machine count and unavailability match", .slow)
