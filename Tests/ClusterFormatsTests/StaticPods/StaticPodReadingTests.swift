@@ -135,7 +135,7 @@ import Testing
           spec: {containers: [{command: [coredns]}]}
         """,
       expected: [
-        #"machine 10.2.0.1 11:20 "10.2.0.1""#, #"stands on cp-1 8:15 "cp-1""#,
+        #"machine 10.2.0.1 11:20 "10.2.0.1""#, #"runs on cp-1 8:15 "cp-1""#,
       ], forbidden: ["problem", "members stated"]),
     ReadingCase(
       title: "live pods without a kind, and a script after an option name",
@@ -146,7 +146,7 @@ import Testing
           "status": {"hostIP": "10.2.0.1"}}
         """#,
       expected: [
-        #"stands on m0 1:56 "m0""#, #"machine 10.2.0.1 4:25 "10.2.0.1""#,
+        #"runs on m0 1:56 "m0""#, #"machine 10.2.0.1 4:25 "10.2.0.1""#,
         #"flag kube-controller-manager leader-elect-retry-period=3s 3:80 "3s""#,
       ], forbidden: ["problem"]),
     ReadingCase(

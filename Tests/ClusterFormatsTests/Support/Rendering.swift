@@ -40,7 +40,7 @@ struct Rendering {
     lines.append("part \(part.format.rawValue) \(part.isWhole ? "whole" : "loose")")
     add("name", part.name)
     add("machine", part.machineHint)
-    add("stands on", part.explicitMachine)
+    add("runs on", part.explicitMachine)
     add("version", part.kubernetesVersion)
     add("endpoint", part.endpoint)
     add("topology", part.topology?.map(\.rawValue))
