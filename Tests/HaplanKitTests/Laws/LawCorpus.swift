@@ -1,0 +1,72 @@
+import ClusterModel
+import Foundation
+import HaplanKit
+import Reporting
+import Rules
+import Testing
+
+/// One input of the laws: a directory of files, and the result of scanning it.
+struct LawCase: Sendable {
+  let name: String
+  let files: [(path: String, text: String)]
+  let reading: Reading
+  /// The directory that was scanned. It no longer exists.
+  let directory: String
+
+  init(_ name: String, _ files: [(path: String, text: String)], options: Options = Options()) throws
+  {
+    let repository = try TestRepository(files)
+    var options = options
+    options.paths = [repository.path]
+    options.jobs = 1
+    (self.name, self.files, directory) = (name, files, repository.path)
+    reading = withExtendedLifetime(repository) { Reading.read(options) }
+  }
+
+  /// Creates a case with one spec.
+  init(_ name: String, spec: String) throws { try self.init(name, [("cluster.yaml", spec)]) }
+
+  /// The only cluster; `nil` if there are several, or if an input has problems.
+  var cluster: Cluster? {
+    reading.problems.isEmpty && reading.describedClusters.count == 1
+      ? reading.describedClusters[0] : nil
+  }
+
+  /// The report of `check`.
+  var check: CheckReport { Checking.report(of: reading, options: Options()) }
+
+  /// The name and the input, for the message of a failed expectation.
+  var comment: Comment {
+    "\(name)\n\(files.map { "--- \($0.path)\n\($0.text.prefix(1500))" }.joined())"
+  }
+}
+
+/// The inputs over which the laws are stated. Each list is read once, when it is first used.
+enum LawCorpus {
+  static let all: [LawCase] = examples + recorded + random
+
+  static let examples: [LawCase] = {
+    let manager = FileManager.default
+    let root = URL(filePath: #filePath).appending(path: "../../../../examples").standardized.path
+    return ["good", "bad", "stock"].flatMap { kind in
+      ((try? manager.contentsOfDirectory(atPath: "\(root)/\(kind)")) ?? []).sorted().compactMap {
+        let directory = "\(root)/\(kind)/\($0)"
+        let paths = ((try? manager.subpathsOfDirectory(atPath: directory)) ?? []).sorted()
+        let files = paths.filter { $0 != "README.md" && !$0.hasPrefix("expected") }.compactMap {
+          path in
+          (try? String(contentsOfFile: "\(directory)/\(path)", encoding: .utf8)).map { (path, $0) }
+        }
+        return try? LawCase("examples/\(kind)/\($0)", files)
+      }
+    }
+  }()
+
+  static let recorded: [LawCase] = AnswerTests.cases.compactMap { try? LawCase($0.title, $0.files) }
+
+  static let random: [LawCase] = {
+    let isLong = ProcessInfo.processInfo.environment["HAPLAN_LONG_TESTS"] != nil
+    return (0..<(isLong ? 1500 : 150)).compactMap { seed in
+      try? LawCase("random spec \(seed)", spec: RandomSpec(seed: UInt64(seed)).text)
+    }
+  }()
+}
