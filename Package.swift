@@ -55,7 +55,7 @@ let package = Package(
         "Reporting", "Rules", "FaultTolerance", "ClusterAssembly", "ClusterFormats", "ClusterModel",
         "Syntax",
       ]),
-    module("Migrating", ["Reporting", "ClusterModel", "Syntax"]),
+    module("Migrating", ["Reporting", "FaultTolerance", "ClusterModel", "Syntax"]),
     module(
       "Settings", ["Reporting", "Rules", "ClusterFormats", "ClusterModel", "SystemCalls", "Syntax"]),
     module(
@@ -121,7 +121,7 @@ let package = Package(
     tests(
       of: "HaplanKit",
       [
-        "Discovery", "Settings", "Planning", "Reporting", "Rules", "FaultTolerance",
+        "Discovery", "Settings", "Migrating", "Planning", "Reporting", "Rules", "FaultTolerance",
         "ClusterAssembly",
         "ClusterModel",
         "Syntax",

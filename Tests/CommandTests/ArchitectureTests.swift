@@ -18,7 +18,7 @@ import Testing
       "Reporting", "Rules", "FaultTolerance", "ClusterAssembly", "ClusterFormats", "ClusterModel",
       "Syntax",
     ],
-    "Migrating": ["Reporting", "ClusterModel", "Syntax"],
+    "Migrating": ["Reporting", "FaultTolerance", "ClusterModel", "Syntax"],
     "Settings": ["Reporting", "Rules", "ClusterFormats", "ClusterModel", "SystemCalls", "Syntax"],
     "Discovery": [
       "Settings", "Reporting", "ClusterAssembly", "ClusterFormats", "ClusterModel", "SystemCalls",
