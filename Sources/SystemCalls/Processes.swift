@@ -59,7 +59,7 @@ extension System {
       fclose(errors)
     }
 
-    private static func status(_ code: Int32) -> Int32 {
+    static func status(_ code: Int32) -> Int32 {
       let signal = code & 0x7F
       return signal == 0 ? (code >> 8) & 0xFF : 128 + signal
     }
@@ -92,8 +92,9 @@ extension System {
     }
   }
 
-  private static func spawn(
-    _ program: String, _ words: [String], _ streams: [Int32]
+  /// Starts a program. `inOwnGroup` makes it the leader of a new process group that a closed pipe ends.
+  static func spawn(
+    _ program: String, _ words: [String], _ streams: [Int32], inOwnGroup: Bool = false
   ) throws(Failure) -> pid_t {
     var actions = posix_spawn_file_actions_t()
     posix_spawn_file_actions_init(&actions)
@@ -101,10 +102,20 @@ extension System {
     for (number, descriptor) in streams.enumerated() {
       posix_spawn_file_actions_adddup2(&actions, descriptor, Int32(number))
     }
+    var attributes = posix_spawnattr_t()
+    posix_spawnattr_init(&attributes)
+    defer { posix_spawnattr_destroy(&attributes) }
+    if inOwnGroup {
+      var signals = sigset_t()
+      sigemptyset(&signals)
+      sigaddset(&signals, SIGPIPE)
+      posix_spawnattr_setsigdefault(&attributes, &signals)
+      posix_spawnattr_setflags(&attributes, Int16(POSIX_SPAWN_SETPGROUP | POSIX_SPAWN_SETSIGDEF))
+    }
     var arguments: [UnsafeMutablePointer<CChar>?] = words.map { strdup($0) } + [nil]
     defer { for argument in arguments { free(argument) } }
     var process = pid_t()
-    let code = posix_spawnp(&process, program, &actions, nil, &arguments, environ)
+    let code = posix_spawnp(&process, program, &actions, &attributes, &arguments, environ)
     guard code == 0 else {
       throw Failure(message: "cannot be run: \(String(cString: strerror(code)))")
     }

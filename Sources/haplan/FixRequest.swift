@@ -2,6 +2,7 @@ import Discovery
 import Fixing
 import HaplanKit
 import Reporting
+import Syntax
 
 /// The edits that `--fix`, `--diff` and `--add-ignore` request before findings are reported.
 struct FixRequest {
@@ -52,7 +53,10 @@ struct FixRequest {
   private func fix(
     _ input: InputRequest, _ list: InputList, refusal: @escaping (String) -> String?
   ) throws(ExitStatus) -> FixResult {
-    let result = Fixer.fix(list, options: input.options, way: way, refusal: refusal)
+    let result = Fixer.fix(list, options: input.options, way: way) { path in
+      PathName.isCollected(path)
+        ? "haplan never modifies collected input; edit its source" : refusal(path)
+    }
     try input.requireInputs(result.reading)
     return result
   }

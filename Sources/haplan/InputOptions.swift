@@ -122,6 +122,7 @@ struct InputOptions: ParsableArguments {
     request.options.paths = live.paths(paths)
     request.options.live.flags = live.flags
     request.options.live.seconds = live.seconds ?? request.options.live.seconds
+    request.options.collectors = live.collectors
     request.options.standardInputName = standardInputName
     request.options.profile = profile.flatMap { Profile(rawValue: $0.rawValue) }
     request.options.isStrict = strict

@@ -54,7 +54,7 @@ struct InputRequest {
       Output.printToStandardError(kubectl)
     }
     if reading.fileCount == 0, !options.allowsEmpty {
-      if options.paths.isEmpty, System.isPipe(0) {
+      if options.paths.isEmpty, options.collectors.isEmpty, System.isPipe(0) {
         Output.notice("to read standard input, pass `-` as the path: … | haplan check -")
       }
       let folders = options.paths.isEmpty ? ["."] : options.paths

@@ -1,7 +1,8 @@
 import ArgumentParser
+import Discovery
 import Syntax
 
-/// The kubectl flags that select a running cluster and the user to query it as.
+/// The flags that select a running cluster, the user to query it as, and further evidence to collect.
 struct LiveFlags: ParsableArguments {
   @Option(help: "The kubeconfig context to query. Without a path, that cluster is the input.")
   var context: String?
@@ -18,8 +19,22 @@ struct LiveFlags: ParsableArguments {
   @Option(name: .customLong("as"), help: "The user to impersonate.")
   var impersonated: String?
 
-  @Option(help: "The timeout for each request, such as 5s (default: 20s).")
+  @Option(help: "The timeout for each request or command, such as 5s (default: 20s).")
   var requestTimeout: String?
+
+  @Option(
+    name: .customLong("from-command"),
+    help: ArgumentHelp(
+      "Run this shell command and read its output as an input, again on each retry. Repeatable.",
+      valueName: "command"))
+  var commands: [String] = []
+
+  /// The programs to run for further inputs.
+  var collectors: Collectors {
+    var collectors = Collectors()
+    collectors.commands = commands
+    return collectors
+  }
 
   /// The flags to pass on to kubectl.
   var flags: [String] {

@@ -31,6 +31,7 @@ package struct InputGatherer {
     let sourceMap: SourceMap?
     var copy: Copy?
     var isLink = false
+    var freshness = InputList.Freshness.stored
   }
 
   private typealias Copy = BackupMarker
@@ -44,13 +45,30 @@ package struct InputGatherer {
   /// deduplicated and sorted by path, so the order of the arguments does not matter.
   package static func gather(
     _ paths: [String], standardInputName: String? = nil,
-    configuration: ConfigurationChoice = .nearest, live: LiveOptions = LiveOptions()
+    configuration: ConfigurationChoice = .nearest, live: LiveOptions = LiveOptions(),
+    collectors: Collectors = Collectors()
   ) -> InputList {
     var gatherer = InputGatherer(configuration, live)
-    for path in paths.isEmpty ? ["."] : paths {
+    for path in paths.isEmpty && collectors.isEmpty ? ["."] : paths {
       gatherer.add(path, standardInputName: standardInputName ?? Self.standardInputName)
     }
+    // A query may wait for leases, and the collected evidence must not be older than that wait.
+    gatherer.collect(collectors)
     return gatherer.finish()
+  }
+
+  private mutating func collect(_ collectors: Collectors) {
+    let left = live.deadline.map { max(1, ($0 - System.milliseconds + 999) / 1000) }
+    let seconds = min(live.seconds, left ?? .max)
+    for output in CommandOutput.run(collectors.commands, seconds: seconds) {
+      switch output.text {
+      case .failure(let failure): list.unreadable.append((output.path, failure.message))
+      case .success(let bytes) where bytes.allSatisfy { $0 <= 0x20 }:
+        list.notices.append("\(output.path) printed nothing")
+      case .success(let bytes):
+        addFile(output.path, .named, InputText(bytes: bytes), freshness: .queried)
+      }
+    }
   }
 
   /// Reads the paths under `clusters` that a scan has skipped, such as those in .gitignore.
@@ -80,7 +98,7 @@ package struct InputGatherer {
   private mutating func add(_ path: String, standardInputName: String) {
     if path == "-" {
       do throws(System.Failure) {
-        addFile(standardInputName, .named, try InputText.read(descriptor: 0))
+        addFile(standardInputName, .named, try InputText.read(descriptor: 0), freshness: .piped)
       } catch {
         list.unreadable.append((standardInputName, error.message))
       }
@@ -100,7 +118,7 @@ package struct InputGatherer {
   private mutating func queryCluster(_ path: String) {
     do throws(System.Failure) {
       let cluster = try LiveCluster.read(path, live)
-      addFile(cluster.path, .named, InputText(bytes: cluster.bytes))
+      addFile(cluster.path, .named, InputText(bytes: cluster.bytes), freshness: .queried)
       list.notices += cluster.notices
     } catch {
       list.unreadable.append((path, error.message))
@@ -113,7 +131,8 @@ package struct InputGatherer {
       if System.Temporary.isName(PathName.base(path)) {
         throw System.Failure(message: "is a temporary file from an interrupted run: delete it")
       }
-      addFile(path, origin, try InputText.read(path))
+      let isPipe = System.kind(of: path) == .other
+      addFile(path, origin, try InputText.read(path), freshness: isPipe ? .piped : .stored)
     } catch {
       seen.insert(path)
       list.unreadable.append((path, error.message))
@@ -122,13 +141,13 @@ package struct InputGatherer {
 
   private mutating func addFile(
     _ path: String, _ origin: InputList.Origin, _ text: InputText, copy: Copy? = nil,
-    isLink: Bool = false
+    isLink: Bool = false, freshness: InputList.Freshness = .stored
   ) {
     guard seen.insert(path).inserted else { return }
     found.append(
       Found(
         path: path, origin: origin, bytes: TextEncoding.utf8(text.bytes) ?? text.bytes,
-        sourceMap: text.sourceMap, copy: copy, isLink: isLink))
+        sourceMap: text.sourceMap, copy: copy, isLink: isLink, freshness: freshness))
   }
 
   /// Marks symlinks to other inputs as copies, and removes backup markers that turn out to be
@@ -182,7 +201,9 @@ package struct InputGatherer {
         id: FileID(UInt32(index)), path: item.path, bytes: item.bytes, sourceMap: item.sourceMap)
       let configuration = finder.configuration(inFolder: PathName.folder(of: item.path) ?? ".")
       list.inputs.append(
-        .init(file: file, origin: item.origin, copy: item.copy, configuration: configuration))
+        .init(
+          file: file, origin: item.origin, copy: item.copy, configuration: configuration,
+          freshness: item.freshness))
     }
     list.faults = finder.faults
     list.unreadable.sort { ByteSearch.isOrdered($0.path, $1.path) }

@@ -15,6 +15,16 @@ package struct InputList: Sendable {
     package var root: String? { if case .scanned(let folder) = self { folder } else { nil } }
   }
 
+  /// The result of gathering an input again.
+  package enum Freshness: Sendable {
+    /// A cluster is queried or a command is run each time, so the input shows the present.
+    case queried
+    /// A file is read each time, but its contents may be of any age.
+    case stored
+    /// Standard input and pipes can be read only once.
+    case piped
+  }
+
   /// A file that was read successfully.
   package struct Input: Sendable {
     package let file: SourceFile
@@ -23,15 +33,17 @@ package struct InputList: Sendable {
     package var copy: BackupMarker?
     /// The `.haplan.yaml` that applies to the file, if any.
     package var configuration: Configuration?
+    package var freshness: Freshness
 
     package init(
       file: SourceFile, origin: Origin, copy: BackupMarker? = nil,
-      configuration: Configuration? = nil
+      configuration: Configuration? = nil, freshness: Freshness = .stored
     ) {
       self.file = file
       self.origin = origin
       self.copy = copy
       self.configuration = configuration
+      self.freshness = freshness
     }
   }
 
@@ -67,7 +79,8 @@ package struct InputList: Sendable {
       guard let text = texts[input.file.path] else { continue }
       let file = SourceFile(id: input.file.id, path: input.file.path, bytes: text)
       list.inputs[index] = Input(
-        file: file, origin: input.origin, copy: input.copy, configuration: input.configuration)
+        file: file, origin: input.origin, copy: input.copy, configuration: input.configuration,
+        freshness: input.freshness)
     }
     return list
   }

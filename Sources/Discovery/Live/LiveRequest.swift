@@ -61,9 +61,11 @@ extension LiveRequest {
   /// The first request. If it fails, the cluster counts as unreachable.
   static let controlPlaneNodes = nodes(controlPlane)
 
+  /// Kubernetes 1.26 marks these leases with `k8s.io/component`, and later releases with
+  /// `apiserver.kubernetes.io/identity`. The host name label selects both in one request.
   static let identityLeases = LiveRequest(
     subject: "the API server leases", resource: "leases", namespace: "kube-system",
-    arguments: ["--selector", "apiserver.kubernetes.io/identity=kube-apiserver"],
+    arguments: ["--selector", "kubernetes.io/hostname"],
     role: .health(affects: [.etcdMember, .apiServer]))
 
   /// Label selectors cannot express "or", so each label that marks a control-plane node takes a request.

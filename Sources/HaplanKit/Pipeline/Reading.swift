@@ -14,6 +14,8 @@ package struct Reading: Sendable {
   /// The files, indexed by `FileID`.
   package var files: [SourceFile] = []
   package var namedFiles: Set<FileID> = []
+  /// The freshness of each input. Companion files have no entry.
+  package var freshness: [FileID: InputList.Freshness] = [:]
   /// The clusters that get a verdict.
   package var describedClusters: [Cluster] = []
   /// The models of scanned files that are linted, but are too incomplete for a verdict.
@@ -76,7 +78,7 @@ extension Reading {
   package static func gather(_ options: Options) -> InputList {
     InputGatherer.gather(
       options.paths, standardInputName: options.standardInputName,
-      configuration: options.configuration, live: options.live)
+      configuration: options.configuration, live: options.live, collectors: options.collectors)
   }
 
   /// Reads the inputs and assembles them into clusters. `texts` replaces the contents of referenced
@@ -94,6 +96,7 @@ extension Reading {
     reading.notices += list.notices
     reading.faults = list.faults
     for input in list.inputs {
+      reading.freshness[input.file.id] = input.freshness
       if let configuration = input.configuration {
         reading.configurations[input.file.id] = configuration
       }
@@ -143,7 +146,9 @@ extension Reading {
     guard !isStrict, !folders.isEmpty, !named.isEmpty else { return }
     let isList = named.prefix(Self.maxTypedPaths + 1).count > Self.maxTypedPaths
     let others = readings.filter { reading in
-      guard reading.documents.isEmpty, reading.origin == .named else { return false }
+      guard reading.documents.isEmpty, reading.origin == .named,
+        freshness[reading.file.id] != .queried
+      else { return false }
       let name = reading.file.name
       // These are images, source code, and files like `.gitkeep`.
       if SourceCodeDetector.isName(name) || reading.file.bytes.isEmpty && name.hasPrefix(".") {

@@ -1,6 +1,5 @@
 internal import Discovery
 internal import Syntax
-internal import SystemCalls
 
 /// Reads the same inputs repeatedly, as `can-drain` and `status` do while they wait.
 package struct RepeatedReading {
@@ -9,13 +8,12 @@ package struct RepeatedReading {
 
   package init() {}
 
-  /// Queries the running clusters and reads the files again, and reuses the inputs that came from pipes.
+  /// Queries the running clusters, runs the commands and reads the files again, and reuses the inputs that came from pipes.
   package mutating func read(_ options: Options) -> Reading {
     let list = Reading.gather(options)
     let drained = Set(list.files.filter(\.bytes.isEmpty).map(\.path))
-    for file in list.files where !file.bytes.isEmpty {
-      let isPipe = PathName.liveContext(of: file.path) == nil && System.kind(of: file.path) != .file
-      if isPipe { texts[file.path] = file.bytes }
+    for input in list.inputs where input.freshness == .piped && !input.file.bytes.isEmpty {
+      texts[input.file.path] = input.file.bytes
     }
     return Reading.read(list.with(texts.filter { drained.contains($0.key) }), options: options)
   }

@@ -1,6 +1,7 @@
 /// String operations on `/`-separated paths.
 package enum PathName {
   private static let livePrefix = "live:"
+  private static let commandPrefix = "command:"
 
   /// Returns the context of a live-cluster argument such as `live:prod`, an empty string for the
   /// current context, or `nil` for an ordinary path.
@@ -10,6 +11,20 @@ package enum PathName {
 
   /// Returns the pseudo-path of a context's live cluster.
   package static func live(context: String) -> String { livePrefix + context }
+
+  /// Returns the pseudo-path of a command's output.
+  package static func command(_ name: String) -> String { commandPrefix + name }
+
+  /// Returns whether a path names the output of a command or a file on an SSH host, as in `cp1:/etc/hosts`.
+  package static func isCollected(_ path: String) -> Bool {
+    path.hasPrefix(commandPrefix) || liveContext(of: path) == nil && sshHost(of: path) != nil
+  }
+
+  /// Returns the host of a path such as `cp1:/etc/hosts`, or `nil` for a local path.
+  package static func sshHost(of path: String) -> String? {
+    let first = path.prefix { $0 != "/" }
+    return first.count > 1 && first.hasSuffix(":") ? String(first.dropLast()) : nil
+  }
 
   /// Returns the last component without its last extension. `stdin` and dotfiles are unchanged.
   package static func stem(_ path: String) -> String {
