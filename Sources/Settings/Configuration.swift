@@ -30,6 +30,8 @@ package struct Configuration: Sendable {
   var policy = Policy()
   package var overrides: [PolicyOverride] = []
   package var clusters: [ClusterEntry] = []
+  /// The node label or inventory variable that gives each failure-domain type.
+  package var domains: [String: String] = [:]
   /// The text of the file, which the locations of requirements refer to.
   package let bytes: [UInt8]
   /// The lowest severity that fails a run, or `never`.

@@ -171,7 +171,10 @@ struct KubesprayReader {
     let addresses = addresses(of: host)
     fact.address = addresses.first
     fact.otherAddresses = Array(addresses.dropFirst())
-    fact.domains = HostEntry.domains(variable("node_labels", of: host.value)?.collection)
+    let labels = variable("node_labels", of: host.value)?.collection
+    fact.domains = HostEntry.domains(labels).overridden(by: facts.input.domainKeys) {
+      known($0, of: host.value) ?? labels?.located($0)
+    }
     return fact
   }
 

@@ -26,6 +26,8 @@ package final class FormatInput {
 
   /// Whether the user passed this file explicitly, which suggests that it describes a control plane.
   package var isNamed = false
+  /// The node label or inventory variable that the user has declared for each failure-domain type.
+  package var domainKeys: [String: String] = [:]
 
   /// The command that printed the text, if a paste shows it.
   private let command: String?
@@ -44,7 +46,9 @@ package final class FormatInput {
 
   /// Returns an input with different text and the same companion files.
   func with(_ text: SourceFile, printedBy command: String? = nil) -> FormatInput {
-    FormatInput(text, companions: companions, printedBy: command)
+    let input = FormatInput(text, companions: companions, printedBy: command)
+    input.domainKeys = domainKeys
+    return input
   }
 
   /// Whether the command that printed the text had this option.

@@ -18,6 +18,8 @@ public struct KMSProvider: Sendable {
   public let socket: String
   /// Whether it is the provider with which Secrets are written.
   public let encryptsSecrets: Bool
+  /// Whether it is the provider with which Leases are written.
+  public var encryptsLeases = false
 
   public init(name: Located<String>, socket: String, encryptsSecrets: Bool) {
     self.name = name

@@ -127,6 +127,7 @@ struct FileReading: Sendable {
     // A file that is listed under `clusters` is as authoritative as one passed by name.
     let root = use?.isListed == true ? nil : input.origin.root.map { use?.directory ?? $0 }
     formatInput.isNamed = root == nil
+    formatInput.domainKeys = input.configuration?.domains ?? [:]
     var result =
       groups.map { AnsibleInventoryFormat.read(formatInput, groups: $0) }
       ?? Formats.read(formatInput)
