@@ -18,7 +18,9 @@ struct KeptObjects {
     case "ConfigMap":
       return name.matches("kubeadm-config", "etcd-endpoints") ? Self.controlPlaneFields : .drop
     case "Lease":
+      // k0s keeps its controllers' leases with those of the nodes.
       return metadata["namespace"]?.matches("kube-system") == false
+        && !name.contains(anyOf: ["k0s-ctrl-"])
         ? .drop : Self.controlPlaneFields
     case nil, "DaemonSet", "ComponentStatus", "MutatingWebhookConfiguration",
       "ValidatingWebhookConfiguration", "ETCDSnapshotFile", "EtcdMember", "Etcd", "ClusterOperator":
