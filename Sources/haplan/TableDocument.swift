@@ -1,5 +1,6 @@
 import HaplanKit
 import Reporting
+import Syntax
 
 /// A file with tables in it, as `table --check` and `table --update` handle it. Differences are
 /// reported on standard error.

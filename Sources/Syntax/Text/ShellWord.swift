@@ -1,7 +1,7 @@
 /// Quotes text for a POSIX shell.
-package enum ShellWord {
+public enum ShellWord {
   /// Returns the text as one shell word, single-quoted unless it is certainly safe.
-  package static func quoted(_ text: String) -> String {
+  public static func quoted(_ text: String) -> String {
     let isPlain =
       !text.isEmpty
       && text.utf8.allSatisfy { byte in
