@@ -65,13 +65,15 @@ package struct WhatIfQuestion: Sendable {
       let all = asked + gone.sorted { $0.label < $1.label }
       let answer = try answer(for: assessment, all, partition)
       let isOfServices = if case .services = answer { true } else { false }
-      entries.append(
-        WhatIfReport.Entry(
-          name: assessment.cluster.name, failed: all,
-          maintained: maintained.filter { ElementNames.has(assessment, $0) },
-          answer: answer, doubt: isOfServices ? assessment.doubt(afterFailing: all) : nil,
-          ground: supposed?.ground, gap: Self.gap(of: assessment),
-          memberAliases: assessment.cluster.memberAliases))
+      var entry = WhatIfReport.Entry(
+        name: assessment.cluster.name, failed: all,
+        maintained: maintained.filter { ElementNames.has(assessment, $0) },
+        answer: answer, doubt: isOfServices ? assessment.doubt(afterFailing: all) : nil,
+        ground: supposed?.ground, gap: Self.gap(of: assessment),
+        memberAliases: assessment.cluster.memberAliases)
+      (entry.assumed, entry.unknown) = assessment.caveats(
+        besides: supposed == nil ? [] : assessment.cluster.conditions)
+      entries.append(entry)
     }
     return WhatIfReport(clusters: entries)
   }

@@ -20,6 +20,10 @@ package struct WhatIfReport {
     package let gap: String?
     /// The names to show in text for etcd members whose own names were generated.
     package let memberAliases: [String: String]
+    /// The assumptions that the result depends on, besides `ground`.
+    package var assumed: [String] = []
+    /// The missing facts that could change the result.
+    package var unknown: [String] = []
 
     package init(
       name: String, failed: [Element], maintained: [Element], answer: Answer,

@@ -33,7 +33,10 @@ package enum WhatIfText {
   private static func ground(
     of entry: WhatIfReport.Entry, _ terminal: Terminal
   ) -> [String] {
-    entry.ground.map { terminal.paragraph("\($0).", first: "? ", rest: "  ") } ?? []
+    let caveats = entry.assumed.map { "assumed: \($0)" } + entry.unknown.map { "unknown: \($0)" }
+    return ([entry.ground.map { "\($0)." }].compactMap(\.self) + caveats).flatMap {
+      terminal.paragraph($0, first: "? ", rest: "  ")
+    }
   }
 
   private static func heading(_ entry: WhatIfReport.Entry) -> String {

@@ -1,0 +1,19 @@
+internal import ClusterModel
+package import FaultTolerance
+
+extension Assessment {
+  /// Returns the summary's assumptions and unknowns that an answer about named failures depends on.
+  /// Unknown failure domains are not among them, and neither are the `stated` conditions.
+  package func caveats(besides stated: [Condition] = [], withClientAccess: Bool = true)
+    -> (assumed: [String], unknown: [String])
+  {
+    let summary = summaryWithoutFix
+    let unrelated =
+      ["zones"] + cluster.levels.map { "\($0) tolerance" }
+      + (withClientAccess ? [] : ["how clients reach"])
+    return (
+      summary.assumed.filter { !stated.map(\.assumption).contains($0) },
+      summary.unknown.filter { !unrelated.contains(where: $0.hasPrefix) }
+    )
+  }
+}
