@@ -13,7 +13,8 @@ package final class Assessment {
   private(set) lazy var model = SystemModel(cluster, gone: gone)
   private(set) lazy var eventsByElement = Dictionary(
     model.classes.flatMap(\.elements).map { ($0.element, $0.event) }
-      + model.inventory.workers.map { (Element(.node, $0.key), $0.value) },
+      + model.inventory.workers.merging(model.inventory.balancerHosts(of: cluster)) { $1 }
+      .flatMap { [(Element(.node, $0.key), $0.value), (Element(.machine, $0.key), $0.value)] },
     uniquingKeysWith: { first, _ in first })
   private var rows = ServiceMap<[ToleranceRow]>()
   private var toleranceCaches: [ClassToleranceCache] = []

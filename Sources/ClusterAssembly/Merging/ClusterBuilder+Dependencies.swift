@@ -4,6 +4,7 @@ internal import Syntax
 extension ClusterBuilder {
   /// Sets the dependencies of all documents in `stated`. Of several with one kind and name, the first counts.
   mutating func resolveDependencies(_ stated: inout StatedFacts, balancers: [LoadBalancer]) {
+    stated.presence.workersOfBalancers = workers(of: balancers, among: stated.workerNames)
     let hasAny = documents.contains {
       !$0.part.stated.dependencies.isEmpty || !$0.part.stated.webhooks.isEmpty
         || !$0.part.stated.objects.isEmpty
@@ -19,17 +20,32 @@ extension ClusterBuilder {
     for document in documents { stated.objects.merge(document.part.stated.objects) }
     let providers = stated.objects.kmsProviders
     stated.objects.kmsProviders = providers.isEmpty || isUnencrypted ? [] : providers
-    stated.webhooks =
-      (documents.flatMap(\.part.stated.webhooks) + buildWebhooks(in: stated.objects)).uniqued(
-        by: \.name)
+    let (known, possible) = buildWebhooks(in: stated.objects)
+    stated.webhooks = (documents.flatMap(\.part.stated.webhooks) + known).uniqued(by: \.name)
+    stated.presence.possibleWebhooks = possible.compactMap(\.dependency).map {
+      resolved($0, ownMachine: nil)
+    }
     for dependency in stated.webhooks.compactMap(\.dependency) {
       all.append(resolved(dependency, ownMachine: nil))
     }
     all += keyServices(in: stated, balancers: balancers)
     var seen: Set<[String]> = []
     stated.dependencies = all.filter { seen.insert([$0.kind.rawValue, $0.name]).inserted }
-    let machines = stated.dependencies.flatMap(\.replicas).compactMap(\.machine)
+    let machines = (stated.dependencies + stated.presence.possibleWebhooks).flatMap(\.replicas)
+      .compactMap(\.machine)
     stated.workerNames.formUnion(Set(machines).subtracting(nodes.map(\.name)))
+  }
+
+  /// Returns the worker that has the name or address of each load balancer, by the load balancer's name.
+  private func workers(of balancers: [LoadBalancer], among names: Set<String>) -> [String: String] {
+    var workers: [String: String] = [:]
+    for balancer in balancers where !names.isEmpty && balancer.node == nil {
+      let name = balancer.program?.name ?? balancer.name
+      let keys = [name, balancer.address?.value].compactMap { $0.map(HostName.key) }
+      let found = documents.flatMap { document in keys.compactMap { document.part.workers[$0] } }
+      workers[name] = names.contains(name) ? name : found.first
+    }
+    return workers
   }
 
   /// Returns the dependency with its machines under the names that the cluster uses.

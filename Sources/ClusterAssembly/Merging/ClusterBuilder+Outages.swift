@@ -18,9 +18,12 @@ extension ClusterBuilder {
     let stopped = Set(
       named.filter { $0.failureClass == .apiServer && $0.cause == .silent }.map(\.name)
         + etcd.members.filter(\.isLearner).compactMap(\.node).map { nodes[$0].name })
+    // A frozen member silences any API server that lists it, on whichever machine.
+    let isAnyFrozen = stated.presence.query?.watch?.hungReads ?? 0 > 0
     let found = named.map { outage in
       guard outage.cause == .unheard else { return outage }
-      let failureClass: FailureClass = stopped.contains(outage.name) ? .apiServer : .node
+      let failureClass: FailureClass =
+        isAnyFrozen || stopped.contains(outage.name) ? .apiServer : .node
       return Outage(failureClass, outage.name, outage.cause, at: outage.span)
     }
     let machines = found.filter { $0.failureClass == .node }

@@ -22,6 +22,10 @@ extension ClusterBuilder {
     let derived =
       leaseOutages(leases, watch: stated.presence.query?.watch, unseen: unseen)
       + nodesWithoutMember(etcd, servers)
+    stated.presence.workerOutages = (stated.outages ?? []).filter {
+      $0.failureClass == .node && hosts[$0.name] == nil
+    }
+    stated.presence.unlocatedMembers = unlocatedMembers(of: etcd)
     stated.outages = (stated.outages ?? []) + derived
     (stated.outages, stated.presence.isFullyCordoned) = outages(stated, etcd, overrides: overrides)
     let review = HealthEvaluator(
@@ -34,6 +38,21 @@ extension ClusterBuilder {
     stated.presence.awaitedLeases = leases.awaited.filter { lease in
       !notReady.contains { $0.name == lease.machine }
     }
+  }
+
+  /// Returns the members that have a machine of their own only because no node has their address.
+  /// kubeadm's `etcd.external` proves nothing, because kubespray uses it for a unit on the same node.
+  private func unlocatedMembers(of etcd: EtcdCluster) -> [String] {
+    let parts = documents.map(\.part)
+    guard nodes.contains(where: \.isControlPlane),
+      !parts.contains(where: { $0.format == .haplan && $0.topology != nil || !$0.etcdHosts.isEmpty }
+      )
+    else { return [] }
+    return etcd.voters.filter { member in
+      guard let node = member.node.map({ nodes[$0] }) else { return false }
+      return !node.isControlPlane && member.statedNode == nil
+        && parts.allSatisfy { $0.workers[HostName.key(node.name)] == nil }
+    }.map(\.name)
   }
 
   private var learnerPromoter: String? {
@@ -87,10 +106,16 @@ extension ClusterBuilder {
   ) -> [Outage] {
     guard let place = leases.place else { return [] }
     if let watch, watch.isComplete, watch.renewed.isEmpty {
+      let webhook = documents.lazy.flatMap(\.part.stated.objects.webhooks).first {
+        $0.failsClosed && $0.intercepts(.leases, labels: [:]) != false
+      }
+      let cause =
+        webhook.map { "writes are failing; check webhook \($0.configuration), and" }
+        ?? "etcd is not accepting writes;"
       return [
         .ofEtcd(
-          "no API server renewed its lease in \(LiveQuery.Watch.seconds) s, so etcd is not "
-            + "accepting writes; run `etcdctl alarm list`", at: place)
+          "no API server renewed its lease in \(LiveQuery.Watch.seconds) s, so \(cause) run "
+            + "`etcdctl alarm list`", at: place)
       ]
     }
     // The lease of an API server that has been down for an hour is garbage-collected.
@@ -105,6 +130,9 @@ extension ClusterBuilder {
       etcd.members.allSatisfy({ $0.node != nil || $0.isMachineGone })
     else { return [] }
     let isOnEachNode = documents.contains { $0.part.isLive && $0.part.memberList == .onEachNode }
+    // k3s, RKE2 and RKE give the etcd role to each node that should run a member.
+    let withRole = documents.filter { $0.part.isLive && $0.part.stated.presence.embedsDatastore }
+      .flatMap(\.part.members).compactMap(\.node?.value)
     return servers.compactMap { server in
       guard let node = server.node, hostsMember(nodes[node]),
         !etcd.members.contains(where: { $0.node == node })
@@ -112,7 +140,7 @@ extension ClusterBuilder {
       let endpoints = server.servers.endpoints.compactMap { EndpointURL.parse($0.text.value) }
       let isLocal =
         server.servers.isStated && !endpoints.isEmpty && endpoints.allSatisfy(\.isLoopback)
-      return isOnEachNode || isLocal
+      return isOnEachNode || isLocal || withRole.contains(nodes[node].name)
         ? Outage(.etcdMember, nodes[node].name, .notAMember, at: nodes[node].span) : nil
     }
   }

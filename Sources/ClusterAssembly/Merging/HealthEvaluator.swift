@@ -17,9 +17,15 @@ struct HealthEvaluator {
 
   private static let podListHint =
     "add the output of `kubectl get pods,leases -n kube-system -o yaml`"
-  private static let etcdctlHint = "add the output of `etcdctl endpoint status --cluster`"
+  private static let etcdctlCommand = "etcdctl endpoint status --cluster"
   private static let notRenewed = State.unconfirmed(
     reason: "no lease renewal was seen", remedy: "run the check again")
+
+  private var etcdctlHint: String {
+    stated.presence.query == nil
+      ? "add the output of `\(Self.etcdctlCommand)`"
+      : "pass --from-command '\(Self.etcdctlCommand)'"
+  }
 
   /// Returns the states of the members of `etcd`, then of `overrides`, then of the API servers.
   func components(
@@ -86,10 +92,17 @@ struct HealthEvaluator {
     let evidence = sightings[.etcdMember]?[member.name] ?? sightings[.etcdMember]?[""]
     // Next to a live query, saved etcdctl output is older than the other evidence.
     if evidence == .answered, stated.presence.query == nil { return .up(.answered) }
+    // A member that is known to be down explains the timeouts only if the others responded.
+    if stated.presence.query?.watch?.hungReads ?? 0 > 0, evidence != .answered || !isAnyMemberDown {
+      return .unconfirmed(
+        reason: "reads from etcd timed out, as they do while a member is frozen",
+        remedy: evidence == .answered ? "run the check again" : etcdctlHint)
+    }
     if clients.contains(where: { if case .up = $0 { true } else { false } }) {
       return .up(max(.servesAPIServer, evidence ?? .servesAPIServer))
     }
     if clients.contains(.down) {
+      if evidence == .answered { return .up(.answered) }
       // A frozen member fails its API server's probe in seconds, and its own only after 45 s.
       return .unconfirmed(
         reason: "the API server that depends on it is not ready",
@@ -99,7 +112,7 @@ struct HealthEvaluator {
     if member.node.flatMap({ leases.verdicts[$0] }) == .pending { return Self.notRenewed }
     if let evidence { return .up(evidence) }
     if stated.presence.embedsDatastore, isReady(member.node) { return .up(.nodeReady) }
-    return .unconfirmed(reason: "the input does not show etcd's health", remedy: Self.etcdctlHint)
+    return .unconfirmed(reason: "the input does not show etcd's health", remedy: etcdctlHint)
   }
 
   /// Returns whether the member is known to be the server's only etcd endpoint.
@@ -115,6 +128,12 @@ struct HealthEvaluator {
       outage.failureClass == failureClass && outage.name == name
         || outage.failureClass == .node && outage.cause != .cordoned
           && outage.name == node.map { nodes[$0].name }
+    }
+  }
+
+  private var isAnyMemberDown: Bool {
+    (stated.outages ?? []).contains {
+      [.etcdMember, .node].contains($0.failureClass) && $0.cause != .cordoned
     }
   }
 

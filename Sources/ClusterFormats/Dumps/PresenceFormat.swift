@@ -1,5 +1,5 @@
 internal import ClusterModel
-internal import Syntax
+package import Syntax
 
 /// Objects that show what is running now: API server identity leases, the endpoints of the
 /// `kubernetes` Service, control-plane pods and component statuses.
@@ -69,6 +69,16 @@ package enum PresenceFormat: Format {
     }
   }
 
+  /// Returns the host of an API server's identity lease; `nil` for any other lease. The label was
+  /// `k8s.io/component` in Kubernetes 1.26.
+  package static func identityHost(in metadata: DataNode) -> String? {
+    let labels = metadata["labels"]
+    let isIdentity = ["apiserver.kubernetes.io/identity", "k8s.io/component"].contains {
+      labels?[$0]?.text == "kube-apiserver"
+    }
+    return isIdentity ? labels?["kubernetes.io/hostname"]?.text : nil
+  }
+
   /// Returns the identity leases, or else the leases by which k0s counts its controllers.
   private static func leases(in objects: [DataNode]) -> [IdentityLease] {
     func leases(_ host: (DataNode) -> String?) -> [IdentityLease] {
@@ -80,8 +90,7 @@ package enum PresenceFormat: Format {
       }
     }
     let identities = leases { metadata in
-      metadata["labels"]?["apiserver.kubernetes.io/identity"]?.text == "kube-apiserver"
-        ? metadata["labels"]?["kubernetes.io/hostname"]?.text : nil
+      identityHost(in: metadata)
     }
     guard identities.isEmpty else { return identities }
     return leases { metadata in
@@ -92,17 +101,27 @@ package enum PresenceFormat: Format {
 
   /// Reads the record that `LiveCluster` appends to the objects of a running cluster.
   private static func liveQuery(_ object: DataNode) -> LiveQuery {
-    let failures = (object["failures"]?.children ?? []).map { failure in
-      LiveQuery.Failure(
-        subject: failure["subject"]?.text ?? "", remedy: failure["remedy"]?.text ?? "",
-        affects: (failure["affects"]?.texts ?? []).map { FailureClass($0.value) },
-        concernsWorkers: failure["concernsWorkers"]?.bool() ?? true)
+    func failures(_ key: String) -> [LiveQuery.Failure] {
+      (object[key]?.children ?? []).map { failure in
+        LiveQuery.Failure(
+          subject: failure["subject"]?.text ?? "", remedy: failure["remedy"]?.text ?? "",
+          affects: (failure["affects"]?.texts ?? []).map { FailureClass($0.value) },
+          concernsWebhooks: failure["concernsWebhooks"]?.bool() ?? false)
+      }
     }
-    let watch = object["watch"].flatMap { $0.kind == .mapping ? $0 : nil }.map { watch in
-      LiveQuery.Watch(
-        renewed: Set((watch["renewed"]?.texts ?? []).map(\.value)),
-        isComplete: watch["isComplete"]?.bool() ?? false)
+    let watch = object["watch"].flatMap { $0.kind == .mapping ? $0 : nil }.map { node in
+      func texts(_ key: String) -> [String] { (node[key]?.texts ?? []).map(\.value) }
+      var watch = LiveQuery.Watch()
+      watch.renewed = Set(texts("renewed"))
+      watch.isComplete = node["isComplete"]?.bool() ?? false
+      watch.isCutShort = node["isCutShort"]?.bool() ?? false
+      watch.renewedNodes = Set(texts("renewedNodes"))
+      watch.silentNodes = Set(texts("silentNodes"))
+      watch.nodesWithoutLease = Set(texts("nodesWithoutLease"))
+      watch.reached = texts("reached")
+      watch.hungReads = node["hungReads"]?.int() ?? 0
+      return watch
     }
-    return LiveQuery(failures: failures, watch: watch)
+    return LiveQuery(failures: failures("failures"), omissions: failures("omissions"), watch: watch)
   }
 }

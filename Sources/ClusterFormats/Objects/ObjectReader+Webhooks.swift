@@ -19,9 +19,8 @@ extension ObjectReader {
       }
       webhook.rules = (entry["rules"]?.children ?? []).map(Self.rule)
       webhook.namespaceSelector = Self.selector(entry["namespaceSelector"])
-      webhook.isConditional =
-        !Self.selector(entry["objectSelector"]).isEmpty
-        || entry["matchConditions"]?.children.isEmpty == false
+      webhook.objectSelector = Self.selector(entry["objectSelector"])
+      webhook.isConditional = entry["matchConditions"]?.children.isEmpty == false
       objects.webhooks.append(webhook)
     }
   }

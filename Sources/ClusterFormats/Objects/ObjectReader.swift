@@ -41,6 +41,11 @@ package struct ObjectReader {
       let labels = metadata["labels"]?.entries.map { ($0.key.text, $0.value.text) } ?? []
       objects.namespaces[name.value] = Dictionary(labels) { first, _ in first }
     case "EndpointSlice": readEndpoints(object, metadata: metadata)
+    case "Service" where object["spec"]?["type"]?.text == "ExternalName":
+      // It has no EndpointSlice, and no machine of the cluster takes it down.
+      let service = ServiceName(
+        namespace: metadata["namespace"]?.text ?? "default", name: name.value)
+      objects.endpoints[service] = [Dependency.Replica(machine: nil)]
     case "Node":
       let domains = NodeRecord.levels.compactMap { level, labels in
         labels.lazy.compactMap { metadata["labels"]?.located($0) }.first.map {

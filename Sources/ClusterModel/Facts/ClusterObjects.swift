@@ -98,6 +98,21 @@ public struct ClusterObjects: Sendable {
     socketHosts += other.socketHosts
   }
 
+  /// The maximum number of fail-closed webhooks in a cluster that may block the control plane. The time
+  /// to evaluate them grows faster than their number.
+  public static let maxBlockingWebhooks = 64
+
+  /// The problem if there are more blocking webhooks than haplan evaluates.
+  public var webhookLimitProblem: InputProblem? {
+    let blocking = webhooks.filter { $0.failsClosed && $0.mayBlockControlPlane(labels: namespaces) }
+      .uniqued { $0.service.map { [$0.namespace, $0.name] } ?? [$0.object, $0.name.value, ""] }
+    return blocking.dropFirst(Self.maxBlockingWebhooks).first.map {
+      InputProblem(
+        "webhook \($0.configuration) exceeds the limit of \(Self.maxBlockingWebhooks) fail-closed "
+          + "webhooks that may block the control plane", $0.name.span)
+    }
+  }
+
   /// Returns the DaemonSet that runs a provider's plugin, unless a static pod runs it too.
   public func daemonSet(serving provider: KMSProvider) -> SocketHost? {
     let hosts = socketHosts.filter { $0.serves(provider.socket) }

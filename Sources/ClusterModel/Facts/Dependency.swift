@@ -75,6 +75,10 @@ public struct Dependency: Sendable {
   public var restartFailure: String?
   /// The imperative that removes the risk, for the `Fix` line of a summary.
   public var remedy: String?
+  /// Whether it runs in the cluster, on machines that the input does not show.
+  public var hasUnknownReplicas = false
+  /// Whether nodes cannot be cordoned or uncordoned while it is down.
+  public var blocksNodeUpdates = false
 
   public init(_ kind: Kind, name: String, at span: Span) {
     self.kind = kind

@@ -21,6 +21,15 @@ public struct Presence: Sendable {
   public var awaitedLeases: [AwaitedLease] = []
   /// Whether every control-plane node is cordoned or down, in which case cordons do not count as outages.
   public var isFullyCordoned = false
+  /// The workers that are NotReady or cordoned.
+  public var workerOutages: [Outage] = []
+  /// The worker that each load balancer machine also is, by the load balancer's name.
+  public var workersOfBalancers: [String: String] = [:]
+  /// The etcd members that count as external only because their addresses match no node. They may
+  /// run on control-plane nodes, on a second network.
+  public var unlocatedMembers: [String] = []
+  /// The webhooks with an unknown match, as they would be if it held.
+  public var possibleWebhooks: [Dependency] = []
 
   public init() {}
 

@@ -12,6 +12,8 @@ public struct Webhook: Sendable {
     case ownPods = "own-pods"
     /// The creation of nodes, or of pods in kube-system.
     case systemPods = "system-pods"
+    /// The update of nodes, such as a cordon or a network plugin's annotation.
+    case nodeUpdates = "node-updates"
     /// The writes of ordinary clients.
     case writes
 
@@ -22,7 +24,18 @@ public struct Webhook: Sendable {
       case .heartbeats: "node heartbeats"
       case .ownPods: "its own replacement pods"
       case .systemPods: "new system pods or nodes"
+      case .nodeUpdates: "node updates"
       case .writes: "API writes"
+      }
+    }
+
+    /// The seconds after which a component abandons a lease renewal by default: half of
+    /// `--leader-elect-renew-deadline`, or the kubelet's `nodeStatusUpdateFrequency`.
+    public var defaultRequestTimeout: Int? {
+      switch self {
+      case .leases: 5
+      case .heartbeats: 10
+      case .ownPods, .systemPods, .nodeUpdates, .writes: nil
       }
     }
   }
@@ -40,6 +53,8 @@ public struct Webhook: Sendable {
   public var timeoutSeconds = defaultTimeout
   /// The ready pods; `nil` if they are unknown.
   public var replicas: [Dependency.Replica]?
+  /// The Service whose pods serve it; `nil` for a URL or a spec.
+  public var service: ServiceName?
   /// The objects that register it, as `KIND/NAME` for kubectl.
   public var configurations: [String] = []
 
@@ -68,12 +83,14 @@ public struct Webhook: Sendable {
     var dependency = Dependency(.webhook, name: name, at: span)
     dependency.replicas = replicas ?? []
     dependency.hasFailed = replicas?.isEmpty == true
+    dependency.hasUnknownReplicas = replicas == nil && service != nil
+    dependency.blocksNodeUpdates = blocks.contains(.nodeUpdates)
     dependency.dependents = blocks.flatMap { block -> [Dependency.Dependent] in
       switch block {
       case .leases: [.service(.scheduling), .service(.reconciliation)]
       case .heartbeats: [.service(.nodeHeartbeats)]
       case .writes: [.service(.apiWrite)]
-      case .ownPods, .systemPods: []
+      case .ownPods, .systemPods, .nodeUpdates: []
       }
     }
     dependency.failure = "webhook \(name) has no ready pod, which blocks \(blockedRequests)"
@@ -82,7 +99,7 @@ public struct Webhook: Sendable {
       dependency.recovery =
         configurations.isEmpty
         ? "delete its webhook configuration"
-        : "run `kubectl delete \(configurations.joined(separator: " "))`"
+        : "run `kubectl delete \(configurations.map(ShellWord.quoted).joined(separator: " "))`"
     }
     dependency.remedy =
       "exempt kube-system, kube-node-lease and its own namespace from webhook \(name)"

@@ -59,6 +59,8 @@ public struct WebhookRegistration: Sendable {
     let resource: String
     var subresource = ""
     var namespace: String?
+    /// Whether the object is the webhook's own pod, which an opt-out label often exempts.
+    var isOwnPod = false
   }
 
   /// The label that the API server sets on every namespace.
@@ -74,7 +76,8 @@ public struct WebhookRegistration: Sendable {
   public var service: ServiceName?
   public var rules: [Rule] = []
   public var namespaceSelector: [Requirement] = []
-  /// Whether an `objectSelector` or `matchConditions` narrow the match.
+  public var objectSelector: [Requirement] = []
+  /// Whether `matchConditions` narrow the match.
   public var isConditional = false
 
   public init(configuration: String, name: Located<String>, isMutating: Bool) {
@@ -96,19 +99,27 @@ public struct WebhookRegistration: Sendable {
     return answers.contains(decisive) ? decisive : answers.contains(nil) ? nil : !decisive
   }
 
+  /// Returns whether the webhook may intercept a request of the control plane itself.
+  public func mayBlockControlPlane(labels: [String: [String: String]]) -> Bool {
+    Webhook.Block.allCases.contains { $0 != .writes && intercepts($0, labels: labels) != false }
+  }
+
   private func requests(for block: Webhook.Block) -> [Request] {
     func lease(in namespace: String) -> Request {
       Request(
         operation: "UPDATE", group: "coordination.k8s.io", resource: "leases", namespace: namespace)
     }
     func pod(_ subresource: String = "", in namespace: String) -> Request {
-      Request(operation: "CREATE", resource: "pods", subresource: subresource, namespace: namespace)
+      Request(
+        operation: "CREATE", resource: "pods", subresource: subresource, namespace: namespace,
+        isOwnPod: block == .ownPods)
     }
     return switch block {
     case .leases: [lease(in: "kube-system")]
     case .heartbeats: [lease(in: "kube-node-lease")]
     case .ownPods: service.map { [pod(in: $0.namespace), pod("binding", in: $0.namespace)] } ?? []
     case .systemPods: [pod(in: "kube-system"), Request(operation: "CREATE", resource: "nodes")]
+    case .nodeUpdates: [Request(operation: "UPDATE", resource: "nodes")]
     case .writes:
       [
         Request(operation: "UPDATE", resource: "configmaps", namespace: "default"),
@@ -121,6 +132,10 @@ public struct WebhookRegistration: Sendable {
   private func matches(_ request: Request, _ labels: [String: [String: String]]) -> Bool? {
     guard rules.contains(where: { $0.matches(request) }) else { return false }
     var answers: [Bool?] = isConditional ? [nil] : []
+    // The objects of the control plane have none of the labels that a webhook selects by.
+    answers += objectSelector.map { term in
+      term.matches(nil).flatMap { $0 && request.isOwnPod ? nil : $0 }
+    }
     if let namespace = request.namespace {
       answers += namespaceSelector.map { term in
         if term.key == Self.nameLabel { return term.matches(namespace) }

@@ -15,29 +15,43 @@ struct Kubectl {
   }
 
   /// The name of the current context; empty if the kubeconfig has none, as inside a pod.
-  var currentContext: String {
-    let results = System.run(
-      sideBySide: [prefix + ["config", "current-context"]], seconds: timeout(options.seconds))
+  var currentContext: String { configuration(["current-context"]) }
+
+  /// The URL of the context's API server or load balancer; empty if the kubeconfig has none.
+  var server: String {
+    configuration(["view", "--minify", "--output=jsonpath={.clusters[0].cluster.server}"])
+  }
+
+  private func configuration(_ arguments: [String]) -> String {
+    let results = options.host.run([prefix + ["config"] + arguments], timeout(options.seconds))
     guard case .ended(let result)? = results.first, result.status == 0 else { return "" }
     return String(decoding: result.output, as: UTF8.self).filter { !$0.isWhitespace }
   }
 
   /// Sends the requests in parallel, and returns their responses in the same order.
   func get(_ requests: [LiveRequest], seconds: Int = .max) -> [Response] {
-    let seconds = timeout(min(seconds, options.seconds))
-    return System.run(sideBySide: requests.map { prefix + $0.kubectlArguments }, seconds: seconds)
-      .map {
-        Self.response($0, seconds: seconds)
-      }
+    let limit = min(seconds, options.seconds)
+    let seconds = timeout(limit)
+    return options.host.run(requests.map { prefix + $0.kubectlArguments }, seconds).map {
+      Self.response($0, seconds: seconds, isAtDeadline: seconds < limit)
+    }
+  }
+
+  /// Returns whether a request was sent and got no response in time.
+  static func isTimeout(_ failure: System.Failure) -> Bool {
+    ["timed out", "timeout", "deadline exceeded"].contains(
+      where: failure.message.lowercased().contains)
   }
 
   /// Returns the timeout, shortened to the deadline if there is one.
   private func timeout(_ seconds: Int) -> Int {
-    options.deadline.map { min(seconds, max(1, ($0 - System.milliseconds + 999) / 1000)) }
+    options.deadline.map { min(seconds, max(1, ($0 - options.host.milliseconds() + 999) / 1000)) }
       ?? seconds
   }
 
-  private static func response(_ result: System.TimedResult, seconds: Int) -> Response {
+  private static func response(_ result: System.TimedResult, seconds: Int, isAtDeadline: Bool)
+    -> Response
+  {
     func failure(_ message: String) -> Response { .failure(System.Failure(message: message)) }
     switch result {
     case .ended(let result) where result.status == 0:
@@ -47,6 +61,8 @@ struct Kubectl {
       let lines = String(decoding: result.errors, as: UTF8.self).split(separator: "\n")
       let error = lines.last { !$0.hasPrefix("Warning") } ?? "exited with status \(result.status)"
       return failure("kubectl: \(error)")
+    case .timedOut where isAtDeadline:
+      return failure("kubectl timed out after \(seconds) s, at the end of --wait")
     case .timedOut:
       return failure(
         "kubectl timed out after \(seconds) s (if it needs a login, run `kubectl get nodes` first)")

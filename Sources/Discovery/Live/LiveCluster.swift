@@ -18,6 +18,8 @@ struct LiveCluster {
   /// The webhook configurations, with the namespaces and endpoints that they need.
   private var webhooks: [LiveObject] = []
   private var failures: [(request: LiveRequest, error: String)] = []
+  /// The indices of the failures of requests about webhooks.
+  private var webhookFailures = 0..<0
 
   /// More node names than this are not fetched one by one.
   private static let maxNamedNodes = 64
@@ -30,26 +32,21 @@ struct LiveCluster {
     var cluster = LiveCluster(kubectl: Kubectl(context: context, options: options))
     let title = context.isEmpty ? cluster.kubectl.currentContext : context
     // The snapshot comes after the watch, so that it includes a cordon set in the meantime.
-    let watch = options.awaitedLeases.isEmpty ? nil : cluster.watchLeases(options)
+    let watch = options.watch.map {
+      LeaseWatch($0, kubectl: cluster.kubectl, options: options, hasKubeconfig: !title.isEmpty)
+    }
+    for (request, error) in watch?.failures ?? [] { cluster.record(error, of: request) }
     try cluster.readControlPlane()
     cluster.readNamedNodes(asked: options.machines)
     cluster.readDistribution()
     cluster.readEtcdNodes()
     cluster.readWebhooks()
     let notices = cluster.failures.map { "could not read \($0.request.subject): \($0.error)" }
-    return (PathName.live(context: title), cluster.text(watch: watch), notices.uniqued)
+    let name = PathName.live(context: title.isEmpty ? "in-cluster" : title)
+    return (name, cluster.text(watch: watch?.result), notices.uniqued)
   }
 
   private init(kubectl: Kubectl) { self.kubectl = kubectl }
-
-  private mutating func watchLeases(_ options: LiveOptions) -> LiveQuery.Watch {
-    switch LeaseWatch(kubectl: kubectl, options: options).run() {
-    case .success(let watch): return watch
-    case .failure(let failure):
-      failures.append((.identityLeases, failure.message))
-      return LiveQuery.Watch(renewed: [], isComplete: false)
-    }
-  }
 
   private mutating func readControlPlane() throws(System.Failure) {
     let requests = LiveRequest.all.filter { if case .always = $0.condition { true } else { false } }
@@ -110,19 +107,32 @@ struct LiveCluster {
 
   /// Reads the webhooks. Their endpoints and nodes are read only if they may block the control plane.
   private mutating func readWebhooks() {
+    let earlierFailures = failures.count
+    defer { webhookFailures = earlierFailures..<failures.count }
     webhooks = objects(in: kubectl.get([.webhooks])[0], to: .webhooks)
-    let requests = LiveRequest.details(ofWebhooks: webhooks)
-    let details = zip(requests, kubectl.get(requests)).flatMap { objects(in: $1, to: $0) }
+    let registrations = webhooks.flatMap(\.clusterObjects.webhooks)
+    let services = LiveRequest.services(of: registrations)
+    let requests =
+      services.map(LiveRequest.endpoints)
+      + [LiveRequest.namespaces(of: registrations)].compactMap(\.self)
+    let responses = kubectl.get(requests)
+    let details = zip(requests, responses).flatMap { objects(in: $1, to: $0) }
     webhooks += details
+    readServices(zip(services, responses).filter { (try? $1.get())?.isEmpty == true }.map(\.0))
     let names = details.flatMap { $0.clusterObjects.endpoints.values.joined() }
       .compactMap(\.machine).uniqued.filter { !hasNode($0) && !$0.hasPrefix("-") }
-    let nodes = names.prefix(Self.maxNamedNodes).map { name in
-      var request = LiveRequest.node(named: name)
-      request.role = .optional
-      return request
-    }
+    let nodes = names.prefix(Self.maxNamedNodes).map(LiveRequest.node)
     let found = zip(nodes, kubectl.get(nodes)).flatMap { objects(in: $1, to: $0) }
     workers += found.map { ($0, $0.fields) }
+  }
+
+  /// Reads the Services that have no EndpointSlice. Unless one is an ExternalName, its webhook is down.
+  private mutating func readServices(_ services: [ServiceName]) {
+    let requests = services.map(LiveRequest.service)
+    for (index, response) in kubectl.get(requests).enumerated() {
+      webhooks += objects(in: response, to: requests[index])
+      if case .success = response { webhooks.append(LiveObject(emptySliceOf: services[index])) }
+    }
   }
 
   private func hasNode(_ host: String) -> Bool {
@@ -133,18 +143,25 @@ struct LiveCluster {
     entries = (entries + objects.map { ($0, $0.fields) }).uniqued(by: \.fields.identity)
   }
 
-  /// Returns the objects of a response, or records its failure. An unknown resource type is an empty answer.
+  /// Returns the objects of a response, or records its failure.
   private mutating func objects(in response: Kubectl.Response, to request: LiveRequest)
     -> [LiveObject]
   {
     switch response {
     case .success(let objects): return objects
     case .failure(let failure):
-      let isAbsent = ["doesn't have a resource type", "(NotFound)"].contains(
-        where: failure.message.contains)
-      if !isAbsent { failures.append((request, failure.message)) }
+      record(failure.message, of: request)
       return []
     }
+  }
+
+  /// Records a failure, unless it only shows that an object or a custom resource type does not exist.
+  /// kubectl reports a built-in type as unknown if discovery failed.
+  private mutating func record(_ error: String, of request: LiveRequest) {
+    let isAbsent =
+      error.contains("(NotFound)")
+      || error.contains("doesn't have a resource type") && request.resource.contains(".")
+    if !isAbsent { failures.append((request, error)) }
   }
 
   private func text(watch: LiveQuery.Watch?) -> [UInt8] {
@@ -163,24 +180,35 @@ struct LiveCluster {
 
   /// Returns the `LiveQuery` object, which `PresenceFormat` reads back.
   private func record(watch: LiveQuery.Watch?) -> JSONValue {
-    let failed = failures.compactMap { request, error -> JSONValue? in
-      let (affects, concernsWorkers): ([FailureClass], Bool)
-      switch request.role {
-      case .topology(let classes): (affects, concernsWorkers) = (classes, true)
-      case .health(let classes): (affects, concernsWorkers) = (classes, false)
-      case .optional: return nil
-      }
+    var (failed, omitted): ([JSONValue], [JSONValue]) = ([], [])
+    for (index, (request, error)) in failures.enumerated() {
+      let isForbidden = error.lowercased().contains("forbidden")
+      let (affects, isOmitted): ([FailureClass], Bool) =
+        switch request.role {
+        case .topology(let classes), .health(let classes): (classes, false)
+        case .optional: ([], isForbidden)
+        }
       let remedy =
-        error.lowercased().contains("forbidden")
-        ? "grant \(request.permission)" : "retry when `\(request.command)` works"
-      return [
+        isForbidden ? "grant \(request.permission)" : "retry when `\(request.command)` works"
+      let failure: JSONValue = [
         "subject": .text(request.subject), "remedy": .text(remedy),
-        "affects": .texts(affects.map(\.name)), "concernsWorkers": .boolean(concernsWorkers),
+        "affects": .texts(affects.map(\.name)),
+        "concernsWebhooks": .boolean(webhookFailures.contains(index)),
       ]
+      if isOmitted { omitted.append(failure) } else { failed.append(failure) }
     }
     let watched: JSONValue? = watch.map {
-      ["renewed": .texts($0.renewed.sorted()), "isComplete": .boolean($0.isComplete)]
+      [
+        "renewed": .texts($0.renewed.sorted()), "isComplete": .boolean($0.isComplete),
+        "isCutShort": .boolean($0.isCutShort), "renewedNodes": .texts($0.renewedNodes.sorted()),
+        "silentNodes": .texts($0.silentNodes.sorted()),
+        "nodesWithoutLease": .texts($0.nodesWithoutLease.sorted()), "reached": .texts($0.reached),
+        "hungReads": .number("\($0.hungReads)"),
+      ]
     }
-    return ["kind": .text(LiveQuery.kind), "failures": .list(failed), "watch": watched]
+    return [
+      "kind": .text(LiveQuery.kind), "failures": .list(failed), "omissions": .list(omitted),
+      "watch": watched,
+    ]
   }
 }

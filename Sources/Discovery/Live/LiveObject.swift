@@ -57,6 +57,8 @@ struct LiveObject {
     var renewTime: String?
     /// The hosts in an API server pod's `--etcd-servers`, other than loopback.
     var etcdHosts: [String] = []
+    /// The address of the API server that answered a request for `/api`.
+    var serverAddress: String?
   }
 
   /// Parses the object.
@@ -72,7 +74,7 @@ struct LiveObject {
       let addresses = root["status"]?["addresses"]?.children ?? []
       fields.hosts = [name] + addresses.compactMap { $0["address"]?.text }
     case "Lease":
-      fields.machine = metadata?["labels"]?["kubernetes.io/hostname"]?.text
+      fields.machine = metadata.flatMap(PresenceFormat.identityHost)
       fields.renewTime = spec?["renewTime"]?.text
     case "Pod":
       fields.machine = spec?["nodeName"]?.text
@@ -82,6 +84,9 @@ struct LiveObject {
       fields.etcdHosts = words.filter { $0.hasPrefix("--etcd-servers") }
         .flatMap { $0.split { "=,;#".contains($0) } }.filter { $0.contains("://") }
         .compactMap { EndpointURL.parse(String($0)) }.filter { !$0.isLoopback }.map(\.host)
+    case "APIVersions":
+      let address = root["serverAddressByClientCIDRs"]?.children.first?["serverAddress"]?.text
+      fields.serverAddress = address.flatMap { HostPort.parse($0)?.host }
     default: break
     }
     return fields

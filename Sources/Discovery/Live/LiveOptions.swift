@@ -1,3 +1,5 @@
+package import ClusterModel
+
 /// The options for querying a running cluster.
 package struct LiveOptions: Sendable {
   /// The error for a missing kubectl, which no retry can fix.
@@ -12,12 +14,14 @@ package struct LiveOptions: Sendable {
   package var seconds = 20
   /// The value of `System.milliseconds` at which requests and the lease watch are cut short.
   package var deadline: Int?
-  /// The hosts whose identity leases are watched for a renewal before the cluster is read.
-  package var awaitedLeases: [String] = []
+  /// The observations to make before the cluster is read.
+  package var watch: LiveQuery.Plan?
   /// The value of `System.milliseconds` before which the lease watch does not end, unless `deadline` is near.
   package var earliestWatchEnd = 0
   /// Receives a status line during the lease watch, and `nil` when it ends.
   package var progress: (@Sendable (String?) -> Void)?
+  /// The programs and the clock.
+  package var host = LiveHost.system
 
   package init() {}
 }

@@ -1,39 +1,49 @@
 internal import ClusterFormats
 internal import ClusterModel
+internal import Reporting
 internal import Syntax
 
 extension LiveRequest {
-  /// More Services than this are not queried.
-  private static let maxServices = 32
-
   /// The webhook configurations of both kinds.
   static let webhooks = LiveRequest(
     subject: "the admission webhooks",
     resource: "validatingwebhookconfigurations,mutatingwebhookconfigurations", role: .optional)
 
-  /// Returns the requests for the namespaces and endpoints of the webhooks that may block the control plane.
-  static func details(ofWebhooks configurations: [LiveObject]) -> [LiveRequest] {
-    let relevant = configurations.flatMap(\.clusterObjects.webhooks).filter { webhook in
-      let blocks: [Webhook.Block] =
-        webhook.failsClosed ? [.leases, .heartbeats, .ownPods, .systemPods] : [.leases]
-      return blocks.contains { webhook.intercepts($0, labels: [:]) != false }
+  /// Returns the Services of the fail-closed webhooks that may block the control plane.
+  static func services(of webhooks: [WebhookRegistration]) -> [ServiceName] {
+    let services = webhooks.filter { $0.failsClosed && $0.mayBlockControlPlane(labels: [:]) }
+      .compactMap(\.service).uniqued.filter { isName($0.namespace) && isName($0.name) }
+    return Array(services.prefix(ClusterObjects.maxBlockingWebhooks))
+  }
+
+  /// Returns the request for the labels of the namespaces that decide a match; `nil` if none do.
+  static func namespaces(of webhooks: [WebhookRegistration]) -> LiveRequest? {
+    let needsLabels = webhooks.contains { webhook in
+      webhook.mayBlockControlPlane(labels: [:])
+        && webhook.namespaceSelector.contains { $0.key != WebhookRegistration.nameLabel }
     }
-    guard !relevant.isEmpty else { return [] }
-    let services = relevant.filter(\.failsClosed).compactMap(\.service).uniqued
-      .filter { isName($0.namespace) && isName($0.name) }.prefix(maxServices)
-    let names = (["default", "kube-system", "kube-node-lease"] + services.map(\.namespace)).uniqued
-    let namespaces = LiveRequest(
+    guard needsLabels else { return nil }
+    let names =
+      ["default", "kube-system", "kube-node-lease"] + services(of: webhooks).map(\.namespace)
+    return LiveRequest(
       subject: "the namespace labels", resource: "namespaces",
       arguments: [
-        "--selector", "\(WebhookRegistration.nameLabel) in (\(names.joined(separator: ",")))",
+        "--selector",
+        "\(WebhookRegistration.nameLabel) in (\(names.uniqued.joined(separator: ",")))",
       ], role: .optional)
-    return [namespaces]
-      + services.map { service in
-        LiveRequest(
-          subject: "the webhook endpoints", resource: "endpointslices",
-          namespace: service.namespace,
-          arguments: ["--selector", "kubernetes.io/service-name=\(service.name)"], role: .optional)
-      }
+  }
+
+  static func endpoints(of service: ServiceName) -> LiveRequest {
+    LiveRequest(
+      subject: "the webhook endpoints", resource: "endpointslices", namespace: service.namespace,
+      arguments: ["--selector", "kubernetes.io/service-name=\(service.name)"],
+      role: .topology(affects: []))
+  }
+
+  static func service(_ service: ServiceName) -> LiveRequest {
+    LiveRequest(
+      subject: "the webhook's Service", resource: "services", namespace: service.namespace,
+      arguments: [service.name, "--ignore-not-found"], role: .topology(affects: []))
   }
 
   /// Returns whether a string from the cluster is safe to use as a name in kubectl's arguments.
@@ -43,6 +53,18 @@ extension LiveRequest {
 }
 
 extension LiveObject {
+  /// Creates an EndpointSlice without endpoints. It records that a Service was seen to have none.
+  init(emptySliceOf service: ServiceName) {
+    let slice: JSONValue = [
+      "apiVersion": "discovery.k8s.io/v1", "kind": "EndpointSlice",
+      "metadata": [
+        "name": .text(service.name), "namespace": .text(service.namespace),
+        "labels": ["kubernetes.io/service-name": .text(service.name)],
+      ],
+    ]
+    self.init(bytes: slice.render())
+  }
+
   /// The webhooks, endpoints or labels that the object holds.
   var clusterObjects: ClusterObjects {
     ObjectReader(FormatInput(SourceFile(id: FileID(0), path: "object.json", bytes: bytes))).objects

@@ -32,7 +32,9 @@ struct Inventory {
     controllerManagers = cluster.controllerManagers.map { add(.controllerManager, $0.name) }
     schedulers = cluster.schedulers.map { add(.scheduler, $0.name) }
     addBalancers(cluster)
-    for host in cluster.dependencyHosts { workers[host.name] = add(.machine, host.name) }
+    for host in cluster.dependencyHosts {
+      workers[host.name] = balancerHosts(of: cluster)[host.name] ?? add(.machine, host.name)
+    }
     dependencies = cluster.dependencies.map { add(.dependency($0.kind), $0.name) }
     for place in cluster.places + cluster.dependencyDomains {
       for name in place.names where domains[place.level]?[name] == nil {
@@ -40,6 +42,14 @@ struct Inventory {
         events.append(Element(.domain(place.level), name))
       }
     }
+  }
+
+  /// Returns the event of each load balancer's machine that is also a worker, by the worker's name.
+  func balancerHosts(of cluster: Cluster) -> [String: Int] {
+    let pairs = hosts.compactMap(\.self).compactMap { event in
+      cluster.stated.presence.workersOfBalancers[events[event].name].map { ($0, event) }
+    }
+    return Dictionary(pairs) { first, _ in first }
   }
 
   /// Adds the load balancers. Sections of one process share a machine and fail together.
@@ -96,7 +106,7 @@ struct Inventory {
       case .scheduler: schedulers
       // Sections of one process share an event.
       case .loadBalancer: balancers.compactMap(\.self).uniqued
-      case .machine: nodes + hosts.compactMap(\.self).uniqued + workers.values
+      case .machine: nodes + (hosts.compactMap(\.self) + workers.values).uniqued
       case .domain(let level): levels.contains(level) ? Array((domains[level] ?? [:]).values) : []
       case .dependency: dependencies.filter { events[$0].failureClass == failureClass }
       }

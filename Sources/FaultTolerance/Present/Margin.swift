@@ -27,11 +27,14 @@ extension Assessment {
   }
 
   /// The present margin with unconfirmed components counted as down. If so little is confirmed that this would
-  /// look like an outage, only the known failures count.
+  /// look like an outage, only the known failures count, and the members that may share a machine
+  /// with them.
   package var confirmedMargin: Margin {
     let confirmed = assumingDown(unconfirmed(affectedBy: nil)).margin
-    if case .down = confirmed { return (now ?? self).margin }
-    return confirmed
+    guard case .down = confirmed else { return confirmed }
+    let stacked = assumingDown(unlocatedMembers(lostWith: 0, besides: [])).margin
+    if case .down = stacked { return present.margin }
+    return stacked
   }
 
   /// Whether a service is down, or something is missing and one more failure would cause an outage.

@@ -129,6 +129,7 @@ struct ScenarioState {
   }
 
   private func hasFailed(_ kind: FailureClass, _ name: String) -> Bool {
-    failed.contains { model.events[$0] == Element(kind, name) }
+    model.gone.contains(Element(kind, name))
+      || failed.contains { model.events[$0] == Element(kind, name) }
   }
 }

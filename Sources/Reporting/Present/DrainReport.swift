@@ -1,46 +1,114 @@
+package import ClusterModel
+package import FaultTolerance
+internal import Syntax
+
 /// The answer of `can-drain`, with the evidence behind it.
 package struct DrainReport {
-  /// The machines as the user named them.
-  var machines: [String] = []
-  package var status: DrainRequest.Status
-  /// The answer in one sentence.
-  package var message: String
-  /// The evidence for each remaining component that a yes counts on.
-  var evidence: [String] = []
-  /// The limits of the answer.
-  var notes: [String] = []
+  /// The question, with the machines as the user named them.
+  private let query: DrainQuery
+  private let verdict: DrainVerdict
+  /// `nil` if no cluster was evaluated.
+  private let decision: DrainDecision?
+
+  /// Creates the report of an evaluated cluster.
+  package init(_ query: DrainQuery, _ decision: DrainDecision) {
+    self.query = query
+    self.decision = decision
+    verdict = decision.verdict
+  }
+
+  /// Creates a report for a question that could not be put to a cluster.
+  package init(_ query: DrainQuery, _ verdict: DrainVerdict) {
+    self.query = query
+    self.verdict = verdict
+    decision = nil
+  }
+
+  package var status: DrainVerdict.Answer { verdict.answer }
+  /// The check that ruled out a yes.
+  package var reason: DrainCheck? { decision?.reason ?? verdict.check }
+  /// The things that a yes does not cover.
+  package var unchecked: [DrainDecision.Unchecked] { decision?.unchecked ?? [] }
   /// Whether asking again later could give another answer.
-  package var isTransient = false
-  /// The hosts whose leases must be seen to renew before this answer is final.
-  package var leasesToWatch: [String] = []
+  package var isTransient: Bool { decision?.isTransient ?? (reason != .unknownMachine) }
+  /// The observations that must precede a final answer; `nil` if this answer is final.
+  package var watch: LiveQuery.Plan? { decision?.watch }
 
-  init(_ status: DrainRequest.Status, _ message: String) {
-    self.status = status
-    self.message = message
-    isTransient = status == .no
+  /// The answer in one sentence.
+  package var message: String {
+    verdict.sentence(decision?.query.machines ?? query.machines, decision?.assessment)
   }
 
-  /// Returns a "cannot tell" answer.
-  static func unknown(_ reason: String, isTransient: Bool = false) -> DrainReport {
-    var report = DrainReport(.unknown, "cannot tell: \(reason)")
-    report.isTransient = isTransient
-    return report
+  /// The evaluated cluster, if the answer rests on its control plane.
+  private var controlPlane: Assessment? {
+    switch verdict {
+    case .yes(.some), .no, .leavesLess: decision?.assessment
+    default: nil
+    }
   }
 
-  /// The answer on the first line, followed by indented evidence and notes.
+  /// The evidence for each remaining component that a yes counts on.
+  private var evidence: [String] {
+    guard status == .yes, let decision, let cluster = controlPlane?.cluster else { return [] }
+    let reached = "load balancer: routes to \(Wording.listed(decision.reached))"
+    return cluster.components(without: decision.query.machines).evidenceLines
+      + (decision.reached.isEmpty ? [] : [reached])
+  }
+
+  private var skipped: [DrainCheck] { DrainCheck.allCases.filter(query.skipped.contains) }
+
+  private var assumed: [String] { controlPlane?.caveats().assumed ?? [] }
+
+  /// The missing facts that could change a yes. The load balancer has a check of its own.
+  private var unknown: [String] {
+    guard status == .yes, let cluster = decision?.assessment.cluster else { return [] }
+    return controlPlane?.caveats(withClientAccess: false).unknown
+      ?? cluster.missingFacts.filter { $0.fact == MissingFact.webhook }.map(\.message).uniqued
+  }
+
+  private var notes: [String] {
+    guard let cluster = decision?.assessment.cluster, status != .unknown else { return [] }
+    let upkeep = status == .yes && controlPlane != nil ? cluster.maintenanceClauses : []
+    return upkeep + [cluster.savedOutputNote].compactMap(\.self)
+  }
+
+  /// The lines that qualify the answer, each with its label.
+  private var limits: [String] {
+    var lines = skipped.map { "skipped: \($0.rawValue) (--skip)" }
+    lines += unchecked.map { "not checked: \($0.text)" }
+    return lines + assumed.map { "assumed: \($0)" } + unknown.map { "unknown: \($0)" }
+  }
+
+  /// The answer on the first line, followed by indented evidence and limits.
   package var text: [UInt8] {
-    let lines = [message] + evidence.map { "  \($0)" } + notes.map { "  note: \($0)" }
+    let lines = [message] + (evidence + limits + notes.map { "note: \($0)" }).map { "  \($0)" }
     return Array(lines.map { Visible.text($0) + "\n" }.joined().utf8)
   }
 
   /// The JSON form, which `schema can-drain-report` describes.
   package static var form: JSONForm<DrainReport> {
-    .report("The output of haplan can-drain -o json.") {
-      $0.key("machines", .texts, "The machines to drain.") { $0.machines }
+    let codes = DrainCheck.allCases.map(\.rawValue)
+    let unchecked = JSONForm<DrainDecision.Unchecked>.object("Something that was not checked.") {
+      $0.key("code", .choice(codes), "The check that it belongs to.") { $0.check.rawValue }
+      $0.key("message", .text, "The thing and the cause.") { $0.text }
+    }
+    return .report("The output of haplan can-drain -o json.") {
+      $0.key("machines", .texts, "The machines to drain.") { $0.query.machines }
       $0.key("answer", .word, "Whether it is safe to take them down now.") { $0.status }
+      $0.key("reason", .choice(["safe"] + codes), "The check that decided, or safe for a yes.") {
+        $0.reason?.rawValue ?? "safe"
+      }
       $0.key("message", .text, "The answer as a sentence, with its reason.") { $0.message }
       $0.key("evidence", .texts, "The evidence that a yes rests on.") { $0.evidence }
-      $0.key("notes", .texts, "The limits of the answer, such as its age.") { $0.notes }
+      $0.key("unchecked", .list(of: unchecked), "The things that a yes does not cover.") {
+        $0.unchecked
+      }
+      $0.key("skipped", .list(of: .choice(codes)), "The checks that --skip overrode.") {
+        $0.skipped.map(\.rawValue)
+      }
+      $0.key("assumed", .texts, "The assumptions that the answer depends on.") { $0.assumed }
+      $0.key("unknown", .texts, "The missing facts that could change a yes.") { $0.unknown }
+      $0.key("notes", .texts, "All limits of the answer, such as its age.") { $0.limits + $0.notes }
     }
   }
 }

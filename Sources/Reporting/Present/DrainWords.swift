@@ -4,41 +4,61 @@ internal import Syntax
 
 extension DrainVerdict {
   /// Returns the answer as one sentence that starts with `yes:`, `no:` or `cannot tell:`.
-  func sentence(_ machines: [String], _ assessment: Assessment) -> String {
+  func sentence(_ machines: [String], _ assessment: Assessment?) -> String {
     let names = Wording.listed(machines)
-    let cluster = assessment.cluster
-    let others = cluster.primaryOutages.filter { !machines.contains(cluster.machine(of: $0)) }
-    let outages = cluster.spoken(others)
-    let nonVoters = cluster.nonVoters.map { "; \($0.clause)" }.joined()
-    let missing = nonVoters + (outages.isEmpty ? "" : "; " + Wording.listed(outages))
-    let verb = others.allSatisfy { $0.cause == .cordoned } ? "wait for" : "restore"
-    let first = outages.isEmpty ? "" : ", so \(verb) \(outages.count == 1 ? "it" : "them") first"
+    let cluster = assessment?.cluster
+    let (missing, first) = cluster?.outageClauses(besides: machines) ?? ("", "")
+    // The counts of a no include the members that are only not known to be down.
+    let isBestCase = cluster?.components(without: machines).contains {
+      $0.failureClass == .etcdMember && $0.isUnconfirmed
+    }
+    func why(_ outcome: Outcome) -> String {
+      (isBestCase == true && outcome.why.first?.isNumber == true ? "at best " : "") + outcome.why
+    }
     switch self {
-    case .yes(let outcome):
-      return "yes: without \(names), \(outcome.why)" + cluster.leaderElectionClause(machines)
-    case .no(let outcome): return "no: without \(names), \(outcome.why)\(missing)\(first)"
+    case .yes(nil):
+      return "yes: \(names) \(machines.count == 1 ? "runs" : "run") no control-plane components"
+    case .yes(let outcome?):
+      let path = outcome.why.drop { $0 != ";" }
+      return
+        "yes: without \(names), \(isBestCase == true ? "etcd keeps quorum\(path)" : outcome.why)"
+        + (cluster?.leaderElectionClause(machines) ?? "")
+    case .no(let outcome): return "no: without \(names), \(why(outcome))\(missing)\(first)"
     case .leavesLess(let left):
       let spare = left == 0 ? "no other machine" : "only \(Wording.counted(left, "more machine"))"
       return "no: without \(names), \(spare) can fail\(missing)\(first)"
     case .isDown(let outcome):
-      return "no: \(outcome.service.rawValue) is already down: \(outcome.why)\(missing)"
+      return "no: \(outcome.service.rawValue) is already down: \(why(outcome))\(missing)"
+    case .refused(_, let reason): return "no: \(reason)"
     case .unconfirmed(let components):
       return "cannot tell: "
         + components.doubts.map { "\($0.sentence); \($0.remedy)" }.joined(separator: "; ")
-    case .unknown(let reason): return "cannot tell: \(reason)"
-    }
-  }
-
-  var status: DrainRequest.Status {
-    switch self {
-    case .yes: .yes
-    case .no, .leavesLess, .isDown: .no
-    case .unconfirmed, .unknown: .unknown
+    case .supposing(let verdict):
+      guard let typical = assessment?.assumingTypicalTopology else {
+        return "cannot tell: the input does not show the whole control plane; to confirm, add the "
+          + "output of `kubectl get nodes -o yaml`"
+      }
+      return "cannot tell: \(typical.ground): \(verdict.sentence(machines, typical.assessment))"
+    case .unknown(_, let reason): return "cannot tell: \(reason)"
     }
   }
 }
 
 extension Cluster {
+  /// Returns the clauses that name what else is missing, and that say to bring it back first.
+  fileprivate func outageClauses(besides machines: [String]) -> (missing: String, first: String) {
+    let hosts = stated.presence.workerOutages.filter { runsControlPlanePart($0.name) }
+    let others = (primaryOutages + hosts).filter { !machines.contains(machine(of: $0)) }
+    let outages = spoken(others)
+    let missing = nonVoters.map { "; \($0.clause)" }.joined()
+    guard !outages.isEmpty else { return (missing, "") }
+    let verb = others.allSatisfy { $0.cause == .cordoned } ? "wait for" : "restore"
+    return (
+      "\(missing); \(Wording.listed(outages))",
+      ", so \(verb) \(outages.count == 1 ? "it" : "them") first"
+    )
+  }
+
   /// Returns a clause that warns of an election if the etcd leader is among the drained machines.
   fileprivate func leaderElectionClause(_ machines: [String]) -> String {
     guard let leader = stated.leader?.value else { return "" }

@@ -19,13 +19,6 @@ extension Assessment {
 }
 
 extension Cluster {
-  /// The reason why etcd rejects writes although its members are running.
-  var refusal: String? {
-    (stated.outages ?? []).lazy.compactMap { outage in
-      if case .refusing(let words) = outage.cause { words } else { nil }
-    }.first
-  }
-
   /// Returns a phrase for each outage, merging those of a machine on which nothing responds.
   package func spoken(_ outages: [Outage]) -> [String] {
     let byMachine = Dictionary(grouping: outages, by: machine)
@@ -43,7 +36,8 @@ extension Cluster {
     outage.failureClass == .etcdMember ? machine(ofMember: outage.name) : outage.name
   }
 
-  func machine(ofMember name: String) -> String {
+  /// Returns the machine of an etcd member, or the member's name if that is unknown.
+  package func machine(ofMember name: String) -> String {
     etcd.members.first { $0.name == name }?.node.map { nodes[$0].name } ?? name
   }
 }

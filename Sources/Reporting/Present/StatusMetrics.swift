@@ -1,5 +1,6 @@
 internal import ClusterModel
 internal import FaultTolerance
+internal import Syntax
 
 /// The gauges of `status -o prometheus`. A value that is unknown has no sample.
 struct StatusMetrics {
@@ -9,6 +10,7 @@ struct StatusMetrics {
     case serviceUp = "haplan_service_up"
     case failuresLeft = "haplan_failures_left"
     case nodeMayGo = "haplan_node_may_go"
+    case nodeUnchecked = "haplan_node_unchecked"
 
     var help: String {
       switch self {
@@ -17,6 +19,7 @@ struct StatusMetrics {
       case .serviceUp: "Whether a control-plane service is up."
       case .failuresLeft: "Number of additional failures that the service is confirmed to survive."
       case .nodeMayGo: "Whether can-drain --quick says yes for the node."
+      case .nodeUnchecked: "A check that the yes for the node does not cover."
       }
     }
   }
@@ -56,9 +59,15 @@ struct StatusMetrics {
       }
     }
     for node in assessment.now?.elements(of: .node) ?? [] {
-      let status = DrainRequest(machines: [node.name]).answer(for: [node.name], assessment).status
-      guard status != .unknown else { continue }
-      add(.nodeMayGo, ["cluster": cluster.name, "node": node.name], status == .yes ? 1 : 0)
+      var query = DrainQuery(machines: [node.name])
+      query.isQuick = true
+      let decision = query.decide(assessment)
+      let answer = decision.verdict.answer
+      guard answer != .unknown else { continue }
+      add(.nodeMayGo, ["cluster": cluster.name, "node": node.name], answer == .yes ? 1 : 0)
+      for check in decision.unchecked.map(\.check.rawValue).uniqued {
+        add(.nodeUnchecked, ["cluster": cluster.name, "node": node.name, "check": check], 1)
+      }
     }
   }
 

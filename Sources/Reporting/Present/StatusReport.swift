@@ -99,6 +99,12 @@ extension Assessment {
 
   fileprivate var isAtRisk: Bool {
     isEndangered || cluster.refusal != nil || cluster.needsUrgentMaintenance
+      || !failedWebhooks.isEmpty
+  }
+
+  /// The blocking webhooks that are down, even if every service is up.
+  private var failedWebhooks: [Dependency] {
+    cluster.dependencies.filter { $0.kind == .webhook && $0.hasFailed }
   }
 
   /// The summary with the present state in it. If the cluster is at risk, that becomes the headline.
@@ -108,7 +114,10 @@ extension Assessment {
     let failures = cluster.failedRequests.filter(\.affects.isEmpty)
     let isStoreKnown = cluster.etcd.isComplete || cluster.stated.otherDatastore != nil
     let isProven = doubts.isEmpty && cluster.failedRequests.isEmpty && now != nil && isStoreKnown
-    let clauses = [outageSentence].compactMap(\.self) + cluster.maintenanceClauses
+    let webhooks = failedWebhooks.filter { !design.headline.contains($0.failure) }
+    let clauses =
+      [webhooks.isEmpty ? nil : webhooks.outageSentence, outageSentence].compactMap(\.self)
+      + cluster.maintenanceClauses
     let trouble = clauses.isEmpty ? nil : clauses.joined(separator: "; ")
     let headline = isAtRisk && design.onceFixed == nil ? trouble : nil
     let isSurvivable = design.standing != .fatal && !cluster.hasSupposed
@@ -120,7 +129,7 @@ extension Assessment {
       isAtRisk ? .fatal : !isProven && design.standing == .sound ? .open : design.standing
     return Summary(
       standing: standing, headline: headline ?? design.headline, source: design.source,
-      now: headline == nil ? trouble ?? calm : nil,
+      now: headline == nil ? trouble ?? (failedWebhooks.isEmpty ? calm : nil) : nil,
       onceFixed: headline != nil && isSurvivable ? design.headline : design.onceFixed,
       hypothetical: design.hypothetical,
       assumed: design.assumed + [cluster.savedOutputNote].compactMap(\.self),

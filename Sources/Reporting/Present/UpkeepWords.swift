@@ -38,22 +38,4 @@ extension Cluster {
   var needsUrgentMaintenance: Bool {
     certificates.contains(where: \.hasExpired) || nearlyFullDatabases.contains(where: \.isCritical)
   }
-
-  /// Returns the answer of `can-drain` with expired certificates and etcd space taken into account.
-  func consideringMaintenance(_ answer: DrainReport, draining machines: [String]) -> DrainReport {
-    let expired = certificates.filter(\.hasExpired)
-    let isRenewed = expired.contains {
-      $0.isRenewedByRestart && $0.machine.map(machines.contains) == true
-    }
-    guard answer.status == .yes else { return answer }
-    guard !isRenewed, nodes.contains(where: { machines.contains($0.name) }),
-      let clause = expired.expiryClause
-    else {
-      var answer = answer
-      answer.notes += maintenanceClauses
-      return answer
-    }
-    return DrainReport(
-      .no, "no: \(clause), so closed connections cannot be reopened; \(expired[0].renewal)")
-  }
 }

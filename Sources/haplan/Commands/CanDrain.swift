@@ -1,9 +1,24 @@
 import ArgumentParser
 import Discovery
+import FaultTolerance
 import HaplanKit
 import Reporting
 import Syntax
 import SystemCalls
+
+/// A value of `--skip`.
+struct SkippedCheck: ExpressibleByArgument {
+  static var allValueStrings: [String] { DrainCheck.skippable.map(\.rawValue) }
+
+  let check: DrainCheck
+
+  init?(argument: String) {
+    guard let check = DrainCheck.skippable.first(where: { $0.rawValue == argument }) else {
+      return nil
+    }
+    self.check = check
+  }
+}
 
 struct CanDrain: ParsableCommand {
   static let configuration = CommandConfiguration(
@@ -18,6 +33,7 @@ struct CanDrain: ParsableCommand {
         kubectl cordon m2 && haplan can-drain m2 || kubectl uncordon m2
         haplan can-drain m2 --wait 30m     retry until it is safe
         haplan can-drain m1,m2 --leave 1   keep one machine to spare
+        haplan can-drain m2 --from-command 'etcdctl endpoint status --cluster'
 
       EXIT STATUS
         0  yes
@@ -42,6 +58,10 @@ struct CanDrain: ParsableCommand {
 
   @ArgumentParser.Flag(help: "Allow a yes when all control-plane nodes are permanently cordoned.")
   var allCordoned = false
+
+  @Option(
+    help: ArgumentHelp("Override one check; the answer says so. Repeatable.", valueName: "code"))
+  var skip: [SkippedCheck] = []
 
   @OptionGroup var input: InputOptions
   @OptionGroup(title: "Running clusters") var live: LiveFlags
@@ -86,61 +106,45 @@ struct CanDrain: ParsableCommand {
   func run() throws {
     var request = input.request(live)
     request.options.paths = try live.presentPaths(input.paths)
-    request.options.live.machines = names
     request.options.live.progress = LeaseProgress.show
     let deadline = waitSeconds.flatMap { $0 > 0 ? System.milliseconds + $0 * 1000 : nil }
     request.options.live.deadline = deadline
+    var question = DrainQuestion(machines: names)
+    question.query.leave = leave
+    question.query.isQuick = quick
+    question.query.acceptsAllCordoned = allCordoned
+    question.query.skipped = Set(skip.map(\.check))
     var inputs = RepeatedReading()
     var last: DrainReport?
     while true {
-      let (reading, report) = try query(request, &inputs)
+      let (reading, report) = question.ask(
+        request.options, &inputs, settleSeconds: Self.minObservationSeconds)
+      try request.requireInputs(reading)
       let left = (deadline ?? 0) - System.milliseconds
       // An attempt that the deadline cut short knows less than the one before it.
-      if left <= 0, report?.status ?? .unknown == .unknown, let last {
-        return try deliver(last, to: request.outputFile)
-      }
+      let isCutShort = report.map { [.leases, .requests].contains($0.reason) } ?? true
       let isTransient = report?.isTransient ?? reading.problems.allSatisfy(Self.isTransient)
-      if isTransient, left > 0 {
+      // The last pause ends a second early, which leaves time for one more snapshot.
+      let pause = min(Self.retryDelaySeconds * 1000, left - 1000)
+      if isTransient, pause > 0 {
         last = report
         let reason =
           report?.message ?? reading.problems.map(\.problem.message).joined(separator: "; ")
-        // The last pause ends a second early, which leaves time for one more snapshot.
-        let pause = min(Self.retryDelaySeconds * 1000, left - 1000)
-        if pause > 0 {
-          Output.notice("\(reason); retrying")
-          System.sleep(milliseconds: pause)
-          continue
-        }
+        Output.notice("\(reason); retrying")
+        System.sleep(milliseconds: pause)
+        continue
       }
+      if isCutShort, isTransient, let last { return try deliver(last, to: request.outputFile) }
       try Output.exitOnProblems(of: reading)
       guard let report else { throw ExitStatus.impossible }
       return try deliver(report, to: request.outputFile)
     }
   }
 
-  /// Reads the inputs, and reads them again after a lease watch if the answer needs one. The report is `nil` if
-  /// an input could not be read.
-  private func query(
-    _ request: InputRequest, _ inputs: inout RepeatedReading
-  ) throws -> (Reading, DrainReport?) {
-    var question = DrainRequest(machines: names)
-    (question.leave, question.isQuick, question.acceptsAllCordoned) = (leave, quick, allCordoned)
-    let askedAt = System.milliseconds
-    var reading = inputs.read(request.options)
-    let hosts = reading.problems.isEmpty ? question.answer(reading.clusters).leasesToWatch : []
-    if !hosts.isEmpty {
-      var options = request.options
-      options.live.awaitedLeases = hosts
-      options.live.earliestWatchEnd = askedAt + Self.minObservationSeconds * 1000
-      reading = inputs.read(options)
-    }
-    try request.requireInputs(reading)
-    return (reading, reading.problems.isEmpty ? question.answer(reading.clusters) : nil)
-  }
-
-  /// Returns whether the problem is a kubectl error, which can pass, as it does when a VIP moves.
+  /// Returns whether the problem is an error of kubectl or a command, which can pass, as it does when a VIP moves.
   private static func isTransient(_ problem: ProblemReport.Problem) -> Bool {
-    PathName.liveContext(of: problem.path) != nil && problem.problem.span == nil
+    (PathName.liveContext(of: problem.path) != nil || PathName.isCollected(problem.path))
+      && problem.problem.span == nil
       && problem.problem.message != LiveOptions.kubectlMissing
   }
 

@@ -87,7 +87,9 @@ struct Status: ParsableCommand {
     }
     guard isInconclusive else { return reading }
     var options = options
-    options.live.awaitedLeases = queried.flatMap(\.awaitedLeases).map(\.host)
+    var plan = LiveQuery.Plan()
+    plan.hosts = queried.flatMap(\.awaitedLeases).map(\.host)
+    options.live.watch = plan.hosts.isEmpty ? nil : plan
     options.live.progress = LeaseProgress.show
     return inputs.read(options)
   }

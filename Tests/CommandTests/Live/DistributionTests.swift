@@ -44,7 +44,7 @@ import Testing
     cluster.listsAllMembers = true
     let listed = try cluster.run("can-drain", "m1")
     #expect(listed.stdout.contains("etcd members m2 and m3: pod is Ready"), "\(listed)")
-    #expect(listed.stdout.contains("but not the health of etcd members m2 and m3"))
+    #expect(listed.stdout.contains("not checked: the health of etcd members m2 and m3"))
     #expect(listed.status == 0)
   }
 

@@ -66,6 +66,8 @@ import Testing
     let environment = try RecordedCluster(3).installed(by: distribution).install(in: folder)
     _ = try Haplan.run(["can-drain", "m1,w1", "live:prod"], env: environment, cwd: folder.url)
     for request in try folder.read("asked").split(separator: "\n") {
+      // Every user may read the kubeconfig and /api.
+      if request.contains("config view") || request.contains("--raw /api ") { continue }
       let words = request.split(separator: " ").map(String.init)
       let rest = Array(words.drop { $0 != "get" }.dropFirst())
       let kinds =

@@ -42,15 +42,11 @@ import Testing
     #expect(result.stdout.contains("no API server identity leases") && result.status == 0)
   }
 
-  @Test func `a forbidden request names the permission, and blocks workers only if it matters`()
-    throws
-  {
+  @Test func `a forbidden request names the permission, and blocks workers too`() throws {
     var cluster = RecordedCluster(3)
     cluster.refused = ["leases"]
     let result = try cluster.run("can-drain", "m1")
     #expect(result.stdout.contains("grant `list` on leases in kube-system") && result.status == 2)
-    #expect(try cluster.run("can-drain", "w1").status == 0)
-    cluster.refused = ["pods"]
     #expect(try cluster.run("can-drain", "w1").status == 2)
   }
 

@@ -122,7 +122,9 @@ import Testing
     let cluster = RecordedCluster(5)
     #expect(try run(["can-drain", "m1", "--leave", "1"], cluster).status == 0)
     let result = try run(["can-drain", "m1,m2", "--leave", "1"], cluster)
-    #expect(result.stdout == "no: without m1 and m2, no other machine can fail\n")
+    #expect(result.stdout.hasPrefix("no: without m1 and m2, no other machine can fail\n"))
+    #expect(
+      result.stdout.hasSuffix("assumed: the 5 etcd members that were found are all there are\n"))
     #expect(result.status == 1)
   }
 

@@ -9,11 +9,14 @@ struct WebhookOutlastsLease: Rule {
       With failurePolicy Ignore, the API server still waits for timeoutSeconds before it admits a \
       request. The scheduler and the controller manager abandon a lease request after half of \
       --leader-elect-renew-deadline, 5s by default, and then exit. Mutating webhooks are called in turn, \
-      so their timeouts add up. Validating webhooks are called in parallel, so the longest counts.
+      so their timeouts add up. Validating webhooks are called in parallel, so the longest counts. A \
+      kubelet abandons a heartbeat after nodeStatusUpdateFrequency, 10s by default, and its node \
+      becomes NotReady.
       """,
     remedy: "Exempt leases from the webhook, or set timeoutSeconds to 3 or less.",
     sources: [
       "k8s.io/client-go tools/leaderelection/resourcelock NewFromKubeconfig",
+      "k8s.io/kubernetes cmd/kubelet/app/server.go",
       "Gardener, Shoot Status (webhook constraints)",
     ],
     examples: [
@@ -25,28 +28,48 @@ struct WebhookOutlastsLease: Rule {
     ])
 
   func violations(in view: ClusterView) -> [Violation] {
-    let open = view.cluster.stated.webhooks.filter {
-      !$0.failsClosed && $0.blocks.contains(.leases)
+    let second = LeaseTimings.second
+    let leases = renewDeadline(view).flatMap { violation(of: .leases, timeout: $0 / 2, in: view) }
+    let heartbeats = Webhook.Block.heartbeats.defaultRequestTimeout.flatMap {
+      violation(of: .heartbeats, timeout: Int64($0) * second, in: view)
     }
+    // One webhook gets one finding, whose help covers both namespaces.
+    guard var leases else { return [heartbeats].compactMap(\.self) }
+    guard let heartbeats else { return [leases] }
+    guard heartbeats.span == leases.span else { return [leases, heartbeats] }
+    leases.help = leases.help?.replacing("kube-system", with: "kube-system and kube-node-lease")
+    return [leases]
+  }
+
+  /// Returns the violation if the webhooks can delay these renewals by `timeout` nanoseconds.
+  private func violation(of block: Webhook.Block, timeout: Int64, in view: ClusterView)
+    -> Violation?
+  {
+    let open = view.cluster.stated.webhooks.filter { !$0.failsClosed && $0.blocks.contains(block) }
     let validating = open.filter { !$0.isMutating }.max { $0.timeoutSeconds < $1.timeoutSeconds }
     let chain = open.filter(\.isMutating) + (validating.map { [$0] } ?? [])
-    guard let slowest = chain.max(by: { $0.timeoutSeconds < $1.timeoutSeconds }),
-      let deadline = renewDeadline(view)
-    else { return [] }
     let delay = chain.map(\.timeoutSeconds).reduce(0, +)
-    guard Int64(delay) * LeaseTimings.second >= deadline / 2 else { return [] }
+    guard let slowest = chain.max(by: { $0.timeoutSeconds < $1.timeoutSeconds }),
+      Int64(delay) * LeaseTimings.second >= timeout
+    else { return nil }
     let subject = chain.count == 1 ? "webhook \(slowest.name)" : "\(chain.count) webhooks"
-    var violation = Violation(
-      "\(subject) can delay lease renewals by \(delay)s, so the scheduler and controller manager "
-        + "lose leadership", at: slowest.span)
+    let effect =
+      block == .leases
+      ? "lease renewals by \(delay)s, so the scheduler and controller manager lose leadership"
+      : "node heartbeats by \(delay)s, so nodes become NotReady"
+    var violation = Violation("\(subject) can delay \(effect)", at: slowest.span)
     violation.label = "times out after \(slowest.timeoutSeconds)s"
     violation.related = chain.filter { $0.span != slowest.span }.map {
       Violation.Related("adds \($0.timeoutSeconds)s", at: $0.span)
     }
-    violation.notes = ["a renewal times out after half of --leader-elect-renew-deadline"]
+    let (limit, namespace) =
+      block == .leases
+      ? ("half of --leader-elect-renew-deadline", "kube-system")
+      : ("the kubelet's nodeStatusUpdateFrequency", "kube-node-lease")
+    violation.notes = ["a renewal times out after \(limit)"]
     violation.help =
-      "exempt leases in kube-system, or lower timeoutSeconds to 3\(chain.count > 1 ? " in total" : "")"
-    return [violation]
+      "exempt leases in \(namespace), or lower timeoutSeconds to 3\(chain.count > 1 ? " in total" : "")"
+    return violation
   }
 
   /// Returns the shortest renew deadline in nanoseconds, or the default if the input shows no component.
