@@ -37,6 +37,9 @@ package struct Fixer {
   private var originals: [String: [UInt8]] = [:]
   private var result: FixResult
   private var rejected: [Identity: String] = [:]
+  /// The fixes that `check` labels unsafe for the original files. Another fix may make one of them
+  /// safe, but it is not applied then either, so that the label holds.
+  private var labeledUnsafe: Set<[String]> = []
 
   /// Identifies a fix across rounds. It has no location, because edits move locations.
   private struct Identity: Hashable {
@@ -69,6 +72,14 @@ package struct Fixer {
 
   private mutating func run() {
     for file in result.reading.files { originals[file.path] = file.bytes }
+    for finding in result.report.findings {
+      labeledUnsafe.formUnion(
+        finding.fixes.filter { $0.safety == .unsafe }.map { label(finding, $0) })
+    }
+    // The same fix may be safe in another place in the file.
+    for finding in result.report.findings {
+      labeledUnsafe.subtract(finding.fixes.filter { $0.safety == .safe }.map { label(finding, $0) })
+    }
     var hasMore = true
     for _ in 0..<Self.maxRounds where hasMore { hasMore = runRound() }
     result.skipped = result.report.findings.compactMap(skipped)
@@ -136,8 +147,16 @@ package struct Fixer {
   private func fix(of finding: Finding) -> Finding.FixEdits? {
     guard case .fix(let unsafe) = way else { return nil }
     return finding.fixes.first {
-      !$0.edits.isEmpty && ($0.safety == .safe || unsafe && $0.safety == .unsafe)
+      !$0.edits.isEmpty && $0.safety != .suggestion && (unsafe || !isUnsafe(finding, $0))
     }
+  }
+
+  private func isUnsafe(_ finding: Finding, _ fix: Finding.FixEdits) -> Bool {
+    fix.safety == .unsafe || labeledUnsafe.contains(label(finding, fix))
+  }
+
+  private func label(_ finding: Finding, _ fix: Finding.FixEdits) -> [String] {
+    [finding.rule, path(finding.span.file), fix.title]
   }
 
   private static func rank(_ proposal: Proposal, _ place: Int) -> (Int, Int, Int) {
@@ -268,7 +287,7 @@ package struct Fixer {
     return finding.fixes.first.map { fix in
       entry(
         finding, fix,
-        reason: fix.safety == .unsafe
+        reason: isUnsafe(finding, fix)
           ? "unsafe fix; pass --unsafe-fixes to apply it" : "only a suggestion; apply it manually")
     }
   }

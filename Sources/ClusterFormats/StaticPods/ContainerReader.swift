@@ -33,10 +33,15 @@ struct ContainerReader {
     guard let image else { return nil }
     let parts = (image.value.split(separator: "/").last ?? "").split(separator: "@")[0]
       .split(separator: ":")
-    guard parts.count == 2, parts[0] == program || parts[0] == "hyperkube",
+    guard parts.count == 2, [program, "hyperkube"].contains(where: { isImage(parts[0], of: $0) }),
       KubernetesVersion.parse(String(parts[1])) != nil
     else { return nil }
     return image.map { _ in String(parts[1]) }
+  }
+
+  /// Returns whether an image name is the program's, with or without an architecture.
+  private static func isImage(_ name: Substring, of program: String) -> Bool {
+    ["", "-amd64", "-arm64", "-arm", "-ppc64le", "-s390x"].contains { name == program + $0 }
   }
 
   /// Returns the etcd flags that the container's environment variables set.

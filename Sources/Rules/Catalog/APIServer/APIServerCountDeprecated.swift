@@ -63,8 +63,9 @@ struct APIServerCountDeprecated: Rule {
         }
         return reconciler.text != nil && reconciler.text != APIServerCount.masterCount
       }
-      return Fix(
-        "remove --\(APIServerCount.countFlag)", safety: hasNoEffect ? .safe : .unsafe, [count])
+      // Before 1.11, master-count was the default reconciler.
+      let isSafe = hasNoEffect && view.cluster.version != nil
+      return Fix("remove --\(APIServerCount.countFlag)", safety: isSafe ? .safe : .unsafe, [count])
     }
     return Fix(
       "remove --\(APIServerCount.countFlag) and --\(APIServerCount.reconcilerFlag)",
