@@ -14,12 +14,13 @@ struct K3sCommand {
   /// Returns whether the text may contain a k3s, RKE2 or k0s command.
   static func appears(in bytes: [UInt8]) -> Bool {
     bytes.contains("k3s") || bytes.contains("rke2") || bytes.contains("k0s")
+      || bytes.contains("INSTALL_K3S_") || bytes.contains("INSTALL_RKE2_")
   }
 
   /// Reads a script command that starts a server, directly or through a piped installer.
   init?(in command: ShellCommand, behind source: ShellCommand?, installer: K3sInstallerArguments) {
     let found =
-      source.flatMap { K3sCommand(installing: command, from: $0, installer) }
+      K3sCommand(installing: command, from: source, installer)
       ?? K3sCommand(command.words)
       ?? K3sCommand(throughK3sup: command.words) ?? K3sCommand(inContainer: command)
     guard let found else { return nil }
@@ -85,24 +86,35 @@ struct K3sCommand {
       ?? !before.allSatisfy { ["sudo", "exec", "nohup"].contains($0.text.string) }
   }
 
-  /// Reads a piped installer: `curl -sfL https://get.k3s.io | sh -s - server …`. Without a
+  /// Reads a piped installer, `curl -sfL https://get.k3s.io | sh -s - server …`, or a saved one,
+  /// `INSTALL_K3S_EXEC=… ./install.sh`. Without a
   /// subcommand, it installs a server unless a variable names a server to join.
   init?(
-    installing command: ShellCommand, from source: ShellCommand, _ installer: K3sInstallerArguments
+    installing command: ShellCommand, from source: ShellCommand?, _ installer: K3sInstallerArguments
   ) {
-    guard source.isPiped, let shell = command.effectiveWords.first, shell.program.hasSuffix("sh")
-    else { return nil }
-    func names(_ address: StaticString) -> Bool {
-      source.words.contains { ByteSearch.contains(address, in: $0.text.bytes) }
+    guard let shell = command.effectiveWords.first, shell.program.hasSuffix("sh") else {
+      return nil
     }
-    isRKE2 = names("get.rke2.io")
-    guard isRKE2 || names("get.k3s.io") else { return nil }
+    let script = command.effectiveWords.prefix(2).firstIndex { $0.text.string.hasSuffix(".sh") }
+    /// Returns whether the installer comes from this address, or is a script with its variables.
+    func isInstaller(_ address: StaticString, _ prefix: String) -> Bool {
+      if let source, source.isPiped {
+        return source.words.contains { ByteSearch.contains(address, in: $0.text.bytes) }
+      }
+      let names = command.assignments.map(\.name) + command.words.map(\.text.string)
+      return script != nil && names.contains { $0.hasPrefix(prefix) }
+    }
+    isRKE2 = isInstaller("get.rke2.io", "INSTALL_RKE2_")
+    guard isRKE2 || isInstaller("get.k3s.io", "INSTALL_K3S_") else { return nil }
     program = shell
     func variable(_ names: String...) -> MappedText? {
       K3sInstallerArguments.variable(names, of: command)
     }
     if variable("INSTALL_RKE2_TYPE")?.string == "agent" { return nil }
-    var words = installer.words(for: command)
+    // In `sh install.sh`, the script is not an argument of the installer.
+    var words = installer.words(for: command).filter { word in
+      script.map { command.effectiveWords[$0].text.string != word.text.string } ?? true
+    }
     switch words.first?.text.string {
     case "server": words.removeFirst()
     case "agent": return nil

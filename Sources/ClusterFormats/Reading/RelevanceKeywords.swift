@@ -5,7 +5,7 @@ internal import Syntax
 enum RelevanceKeywords {
   private static let all: [StaticString] = [
     "kube", "etcd", "ETCD", "ontrolplane", "ontrolPlane", "ontrol-plane", "ontrol plane", "k0s",
-    "k3s", "rke2", "ontrol Plane",
+    "k3s", "rke2", "INSTALL_K3S_", "INSTALL_RKE2_", "ontrol Plane",
     "6443", "2379", "2380",
     "haplan.dev/", "x-k8s.io", "kops", "vrrp_instance", "backend ", "listen ", "upstream", "master",
     "started", "raftTerm", "baseDomain", "apiVersion", "cluster-init", "tls-san",

@@ -10,6 +10,8 @@ package struct InputGatherer {
   package static let standardInputName = "stdin"
   /// The maximum depth of a scan.
   static let maxDepth = 64
+  /// The most entries of one ignored directory that are searched for config.
+  private static let maxIgnoredFilesRead = 500
   /// The directories that never contain cluster config.
   private static let skippedDirectories: Set<String> = [
     ".git", ".build", "node_modules", ".history", ".terraform", ".terragrunt-cache", ".venv",
@@ -260,7 +262,8 @@ package struct InputGatherer {
         }
         // Test data describes no real machines, so it is reported but not read.
         if PathClassifier.isTestData(name, in: folder) {
-          if copy == nil, containsConfig(path) { list.testData.append(path) }
+          var budget = Int.max
+          if copy == nil, containsConfig(path, budget: &budget) { list.testData.append(path) }
           continue
         }
         scan(
@@ -337,14 +340,13 @@ package struct InputGatherer {
     }
   }
 
-  /// Returns whether .gitignore excludes a path. Users often keep their real inventory out of git,
-  /// so skipping one adds a notice.
+  /// Returns whether .gitignore excludes a path. Users often keep real config out of git, or commit
+  /// it before the pattern, so skipping config adds a notice.
   private mutating func isGitIgnored(_ path: String, isFolder: Bool, _ ignores: [Ignores]) -> Bool {
     guard isIgnored(path, isFolder, ignores) else { return false }
-    let steps = path.split(separator: "/").suffix(2)
-    if steps.contains(where: { $0.hasPrefix("inventor") || $0.hasPrefix("hosts") }),
-      containsConfig(path)
-    {
+    // An ignored directory may be a huge cache.
+    var budget = Self.maxIgnoredFilesRead
+    if !PathClassifier.isCertainBackup(PathName.base(path)), containsConfig(path, budget: &budget) {
       list.notices.append(
         "skipped \(path): listed in .gitignore; pass the path explicitly to check it")
     }
@@ -352,15 +354,18 @@ package struct InputGatherer {
   }
 
   /// Returns whether a file, or any file in a directory, is clearly control-plane config.
-  private func containsConfig(_ path: String, depth: Int = 0) -> Bool {
+  private func containsConfig(_ path: String, depth: Int = 0, budget: inout Int) -> Bool {
+    budget -= 1
     if let entries = try? System.list(path) {
       return depth < 8
         && entries.contains { entry in
-          (entry.kind == .folder
-            || entry.kind == .file && !PathClassifier.isCertainBackup(entry.name))
-            && containsConfig("\(path)/\(entry.name)", depth: depth + 1)
+          budget > 0
+            && (entry.kind == .folder && !Self.isAlwaysSkipped(entry.name, in: path)
+              || entry.kind == .file && !PathClassifier.isCertainBackup(entry.name))
+            && containsConfig("\(path)/\(entry.name)", depth: depth + 1, budget: &budget)
         }
     }
+    guard !SourceCodeDetector.isName(PathName.base(path)) else { return false }
     guard let bytes = try? System.read(path, limit: 1 << 20) else { return false }
     return Formats.isCertain(FormatInput(SourceFile(id: FileID(0), path: path, bytes: bytes)))
   }

@@ -44,7 +44,10 @@ struct FileReading: Sendable {
         read(inputs[index], use: uses[inputs[index].file.id], isStrict: isStrict, companions: $0)
       }
     }
-    if uses.isEmpty { readTopLevelReadme(&readings, cache: cache) }
+    if uses.isEmpty {
+      readTopLevelReadme(&readings, cache: cache)
+      readPagesIfAlone(&readings, cache: cache)
+    }
     return readings
   }
 
@@ -76,7 +79,19 @@ struct FileReading: Sendable {
       reading.file.name.lowercased() == "readme.md"
         && reading.origin.root.map { $0 == PathName.folder(of: reading.file.path) ?? "." } ?? false
     }
-    guard let index else { return }
+    if let index { readAsNamed(&readings, index, cache: cache) }
+  }
+
+  /// Reads every page as if it had been passed by name, if the scan found no facts at all.
+  private static func readPagesIfAlone(_ readings: inout [FileReading], cache: FileCache) {
+    guard readings.allSatisfy({ $0.documents.isEmpty && $0.unrendered.isEmpty }) else { return }
+    for index in readings.indices
+    where readings[index].origin != .named && FormatInput(readings[index].file).isPage {
+      readAsNamed(&readings, index, cache: cache)
+    }
+  }
+
+  private static func readAsNamed(_ readings: inout [FileReading], _ index: Int, cache: FileCache) {
     let input = InputList.Input(file: readings[index].file, origin: readings[index].origin)
     let page = cache.withCompanions(of: nil) {
       read(input, isStrict: false, isFront: true, companions: $0)
