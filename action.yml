@@ -16,7 +16,7 @@ inputs:
     description: Lowest severity that fails the step (error, warning, note or never).
     default: error
   sarif:
-    description: Path of a SARIF report to write, for github/codeql-action/upload-sarif.
+    description: Path of a SARIF report to write, for github/codeql-action/upload-sarif. It omits suppressed findings.
     default: ""
   compare:
     description: >-
@@ -60,13 +60,24 @@ runs:
         PATHS: ${{ inputs.paths }}
         FAIL_ON: ${{ inputs.fail-on }}
         SARIF: ${{ inputs.sarif }}
+        COMPARE: ${{ inputs.compare }}
       run: |
         set -euo pipefail
         # Reads all lines; read returns 1 at the end of its input.
         read -r -d '' -a paths <<<"$PATHS" || true
-        arguments=(-o github --fail-on "$FAIL_ON" --report "markdown=$GITHUB_STEP_SUMMARY")
-        if [ -n "$SARIF" ]; then arguments+=(--report "sarif=$SARIF"); fi
-        haplan check "${arguments[@]}" -- "${paths[@]}"
+        arguments=(-o github --fail-on "$FAIL_ON")
+        # With a comparison, the next step writes the summary.
+        if [ -z "$COMPARE" ]; then arguments+=(--report "markdown=$GITHUB_STEP_SUMMARY"); fi
+        all="$RUNNER_TEMP/haplan-all.sarif"
+        rm -f "$all"
+        if [ -n "$SARIF" ]; then arguments+=(--report "sarif=$all"); fi
+        status=0
+        haplan check "${arguments[@]}" -- "${paths[@]}" || status=$?
+        # Code scanning would show suppressed findings as open alerts.
+        if [ -e "$all" ]; then
+          jq 'del(.runs[].results[] | select(.suppressions | length > 0))' "$all" >"$SARIF"
+        fi
+        exit "$status"
     - name: haplan diff
       if: always() && inputs.compare != ''
       shell: bash

@@ -63,8 +63,17 @@ struct CIJob {
               echo "$PWD/$name" >> "$GITHUB_PATH"
           - name: Check
             run: |
-              haplan check -o github --report sarif=haplan.sarif \\
-                --report markdown="$GITHUB_STEP_SUMMARY" .
+              # For a pull request, the next step writes the summary.
+              summary=$GITHUB_STEP_SUMMARY
+              if [ -n "${GITHUB_BASE_REF:-}" ]; then summary="$RUNNER_TEMP/haplan-check.md"; fi
+              haplan check -o github --report sarif="$RUNNER_TEMP/all.sarif" \\
+                --report markdown="$summary" . || status=$?
+              # Code scanning would show suppressed findings as open alerts.
+              if [ -e "$RUNNER_TEMP/all.sarif" ]; then
+                jq 'del(.runs[].results[] | select(.suppressions | length > 0))' \\
+                  "$RUNNER_TEMP/all.sarif" > haplan.sarif
+              fi
+              exit "${status:-0}"
           - name: Compare
             if: always() && steps.install.outcome == 'success' && github.event_name == 'pull_request'
             run: |
@@ -72,7 +81,7 @@ struct CIJob {
                 > "$RUNNER_TEMP/haplan-diff.md" || status=$?
               tee -a "$GITHUB_STEP_SUMMARY" < "$RUNNER_TEMP/haplan-diff.md"
               exit "${status:-0}"
-          - uses: github/codeql-action/upload-sarif@v3
+          - uses: github/codeql-action/upload-sarif@v4
             if: always() && hashFiles('haplan.sarif') != ''
             # The upload fails in repositories that do not have code scanning.
             continue-on-error: true
