@@ -65,10 +65,10 @@ package enum InitTemplate: String, CaseIterable, Sendable {
     var options = Options()
     options.paths = [folder]
     let reading = Reading.read(options)
-    if reading.clusters.count > 1 { return nil }
-    guard let cluster = reading.clusters.first,
+    if reading.describedClusters.count > 1 { return nil }
+    guard let cluster = reading.describedClusters.first,
       !cluster.formats.contains(.haplan)
-    else { return blankSpec }
+    else { return StarterSpec.text }
     // A file that a unit includes, such as an environment file, needs no entry of its own.
     let companions = Set(FragmentIndex(reading).includingFiles.keys)
     let files = Set(cluster.files).subtracting(companions).sorted()
@@ -82,16 +82,11 @@ package enum InitTemplate: String, CaseIterable, Sendable {
       let node = machines.count == 1 ? ", node: \(YAMLText.scalar(machines[0]))" : ""
       return "    - {path: \(YAMLText.scalar(relative(path, to: folder)))\(node)}\n"
     }
-    return specHeader(cluster.name)
+    return StarterSpec.header(cluster.name)
       + "  # Config files found in this directory. They take precedence over this spec.\n"
       + "  sources:\n" + sources.joined() + "  # Add any facts that those files do not provide:\n"
-      + specTemplate.split(separator: "\n").map(commentedOut).joined()
-      + requirementsSection(held.map { "1 \($0.name)" })
-  }
-
-  /// A starter spec without `sources`.
-  package static var blankSpec: String {
-    specHeader("prod") + specTemplate + requirementsSection(["1 node", "1 zone"])
+      + StarterSpec.body.split(separator: "\n").map(commentedOut).joined()
+      + StarterSpec.requirements(held.map { "1 \($0.name)" })
   }
 
   private static func commentedOut(_ line: Substring) -> String {
@@ -101,51 +96,5 @@ package enum InitTemplate: String, CaseIterable, Sendable {
 
   private static func relative(_ path: String, to folder: String) -> String {
     path.hasPrefix("\(folder)/") ? String(path.dropFirst(folder.utf8.count + 1)) : path
-  }
-
-  private static func specHeader(_ name: String) -> String {
-    """
-    # yaml-language-server: $schema=cluster.schema.json
-    # Edit this spec to match your control plane, remove the parts you do not use, then run:
-    #   haplan check    to find misconfigurations
-    #   haplan table    to see which failures it survives
-    apiVersion: haplan.dev/v1alpha1
-    kind: Cluster
-    metadata:
-      name: \(YAMLText.scalar(name))
-    spec:
-
-    """
-  }
-
-  private static let specTemplate = """
-      kubernetesVersion: v1.33.2
-      controlPlane:
-        # The address that kubelets and clients connect to:
-        # endpoint: k8s.example.internal:6443
-        # Number of control-plane nodes in each zone. Alternatively, use `count: 3`, or list
-        # `nodes` with their names, addresses and failure domains.
-        zones: {a: 1, b: 1, c: 1}
-        # Command-line flags that differ from the defaults:
-        # controllerManager:
-        #   flags: {leader-elect-lease-duration: 15s, leader-elect-renew-deadline: 10s}
-      # One etcd member per control-plane node. For external etcd, see `haplan explain spec.etcd`.
-      etcd: stacked
-      # Load balancers in front of the API servers:
-      # loadBalancers:
-      #   - {name: lb-1, kind: haproxy, vip: 10.240.0.4, domains: {zone: a}}
-      #   - {name: lb-2, kind: haproxy, vip: 10.240.0.4, domains: {zone: b}}
-      # This cluster's config files, relative to this spec. They take precedence over it:
-      # sources:
-      #   - {path: cp-1/kube-apiserver.service, node: cp-1}
-
-    """
-
-  private static func requirementsSection(_ survived: [String]) -> String {
-    let hint = "  # Failures that the cluster must survive. `haplan check` enforces them:\n"
-    guard !survived.isEmpty else {
-      return hint + "  # requirements: {survive: [1 node]}\n"
-    }
-    return hint + "  requirements:\n    survive: [\(survived.joined(separator: ", "))]\n"
   }
 }

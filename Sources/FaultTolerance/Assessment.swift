@@ -10,6 +10,9 @@ package final class Assessment {
   /// The elements that are treated as already down.
   package let gone: Set<Element>
 
+  /// The rules that verify advice; `nil` if only fault tolerance is evaluated.
+  package let rules: RuleCheck?
+
   private(set) lazy var model = SystemModel(cluster, gone: gone)
   private(set) lazy var eventsByElement = Dictionary(
     model.classes.flatMap(\.elements).map { ($0.element, $0.event) }
@@ -30,13 +33,18 @@ package final class Assessment {
   package private(set) lazy var onceStarted = findOnceStarted()
   /// The assessment under default assumptions for the missing facts; `nil` if none are needed.
   package private(set) lazy var supposed = cluster.supposed().map {
-    Assessment($0, without: gone)
+    Assessment($0, without: gone, rules: rules)
   }
   /// The grade that corresponds to the verdict.
   package private(set) lazy var standing = findStanding()
   /// The smallest change that meets the requirements, or else removes the single points of failure;
   /// `nil` if none is needed or the cluster is not known well enough.
   package private(set) lazy var improvement = findImprovement()
+  /// The verified changes that do the same, including those to dependencies.
+  package private(set) lazy var advice = findAdvice()
+  /// The result for each stated requirement.
+  package private(set) lazy var requirements = findRequirements()
+  package private(set) lazy var verifier = ChangeVerifier(self)
 
   /// The assessment with the current outages applied; `nil` if the input has no live state.
   package private(set) lazy var now = cluster.stated.outages.map { outages in
@@ -54,7 +62,8 @@ package final class Assessment {
   }
 
   /// Creates an assessment in which the `gone` elements are already down.
-  package init(_ cluster: Cluster, without gone: Set<Element> = []) {
+  package init(_ cluster: Cluster, without gone: Set<Element> = [], rules: RuleCheck? = nil) {
+    self.rules = rules
     self.cluster = cluster
     self.gone = gone
   }
@@ -74,9 +83,9 @@ package final class Assessment {
   }
 
   /// Precomputes the results that tables print, and frees the intermediate data. With `advises`,
-  /// this includes `improvement`.
+  /// this includes `advice`.
   package func precomputeTables(advises: Bool) {
-    if advises { _ = improvement }
+    if advises { _ = advice }
     for service in Service.allCases {
       _ = tolerance(of: service)
       _ = singlePointsOfFailure(of: service)
@@ -201,7 +210,8 @@ package final class Assessment {
     let onceStarted = Assessment(
       cluster.with(
         apiServers: cluster.apiServers.map(cluster.afterEtcdStarts),
-        balancers: cluster.balancers.map { $0.withoutStartupFaults() }, refused: []))
+        balancers: cluster.balancers.map { $0.withoutStartupFaults() }, refused: []),
+      rules: rules)
     return onceStarted.status(of: .controlPlane) == .works ? onceStarted : nil
   }
 }

@@ -34,6 +34,7 @@ struct OpenDocument {
     self.version = version
     self.bytes = bytes
     var options = Options()
+    options.allowsEmpty = true
     options.paths = [path]
     (list, id) = Workspace.inputs(workspace, with: path, texts: texts)
     self.options = options

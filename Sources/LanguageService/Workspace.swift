@@ -20,6 +20,7 @@ struct Workspace {
   /// Scans the directory again.
   mutating func refresh() {
     var options = Options()
+    options.allowsEmpty = true
     options.paths = [root]
     let gathered = Reading.gather(options)
     let known = Reading.read(gathered, options: options).recognizedPaths

@@ -50,6 +50,13 @@ package struct Configuration: Sendable {
     policy.requirements != nil || !overrides.isEmpty || !clusters.isEmpty
   }
 
+  /// Whether any block of the config states a requirement.
+  package var hasRequirements: Bool {
+    ([policy] + overrides.map(\.policy) + clusters.map(\.policy)).contains {
+      $0.requirements != nil
+    }
+  }
+
   /// Returns the policies for a cluster with these files (absolute paths), the most general first.
   /// Their requirements add up, and the last profile wins.
   package func policies(forFiles paths: [String]) -> [Policy] {

@@ -50,7 +50,7 @@ import Testing
         #expect(fewest == 0, "\(about)")
         continue
       }
-      let best = Improvement(assessment.cluster, goals).best
+      let best = Improvement(assessment, goals).best
       if let fewest {
         #expect(best?.count == fewest, "\(about): \(best?.changes ?? [])")
         compared += 1
@@ -131,7 +131,7 @@ import Testing
       ])
     let improvement =
       asked.isEmpty
-      ? assessment.improvement : goals.map { Improvement(assessment.cluster, $0) }
+      ? assessment.improvement : goals.map { Improvement(assessment, $0) }
     return improvement.map { found in
       found.best.map { ImprovementWording(found, $0).advice } ?? "none"
     }
@@ -210,7 +210,7 @@ import Testing
       failures: [.init(className: "zone", count: 1), .init(className: "node", count: 1)],
       service: .controlPlane, span: Span(FileID(0), 0, 0))
     let goals = try #require(assessment.goals(asking: [asked]))
-    let improvement = Improvement(assessment.cluster, goals)
+    let improvement = Improvement(assessment, goals)
     let best = try #require(improvement.best)
     #expect(best.count == 2 && best.addsDomains && best.voters == [1, 1, 1, 1, 1])
     let next = try #require(improvement.next)
@@ -258,7 +258,7 @@ import Testing
               failures: [.init(className: asked, count: 1)], service: .controlPlane,
               span: Span(FileID(0), 0, 0))
           ]))
-      let best = try #require(Improvement(before.cluster, goals).best)
+      let best = try #require(Improvement(before, goals).best)
       let (edited, described) = (Assessment(best.cluster), assessment(then, balancersThen))
       for service in Service.allCases {
         let rows = edited.tolerance(of: service), others = described.tolerance(of: service)

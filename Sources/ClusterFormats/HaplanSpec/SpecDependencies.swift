@@ -32,7 +32,6 @@ extension ClusterSpecReader {
     dependency.dependents = needs ?? kind.dependents
     dependency.replicas = readReplicas(of: item) ?? []
     dependency.recovery = item.located("recovery")?.value
-    dependency.remedy = "run dependency \(name.value) on more machines or in more failure domains"
     part.stated.dependencies.append(dependency)
   }
 

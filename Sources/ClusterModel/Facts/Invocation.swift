@@ -21,6 +21,11 @@ public final class Invocation: Sendable {
     self.lengths = lengths
   }
 
+  /// Returns the command line with one more flag set on top, which has this index in the cluster.
+  public func overridden(by set: FlagSet, at index: Int) -> Invocation {
+    Invocation(component: component, machine: machine, layers: layers + [index], sets: sets + [set])
+  }
+
   /// The anchor of the most specific flag set.
   public var anchor: Span? { sets.last?.anchor }
 

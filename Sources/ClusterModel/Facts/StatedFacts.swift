@@ -21,6 +21,8 @@ public struct StatedFacts: Sendable {
   public var balancersStatedAt: Span?
   /// Whether a file declares that it lists only some of the nodes.
   public var isPartialView = false
+  /// Whether the input is the spec that `haplan init` writes, with nothing changed.
+  public var isStarter = false
   /// The failure domain levels whose order is specified, widest first.
   public var levels: [String] = []
   /// The failures that the cluster is required to survive.

@@ -193,7 +193,7 @@ extension Cluster {
     nodes: [Node]? = nil, etcd: EtcdCluster? = nil, overrides: [EtcdCluster]? = nil,
     apiServers: [APIServer]? = nil, controllerManagers: [ControllerInstance]? = nil,
     schedulers: [ControllerInstance]? = nil, balancers: [LoadBalancer]? = nil,
-    levels: [String]? = nil,
+    flagSets: [FlagSet]? = nil, invocations: [Invocation]? = nil, levels: [String]? = nil,
     refused: [Invocation]? = nil, supposed: (@Sendable (Cluster) -> Cluster)? = nil,
     stated: StatedFacts? = nil, endpointNode: (Int?) -> Int? = { $0 }
   ) -> Cluster {
@@ -209,7 +209,8 @@ extension Cluster {
       apiServers: apiServers ?? self.apiServers,
       controllerManagers: controllerManagers ?? self.controllerManagers,
       schedulers: schedulers ?? self.schedulers, balancers: balancers ?? self.balancers,
-      commonAPIServer: commonAPIServer, flagSets: flagSets, invocations: invocations,
+      commonAPIServer: commonAPIServer, flagSets: flagSets ?? self.flagSets,
+      invocations: invocations ?? self.invocations,
       machineGroups: machineGroups, levels: levels ?? self.levels, missingFacts: missingFacts,
       conflicts: conflicts, supposed: makeSupposed, refused: refused ?? self.refused)
   }

@@ -1,7 +1,7 @@
 package import ClusterModel
 
-/// The smallest set of changes that makes a cluster meet its goals. Each option is verified by a
-/// full assessment of the changed cluster.
+/// The smallest set of changes that makes a cluster meet its goals. Each option has passed the
+/// `ChangeVerifier`.
 package struct Improvement: Sendable {
   /// A set of changes that meets the goals.
   package struct Option: Sendable {
@@ -30,18 +30,25 @@ package struct Improvement: Sendable {
   package let isProvenMinimal: Bool
   /// Whether there are too few failure domains, regardless of the number of machines.
   package let hasTooFewDomains: Bool
+  /// The rules whose errors ruled out the smallest changes that meet the goals.
+  package let blockingRules: [String]
   private let search: ImprovementSearch
 
   /// Runs the search.
-  package init(_ cluster: Cluster, _ goals: ImprovementGoals) {
+  package init(_ assessment: Assessment, _ goals: ImprovementGoals) {
+    self.init(assessment.cluster, goals, verifier: assessment.verifier)
+  }
+
+  init(_ cluster: Cluster, _ goals: ImprovementGoals, verifier: ChangeVerifier) {
     self.goals = goals
     level = goals.level(in: cluster)
     let layout = MachineLayout(cluster, level: level)
     domains = layout.places.count { $0 != [""] }
-    var search = ImprovementSearch(layout, goals)
+    var search = ImprovementSearch(layout, goals, verifier)
     hasTooFewDomains = search.hasTooFewDomains
     best = search.first(besides: nil)
     isProvenMinimal = search.isComplete
+    blockingRules = search.blockingRules
     self.search = search
   }
 
@@ -81,7 +88,7 @@ extension Assessment {
     guard status(of: .controlPlane) == .works, cluster.isControlPlaneComplete,
       cluster.etcd.isComplete
     else { return onceStarted?.improvement }
-    return implicitGoals.map { Improvement(cluster, $0) }
+    return implicitGoals.map { Improvement(self, $0) }
   }
 }
 

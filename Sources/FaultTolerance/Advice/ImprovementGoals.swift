@@ -38,7 +38,9 @@ extension Assessment {
   package var implicitGoals: ImprovementGoals? {
     if let requirements = cluster.stated.requirements {
       let limit = requirements.unavailability?.value
-      let isDownTooLong = limit.map { (unavailability(of: .apiWrite) ?? 0) > $0 } ?? false
+      let isDownTooLong = self.requirements.contains {
+        if case .availability = $0.kind { $0.status == .notMet } else { false }
+      }
       let own = goals(
         requirements.allFailuresToSurvive, unavailability: isDownTooLong ? limit : nil,
         isRequirement: true)

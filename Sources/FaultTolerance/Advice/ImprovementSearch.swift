@@ -12,10 +12,14 @@ struct ImprovementSearch: Sendable {
   let layout: MachineLayout
   let goals: ImprovementGoals
   private(set) var isComplete = true
+  /// The rules whose errors ruled out the first candidate that met the goals.
+  private(set) var blockingRules: [String] = []
+  private let verifier: ChangeVerifier
   private let test: SpreadTest
   private let settings: [TopologyChange]
 
-  init(_ layout: MachineLayout, _ goals: ImprovementGoals) {
+  init(_ layout: MachineLayout, _ goals: ImprovementGoals, _ verifier: ChangeVerifier) {
+    self.verifier = verifier
     self.layout = layout
     self.goals = goals
     test = SpreadTest(goals.all, layout)
@@ -145,16 +149,17 @@ struct ImprovementSearch: Sendable {
 
   // MARK: Evaluation
 
-  private func option(_ changes: [TopologyChange]) -> Improvement.Option? {
-    guard let cluster = TopologyEditor.result(of: changes, layout),
-      Assessment(cluster).keeps(goals)
-    else { return nil }
+  private mutating func option(_ changes: [TopologyChange]) -> Improvement.Option? {
+    guard let cluster = TopologyEditor.result(of: changes, layout) else { return nil }
+    let result = verifier.evaluate(cluster) { $0.keeps(goals) }
+    if case .causesErrors(let rules) = result, blockingRules.isEmpty { blockingRules = rules }
+    guard result == .verified else { return nil }
     return Improvement.Option(
       changes: changes, cluster: cluster, voters: cluster.voterSpread(at: layout.level))
   }
 
   /// Returns whether every change in the option is necessary.
-  private func isMinimal(_ option: Improvement.Option) -> Bool {
+  private mutating func isMinimal(_ option: Improvement.Option) -> Bool {
     option.changes.indices.filter { option.changes[$0].requiresWork }.allSatisfy { index in
       var fewer = option.changes
       fewer.remove(at: index)
@@ -176,7 +181,15 @@ struct ImprovementSearch: Sendable {
     let servers = cluster.apiServers.indices.filter { index in
       cluster.apiServers[index].node.map { witnesses.contains($0) } ?? false
     }
-    guard !servers.isEmpty else { return false }
+    let hosts = Set(cluster.dependencies.flatMap(\.replicas).compactMap(\.machine))
+    guard !servers.isEmpty, !witnesses.contains(where: { hosts.contains(cluster.nodes[$0].name) })
+    else { return false }
+    // A witness runs nothing else, so the new domains have no load balancer either.
+    let balancers = cluster.balancers.filter { balancer in
+      !cluster.places(balancer.domains, on: balancer.node).contains {
+        $0.level == level && !new.isDisjoint(with: $0.names)
+      }
+    }
     let numbers = Renumbering(count: cluster.apiServers.count, without: Set(servers))
     func left(_ electors: [ControllerInstance]) -> [ControllerInstance] {
       electors.filter { $0.node.map { !witnesses.contains($0) } ?? true }
@@ -186,8 +199,10 @@ struct ImprovementSearch: Sendable {
       apiServers: cluster.apiServers.indices.filter { !servers.contains($0) }
         .map { cluster.apiServers[$0] },
       controllerManagers: left(cluster.controllerManagers), schedulers: left(cluster.schedulers),
-      balancers: cluster.balancers.map { $0.renumbered(nodes: nodes, apiServers: numbers) })
-    return Assessment(changed).keeps(goals)
+      balancers: balancers.map { $0.renumbered(nodes: nodes, apiServers: numbers) })
+    // Without any load balancer, the model would stop covering client access.
+    return balancers.isEmpty == cluster.balancers.isEmpty
+      && verifier.evaluate(changed) { $0.keeps(goals) } == .verified
   }
 }
 

@@ -28,8 +28,11 @@ package struct ImprovementWording {
       }
       if !objects.isEmpty { clauses.append("\(action) \(Self.joined(objects))") }
     }
-    if !distributionPhrases.isEmpty { clauses.append("spread \(Self.joined(distributionPhrases))") }
-    return Self.joined(clauses)
+    let extendsLists = option.cluster.apiServers.contains {
+      $0.listsNewMember && $0.servers.endpoints.count > 1
+    }
+    if extendsLists, !changes.contains(.listMembers) { clauses.append(step(.listMembers)) }
+    return Self.joined(clauses + distributionClauses)
   }
 
   /// Joins failures that are survived one at a time: `the loss of any 1 node or any 1 zone`.
@@ -53,7 +56,7 @@ package struct ImprovementWording {
   }
 
   /// Lists phrases, with a comma before the last one if a phrase is itself a list.
-  private static func joined(_ phrases: [String]) -> String {
+  static func joined(_ phrases: [String]) -> String {
     guard phrases.count > 1, let last = phrases.last,
       phrases.contains(where: { $0.contains(" and ") })
     else { return Words.listed(phrases) }
@@ -126,11 +129,12 @@ package struct ImprovementWording {
     return "\(isFirstMention ? "a" : "the") \(ordinal) \(level)"
   }
 
-  /// The phrases for distributing the existing machines, if the input names no failure domains.
-  private var distributionPhrases: [String] {
+  /// The clauses for distributing the existing machines, if the input names no failure domains.
+  private var distributionClauses: [String] {
     guard improvement.domains == 0 else { return [] }
     // Control-plane nodes and etcd machines form one quorum, so they are counted together.
-    return [[TopologyChange.Kind.master, .etcdMember], [.balancer]].compactMap { kinds in
+    var (placed, spreads): ([String], [String]) = ([], [])
+    for kinds in [[TopologyChange.Kind.master, .etcdMember], [.balancer]] {
       var counts: [String: Int] = [:]
       var totals: [TopologyChange.Kind: Int] = [:]
       for case .place(let machine, let target) in option.changes where kinds.contains(machine.kind)
@@ -138,16 +142,22 @@ package struct ImprovementWording {
         counts[target.name, default: 0] += 1
         totals[machine.kind, default: 0] += 1
       }
-      guard !counts.isEmpty else { return nil }
+      guard let first = counts.keys.first else { continue }
       let spread = counts.values.sorted(by: >).map { String($0) }.joined(separator: "-")
       let some = kinds.compactMap { kind in
         totals[kind].map {
           $0 == 1 ? "the \(Self.noun(kind))" : "the \(Words.counted($0, Self.noun(kind)))"
         }
       }
-      return "\(Words.listed(some)) across \(Words.counted(counts.count, level))"
-        + (counts.count > 1 || spread != "1" ? " (\(spread))" : "")
+      if counts.count == 1 {
+        placed.append("\(Words.listed(some)) in \(level) \(first)")
+      } else {
+        spreads.append(
+          "\(Words.listed(some)) across \(Words.counted(counts.count, level)) (\(spread))")
+      }
     }
+    return [("keep", placed), ("spread", spreads)].filter { !$1.isEmpty }
+      .map { "\($0) \(Self.joined($1))" }
   }
 
   // MARK: One by one
@@ -188,6 +198,13 @@ package struct ImprovementWording {
     case .remove(let machine, let from):
       "remove \(machine.name)" + (from.map { " from \(level) \($0)" } ?? "")
     }
+  }
+
+  /// Returns the step to take when every change that meets the goals causes new errors.
+  package static func obstacle(to improvement: Improvement) -> String? {
+    guard improvement.best == nil, !improvement.blockingRules.isEmpty else { return nil }
+    return "fix the \(Words.listed(improvement.blockingRules)) findings first, because they would "
+      + "be errors after any change of topology that helps"
   }
 
   /// Returns a sentence that says there are too few failure domains, if that is so.

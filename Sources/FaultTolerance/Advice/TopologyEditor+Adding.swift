@@ -108,6 +108,8 @@ extension TopologyEditor {
     }
     controllerManagers = joined(controllerManagers)
     schedulers = joined(schedulers)
+    addedInvocations += (controllerManagers + schedulers).filter { $0.node == index }.map(
+      \.invocation)
     let server = apiServers.count - 1
     balancers = balancers.map { $0.also(leadingTo: server) }
     for balancer in model.balancers where balancers[balancer].node == old {

@@ -1,4 +1,4 @@
-internal import ClusterModel
+package import ClusterModel
 internal import Syntax
 
 /// Applies changes to a cluster, and models new machines on existing ones. Removals are deferred
@@ -13,6 +13,8 @@ struct TopologyEditor {
   var controllerManagers: [ControllerInstance]
   var schedulers: [ControllerInstance]
   var balancers: [LoadBalancer]
+  /// The command lines of the controller managers and schedulers on new nodes.
+  var addedInvocations: [Invocation] = []
   private var sharesEndpoint = false
   private var fixesStartupFailures = false
   private var usesLocalAPIServers = false
@@ -72,7 +74,11 @@ struct TopologyEditor {
       removedMembers.insert(index)
     case .place(let machine, let target): placeMachine(machine.number, in: target, isMoved: false)
     case .move(let machine, _, let target): placeMachine(machine.number, in: target, isMoved: true)
-    case .remove(let machine, _): remove(layout.machines[machine.number])
+    case .remove(let machine, _):
+      // The dependency would lose a replica, and no change here can place another.
+      let replicas = cluster.dependencies.flatMap(\.replicas)
+      if replicas.contains(where: { $0.machine == machine.name }) { return false }
+      remove(layout.machines[machine.number])
     case .add(let machine, let target): return add(machine, to: target)
     }
     return true
@@ -209,9 +215,20 @@ struct TopologyEditor {
       balancers: balancers.indices.filter { index in
         !removedBalancers.contains(index) && !isGone(balancers[index].node)
       }.map { balancers[$0].renumbered(nodes: nodeNumbers, apiServers: serverNumbers) },
+      invocations: cluster.invocations + addedInvocations,
       levels: layout.level.map { level in
         cluster.levels.contains(level) ? cluster.levels : cluster.levels + [level]
       }, refused: fixesStartupFailures ? [] : nil, stated: stated,
       endpointNode: { sharesEndpoint ? nil : nodeNumbers[$0] })
+  }
+}
+
+extension APIServer {
+  /// Whether a change has added an etcd member that the server's explicit list does not have yet.
+  package var listsNewMember: Bool {
+    switch servers.source {
+    case .flag, .list: servers.endpoints.contains { $0.text.value.isEmpty }
+    case .policy, .assumed, .missing, .unknown: false
+    }
   }
 }

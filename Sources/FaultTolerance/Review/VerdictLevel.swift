@@ -1,4 +1,4 @@
-internal import ClusterModel
+package import ClusterModel
 
 /// The overall grade of a control plane, from worst to best.
 package enum VerdictLevel: String, Sendable, CaseIterable {
@@ -32,6 +32,24 @@ extension Assessment {
       if row.figures?.guaranteed == 0, isMain || row.total > 1 { return .fatal }
       if isMain, row.figures == nil || row.isUpperBound { isOpen = true }
     }
-    return isOpen ? .open : .sound
+    return isOpen || !unplacedDependencies.isEmpty ? .open : .sound
+  }
+
+  /// The external dependencies whose machines and failure domains are unknown. Any failure may take
+  /// them down.
+  package var unplacedDependencies: [Dependency] {
+    cluster.dependencies.filter {
+      $0.kind == .external && $0.replicas.isEmpty && !$0.dependents.isEmpty
+    }
+  }
+
+  /// The failure domains that hold the whole control plane, other than those of the main type. The
+  /// verdict assumes that they stay up.
+  package var enclosingDomains: [Element] {
+    cluster.levels.filter { $0 != cluster.mainLevel }.compactMap { level in
+      let domains = elements(of: .domain(level))
+      let row = tolerance(of: .controlPlane, against: .domain(level))
+      return domains.count == 1 && row?.figures?.guaranteed == 0 ? domains[0] : nil
+    }
   }
 }

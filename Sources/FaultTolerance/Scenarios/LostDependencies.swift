@@ -46,19 +46,6 @@ extension Assessment {
       ? [] : ScenarioState(model, failed: events(of: elements)).dependencies(stopping: service)
   }
 
-  /// The fix for a dependency that has taken the control plane down, or that makes a machine or failure
-  /// domain a single point of failure.
-  package var dependencyRemedy: String? {
-    guard !cluster.dependencies.isEmpty else { return nil }
-    guard let points = singlePointsOfFailure(of: .controlPlane) else {
-      return dependencies(stopping: .controlPlane).lazy.compactMap { $0.recovery ?? $0.remedy }
-        .first
-    }
-    let places = points.filter { if case .dependency = $0.failureClass { false } else { true } }
-    return places.lazy.flatMap { self.dependencies(stopping: .controlPlane, afterFailing: [$0]) }
-      .compactMap(\.remedy).first
-  }
-
   /// The workers that are machines of the model because they run a dependency.
   package var workers: [Element] { cluster.dependencyHosts.map { Element(.machine, $0.name) } }
 }

@@ -12,16 +12,22 @@ struct Acceptance {
   let findings: [Finding]
   /// Whether the change adds a `# haplan: ignore[regression]` comment for the cluster.
   let acceptsAllRegressions: Bool
+  /// The reasons that the new suppressions give.
+  let reasons: [String]
 
   init(base: Comparison.Side, _ before: Cluster?, head: Comparison.Side, _ after: Cluster?) {
     let known = (base.report.findings + base.report.suppressed.map(\.finding))
       .filter { $0.cluster != nil && $0.cluster == before?.name }
-    findings = head.report.suppressed.map(\.finding).filter { finding in
+    let suppressed = head.report.suppressed.filter { finding, _, _ in
       finding.cluster != nil && finding.cluster == after?.name
         && !known.contains { $0.rule == finding.rule && $0.message == finding.message }
     }
-    let old = Self.comments(base, before)
-    acceptsAllRegressions = before != nil && !Self.comments(head, after).isSubset(of: old)
+    findings = suppressed.map(\.finding)
+    // A removed cluster has no files left, so the comment goes into a .haplan.yaml.
+    let old = Self.comments(base, after == nil ? nil : before)
+    let new = before == nil ? [:] : Self.comments(head, after).filter { old[$0.key] == nil }
+    acceptsAllRegressions = !new.isEmpty
+    reasons = (suppressed.map(\.reason) + new.values.sorted()).filter { !$0.isEmpty }.uniqued
   }
 
   /// Returns the facts, with the accepted regressions marked.
@@ -58,19 +64,20 @@ struct Acceptance {
     }
   }
 
-  /// Returns the text of the `ignore[regression]` comments in a cluster's files and configs.
-  private static func comments(_ side: Comparison.Side, _ cluster: Cluster?) -> Set<String> {
-    guard let cluster else { return [] }
-    let configurations = side.settings.policies(for: cluster).map(\.configuration).map {
-      SourceFile(id: FileID(0), path: $0.path, bytes: $0.bytes)
-    }
-    var comments: Set<String> = []
-    for file in cluster.files.compactMap(side.reading.file) + configurations {
+  /// Returns the reason of each `ignore[regression]` comment, by its text, in a cluster's files and
+  /// configs. Without a cluster, all configs are searched.
+  private static func comments(_ side: Comparison.Side, _ cluster: Cluster?) -> [String: String] {
+    let applied =
+      cluster.map { side.settings.policies(for: $0).map(\.configuration) }
+      ?? Array(side.reading.configurations.values).uniqued(by: \.path)
+    let configurations = applied.map { SourceFile(id: FileID(0), path: $0.path, bytes: $0.bytes) }
+    var comments: [String: String] = [:]
+    for file in (cluster?.files ?? []).compactMap(side.reading.file) + configurations {
       for suppression in SuppressionScan.suppressions(in: file)
       where suppression.names.contains(where: { $0.rule == Suppression.regression })
         && !suppression.isExpired(today: { CalendarDay(daysSince1970: System.daysSince1970) })
       {
-        comments.insert(file.text(suppression.span))
+        comments[file.text(suppression.span)] = suppression.reason
       }
     }
     return comments

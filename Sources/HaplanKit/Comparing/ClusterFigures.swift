@@ -26,8 +26,9 @@ struct ClusterFigures {
 
   /// `other` is the cluster on the other side. If the etcd topology is unknown, the figures assume
   /// stacked etcd as the verdict does, unless `other` has external etcd.
-  init(_ cluster: Cluster, besides other: Cluster?) {
-    var assessment = Assessment(cluster)
+  init(_ described: Assessment, besides other: Cluster?) {
+    let cluster = described.cluster
+    var assessment = described
     summary = assessment.summary
     assumedSummary = assessment.assumingTypicalTopology?.assessment.summaryWithoutFix
     if cluster.isControlPlaneComplete, other?.etcd.topology?.value != .external,
@@ -52,7 +53,8 @@ struct ClusterFigures {
   func claims(below root: String) -> [String] {
     let texts = [summary, assumedSummary].compactMap(\.self).flatMap { summary in
       var claims = summary
-      (claims.source, claims.fix, claims.next) = (nil, nil, [])
+      // An unmet requirement is compared as a finding.
+      (claims.source, claims.fix, claims.next, claims.unmet) = (nil, nil, [], [])
       return [claims.headline] + claims.lines.map { "\($0.label): \($0.text)" }
     }
     return texts.map { $0.replacing(" \(root)/", with: " ") }

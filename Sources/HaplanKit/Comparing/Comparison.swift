@@ -16,10 +16,17 @@ package struct Comparison {
     let settings: RuleSettings
 
     package init(_ reading: Reading, options: Options, root: String) {
+      var options = options
+      // An added or removed cluster has an entry of its own.
+      options.allowsEmpty = true
       self.reading = reading
       report = Checking.report(of: reading, options: options)
       self.root = InputGatherer.trimmed(root)
       settings = RuleSettings(options, reading)
+    }
+
+    fileprivate func assessment(of cluster: Cluster) -> Assessment {
+      Assessment(cluster, rules: reading.ruleCheck(settings))
     }
   }
 
@@ -47,12 +54,19 @@ package struct Comparison {
   }
 
   private func entry(_ name: String, _ before: Cluster?, _ after: Cluster?) -> DiffReport.Entry {
-    let old = before.map { ClusterFigures($0, besides: after) }
-    let new = after.map { ClusterFigures($0, besides: before) }
+    let old = before.map { ClusterFigures(base.assessment(of: $0), besides: after) }
+    let new = after.map { ClusterFigures(head.assessment(of: $0), besides: before) }
     var facts = old.flatMap { old in new.map { Self.facts(old, $0) } } ?? []
     if let before, let after {
       facts += Self.domainFacts(before, after) + policyFacts(before, after)
       facts += KopsMemberMoves.facts(from: before, to: after)
+    }
+    // Without the cluster, nothing checks its requirements any more.
+    if after == nil, before?.stated.requirements != nil {
+      facts.append(
+        .init(
+          name: "cluster", title: "cluster with requirements", before: "checked", after: "removed",
+          direction: .worse))
     }
     let acceptance = Acceptance(base: base, before, head: head, after)
     let (newFindings, gone) = findings(before?.name, after?.name)
@@ -68,7 +82,8 @@ package struct Comparison {
       name: name, change: change, before: old?.summary, after: new?.summary,
       isSummaryChanged: isSummaryChanged,
       facts: acceptance.marking(facts), newFindings: newFindings, gone: gone,
-      suppressed: acceptance.findings.map { Self.findingFact($0, head) })
+      suppressed: acceptance.findings.map { Self.findingFact($0, head) },
+      reasons: acceptance.reasons)
   }
 
   private func policyFacts(_ before: Cluster, _ after: Cluster) -> [DiffReport.Fact] {

@@ -22,7 +22,7 @@ package enum Improving {
           + known.joined(separator: ", "))
     }
     return ImproveReport(
-      clusters: reading.clusters.map { entry(Assessment($0), asked) }, files: reading.files)
+      clusters: reading.evaluate(reading.clusters).map { entry($0, asked) }, files: reading.files)
   }
 
   /// Returns the recommendation for one cluster.
@@ -68,17 +68,29 @@ package enum Improving {
       if asked.isEmpty, let reason = assessment.unknownMachinesReason {
         return entry(.unknown("\(reason)."), nil)
       }
+      if asked.isEmpty, let settings = settingsAnswer(assessment) { return entry(settings, nil) }
       return entry(.kept(open: asked.isEmpty ? domainImprovement(assessment) : nil), nil)
     }
     if let open = unknown(goals.unmet.filter { !assessment.canBePlaced($0) }, assessment) {
       return entry(open, goals)
     }
     let improvement =
-      asked.isEmpty ? assessment.improvement : Improvement(assessment.cluster, goals)
+      asked.isEmpty ? assessment.improvement : Improvement(assessment, goals)
     guard let improvement, let best = improvement.best else {
       return entry(reason(assessment, goals, improvement), goals)
     }
     return entry(.change(improvement, best, next: improvement.next), goals)
+  }
+
+  /// Returns the answer for unmet requirements that no change of topology affects, if there are any.
+  private static func settingsAnswer(_ assessment: Assessment) -> ImproveReport.Answer? {
+    let unmet = assessment.requirements.filter { $0.status == .notMet }
+    guard !unmet.isEmpty else { return nil }
+    let steps = unmet.compactMap(assessment.remedy).map(\.text)
+    let rest = steps.count < unmet.count ? " Run `haplan check` for the details." : ""
+    return .impossible(
+      "the cause is not the topology."
+        + (steps.isEmpty ? "" : " To fix it, \(steps.joined(separator: "; ")).") + rest)
   }
 
   /// Returns the answer for a control plane whose status is unknown.
@@ -113,7 +125,7 @@ package enum Improving {
     let one = Requirements.Survive(
       failures: [.init(className: level, count: 1)], service: .controlPlane,
       span: assessment.cluster.anchor)
-    return assessment.goals(asking: [one]).map { Improvement(assessment.cluster, $0) }
+    return assessment.goals(asking: [one]).map { Improvement(assessment, $0) }
   }
 
   /// Returns an `unknown` answer for the first goal that cannot be evaluated.
@@ -132,8 +144,15 @@ package enum Improving {
     _ assessment: Assessment, _ goals: ImprovementGoals, _ improvement: Improvement?
   ) -> ImproveReport.Answer {
     if let open = unknown(goals.unmet, assessment) { return open }
-    if let remedy = assessment.dependencyRemedy {
-      return .impossible("the cause is a dependency, not the topology. To fix it, \(remedy).")
+    if let advice = improvement.flatMap(assessment.advice) {
+      let cause =
+        advice.topology == nil
+        ? "the cause is a dependency, not the topology"
+        : "no change of topology is enough by itself"
+      return .impossible("\(cause). To fix it, \(advice.text).")
+    }
+    if let obstacle = improvement.flatMap(ImprovementWording.obstacle) {
+      return .impossible("\(obstacle).")
     }
     let limit = improvement.flatMap(ImprovementWording.limit).map { " \($0)" } ?? ""
     return .impossible(

@@ -10,9 +10,12 @@ internal import SystemCalls
 
 /// Runs the rules on the clusters that were read.
 package enum Checking {
-  /// Returns the report for `check`.
-  package static func report(of reading: Reading, options: Options) -> CheckReport {
+  /// Returns the report for `check`. Unless `isComplete`, it has only the findings, without advice.
+  package static func report(
+    of reading: Reading, options: Options, isComplete: Bool = true
+  ) -> CheckReport {
     let settings = RuleSettings(options, reading)
+    let verifying = isComplete ? reading.ruleCheck(settings) : nil
     let rules =
       settings.isUniform && !settings.runsAllRules
       ? Catalog.rules.filter { settings.isEnabled($0.about) } : Catalog.rules
@@ -28,13 +31,16 @@ package enum Checking {
         silent.count == StartupFailures.rules.count
         ? others : silent.isEmpty ? rules : without(silent)
       return checkCluster(
-        models[index], own, silent: silent, hasSummary: index < reading.describedClusters.count,
-        of: reading, settings, illustrative: illustrative)
+        models[index], own, silent: silent,
+        hasSummary: isComplete && index < reading.describedClusters.count,
+        verifying: verifying, of: reading, settings, illustrative: illustrative)
     }
     let misread = reading.problems.compactMap(\.problem.misread)
     var findings = zip(models, judged).flatMap { cluster, judged in
       removingUnreliable(judged.findings, misread.filter { cluster.files.contains($0.file) })
     }
+    let hidden = HiddenPolicies(reading, options, settings)
+    findings += hidden.findings + [EmptyRun.finding(reading, options, settings)].compactMap(\.self)
     var profiles: [FileID: Profile] = [:]
     for (cluster, judged) in zip(models, judged) {
       for file in cluster.files { profiles[file] = judged.profile }
@@ -47,7 +53,9 @@ package enum Checking {
       skipped: reading.skipped,
       fileCount: reading.fileCount, rules: rules.map { $0.about }, suppressed: accepted)
     if let baseline = options.baseline { report.notices = baseline.apply(to: &report) }
-    if let notice = IgnoredFindings.notice(for: reading, settings, jobs: options.jobs) {
+    report.unprovenCount = judged.reduce(hidden.findings.count) { $0 + $1.unprovenCount }
+    report.notices += hidden.notices
+    if isComplete, let notice = IgnoredFindings.notice(for: reading, settings, jobs: options.jobs) {
       report.notices.append(notice)
     }
     return report
@@ -102,8 +110,10 @@ package enum Checking {
     let findings: [Finding]
     let profile: Profile
     let report: ClusterReport?
+    let unprovenCount: Int
 
-    init(findings: [Finding], profile: Profile, report: ClusterReport?) {
+    init(findings: [Finding], profile: Profile, report: ClusterReport?, unprovenCount: Int) {
+      self.unprovenCount = unprovenCount
       self.findings = findings
       self.profile = profile
       self.report = report
@@ -113,13 +123,13 @@ package enum Checking {
   /// Runs `rules` on one cluster. The `silent` ones have already run and found nothing.
   private static func checkCluster(
     _ cluster: Cluster, _ rules: [any Rule.Type], silent: [any Rule.Type], hasSummary: Bool,
-    of reading: Reading, _ settings: RuleSettings, illustrative: Set<FileID>
+    verifying: RuleCheck?, of reading: Reading, _ settings: RuleSettings, illustrative: Set<FileID>
   ) -> CheckedCluster {
-    let assessment = Assessment(cluster)
+    let assessment = Assessment(cluster, rules: verifying)
     let profile = settings.profile(of: cluster)
     let view = ClusterView(
       cluster: cluster, assessment: assessment, profile: profile, files: reading.files,
-      namedFiles: reading.namedFiles, silentRules: silent)
+      namedFiles: reading.namedFiles, silentRules: silent, offersAdvice: verifying != nil)
     // No cluster runs from documentation or an example, so a mistake there is at most a warning.
     let guides = cluster.formats.contains(.haplan) ? [] : illustrative
     let edits = EditBuilder(cluster: cluster, files: reading.files)
@@ -135,7 +145,8 @@ package enum Checking {
       report: hasSummary
         ? ClusterReport(
           cluster, assessment: assessment, profile: profile,
-          paths: cluster.files.compactMap { reading.file($0)?.path }) : nil
+          paths: cluster.files.compactMap { reading.file($0)?.path }) : nil,
+      unprovenCount: assessment.requirements.count { $0.status == .notProven }
     )
   }
 
@@ -170,6 +181,7 @@ package enum Checking {
     let folder = "draft"
     var options = Options()
     options.profile = .prod
+    options.allowsEmpty = true
     options.configuration = .none
     var list = InputList()
     var texts: [String: [UInt8]] = [:]

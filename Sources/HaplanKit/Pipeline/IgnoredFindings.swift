@@ -30,7 +30,7 @@ enum IgnoredFindings {
     return (assembly.clusters + assembly.fragments).contains { cluster in
       let view = ClusterView(
         cluster: cluster, assessment: Assessment(cluster), profile: settings.profile(of: cluster),
-        files: files, namedFiles: named)
+        files: files, namedFiles: named, offersAdvice: false)
       return RuleEngine.findings(
         in: view, rules: Catalog.rules, loudness: { settings.severity(of: $0, in: $1, graded: $2) },
         edits: { _ in [] }

@@ -111,7 +111,7 @@ extension Reading {
       reading.origin.root != nil && reading.documents.isEmpty && reading.notes.isEmpty
         && reading.problems.isEmpty && reading.skipReason == nil
     }
-    guard models.isEmpty, !recognized.isEmpty, areEmpty else { return }
+    guard models.isEmpty, unplacedWebhooks.isEmpty, !recognized.isEmpty, areEmpty else { return }
     notices.append(
       "found no cluster in \(Notices.list(recognized.map(\.file.path))), so fault tolerance was "
         + "not checked; declare the cluster under `clusters` in .haplan.yaml")

@@ -1,4 +1,5 @@
 internal import ClusterAssembly
+internal import ClusterFormats
 internal import ClusterModel
 internal import Discovery
 internal import Syntax
@@ -32,6 +33,8 @@ extension Reading {
             + "[\(rule.rawValue)]")
       }
     }
+    let taken = Set(placed.values.joined().map(\.source))
+    keepWebhooks(of: sources.filter { !taken.contains($0) }, in: &readings)
     for (anchor, sources) in placed.sorted(by: { $0.key < $1.key }) {
       add(sources, to: anchor, in: &readings)
     }
@@ -64,6 +67,41 @@ extension Reading {
       else { continue }
       readings[index].documents[place] = readings[index].documents[place].adding(
         objects, from: files)
+    }
+  }
+
+  /// Builds a model of the webhooks that belong to no cluster, because their findings need none.
+  private mutating func keepWebhooks(of sources: [Int], in readings: inout [FileReading]) {
+    var objects = ClusterObjects()
+    for index in sources { objects.merge(readings[index].objects) }
+    guard let span = objects.webhooks.first?.name.span, let path = file(span.file)?.path else {
+      return
+    }
+    let part = ClusterFragment(format: .nodeDump, anchor: span, isWhole: false)
+    let others = sources.map { readings[$0].file.id }.filter { $0 != span.file }
+    let document = Document(part, path: path).adding(objects, from: others)
+    let assembly = Assembly([document], options: Assembly.Options()) { [files] in files[$0] }
+    unplacedWebhooks = (assembly.clusters + assembly.fragments).filter {
+      !$0.stated.webhooks.isEmpty
+    }
+    let used = Set(unplacedWebhooks.flatMap(\.stated.webhooks).map(\.span.file))
+    for index in sources where used.contains(readings[index].file.id) {
+      readings[index].isRecognized = true
+    }
+  }
+
+  /// Names the scanned files whose webhooks or encryption providers are lost to a damaged syntax.
+  mutating func noteDamagedObjects(_ readings: [FileReading]) {
+    for reading in readings where !reading.isRecognized && reading.limit > .sample {
+      let input = FormatInput(reading.file)
+      guard input.contains("WebhookConfiguration") || input.contains("EncryptionConfiguration"),
+        reading.backup == nil, !input.contains("{{"),
+        [".yaml", ".yml", ".json"].contains(where: reading.file.name.hasSuffix),
+        let reason = FileReading.problemOfUnsupported(input)?.message
+          ?? (input.contains("\u{A0}") && reading.objects.webhooks.isEmpty
+            ? "it contains a no-break space (U+00A0)" : nil)
+      else { continue }
+      notices.append("skipped \(reading.file.path): \(reason)")
     }
   }
 

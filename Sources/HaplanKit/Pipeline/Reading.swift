@@ -11,6 +11,8 @@ internal import SystemCalls
 
 /// The result of reading all inputs of a run: the clusters, and the problems with the inputs.
 package struct Reading: Sendable {
+  /// The options that the inputs were read with.
+  var options = Options()
   /// The files, indexed by `FileID`.
   package var files: [SourceFile] = []
   package var namedFiles: Set<FileID> = []
@@ -20,6 +22,8 @@ package struct Reading: Sendable {
   package var describedClusters: [Cluster] = []
   /// The models of scanned files that are linted, but are too incomplete for a verdict.
   package var fragments: [Cluster] = []
+  /// The model of the webhooks that belong to no cluster, until it joins the `fragments`.
+  var unplacedWebhooks: [Cluster] = []
   /// For each of the `models`, the `StartupFailures` rules that found nothing.
   var silentRules: [[any Rule.Type]] = []
   package var problems: [ProblemReport.Problem] = []
@@ -86,7 +90,7 @@ extension Reading {
   package static func read(
     _ list: InputList, options: Options, texts: [String: [UInt8]] = [:], isClosed: Bool = false
   ) -> Reading {
-    var reading = Reading()
+    var reading = Reading(options: options)
     reading.problems = (list.unreadable + (options.isStrict ? list.unreadableInScan : [])).map {
       ProblemReport.Problem(path: $0.path, problem: InputProblem($0.message, nil))
     }
@@ -123,7 +127,9 @@ extension Reading {
     reading.gather(readings, isStrict: options.isStrict)
     reading.inputs = readings
     reading.reportUnused(declared)
+    reading.markStarterSpecs()
     reading.applyPolicy(options)
+    reading.fragments += reading.unplacedWebhooks
     reading.checkUpkeep(options)
     reading.recordStartupFailures(options)
     if reading.models.isEmpty, let open = readings.first(where: { !$0.notes.isEmpty }) {
@@ -131,6 +137,7 @@ extension Reading {
     }
     reading.addAgentNotices(readings)
     reading.noteUnknownInventories(readings)
+    reading.noteDamagedObjects(readings)
     return reading
   }
 

@@ -14,8 +14,9 @@ package enum TableReporter {
     // A lone fragment, such as a pair of load balancers, still has a table of what is known.
     let clusters = reading.models.count == 1 ? reading.models : reading.describedClusters
     let isMany = clusters.count >= 2 * Parallel.minItemsPerThread
+    let rules = reading.ruleChecks(for: clusters)
     let answered = Parallel.map(count: clusters.count, jobs: jobs) { index in
-      let assessment = Assessment(clusters[index])
+      let assessment = Assessment(clusters[index], rules: rules[index])
       if isMany { assessment.precomputeTables(advises: advises) }
       return Answered(assessment: assessment)
     }

@@ -76,6 +76,8 @@ package struct ClusterDraft {
       lines += commentedOut(entry, because: "No known control-plane group. The groups are \(list)")
     }
     let head = [
+      "# A requirement that cannot be checked fails the run.", "severity:",
+      "  requirement-unproven: error", "  requirement-level-unknown: error", "",
       "# Each entry forms exactly one cluster from its paths. Uncomment a line to confirm a guess,",
       "# or correct it. Other keys: etcd-group, profile, requirements.", "clusters:",
     ]

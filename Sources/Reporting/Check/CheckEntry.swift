@@ -16,6 +16,8 @@ struct CheckEntry {
   let place: String
   /// The ranges to underline, primary first.
   let marks: [Snippet.Mark]
+  /// The lines that cause the finding; empty if that is only `span`.
+  var causes: [Span] = []
 
   /// `path:line:column: severity[rule] message`.
   var line: String { Visible.text("\(place): \(severity.rawValue)[\(rule)] \(message)") }
@@ -30,7 +32,7 @@ extension CheckReport {
           severity: finding.severity, rule: finding.rule, message: finding.message,
           notes: finding.notes, help: finding.help, fixes: finding.fixes,
           path: files.file(finding.span.file)?.path ?? "", span: finding.span,
-          place: files.place(finding.span), marks: finding.marks)
+          place: files.place(finding.span), marks: finding.marks, causes: finding.causes)
       }
   }
 }

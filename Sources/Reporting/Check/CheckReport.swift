@@ -19,6 +19,9 @@ package struct CheckReport {
   /// The suppressed findings, which are excluded from all counts.
   package var suppressed: [Suppressed]
 
+  /// The number of requirements that were neither confirmed nor refuted.
+  package var unprovenCount = 0
+
   /// Notices for standard error.
   package var notices: [String] = []
 
@@ -120,6 +123,7 @@ package struct ClusterReport: Sendable {
   package let summary: Summary
   package let conditions: [Condition]
   let cluster: Cluster
+  let rules: RuleCheck?
   /// Whether a search could add a fix to the summary.
   let mayHaveFix: Bool
 
@@ -131,8 +135,10 @@ package struct ClusterReport: Sendable {
     summary = assessment.summaryWithoutFix
     conditions = cluster.conditions
     self.cluster = cluster
+    rules = assessment.rules
     mayHaveFix =
-      summary.standing == .fatal || summary.standing == .open && assessment.isStandaloneServer
+      summary.overallStanding == .fatal
+      || summary.standing == .open && assessment.isStandaloneServer
   }
 
   /// The name that earlier releases gave the cluster, if it differs.
@@ -153,8 +159,8 @@ extension CheckReport {
     return clusters.map { report in
       var summary = report.summary
       if report.mayHaveFix, fixes < Self.maxFixes {
-        summary.fix = Assessment(report.cluster).smallestFix
-        if summary.standing == .fatal { fixes += 1 }
+        summary.fix = Assessment(report.cluster, rules: report.rules).smallestFix
+        if summary.overallStanding == .fatal { fixes += 1 }
       }
       return (report, summary)
     }

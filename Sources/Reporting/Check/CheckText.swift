@@ -45,7 +45,7 @@ package enum CheckText {
     guard report.problems.isEmpty else {
       return "\(theme.paint("could not check", .error)): \(counts)\n"
     }
-    let accepted = report.suppressed.isEmpty ? "" : ", \(report.suppressed.count) suppressed"
+    let accepted = caveats(report)
     if let failOn = ending.failOn, report.findings.contains(where: { $0.severity >= failOn }) {
       return "\(theme.paint("failed", .error)): \(counts)\(accepted)\n"
     }
@@ -102,6 +102,13 @@ package enum CheckText {
       let lead = index == 0 ? "\(theme.paint(label, labelRole)): " : Terminal.padded("", indent)
       return lead + theme.paint(line, textRole)
     }
+  }
+
+  /// `, 1 requirement not proven, 2 suppressed`, or nothing.
+  static func caveats(_ report: CheckReport) -> String {
+    let unproven = ", \(Wording.counted(report.unprovenCount, "requirement")) not proven"
+    return (report.unprovenCount == 0 ? "" : unproven)
+      + (report.suppressed.isEmpty ? "" : ", \(report.suppressed.count) suppressed")
   }
 
   /// `1 error, 2 warnings in 3 files`, or `no findings in 1 file`.

@@ -31,6 +31,7 @@ package enum DiffJSON {
           $0.key("after", Summary.form, "The new summary.") { $0.after }
         }
       ) { $0 }
+      $0.key("reasons", .texts, "The reasons that new suppressions give.") { $0.reasons }
       $0.key("facts", .list(of: fact), "The metrics that changed.") { $0.facts }
       $0.key(
         "findings",

@@ -76,12 +76,15 @@ package struct DiffReport {
     package let gone: [LocatedFinding]
     /// New findings that are suppressed or in the baseline.
     package let suppressed: [LocatedFinding]
+    /// The reasons that the change gives for what it suppresses or accepts.
+    package let reasons: [String]
 
     package init(
       name: String, change: Change, before: Summary?, after: Summary?, isSummaryChanged: Bool,
       facts: [Fact], newFindings: [LocatedFinding], gone: [LocatedFinding],
-      suppressed: [LocatedFinding] = []
+      suppressed: [LocatedFinding] = [], reasons: [String] = []
     ) {
+      self.reasons = reasons
       self.name = name
       self.change = change
       self.before = before
@@ -100,7 +103,10 @@ package struct DiffReport {
       old?.fix = nil
       old?.next = []
       return [("before", old), ("after", after)].compactMap { side, summary in
-        summary.map { (side, $0) }
+        // The findings list the unmet requirements.
+        guard var summary else { return nil }
+        summary.unmet = []
+        return (side, summary)
       }
     }
 
@@ -176,8 +182,15 @@ package struct DiffReport {
   /// How to accept a deliberate regression; `nil` if there is none to accept.
   var help: String? {
     guard entries.contains(where: { $0.facts.contains(where: \.isRegression) }) else { return nil }
-    return entries.contains { $0.newFindings.contains { $0.severity >= .warning } }
-      ? "If this is deliberate, suppress the new findings: `haplan check --add-ignore`."
-      : "If this is deliberate, add `# haplan: ignore[regression] REASON` to the cluster's config."
+    let rules = entries.flatMap(\.newFindings).filter { $0.severity >= .warning }.map(\.rule)
+    if rules.contains("requirement-unmet") {
+      return "A requirement is no longer met. Undo the change, or agree on another requirement."
+    }
+    guard rules.isEmpty else {
+      return "If this is deliberate, suppress the new findings: `haplan check --add-ignore`."
+    }
+    let isRemoval = entries.contains { $0.change == .removed && $0.isWorse }
+    return "If this is deliberate, add `# haplan: ignore[regression] REASON` to "
+      + (isRemoval ? ".haplan.yaml." : "the cluster's config.")
   }
 }

@@ -36,6 +36,7 @@ package enum DiffText {
     for findingLine in entry.suppressed {
       add("new", .note, "\(self.findingLine(findingLine)) (suppressed)")
     }
+    for reason in entry.reasons { add("reason", .note, reason) }
     for findingLine in entry.gone { add("gone", .fix, self.findingLine(findingLine)) }
     return lines
   }

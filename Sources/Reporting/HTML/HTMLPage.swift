@@ -71,7 +71,7 @@ enum HTMLPage {
     .required{margin-top:20px}
     .summary{display:grid;grid-template-columns:max-content minmax(0,1fr);gap:6px 16px;
       margin:16px 0 0;padding:12px 16px;border-left:4px solid var(--up);background:var(--band)}
-    .summary dt{font-weight:700}.summary dd{margin:0}
+    .summary dt{font-weight:700}.summary dd{margin:0;grid-column:-2}
     figure{margin:28px 0 0}figure svg{display:block;width:100%;height:auto}
     .narrow{display:none!important}.made{margin:12px 0 0;font-size:14px;color:var(--soft)}
     h2,.part{margin:40px 0 8px;font-size:20px;line-height:26px}

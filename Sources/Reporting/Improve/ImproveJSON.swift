@@ -15,6 +15,9 @@ package enum ImproveJSON {
       $0.key("name", .text, "The cluster name.") { $0.assessment.cluster.name }
       $0.key("verdict", .text, "The current summary headline.") { $0.assessment.verdict }
       $0.key("summary", Summary.form) { $0.assessment.summary }
+      $0.key("requirements", .requirementResults, "The stated requirements, before any change.") {
+        RequirementResult.all(of: $0.assessment)
+      }
       $0.key("asked", .texts, "The requirements that are not met yet.") { $0.asked }
       $0.key("promised", .boolean, "Whether the requirements come from the cluster's own config.") {
         $0.improvement?.goals.isRequirement ?? false
@@ -98,7 +101,8 @@ extension ImproveReport.Entry {
 extension TopologyChange {
   fileprivate static let actions = [
     "start-programs", "house-members", "add-members", "complete-backends", "mend-balancers",
-    "hold-on-each-master", "list-members", "ask-own-servers", "share-endpoint", "promote-members",
+    "hold-on-each-master", "list-members", "ask-own-servers", "share-endpoint", "lease-locally",
+    "promote-members",
     "forget-member", "place", "move", "add", "remove",
   ]
 

@@ -7,7 +7,7 @@ package enum ImproveText {
   package static func render(_ report: ImproveReport, on terminal: Terminal) -> [UInt8] {
     let blocks = report.clusters.map { entry in
       (headingLines(entry, terminal) + [""] + startupNote(entry, terminal)
-        + body(entry, report.files, terminal))
+        + body(entry, report.files, terminal) + settings(entry, terminal))
         .joined(separator: "\n") + "\n"
     }
     return Array(blocks.joined(separator: "\n").utf8)
@@ -30,17 +30,41 @@ package enum ImproveText {
   ) -> [String] {
     switch entry.answer {
     case .kept(let placementAdvice):
-      let asked = entry.asked.isEmpty ? "" : " (\(Wording.listed(entry.asked)))"
-      let changes = entry.assessment.onceStarted == nil ? "No changes" : "No other changes"
-      let isFatal = (entry.assessment.onceStarted ?? entry.assessment).standing == .fatal
-      let rest = isFatal && !entry.asked.isEmpty ? " \(remainingRisk)" : ""
-      return terminal.paragraph("\(changes) needed: all requirements are met\(asked).\(rest)")
+      return terminal.paragraph(unchanged(entry))
         + (placementAdvice.flatMap(Self.placementAdvice).map { terminal.paragraph($0) } ?? [])
     case .impossible(let reason): return terminal.paragraph("Not possible: \(reason)")
     case .unknown(let reason): return terminal.paragraph("Cannot suggest changes: \(reason)")
     case .change(let improvement, let best, let next):
       return change(entry, improvement, best, files, terminal)
         + (next.map { self.next($0, improvement, terminal) } ?? [])
+    }
+  }
+
+  /// Says that no machine has to change, and claims no more than the requirements' results show.
+  private static func unchanged(_ entry: ImproveReport.Entry) -> String {
+    let assessment = entry.assessment.onceStarted ?? entry.assessment
+    let changes = entry.assessment.onceStarted == nil ? "No changes" : "No other changes"
+    guard entry.asked.isEmpty else {
+      return "\(changes) needed to survive \(ImprovementWording.loss(of: entry.asked))."
+        + (assessment.standing == .fatal ? " \(remainingRisk)" : "")
+    }
+    return assessment.requirements.allSatisfy { $0.status == .met }
+      ? "\(changes) needed: all requirements are met." : "\(changes) of topology are needed."
+  }
+
+  /// Returns a paragraph for each requirement that the changes of topology leave open.
+  private static func settings(_ entry: ImproveReport.Entry, _ terminal: Terminal) -> [String] {
+    let assessment = entry.assessment
+    var after = assessment.onceStarted ?? assessment
+    switch entry.answer {
+    case .change(_, let best, _): after = Assessment(best.cluster, rules: assessment.rules)
+    case .kept: break
+    case .impossible, .unknown: return []
+    }
+    return after.requirements.filter { $0.status != .met }.flatMap { outcome in
+      let result = RequirementResult(outcome, of: after)
+      let remedy = after.remedy(for: outcome).map { " To meet it, \($0.text)." } ?? ""
+      return terminal.paragraph("Still \(result.status.word): \(result.line).\(remedy)")
     }
   }
 

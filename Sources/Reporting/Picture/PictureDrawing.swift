@@ -44,7 +44,7 @@ struct PictureDrawing {
   private mutating func drawTitle() {
     let (left, right) = (frame.left, frame.right)
     let (tone, mark, ink): (String, PictureCanvas.Mark, String) =
-      switch model.summary.standing {
+      switch model.summary.overallStanding {
       case .fatal: ("hp-bad", .cross, "hp-onmark")
       case .open: ("hp-soft", .question, "hp-papermark")
       case .sound: ("hp-up", .tick, "hp-papermark")
@@ -64,7 +64,7 @@ struct PictureDrawing {
       x, y, measure.wrapped(model.summary.headline.sentence, room), measure,
       model.summary.standing == .fatal ? "hp-bad" : "hp-ink")
     let indent = (model.summary.lines.map { TextMeasure.bold.width($0.label) }.max() ?? 0) + 12
-    for line in model.summary.lines {
+    for line in model.summary.columnLines {
       y += 21
       bands.text(x, y, line.label, .bold, "hp-soft")
       let text = TextMeasure.plain.wrapped(line.text, room - indent)

@@ -44,7 +44,7 @@ package struct StatusReport {
   package func text(on terminal: Terminal) -> [UInt8] {
     let summaries = clusters.map { (assessment: $0, summary: $0.statusSummary) }
     func isWell(_ summary: Summary) -> Bool {
-      summary.now == Assessment.everythingIsUp && summary.standing != .fatal
+      summary.now == Assessment.everythingIsUp && summary.overallStanding != .fatal
     }
     let well = summaries.filter { isWell($0.summary) }.map(\.assessment.cluster.name)
     let isMany = well.count > 1 && previousReport == nil
@@ -128,7 +128,8 @@ extension Assessment {
     let standing: VerdictLevel =
       isAtRisk ? .fatal : !isProven && design.standing == .sound ? .open : design.standing
     return Summary(
-      standing: standing, headline: headline ?? design.headline, source: design.source,
+      standing: standing, headline: headline ?? design.headline, unmet: design.unmet,
+      errors: design.errors, source: design.source,
       now: headline == nil ? trouble ?? (failedWebhooks.isEmpty ? calm : nil) : nil,
       onceFixed: headline != nil && isSurvivable ? design.headline : design.onceFixed,
       hypothetical: design.hypothetical,

@@ -80,9 +80,10 @@ extension Cluster {
   /// The step that confirms or corrects a guessed count; `nil` if it was not guessed.
   var confirmationStep: String? {
     stated.countSource.map { source in
-      let isGroup = source.subject?.hasPrefix("group ") == true
-      return
-        "to confirm, set `\(isGroup ? "control-plane-group" : "control-planes")` in .haplan.yaml"
+      // The key cannot select a group of an inventory that is quoted on a page.
+      let isGroup = source.subject?.hasPrefix("group ") == true && !source.location.contains(".md:")
+      return "to confirm, "
+        + MissingFactHints.declare(isGroup ? "`control-plane-group`" : "`control-planes`")
     }
   }
 
@@ -94,7 +95,7 @@ extension Cluster {
   }
 
   private var declareCountStep: String {
-    canDeclareInConfig ? ", or set `control-planes` in .haplan.yaml" : ""
+    canDeclareInConfig ? ", or \(MissingFactHints.declare("`control-planes`"))" : ""
   }
 
   /// The command output that lists all control-plane nodes.

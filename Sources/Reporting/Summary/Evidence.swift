@@ -1,5 +1,6 @@
 internal import ClusterModel
 internal import FaultTolerance
+internal import Rules
 internal import Syntax
 
 /// The assumptions and missing facts behind a headline, and the steps that would resolve them.
@@ -14,7 +15,7 @@ struct Evidence {
 
   /// A summary lists at most this many of the gaps that readers report; `table` lists them all.
   private static let maxMissingFacts = 3
-  private static let maxSteps = 2
+  private static let maxSteps = 3
 
   /// The most useful steps first.
   var next: [String] { Array(steps.uniqued.prefix(Self.maxSteps)) }
@@ -28,8 +29,12 @@ struct Evidence {
       assumed = ["this server keeps its state in SQLite, as no other datastore is configured"]
       return
     }
+    if cluster.stated.isStarter { steps.append("edit the spec to match your control plane") }
     addCounts()
     addUnresolvedInputs()
+    if let release = cluster.uncoveredRelease, cluster.flagSets.contains(where: { !$0.isBuiltIn }) {
+      unknown.append("the flags that \(release.name) accepts (haplan covers \(release.covered))")
+    }
     // The remaining facts qualify a claim of survival, so they matter only if there is one.
     let working = assessment.onceStarted ?? assessment
     guard cluster.isControlPlaneComplete, let tolerance = working.machineTolerance else {
@@ -42,6 +47,14 @@ struct Evidence {
     addDatastore()
     addClientAccess(working)
     addDomains(working)
+    assumed += working.enclosingDomains.map {
+      "\(Wording.nameWithType($0)) stays up; it holds the whole control plane"
+    }
+    let unplaced = working.unplacedDependencies.map(\.name)
+    guard !unplaced.isEmpty else { return }
+    unknown.append("where \(Wording.few(unplaced)) \(unplaced.count == 1 ? "runs" : "run")")
+    steps.append(
+      "set `nodes` or `domains` for \(Wording.few(unplaced)) under `dependencies` in a haplan spec")
   }
 
   private mutating func addStep(for gap: MissingFact?) {
@@ -119,10 +132,8 @@ struct Evidence {
   }
 
   private var clientAccessStep: String {
-    if cluster.endpoint == nil {
-      return "add the load balancer's config, or set `endpoint` in .haplan.yaml"
-    }
-    return "add the load balancer's config to the cluster's `paths` in .haplan.yaml"
+    "add the load balancer's config, or "
+      + MissingFactHints.declare("`load-balancers`")
   }
 
   /// A zone map places only the control-plane nodes, so other machines need a spec.
@@ -131,7 +142,7 @@ struct Evidence {
       cluster.canDeclareInConfig && cluster.nodes.allSatisfy(\.isControlPlane)
       && cluster.balancers.allSatisfy { $0.node != nil || $0.kind == .nodeLocal }
     return isEnough
-      ? "set `control-planes` by zone in .haplan.yaml"
+      ? MissingFactHints.declare("`control-planes` by zone, as in `{a: 1, b: 1, c: 1}`,")
       : MissingFactHints.step(toSet: "zone", in: cluster)
   }
 

@@ -1,5 +1,6 @@
 internal import ClusterModel
 package import FaultTolerance
+internal import Syntax
 
 /// The answer for one cluster: a headline with one claim, and the labelled lines that qualify it.
 ///
@@ -13,6 +14,10 @@ package struct Summary: Hashable, Sendable {
 
   package let standing: VerdictLevel
   package let headline: String
+  /// The requirements that are not met.
+  package var unmet: [String] = []
+  /// The rule of each error that `check` reports. The summaries of `check` itself leave this out.
+  package var errors: [String] = []
   /// The origin of the node count, when that is not a declarative format.
   package var source: String?
   /// The components that are unavailable right now.
@@ -30,16 +35,31 @@ package struct Summary: Hashable, Sendable {
   /// The steps that would confirm an assumption or provide a missing fact.
   package var next: [String] = []
 
-  /// The lines below the headline, in reading order.
+  /// The grade for an icon, which is never healthy for a cluster that fails `check`.
+  var overallStanding: VerdictLevel { unmet.isEmpty && errors.isEmpty ? standing : .fatal }
+
+  /// The lines below the headline, in reading order, with one item each.
   package var lines: [Line] {
     func labelled(_ label: String, _ texts: [String?]) -> [Line] {
-      let items = texts.compactMap(\.self)
-      return items.isEmpty ? [] : [Line(label: label, text: items.joined(separator: "; "))]
+      texts.compactMap(\.self).map { Line(label: label, text: $0) }
     }
-    var lines = labelled("Source", [source]) + labelled("Now", [now])
+    let reported =
+      "`haplan check` reports \(Wording.counted(errors.count, "error")): "
+      + Wording.few(errors.uniqued)
+    var lines = labelled("Not met", unmet) + labelled("Errors", errors.isEmpty ? [] : [reported])
+    lines += labelled("Source", [source]) + labelled("Now", [now])
     lines += labelled("Once fixed", [onceFixed]) + [hypothetical].compactMap(\.self)
     lines += labelled("Assumed", assumed) + labelled("Unknown", unknown)
     return lines + labelled("Fix", [fix]) + labelled("Next", next)
+  }
+
+  /// The lines for a layout in two columns, where only the first item has the label.
+  var columnLines: [Line] {
+    let lines = lines
+    return lines.indices.map {
+      $0 > 0 && lines[$0 - 1].label == lines[$0].label
+        ? Line(label: "", text: lines[$0].text) : lines[$0]
+    }
   }
 }
 
@@ -57,13 +77,19 @@ extension Assessment {
     let headline = claim.headline
     let evidence = Evidence(self, headline: headline)
     // A cluster whose client path is unknown may still have a single point of failure there.
-    let isUnproven = standing == .sound && !coversClientAccess
+    let isUnproven = standing == .sound && (!coversClientAccess || cluster.stated.isStarter)
     return Summary(
       standing: isUnproven ? .open : standing, headline: headline,
-      source: cluster.stated.countSource?.text, now: presentSentence,
+      unmet: RequirementResult.all(of: self).filter { $0.status == .notMet }.map(\.line),
+      errors: rules?.errors ?? [],
+      source: cluster.stated.isStarter
+        ? "the unedited starter spec from `haplan init`, which describes no real cluster"
+        : cluster.stated.countSource?.text, now: presentSentence,
       onceFixed: claim.onceFixed, hypothetical: claim.hypothetical, assumed: evidence.assumed,
       unknown: evidence.unknown,
-      next: standing == .fatal ? [cluster.confirmationStep].compactMap(\.self) : evidence.next)
+      next: MissingFactHints.creatingEntry(
+        for: standing == .fatal ? [cluster.confirmationStep].compactMap(\.self) : evidence.next,
+        of: cluster))
   }
 
   /// The headline of the summary.
@@ -74,8 +100,7 @@ extension Assessment {
     if isStandaloneServer {
       return "start the server with --cluster-init and join two more servers to it"
     }
-    guard standing == .fatal, cluster.nodes.count <= Self.maxMachinesForFix else { return nil }
-    return ChangeSentence.fix(self)
+    return cluster.nodes.count <= Self.maxMachinesForFix ? ChangeSentence.fix(self) : nil
   }
 
   /// The search is too slow for a summary above this size; `improve` has no such limit.

@@ -11,13 +11,13 @@ struct SummaryList {
 
   init(_ entries: [Entry]) {
     self.entries = VerdictLevel.allCases.flatMap { standing in
-      entries.filter { $0.summary.standing == standing }
+      entries.filter { $0.summary.overallStanding == standing }
     }
   }
 
   /// Returns the blocks. Unless `isWhole`, many healthy clusters with one summary share a block.
   func lines(on terminal: Terminal, isWhole: Bool) -> [String] {
-    let healthy = entries.map(\.summary).filter { $0.standing == .sound }
+    let healthy = entries.map(\.summary).filter { $0.overallStanding == .sound }
     let isLong = !isWhole && healthy.count > Self.maxHealthyListed
     var groups = Dictionary(grouping: isLong ? healthy : [], by: \.self).filter { $1.count > 2 }
     let blocks =

@@ -24,7 +24,7 @@ extension Summary {
   func labeledText(indent width: Int, on terminal: Terminal) -> [String] {
     let indent = Terminal.padded("", width)
     let rest = indent + Terminal.padded("", Self.labelWidth)
-    return lines.flatMap { line in
+    return columnLines.flatMap { line in
       let label = Terminal.padded(line.label, Self.labelWidth)
       return terminal.fitted(line.text, first: indent + label, rest: rest)
     }
@@ -42,6 +42,12 @@ extension Summary {
         $0.mark.trimmedEnd
       }
       $0.key("headline", .text, "The main claim about the cluster.") { $0.headline }
+      $0.key("unmet", .texts, "The requirements that are not met.") { $0.unmet }
+      $0.key(
+        "errors", .texts, "The rule of each error that check reports; empty in its own report."
+      ) {
+        $0.errors
+      }
       $0.key("source", .text, "The origin of a node count that is not declared.") { $0.source }
       $0.key("now", .text, "The components that are unavailable right now.") { $0.now }
       $0.key("onceFixed", .text, "The tolerance once every component starts.") { $0.onceFixed }

@@ -1,17 +1,31 @@
 internal import ClusterModel
 internal import FaultTolerance
+internal import Syntax
 
-/// Describes the smallest change that improves fault tolerance.
+/// Puts the verified changes into words.
 enum ChangeSentence {
-  /// Returns the change as one instruction, for the Fix line of a summary.
+  /// Returns the changes as one instruction, for the Fix line of a summary.
   static func fix(_ assessment: Assessment) -> String? {
-    if let remedy = assessment.dependencyRemedy { return remedy }
-    guard let improvement = assessment.improvement else { return nil }
-    guard let best = improvement.best else { return ImprovementWording.limit(of: improvement) }
-    let advice = ImprovementWording(improvement, best).advice
-    guard case .down = assessment.now?.margin, let outages = assessment.cluster.stated.outages
-    else { return assessment.onceStarted == nil ? advice : "fix the errors, then \(advice)" }
-    return "restore \(Wording.listed(assessment.cluster.spoken(outages))), then \(advice)"
+    let settings = assessment.requirements.compactMap(assessment.remedy).map(\.text)
+    let needsAdvice =
+      assessment.standing == .fatal
+      || assessment.requirements.contains { $0.concernsTopology && $0.status == .notMet }
+    let parts = (needsAdvice ? [advice(assessment)].compactMap(\.self) : []) + settings
+    return parts.isEmpty ? nil : parts.joined(separator: "; ")
+  }
+
+  private static func advice(_ assessment: Assessment) -> String? {
+    guard let advice = assessment.advice else {
+      return assessment.improvement.flatMap(ImprovementWording.obstacle)
+    }
+    guard advice.topology != nil else { return advice.text }
+    let cluster = assessment.cluster
+    guard case .down = assessment.now?.margin, let outages = cluster.stated.outages
+    else {
+      return assessment.onceStarted == nil ? advice.text : "fix the errors, then \(advice.text)"
+    }
+    let machines = outages.filter { $0.cause != .cordoned }.map(cluster.machine).uniqued
+    return machines.isEmpty ? advice.text : "restore \(Wording.few(machines)), then \(advice.text)"
   }
 }
 

@@ -21,7 +21,7 @@ package struct FleetSummary {
     /// come first and single-node clusters last, since those are not meant to survive a failure.
     var sortKey: [Int] {
       let cluster = assessment.cluster
-      let isFailing = summary.standing == .fatal || count(.notMet) > 0
+      let isFailing = summary.overallStanding == .fatal
       let isOpen = summary.standing == .open || count(.notProven) > 0
       let isSingle = cluster.isControlPlaneComplete && cluster.controlPlaneNodes.count == 1
       return [
@@ -45,7 +45,8 @@ package struct FleetSummary {
     var cells: [String] {
       [
         name.replacing(" (\(path))", with: ""), path, profile.rawValue, requirementCounts,
-        summary.headline,
+        summary.headline
+          + (summary.errors.isEmpty ? "" : " (\(Wording.counted(summary.errors.count, "error")))"),
       ]
     }
   }

@@ -34,6 +34,20 @@ package enum MissingFactHints {
     }
   }
 
+  /// Returns an instruction to set a key of the cluster's entry in .haplan.yaml.
+  static func declare(_ key: String) -> String { "set \(key) \(inEntry)" }
+
+  private static let inEntry = "under `clusters` in .haplan.yaml"
+
+  /// Returns the steps, with one that creates the cluster's entry before the first that needs it.
+  static func creatingEntry(for steps: [String], of cluster: Cluster) -> [String] {
+    guard cluster.stated.declaration == nil,
+      let first = steps.firstIndex(where: { $0.contains(inEntry) })
+    else { return steps }
+    return steps[..<first] + ["run `haplan init --clusters` to list this cluster in .haplan.yaml"]
+      + steps[first...]
+  }
+
   /// Returns the inputs that place machines in failure domains of one type.
   static func domains(_ level: String, of cluster: Cluster) -> String {
     "`domains.\(level)` in a haplan spec"

@@ -8,6 +8,8 @@ struct ReviewTable {
   let title: String
   /// The summary block, with every step that would confirm one of its lines.
   let summary: Summary
+  /// The grade that takes errors and requirements into account.
+  let standing: VerdictLevel
   let requirements: [RequirementResult]
   /// A sentence on the state after a failure domain is lost.
   let detail: String?
@@ -38,9 +40,11 @@ struct ReviewTable {
     tolerances = evaluated.isPartial ? nil : ToleranceTable(evaluated)
 
     var summary = assessment.summary
-    if summary.standing == .fatal || requirements.contains(where: { $0.status == .notMet }) {
-      summary.fix = summary.fix ?? ChangeSentence.fix(assessment)
-    }
+    summary.fix = summary.fix ?? ChangeSentence.fix(assessment)
+    let isOpen = summary.overallStanding == .sound && requirements.contains { $0.status != .met }
+    standing = isOpen ? .open : summary.overallStanding
+    // The table of requirements comes first, and has these already.
+    summary.unmet = []
     // The summary ends a long list by referring to this page, which lists the rest under Caveats.
     summary.unknown.removeAll { $0.hasSuffix("`haplan table`") }
     summary.next += cluster.conditions.map(\.step)
@@ -60,7 +64,7 @@ struct ReviewTable {
     } else {
       conditions += ReviewFacts.unmentionedDomainCaveats(assessment)
     }
-    summary.next = summary.next.uniqued
+    summary.next = MissingFactHints.creatingEntry(for: summary.next, of: cluster).uniqued
     self.summary = summary
     self.conditions = conditions.map { message, confirmation in
       message + (confirmation.map { " (to confirm, provide \($0))" } ?? "")

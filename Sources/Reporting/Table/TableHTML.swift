@@ -45,7 +45,7 @@ package enum TableHTML {
   /// Returns the list of clusters, worst first, with links to their sections.
   private static func overview(_ tables: [ReviewTable]) -> String {
     let rows = VerdictLevel.allCases.flatMap { standing in
-      tables.enumerated().filter { $0.element.summary.standing == standing }.map { index, table in
+      tables.enumerated().filter { $0.element.standing == standing }.map { index, table in
         "<tr class=\"\(standing.rawValue)\"><td>\(HTMLPage.icon(standing))</td>"
           + "<th scope=\"row\"><a href=\"#c\(index + 1)\">\(HTMLPage.text(table.name))</a>"
           + "<small>\(HTMLPage.text(table.summary.headline))</small></th></tr>"
@@ -67,15 +67,15 @@ package enum TableHTML {
     func headerRow(_ text: String) -> String { "<\(part) class=\"part\">\(text)</\(part)>" }
     var lines = [
       """
-      <header class="\(table.summary.standing.rawValue)">\(HTMLPage.icon(table.summary.standing))
+      <header class="\(table.standing.rawValue)">\(HTMLPage.icon(table.standing))
       <div><p class="about"><b>\(XMLText.escaped(table.name))</b> control plane\
       \(XMLText.escaped(version))</p><\(heading)>\(headline)</\(name)></div></header>
       """
     ]
     if !table.requirements.isEmpty { lines += requirements(table.requirements) }
     if !table.summary.lines.isEmpty {
-      let items = table.summary.lines.map {
-        "<dt>\($0.label)</dt><dd>\(prose($0.text))</dd>"
+      let items = table.summary.columnLines.map {
+        ($0.label.isEmpty ? "" : "<dt>\($0.label)</dt>") + "<dd>\(prose($0.text))</dd>"
       }
       lines.append("<dl class=\"summary\">\(items.joined())</dl>")
     }

@@ -66,7 +66,7 @@ package enum TableText {
         case .notMet: .init(result.status.word, .error)
         case .notProven: .init(result.status.word, .warning)
         }
-      grid.add([status, .init(result.text + (result.detail.map { " (\($0))" } ?? ""))])
+      grid.add([status, .init(result.line)])
     }
     return [heading("REQUIREMENTS", terminal)] + grid.lines
   }

@@ -113,6 +113,7 @@ package enum Catalog {
     LeaderElectRenewNotGreaterThanJitteredRetry.self,
     LeaderElectTooFewRenewAttempts.self,
     ManifestCopyRead.self,
+    NoClusterChecked.self,
     NodeAddressInSharedConfig.self,
     NodeMonitorGraceShort.self,
     PlaceholderLeft.self,

@@ -18,6 +18,8 @@ package struct Finding: Sendable {
   package let span: Span
   package var related: [Violation.Related]
   package var fixes: [FixEdits]
+  /// The lines that cause the finding; empty if that is only `span`.
+  package let causes: [Span]
 
   /// A fix expressed as text edits.
   package struct FixEdits: Sendable, Hashable {
@@ -38,8 +40,9 @@ package struct Finding: Sendable {
     componentTitle: String? = nil,
     flag: String? = nil, label: String?,
     notes: [String], help: String?, cluster: String?, span: Span, related: [Violation.Related],
-    fixes: [FixEdits]
+    fixes: [FixEdits], causes: [Span] = []
   ) {
+    self.causes = causes
     self.rule = rule
     self.category = category
     self.severity = severity

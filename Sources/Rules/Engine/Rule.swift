@@ -13,7 +13,12 @@ extension Rule {
   /// Returns the rule's violations, merging those with the same cause into the first.
   static func mergedViolations(in view: ClusterView) -> [Violation] {
     let found = Self().violations(in: view)
-    return found.isEmpty ? found : found.mergedByCause(usesDqlite: view.cluster.usesDqlite)
+    if found.isEmpty { return found }
+    let merged = found.mergedByCause(usesDqlite: view.cluster.usesDqlite)
+    guard about.usesReleaseTables, let release = view.cluster.uncoveredRelease else {
+      return merged
+    }
+    return merged.map { $0.unconfirmed(for: release) }
   }
 }
 
@@ -45,6 +50,8 @@ package final class ClusterView {
   package let files: [SourceFile]
   /// The files that were passed explicitly rather than found by scanning a directory.
   package let namedFiles: Set<FileID>
+  /// Whether findings get advice that needs a search. Those that only verify advice do not.
+  let offersAdvice: Bool
   /// The leader election settings of each controller manager and scheduler.
   private lazy var elections = cluster.invocations.filter(\.component.electsLeader)
     .map { LeaderElection($0) }
@@ -81,8 +88,9 @@ package final class ClusterView {
 
   package init(
     cluster: Cluster, assessment: Assessment, profile: Profile, files: [SourceFile],
-    namedFiles: Set<FileID>, silentRules: [any Rule.Type] = []
+    namedFiles: Set<FileID>, silentRules: [any Rule.Type] = [], offersAdvice: Bool = true
   ) {
+    self.offersAdvice = offersAdvice
     self.silentRules = silentRules
     self.cluster = cluster
     self.assessment = assessment
@@ -90,6 +98,9 @@ package final class ClusterView {
     self.files = files
     self.namedFiles = namedFiles
   }
+
+  /// The verified changes that remove the cluster's fault, if findings get advice.
+  var advice: Advice? { offersAdvice ? assessment.advice : nil }
 
   /// Runs a rule, and keeps its violations for the rules that depend on it.
   func run(_ rule: any Rule.Type) -> [Violation] {

@@ -77,7 +77,7 @@ package enum RuleEngine {
     entries += mergingListItems(violations, view).compactMap { violation in
       let about = rule.about
       var grade = (violation.grade ?? about.grades.first)?.severity(in: view.profile)
-      if dependsOnGuessedCount(violation, about, view.cluster) {
+      if violation.isUnconfirmed || dependsOnGuessedCount(violation, about, view.cluster) {
         grade = grade.map { min($0, .warning) }
       }
       guard var severity = loudness(about, violation.span.file, grade) else { return nil }
@@ -160,6 +160,6 @@ package enum RuleEngine {
       message: violation.message, componentTitle: violation.componentTitle, flag: violation.flag,
       label: violation.label, notes: violation.notes,
       help: violation.help, cluster: entry.about.category.isAboutFiles ? nil : cluster,
-      span: violation.span, related: violation.related, fixes: fixes)
+      span: violation.span, related: violation.related, fixes: fixes, causes: violation.causes)
   }
 }

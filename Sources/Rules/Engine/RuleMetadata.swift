@@ -56,12 +56,14 @@ package struct RuleMetadata: Sendable {
   package let sources: [String]
   /// The rules whose findings are dropped when this rule reports the same subject.
   package let supersedes: [String]
+  /// Whether the rule looks flags or values up in the tables of the known releases.
+  package let usesReleaseTables: Bool
   /// Builds the examples on demand, because `check` does not need them.
   private let makeExamples: @Sendable () -> [Example]
 
   package init(
     name: String, category: Category, grades: [Grade], summary: String, rationale: String,
-    remedy: String, sources: [String], supersedes: [String] = [],
+    remedy: String, sources: [String], supersedes: [String] = [], usesReleaseTables: Bool = false,
     examples: @autoclosure @escaping @Sendable () -> [Example]
   ) {
     self.name = name
@@ -72,6 +74,7 @@ package struct RuleMetadata: Sendable {
     self.remedy = remedy
     self.sources = sources
     self.supersedes = supersedes
+    self.usesReleaseTables = usesReleaseTables
     makeExamples = examples
   }
 

@@ -24,6 +24,10 @@ package struct Violation: Sendable {
   /// A short label shown under the underlined source range.
   package var label: String?
   package var related: [Related] = []
+  /// The lines that cause the problem, if there are others than `span`. CI annotates them.
+  var causes: [Span] = []
+  /// Whether haplan lacks the facts to be sure, which limits the violation to a warning.
+  var isUnconfirmed = false
   /// Additional details, such as a calculation or the visible symptoms.
   package var notes: [String] = []
   /// An imperative that says how to fix the problem.

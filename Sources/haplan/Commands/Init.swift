@@ -96,11 +96,11 @@ struct Init: ParsableCommand {
     }
     let spec = InitTemplate.spec(in: ".")
     // A blank spec would add a cluster that does not exist.
-    return (spec == nil || spec == InitTemplate.blankSpec ? [] : try self.spec()) + section
+    return (spec == nil || spec == StarterSpec.text ? [] : try self.spec()) + section
   }
 
   private func spec() throws -> [(path: String, text: [UInt8])] {
-    guard let spec = InitTemplate.spec(in: ".") ?? (print ? InitTemplate.blankSpec : nil) else {
+    guard let spec = InitTemplate.spec(in: ".") ?? (print ? StarterSpec.text : nil) else {
       Output.notice("this directory already has config for several clusters; run `haplan check .`")
       throw ExitStatus.done
     }

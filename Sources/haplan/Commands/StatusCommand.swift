@@ -55,7 +55,7 @@ struct Status: ParsableCommand {
     let reading = read(request.options)
     try request.requireInputs(reading)
     let report = StatusReport(
-      reading.clusters.map { Assessment($0) }, queries: queries(request.options.paths, reading),
+      reading.evaluate(reading.clusters), queries: queries(request.options.paths, reading),
       since: earlier)
     let bytes =
       switch output {

@@ -15,7 +15,14 @@ package enum CheckGitHub {
     let all = report.entries
     for severity in [Severity.error, .warning, .note] {
       let entries = all.filter { $0.severity == severity }
-      lines += entries.prefix(maxAnnotationsPerSeverity).map { command($0, report.files, root) }
+      // A pull request shows an annotation next to a changed line, which may be any of the causes.
+      var room = max(0, maxAnnotationsPerSeverity - entries.count)
+      for entry in entries.prefix(maxAnnotationsPerSeverity) {
+        let causes = entry.causes.uniqued { "\($0.file):\(report.files.start(of: $0).line)" }
+        let spans: [Span?] = causes.isEmpty ? [entry.span] : Array(causes.prefix(1 + room))
+        room -= spans.count - 1
+        lines += spans.map { command(entry, at: $0, report.files, root) }
+      }
       hidden += entries.dropFirst(maxAnnotationsPerSeverity).map(\.line)
     }
     if !hidden.isEmpty {
@@ -26,12 +33,13 @@ package enum CheckGitHub {
   }
 
   private static func command(
-    _ entry: CheckEntry, _ files: FileTexts, _ root: SourceRoot
+    _ entry: CheckEntry, at span: Span?, _ files: FileTexts, _ root: SourceRoot
   ) -> String {
     let kind = entry.severity == .note ? "notice" : entry.severity.rawValue
-    let positionProperties = entry.span.map { Self.positionProperties(of: $0, files) } ?? []
+    let path = span.flatMap { files.file($0.file)?.path } ?? entry.path
+    let positionProperties = span.map { Self.positionProperties(of: $0, files) } ?? []
     let properties =
-      ["file=\(escapedProperty(root.relative(entry.path) ?? entry.path))"]
+      ["file=\(escapedProperty(root.relative(path) ?? path))"]
       + positionProperties.map { "\($0)=\($1)" } + ["title=\(escapedProperty(entry.rule))"]
     let message = entry.message + (entry.help.map { "\n\($0)" } ?? "")
     return "::\(kind) \(properties.joined(separator: ","))::\(escapedMessage(message))"

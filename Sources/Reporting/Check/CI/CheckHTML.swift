@@ -12,8 +12,12 @@ package enum CheckHTML {
     var body = "<h1>haplan check</h1>\n<p>\(XMLText.escaped(CheckText.summary(report)))</p>\n"
     if !report.clusters.isEmpty {
       let rows = report.summaries.map { cluster, summary in
+        let hasErrors = report.findings.contains {
+          $0.cluster == cluster.name && $0.severity == .error
+        }
+        let standing = hasErrors ? .fatal : summary.overallStanding
         let lines = [summary.headline] + summary.lines.map { "\($0.label): \($0.text)" }
-        return "<tr class=\"\(summary.standing.rawValue)\"><td>\(HTMLPage.icon(summary.standing))"
+        return "<tr class=\"\(standing.rawValue)\"><td>\(HTMLPage.icon(standing))"
           + "</td><th scope=\"row\">\(HTMLPage.text(cluster.name))"
           + lines.map { "<small>\(HTMLPage.text($0))</small>" }.joined() + "</th></tr>"
       }

@@ -5,13 +5,21 @@ package enum CheckMarkdown {
   /// The report as UTF-8: what each cluster survives, then the findings in a table.
   package static func render(_ report: CheckReport) -> [UInt8] {
     let escaped = TableMarkdown.escaped
-    var lines = ["## haplan: \(CheckText.summary(report))", ""]
+    var lines = ["## haplan: \(CheckText.summary(report))\(CheckText.caveats(report))", ""]
     lines += report.summaries.flatMap { cluster, summary in
-      ["- **\(escaped(cluster.name))**: \(escaped(summary.headline))"]
+      var summary = summary
+      // The table lists unmet requirements, and a risk that was accepted needs no fix.
+      summary.unmet = []
+      if report.suppressed.contains(where: { $0.finding.cluster == cluster.name }),
+        !report.findings.contains(where: { $0.cluster == cluster.name && $0.severity > .note })
+      {
+        summary.fix = nil
+      }
+      return ["- **\(escaped(cluster.name))**: \(escaped(summary.headline))"]
         + summary.markdownItems(indent: "  ")
     }
     if !report.clusters.isEmpty { lines.append("") }
-    let entries = report.entries
+    let entries = report.mergingDuplicates.entries
     if !entries.isEmpty {
       lines += ["| Severity | Rule | Location | Finding |", "|---|---|---|---|"]
       lines += entries.map { entry in
@@ -19,6 +27,14 @@ package enum CheckMarkdown {
         let help = entry.help.map { "<br>" + escaped($0) } ?? ""
         return "| \(severity) | \(entry.rule) | \(escaped(entry.place)) | "
           + "\(escaped(entry.message))\(help) |"
+      }
+      lines.append("")
+    }
+    if !report.suppressed.isEmpty {
+      lines += ["| Suppressed rule | Location | Reason |", "|---|---|---|"]
+      lines += report.suppressed.map { finding, isInSource, reason in
+        let given = reason.isEmpty ? isInSource ? "none given" : "in the baseline" : escaped(reason)
+        return "| \(finding.rule) | \(escaped(report.files.place(finding.span))) | \(given) |"
       }
       lines.append("")
     }

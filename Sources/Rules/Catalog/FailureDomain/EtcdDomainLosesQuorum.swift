@@ -41,6 +41,7 @@ struct EtcdDomainLosesQuorum: Rule {
         ]
         violation.help =
           "run at most \(Words.counted(etcd.tolerance, etcd.memberNoun)) in each \(level)"
+        violation.causes = view.causes(ofLosing: [Element(.domain(level), largestDomain.domain)])
         violation.grade = cluster.requires(level) ? Self.requiredLevelGrade : nil
         return violation
       }

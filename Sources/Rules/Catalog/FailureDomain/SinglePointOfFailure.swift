@@ -29,7 +29,11 @@ struct SinglePointOfFailure: Rule {
 
   func violations(in view: ClusterView) -> [Violation] {
     let (cluster, assessment) = (view.cluster, view.assessment)
-    guard assessment.standing == .fatal else { return [] }
+    guard assessment.standing == .fatal else {
+      // A cloud's zones are always in one region, and that is no mistake.
+      return assessment.enclosingDomains.filter { $0.failureClass != .domain("region") }
+        .compactMap { violation([$0], view) }
+    }
     guard let all = assessment.singlePointsOfFailure(of: .controlPlane) else {
       return outageViolations(view)
     }
@@ -42,8 +46,7 @@ struct SinglePointOfFailure: Rule {
     if !machines.isEmpty { return [violation(machines, view)].compactMap(\.self) }
     return cluster.levels.compactMap { level in
       let total = assessment.elements(of: .domain(level)).count
-      // As in the summary, a single region is not reported if the cluster is spread over zones.
-      guard level == cluster.mainLevel || total > 1 else { return nil }
+      guard level == cluster.mainLevel || level != "region" || total > 1 else { return nil }
       return violation(points.filter { $0.failureClass == .domain(level) }, view)
     }
   }
@@ -82,12 +85,13 @@ struct SinglePointOfFailure: Rule {
       .first
     {
       violation.related = [Violation.Related(cause.failure, at: cause.span)]
-      violation.help = cause.remedy ?? violation.help
+      violation.help = view.advice?.text ?? violation.help
     }
     if balancers != nil {
       violation.notes = ["every load balancer is in \(failureClass.name) \(first.name)"]
       violation.help = "move a load balancer to another \(failureClass.name)"
     }
+    violation.causes = view.causes(ofLosing: [first])
     violation.basis = view.cluster.controlPlaneBasis
     // kind always runs everything on one host.
     violation.concernsDefaultValue = view.cluster.formats.contains(.kind)
@@ -128,11 +132,8 @@ struct SinglePointOfFailure: Rule {
 
   /// Returns whether requirement-unmet reports the loss of one of these points.
   private func isCoveredByRequirement(_ points: [Element], _ view: ClusterView) -> Bool {
-    (view.cluster.stated.requirements?.allFailuresToSurvive ?? []).contains { entry in
-      guard
-        case .fails(let witness) = view.assessment.survives(entry.failures, service: entry.service),
-        witness.count == 1
-      else { return false }
+    view.assessment.requirements.map(\.witness).contains { witness in
+      guard witness.count == 1 else { return false }
       return points.contains { point in
         point == witness[0] || point.failureClass == .machine && point.name == witness[0].name
       }

@@ -1,4 +1,5 @@
 import ClusterModel
+import FaultTolerance
 
 struct TwoZoneControlPlane: Rule {
   private static let requiredLevelGrade = Grade(
@@ -41,6 +42,7 @@ struct TwoZoneControlPlane: Rule {
           of: etcd.title, at: largestDomain.place)
         violation.notes = ["adding members to these \(places.title(2)) will not help"]
         violation.help = "move one etcd member to a third \(level)"
+        violation.causes = view.causes(ofLosing: [Element(.domain(level), largestDomain.domain)])
         violation.grade = cluster.requires(level) ? Self.requiredLevelGrade : nil
         return violation
       }

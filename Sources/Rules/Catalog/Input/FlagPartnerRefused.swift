@@ -16,6 +16,7 @@ struct FlagPartnerRefused: Rule {
       "cmd/kube-controller-manager/app/options/csrsigningcontroller.go: Validate",
       "etcd client/pkg/transport/listener.go: KeyFile and CertFile must both be present",
     ],
+    usesReleaseTables: true,
     examples: [
       .bad(ExampleText.apiServer("oidc-issuer-url: ⟦https://id.example⟧")),
       .bad(ExampleText.apiServer("authorization-mode: \"Node,RBAC,⟦Webhook⟧\"")),

@@ -17,6 +17,7 @@ struct FlagUnknown: Rule {
       "spf13/pflag flag.go: unknown flag", "etcd server/etcdmain/config.go",
       "kubernetes cmd/*/app/options, 1.24 to 1.37; etcd server/embed, 3.4 to 3.7",
     ],
+    usesReleaseTables: true,
     examples: [
       .bad(
         ExampleText.controllerManager("⟦leader-elect-lease-duraton⟧: 30s"),

@@ -26,6 +26,7 @@ struct FlagValueInvalid: Rule {
       "controller-manager options/generic.go: is not in the list of known controllers",
     ],
     supersedes: ["apiserver-count-deprecated"],
+    usesReleaseTables: true,
     examples: [
       .bad(ExampleText.controllerManager("leader-elect-lease-duration: ⟦15⟧"), becomes: "15s"),
       .bad(ExampleText.etcd("heartbeat-interval: ⟦100ms⟧"), becomes: "100"),

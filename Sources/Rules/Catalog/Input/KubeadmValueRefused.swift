@@ -13,6 +13,7 @@ struct KubeadmValueRefused: Rule {
       Use the format given in the finding, then run `kubeadm config validate` to check the whole file.
       """,
     sources: ["kubernetes cmd/kubeadm/app/apis/kubeadm/validation/validation.go"],
+    usesReleaseTables: true,
     examples: [
       .bad(
         ExampleText.kubeadm("controlPlaneEndpoint: ⟦https://api.lan:6443⟧"), file: "kubeadm.yaml",

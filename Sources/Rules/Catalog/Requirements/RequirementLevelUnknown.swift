@@ -91,8 +91,8 @@ struct RequirementLevelUnknown: Rule {
     -> Violation?
   {
     let assessment = view.assessment
-    guard let limit = requirements.unavailability, assessment.status(of: .apiWrite) != .down,
-      assessment.unavailability(of: .apiWrite) == nil
+    guard let limit = requirements.unavailability,
+      assessment.requirements.contains(where: { $0.span == limit.span && $0.status == .notProven })
     else { return nil }
     let assumptions = view.cluster.stated.assumptions
     // Assumptions that could not be parsed are already reported as an input error.

@@ -32,91 +32,103 @@ struct RequirementUnmet: Rule {
     ])
 
   func violations(in view: ClusterView) -> [Violation] {
-    guard let requirements = view.cluster.stated.requirements else { return [] }
-    return requirements.survive.compactMap { survive($0, view) }
-      + [
-        maintenanceViolation(requirements, view), availability(requirements, view),
-        takeover(requirements, view),
-      ].compactMap(\.self) + view.upkeepViolations(isMet: false, "is not met")
-  }
-
-  private func survive(_ entry: Requirements.Survive, _ view: ClusterView) -> Violation? {
-    guard
-      case .fails(let witness) = view.assessment.survives(entry.failures, service: entry.service)
-    else { return nil }
-    let service = entry.service == .controlPlane ? "the control plane" : entry.service.rawValue
-    return violation(
-      "requirement \"\(entry.failures.described)\" is not met: \(failureReason(witness, service))",
-      at: entry.span, witness, view)
-  }
-
-  private func maintenanceViolation(_ requirements: Requirements, _ view: ClusterView) -> Violation?
-  {
-    guard let entry = requirements.duringMaintenance,
-      case .fails(let witness) = view.assessment.duringMaintenance(
-        entry.value, service: .controlPlane)
-    else { return nil }
-    return violation(
-      "requirement \"\(entry.value.described)\" is not met with a node drained: "
-        + failureReason(witness, "the control plane"), at: entry.span, witness, view)
-  }
-
-  private func availability(_ requirements: Requirements, _ view: ClusterView) -> Violation? {
-    guard let limit = requirements.unavailability,
-      let actual = view.assessment.unavailability(of: .apiWrite), actual > limit.value
-    else { return nil }
-    return violation(
-      "availability requirement is not met: estimated api-write downtime is "
-        + "\(minutes(actual * Requirements.minutesPerYear)) min/year "
-        + "(limit: \(minutes(limit.value * Requirements.minutesPerYear)))", at: limit.span,
-      [], view)
-  }
-
-  private func takeover(_ requirements: Requirements, _ view: ClusterView) -> Violation? {
-    guard let limit = requirements.controllerTakeover else { return nil }
-    for component in [Component.controllerManager, .scheduler] {
-      guard let latest = view.assessment.takeover(of: component).latestSeconds,
-        latest > Double(limit.value) / 1e9
-      else { continue }
-      var violation = view.violation(
-        "takeover requirement of \(GoDuration.format(limit.value)) is not met: \(component.program) "
-          + "can take \(seconds(latest)) to fail over", ofRequirementAt: limit.span)
-      violation.help = "shorten --leader-elect-lease-duration on every \(component.program)"
+    view.assessment.requirements.filter { $0.status == .notMet }.map { outcome in
+      var violation = view.violation(message(outcome, view), ofRequirementAt: outcome.span)
+      if outcome.concernsTopology {
+        explainFailures(outcome.witness, in: &violation, view)
+      } else {
+        explainSettings(outcome, in: &violation, view)
+      }
+      // The requirement may be the line that changed, unless it is in a policy.
+      if !violation.causes.isEmpty, view.isOwn(requirementAt: outcome.span) {
+        violation.causes.append(outcome.span)
+      }
       return violation
     }
-    return nil
   }
 
-  private func violation(
-    _ message: String, at span: Span, _ witness: [Element], _ view: ClusterView
-  ) -> Violation {
-    var violation = view.violation(message, ofRequirementAt: span)
+  private func message(_ outcome: RequirementOutcome, _ view: ClusterView) -> String {
+    switch outcome.kind {
+    case .survive(let entry, _):
+      return "requirement \"\(entry.failures.described)\" is not met: "
+        + failureReason(outcome.witness, entry.service, view)
+    case .maintenance(let failures, _):
+      return "requirement \"\(failures.described)\" is not met with a node drained: "
+        + failureReason(outcome.witness, .controlPlane, view)
+    case .availability(let limit, let expected?):
+      return "availability requirement is not met: estimated api-write downtime is "
+        + "\(minutes(expected * Requirements.minutesPerYear)) min/year "
+        + "(limit: \(minutes(limit * Requirements.minutesPerYear)))"
+    case .availability:
+      return "availability requirement is not met: \(failureReason([], .apiWrite, view))"
+    case .takeover(let limit, let latest):
+      let slow = outcome.slowComponents
+      return "takeover requirement of \(GoDuration.format(limit)) is not met: "
+        + "\(Words.listed(slow.map(\.program))) can take "
+        + "\(seconds(slow.compactMap { latest[$0] }.max() ?? 0)) to fail over"
+    case .upkeep(let result):
+      return "requirement \"\(result.key) \(result.limit.value)\" is not met: \(result.detail)"
+    }
+  }
+
+  private func explainSettings(
+    _ outcome: RequirementOutcome, in violation: inout Violation, _ view: ClusterView
+  ) {
+    let slow = outcome.slowComponents
+    let leases = view.electingComponents.filter { slow.contains($0.invocation.component) }
+      .compactMap { $0.place([.lease, .retryPeriod]) }.uniqued
+    violation.related += leases.map { .init("this sets the takeover time", at: $0) }
+    violation.causes = leases
+    if view.offersAdvice, let remedy = view.assessment.remedy(for: outcome) {
+      violation.help = remedy.text
+    } else if case .upkeep(let result) = outcome.kind {
+      violation.help = result.help
+    } else {
+      violation.help = "raise `controllerTakeover`; no safe leader election timings are this short"
+    }
+  }
+
+  private func explainFailures(
+    _ witness: [Element], in violation: inout Violation, _ view: ClusterView
+  ) {
     violation.related += witness.compactMap { element in
       view.cluster.place(of: element).map { .init(spoken([element]), at: $0) }
     }
     let isSeen = [view.cluster.controlPlaneBasis, view.cluster.etcd.basis].contains(.seen)
     violation.dependsOnNodeCount = !witness.isEmpty
     if !witness.isEmpty, isSeen { violation.basis = .seen }
-    guard let improvement = view.assessment.improvement, let best = improvement.best else {
-      let limit = view.assessment.improvement.flatMap(ImprovementWording.limit)
-      violation.help = limit ?? "run `haplan plan` to find a topology that meets the requirement"
-      return violation
+    guard view.offersAdvice else { return }
+    violation.causes = witness.isEmpty ? [] : view.causes(ofLosing: witness)
+    guard let advice = view.advice else {
+      violation.help =
+        view.assessment.improvement.flatMap(ImprovementWording.obstacle)
+        ?? (view.assessment.status(of: .controlPlane) == .down
+          ? "bring the control plane up first"
+          : "run `haplan plan` to find a topology that meets the requirement")
+      return
     }
-    let words = ImprovementWording(improvement, best)
-    violation.help = words.advice
-    violation.related += words.steps.compactMap { step in
+    violation.help = advice.text
+    violation.related += advice.remedies.compactMap { remedy in
+      remedy.dependency.map { .init("\($0.kind.noun) \($0.name)", at: $0.span) }
+    }
+    let steps = advice.topology.map { ImprovementWording($0, $1).steps } ?? []
+    violation.related += steps.compactMap { step in
       step.change.machine?.span.map { .init(step.text, at: $0) }
     }
-    return violation
   }
 
   private func spoken(_ witness: [Element]) -> String {
     witness.map { "\($0.failureClass.name) \($0.name)" }.joined(separator: " plus ")
   }
 
-  private func failureReason(_ witness: [Element], _ service: String) -> String {
-    if witness.isEmpty { return "\(service) is already down with this config" }
-    return "losing \(spoken(witness)) takes \(service) down"
+  private func failureReason(_ witness: [Element], _ service: Service, _ view: ClusterView)
+    -> String
+  {
+    let name = service == .controlPlane ? "the control plane" : service.rawValue
+    if witness.isEmpty { return "\(name) is already down with this config" }
+    let lost = view.assessment.dependencies(stopping: service, afterFailing: witness).prefix(2)
+    let through = lost.map { "\($0.kind.noun) \($0.name)" }
+    return "losing \(spoken(witness)) takes \(Words.listed(through + [name])) down"
   }
 
   /// Formats minutes with at most two decimals.

@@ -32,17 +32,32 @@ struct RequirementUnproven: Rule {
     // requirement-level-unknown reports these.
     let undefined = requirements.uncheckable(
       cluster.levels, hasBalancers: !cluster.balancers.isEmpty)
-    return requirements.allFailuresToSurvive.filter { entry in
-      !undefined.contains { $0.span == entry.span }
+    let open = view.assessment.requirements.filter { outcome in
+      outcome.status == .notProven && !undefined.contains { $0.span == outcome.span }
     }
-    .compactMap { survive($0, view) } + [takeover(requirements, view)].compactMap(\.self)
-      + view.upkeepViolations(isMet: nil, "cannot be proven")
+    return open.compactMap { outcome in
+      switch outcome.kind {
+      case .survive(let entry, .unknown(let reason)): return survive(entry, reason, view)
+      case .maintenance(_, .unknown(let reason)):
+        return requirements.allFailuresToSurvive.last.map { survive($0, reason, view) }
+      case .takeover(let limit, let latest):
+        return takeover(Located(limit, outcome.span), known: latest, view)
+      case .upkeep(let result):
+        var violation = view.violation(
+          "requirement \"\(result.key) \(result.limit.value)\" cannot be proven: \(result.detail)",
+          ofRequirementAt: outcome.span)
+        violation.help = result.help
+        return violation
+      // requirement-level-unknown reports missing failure rates.
+      case .survive, .maintenance, .availability: return nil
+      }
+    }
   }
 
-  private func survive(_ entry: Requirements.Survive, _ view: ClusterView) -> Violation? {
+  private func survive(_ entry: Requirements.Survive, _ reason: String, _ view: ClusterView)
+    -> Violation
+  {
     let assessment = view.assessment
-    guard case .unknown(let reason) = assessment.survives(entry.failures, service: entry.service)
-    else { return nil }
     var (missing, help) = (reason, Self.missingTopologyHelp(view.cluster))
     let level = entry.failures.map(\.className).first { !assessment.unplaced(at: $0).isEmpty }
     if let level, assessment.status(of: entry.service) == .works {
@@ -58,12 +73,11 @@ struct RequirementUnproven: Rule {
     return violation
   }
 
-  private func takeover(_ requirements: Requirements, _ view: ClusterView) -> Violation? {
-    guard let limit = requirements.controllerTakeover,
-      view.assessment.status(of: .controlPlane) != .down,
-      let component = [Component.controllerManager, .scheduler].first(where: {
-        view.assessment.takeover(of: $0).latestSeconds == nil
-      })
+  private func takeover(_ limit: Located<Int64>, known: [Component: Double], _ view: ClusterView)
+    -> Violation?
+  {
+    guard view.assessment.status(of: .controlPlane) != .down,
+      let component = Component.electing.first(where: { known[$0] == nil })
     else { return nil }
     let isAlone =
       view.cluster.isControlPlaneComplete && view.cluster.invocations(of: component).count == 1

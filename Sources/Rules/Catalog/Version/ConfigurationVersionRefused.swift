@@ -22,6 +22,7 @@ struct ConfigurationVersionRefused: Rule {
       "k8s.io/kube-scheduler config, 1.18 to 1.37",
       "k8s.io/apiserver pkg/apis/audit, pkg/apis/apiserver, 1.22 to 1.37",
     ],
+    usesReleaseTables: true,
     examples: [
       .bad(
         """

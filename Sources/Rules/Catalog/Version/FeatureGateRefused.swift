@@ -18,6 +18,7 @@ struct FeatureGateRefused: Rule {
       "component-base featuregate: unrecognized feature gate, cannot set feature gate",
       "kubernetes pkg/features, 1.24 to 1.37",
     ],
+    usesReleaseTables: true,
     examples: [
       .bad(
         ExampleText.apiServer(

@@ -19,6 +19,7 @@ struct FlagNotInVersion: Rule {
       "kubernetes/kubernetes#130162 (--cloud-provider), #115840 (--pod-eviction-timeout)",
       "etcd server/embed/config.go, 3.4 to 3.7; cmd/kubeadm/app/constants for the etcd of kubeadm",
     ],
+    usesReleaseTables: true,
     examples: [
       .bad(ExampleText.apiServer(version: "v1.33.1", "⟦cloud-provider⟧: aws")),
       .bad(

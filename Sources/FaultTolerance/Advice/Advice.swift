@@ -1,0 +1,84 @@
+package import ClusterModel
+internal import Syntax
+
+/// The verified changes that end an outage, meet the requirements on failures, or remove the single
+/// points of failure.
+package struct Advice: Sendable {
+  /// The other changes, which are proposed only if no change of topology is enough.
+  package let remedies: [Remedy]
+  /// The changes to the topology; `nil` if the remedies are enough.
+  package let topology: (improvement: Improvement, option: Improvement.Option)?
+  /// The cluster after all changes.
+  package let cluster: Cluster
+
+  /// The changes as one imperative.
+  package var text: String {
+    ImprovementWording.joined(
+      remedies.map(\.text).uniqued
+        + [topology.map { ImprovementWording($0, $1).advice }]
+        .compactMap(\.self))
+  }
+}
+
+extension Assessment {
+  /// Each remedy is tested for being necessary, which costs a search, up to this number.
+  private static let maxRemediesToMinimize = 6
+
+  /// Computes the value that `advice` caches.
+  func findAdvice() -> Advice? {
+    let lost = dependencies(stopping: .controlPlane).map(Remedy.restore)
+    if !lost.isEmpty {
+      let restored = lost.reduce(cluster) { $1.applied(to: $0) }
+      let result = verifier.evaluate(restored) { $0.dependencies(stopping: .controlPlane).isEmpty }
+      return result == .verified ? Advice(remedies: lost, topology: nil, cluster: restored) : nil
+    }
+    guard let improvement else { return nil }
+    return (onceStarted ?? self).advice(from: improvement)
+  }
+
+  /// Returns the improvement's best option, or else the changes to dependencies that its goals need.
+  package func advice(from improvement: Improvement) -> Advice? {
+    if let best = improvement.best {
+      return Advice(remedies: [], topology: (improvement, best), cluster: best.cluster)
+    }
+    let goals = improvement.goals
+    var all = cluster.dependencies.compactMap { remedy(for: $0, goals) }
+    // A first standby turns an unproven takeover time into one that may be too long.
+    if !improvement.blockingRules.isEmpty,
+      let limit = cluster.stated.requirements?.controllerTakeover,
+      let timings = Self.timings(within: limit.value)
+    {
+      all.append(.retime(Component.electing, timings))
+    }
+    guard var advice = all.isEmpty ? nil : advice(with: all, goals) else { return nil }
+    for remedy in all where all.count <= Self.maxRemediesToMinimize {
+      let others = advice.remedies.filter { $0.dependency?.element != remedy.dependency?.element }
+      if !others.isEmpty, let smaller = self.advice(with: others, goals) { advice = smaller }
+    }
+    return advice
+  }
+
+  private func advice(with remedies: [Remedy], _ goals: ImprovementGoals) -> Advice? {
+    let changed = remedies.reduce(cluster) { $1.applied(to: $0) }
+    if verifier.evaluate(changed, isFixed: { $0.keeps(goals) }) == .verified {
+      return Advice(remedies: remedies, topology: nil, cluster: changed)
+    }
+    let improvement = Improvement(changed, goals, verifier: verifier)
+    return improvement.best.map {
+      Advice(remedies: remedies, topology: (improvement, $0), cluster: $0.cluster)
+    }
+  }
+
+  /// Returns the change after which none of the goals' failures can take a dependency down.
+  private func remedy(for dependency: Dependency, _ goals: ImprovementGoals) -> Remedy? {
+    guard !dependency.replicas.isEmpty, !dependency.dependents.isEmpty else { return nil }
+    guard dependency.kind == .external else {
+      return dependency.remedy == nil ? nil : .decouple(dependency)
+    }
+    let lost = goals.all.map { $0.failures.reduce(0) { $0 + min($1.count, cluster.nodes.count) } }
+    let types = Set(goals.all.flatMap(\.failures).map(\.className))
+    return .replicate(
+      dependency, copies: max(1, lost.max() ?? 1) + 1,
+      levels: cluster.levels.filter(types.contains))
+  }
+}

@@ -1,0 +1,138 @@
+package import ClusterModel
+internal import Syntax
+
+/// A proposed change that leaves the control plane's machines as they are.
+package enum Remedy: Sendable {
+  /// Runs a dependency on several machines, each in its own domain of the given types.
+  case replicate(Dependency, copies: Int, levels: [String])
+  /// Applies a dependency's own `remedy`, after which the control plane no longer needs it.
+  case decouple(Dependency)
+  /// Brings back a dependency that is down.
+  case restore(Dependency)
+  /// Sets the leader election timings of every replica of these components.
+  case retime([Component], LeaseTimings)
+  /// Backs etcd up at this interval in seconds.
+  case backUp(every: Int)
+
+  /// The change as an imperative.
+  package var text: String {
+    switch self {
+    case .replicate(let dependency, let copies, let levels):
+      let apart = levels.isEmpty ? "" : " in different \(Words.listed(levels.map(Words.plural)))"
+      return "run \(dependency.name) on \(copies) machines\(apart)"
+    case .decouple(let dependency): return dependency.remedy ?? "remove \(dependency.name)"
+    case .restore(let dependency):
+      return dependency.recovery ?? dependency.remedy ?? "restore \(dependency.name)"
+    case .retime(let components, let timings):
+      let flags = Self.flags(timings).map { "--\($0)=\($1)" }
+      return "set \(Words.listed(flags)) on every \(Words.listed(components.map(\.program)))"
+    case .backUp(let seconds): return "back up etcd at least every \(Timestamp.duration(seconds))"
+    }
+  }
+
+  /// The dependency that changes, if any.
+  package var dependency: Dependency? {
+    switch self {
+    case .replicate(let dependency, _, _), .decouple(let dependency), .restore(let dependency):
+      dependency
+    case .retime, .backUp: nil
+    }
+  }
+
+  /// Returns the cluster after the change.
+  package func applied(to cluster: Cluster) -> Cluster {
+    var stated = cluster.stated
+    let index = stated.dependencies.firstIndex { $0.element == dependency?.element } ?? 0
+    switch self {
+    case .replicate(let dependency, let copies, let levels):
+      stated.dependencies[index].replicas = (1...copies).map { number in
+        let name = "\(dependency.name)-\(number)"
+        return Dependency.Replica(
+          machine: name,
+          domains: levels.map { FailureDomain(level: $0, names: [name], span: dependency.span) })
+      }
+    case .decouple(let dependency):
+      stated.dependencies.remove(at: index)
+      stated.webhooks.removeAll { dependency.kind == .webhook && $0.name == dependency.name }
+    case .restore: stated.dependencies[index].hasFailed = false
+    case .retime(let components, let timings):
+      return components.reduce(cluster) { Self.setting(Self.flags(timings), of: $1, in: $0) }
+    case .backUp(let seconds):
+      var backup = Backup(at: cluster.anchor)
+      (backup.interval, backup.storage) = (seconds, cluster.backup?.storage)
+      stated.upkeep.declaredBackup = backup
+    }
+    return cluster.with(stated: stated)
+  }
+
+  private static func flags(_ timings: LeaseTimings) -> [(name: String, value: String)] {
+    zip(
+      LeaderElection.Timing.allCases, [timings.lease, timings.renewDeadline, timings.retryPeriod]
+    )
+    .map { ($0.flag, GoDuration.format($1)) }
+  }
+
+  private static func setting(
+    _ values: [(name: String, value: String)], of component: Component, in cluster: Cluster
+  ) -> Cluster {
+    let span = cluster.anchor
+    let flags = values.map {
+      Flag(name: $0, value: .text($1), nameSpan: span, valueSpan: span, entrySpan: span)
+    }
+    let set = FlagSet(
+      component: component, flags: flags, style: .mapping(stringsOnly: false), anchor: span,
+      format: .haplan)
+    func changed(_ invocation: Invocation) -> Invocation {
+      invocation.component == component
+        ? invocation.overridden(by: set, at: cluster.flagSets.count) : invocation
+    }
+    func changed(_ instance: ControllerInstance) -> ControllerInstance {
+      ControllerInstance(
+        name: instance.name, node: instance.node, invocation: changed(instance.invocation),
+        path: instance.path, remoteAPIServer: instance.remoteAPIServer)
+    }
+    return cluster.with(
+      controllerManagers: cluster.controllerManagers.map(changed),
+      schedulers: cluster.schedulers.map(changed), flagSets: cluster.flagSets + [set],
+      invocations: cluster.invocations.map(changed))
+  }
+}
+
+extension Assessment {
+  /// Returns the verified change that meets a requirement on timings or backups; `nil` if there is
+  /// none, or if the requirement is met.
+  package func remedy(for outcome: RequirementOutcome) -> Remedy? {
+    guard outcome.status == .notMet else { return nil }
+    let remedy: Remedy? =
+      switch outcome.kind {
+      case .takeover(let limit, _):
+        Self.timings(within: limit).map { .retime(outcome.slowComponents, $0) }
+      case .upkeep:
+        cluster.stated.requirements?.dataLoss.flatMap {
+          $0.span == outcome.span ? .backUp(every: $0.value) : nil
+        }
+      case .survive, .maintenance, .availability: nil
+      }
+    guard let remedy else { return nil }
+    let result = verifier.evaluate(remedy.applied(to: cluster)) { after in
+      !after.requirements.contains { $0.span == outcome.span && $0.status == .notMet }
+    }
+    return result == .verified ? remedy : nil
+  }
+
+  /// Returns the default timings, or else the longest ones in the same ratio of 15:10:2 whose worst
+  /// case is within the limit. A Lease stores whole seconds.
+  static func timings(within limit: Int64) -> LeaseTimings? {
+    let candidates = (1...15).reversed().lazy.map { (lease: Int64) in
+      let renewDeadline = lease * 2 / 3 * LeaseTimings.second
+      return LeaseTimings(
+        lease: lease * LeaseTimings.second, renewDeadline: renewDeadline,
+        retryPeriod: renewDeadline / 5)
+    }
+    return candidates.first { timings in
+      LeaseTiming(timings).map {
+        $0.latestSeconds(standbyRetry: $0.retrySeconds) <= Double(limit) / 1e9
+      } ?? false
+    }
+  }
+}

@@ -1,0 +1,114 @@
+package import ClusterModel
+package import Syntax
+
+/// One stated requirement, and whether the cluster meets it. Every command reports this value.
+package struct RequirementOutcome: Sendable {
+  package enum Status: String, CaseIterable, Sendable {
+    case met
+    case notMet = "not-met"
+    /// The input is not enough to show that the requirement is met, or that it is not.
+    case notProven = "not-proven"
+  }
+
+  /// The requirement, with the result that decides its status.
+  package enum Kind: Sendable {
+    case survive(Requirements.Survive, Assessment.Survival)
+    /// The failures to survive while a node is drained.
+    case maintenance([Requirements.Failures], Assessment.Survival)
+    /// The fraction of time for which API writes may be down, and the expected one if it is known.
+    case availability(limit: Double, expected: Double?)
+    /// The limit in nanoseconds, and the worst case in seconds of each component that has one.
+    case takeover(limit: Int64, latest: [Component: Double])
+    case upkeep(UpkeepRequirement)
+  }
+
+  package let kind: Kind
+  package let status: Status
+  /// The location that states the requirement.
+  package let span: Span
+
+  /// Whether the result depends on the number and placement of machines.
+  package var concernsTopology: Bool {
+    switch kind {
+    case .survive, .maintenance, .availability: true
+    case .takeover, .upkeep: false
+    }
+  }
+
+  /// The smallest set of failures that breaks the requirement; empty if there is none.
+  package var witness: [Element] {
+    switch kind {
+    case .survive(_, .fails(let witness)), .maintenance(_, .fails(let witness)): witness
+    default: []
+    }
+  }
+
+  /// The components that take longer to fail over than this requirement allows.
+  package var slowComponents: [Component] {
+    guard case .takeover(let limit, let latest) = kind else { return [] }
+    return Component.electing.filter { latest[$0] ?? 0 > Double(limit) / 1e9 }
+  }
+}
+
+extension Component {
+  /// The components that fail over by lease.
+  package static let electing: [Component] = [.controllerManager, .scheduler]
+}
+
+extension Assessment {
+  /// Computes the value that `requirements` caches, in the order of the spec.
+  func findRequirements() -> [RequirementOutcome] {
+    guard let stated = cluster.stated.requirements else { return [] }
+    var outcomes = stated.survive.map { entry in
+      let survival = survives(entry.failures, service: entry.service)
+      return RequirementOutcome(
+        kind: .survive(entry, survival), status: survival.status, span: entry.span)
+    }
+    if let entry = stated.duringMaintenance {
+      let survival = duringMaintenance(entry.value, service: .controlPlane)
+      outcomes.append(
+        .init(kind: .maintenance(entry.value, survival), status: survival.status, span: entry.span))
+    }
+    outcomes += [stated.unavailability.map(outcome), stated.controllerTakeover.map(outcome)]
+      .compactMap(\.self)
+    return outcomes
+      + cluster.upkeepRequirements.map {
+        .init(kind: .upkeep($0), status: .init(isMet: $0.isMet), span: $0.limit.span)
+      }
+  }
+
+  private func outcome(ofUnavailability limit: Located<Double>) -> RequirementOutcome {
+    let status = status(of: .apiWrite)
+    let expected = status == .works ? unavailability(of: .apiWrite) : nil
+    return RequirementOutcome(
+      kind: .availability(limit: limit.value, expected: expected),
+      status: .init(isMet: status == .down ? false : expected.map { $0 <= limit.value }),
+      span: limit.span)
+  }
+
+  private func outcome(ofTakeover limit: Located<Int64>) -> RequirementOutcome {
+    var latest: [Component: Double] = [:]
+    for component in Component.electing {
+      latest[component] = takeover(of: component).latestSeconds
+    }
+    let isSlow = latest.values.contains { $0 > Double(limit.value) / 1e9 }
+    return RequirementOutcome(
+      kind: .takeover(limit: limit.value, latest: latest),
+      status: isSlow ? .notMet : latest.count < Component.electing.count ? .notProven : .met,
+      span: limit.span)
+  }
+}
+
+extension RequirementOutcome.Status {
+  fileprivate init(isMet: Bool?) { self = isMet.map { $0 ? .met : .notMet } ?? .notProven }
+}
+
+extension Assessment.Survival {
+  fileprivate var status: RequirementOutcome.Status {
+    switch self {
+    case .survives: .met
+    case .fails: .notMet
+    case .unknown: .notProven
+    }
+  }
+}

@@ -1,0 +1,46 @@
+package import ClusterModel
+
+/// An assessment's link to the rules, which are defined in a later module.
+package struct RuleCheck: Sendable {
+  /// The rule of each error that `check` reports for the cluster. `check` itself leaves this empty.
+  package var errors: [String] = []
+  /// Returns the rule of each error that `check` would report for a cluster.
+  let run: @Sendable (Assessment) -> [String]
+
+  package init(run: @escaping @Sendable (Assessment) -> [String]) {
+    self.run = run
+  }
+}
+
+/// Evaluates proposed changes to a cluster as `check` would. All advice passes through it.
+package struct ChangeVerifier: Sendable {
+  /// The evaluation of one change.
+  package enum Result: Sendable, Equatable {
+    /// The fault is gone and no error is new.
+    case verified
+    case faultRemains
+    /// The fault is gone, but these rules report errors that they did not report before.
+    case causesErrors([String])
+  }
+
+  private let rules: RuleCheck?
+  /// The number of errors by rule before any change.
+  private let errorsBefore: [String: Int]
+
+  init(_ assessment: Assessment) {
+    rules = assessment.rules
+    errorsBefore = Self.errors(of: assessment)
+  }
+
+  /// Evaluates the changed cluster. `isFixed` returns whether it no longer has the fault.
+  package func evaluate(_ changed: Cluster, isFixed: (Assessment) -> Bool) -> Result {
+    let after = Assessment(changed, rules: rules)
+    guard isFixed(after) else { return .faultRemains }
+    let new = Self.errors(of: after).filter { $1 > errorsBefore[$0] ?? 0 }.keys
+    return new.isEmpty ? .verified : .causesErrors(new.sorted())
+  }
+
+  private static func errors(of assessment: Assessment) -> [String: Int] {
+    Dictionary((assessment.rules?.run(assessment) ?? []).map { ($0, 1) }, uniquingKeysWith: +)
+  }
+}

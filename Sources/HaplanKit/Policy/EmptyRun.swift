@@ -1,0 +1,41 @@
+internal import ClusterModel
+internal import Reporting
+internal import Rules
+internal import Settings
+internal import Syntax
+
+/// Reports a run in which no cluster got a verdict.
+enum EmptyRun {
+  /// Returns the finding, or `nil` if a cluster was checked or the run fails for its input already.
+  static func finding(_ reading: Reading, _ options: Options, _ settings: RuleSettings) -> Finding?
+  {
+    let starter = reading.describedClusters.first
+    guard !options.allowsEmpty, reading.problems.isEmpty,
+      reading.describedClusters.allSatisfy(\.stated.isStarter),
+      let file = starter?.anchor.file ?? reading.inputs.first(where: \.isRecognized)?.file.id
+    else { return nil }
+    let isRequired =
+      !options.survive.isEmpty || reading.fragments.contains { $0.stated.requirements != nil }
+      || reading.configurations.values.contains(where: \.hasRequirements)
+    let about = NoClusterChecked.about
+    let grade = isRequired ? NoClusterChecked.requiredGrade : about.grades[0]
+    guard let severity = settings.severity(of: about, in: file, graded: grade.standard) else {
+      return nil
+    }
+    let reason =
+      starter != nil
+      ? "the starter spec has not been edited"
+      : reading.isUnrendered ? "only templates were found" : "no file describes a whole cluster"
+    let help =
+      starter != nil
+      ? "edit the spec to match your control plane"
+      : "run `haplan init --clusters` to declare the cluster, or write a spec; if no cluster is "
+        + "expected, pass --allow-empty"
+    return Finding(
+      rule: about.name, category: about.category, severity: severity,
+      message:
+        "\(isRequired ? "no requirement was" : "fault tolerance was not") checked: \(reason)",
+      label: nil, notes: [], help: help, cluster: nil, span: Span(file, 0, 0), related: [],
+      fixes: [])
+  }
+}

@@ -1,0 +1,30 @@
+import ClusterModel
+
+/// Metadata only. The pipeline creates this finding, because it concerns the whole run.
+package struct NoClusterChecked: Rule {
+  /// The grade when the run has a requirement that nothing was checked against.
+  package static let requiredGrade = Grade.refused.only("a requirement was stated")
+
+  package static let about = RuleMetadata(
+    name: "no-cluster-checked", category: .input, grades: [.alwaysWarning, requiredGrade],
+    summary: "No cluster got a verdict, so fault tolerance was not checked.",
+    rationale: """
+      Templates, parts of a config and the unedited spec from `haplan init` describe no real \
+      cluster. A CI job that finds nothing else would pass whatever happens to the control plane.
+      """,
+    remedy: """
+      Declare the cluster under `clusters` in .haplan.yaml, render the templates, or write a spec. \
+      If no cluster is expected, pass --allow-empty.
+      """,
+    sources: ["pytest, exit code 5 (no tests were collected)"],
+    examples: [
+      .bad(
+        "⟦⟧apiVersion: kops.k8s.io/v1alpha2\nkind: Cluster\nmetadata:\n  name: {{ .name }}\n",
+        file: "templates/cluster.yaml", beside: ["values.yaml": "name: prod\n"]),
+      .good(ExampleCluster.spec("controlPlane: {count: 3}", "etcd: stacked")),
+    ])
+
+  package init() {}
+
+  package func violations(in view: ClusterView) -> [Violation] { [] }
+}
