@@ -1,4 +1,5 @@
 internal import ClusterModel
+internal import FaultTolerance
 internal import Reporting
 internal import Syntax
 
@@ -45,7 +46,10 @@ struct ComponentFlags {
     of invocation: Invocation, _ cluster: Cluster
   ) -> [(key: String, value: String)] {
     let component = invocation.component
-    let wanted = flagsAffectingTolerance(component)
+    let server = cluster.apiServers.first { $0.name == invocation.machine }
+    // The installer's defaults may give the etcd endpoints that the command line does not show.
+    let isResolved = component == .apiServer && server?.servers.members.isEmpty == false
+    let wanted = isResolved ? [] : flagsAffectingTolerance(component)
     var flags: [(key: String, value: String)] = []
     for flag in invocation.flags where !identifiesMember(flag.name, component) {
       if invocation.hasConfigurationFile, flag.name == "config" || flag.name == "config-file" {
@@ -62,7 +66,7 @@ struct ComponentFlags {
         flags.append((name, unknown))
       }
     }
-    let server = cluster.apiServers.first { $0.name == invocation.machine }
+    if server?.listsNewMember == true { return flags.filter { $0.key != "etcd-servers" } }
     if component == .apiServer, server?.servers.source == .list {
       let endpoints = server?.servers.endpoints.map(\.text.value) ?? []
       flags.append(("etcd-servers", endpoints.joined(separator: ",")))

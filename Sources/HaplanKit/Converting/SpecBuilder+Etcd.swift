@@ -28,7 +28,10 @@ extension SpecBuilder {
 
   /// Returns the stated topology, or else infers it from where the members run.
   private func topology(of etcd: EtcdCluster) -> String {
-    if let stated = etcd.topology?.value { return stated.rawValue }
+    // A spec has at most one stacked member for each control-plane node.
+    let fits =
+      etcd.members.count <= cluster.controlPlaneNodes.count || !cluster.isControlPlaneComplete
+    if let stated = etcd.topology?.value, fits || stated != .stacked { return stated.rawValue }
     let nodes = etcd.members.map { $0.node.map { cluster.nodes[$0].isControlPlane } }
     let isControlPlaneSeen = cluster.isControlPlaneComplete || !cluster.apiServers.isEmpty
     if nodes.contains(false), isControlPlaneSeen {

@@ -1,5 +1,6 @@
 internal import ClusterFormats
 internal import ClusterModel
+internal import FaultTolerance
 internal import Reporting
 internal import Syntax
 
@@ -16,7 +17,10 @@ struct SpecBuilder {
     self.sources = sources
     flags = ComponentFlags(cluster)
     policies = cluster.apiServers.map { server in
-      if case .policy(let policy) = server.servers.source { policy } else { nil }
+      if case .policy(let policy) = server.servers.source { return policy }
+      // A new member has no address yet, so the list cannot be written out.
+      guard server.listsNewMember else { return nil }
+      return server.servers.members.count > 1 ? .all : .local
     }
   }
 
@@ -94,7 +98,8 @@ struct SpecBuilder {
 
   private var controlPlane: JSONValue {
     var map = SpecMap()
-    map.add("endpoint", cluster.endpoint?.value)
+    // A new shared endpoint has no address yet.
+    map.add("endpoint", cluster.stated.isEndpointShared ? nil : cluster.endpoint?.value)
     map.add("runBy", cluster.stated.managedProvider?.value)
     let nodes = cluster.nodes.filter(\.isControlPlane)
     if !nodes.isEmpty {

@@ -17,7 +17,8 @@ struct Convert: ParsableCommand {
         haplan convert --merge kops.yaml haproxy.cfg --output-file cluster.yaml
         haplan convert -o json kubeadm.yaml
 
-      Each cluster becomes one YAML document. Use --merge to combine all inputs into one cluster.
+      Each cluster becomes one YAML document. Use --merge to combine all inputs into one cluster. \
+      Facts that a spec cannot hold are listed on standard error.
       """)
 
   @Option(name: .output, help: "Output format.")
@@ -42,6 +43,11 @@ struct Convert: ParsableCommand {
         throw ExitStatus.impossible
       }
       try Output.deliver(bytes, to: request.outputFile)
+    }
+    if !request.isQuiet {
+      for notice in ConversionLosses.notices(reading, converted: Converting.yaml(reading)) {
+        Output.notice(notice)
+      }
     }
     try Output.exitOnProblems(of: reading)
   }

@@ -1,0 +1,90 @@
+internal import ClusterModel
+internal import Discovery
+internal import FaultTolerance
+internal import Reporting
+internal import Rules
+internal import Settings
+internal import Syntax
+
+/// Finds what a converted spec lacks, by reading it back and evaluating it like the original.
+package enum ConversionLosses {
+  /// Returns one notice for each fact that the specs drop, and for each answer that changes.
+  package static func notices(_ reading: Reading, converted bytes: [UInt8]) -> [String] {
+    var (list, options) = (InputList(), Options())
+    options.configuration = .none
+    (options.jobs, options.asOf) = (reading.options.jobs, reading.options.asOf)
+    let file = SourceFile(id: FileID(0), path: "cluster.yaml", bytes: bytes)
+    list.inputs = [.init(file: file, origin: .named)]
+    let converted = Reading.read(list, options: options, isClosed: true)
+    let specs = converted.clusters.sorted { $0.anchor < $1.anchor }
+    guard specs.count == reading.clusters.count else { return [] }
+    let (old, new) = (Side(reading), Side(converted))
+    return zip(reading.clusters, specs).flatMap { cluster, spec -> [String] in
+      let (before, after) = (old.assessment(of: cluster), new.assessment(of: spec))
+      let kept = new.rules(of: spec)
+      let rules = old.rules(of: cluster).filter { rule, severity in
+        kept[rule].map { $0 < severity } ?? true
+      }.keys.sorted()
+      let (summary, changed) = (before.summary, after.summary)
+      let lines =
+        dropped(before, after, rules: rules).map { "the spec drops \($0)" }
+        + differences(summary, changed)
+      return lines.map { "\(cluster.name): \($0)" }
+    }
+  }
+
+  /// The original inputs or the converted specs, with their findings.
+  private struct Side {
+    private let check: RuleCheck
+    private let findings: [String?: [Finding]]
+
+    init(_ reading: Reading) {
+      check = reading.ruleCheck(RuleSettings(reading.options, reading))
+      let report = Checking.report(of: reading, options: reading.options, isComplete: false)
+      findings = Dictionary(grouping: report.findings.filter { $0.severity > .note }, by: \.cluster)
+    }
+
+    func assessment(of cluster: Cluster) -> Assessment { Assessment(cluster, rules: check) }
+
+    /// Returns the highest severity of each rule's findings for a cluster.
+    func rules(of cluster: Cluster) -> [String: Severity] {
+      let ofFiles = (findings[nil] ?? []).filter { cluster.files.contains($0.span.file) }
+      let all = (findings[cluster.name] ?? []) + ofFiles
+      return Dictionary(all.map { ($0.rule, $0.severity) }, uniquingKeysWith: max)
+    }
+  }
+
+  private static func dropped(_ before: Assessment, _ after: Assessment, rules: [String])
+    -> [String]
+  {
+    let kept = Set(after.cluster.dependencies.map(\.element))
+    let dependencies = before.cluster.dependencies.filter { !kept.contains($0.element) }
+    let candidates: [(isDropped: Bool, fact: String)] = [
+      (before.cluster.stated.outages?.isEmpty == false, "the current outages"),
+      (
+        before.requirements.count > after.requirements.count,
+        "the requirements from .haplan.yaml or --survive"
+      ),
+      (!dependencies.isEmpty, "\(Words.listed(dependencies.map(\.kind.noun).uniqued)) data"),
+      (
+        before.timing(.clientReconnect) != after.timing(.clientReconnect),
+        "the load balancers' health checks and timeouts"
+      ),
+      (!rules.isEmpty, "the settings behind the \(Words.listed(rules)) findings"),
+    ]
+    return candidates.filter(\.isDropped).map(\.fact)
+  }
+
+  /// Returns a sentence for each claim, caveat or fix of the summary that is not preserved.
+  private static func differences(_ before: Summary, _ after: Summary) -> [String] {
+    let caveats = [before.source].compactMap(\.self) + before.assumed + before.unknown
+    let kept = [after.source].compactMap(\.self) + after.assumed + after.unknown
+    func claim(_ summary: Summary) -> String {
+      summary.headline + (summary.onceFixed.map { "; once fixed: \($0)" } ?? "")
+    }
+    return caveats.filter { !kept.contains($0) }.map { "the spec drops the caveat \"\($0)\"" }
+      + (claim(before) == claim(after) ? [] : ["the spec's verdict is \"\(claim(after))\""])
+      + (before.fix == after.fix
+        ? [] : [after.fix.map { "the spec's fix is \"\($0)\"" } ?? "the spec has no fix"])
+  }
+}
