@@ -1,0 +1,89 @@
+import ClusterModel
+import FaultTolerance
+import HaplanKit
+import Reporting
+import Rules
+import Syntax
+import TestSupport
+import Testing
+
+/// After following a `Fix` line or `improve`, `check` no longer finds the fault. The changed cluster
+/// is written as a spec and read again, so that no part of the search takes part in the test.
+@Suite struct AdviceLawTests {
+  private static func asSpec(_ cluster: Cluster, of item: LawCase) throws -> LawCase {
+    let text = Converting.yaml(of: [cluster], in: item.reading.files)
+    return try LawCase(item.name, spec: String(decoding: text, as: UTF8.self))
+  }
+
+  /// Expects that the changed cluster has no error that the original lacks, and returns it.
+  private static func followed(_ changed: Cluster, from item: LawCase) throws -> Assessment? {
+    func errors(_ item: LawCase) -> Set<String> {
+      Set(item.check.findings.filter { $0.severity == .error }.map(\.rule))
+    }
+    let after = try asSpec(changed, of: item)
+    let comment: Comment = "\(item.comment)\nbecame \(after.comment)"
+    #expect(after.cluster != nil, comment)
+    let before = try errors(item).union(errors(asSpec(#require(item.cluster), of: item)))
+    #expect(errors(after).subtracting(before) == [], comment)
+    return after.cluster.map { Assessment($0) }
+  }
+
+  private static func editsCommandLines(_ change: TopologyChange) -> Bool {
+    if case .start = change { true } else { change == .useLocalAPIServers }
+  }
+
+  private static func meets(_ goals: [Requirements.Survive], _ after: Assessment?) -> Bool {
+    goals.allSatisfy { after?.survives($0.failures, service: $0.service) == .survives }
+  }
+
+  @Test(.slow) func `a Fix line removes the fault`() throws {
+    var (topologies, dependencies, settings) = (0, 0, 0)
+    for item in LawCorpus.all {
+      guard let cluster = item.cluster, let before = item.reading.evaluate([cluster]).first,
+        let fix = before.summary.fix
+      else { continue }
+      #expect(!fix.contains(" is down") && !fix.contains("across 1 "), "\(fix)")
+      var changed = cluster
+      let advice = before.advice.flatMap { fix.contains($0.text) ? $0 : nil }
+      let remedies = before.requirements.compactMap(before.remedy)
+      changed = remedies.reduce(advice?.cluster ?? cluster) { $1.applied(to: $0) }
+      // Repairs of a command line are not part of the model. `check --fix` has its own tests.
+      guard advice != nil || !remedies.isEmpty, before.status(of: .controlPlane) == .works,
+        advice?.topology?.option.changes.contains(where: Self.editsCommandLines) != true,
+        let after = try Self.followed(changed, from: item)
+      else { continue }
+      let comment: Comment = "\(fix)\n\(item.comment)"
+      if let advice, let goals = before.improvement?.goals {
+        #expect(Self.meets(goals.unmet, after), comment)
+        if goals.isRequirement {
+          #expect(
+            !after.requirements.contains { $0.concernsTopology && $0.status == .notMet }, comment)
+        }
+        if advice.remedies.isEmpty { topologies += 1 } else { dependencies += 1 }
+      }
+      for (old, new) in zip(before.requirements, after.requirements)
+      where before.remedy(for: old) != nil {
+        #expect(new.status != .notMet, comment)
+        settings += 1
+      }
+    }
+    #expect(topologies >= 150 && dependencies >= 15 && settings >= 15)
+  }
+
+  @Test(.slow) func `the result of improve survives what was asked for`() throws {
+    var count = 0
+    for item in LawCorpus.examples + LawCorpus.random {
+      guard let cluster = item.cluster, let level = cluster.mainLevel, cluster.refused.isEmpty
+      else { continue }
+      let goal = Requirements.Survive(
+        failures: [.init(className: level, count: 1)], service: .controlPlane, span: cluster.anchor)
+      let report = try Improving.report(of: item.reading, surviving: [goal])
+      guard case .change(_, let best, let next)? = report.clusters.first?.answer else { continue }
+      for option in [best, next].compactMap(\.self) {
+        #expect(Self.meets([goal], try Self.followed(option.cluster, from: item)), item.comment)
+        count += 1
+      }
+    }
+    #expect(count >= 60)
+  }
+}

@@ -1,0 +1,80 @@
+import ClusterModel
+import FaultTolerance
+import Foundation
+import HaplanKit
+import Reporting
+import Rules
+import Syntax
+import TestSupport
+import Testing
+
+/// `check`, `table`, `report`, `status` and `improve` agree on whether each requirement is met.
+@Suite struct RequirementLawTests {
+  /// The other inputs have few requirements of their own, so they are read under a policy.
+  private static func underPolicy(_ cases: [LawCase]) throws -> [LawCase] {
+    let policy = "requirements: {survive: [1 machine, 1 zone], controllerTakeover: 20s}\n"
+    return try cases.filter {
+      $0.cluster != nil && !$0.files.contains { $0.path == ".haplan.yaml" }
+    }
+    .map { try LawCase($0.name, $0.files + [(".haplan.yaml", policy)]) }
+  }
+
+  @Test(.slow) func `the commands agree on random specs`() throws {
+    let counts = try Self.check(LawCorpus.random)
+    #expect(counts.met >= 40 && counts.notMet >= 60 && counts.notProven >= 20, "\(counts)")
+  }
+
+  @Test(.slow) func `the commands agree on the examples and recorded cases`() throws {
+    let counts = try Self.check(Self.underPolicy(LawCorpus.examples + LawCorpus.recorded))
+    #expect(counts.met >= 150 && counts.notMet >= 300 && counts.notProven >= 300, "\(counts)")
+  }
+
+  private static func check(_ cases: [LawCase]) throws -> (met: Int, notMet: Int, notProven: Int) {
+    var all: [String] = []
+    for item in cases where item.cluster?.stated.requirements != nil {
+      let (reading, check) = (item.reading, item.check)
+      let table = TableReporter.report(of: reading)
+      let row = try firstCluster(TableJSON.form(table.files).render(table))
+      let statuses = (row["requirements"] as? [[String: Any]] ?? []).map { "\($0["status"] ?? "")" }
+      let (unmet, unproven) = (
+        statuses.count { $0 == "not-met" }, statuses.count { $0 == "not-proven" }
+      )
+      all += statuses
+
+      let findings = (check.findings + check.suppressed.map(\.finding))
+        .filter { $0.cluster == item.cluster?.name }
+      #expect(findings.count { $0.rule == "requirement-unmet" } == unmet, item.comment)
+      #expect(check.unprovenCount >= unproven, item.comment)
+
+      let page = String(decoding: ReportHTML.render(table, check), as: UTF8.self)
+      #expect(page.ranges(of: "</i>not met</td>").count == unmet, item.comment)
+      let fails = check.findings.contains {
+        $0.severity == .error && $0.cluster == item.cluster?.name
+      }
+      if fails || unmet + unproven > 0 {
+        #expect(!page.contains("aria-label=\"healthy\""), item.comment)
+      }
+
+      let status = StatusReport(reading.evaluate(reading.clusters), queries: [])
+      let summary = try firstCluster(StatusReport.form.render(status))["summary"] as? [String: Any]
+      #expect((summary?["unmet"] as? [String])?.count == unmet, item.comment)
+      if fails { #expect((summary?["errors"] as? [String])?.isEmpty == false, item.comment) }
+
+      let improve = try Improving.report(of: reading, surviving: [])
+      let text = String(
+        decoding: ImproveText.render(improve, on: Terminal(width: 900)), as: UTF8.self)
+      if text.contains("No changes needed: all requirements are met") {
+        #expect(unmet + unproven == 0, item.comment)
+      }
+      #expect(text.contains("Not met  ") == (unmet > 0), item.comment)
+    }
+    return (
+      all.count { $0 == "met" }, all.count { $0 == "not-met" }, all.count { $0 == "not-proven" }
+    )
+  }
+
+  private static func firstCluster(_ json: [UInt8]) throws -> [String: Any] {
+    let root = try JSONSerialization.jsonObject(with: Data(json)) as? [String: Any]
+    return try #require((root?["clusters"] as? [[String: Any]])?.first)
+  }
+}
