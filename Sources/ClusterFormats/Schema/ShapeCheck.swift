@@ -8,6 +8,9 @@ package struct ShapeCheck {
   /// The steps from the root to the current node. They are joined only for a message.
   private var path: [Step] = []
 
+  /// The index in `problems` of each unknown key, by its path without list indices.
+  private var unknownKeys: [String: Int] = [:]
+
   private enum Step {
     case key(ObjectShape.Key)
     case entry(DataNode)
@@ -61,14 +64,17 @@ package struct ShapeCheck {
     _ node: DataNode, _ object: ObjectShape, _ depth: Int
   ) {
     guard expectMapping(node, .object(object)) else { return }
+    var intended: Set<String?> = []
     for entry in node.entries {
       if let known = object.keys.first(where: { entry.key.textEquals($0.name) }) {
         compare(entry.value, known.shape, at: .key(known), depth: depth)
       } else if !entry.key.text.hasPrefix("x-"), entry.key.text != "<<" {
-        reportUnknown(entry.key, object)
+        intended.insert(reportUnknown(entry.key, value: entry.value, object))
       }
     }
-    for key in object.keys where key.isRequired && node[key.name] == nil {
+    // A misspelled key is one mistake, not also a missing key.
+    for key in object.keys
+    where key.isRequired && node[key.name] == nil && !intended.contains(key.name) {
       let place = name.isEmpty ? key.name : "\(name).\(key.name)"
       problems.report(
         "\(place) is missing: it must be \(key.shape.description)" + Self.example(of: key),
@@ -169,13 +175,29 @@ package struct ShapeCheck {
     return key.exampleEntry.map { "; for example, `\($0)`" } ?? ""
   }
 
-  private mutating func reportUnknown(_ key: DataNode, _ object: ObjectShape) {
+  /// Reports a key once for all items of a list, and returns the key that was probably meant.
+  private mutating func reportUnknown(_ key: DataNode, value: DataNode, _ object: ObjectShape)
+    -> String?
+  {
     let place = name.isEmpty ? "the document" : name
     let names = object.keys.map(\.name)
     let guess =
       SpecSynonyms.match(key.text, among: names) ?? Spelling.nearest(to: key.text, among: names)
+    let identity = place.filter { !$0.isNumber } + ".\(key.text)"
+    if let first = unknownKeys[identity] {
+      let known = problems[first]
+      problems[first] = InputProblem(
+        known.message, known.span,
+        related: (known.related + [.init("also here", key.span)]).prefix(9).map(\.self))
+      return guess
+    }
+    unknownKeys[identity] = problems.count
     let hint: String
-    if let guess {
+    if guess == "domains", SpecSynonyms.domainTypes.contains(key.text),
+      matches(value, .text(example: ""))
+    {
+      hint = "; did you mean `domains: {\(key.text): \(value.text.prefix(60))}`?"
+    } else if let guess {
       let example = object.key(guess)?.exampleEntry.map { " For example, `\($0)`" } ?? ""
       hint = "; did you mean `\(guess)`?\(example)"
     } else {
@@ -183,6 +205,7 @@ package struct ShapeCheck {
       hint = "; valid keys: \(names.joined(separator: ", "))\(free)"
     }
     problems.append(InputProblem("unknown key `\(key.text)` in \(place)\(hint)", key.span))
+    return guess
   }
 
   /// Whether the shape rejects quoted values.

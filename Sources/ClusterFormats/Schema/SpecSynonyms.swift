@@ -1,12 +1,17 @@
 /// Maps the words that other tools use to the keys and values of haplan's documents.
 enum SpecSynonyms {
+  /// The usual failure-domain types, which belong under `domains`.
+  static let domainTypes: Set<String> = [
+    "zone", "region", "rack", "site", "datacenter", "hypervisor",
+  ]
+
   private static let groups: [(word: String, synonyms: Set<String>)] = [
     ("count", ["replicas", "size", "instances"]),
     ("kind", ["type"]),
     ("topology", ["type", "mode"]),
     ("zones", ["azs", "availabilityzones", "failuredomains"]),
     ("address", ["ip", "host"]),
-    ("domains", ["zone", "az", "rack", "site", "labels"]),
+    ("domains", domainTypes.union(["az", "labels"])),
     ("runs", ["role", "roles", "components"]),
     ("nodes", ["hosts", "machines", "masters"]),
     ("controlPlane", ["masters", "nodes"]),
