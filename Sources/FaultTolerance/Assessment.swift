@@ -44,7 +44,7 @@ package final class Assessment {
   package private(set) lazy var advice = findAdvice()
   /// The result for each stated requirement.
   package private(set) lazy var requirements = findRequirements()
-  package private(set) lazy var verifier = ChangeVerifier(self)
+  private(set) lazy var verifier = ChangeVerifier(self)
 
   /// The assessment with the current outages applied; `nil` if the input has no live state.
   package private(set) lazy var now = cluster.stated.outages.map { outages in

@@ -346,7 +346,9 @@ package struct InputGatherer {
     guard isIgnored(path, isFolder, ignores) else { return false }
     // An ignored directory may be a huge cache.
     var budget = Self.maxIgnoredFilesRead
-    if !PathClassifier.isCertainBackup(PathName.base(path)), containsConfig(path, budget: &budget) {
+    let name = PathName.base(path)
+    let isBackup = !isFolder && name.contains(".") && PathClassifier.isCertainBackup(name)
+    if !isBackup, containsConfig(path, budget: &budget) {
       list.notices.append(
         "skipped \(path): listed in .gitignore; pass the path explicitly to check it")
     }

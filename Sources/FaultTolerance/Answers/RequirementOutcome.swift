@@ -3,6 +3,7 @@ package import Syntax
 
 /// One stated requirement, and whether the cluster meets it. Every command reports this value.
 package struct RequirementOutcome: Sendable {
+  /// Whether the cluster meets the requirement.
   package enum Status: String, CaseIterable, Sendable {
     case met
     case notMet = "not-met"

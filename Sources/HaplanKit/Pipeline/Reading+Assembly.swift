@@ -35,7 +35,11 @@ extension Reading {
       notices.append("ignored \(Notices.list(self.testData)): \(rule.reason) [\(rule.rawValue)]")
     }
     let example = readings.first { reading in
-      reading.origin.root.map { PathClassifier.isInGuide(reading.file.path, below: $0) } == true
+      let isPage =
+        reading.file.name.hasSuffix(".md") && reading.file.name.lowercased() != "readme.md"
+      return reading.origin.root.map {
+        isPage || PathClassifier.isInGuide(reading.file.path, below: $0)
+      } == true
         && !reading.documents.isEmpty
     }
     if let example, readings.allSatisfy({ $0.limit <= .sample || $0.documents.isEmpty }) {

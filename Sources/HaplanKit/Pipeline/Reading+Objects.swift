@@ -46,6 +46,11 @@ extension Reading {
   ) {
     var objects = ClusterObjects()
     for (index, _) in sources { objects.merge(readings[index].objects) }
+    if let problem = objects.webhookLimitProblem, let first = sources.first?.source {
+      (readings[first].isRecognized, readings[first].isUnsupported) = (true, false)
+      readings[first].problems = [problem]
+      return
+    }
     var files: [FileID] = []
     for (index, rule) in sources where readings[index].objects.areRelevant(among: objects) {
       if readings[index].isUnsupported { readings[index].problems = [] }
@@ -76,6 +81,9 @@ extension Reading {
     for index in sources { objects.merge(readings[index].objects) }
     guard let span = objects.webhooks.first?.name.span, let path = file(span.file)?.path else {
       return
+    }
+    if let problem = objects.webhookLimitProblem {
+      return notices.append("skipped the webhooks in \(path): \(problem.message)")
     }
     let part = ClusterFragment(format: .nodeDump, anchor: span, isWhole: false)
     let others = sources.map { readings[$0].file.id }.filter { $0 != span.file }

@@ -46,7 +46,8 @@ package struct Summary: Hashable, Sendable {
     let reported =
       "`haplan check` reports \(Wording.counted(errors.count, "error")): "
       + Wording.few(errors.uniqued)
-    var lines = labelled("Not met", unmet) + labelled("Errors", errors.isEmpty ? [] : [reported])
+    var lines =
+      labelled("Not met", unmet) + labelled("Errors", errors.count > unmet.count ? [reported] : [])
     lines += labelled("Source", [source]) + labelled("Now", [now])
     lines += labelled("Once fixed", [onceFixed]) + [hypothetical].compactMap(\.self)
     lines += labelled("Assumed", assumed) + labelled("Unknown", unknown)

@@ -68,7 +68,9 @@ struct KopsInstanceGroupMultiZone: Rule {
   ) -> [Violation] {
     let byNode = Dictionary(grouping: etcd.members, by: \.node)
     return etcd.members.compactMap { member in
-      guard let node = member.node, let own = byNode[node] else { return nil }
+      // A member that a proposed change adds has no instance group yet.
+      guard let node = member.node, let own = byNode[node], member.statedNode != nil
+      else { return nil }
       let name = member.statedNode?.value ?? cluster.nodes[node].name
       if let violation = invalidGroup(name, member, etcd, cluster) { return violation }
       guard own.count > 1, shared.insert(node).inserted else { return nil }
