@@ -143,12 +143,16 @@ import Testing
     #expect(named.stdout.contains("README.md:8:1: note[etcd-single-member]"), "\(named.stdout)")
   }
 
-  @Test func `a documentation page is read when named`() throws {
+  @Test func `a documentation page is read when named, or if a scan finds nothing else`() throws {
     let folder = try Folder()
     let table = "NAME STATUS ROLES AGE VERSION\nm1 Ready control-plane 4d v1.31.2\n"
     try folder.write("issue.md", "Is this HA?\n\n```\n$ kubectl get nodes\n\(table)```\n")
-    #expect(try Haplan.run(["check", "."], cwd: folder.url).status == 2)
     let named = try Haplan.run(["check", "issue.md"], cwd: folder.url)
+    let scanned = try Haplan.run(["check", "."], cwd: folder.url)
+    #expect(scanned.stdout.contains("m1 would be a single point of failure"), "\(scanned.stdout)")
+    #expect(scanned.stderr.contains("checked examples such as issue.md"))
+    try folder.write("cluster.yaml", Specs.sound)
+    #expect(try !Haplan.run(["check", "."], cwd: folder.url).stdout.contains("m1"))
     #expect(named.stdout.contains("m1 would be a single point of failure"), "\(named.stdout)")
   }
 }

@@ -48,7 +48,9 @@ struct ExampleTests {
   @Test(arguments: fine)
   func `the first good example passes every rule`(_ item: Case) throws {
     let report = try Self.check(item.example.text, of: item.example, profile: nil)
-    #expect(report.findings.filter { $0.severity > .note }.map(\.message) == [])
+    // An example may show only the part of a cluster that its rule is about.
+    let findings = report.findings.filter { $0.severity > .note && $0.rule != "no-cluster-checked" }
+    #expect(findings.map(\.message) == [])
   }
 
   private func expectFix(_ item: Case, _ own: [Finding], _ text: String) throws {

@@ -11,7 +11,7 @@ import Testing
     #expect(result.stderr == "haplan: wrote cluster.yaml\nhaplan: wrote cluster.schema.json\n")
     let check = try Haplan.run(["check", "-o", "json", "."], cwd: folder.url)
     #expect(check.status == 0)
-    #expect(try check.findings().isEmpty)
+    #expect(try check.findings().map { $0["rule"] as? String } == ["no-cluster-checked"])
     #expect(try folder.read("cluster.yaml").hasPrefix("# yaml-language-server: $schema=cluster."))
     try folder.write("cluster.yaml", "mine")
     #expect(try Haplan.run(["init"], cwd: folder.url).status == 2)

@@ -42,7 +42,7 @@ import Testing
     ("1.33", [locked, "emulated-version=1.33"], [true, true]),
     ("1.33", [locked, "emulated-version=${VERSION}"], [false, false]),
     ("1.45", ["feature-gates=AddedAfterThisRelease=true"], [false, false]),
-    ("1.45", ["node-monitor-period=5s"], [true, false]),
+    ("1.45", ["node-monitor-period=5s"], [false, false]),
   ])
   func `feature gates and flags are fixed only if certainly invalid`(
     _ version: String, _ flags: [String], _ expected: [Bool]

@@ -59,7 +59,9 @@ import Testing
     #expect(try names(in: folder) == ["lab", "prod"])
     #expect(try run("init", in: folder).status == 0)
     #expect(try folder.read(".haplan.yaml").contains("The groups are heads (1)"))
-    #expect(try run("check", in: folder).stdout == before)
+    // Only the step that was just taken is gone.
+    let step = /run `haplan init --clusters` to list this cluster in .haplan.yaml\n +/
+    #expect(try run("check", in: folder).stdout == before.replacing(step, with: ""))
   }
 
   @Test func `a cluster takes the value of cluster_name`() throws {

@@ -54,6 +54,8 @@ import Testing
           "summary": {
             "mark": "?",
             "headline": "etcd and the API servers survive the loss of any 1 machine",
+            "unmet": [],
+            "errors": [],
             "source": null,
             "now": null,
             "onceFixed": null,

@@ -36,10 +36,11 @@ import Testing
           + lease: 15s
 
         ? prod: etcd and the API servers survive the loss of any 1 machine
-            Unknown     how clients reach the API (no load balancer or VIP was found);
+            Unknown     how clients reach the API (no load balancer or VIP was found)
                         zones
             Next        provide each load balancer's config, or `loadBalancers` in a
-                        haplan spec; set `domains.zone` on each machine
+                        haplan spec
+                        set `domains.zone` on each machine
 
         failed: 1 error in 1 file
 
