@@ -108,9 +108,7 @@ enum HAProxyValues {
       let word = line.arguments.dropFirst(maxArgumentCounts).first,
       !line.arguments.contains(where: { ValueConstraint.containsPlaceholder($0.text) })
     else { return nil }
-    return InputProblem(
-      "HAProxy rejects the extra argument `\(word.text.prefix(60))`", word.span
-    )
+    return InputProblem("HAProxy rejects an extra argument of `\(line.keyword)`", word.span)
   }
 
   /// Returns the first problem with the values on a proxy's line.

@@ -212,8 +212,8 @@ struct INIInventoryReader {
   /// Reads a host's `name=value`. Returns false if the word is not an assignment.
   private mutating func readVariable(_ word: MappedText, of hosts: [String]) -> Bool {
     guard let equals = word.bytes.firstIndex(of: UInt8(ascii: "=")) else {
-      reportSyntaxError(
-        "expected name=value after the host, found `\(word.string.prefix(60))`", word.span)
+      // The word is not quoted, because it may be the rest of a password with a space.
+      reportSyntaxError("expected name=value after the host", word.span)
       return false
     }
     let name = word.string(0..<equals)

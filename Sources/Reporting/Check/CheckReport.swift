@@ -40,6 +40,7 @@ package struct CheckReport {
     self.version = version
     self.clusters = clusters
     self.findings = Self.sortedByLocation(findings, problems.files).map(problems.files.redacted)
+    problems.files.excerptFilter?.add(self.findings, of: clusters.map(\.cluster))
     self.problems = problems
     self.skipped = skipped.sorted { $0.path.precedes($1.path) }
     self.fileCount = fileCount
@@ -106,6 +107,7 @@ package struct ProblemReport {
           < (right.problem.span?.start ?? 0, right.problem.message)
         : left.path.precedes(right.path)
     }
+    files.excerptFilter = ExcerptFilter(problems: redacted.map(\.problem))
     self.files = files
   }
 

@@ -6,7 +6,7 @@ extension FileTexts {
   /// The secrets of one file.
   struct Secrets {
     let ranges: [Range<Int>]
-    /// The file as excerpts show it.
+    /// The file with its secrets masked.
     let masked: [UInt8]
     var redactor = Redactor()
 
@@ -29,6 +29,13 @@ extension FileTexts {
 
   /// Returns whether a file contains a secret.
   func hasSecrets(_ id: FileID) -> Bool { !secrets(id).ranges.isEmpty }
+
+  /// Returns a line of a file as excerpts show it. See `ExcerptFilter.printable`.
+  func printable(
+    _ line: [UInt8], of id: FileID, marks: [(range: Range<Int>, span: Span?)]
+  ) -> [UInt8] {
+    file(id).flatMap { excerptFilter?.printable(line, of: $0, marks: marks) } ?? line
+  }
 
   /// Returns the finding with its texts masked. Its edits keep the real bytes.
   func redacted(_ finding: Finding) -> Finding {

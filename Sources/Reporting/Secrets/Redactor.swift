@@ -62,10 +62,14 @@ package struct Redactor: Sendable {
     String(decoding: masked(Array(text.utf8), source: .message), as: UTF8.self)
   }
 
-  /// Masks the value of a component's flag.
+  /// Masks the value of a component's flag unless the flag is known to be harmless. An empty name
+  /// stands for a fact that is not a flag.
   package static func value(_ value: String, ofFlag name: String) -> String {
     let bytes = Array(value.utf8)
-    let isSecret = SecretName(Array(name.utf8)[...])?.holdsSecret(bytes[...]) ?? false
+    let isUnknown = !name.isEmpty && !Vocabulary.isHarmless(key: name.utf8)
+    let isSecret =
+      isUnknown && !Vocabulary.isKeyword(bytes)
+      || SecretName(Array(name.utf8)[...])?.holdsSecret(bytes[...]) == true
     let secrets = isSecret ? [bytes.indices] : SecretScanner.ranges(in: bytes, source: .message)
     return secrets.isEmpty ? value : String(decoding: mask(secrets, in: bytes), as: UTF8.self)
   }

@@ -42,7 +42,9 @@ extension SecretScanner {
     } else if sign > closed {
       // keepalived and HAProxy use no sign, and a YAML key may have lost its colon.
       let isUser = before.drop(while: \.isBlank).begins("user ")
-      if isUser || bytes[range].ends("auth_pass") || isFirst && isLastWord(at: sign) {
+      if isUser || ["auth_pass", "insecure-password"].contains(where: bytes[range].ends)
+        || isFirst && isLastWord(at: sign)
+      {
         addValue(at: sign, of: name, notation: .word)
       }
     }

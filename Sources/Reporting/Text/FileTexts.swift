@@ -5,6 +5,8 @@ package final class FileTexts {
   private let files: [SourceFile]
   private var lineMaps: [FileID: LineMap] = [:]
   private var secretsByFile: [FileID: Secrets] = [:]
+  /// Hides the values that haplan does not understand. Every report with excerpts sets it.
+  var excerptFilter: ExcerptFilter?
 
   package init(_ files: [SourceFile]) { self.files = files }
 

@@ -66,9 +66,11 @@ struct FixDiff {
     let secrets = files.secrets(file.id)
     var after: [UInt8] = []
     var offset = region.bytes.lowerBound
+    var inserted: [Range<Int>] = []
     for edit in region.edits {
       let from = max(offset, min(Int(edit.span.start), region.bytes.upperBound))
       after += secrets.masked[offset..<from]
+      inserted.append(after.count..<after.count + edit.replacement.utf8.count)
       after += Array(edit.replacement.utf8)
       offset = max(from, min(Int(edit.span.end), region.bytes.upperBound))
     }
@@ -84,8 +86,20 @@ struct FixDiff {
       new.removeLast()
     }
     if old == [[]] { old = [] }
-    return painted(old, against: new, sign: "-", .error)
-      + painted(new, against: old, sign: "+", .fix)
+    let removed = old.map { printable($0, of: file, edited: region.edits.map(\.span.range)) }
+    let added = new.map { printable($0, of: file, edited: inserted) }
+    return painted(removed, against: added, sign: "-", .error)
+      + painted(added, against: removed, sign: "+", .fix)
+  }
+
+  /// Returns a line as it may be printed. The `edited` ranges are its subjects.
+  private func printable(
+    _ line: ArraySlice<UInt8>, of file: SourceFile, edited: [Range<Int>]
+  ) -> [UInt8] {
+    let ranges = edited.filter { $0.overlaps(line.indices) }.map { range in
+      range.lowerBound - line.startIndex..<range.upperBound - line.startIndex
+    }
+    return files.printable(Array(line), of: file.id, marks: ranges.map { ($0, nil) })
   }
 
   private func painted(
@@ -99,9 +113,9 @@ struct FixDiff {
     }
   }
 
-  private static func split(_ bytes: ArraySlice<UInt8>) -> [[UInt8]] {
+  private static func split(_ bytes: ArraySlice<UInt8>) -> [ArraySlice<UInt8>] {
     bytes.split(separator: UInt8(ascii: "\n"), omittingEmptySubsequences: false).map { line in
-      Array(line.last == UInt8(ascii: "\r") ? line.dropLast() : line)
+      line.last == UInt8(ascii: "\r") ? line.dropLast() : line
     }
   }
 }

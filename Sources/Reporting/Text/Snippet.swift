@@ -13,6 +13,8 @@ struct Snippet {
   private static let maxMarks = 6
   /// Marks in one file share a block if they are at most this many lines apart.
   private static let maxLineDistance = 12
+  /// The most bytes of a long line that are examined on each side of a mark.
+  private static let maxContextBytes = 2000
 
   private let files: FileTexts
   private let theme: Theme
@@ -84,9 +86,11 @@ struct Snippet {
   /// Returns the marked lines. A gap of one line is shown, and a longer one is elided.
   private func block(_ marks: [PlacedMark]) -> [String] {
     guard let file = marks.first?.file else { return [] }
-    var byLine: [Int: [Underline.Mark]] = [:]
+    var byLine: [Int: [(part: Underline.Mark, span: Span)]] = [:]
     for mark in marks {
-      for (line, part) in mark.parts(files) { byLine[line, default: []].append(part) }
+      for (line, part) in mark.parts(files) {
+        byLine[line, default: []].append((part, mark.mark.span))
+      }
     }
     var lines = ["\(gutterPadding)\(bar)"]
     var previous: Int?
@@ -104,20 +108,32 @@ struct Snippet {
 
   /// Returns a source line and its underlines. A line too long to show all of its marks is repeated
   /// for the remaining ones.
-  private func source(_ number: Int, in file: FileID, marks: [Underline.Mark]) -> [String] {
+  private func source(_ number: Int, in file: FileID, marks: [(part: Underline.Mark, span: Span)])
+    -> [String]
+  {
     let range = files.lines(file).range(ofLine: number)
     let bytes = files.secrets(file).masked
-    var rest = marks
+    var rest = marks.map(\.part)
     var lines: [String] = []
     repeat {
       let focus = rest.first { $0.isPrimary } ?? rest.first
+      let center = focus?.range.lowerBound ?? range.lowerBound
+      let window = (center - Self.maxContextBytes..<center + Self.maxContextBytes).clamped(
+        to: range)
+      func shifted(_ range: Range<Int>) -> Range<Int> {
+        range.lowerBound - window.lowerBound..<range.upperBound - window.lowerBound
+      }
+      let text = files.printable(
+        Array(bytes[window]), of: file, marks: marks.map { (shifted($0.part.range), $0.span) })
       let display = DisplayLine(
-        bytes, line: range, focus: focus?.range.lowerBound ?? range.lowerBound,
-        width: availableWidth)
-      let here = rest.filter { display.shows($0.range.lowerBound) || $0 == focus }
+        text, line: text.indices, focus: center - window.lowerBound, width: availableWidth)
+      let here = rest.filter { display.shows(shifted($0.range).lowerBound) || $0 == focus }
+      let underlined = here.map {
+        Underline.Mark(range: shifted($0.range), label: $0.label, isPrimary: $0.isPrimary)
+      }
       rest.removeAll { here.contains($0) }
       lines.append("\(numbered(files.originalLine(number, in: file))) \(display.text)".trimmedEnd)
-      lines += Underline(here, on: display, width: availableWidth).lines(theme, role).map {
+      lines += Underline(underlined, on: display, width: availableWidth).lines(theme, role).map {
         "\(gutterPadding)\(bar) \($0)"
       }
     } while !rest.isEmpty

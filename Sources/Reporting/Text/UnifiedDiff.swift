@@ -1,8 +1,9 @@
 package import Syntax
 
 /// A byte-exact unified diff with three lines of context, for `git apply` and `patch -p1`. A patch
-/// must match its file, so secrets cannot be masked; the context stops before any line that has
-/// one.
+/// must match its file, so nothing in it can be masked. Instead, the context stops before any line
+/// that an excerpt would not show in full. `git apply` requires one line after a change, which is
+/// therefore left out only if it has a recognized secret.
 package struct UnifiedDiff {
   private static let contextLines = 3
 
@@ -17,11 +18,13 @@ package struct UnifiedDiff {
   private let after: [ArraySlice<UInt8>]
   /// The indices of the old lines that have a secret.
   private let secretLineIndices: Set<Int>
+  private let elisionContext: Elision.Context
 
   /// Creates the diff. `name` is the path relative to the repository root.
   package init(name: String, from old: [UInt8], to new: [UInt8]) {
     (before, after) = (Self.lines(of: old), Self.lines(of: new))
     secretLineIndices = Self.linesWithSecrets(in: old)
+    elisionContext = Elision.Context(path: name)
     let changes = LineDiff.changes(from: before, to: after)
     guard !changes.isEmpty else { return }
     let added = Self.linesWithSecrets(in: new)
@@ -57,6 +60,12 @@ package struct UnifiedDiff {
     return lines
   }
 
+  /// Returns whether an old line may be printed as context.
+  private func isPrintable(_ index: Int) -> Bool {
+    let line = Array(before[index].prefix { $0 != UInt8(ascii: "\n") })
+    return !secretLineIndices.contains(index) && Elision.apply(to: line, elisionContext) == line
+  }
+
   private static func header(_ name: String) -> [UInt8] {
     var output = Array("diff --git \(quoted("a/\(name)")) \(quoted("b/\(name)"))\n".utf8)
     output += Array("--- \(quoted("a/\(name)"))\(trailingTab(name))\n".utf8)
@@ -82,7 +91,7 @@ package struct UnifiedDiff {
     for change in changes {
       if let last = groups.last?.last,
         change.old.lowerBound - last.old.upperBound <= 2 * Self.contextLines,
-        !(last.old.upperBound..<change.old.lowerBound).contains(where: secretLineIndices.contains)
+        (last.old.upperBound..<change.old.lowerBound).allSatisfy(isPrintable)
       {
         groups[groups.count - 1].append(change)
       } else {
@@ -95,11 +104,12 @@ package struct UnifiedDiff {
   private mutating func append(_ group: [LineDiff.Change]) {
     guard let first = group.first, let last = group.last else { return }
     let following = (last.old.upperBound..<before.count).prefix(Self.contextLines)
-    let trail = following.prefix { !secretLineIndices.contains($0) }.count
+    let required = following.prefix(1).count { !secretLineIndices.contains($0) }
+    let trail = max(required, following.prefix(while: isPrintable).count)
     // `patch` assumes that a hunk with more leading than trailing context ends the file.
     let preceding = (0..<first.old.lowerBound).suffix(
       trail < following.count ? trail : Self.contextLines)
-    let lead = preceding.reversed().prefix { !secretLineIndices.contains($0) }.count
+    let lead = preceding.reversed().prefix(while: isPrintable).count
     if trail == 0, !following.isEmpty { lacksContext = true }
     let old = (first.old.lowerBound - lead)..<(last.old.upperBound + trail)
     let new = (first.new.lowerBound - lead)..<(last.new.upperBound + trail)

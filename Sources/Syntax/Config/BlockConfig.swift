@@ -136,7 +136,9 @@ private struct BlockReader {
     if dialect == .nginx, let last = words.last, !isInLuaBlock,
       words[0].text.utf8.allSatisfy(\.isNamePart), !Placeholder.isUnknown(words[0].text)
     {
-      problems.report("missing semicolon after `\(last.text.prefix(60))`", last.span)
+      // The last word may be a secret, such as the value of a header.
+      problems.report(
+        "missing semicolon after the `\(words[0].text.prefix(60))` directive", last.span)
     }
     finish(at: words.last?.span ?? place)
     guard frames.count > 1, let frame = frames.popLast() else {

@@ -1,0 +1,305 @@
+internal import Syntax
+
+/// Hides the values on a source line that haplan does not understand.
+///
+/// Keys, flag names and punctuation stay. Any other word is replaced by one asterisk for each byte,
+/// unless it is the subject of the finding, a name that haplan read, or known to be harmless. The
+/// line may be in any format and may have syntax errors, so whatever is ambiguous is hidden.
+struct Elision {
+  /// The facts that make parts of a line printable.
+  struct Context {
+    /// The names and addresses that haplan read from the file, or prints in its findings.
+    var names: Set<ArraySlice<UInt8>> = []
+    /// Whether statements start with a keyword, as in the config of a load balancer.
+    var hasDirectives = false
+    /// The ranges that a finding is about. One that is larger than a value reveals nothing.
+    var subjects: [Range<Int>] = []
+    /// The ranges of input problems, which reveal nothing.
+    var faults: [Range<Int>] = []
+
+    init(path: String) {
+      let name = PathName.base(path)
+      hasDirectives = name.hasSuffix(".cfg") || name.hasSuffix(".conf")
+    }
+  }
+
+  private let line: [UInt8]
+  private let context: Context
+  /// The offset of a syntax error, after which no key vouches for its value.
+  private let understoodEnd: Int
+  private var result: [UInt8]
+  private var offset = 0
+  /// For each open bracket, whether the items in it are harmless; `nil` below a secret's name.
+  private var brackets: [Bool?] = []
+  /// The number of upcoming words that are arguments of a harmless directive.
+  private var harmlessWords = 0
+  private var startsStatement = true
+  /// Whether a short number would be the argument of a keyword, as in `fall 3`.
+  private var followsKeyword = false
+  /// Whether the last `name` was that of a harmless flag, so that its `value` is harmless too.
+  private var namesHarmlessFlag = false
+
+  /// Returns the line as it may be printed. Offsets stay valid, except in a trailing comment.
+  static func apply(to line: [UInt8], _ context: Context) -> [UInt8] {
+    var elision = Elision(line, context)
+    let comment = elision.scan()
+    guard let comment, elision.result[comment...] != line[comment...],
+      (context.subjects + context.faults).allSatisfy({ $0.upperBound <= comment })
+    else { return elision.result }
+    return Array(elision.result[..<comment]) + "# …".utf8
+  }
+
+  private init(_ line: [UInt8], _ context: Context) {
+    self.line = line
+    self.context = context
+    understoodEnd = context.faults.filter { $0.count <= 1 }.map(\.lowerBound).min() ?? .max
+    result = line
+  }
+
+  private subscript(index: Int) -> UInt8 { line.indices.contains(index) ? line[index] : 0x20 }
+
+  private func end(from start: Int, while matches: (UInt8) -> Bool) -> Int {
+    line[min(start, line.count)...].firstIndex { !matches($0) } ?? line.count
+  }
+
+  // MARK: Structure
+
+  /// Scans the line, and returns the start of its comment.
+  private mutating func scan() -> Int? {
+    var comment: Int?
+    if line.starts(with: [0xEF, 0xBB, 0xBF]) { offset = 3 }
+    let name = end(from: 1) { $0.isKeyPart || $0 == UInt8(ascii: ":") }
+    if self[0] == UInt8(ascii: "["), self[name] == UInt8(ascii: "]") { offset = name }
+    while offset < line.count {
+      let byte = line[offset]
+      if byte == UInt8(ascii: "#"), self[offset - 1].isWhitespace {
+        comment = comment ?? offset
+        (offset, harmlessWords, startsStatement) = (offset + 1, 0, false)
+      } else if byte.isSeparator {
+        if byte.isOne(of: "{[") { brackets.append(isBelowSecret ? nil : false) }
+        if byte.isOne(of: "}]") { _ = brackets.popLast() }
+        if byte.isOne(of: "{;") { (startsStatement, harmlessWords) = (comment == nil, 0) }
+        offset += 1
+      } else {
+        if !scanEntry() { scanWord() }
+        startsStatement = false
+      }
+    }
+    return comment
+  }
+
+  private var isBelowSecret: Bool { brackets.last == .some(nil) }
+
+  /// Scans a key or flag and its value. Returns false if there is none at the offset.
+  private mutating func scanEntry() -> Bool {
+    let key = line[offset..<end(from: offset, while: \.isKeyPart)]
+    guard key.contains(where: \.isLetter), !key.looksGenerated || Vocabulary.isHarmless(key: key)
+    else { return false }
+    let closed = end(from: key.endIndex) { $0.isQuote || $0 == .backslash }
+    let sign = end(from: closed, while: \.isBlank)
+    let isFlag = key.begins("--") || key.begins("-") && key.count == 2
+    if self[sign] == UInt8(ascii: "=") {
+      // Base64 ends in equals signs too.
+      let isPadding =
+        self[sign + 1].isOne(of: "= ,") || self[sign + 1].isQuote && self[sign + 2].isSeparator
+      if isPadding, sign == key.endIndex, !isFlag, !key.contains(UInt8(ascii: "_")) { return false }
+      let isSpaced = sign > closed
+      scanValue(of: key, at: isSpaced ? end(from: sign + 1, while: \.isBlank) : sign + 1, isSpaced)
+    } else if self[sign] == UInt8(ascii: ":"), self[sign + 1].isWhitespace || closed > key.endIndex
+    {
+      scanValue(of: key, at: end(from: sign + 1, while: \.isBlank), true)
+    } else if isFlag, self[key.endIndex].isSeparator {
+      offset = key.endIndex
+      if closed == key.endIndex, sign > closed, !self[sign].isOne(of: "-\\|") {
+        scanValue(of: key, at: sign, false)
+      }
+    } else {
+      return false
+    }
+    (harmlessWords, followsKeyword) = (0, false)
+    return true
+  }
+
+  /// Scans the value of a key. With `allowsSpaces`, an unquoted value can have several words.
+  private mutating func scanValue(of key: ArraySlice<UInt8>, at start: Int, _ allowsSpaces: Bool) {
+    offset = min(start, line.count)
+    guard offset < line.count, !self[start].isWhitespace, !line[start...].begins("# ") else {
+      return
+    }
+    let isHarmless =
+      start <= understoodEnd && !isBelowSecret
+      && (Vocabulary.isHarmless(key: key) || namesHarmlessFlag && key.elementsEqual("value".utf8))
+    if self[start].isOne(of: "{["), !line[start...].begins("{{"), allowsSpaces || isHarmless {
+      let isSecret = isBelowSecret || SecretName(key) == .certain
+      brackets.append(isSecret ? nil : isHarmless && self[start] == UInt8(ascii: "["))
+      offset += 1
+      return
+    }
+    let value = valueRange(at: start, allowsSpaces)
+    if key.elementsEqual("name".utf8) {
+      namesHarmlessFlag = Vocabulary.isHarmless(key: line[value])
+    }
+    if line[value].begins("--") && line[value].contains(UInt8(ascii: "="))
+      || Vocabulary.holdsArguments(key: key)
+    {
+      offset = value.lowerBound
+    } else if isHarmless {
+      offset = harmlessEnd(of: value)
+      hideCredentials(in: value.lowerBound..<offset)
+    } else {
+      if line[value].contains(where: { $0.isOne(of: " <>") }) || !isKnown(line[value]) {
+        hide(value)
+      }
+      offset = value.upperBound
+    }
+  }
+
+  /// Returns the value at an offset without its quotes. An open quote runs to the end of the line.
+  private func valueRange(at start: Int, _ allowsSpaces: Bool) -> Range<Int> {
+    var stop = start
+    if self[start].isQuote {
+      stop += 1
+      while stop < line.count,
+        line[stop] != line[start] || self[stop + 1].isNamePart || self[stop + 1] == line[start]
+      {
+        stop += line[stop] == .backslash || line[stop] == line[start] ? 2 : 1
+      }
+      return start + 1..<min(stop, line.count)
+    }
+    var depth = 0
+    while stop < line.count {
+      let (byte, next) = (line[stop], self[stop + 1])
+      if byte.isOne(of: "{[") { depth += 1 }
+      if byte.isBlank, allowsSpaces ? next == UInt8(ascii: "#") : depth == 0 { break }
+      if depth == 0, !brackets.isEmpty, byte.isOne(of: ",}]"), allowsSpaces || next.isSeparator {
+        break
+      }
+      if byte.isOne(of: "}]"), depth > 0 { depth -= 1 }
+      stop += byte == .backslash ? 2 : 1
+    }
+    stop = min(stop, line.count)
+    while stop > start, line[stop - 1].isOne(of: " \t\r;,\\\"'") { stop -= 1 }
+    return start..<stop
+  }
+
+  /// Returns the end of the part that a harmless key vouches for: a template, or the first word up
+  /// to a nested assignment other than `name=URL`.
+  private func harmlessEnd(of value: Range<Int>) -> Int {
+    if line[value].begins("{{"), line[value].ends("}}") { return value.upperBound }
+    let word = line[value].prefix { !$0.isOne(of: " \t;&|\\\"'") }
+    let assignment = word.split(separator: UInt8(ascii: ",")).first { item in
+      let right = item.drop(while: \.isKeyPart)
+      return right.begins("=") && !right.begins("=http")
+    }
+    return assignment?.startIndex ?? word.endIndex
+  }
+
+  /// Scans a word that has no key.
+  private mutating func scanWord() {
+    let isVariable = self[offset] == UInt8(ascii: "$") && self[offset + 1].isOne(of: "{(")
+    let word = line[offset..<end(from: offset + (isVariable ? 2 : 1)) { !$0.isSeparator }]
+    offset = word.endIndex
+    let isUnderstood = word.startIndex <= understoodEnd
+    let isKeyword = Vocabulary.isKeyword(word)
+    let isArgument = followsKeyword && isUnderstood && word.isShortNumber
+    let isDirective =
+      startsStatement && self[offset].isBlank
+      && (context.hasDirectives || self[offset + 1] == UInt8(ascii: "{"))
+      && word.allSatisfy { $0.isLowercase || $0.isOne(of: "-_.") }
+    if isUnderstood && (harmlessWords > 0 || brackets.last == true) {
+      hideCredentials(in: word.indices)
+    } else if !isArgument, !isDirective, !word.isPunctuation, !word.isVariable, !isKnown(word) {
+      hide(word.indices)
+    }
+    harmlessWords =
+      startsStatement ? Vocabulary.argumentCount(ofDirective: word) : max(0, harmlessWords - 1)
+    followsKeyword = isKeyword || isArgument
+  }
+
+  // MARK: Values
+
+  /// Returns whether a value consists only of keywords, IP addresses and names, with their ports.
+  private func isKnown(_ value: ArraySlice<UInt8>) -> Bool {
+    if context.names.contains(value) || value.isIPAddress { return true }
+    return value.count < 2000
+      && value.split(whereSeparator: \.isNameSeparator).allSatisfy { part in
+        let isPort =
+          part.startIndex > value.startIndex && self[part.startIndex - 1].isOne(of: ":/")
+          && part.isShortNumber
+        return isPort || context.names.contains(part) || Vocabulary.isKeyword(part)
+          || part.isIPAddress || part.isQuantity
+      }
+  }
+
+  /// Hides a value, except for the parts of it that are subjects.
+  private mutating func hide(_ value: Range<Int>) {
+    mask(value)
+    for subject in context.subjects where subject.overlaps(value) {
+      let part = subject.clamped(to: value)
+      let whole = line[subject.clamped(to: line.indices)]
+      guard whole.count(where: { !$0.isQuote }) <= part.count, !whole.contains(where: \.isBlank)
+      else { continue }
+      result[part] = line[part]
+      hideCredentials(in: part)
+    }
+  }
+
+  /// Hides the password and the query of a URL in a value that is otherwise printed.
+  private mutating func hideCredentials(in value: Range<Int>) {
+    var text = line[value]
+    if let at = text.lastIndex(of: UInt8(ascii: "@")) {
+      let login = text[(text[..<at].firstRange(of: "://".utf8)?.upperBound ?? text.startIndex)..<at]
+      mask((login.firstIndex(of: UInt8(ascii: ":")).map { $0 + 1 } ?? login.startIndex)..<at)
+      text = text[at...]
+    }
+    if let query = text.firstIndex(of: UInt8(ascii: "?")) { mask(query + 1..<text.endIndex) }
+  }
+
+  private mutating func mask(_ range: Range<Int>) {
+    for index in range { result[index] = UInt8(ascii: "*") }
+  }
+}
+
+extension UInt8 {
+  /// Whether the byte separates the names in a list, a URL or a sentence.
+  var isNameSeparator: Bool { isSeparator || isOne(of: ":/<>`") }
+
+  fileprivate var isSeparator: Bool { isWhitespace || isOne(of: "\"',;{}[]()|\\") }
+
+  fileprivate var isKeyPart: Bool { isNamePart || isOne(of: "-./") }
+}
+
+extension ArraySlice<UInt8> {
+  fileprivate var isIPAddress: Bool {
+    count <= 45 && IPAddress.parse(String(decoding: self, as: UTF8.self)) != nil
+  }
+
+  /// Whether the word is a count, a port, a duration or a time of day, or is a single letter.
+  fileprivate var isShortNumber: Bool {
+    let number = prefix { $0.isDigit || $0.isOne(of: "-:.") }
+    let unit = self[number.endIndex...]
+    return count == 1
+      || (1...5).contains(number.count) && unit.count <= 2
+        && unit.allSatisfy { $0.isOne(of: "mshd") }
+  }
+
+  /// Whether the word is a version or a size with at most three digits in a row, such as `v1.33.2`,
+  /// `80%` or `6h`. That is too little for a secret.
+  fileprivate var isQuantity: Bool {
+    let number = dropFirst(begins("v") ? 1 : 0).prefix { $0.isDigit || $0 == UInt8(ascii: ".") }
+    let groups = number.split(separator: UInt8(ascii: "."))
+    let unit = self[number.endIndex...]
+    return (1...3).contains(groups.count) && groups.allSatisfy { $0.count <= 3 }
+      && (unit.count <= 2 && unit.allSatisfy { $0.isOne(of: "mshd%") }
+        || unit.count <= 8 && ["+k3s", "+rke2", "+k0s"].contains(where: unit.begins))
+  }
+
+  fileprivate var isPunctuation: Bool {
+    count <= 3 && allSatisfy { $0 < 0x80 && !$0.isLetter && !$0.isDigit }
+  }
+
+  /// Whether the word refers to a variable such as `$ETCD_OPTS`.
+  fileprivate var isVariable: Bool {
+    begins("$") && dropFirst().allSatisfy { $0.isUppercase || $0.isOne(of: "_{(") }
+  }
+}

@@ -1,0 +1,82 @@
+internal import ClusterModel
+internal import Rules
+internal import Syntax
+
+/// Applies `Elision` to the excerpts of a report, with the names that the report has for each file.
+final class ExcerptFilter {
+  private let problems: [InputProblem]
+  private var findings: [Finding] = []
+  private var clusters: [Cluster] = []
+
+  /// The problems and findings must already be redacted.
+  init(problems: [InputProblem]) { self.problems = problems }
+
+  func add(_ findings: [Finding], of clusters: [Cluster]) {
+    self.findings += findings
+    self.clusters += clusters
+  }
+
+  private lazy var faults: Set<Span> = Set(problems.flatMap(\.spans))
+
+  /// The texts that mention the names in each file. A word that a message prints is no secret.
+  private lazy var texts: [FileID: [[String]]] = {
+    var texts: [FileID: [[String]]] = [:]
+    func add(_ new: [String], to files: [FileID]) {
+      for file in files.uniqued { texts[file, default: []].append(new) }
+    }
+    for problem in problems { add([problem.message], to: problem.spans.map(\.file)) }
+    for finding in findings {
+      add(
+        [finding.message] + finding.marks.map(\.label) + finding.fixes.map(\.title),
+        to: finding.marks.map(\.span.file))
+    }
+    for cluster in clusters { add(cluster.names, to: cluster.files) }
+    return texts
+  }()
+
+  private var contexts: [FileID: Elision.Context] = [:]
+
+  /// Returns a line of `file` as it may be printed. Each mark has its range in `line`, and its span
+  /// if it is a mark of a finding or problem.
+  func printable(
+    _ line: [UInt8], of file: SourceFile, marks: [(range: Range<Int>, span: Span?)]
+  ) -> [UInt8] {
+    var context = contexts[file.id] ?? makeContext(for: file)
+    for (range, span) in marks {
+      if span.map(faults.contains) == true {
+        context.faults.append(range)
+      } else {
+        context.subjects.append(range)
+      }
+    }
+    return Elision.apply(to: line, context)
+  }
+
+  private func makeContext(for file: SourceFile) -> Elision.Context {
+    var context = Elision.Context(path: file.path)
+    for text in Set((texts[file.id] ?? []).joined()) {
+      context.names.formUnion(Array(text.utf8).split(whereSeparator: \.isNameSeparator))
+    }
+    contexts[file.id] = context
+    return context
+  }
+}
+
+extension InputProblem {
+  fileprivate var spans: [Span] { [span].compactMap(\.self) + related.map(\.span) }
+}
+
+extension Cluster {
+  /// The names and addresses of the machines, etcd members, load balancers and failure domains.
+  fileprivate var names: [String] {
+    var names = [name] + stated.workerNames + machineGroups.map(\.name.value)
+    for node in nodes {
+      names += [node.name] + node.addresses.map(\.value) + node.domains.flatMap(\.names)
+    }
+    for member in etcdClusters.flatMap(\.members) {
+      names += [member.name, member.id ?? ""] + member.domains.flatMap(\.names)
+    }
+    for balancer in balancers { names += [balancer.name] + balancer.domains.flatMap(\.names) }
+    return names
+  }
+}
