@@ -107,6 +107,73 @@ import Testing
     }
   }
 
+  /// Returns the output of `terraform show -json` with one machine for each module address.
+  private static func shown(
+    _ machines: [(module: String, values: String)], type: String = "hcloud_server"
+  ) -> String {
+    let modules = machines.map { module, values in
+      let resource = #"{"type": "\#(type)", "name": "control_plane", "values": {\#(values)}}"#
+      return #"{"address": \#(module.debugDescription), "resources": [\#(resource)]}"#
+    }
+    return #"{"terraform_version": "1.11.0", "values": {"root_module": {"child_modules": ["#
+      + modules.joined(separator: ",") + "]}}}"
+  }
+
+  /// The addresses are those of developer.hashicorp.com/terraform/cli/state/resource-addressing.
+  @Test(arguments: [
+    ([#"module.env["a"]"#, #"module.env["b"]"#, #"module.env["b"]"#], [1, 2]),
+    (["", "", "", "module.lab"], [1, 3]),
+    (["module.masters[0]", "module.masters[1]", "module.masters[2]"], [3]),
+    (["module.a.module.vm[0]", "module.a.module.vm[1]", "module.b.module.vm[0]"], [1, 2]),
+    (["module.bootstrap", "", ""], [3]),
+  ])
+  func `module instances in a state are clusters or nodes`(modules: [String], sizes: [Int]) throws {
+    #expect(try members(["show.json": Self.shown(modules.map { ($0, "") })]) == sizes)
+  }
+
+  @Test func `what is created outranks the name of a variable`() throws {
+    let variables = "variable \"master_count\" {\n  default = 5\n}\n"
+    let conditional = Self.servers("masters", "count = false ? var.master_count : 2")
+    #expect(try members(["main.tf": variables + conditional]) == [2])
+    let call = "module \"k8s\" {\n  source = \"./k8s\"\n  master_count = var.master_count\n}\n"
+    #expect(
+      try members(["main.tf": variables + call, "k8s/main.tf": variables + conditional]) == [2])
+    let files = [
+      "main.tf": variables + Self.servers("masters", "count = var.master_count"),
+      "show.json": Self.shown([("", ""), ("", "")]),
+    ]
+    #expect(try members(files) == [2])
+    #expect(try members(files, ["main.tf", "show.json"]) == [2])
+  }
+
+  @Test(arguments: [
+    ("count = 5", 5), ("count = max(1, 2)", 0),
+    ("for_each = {for host in local.hosts: host.id => host}", 2),
+    ("for_each = {for host in local.hosts: host.id => host if host.on}", 0),
+  ])
+  func `each instance of a machine module is a node`(repetition: String, size: Int) throws {
+    let files = [
+      "main.tf": "locals {\n  hosts = [{ id = \"a\" }, { id = \"b\" }]\n}\n"
+        + "module \"control_plane\" {\n  source = \"./vm\"\n  \(repetition)\n}\n",
+      "vm/main.tf": Self.servers("control_plane", ""),
+    ]
+    #expect(try members(files) == [size])
+  }
+
+  /// The attributes are those in each provider's documentation of the resource.
+  @Test(arguments: [
+    ("azurerm_linux_virtual_machine", #""location": "uksouth", "zone": "N""#, "any 1 zone"),
+    ("proxmox_virtual_environment_vm", #""node_name": "pveN""#, "any 1 hypervisor"),
+    ("vsphere_virtual_machine", #""host_system_id": "host-9""#, "not of hypervisor host-9"),
+  ])
+  func `providers name failure domains differently`(
+    type: String, values: String, verdict: String
+  ) throws {
+    let machines = ["1", "2", "3"].map { ("", values.replacing("N", with: $0)) }
+    let output = try check(["show.json": Self.shown(machines, type: type)]).stdout
+    #expect(output.contains(verdict) && !output.contains("zone uksouth"), "\(output)")
+  }
+
   @Test(.slow) func `circular and exponentially growing definitions do not hang`() throws {
     let doubling = (1...60).map { "  l\($0) = [local.l\($0 - 1), local.l\($0 - 1)]\n" }.joined()
     let files = [

@@ -23,6 +23,7 @@ struct TerraformMachines {
   private static let domainAttributeNames = [
     "location": "zone", "zone": "zone", "availability_zone": "zone", "host_node": "hypervisor",
     "target_node": "hypervisor", "proxmox_node": "hypervisor", "pve_node": "hypervisor",
+    "host_system_id": "hypervisor",
   ]
 
   let facts: FactReader
@@ -93,13 +94,32 @@ struct TerraformMachines {
     [Role.controlPlane, .etcd].contains { kind(of: name, for: $0) != nil }
   }
 
+  /// Returns whether a module with this name creates some machines of a cluster, rather than a
+  /// cluster of its own.
+  func namesPartOfCluster(_ name: String) -> Bool {
+    let words = Self.bootstrapOrderWords + ["bootstrap", "master"]
+    return namesRole(name) || Self.namesMachines(name) || ["zone", "zones", "az"].contains(name)
+      || words.contains(where: name.contains)
+  }
+
+  /// Returns whether a name is a word for machines of any role, such as `nodes` or `vm`.
+  static func namesMachines(_ name: String) -> Bool { name.count > 1 && refersToMachines(name) }
+
+  /// Returns whether a name refers to the machines of one role, unlike `control_plane_firewall`.
+  func namesMachinesOfRole(_ name: String) -> Bool {
+    [Role.controlPlane, .etcd].contains { role in
+      kind(of: name, for: role).map { Self.refersToMachines($0.filter(\.isLetter)) } ?? false
+    }
+  }
+
   /// Returns the cluster created by resources that are named after the control plane. Its size is
   /// unknown if the count is computed or if the resource looks like one node of several.
   private func createdCluster(by resources: [HCLBody.Block]) -> ClusterFragment? {
     let (controlPlaneNodes, isCountUnknown) = createdCluster(by: resources, for: .controlPlane)
     let etcd = createdCluster(by: resources, for: .etcd)
     guard let first = controlPlaneNodes.entries.first else { return nil }
-    let label = first.label?.value ?? ""
+    // A resource with `count` numbers its own instances.
+    let label = resources.first { $0.labels.last?.span == first.place }?.labels.last?.value ?? ""
     let isOne =
       controlPlaneNodes.entries.count == 1
       && (label.contains(where: \.isNumber)
@@ -133,12 +153,14 @@ struct TerraformMachines {
       let isSingle = body["count"] == nil && body["for_each"] == nil
       let name = isState ? body["name"]?.text.flatMap { $0.value.isEmpty ? nil : $0 } : nil
       let keys = Self.keys(of: body["for_each"])
+      let values = Self.values(of: body["for_each"])
       var index = 0
       _ = list.add(Located(body.instanceCount ?? 1, label.span), named: label.value) { entry in
         if isSingle { entry.label = name ?? label }
         if keys.indices.contains(index) { entry.label = keys[index] }
+        let each = values.indices.contains(index) ? values[index] : nil
         index += 1
-        entry.domains = domains(body.attributes.map { ($0.name, $0.value) })
+        entry.domains = domains(body.attributes.map { ($0.name, $0.value.resolving(each: each)) })
         let address = TerraformMachine.address(in: body)
         if isState, let address { entry.addresses = [address] }
       }
@@ -150,6 +172,12 @@ struct TerraformMachines {
   private static func keys(of value: HCLValue?) -> [Located<String>] {
     if case .object(let fields, _) = value { return fields.map(\.key) }
     return value?.items.compactMap(\.text) ?? []
+  }
+
+  /// Returns `each.value` for the instances that `for_each` creates.
+  private static func values(of value: HCLValue?) -> [HCLValue] {
+    if case .object(let fields, _) = value { return fields.map(\.value) }
+    return value?.items ?? []
   }
 
   /// Whether the rest of a name, without the role, refers to machines (`controlPlaneNodes`, `master_node`).
@@ -273,7 +301,8 @@ struct TerraformMachines {
         continue
       }
       let place = machine.value.span
-      let name = fields.last { ["name", "hostname", "node_name"].contains($0.key.value) }
+      let nameKeys = ["name", "hostname"] + (isHypervisorNodeName(fields) ? [] : ["node_name"])
+      let name = fields.last { nameKeys.contains($0.key.value) }
       let number = machines.count > 1 ? "-\(index + 1)" : ""
       let kind = role == .controlPlane ? "control-plane" : role == .etcd ? "etcd" : "lb"
       let label = (name?.value.text ?? machine.key)?.value ?? "\(kind)\(number)"
@@ -290,10 +319,23 @@ struct TerraformMachines {
     return list.entries.isEmpty ? nil : (list, isComplete)
   }
 
+  /// Returns whether `node_name` is the Proxmox host, as in the bpg/proxmox provider.
+  private func isHypervisorNodeName(_ fields: [Setting]) -> Bool {
+    words.usesProxmox
+      && !fields.contains { Self.domainAttributeNames[$0.key.value] == "hypervisor" }
+  }
+
   private func domains(_ fields: [Setting]) -> [FailureDomain] {
-    fields.compactMap { field in
-      guard let level = Self.domainAttributeNames[field.key.value] else { return nil }
-      return field.value.text.map { FailureDomain(level: level, names: [$0.value], span: $0.span) }
+    var levels = Self.domainAttributeNames
+    if isHypervisorNodeName(fields) { levels["node_name"] = "hypervisor" }
+    // A location is a zone at Hetzner, but a region in Azure.
+    if words.usesAzure || fields.contains(where: { $0.key.value.hasSuffix("zone") }) {
+      levels["location"] = "region"
+    }
+    return fields.compactMap { field in
+      guard let level = levels[field.key.value], let name = field.value.text, !name.value.isEmpty
+      else { return nil }
+      return FailureDomain(level: level, names: [name.value], span: name.span)
     }
   }
 

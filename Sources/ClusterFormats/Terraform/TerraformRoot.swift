@@ -87,8 +87,19 @@ final class TerraformRoot {
     // A module that receives a count from this one describes the same cluster, not another.
     let own = Set(module.files.map(\.id) + callers.map(\.id))
     var origins = Set(found.compactMap(\.countOrigin))
+    let listed = found.compactMap(\.countOrigin)
+    var resources: [HCLBody.Block] = []
     for call in body.all("module") {
-      for part in parts(ofCall: call, in: module, machines, callers: callers, depth: depth) {
+      let called = parts(ofCall: call, in: module, machines, callers: callers, depth: depth)
+      if let resource = Self.resource(for: call, creating: called, machines) {
+        resources.append(resource)
+        continue
+      }
+      // The module has decided what to create from the count that it received.
+      let results = called.compactMap(\.countOrigin)
+      let passed = call.body.attributes.map(\.value.span).filter { !results.contains($0) }
+      if !results.isEmpty { found.removeAll { $0.countOrigin.map(passed.contains) == true } }
+      for part in called {
         guard let origin = part.countOrigin, own.contains(origin.file) else {
           found.append(part)
           continue
@@ -97,10 +108,40 @@ final class TerraformRoot {
       }
     }
     let counted = found.filter { !$0.nodes.isEmpty }
-    guard counted.isEmpty else { return counted.map { $0.markingDefaultCount(in: module) } }
-    var made = machines.created(in: body) ?? found.first
-    if made?.name == nil { made?.name = label }
+    let created = machines.created(in: HCLBody(blocks: blocks + resources))
+    // The count of a resource outranks a variable that is merely named like a count.
+    let isOutranked =
+      counted.count == 1 && counted.compactMap(\.countOrigin).allSatisfy(listed.contains)
+      && created.map { !$0.nodes.isEmpty && $0.nodes.count != counted.first?.nodes.count } == true
+    guard counted.isEmpty || isOutranked else {
+      return counted.map { $0.markingDefaultCount(in: module) }
+    }
+    var made = created ?? found.first
+    if made?.name == nil { made?.name = counted.first?.name ?? label }
     return [made].compactMap(\.self)
+  }
+
+  /// Returns a machine resource that stands for a module call whose instances are single machines,
+  /// such as `module "control_plane"` with `count = 3`, or `module "master_2"`.
+  private static func resource(
+    for call: HCLBody.Block, creating parts: [ClusterFragment], _ machines: TerraformMachines
+  ) -> HCLBody.Block? {
+    guard var label = call.labels.last else { return nil }
+    let size = parts.map(\.nodes.count).reduce(0, +)
+    if size == 1, TerraformMachines.namesMachines(label.value) {
+      label = label.map { _ in "control_plane" }
+    }
+    // A count of 1 only switches a module on.
+    let isRepeated = call.body.instanceCount != 1
+    guard machines.namesMachinesOfRole(label.value),
+      isRepeated || size == 1 && label.value.contains(where: \.isNumber)
+    else { return nil }
+    // Instances with several machines each may be one cluster or several.
+    let unknown = HCLBody.Attribute(Located("count", label.span), .unknown(label.span))
+    return HCLBody.Block(
+      "resource", [Located("module_instance", call.type.span), label],
+      size > 1 ? HCLBody(attributes: [unknown]) : call.body, typeSpan: call.type.span, at: call.span
+    )
   }
 
   private func parts(
@@ -126,17 +167,21 @@ extension ClusterFragment {
   /// The location of the value that gives the control-plane machines of a Terraform cluster.
   var countOrigin: Span? { nodesStatedAt ?? nodes.first?.span }
 
+  /// Whether the number of control-plane machines is only the default of a variable.
+  var hasDefaultCount: Bool { stated.countSource?.caveats.contains(Self.defaultCaveat) == true }
+
+  private static let defaultCaveat = "a variable's default"
+
   /// Returns the part, marked if its count is the default of one of the module's variables.
   fileprivate func markingDefaultCount(in module: TerraformModule) -> ClusterFragment {
-    let doubt = "a variable's default"
-    guard let place = nodesStatedAt, stated.countSource?.caveats.contains(doubt) != true,
+    guard let place = nodesStatedAt, !hasDefaultCount,
       module.body.all("variable").contains(where: {
         $0.body["default"]?.span.overlaps(place) == true
       })
     else { return self }
     var part = self
     part.stated.countSource = stated.countSource ?? CountSource(nil, at: place, caveats: [])
-    part.stated.countSource?.caveats.append(doubt)
+    part.stated.countSource?.caveats.append(Self.defaultCaveat)
     return part
   }
 }

@@ -2,8 +2,8 @@ internal import Syntax
 
 /// The variables and locals of one module instance, and the evaluation of expressions with them.
 ///
-/// References, `length`, `toset`, `tolist`, `tomap`, `keys` and conditionals on a Boolean are
-/// evaluated. Every other expression is unknown. A value keeps the location where it was written.
+/// References, `length`, `toset`, `tolist`, `tomap`, `keys`, conditionals on a Boolean and `for`
+/// expressions that turn a list into a map are evaluated. Every other expression is unknown. A value keeps the location where it was written.
 struct TerraformScope {
   /// Bounds the work for one root, because locals and module calls can multiply it.
   final class Budget {
@@ -64,8 +64,31 @@ struct TerraformScope {
       return resolve(path.value[...], depth: depth) ?? .unknown(path.span)
     case .unknown(let span):
       guard span.range.count <= 200, let text = files[span.file]?.text(span) else { return value }
+      if let map = map(from: text, depth: depth) { return map }
       return expression(text.filter { !$0.isWhitespace }[...], at: span, depth: depth) ?? value
     }
+  }
+
+  /// Returns the value of `{ for m in var.nodes : m.name => m }`, which has an entry for each item
+  /// unless it filters or groups them.
+  private func map(from text: String, depth: Int) -> HCLValue? {
+    guard text.hasPrefix("{"), text.hasSuffix("}"), !text.contains("...") else { return nil }
+    let words = text.replacing("=>", with: " => ").dropFirst().dropLast()
+      .split { $0.isWhitespace || $0 == "," || $0 == ":" }
+    guard words.first == "for", !words.contains("if"), let keyword = words.firstIndex(of: "in"),
+      let arrow = words.firstIndex(of: "=>"), arrow > keyword + 2,
+      case .list(let items, let span) = resolve(words[keyword + 1], depth: depth)
+    else { return nil }
+    let item = words[keyword - 1]
+    let field = words[arrow - 1].trimmingPrefix("\(item).")
+    let entries = items.enumerated().map { index, value -> (Located<String>, HCLValue) in
+      let key = words[arrow - 1] == item ? value.text : value.field(field)?.text
+      return (
+        key ?? Located("node-\(index + 1)", value.span),
+        words[(arrow + 1)...] == [item] ? value : .unknown(value.span)
+      )
+    }
+    return .object(entries, span)
   }
 
   /// Returns the value of a path such as `var.nodes.control_plane[0]`.
@@ -125,6 +148,18 @@ extension HCLValue {
     case .object(let fields, _): fields.count
     default: nil
     }
+  }
+
+  /// Returns the value with a reference to `each.value` or one of its fields filled in.
+  func resolving(each: HCLValue?) -> HCLValue {
+    guard let each, let path = reference, path.hasPrefix("each.value") else { return self }
+    let steps = path.split(separator: ".").dropFirst(2)
+    return steps.reduce(each) { $0?.field($1) } ?? self
+  }
+
+  fileprivate func field(_ name: Substring) -> HCLValue? {
+    guard case .object(let fields, _) = self else { return nil }
+    return fields.last { $0.key.value == name }?.value
   }
 
   fileprivate func located(at span: Span) -> HCLValue {

@@ -59,16 +59,8 @@ struct TerraformState {
   private var result: ReadResult {
     let facts = FactReader(input, isRunnable: false)
     let machines = TerraformMachines(facts: facts, words: TerraformWords([input.file]))
-    // Top-level modules that each have a control plane of their own are separate clusters.
-    let modules = Dictionary(grouping: instances) { Self.names(inModule: $0.module).first ?? "" }
-    var parts = modules.keys.sorted().compactMap { name -> ClusterFragment? in
-      guard !name.isEmpty, !machines.namesRole(name), let own = modules[name],
-        var part = machines.existing(Self.blocks(of: own))
-      else { return nil }
-      part.name = Located(name, part.anchor)
-      return part
-    }
     let blocks = Self.blocks(of: instances)
+    var parts = separateClusters(machines)
     if parts.count < 2 { parts = [machines.existing(blocks)].compactMap(\.self) }
     var result = ReadResult(parts: parts)
     result.addBalancers(of: HCLBody(blocks: blocks))
@@ -76,16 +68,47 @@ struct TerraformState {
     return result
   }
 
-  /// Returns `prod` and `nodes` for `module.prod.module.nodes[0]`.
-  private static func names(inModule address: String) -> [String] {
-    address.split(separator: "module.").map { String($0.prefix { $0 != "." && $0 != "[" }) }
+  /// Returns a cluster for the root and for each module instance that has a control plane. Modules
+  /// that are named after a part of a cluster belong to their caller.
+  private func separateClusters(_ machines: TerraformMachines) -> [ClusterFragment] {
+    let modules = Dictionary(grouping: instances) { instance -> [String] in
+      Self.steps(inModule: instance.module).prefix { !machines.namesPartOfCluster($0.name) }
+        .map { $0.key.isEmpty ? $0.name : "\($0.name)-\($0.key)" }
+    }
+    let owners: [[String]] = modules.compactMap { path, own in
+      machines.existing(Self.blocks(of: own)) == nil ? nil : path
+    }
+    var counts: [[String]: Int] = [:]
+    for owner in owners {
+      for length in 0...owner.count { counts[Array(owner.prefix(length)), default: 0] += 1 }
+    }
+    return owners.sorted { $0.lexicographicallyPrecedes($1) }.compactMap {
+      owner -> ClusterFragment? in
+      // A caller with only this cluster below it may create the etcd machines.
+      let callers = (0..<owner.count).map { Array(owner.prefix($0)) }.filter { counts[$0] == 1 }
+      let own = (callers + [owner]).flatMap { modules[$0] ?? [] }
+      guard var part = machines.existing(Self.blocks(of: own)) else { return nil }
+      let name = (callers.first ?? owner).joined(separator: "-")
+      if !name.isEmpty { part.name = Located(name, part.anchor) }
+      return part
+    }
+  }
+
+  /// Returns the names and instance keys in an address such as `module.prod.module.nodes["a"]`.
+  private static func steps(inModule address: String) -> [(name: String, key: String)] {
+    let steps: [Substring] = address.dropFirst("module.".count).split(separator: ".module.")
+    return steps.map { step in
+      let name = step.prefix { $0 != "[" }
+      return (String(name), String(step[name.endIndex...].filter { !"[]\"".contains($0) }))
+    }
   }
 
   /// Returns one resource block per instance. IDs become references, as in a configuration.
   private static func blocks(of instances: [Instance]) -> [HCLBody.Block] {
     let stems = instances.map { instance in
       let name = instance.name.text
-      return genericNames.contains(name) ? names(inModule: instance.module).last ?? name : name
+      return genericNames.contains(name)
+        ? steps(inModule: instance.module).last?.name ?? name : name
     }
     let totals = Dictionary(
       zip(instances, stems).map { ([$0.type.text, $1], 1) }, uniquingKeysWith: +)

@@ -21,10 +21,17 @@ package struct TerraformWorkspace: Sendable {
       modules.flatMap { module in
         module.body.all("module").compactMap(module.directory).filter { $0 != module.directory }
       })
+    let states = Dictionary(
+      grouping: inputs.filter { file in
+        [".json", ".tfstate"].contains(where: file.name.hasSuffix)
+          && TerraformState.isCandidate(FormatInput(file))
+      }, by: TerraformLoader.directory)
     for file in own { results[file.id] = ReadResult() }
     for module in modules {
       let isRoot = !called.contains(module.directory)
-      add(module, inputs: loader.inputs(in: module.directory), isRoot: isRoot, loader: loader)
+      add(
+        module, inputs: loader.inputs(in: module.directory), states: states[module.directory] ?? [],
+        isRoot: isRoot, loader: loader)
     }
   }
 
@@ -35,13 +42,23 @@ package struct TerraformWorkspace: Sendable {
   }
 
   private mutating func add(
-    _ module: TerraformModule, inputs: [SourceFile], isRoot: Bool, loader: TerraformLoader
+    _ module: TerraformModule, inputs: [SourceFile], states: [SourceFile] = [], isRoot: Bool,
+    loader: TerraformLoader
   ) {
     guard let first = inputs.first else { return }
     let ids = Set(inputs.map(\.id))
     let facts = FactReader(FormatInput(first), isRunnable: false)
     let root = TerraformRoot(module, inputs: ids, facts: facts, loader: loader)
     var found = ReadResult(parts: isRoot ? root.clusters() : [])
+    if states.contains(where: { Self.state($0, outranks: found.parts) }) {
+      for part in found.parts where ids.contains(part.anchor.file) {
+        results[part.anchor.file]?.isRecognized = true
+        results[part.anchor.file]?.notes = [
+          "ignored this count, because the Terraform state beside it lists the machines"
+        ]
+      }
+      found.parts = []
+    }
     if found.parts.contains(where: { $0.nodesStatedAt != nil }) {
       directoriesWithNodeCount.insert(module.directory)
     }
@@ -69,6 +86,15 @@ package struct TerraformWorkspace: Sendable {
     if let owner = inputs.first(where: { owners.contains($0.id) }) {
       contributors[owner.id] = root.filesRead.subtracting(owners)
     }
+  }
+
+  /// Returns whether a state describes the clusters better than their configuration. The output of
+  /// `terraform show` was saved for that purpose, whereas a state file outranks only defaults.
+  private static func state(_ file: SourceFile, outranks parts: [ClusterFragment]) -> Bool {
+    guard !parts.isEmpty,
+      file.bytes.contains("\"root_module\"") || parts.allSatisfy(\.hasDefaultCount)
+    else { return false }
+    return TerraformState.read(FormatInput(file)).parts.count(where: \.isWhole) >= parts.count
   }
 
   /// Returns whether the part of a file that could not be parsed may describe the control plane.
@@ -126,6 +152,9 @@ struct TerraformWords {
   private(set) var isAboutKubernetes = false
   /// Whether the distribution's kubelets know every API server.
   private(set) var hasNodeLocalBalancing = false
+  private(set) var usesAzure = false
+  /// Whether the bpg/proxmox provider is used.
+  private(set) var usesProxmox = false
   private var hasServers = false
   private var hasAgents = false
   private var hasK3s = false
@@ -147,6 +176,7 @@ struct TerraformWords {
     callsLocalModule = has("\"./", "\"..") && has("module")
     guard mayHaveMachines || callsLocalModule else { return }
     isAboutKubernetes = has("kube", "Kube", "KUBE", "k8s", "k3s", "rke2", "talos", "Talos")
+    (usesAzure, usesProxmox) = (has("azurerm"), has("proxmox_virtual_environment", "bpg/proxmox"))
     hasNodeLocalBalancing = has("talos", "k3s", "rke2")
     (hasServers, hasAgents, hasK3s) = (has("k3s", "rke2"), has("agent_"), has("k3s"))
     hasDatastoreFlag = has("datastore_endpoint", "datastore-endpoint", "storage_endpoint")

@@ -175,7 +175,7 @@ private struct HCLParser {
       let isLoop = self.token.map { file.text($0.range) == "for" } ?? false
       guard depth < ConfigLimits.depth, !isLoop else {
         skipBalanced()
-        return .unknown(span(token.range))
+        return .unknown(span(token.range.lowerBound..<tokens[position - 1].range.upperBound))
       }
       return byte == UInt8(ascii: "[")
         ? readList(token, depth: depth) : readObject(token, depth: depth)
