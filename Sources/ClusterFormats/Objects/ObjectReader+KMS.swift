@@ -4,23 +4,27 @@ internal import Syntax
 extension ObjectReader {
   /// Reads the `kms` providers of an EncryptionConfiguration, and none of its keys.
   mutating func readProviders(_ object: DataNode) {
-    var hasSeenSecrets = false
+    var (hasSeenSecrets, hasSeenLeases) = (false, false)
     for entry in object["resources"]?.children ?? [] {
       // The first entry that covers a resource applies, and its first provider writes.
+      let resources = (entry["resources"]?.texts ?? []).map(\.value)
       let coversSecrets =
-        !hasSeenSecrets
-        && (entry["resources"]?.texts ?? []).contains {
-          ["secrets", "*.", "*.*"].contains($0.value)
-        }
+        !hasSeenSecrets && ["secrets", "*.", "*.*"].contains(where: resources.contains)
+      let coversLeases =
+        !hasSeenLeases
+        && ["leases.coordination.k8s.io", "*.coordination.k8s.io", "*.*"].contains(
+          where: resources.contains)
       hasSeenSecrets = hasSeenSecrets || coversSecrets
+      hasSeenLeases = hasSeenLeases || coversLeases
       for (index, provider) in (entry["providers"]?.children ?? []).enumerated() {
         guard let name = provider["kms"]?.known("name"),
           let endpoint = provider["kms"]?.located("endpoint")
         else { continue }
-        objects.kmsProviders.append(
-          KMSProvider(
-            name: name, socket: String(endpoint.value.trimmingPrefix("unix://")),
-            encryptsSecrets: coversSecrets && index == 0))
+        var kms = KMSProvider(
+          name: name, socket: String(endpoint.value.trimmingPrefix("unix://")),
+          encryptsSecrets: coversSecrets && index == 0)
+        kms.encryptsLeases = coversLeases && index == 0
+        objects.kmsProviders.append(kms)
       }
     }
   }

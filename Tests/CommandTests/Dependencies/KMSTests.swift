@@ -32,8 +32,25 @@ import Testing
     #expect(own.map { $0["severity"] as? String } == (severity.map { [$0] } ?? []))
   }
 
-  @Test(arguments: [("/readyz", true), ("/livez", false)])
-  func `the key service stops writes only behind a readyz probe`(path: String, stops: Bool) throws {
+  /// KMS v2 stops writing after kmsv2PluginWriteDEKSourceMaxTTL (k8s.io/apiserver
+  /// pkg/server/options/encryptionconfig/config.go).
+  @Test(arguments: [
+    ("['*.*']", true), ("[leases.coordination.k8s.io]", true), ("['*.']", false),
+  ])
+  func `encrypted leases need the key service`(resources: String, stops: Bool) throws {
+    let words = ["what-if", "--fail", "dependency=vault"]
+    let result = try run(words, replacing: "[secrets]", with: resources)
+    #expect(result.stdout.contains("KMS vault is down, so within") == stops, "\(result)")
+  }
+
+  /// k8s.io/apiserver pkg/server/options/etcd.go, addHealthChecksWithoutLivez, which 1.29 added.
+  @Test(arguments: [
+    ("/readyz", "1.33", true), ("/healthz", "1.33", true), ("/livez", "1.29", false),
+    ("/livez", "1.28", true), ("/healthz?exclude=kms-providers", "1.33", false),
+  ])
+  func `the key service stops writes behind a probe that checks it`(
+    path: String, version: String, stops: Bool
+  ) throws {
     let folder = try Folder()
     for name in ["encryption.yaml", "plugin.yaml"] {
       let url = Haplan.root.appending(path: "examples/bad/kms-plugin/\(name)")
@@ -44,7 +61,8 @@ import Testing
     try folder.write(
       "cluster.yaml",
       "apiVersion: haplan.dev/v1alpha1\nkind: Cluster\n"
-        + "spec: {controlPlane: {nodes: [\(nodes)]}, etcd: stacked}\n")
+        + "spec: {kubernetesVersion: v\(version).1, controlPlane: {nodes: [\(nodes)]}, etcd: stacked}\n"
+    )
     try folder.write(
       "haproxy.cfg",
       "listen api\n  bind :6443\n  mode tcp\n  option httpchk GET \(path)\n"
