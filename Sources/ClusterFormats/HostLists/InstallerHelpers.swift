@@ -45,15 +45,23 @@ extension ClusterFragment {
   }
 
   /// Records MicroK8s's dqlite in place of etcd. At most three nodes vote, and only one of two
-  /// (go-dqlite app/roles.go). Without `voters`, the first three nodes are assumed to vote.
+  /// (go-dqlite app/roles.go). Of more than three nodes, dqlite picks the voters itself, so they
+  /// are unknown without `voters`.
   mutating func setDqlite(at place: Span, voters: [NodeFact]? = nil) {
     topology = Located(.stacked, place)
     etcdAnchor = place
     endpointPolicy = Located(.all, place)
-    members = (voters ?? Array(nodes.prefix(3))).map { node in
-      MemberFact(node: Located(node.name, node.span), at: node.span)
+    let known = voters ?? (nodes.count > 3 ? [] : Array(nodes.prefix(nodes.count == 3 ? 3 : 1)))
+    members = known.map { node in MemberFact(node: Located(node.name, node.span), at: node.span) }
+    memberList = known.isEmpty ? .open : .complete(place)
+    if voters == nil, nodes.count == 2 || nodes.count > 3 {
+      let which = known.first.map { "whether \($0.name) is the one node that votes" }
+      missingFacts.append(
+        MissingFact(
+          about: "etcd", fact: "voters",
+          message: "\(which ?? "which 3 of the \(nodes.count) nodes vote") in dqlite", span: place,
+          file: "the output of `microk8s status`"))
     }
-    memberList = .complete(place)
     missingFacts.append(
       MissingFact(
         about: "etcd", fact: "dqlite", message: "which nodes dqlite elects to vote after a failure",

@@ -3,6 +3,7 @@ internal import Syntax
 
 /// The settings that a joining k3s or RKE2 server compares with the cluster's. It exits if any of them
 /// differs (k3s pkg/daemons/config/types.go, CriticalControlArgs; pkg/cluster/bootstrap.go).
+/// `disable: servicelb` is not among them, because `Control` shadows the field that is compared.
 struct K3sCriticalValues {
   let layers: K3sLayers
   let isRKE2: Bool
@@ -14,6 +15,7 @@ struct K3sCriticalValues {
   private static let stringSettings = [
     "cluster-cidr": "10.42.0.0/16", "service-cidr": "10.43.0.0/16",
     "cluster-domain": "cluster.local", "egress-selector-mode": "agent", "flannel-backend": "vxlan",
+    "secrets-encryption-provider": "aescbc",
   ]
   /// The boolean settings, all of which default to false.
   static let booleanSettings = [
@@ -35,10 +37,18 @@ struct K3sCriticalValues {
     }
     values["cluster-dns"] = list(
       "cluster-dns", default: values["service-cidr"].flatMap { Self.dnsAddresses(in: $0.value) })
-    values["servicelb"] = serviceLB
+    // These bundled providers replace the cloud controller (rke2 pkg/cli/cmds/root.go).
+    let provider = items("cloud-provider-name")
+    if let name = provider?.first, ["rancher-vsphere", "harvester"].contains(name.value) {
+      values["disable-cloud-controller"] = name.map { _ in "true" }
+    } else if provider == nil {
+      values["disable-cloud-controller"] = nil
+    }
     // RKE2 fixes these itself, whatever its config says.
     return values.filter { key, _ in
-      !isRKE2 || !K3sKeys.k3s.contains(key) && !key.hasPrefix("flannel-")
+      !isRKE2
+        || !K3sKeys.k3s.contains(key) && !key.hasPrefix("flannel-")
+          && key != "disable-helm-controller"
     }
   }
 
@@ -68,10 +78,28 @@ struct K3sCriticalValues {
     return Located(texts.joined(separator: ","), first.span)
   }
 
-  private var serviceLB: Located<String>? {
-    guard let items = items("disable") else { return nil }
-    return items.first { $0.value == "servicelb" }?.map { _ in "disabled" }
-      ?? assumedDefault("enabled")
+  /// The settings that let a server start, but may keep it from working with the others.
+  var doubtfulSettings: [(setting: ServerSetting, span: Span)] {
+    var found: [(setting: ServerSetting, span: Span?)] = []
+    // etcd's address is node-ip, or else that of flannel-iface or of the default route
+    // (k3s pkg/cli/server/server.go, PrivateIP).
+    if isComplete, !layers.has("node-ip"), !layers.has("flannel-iface"),
+      layers.isOn("disable-etcd") != true
+    {
+      if let vpn = layers.entry("vpn-auth") ?? layers.entry("vpn-auth-file") {
+        found.append((.vpnWithoutNodeIP, vpn.key.span))
+      } else if !layers.advertisesSharedAddress {
+        found.append((.advertiseAddressWithoutNodeIP, layers.entry("advertise-address")?.key.span))
+      }
+    }
+    if layers.isOn("disable-agent") == true, layers.isOn("disable-etcd") != true {
+      found.append((.agentless, layers.entry("disable-agent")?.key.span))
+    }
+    if !isRKE2, let disabled = items("disable") {
+      let item = disabled.first { $0.value == "servicelb" }
+      found.append((.serviceLB(isOn: item == nil), item?.span ?? (isComplete ? anchor : nil)))
+    }
+    return found.compactMap { setting, span in span.map { (setting, $0) } }
   }
 
   /// Returns the default `cluster-dns`: the tenth address of each service CIDR

@@ -259,9 +259,9 @@ struct K3sReader {
     if layers.entry("datastore-endpoint") != nil { return readEndpoint(into: &part) }
     let joins = layers.has("server") || mayJoin
     part.stated.start = start(or: part.anchor)
-    part.stated.mustMatchSettings =
-      K3sCriticalValues(layers: layers, isRKE2: isRKE2, isComplete: !mayJoin, anchor: part.anchor)
-      .values
+    let settings = K3sCriticalValues(
+      layers: layers, isRKE2: isRKE2, isComplete: !mayJoin, anchor: part.anchor)
+    part.stated.mustMatchSettings = settings.values
     // A full token has the CA hash before the secret: K10…::server:secret.
     if let token = layers.entry("token")?.value.located, !Placeholder.isUnknown(token.value) {
       part.stated.mustMatchSettings["token"] = token.map {
@@ -276,6 +276,11 @@ struct K3sReader {
       part.topology = Located(.stacked, place)
       part.etcdAnchor = place
       part.memberList = .onEachNode
+      // Documentation may show only part of a config.
+      for (setting, span) in PathName.isPage(file.path) ? [] : settings.doubtfulSettings {
+        part.stated.marks.append(
+          TextMark(kind: .serverSetting(setting), span: span, text: "", isInUnitOrManifest: true))
+      }
       part.flagSets = K3sDefaults.embedded(at: place, startsNewCluster: !joins)
     } else {
       // A single k3s server uses SQLite (k3s pkg/cluster/storage.go).

@@ -37,6 +37,8 @@ public struct TextMark: Sendable, Hashable {
     case configurationVersion
     /// A static pod manifest with a copy in the same directory, which the kubelet also loads.
     case manifestCopy
+    /// A setting of a k3s or RKE2 server with embedded etcd.
+    case serverSetting(ServerSetting)
   }
 
   public let kind: Kind

@@ -123,7 +123,8 @@ package enum InputReporter {
       what =
         "\(cause == .doubledBackslash ? "`\\\\`" : "this line") ends the \(component.program) "
         + "command, so the arguments after it are not passed"
-    case .configurationVersion, .kubeadmGate, .manifestCopy, .kubeletFlag, .kubeletGate:
+    case .configurationVersion, .kubeadmGate, .manifestCopy, .kubeletFlag, .kubeletGate,
+      .serverSetting:
       return nil
     case .refusedValue: what = "kubeadm rejects `\(mark.text.prefix(60))`"
     case .misspelledFlag(let program, _):

@@ -86,7 +86,6 @@ import Testing
       found.first?.notes == [
         "embedded-registry is true on s1, but false on s2 and s3",
         "flannel-backend is none on s1, but host-gw on s2 and s3",
-        "servicelb is disabled on s1, but enabled on s2 and s3",
         "token is one value on s1, but another on s2 and s3",
       ])
     #expect(found.first?.message.contains("token") == true)

@@ -1,0 +1,77 @@
+import ClusterModel
+import Syntax
+
+struct EmbeddedEtcdSetting: Rule {
+  private static let driftGrade = Grade.warning.only("servers disagree on servicelb")
+
+  static let about = RuleMetadata(
+    name: "embedded-etcd-setting", category: .quorum, grades: [noteGrade, driftGrade],
+    summary:
+      "A k3s or RKE2 setting lets a server start, but does not suit a cluster with embedded etcd.",
+    rationale: """
+      Embedded etcd peers over `node-ip`, or else over the address of the default route. Neither \
+      `advertise-address` nor `vpn-auth` changes that, so a server can reach the API and still fail to \
+      join etcd. Members are managed through their Node objects, which a server with `disable-agent` \
+      lacks. Servers that disagree on servicelb do join, but the leader decides whether it runs.
+      """,
+    remedy: """
+      Set `node-ip` to an address that the other servers can reach, run the agent on every server with \
+      etcd, and disable servicelb on all servers or on none.
+      """,
+    sources: [
+      "k3s pkg/cli/server/server.go", "k3s pkg/daemons/config/types.go",
+      "docs.k3s.io, Advanced Options, agentless servers",
+    ],
+    examples: [
+      .bad("cluster-init: true\n⟦advertise-address⟧: 10.0.0.1\n", file: "k3s/config.yaml"),
+      .bad("cluster-init: true\n⟦vpn-auth-file⟧: /etc/vpn\n", file: "k3s/config.yaml"),
+      .bad("cluster-init: true\n⟦disable-agent⟧: true\n", file: "k3s/config.yaml"),
+      .bad(
+        "cluster-init: true\ndisable: [⟦servicelb⟧]\n", file: "k3s/m1/config.yaml",
+        beside: ["k3s/m2/config.yaml": "server: https://10.0.0.1:6443\ntls-san: [a.example]\n"]),
+      .good(
+        "cluster-init: true\nadvertise-address: 10.0.0.1\nnode-ip: 10.0.0.1\n",
+        file: "k3s/config.yaml"),
+    ])
+
+  private static let noteGrade = Grade(lab: .note, standard: .note, prod: .note)
+
+  func violations(in view: ClusterView) -> [Violation] {
+    let settings = view.marks.compactMap { mark -> (setting: ServerSetting, span: Span)? in
+      if case .serverSetting(let setting) = mark.kind { (setting, mark.span) } else { nil }
+    }
+    func spans(_ setting: ServerSetting) -> [Span] {
+      settings.filter { $0.setting == setting }.map(\.span).uniqued
+    }
+    return settings.uniqued(by: \.setting).compactMap { setting, span in
+      var violation: Violation
+      var others = (label: "also set here", spans: spans(setting).dropFirst())
+      switch setting {
+      case .vpnWithoutNodeIP:
+        violation = Violation(
+          "vpn-auth does not apply to etcd, so the members peer outside the VPN", at: span)
+        violation.help = "set node-ip to an address on a private network that all servers share"
+      case .advertiseAddressWithoutNodeIP:
+        violation = Violation(
+          "advertise-address does not apply to etcd, so the members peer over the default route's "
+            + "address", at: span)
+        violation.help = "set node-ip to the address on which the other servers reach this one"
+      case .agentless:
+        violation = Violation(
+          "a server with disable-agent has no Node object, so its etcd member is not managed",
+          at: span)
+        violation.help = "remove disable-agent, and use node-taint to keep workloads off the server"
+      case .serviceLB(let isOn):
+        others = ("enabled on this server", spans(.serviceLB(isOn: true))[...])
+        guard !isOn, !others.spans.isEmpty else { return nil }
+        violation = Violation(
+          "servicelb is disabled on only some servers, so a failover can turn it on or off",
+          at: span)
+        violation.grade = Self.driftGrade
+        violation.help = "add servicelb to `disable` on all servers, or on none"
+      }
+      violation.related = others.spans.prefix(4).map { .init(others.label, at: $0) }
+      return violation
+    }
+  }
+}
