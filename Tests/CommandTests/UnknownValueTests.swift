@@ -153,16 +153,17 @@ import Testing
   @Test func `a patch keeps only the context that git needs`() throws {
     let folder = try Folder()
     let flags = [
-      "--x=\(Self.marker)", "--heartbeat_interval=200", "--y=other", "--z=\(Self.marker)",
+      "--discovery-srv=\(Self.marker)", "--heartbeat_interval=100", "--discovery-fallback=exit",
+      "--discovery-proxy=\(Self.marker)",
     ]
     let unit = "[Service]\nExecStart=/usr/bin/etcd \\\n" + flags.map { "  \($0) \\\n" }.joined()
     try folder.write("etcd.service", unit + "  --name=e1\n")
     let patch = try Haplan.run(["check", "--diff", "etcd.service"], cwd: folder.url).stdout
-    #expect(patch.contains("--y=other") && !patch.contains(Self.marker), "\(patch)")
+    #expect(patch.contains("--discovery-fallback=exit") && !patch.contains(Self.marker), "\(patch)")
     for tool in ["git apply --check", "patch -p1 --fuzz=0"] {
       let result = try Haplan.shell(tool, [], stdin: Data(patch.utf8), cwd: folder.url)
       #expect(result.status == 0, "\(result.stderr)")
     }
-    #expect(try folder.read("etcd.service").contains("--heartbeat-interval=200"))
+    #expect(try folder.read("etcd.service").contains("--heartbeat-interval=100"))
   }
 }

@@ -14,7 +14,7 @@ struct Elision {
     var hasDirectives = false
     /// The ranges that a finding is about. One that is larger than a value reveals nothing.
     var subjects: [Range<Int>] = []
-    /// The ranges of input problems, which reveal nothing.
+    /// The other marked ranges, such as those of input problems, which reveal nothing.
     var faults: [Range<Int>] = []
 
     init(path: String) {

@@ -43,7 +43,8 @@ final class ExcerptFilter {
   ) -> [UInt8] {
     var context = contexts[file.id] ?? makeContext(for: file)
     for (range, span) in marks {
-      if span.map(faults.contains) == true {
+      // A part of a mark that spans several lines is not a value by itself.
+      if let span, faults.contains(span) || span.range.count != range.count {
         context.faults.append(range)
       } else {
         context.subjects.append(range)
