@@ -64,7 +64,8 @@ package struct Fixer {
     self.list = list
     self.options = options
     self.way = way
-    self.refusal = refusal
+    let scope = WriteScope(list)
+    self.refusal = { refusal($0) ?? scope.refusal(of: $0) }
     let reading = Reading.read(list, options: options)
     result = FixResult(
       reading: reading, report: Checking.report(of: reading, options: options))

@@ -120,7 +120,8 @@ package struct ConfigurationFinder {
     do throws(System.Failure) {
       let bytes =
         if let text = revision?[path] { text } else { try System.read(path, limit: Self.maxBytes) }
-      let file = SourceFile(id: FileID(0), path: displayPath, bytes: bytes)
+      let file = SourceFile(
+        id: FileID(0), path: displayPath, bytes: TextEncoding.utf8(bytes) ?? bytes)
       let (configuration, problems) = ConfigurationReader.read(file, folder: folder)
       if !problems.isEmpty { faults.append(Fault(file: file, problems: problems)) }
       return configuration

@@ -31,7 +31,7 @@ struct ContainerReader {
   /// Returns the version in the image's tag if the image is that of `program` or hyperkube.
   static func version(in image: Located<String>?, of program: String) -> Located<String>? {
     guard let image else { return nil }
-    let parts = (image.value.split(separator: "/").last ?? "").split(separator: "@")[0]
+    let parts = (image.value.split(separator: "/").last ?? "").prefix { $0 != "@" }
       .split(separator: ":")
     guard parts.count == 2, [program, "hyperkube"].contains(where: { isImage(parts[0], of: $0) }),
       KubernetesVersion.parse(String(parts[1])) != nil

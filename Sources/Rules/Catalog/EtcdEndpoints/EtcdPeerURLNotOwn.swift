@@ -86,6 +86,6 @@ struct EtcdPeerURLNotOwn: Rule {
       return "set cluster.etcd.advertisedSubnets so that it matches only the node's own address"
     }
     return "set the peer URL to the machine's own address with "
-      + "`etcdctl member update \(member.id ?? "ID") --peer-urls=URL`"
+      + "`etcdctl member update \(ShellWord.quoted(member.id ?? "ID")) --peer-urls=URL`"
   }
 }

@@ -122,7 +122,8 @@ struct SinglePointOfFailure: Rule {
 
   private func help(_ point: Element, _ view: ClusterView) -> String {
     let name = point.failureClass.name
-    let command = "run `haplan improve --survive '1 \(name)'` for the smallest change"
+    let command =
+      "run `haplan improve --survive \(ShellWord.quoted("1 " + name))` for the smallest change"
     let isOnly = view.assessment.elements(of: point.failureClass).count == 1
     guard point.failureClass != .machine, isOnly else { return command }
     return "spread the control plane over 3 \(Words.plural(name)); \(command)"

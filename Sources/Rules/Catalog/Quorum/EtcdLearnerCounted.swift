@@ -58,7 +58,8 @@ struct EtcdLearnerCounted: Rule {
     violation.grade = etcd.tolerance == 0 ? Self.noToleranceGrade : nil
     violation.help =
       promotionHelp(for: learner, in: cluster)
-      ?? "run `etcdctl member promote \(learner.id ?? "ID")` once the learner has caught up"
+      ?? "run `etcdctl member promote \(ShellWord.quoted(learner.id ?? "ID"))` "
+      + "once the learner has caught up"
     violation.subject = etcd.subject
     return violation
   }

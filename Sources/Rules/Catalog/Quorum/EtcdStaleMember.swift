@@ -72,7 +72,8 @@ struct EtcdStaleMember: Rule {
     // k0s does not report member IDs.
     let host = member.peerURLs.first.flatMap { EndpointURL.parse($0.value)?.host } ?? "ADDRESS"
     let removal =
-      member.id.map { "etcdctl member remove \($0)" } ?? "k0s etcd leave --peer-address \(host)"
+      member.id.map { "etcdctl member remove \(ShellWord.quoted($0))" }
+      ?? "k0s etcd leave --peer-address \(ShellWord.quoted(host))"
     violation.help =
       member.isStarted
       ? "if the machine is gone, remove the member with `\(removal)`"

@@ -1,10 +1,8 @@
-internal import Syntax
-
 /// Normalizes text that is UTF-16 (as from PowerShell's `>`) or UTF-32, has bare CR line endings,
 /// or ends in NUL bytes after a crash.
-package enum TextEncoding {
+public enum TextEncoding {
   /// Returns the text converted to UTF-8, or `nil` if it needs no conversion or is invalid.
-  package static func utf8(_ bytes: [UInt8]) -> [UInt8]? {
+  public static func utf8(_ bytes: [UInt8]) -> [UInt8]? {
     if ByteSearch.firstIndex(of: 0x0A, in: bytes) == nil,
       ByteSearch.firstIndex(of: 0x0D, in: bytes) != nil,
       ByteSearch.firstIndex(of: 0, in: bytes) == nil
@@ -34,7 +32,7 @@ package enum TextEncoding {
   }
 
   /// Returns whether the bytes start with a UTF-16 or UTF-32 byte order mark.
-  package static func hasByteOrderMark(_ bytes: [UInt8]) -> Bool {
+  public static func hasByteOrderMark(_ bytes: [UInt8]) -> Bool {
     [[0xFF, 0xFE], [0xFE, 0xFF], [0, 0, 0xFE, 0xFF]].contains { bytes.starts(with: $0) }
   }
 

@@ -1,0 +1,26 @@
+internal import Discovery
+internal import Syntax
+internal import SystemCalls
+
+/// Keeps the fixes of a directory scan inside the scanned directories, whose symlinks may come from
+/// an untrusted pull request.
+struct WriteScope {
+  /// The scanned directories with symlinks resolved, each with a trailing slash.
+  private let directories: [String]
+  /// The files that the user passed by name, which may be anywhere.
+  private let namedPaths: Set<String>
+
+  init(_ list: InputList) {
+    directories = list.inputs.compactMap(\.origin.root).uniqued
+      .compactMap { System.realPath($0.isEmpty ? "." : $0) }.map { $0 == "/" ? $0 : $0 + "/" }
+    namedPaths = Set(list.inputs.filter { $0.origin == .named }.map(\.file.path))
+  }
+
+  /// Returns the reason why a file must not be changed, or `nil` if it may be.
+  func refusal(of path: String) -> String? {
+    guard !directories.isEmpty, !namedPaths.contains(path), let real = System.realPath(path),
+      !directories.contains(where: real.hasPrefix)
+    else { return nil }
+    return "the file is outside the scanned directory; to fix it, pass it by name"
+  }
+}
