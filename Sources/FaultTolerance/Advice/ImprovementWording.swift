@@ -200,11 +200,11 @@ package struct ImprovementWording {
     }
   }
 
-  /// Returns the step to take when every change that meets the goals causes new errors.
+  /// Returns the reason why there is no option, if the changes that meet the goals cause new errors.
   package static func obstacle(to improvement: Improvement) -> String? {
     guard improvement.best == nil, !improvement.blockingRules.isEmpty else { return nil }
-    return "fix the \(Words.listed(improvement.blockingRules)) findings first, because they would "
-      + "be errors after any change of topology that helps"
+    return "the changes of topology that help would cause new errors "
+      + "(\(Words.listed(improvement.blockingRules))); fix their cause first"
   }
 
   /// Returns a sentence that says there are too few failure domains, if that is so.

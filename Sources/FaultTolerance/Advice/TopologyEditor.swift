@@ -209,7 +209,12 @@ struct TopologyEditor {
     return cluster.with(
       nodes: nodes.indices.filter { !removedNodes.contains($0) }.map { nodes[$0] },
       etcd: cluster.etcd.with(left(members, without: removedMembers)),
-      overrides: cluster.overrides.map { $0.with(left($0.members, without: [])) },
+      overrides: cluster.overrides.map { other in
+        // An etcd cluster that runs next to the main one grows with it.
+        let isBeside = Set(other.members.map(\.node)) == Set(cluster.etcd.members.map(\.node))
+        let added = isBeside ? members[cluster.etcd.members.count...] : []
+        return other.with(left(other.members + added, without: []))
+      },
       apiServers: servers, controllerManagers: left(controllerManagers),
       schedulers: left(schedulers),
       balancers: balancers.indices.filter { index in

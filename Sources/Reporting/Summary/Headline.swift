@@ -22,12 +22,15 @@ struct Headline {
     let hidden = cluster.missingFacts.first { $0.fact == MissingFact.hiddenControlPlane }
     if cluster.nodes.isEmpty, let hidden { return hidden.message }
     if assessment.isEtcdOnly { return etcdOutcome }
-    if let supposed = assessment.typicalTopology?.assessment,
-      let program = Headline(supposed).componentFailingToStart
-    {
+    if let program = componentFailingOnEveryNode {
       return "\(program) will not start with this config"
     }
     return "fault tolerance unknown: \(missingTopology)"
+  }
+
+  /// The component that will not start, however many nodes there are, if their number is unknown.
+  var componentFailingOnEveryNode: String? {
+    assessment.typicalTopology.flatMap { Headline($0.assessment).componentFailingToStart }
   }
 
   /// The outcome once the components that reject their configuration start.

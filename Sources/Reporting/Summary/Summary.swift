@@ -80,7 +80,8 @@ extension Assessment {
     // A cluster whose client path is unknown may still have a single point of failure there.
     let isUnproven = standing == .sound && (!coversClientAccess || cluster.stated.isStarter)
     return Summary(
-      standing: isUnproven ? .open : standing, headline: headline,
+      standing: claim.componentFailingOnEveryNode != nil ? .fatal : isUnproven ? .open : standing,
+      headline: headline,
       unmet: RequirementResult.all(of: self).filter { $0.status == .notMet }.map(\.line),
       errors: rules?.errors ?? [],
       source: cluster.stated.isStarter

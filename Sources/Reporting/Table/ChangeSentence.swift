@@ -15,9 +15,7 @@ enum ChangeSentence {
   }
 
   private static func advice(_ assessment: Assessment) -> String? {
-    guard let advice = assessment.advice else {
-      return assessment.improvement.flatMap(ImprovementWording.obstacle)
-    }
+    guard let advice = assessment.advice else { return nil }
     guard advice.topology != nil else { return advice.text }
     let cluster = assessment.cluster
     guard case .down = assessment.now?.margin, let outages = cluster.stated.outages

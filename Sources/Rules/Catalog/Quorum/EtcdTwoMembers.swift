@@ -45,7 +45,9 @@ struct EtcdTwoMembers: Rule {
         of: etcd.title, at: etcd.statedAt)
       violation.label = "quorum is 2 of 2, so losing either blocks \(view.writes(of: etcd))"
       violation.help = view.cluster.helpToGrow(
-        etcd: "run 3 etcd members to tolerate 1 failure, or 1 if you do not need HA")
+        etcd: etcd.basis == .seen
+          ? "check with `etcdctl member list` whether there are more members; if not, add a third"
+          : "run 3 etcd members to tolerate 1 failure, or 1 if you do not need HA")
       return [violation]
     }
   }
