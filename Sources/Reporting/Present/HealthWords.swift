@@ -84,7 +84,7 @@ extension Cluster {
       if !member.isStarted { return (member, "\(subject) was added but never started") }
       let advice =
         stated.presence.learnerPromoter.map { "\($0) promotes it once it has caught up" }
-        ?? "promote it with `etcdctl member promote \(member.id ?? "ID")`"
+        ?? "promote it with `etcdctl member promote \(ShellWord.quoted(member.id ?? "ID"))`"
       return (member, "\(subject) is a learner and does not vote (\(advice))")
     }
   }

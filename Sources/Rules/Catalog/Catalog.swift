@@ -24,6 +24,7 @@ package enum Catalog {
     ControllersOnOneAPIServer.self,
     DependsOnItself.self,
     DuplicateHostIdentity.self,
+    EmbeddedEtcdSetting.self,
     EncryptionKeysDiffer.self,
     EndpointNotInTLSSAN.self,
     EndpointReconcilerMixed.self,
