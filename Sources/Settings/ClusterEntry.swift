@@ -1,3 +1,4 @@
+internal import ClusterFormats
 package import ClusterModel
 package import Syntax
 
@@ -27,6 +28,10 @@ package struct ClusterEntry: Sendable {
       .init(
         "endpoint", .text(example: "10.72.0.1:6443"),
         "The address that kubelets and clients connect to."),
+      .init(
+        "load-balancers", ClusterSchema.balancers,
+        "All load balancers in front of the API servers, as in a spec's `loadBalancers`.",
+        example: "{count: 2, kind: haproxy, vip: 10.72.0.1}"),
     ] + Policy.keys)
 
   package let name: Located<String>
@@ -36,6 +41,7 @@ package struct ClusterEntry: Sendable {
   package let endpoint: Located<String>?
   package let policy: Policy
   private(set) var machines: Located<AssumedMachines>?
+  private var balancers: Located<[LoadBalancerFact]>?
   /// The keys other than the policy's, each as one line of YAML.
   let lines: [String]
 
@@ -51,11 +57,17 @@ package struct ClusterEntry: Sendable {
     etcdGroups = texts("etcd-group")
     endpoint = texts("endpoint").first
     policy = Policy(entry, problems: &problems)
-    lines = ["name", "paths", "control-plane-group", "etcd-group", "control-planes", "endpoint"]
-      .compactMap { key in entry[key].map { "\(key): \(Policy.flowText($0))" } }
+    lines = [
+      "name", "paths", "control-plane-group", "etcd-group", "control-planes", "endpoint",
+      "load-balancers",
+    ]
+    .compactMap { key in entry[key].map { "\(key): \(Policy.flowText($0))" } }
     if let endpoint, endpoint.value.contains(where: { $0 == "/" || $0.isWhitespace }) {
       let message = "endpoint must be a host or host:port, such as 10.72.0.1:6443"
       problems.append(InputProblem(message, endpoint.span))
+    }
+    if let node = entry["load-balancers"] {
+      balancers = Located(HaplanFormat.balancers(node, problems: &problems), node.span)
     }
     guard let node = entry["control-planes"] else { return }
     let zones = node.entries.map { "\($0.key.text)=\($0.value.int() ?? 0)" }
@@ -69,12 +81,27 @@ package struct ClusterEntry: Sendable {
 
   /// Returns the entry's facts, located in the file with this ID.
   package func declaration(in file: FileID) -> Declaration {
+    func place(_ span: Span) -> Span { Span(file, Int(span.start), Int(span.end)) }
     func moved<Value>(_ value: Located<Value>) -> Located<Value> {
-      Located(value.value, Span(file, Int(value.span.start), Int(value.span.end)))
+      Located(value.value, place(value.span))
+    }
+    func balancer(_ written: LoadBalancerFact) -> LoadBalancerFact {
+      var fact = written
+      fact.span = place(fact.span)
+      (fact.node, fact.address) = (fact.node.map(moved), fact.address.map(moved))
+      fact.vip = fact.vip.map(moved)
+      fact.domains = fact.domains.map {
+        FailureDomain(level: $0.level, names: $0.names, span: place($0.span))
+      }
+      fact.backends = fact.backends.map(moved)?.map { list in
+        list.map { BackendFact(text: moved($0.text), entry: place($0.entry)) }
+      }
+      return fact
     }
     var declaration = Declaration(name: moved(name))
     declaration.machines = machines.map(moved)
     declaration.endpoint = endpoint.map(moved)
+    declaration.balancers = balancers.map(moved)?.map { $0.map(balancer) }
     declaration.namesGroup = !controlPlaneGroups.isEmpty
     return declaration
   }

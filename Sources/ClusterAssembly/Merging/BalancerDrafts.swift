@@ -32,8 +32,11 @@ struct BalancerDrafts {
   private(set) var conflicts: [Conflict] = []
 
   /// `endpoint` selects the API's VIP among several. `nodeNames` maps machine names to node names
-  /// if they differ.
-  init(_ documents: [Document], endpoint: Located<String>?, nodeNames: [String: String]) {
+  /// if they differ. `declared` replaces the load balancers that inventories and installers list.
+  init(
+    _ documents: [Document], declared: [LoadBalancerFact]?, endpoint: Located<String>?,
+    nodeNames: [String: String]
+  ) {
     var described: [Draft] = []
     lazy var servers = Set(
       documents.filter { $0.part.roles.contains(Component.apiServer.program) }.map(\.file))
@@ -44,6 +47,7 @@ struct BalancerDrafts {
         && (document.isPage || document.isScript && !servers.contains(document.file))
       for fact in document.part.balancers {
         var draft = Self.draft(fact, of: document, nodeNames)
+        draft.fact.isGuessed = document.link.isGuess
         if isApart { draft.host = fact.node?.value }
         // Every machine's config repeats the same node-local load balancer.
         let isKnown = fact.kind == .nodeLocal && all.contains { $0.name == draft.name }
@@ -54,8 +58,18 @@ struct BalancerDrafts {
     mergeKeepalived(endpoint)
     mergeAWSOutputs()
     for index in all.indices { all[index].fact.chooseAddress(endpoint) }
+    if let declared {
+      described.removeAll { $0.fact.kind != .nodeLocal }
+      described += declared.map {
+        Draft(name: $0.name, fact: $0, format: .haplan, host: $0.node?.value, isDeclared: true)
+      }
+    }
     assignUnplacedConfigs(
-      over: described.filter { $0.format == .ansibleInventory && $0.fact.kind == .haproxy })
+      over: described.filter { draft in
+        declared == nil
+          ? draft.format == .ansibleInventory && draft.fact.kind == .haproxy
+          : [.haproxy, .nginx, .envoy, .keepalived, .other].contains(draft.fact.kind)
+      })
     for draft in described { add(described: draft) }
   }
 
@@ -102,6 +116,7 @@ struct BalancerDrafts {
     let own = draft.fact.mismatch
     guard own == nil || own?.value == .awaitsHeader else { return own }
     guard [.haproxy, .nginx, .envoy].contains(draft.format), draft.fact.kind != .nodeLocal,
+      !draft.fact.isGuessed,
       let wanted = endpoint.flatMap({ HostPort.parse($0.value) }), let port = wanted.port,
       [draft.fact.vip, draft.fact.address].contains(where: { address in
         address.map { HostName.key($0.value) } == HostName.key(wanted.host)

@@ -21,11 +21,22 @@ extension ClusterBuilder {
   mutating func buildBalancers(
     apiServers: [APIServer], members: [Member], endpoint: Located<String>?
   ) -> [LoadBalancer] {
-    guard documents.contains(where: { !$0.part.balancers.isEmpty }) else { return [] }
+    let declared = declaration?.balancers?.value
+    guard declared != nil || documents.contains(where: { !$0.part.balancers.isEmpty }) else {
+      return []
+    }
     var matcher = BackendMatcher(
       hosts: hosts(), nodes: nodes, apiServers: apiServers, members: members)
-    let drafts = BalancerDrafts(documents, endpoint: endpoint, nodeNames: machineNames)
+    let drafts = BalancerDrafts(
+      documents, declared: declared, endpoint: endpoint, nodeNames: machineNames)
     conflicts += drafts.conflicts
+    for node in declared?.compactMap(\.node) ?? [] where matcher.hosts[node.value] == nil {
+      let message =
+        "`load-balancers` names \(node.value), which is not a known control-plane node, so it is "
+        + "assumed to be another machine"
+      missingFacts.append(
+        MissingFact(about: "cluster", fact: "node", message: message, span: node.span))
+    }
     // If the nodes were inferred, the backends have already been added as nodes.
     if number.basis == .stated, let first = matcher.matchUnknownBackends(of: drafts.all) {
       missingFacts.append(
@@ -57,46 +68,77 @@ extension ClusterBuilder {
     let kept = balancers.filter { balancer in
       balancer.program.map(own.contains) != true || !balancer.routesToAnotherCluster
     }
-    return spreadingKubeVIP(kept, over: apiServers)
+    return spreadingHolders(kept, over: apiServers)
   }
 
-  /// Replaces a single kube-vip entry that has no node with one instance on each control-plane node.
-  private func spreadingKubeVIP(
+  /// Replaces each entry that stands for a VIP holder on several nodes with one instance per node.
+  private func spreadingHolders(
     _ balancers: [LoadBalancer], over apiServers: [APIServer]
   ) -> [LoadBalancer] {
-    guard balancers.contains(where: { $0.kind == .kubeVIP }),
-      documents.contains(where: { $0.part.stated.balancersStatedAt != nil })
-    else { return balancers }
+    guard balancers.contains(where: { $0.kind == .kubeVIP || $0.placement != nil }) else {
+      return balancers
+    }
+    var spread: Set<[String?]> = []
     return balancers.flatMap { balancer -> [LoadBalancer] in
-      guard balancer.kind == .kubeVIP, balancer.node == nil, balancer.domains.isEmpty else {
+      guard balancer.node == nil, balancer.domains.isEmpty,
+        let hosts = holders(of: balancer, among: apiServers.compactMap(\.node)), !hosts.isEmpty
+      else { return [balancer] }
+      let group = balancers.filter {
+        $0.kind == balancer.kind && $0.vip?.value == balancer.vip?.value
+      }
+      guard balancer.placement != nil || group.count(where: { $0.node == nil }) == 1 else {
         return [balancer]
       }
-      let group = balancers.filter { $0.kind == .kubeVIP && $0.vip?.value == balancer.vip?.value }
-      let hosts = apiServers.compactMap(\.node)
-      guard group.count(where: { $0.node == nil }) == 1, !hosts.isEmpty else { return [balancer] }
+      // A DaemonSet may be in the input twice, as a manifest and as the command that prints it.
+      guard spread.insert([balancer.kind.rawValue, balancer.vip?.value]).inserted else { return [] }
       return hosts.filter { host in !group.contains { $0.node == host } }.map {
         balancer.replica(named: "\(balancer.name)-\(nodes[$0].name)", on: $0, in: [])
       }
     }
   }
 
+  /// Returns the control-plane nodes that run an entry without a node, or `nil` if they are unknown
+  /// or if workers run it too.
+  private func holders(of balancer: LoadBalancer, among servers: [Int]) -> [Int]? {
+    let isListed = balancer.kind == .kubeVIP && balancersStatedAt != nil
+    guard let placement = balancer.placement else { return isListed ? servers : nil }
+    guard number.basis != .unknown else { return nil }
+    let labels = nodeLabels
+    let results = servers.map { placement.selects(labels[nodes[$0].name], isControlPlane: true) }
+    let workers = documents.lazy.flatMap(\.part.stated.workerNames)
+    let isOnWorkers = workers.contains { name in
+      placement.selects(labels[name], isControlPlane: false) != false
+        && !nodes.contains { $0.name == name }
+    }
+    guard isListed || !results.contains(nil) && !isOnWorkers else { return nil }
+    return zip(servers, results).filter { $1 != false }.map(\.0)
+  }
+
   /// Returns the location of the first VIP holder if the holders are known to be the complete list
   /// of load balancers. That requires the config of every control-plane node that is not a holder.
   func completeHolderListSpan(_ balancers: [LoadBalancer], of endpoint: Located<String>?) -> Span? {
-    guard number.basis != .unknown, !balancers.isEmpty,
-      let host = endpoint.flatMap({ HostPort.parse($0.value)?.host })
-    else { return nil }
-    let holders = balancers.filter { balancer in
-      balancer.vip.map { HostName.key(HostPort.parse($0.value)?.host ?? $0.value) }
-        == HostName.key(host)
+    guard number.basis != .unknown, !balancers.isEmpty else { return nil }
+    func key(_ address: Located<String>?) -> String? {
+      address.map { HostName.key(HostPort.parse($0.value)?.host ?? $0.value) }
     }
+    let vips = balancers.compactMap { key($0.vip) }.uniqued
+    let stated = key(endpoint)
+    // A DNS name is assumed to resolve to the only VIP, but only if that adds no outage.
+    let isAssumed = !vips.contains { $0 == stated }
+    guard !isAssumed || vips.count == 1 && stated.flatMap(IPAddress.parse) == nil else {
+      return nil
+    }
+    let holders = balancers.filter { key($0.vip) == (isAssumed ? vips[0] : stated) }
     let masters = Set(nodes.indices.filter { nodes[$0].isControlPlane })
     guard masters.count > 1, !holders.isEmpty else { return nil }
     let others = masters.subtracting(holders.compactMap(\.node))
+    if others.isEmpty { return holders.first?.span }
+    guard !isAssumed, !holders.contains(where: \.isGuessed) else { return nil }
     let areMasters = holders.allSatisfy { $0.node.map(masters.contains) ?? false }
     let isKnown =
-      others.isEmpty || areMasters && others.allSatisfy { hasKnownComponents(nodes[$0].name) }
-    return isKnown ? holders.first?.span : nil
+      holders.allSatisfy { $0.placement != nil }
+      || others.allSatisfy { hasKnownComponents(nodes[$0].name) }
+    return areMasters && isKnown ? holders.first?.span : nil
   }
 
   /// Returns whether a node's own files, or a complete Talos config, show what it runs.

@@ -140,7 +140,9 @@ struct ClusterBuilder {
     facts.otherDatastore = resolveValue("datastore", { $0.part.stated.otherDatastore }) { $0 }
     facts.anonymousAuthDisabledBy = strongest { $0.part.stated.anonymousAuthDisabledBy }
     facts.fencing = strongest { $0.part.stated.fencing }
-    facts.balancersStatedAt = strongest { $0.part.stated.balancersStatedAt }
+    facts.balancersStatedAt = balancersStatedAt
+    facts.installer = strongest { $0.part.stated.installer }
+    facts.nodeLabels = nodeLabels
     facts.levels = declaredLevels
     facts.requirements = resolveRequirements()
     facts.assumptions = strongest { $0.part.stated.assumptions }
@@ -151,7 +153,31 @@ struct ClusterBuilder {
     facts.separate = separate
     facts.localAndExternal = strongest { $0.part.stated.localAndExternal }
     facts.declaration = declaration
+    if !facts.hasKubeletsOnOneMachine { facts.clients += kubeletClients }
     return facts
+  }
+
+  /// The location of the complete list of load balancers. The user's declaration comes first.
+  var balancersStatedAt: Span? {
+    declaration?.balancers?.span ?? strongest { $0.part.stated.balancersStatedAt }
+  }
+
+  /// The labels of the nodes whose labels are shown.
+  var nodeLabels: [String: [String: String]] {
+    documents.reduce(into: [:]) { $0.merge($1.part.stated.nodeLabels) { first, _ in first } }
+  }
+
+  /// The kubelets whose own config has an address.
+  private var kubeletClients: [APIClient] {
+    documents.compactMap { document in
+      guard let server = document.part.stated.kubeletServer, let machine = node(of: document),
+        let url = EndpointURL.parse(server.value)
+      else { return nil }
+      return APIClient(
+        .kubelet, name: "the kubelet on \(machine)", setting: "server",
+        servers: [server.map { _ in HostPort(host: url.host, port: url.port).text }],
+        machine: machine)
+    }
   }
 
   /// Returns the one node whose API server all other kubelets are configured to use, if any.
@@ -227,7 +253,7 @@ struct ClusterBuilder {
 
   /// The failure domain levels in use: the declared ones in order, then the others by name.
   var levels: [String] {
-    var places = nodes.flatMap(\.domains)
+    var places = nodes.flatMap(\.domains) + (declaration?.balancers?.value.flatMap(\.domains) ?? [])
     for document in documents {
       places += document.part.members.flatMap(\.domains)
       places += document.part.overrides.flatMap { $0.members.flatMap(\.domains) }
@@ -363,6 +389,8 @@ extension StatedFacts {
     keyRings += other.keyRings
     servingNames += other.servingNames
     hosts += other.hosts
+    clients += other.clients
+    guesses += other.guesses
     marks += other.marks
   }
 }

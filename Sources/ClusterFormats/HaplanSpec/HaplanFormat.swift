@@ -1,5 +1,5 @@
-internal import ClusterModel
-internal import Syntax
+package import ClusterModel
+package import Syntax
 
 /// haplan's own `Cluster` documents.
 package enum HaplanFormat: Format {
@@ -45,6 +45,19 @@ package enum HaplanFormat: Format {
     return problems.compactMap(\.span).contains { problem in
       places.contains { $0.overlaps(problem) }
     }
+  }
+
+  /// Reads a value with the shape of `loadBalancers` from another file. The nodes that it names are
+  /// not checked.
+  package static func balancers(
+    _ node: DataNode, problems: inout [InputProblem]
+  ) -> [LoadBalancerFact] {
+    var reader = ClusterSpecReader(
+      document: node, facts: FactReader(FormatInput(node.tree.file), isRunnable: false),
+      part: ClusterFragment(format: .haplan, anchor: node.span, isWhole: false))
+    reader.readBalancers(node)
+    problems += reader.facts.problems
+    return reader.part.balancers
   }
 
   /// The `kind` of a plan request, which this format skips.
@@ -131,7 +144,7 @@ struct ClusterSpecReader {
   }
 
   private mutating func readControlPlane(_ node: DataNode, key: DataNode?) {
-    part.endpoint = node.located("endpoint")
+    part.endpoint = node.located("endpoint").flatMap(endpoint)
     part.stated.managedProvider = node.located("runBy")
     if let policy = node.located("etcdEndpoints"),
       let value = EndpointPolicy(rawValue: policy.value)
@@ -147,6 +160,19 @@ struct ClusterSpecReader {
       {
         part.connections[component] = Located(value, path.span)
       }
+    }
+  }
+
+  /// Returns an endpoint as `host:port`, even if it is written as a URL.
+  private func endpoint(_ text: Located<String>) -> Located<String>? {
+    guard text.value.contains("/"), !Placeholder.isUnknown(text.value) else { return text }
+    guard let url = EndpointURL.parse(text.value), !url.host.contains("@") else {
+      facts.report("endpoint must be a host, host:port or URL, such as 10.0.0.9:6443", text.span)
+      return nil
+    }
+    return text.map {
+      url.scheme == nil
+        ? String($0.prefix { $0 != "/" }) : HostPort(host: url.host, port: url.port).text
     }
   }
 
@@ -203,7 +229,7 @@ struct ClusterSpecReader {
     }
   }
 
-  private mutating func readBalancers(_ node: DataNode) {
+  fileprivate mutating func readBalancers(_ node: DataNode) {
     part.stated.balancersStatedAt = node.span
     if node.kind == .sequence {
       for item in node.items { readBalancer(item) }
@@ -242,7 +268,7 @@ struct ClusterSpecReader {
     if let list = item["backends"], list.kind == .sequence {
       fact.backends = Located(list.texts.map { BackendFact(text: $0, entry: $0.span) }, list.span)
     }
-    if let node = fact.node, !part.nodes.contains(where: { $0.name == node.value }) {
+    if let node = fact.node, part.isWhole, !part.nodes.contains(where: { $0.name == node.value }) {
       facts.report(
         "load balancer \(fact.name) is on node `\(node.value)`, which is not listed in "
           + "controlPlane",

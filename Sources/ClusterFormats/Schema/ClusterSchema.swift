@@ -237,7 +237,8 @@ package enum ClusterSchema {
         "The API servers that it routes to."),
     ])
 
-  static let balancers = Shape.either([
+  /// The shape of `loadBalancers`.
+  package static let balancers = Shape.either([
     .list(of: .either([.text(example: "lb-1"), balancer])),
     .object(
       "Identical load balancers, given as a count instead of a list.",

@@ -7,6 +7,8 @@ public struct Declaration: Sendable {
   public var machines: Located<AssumedMachines>?
   /// The address that clients connect to.
   public var endpoint: Located<String>?
+  /// The complete list of load balancers.
+  public var balancers: Located<[LoadBalancerFact]>?
   /// Whether the entry names the inventory group of the control-plane nodes.
   public var namesGroup = false
   /// Whether etcd is assumed to be stacked, because no file says where it runs.

@@ -6,7 +6,9 @@ public enum RouteFault: Hashable, Sendable {
   case needsTermination
   /// The condition reads the ClientHello, but the load balancer does not wait for it.
   case needsDelay
+  /// The condition works, but only for clients that send a server name (SNI).
+  case needsName
 
   /// Whether no connection ever matches. Without a delay, a ClientHello that arrives early still does.
-  public var isCertain: Bool { self != .needsDelay }
+  public var isCertain: Bool { self != .needsDelay && self != .needsName }
 }

@@ -33,6 +33,14 @@ public struct StatedFacts: Sendable {
   public var kubeletPath: Located<KubeletPath>?
   /// The API server to which the machine's kubelet connects. Only fragments set this.
   public var kubeletServer: Located<String>?
+  /// The clients that have their own address for the API.
+  public var clients: [APIClient] = []
+  /// The tool that installs the cluster, if the file's format does not identify it.
+  public var installer: Installer?
+  /// The labels of the nodes whose labels the input shows, by node name.
+  public var nodeLabels: [String: [String: String]] = [:]
+  /// The guesses that the verdict rests on, each as a clause.
+  public var guesses: [Located<String>] = []
   /// The existing server that the machine joined. Only fragments set this.
   public var joined: Located<String>?
   /// In a fragment, the way its machine enters the cluster. In a cluster, the reason why no server

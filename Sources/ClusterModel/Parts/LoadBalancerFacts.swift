@@ -35,6 +35,12 @@ public struct LoadBalancerFact: Sendable {
   public var vrrp: [VRRPInstance] = []
   /// The leader election settings of kube-vip.
   @Boxed public var kubeVIP: KubeVIPFact?
+  /// The nodes that each run an instance, if the fact describes all instances at once.
+  @Boxed public var placement: NodeSelection?
+  /// The setting that makes IPVS forward by NAT.
+  public var natSetting: Span?
+  /// Whether only a guess connects the load balancer with its cluster.
+  public var isGuessed = false
   public var span: Span
 
   public init(name: String, span: Span) {

@@ -35,6 +35,9 @@ public struct AddressRoles: Sendable {
         add(address.value, .shared(address.span))
       }
     }
+    for (index, balancer) in cluster.balancers.enumerated() where balancer.node == nil {
+      for host in balancer.boundAddresses { add(host, .balancerMachine(index)) }
+    }
     for (index, node) in cluster.nodes.enumerated() {
       for address in node.addresses { add(address.value, .node(index)) }
       add(node.name, .node(index))
@@ -133,6 +136,20 @@ extension Cluster {
 }
 
 extension LoadBalancer {
+  /// The specific addresses that a proxy binds, if its backends show that no API server has them.
+  var boundAddresses: [String] {
+    guard kind.isSelfHosted, vip == nil, hasAllBackends, listedBackends.count > 1 else { return [] }
+    return listenAddresses.compactMap { listen in
+      guard let bound = HostPort.parse(listen.value), let address = IPAddress.parse(bound.host),
+        !address.isLoopback, !address.isUnspecified,
+        listedBackends.allSatisfy({ $0.isAddress && $0.fact.host != bound.host }),
+        // On another port, the proxy could run on a control-plane node.
+        listedBackends.allSatisfy({ HostPort.parse($0.text.value)?.port == bound.port })
+      else { return nil }
+      return bound.host
+    }
+  }
+
   /// The name of the machine or process, which all sections of one config share.
   public var machineName: String { program?.name ?? name }
 }

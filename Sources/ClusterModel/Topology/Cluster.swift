@@ -195,12 +195,13 @@ extension Cluster {
     schedulers: [ControllerInstance]? = nil, balancers: [LoadBalancer]? = nil,
     flagSets: [FlagSet]? = nil, invocations: [Invocation]? = nil, levels: [String]? = nil,
     refused: [Invocation]? = nil, supposed: (@Sendable (Cluster) -> Cluster)? = nil,
-    stated: StatedFacts? = nil, endpointNode: (Int?) -> Int? = { $0 }
+    stated: StatedFacts? = nil, files: [FileID]? = nil, endpointNode: (Int?) -> Int? = { $0 }
   ) -> Cluster {
     var makeSupposed = makeSupposed
     if let make = makeSupposed, let supposed { makeSupposed = { supposed(make()) } }
     return Cluster(
-      name: name, stated: stated ?? self.stated, anchor: anchor, files: files, formats: formats,
+      name: name, stated: stated ?? self.stated, anchor: anchor, files: files ?? self.files,
+      formats: formats,
       kubernetesVersion: kubernetesVersion, endpoint: endpoint,
       endpointNode: endpointNode(self.endpointNode),
       nodes: nodes ?? self.nodes, controlPlaneBasis: controlPlaneBasis,

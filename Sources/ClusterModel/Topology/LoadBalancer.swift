@@ -60,6 +60,12 @@ public struct LoadBalancer: Sendable {
   public private(set) var vrrp: [VRRPInstance]
   /// The leader election settings of kube-vip.
   @Boxed public private(set) var kubeVIP: KubeVIPFact?
+  /// The nodes that each run an instance, if a selector determines them.
+  @Boxed public private(set) var placement: NodeSelection?
+  /// The setting that makes IPVS forward by NAT.
+  public let natSetting: Span?
+  /// Whether only a guess connects the load balancer with its cluster.
+  public let isGuessed: Bool
   public let span: Span
 
   /// The API servers behind a load balancer.
@@ -96,6 +102,9 @@ public struct LoadBalancer: Sendable {
     sharedSettingRanges = fact.sharedSettingRanges
     vrrp = fact.vrrp
     span = fact.span
+    natSetting = fact.natSetting
+    isGuessed = fact.isGuessed
+    placement = fact.placement
     check = fact.check
     kubeVIP = fact.kubeVIP
   }

@@ -9,6 +9,11 @@ public struct VRRPGroup: Sendable {
     /// The address of its node, if known.
     public let address: Located<String>?
     public let instance: VRRPInstance
+
+    /// The VIPs of the instance, in the form in which addresses are compared.
+    public var virtualAddresses: Set<String> {
+      Set(instance.addresses.map { HostName.key($0.value) })
+    }
   }
 
   /// The reason why the VIP does not move when a check fails on its holder.
@@ -21,6 +26,7 @@ public struct VRRPGroup: Sendable {
     case priority(left: Int, next: Int)
   }
 
+  /// The first VIP in string order that all members have.
   public let address: String
   public let members: [Member]
 
@@ -55,28 +61,39 @@ public struct VRRPGroup: Sendable {
 }
 
 extension Cluster {
-  /// The VRRP groups, in order of their first instance. Instances are grouped by the first of their
-  /// addresses in string order.
+  /// The VRRP groups, in order of their first instance. Instances that share any address are one
+  /// group.
   public var vrrpGroups: [VRRPGroup] {
     if balancers.isEmpty { return [] }
-    var order: [String] = []
-    var members: [String: [VRRPGroup.Member]] = [:]
+    var groups: [(addresses: Set<String>, members: [VRRPGroup.Member])] = []
     var seen: Set<Span> = []
     for balancer in balancers {
-      for instance in balancer.vrrp where seen.insert(instance.name.span).inserted {
-        guard let key = instance.addresses.map(Self.key).sorted().first else { continue }
+      for instance in balancer.vrrp
+      where !instance.addresses.isEmpty && seen.insert(instance.name.span).inserted {
         let member = VRRPGroup.Member(
           name: balancer.name, address: balancer.node.flatMap { nodes[$0].address },
           instance: instance)
-        if members[key] == nil { order.append(key) }
-        members[key, default: []].append(member)
+        let own = member.virtualAddresses
+        let sharing = groups.indices.filter { !groups[$0].addresses.isDisjoint(with: own) }
+        guard let first = sharing.first else {
+          groups.append((own, [member]))
+          continue
+        }
+        for other in sharing.dropFirst().reversed() {
+          let merged = groups.remove(at: other)
+          groups[first].addresses.formUnion(merged.addresses)
+          groups[first].members += merged.members
+        }
+        groups[first].addresses.formUnion(own)
+        groups[first].members.append(member)
       }
     }
-    return order.map { VRRPGroup(address: $0, members: members[$0] ?? []) }
-  }
-
-  private static func key(_ address: Located<String>) -> String {
-    IPAddress.parse(address.value).map { String(describing: $0) } ?? address.value
+    return groups.map { addresses, members in
+      let common =
+        addresses.count == 1
+        ? addresses : members.reduce(addresses) { $0.intersection($1.virtualAddresses) }
+      return VRRPGroup(address: common.min() ?? addresses.min() ?? "", members: members)
+    }
   }
 
   /// Returns the failover behavior of a load balancer, or `nil` if it shares no VIP with another

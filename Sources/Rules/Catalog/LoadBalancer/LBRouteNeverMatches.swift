@@ -52,7 +52,7 @@ struct LBRouteNeverMatches: Rule {
         switch fault.value {
         case .needsHTTP: "the HTTP request is encrypted"
         case .needsTermination: "set only if `bind` has `ssl`"
-        case .needsDelay: "read before the ClientHello arrives"
+        case .needsDelay, .needsName: "read before the ClientHello arrives"
         }
       violation.help =
         isCertain

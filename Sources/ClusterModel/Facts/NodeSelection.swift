@@ -1,0 +1,78 @@
+public import Syntax
+
+/// The nodes on which a DaemonSet or an installer runs a VIP holder.
+public struct NodeSelection: Sendable {
+  /// One condition on a node's labels, as in `matchExpressions`.
+  public struct Requirement: Sendable {
+    public let key: String
+    /// `In`, `NotIn`, `Exists` or `DoesNotExist`. Any other operator has an unknown result.
+    public let operation: String
+    public let values: [String]
+
+    public init(key: String, operation: String, values: [String] = []) {
+      self.key = key
+      self.operation = operation
+      self.values = values
+    }
+
+    /// Whether the key is one of the labels that mark a control-plane node.
+    var isAboutRole: Bool {
+      ["control-plane", "master", "controlplane"].contains {
+        key == "node-role.kubernetes.io/\($0)"
+      }
+    }
+
+    /// Returns the result for a node, or `nil` if it depends on labels that are unknown.
+    func matches(_ labels: [String: String]?, isControlPlane: Bool) -> Bool? {
+      guard labels != nil || isAboutRole else { return nil }
+      // Without the labels, the role label is assumed to have the value that the selector expects.
+      let exists = labels.map { $0[key] != nil } ?? isControlPlane
+      let isIn = labels.map { $0[key].map(values.contains) ?? false } ?? isControlPlane
+      switch operation {
+      case "In": return isIn
+      case "NotIn": return !isIn
+      case "Exists": return exists
+      case "DoesNotExist": return !exists
+      default: return nil
+      }
+    }
+  }
+
+  /// The alternatives. A node is selected if it meets all requirements of one of them.
+  public let terms: [[Requirement]]
+  /// The selector, or the place where it is missing.
+  public let span: Span
+
+  public init(terms: [[Requirement]], span: Span) {
+    self.terms = terms
+    self.span = span
+  }
+
+  /// Returns the selection of all control-plane nodes.
+  public static func controlPlane(at span: Span) -> NodeSelection {
+    let role = Requirement(key: "node-role.kubernetes.io/control-plane", operation: "Exists")
+    return NodeSelection(terms: [[role], [Requirement.legacyRole]], span: span)
+  }
+
+  /// Returns whether a node is selected, or `nil` if that depends on labels that are unknown.
+  public func selects(_ labels: [String: String]?, isControlPlane: Bool) -> Bool? {
+    let results = terms.map { term -> Bool? in
+      let results = term.map { $0.matches(labels, isControlPlane: isControlPlane) }
+      return results.contains(false) ? false : results.contains(nil) ? nil : true
+    }
+    return results.contains(true) ? true : results.contains(nil) ? nil : false
+  }
+}
+
+extension NodeSelection.Requirement {
+  fileprivate static let legacyRole = Self(
+    key: "node-role.kubernetes.io/master", operation: "Exists")
+}
+
+extension StatedFacts {
+  /// Returns the workers that a selection is known to include, sorted by name.
+  public func workers(selectedBy selection: NodeSelection) -> [String] {
+    workerNames.filter { selection.selects(nodeLabels[$0], isControlPlane: false) == true }
+      .sorted(by: ByteSearch.isOrdered)
+  }
+}

@@ -1,0 +1,80 @@
+import Syntax
+
+/// The first hop from a client's address to the API servers.
+public enum ClientRoute: Hashable, Sendable {
+  /// The address belongs to the node of this API server.
+  case apiServer(Int)
+  /// The address belongs to the one machine that runs these load balancers.
+  case balancerMachine([Int])
+  /// The address is a VIP that these load balancers hold, or that of a managed load balancer.
+  case shared([Int])
+  /// The address leads to the client's own machine, so no other machine's loss affects it.
+  case local
+  case unknown
+}
+
+extension Cluster {
+  /// Returns the route for each of a client's addresses.
+  public func routes(of client: APIClient, roles: AddressRoles) -> [ClientRoute] {
+    client.servers.map { server in
+      let host = AddressRoles.key(server.value)
+      switch role(of: host, roles) {
+      case .loopback: return .local
+      case .unknown: return .unknown
+      case .node(let node):
+        if client.machine.map({ role(of: $0, roles) }) == .node(node) { return .local }
+        let port = HostPort.parse(server.value)?.port.map { ":\($0)" }
+        let proxies = balancers.indices.filter { index in
+          balancers[index].node == node && balancers[index].kubeVIP == nil
+            && !balancers[index].isKernelBased
+            && balancers[index].listenAddresses.contains { port.map($0.value.hasSuffix) == true }
+        }
+        if !proxies.isEmpty { return .balancerMachine(proxies) }
+        return apiServers.firstIndex { $0.node == node }.map { .apiServer($0) } ?? .unknown
+      case .balancerMachine:
+        let own = balancers.indices.filter {
+          balancers[$0].address.map { AddressRoles.key($0.value) } == host
+        }
+        // Several machines can have the same address only if it is a VIP.
+        return Set(own.map { balancers[$0].machineName }).count == 1
+          ? .balancerMachine(own) : .shared(own)
+      case .shared:
+        return .shared(
+          balancers.indices.filter { index in
+            let balancer = balancers[index]
+            let held = [balancer.vip, balancer.address].compactMap(\.self)
+            return (held + balancer.vrrp.flatMap(\.addresses)).contains {
+              AddressRoles.key($0.value) == host
+            }
+          })
+      }
+    }
+  }
+
+  /// Returns the one machine that all of a client's addresses lead to, if there is one.
+  public func soleMachine(of client: APIClient, roles: AddressRoles) -> String? {
+    let machines = routes(of: client, roles: roles).map { route -> String? in
+      switch route {
+      case .apiServer(let server): apiServers[server].name
+      case .balancerMachine(let own):
+        balancers[own[0]].node.map { nodes[$0].name } ?? balancers[own[0]].machineName
+      case .shared, .local, .unknown: nil
+      }
+    }
+    return Set(machines).count == 1 ? machines[0] : nil
+  }
+
+  /// Returns whether a client uses only the endpoint, and so is up whenever the API is.
+  public func usesEndpoint(_ client: APIClient) -> Bool {
+    guard let host = endpoint.map({ AddressRoles.key($0.value) }) else { return false }
+    return client.servers.allSatisfy { AddressRoles.key($0.value) == host }
+  }
+
+  /// Returns the role of a host. A node's name also matches with a domain.
+  public func role(of host: String, _ roles: AddressRoles) -> AddressRole {
+    guard roles[host] == .unknown, let label = HostName.label(AddressRoles.key(host)),
+      case .node(let node) = roles[label]
+    else { return roles[host] }
+    return .node(node)
+  }
+}
