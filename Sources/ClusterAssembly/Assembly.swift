@@ -60,8 +60,20 @@ package struct Assembly {
         assuming: assumed ?? declared ?? Self.provisionedMachines(documents), file: file)
     }
     let hasCompleteCluster = models.contains(where: CandidateFilter.hasStatedSize)
+    let hasRealCluster = zip(models, candidates).contains { model, candidate in
+      CandidateFilter.hasStatedSize(model) && model.installer?.isThrowaway != true
+        && candidate.documents.contains { $0.part.authority > .sample }
+    }
     for (index, model) in models.enumerated() {
       let documents = candidates[index].documents
+      if hasRealCluster, model.installer?.isThrowaway == true, CandidateFilter.areScanned(documents)
+      {
+        // Only the settings are linted, since the topology of a test cluster does not matter.
+        let settings = merged[index].map(CandidateFilter.withoutTopology)
+        fragments.append(Cluster(merging: settings, name: model.name, assuming: nil, file: file))
+        record(documents, in: model.name, fragmentRule: .throwaway)
+        continue
+      }
       // With --control-planes, the user says that the only candidate is a cluster.
       let rule =
         options.controlPlanes != nil && models.count == 1

@@ -12,6 +12,8 @@ package enum AssemblyRule: String, CaseIterable, Sendable {
   case backends
   case specMachines = "spec-machines"
   case ansibleRole = "ansible-role"
+  case ansibleTemplate = "ansible-template"
+  case clientAddress = "client-address"
   case similarPath = "similar-path"
   case onlyCluster = "only-cluster"
   case onlyLoadBalancer = "only-load-balancer"
@@ -21,6 +23,7 @@ package enum AssemblyRule: String, CaseIterable, Sendable {
   case kustomizeBase = "kustomize-base"
   case unitOverride = "unit-override"
   case sameMachines = "same-machines"
+  case sameHosts = "same-hosts"
   case olderVersion = "older-version"
   case terraformCount = "terraform-count"
   case marker
@@ -41,7 +44,7 @@ package enum AssemblyRule: String, CaseIterable, Sendable {
   // Rules that make a fragment, as `documentation` and `template` also do.
   case loadBalancerOnly = "load-balancer-only"
   case roleOrModule = "role-or-module"
-  case script
+  case script, throwaway
 
   /// The reason for the rule's decision. It reads correctly after one path or after several.
   package var reason: String {
@@ -62,6 +65,8 @@ package enum AssemblyRule: String, CaseIterable, Sendable {
     case .backends: "routes to the cluster's nodes"
     case .specMachines: "configures a machine that the haplan spec lists"
     case .ansibleRole: "part of an Ansible role next to the inventory"
+    case .ansibleTemplate: "a playbook applies the template, and only its addresses are read"
+    case .clientAddress: "a client that uses an address of the cluster"
     case .similarPath: "the path is most similar to the cluster's"
     case .onlyCluster: "there is no other cluster nearby"
     case .onlyLoadBalancer: "there is no other cluster or load balancer nearby"
@@ -70,6 +75,7 @@ package enum AssemblyRule: String, CaseIterable, Sendable {
     case .kustomizeBase: "combined with Kustomize patches"
     case .unitOverride: "systemd loads another unit of the same name"
     case .sameMachines: "another file lists the same machines"
+    case .sameHosts: "another file describes the same control-plane nodes"
     case .olderVersion: "the same setup exists for a newer Kubernetes version"
     case .terraformCount: "another file describes the machines that Terraform creates"
     case .marker: "another file describes the cluster in more detail"
@@ -93,6 +99,7 @@ package enum AssemblyRule: String, CaseIterable, Sendable {
     case .loadBalancerOnly: "a load balancer that routes to no known cluster"
     case .roleOrModule: "part of a role or module that no known cluster uses"
     case .script: "a script for a single node of no known cluster"
+    case .throwaway: "a kind or k3d cluster, and other files describe a real one"
     }
   }
 

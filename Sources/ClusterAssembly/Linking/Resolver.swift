@@ -78,6 +78,9 @@ struct Resolver {
     if rule.strength <= .layout, Distribution.differ(documents, candidates[target].documents) {
       return
     }
+    if rule.name.isGuess, documents.areInAnotherNetwork(than: candidates[target].documents) {
+      return
+    }
     switch rule.effect {
     case .attach, .attachIfOnly:
       candidates[target].documents += rule.adapt(documents).linked(by: rule.name)

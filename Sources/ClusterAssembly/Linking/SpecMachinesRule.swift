@@ -46,7 +46,11 @@ enum SpecMachinesRule: LinkRule {
     let environments = [source, target].map {
       PathClassifier.environments(in: $0[0].relativeFolder)
     }
-    return (own.isEmpty || !hasAddresses || !own.isDisjoint(with: listed))
+    // Wrong backends do not make a load balancer that the spec names part of another cluster.
+    let isOwnBalancer =
+      source.areLoadBalancers && target.areAbove(source)
+      && !source.areInAnotherNetwork(than: target)
+    return (own.isEmpty || !hasAddresses || isOwnBalancer || !own.isDisjoint(with: listed))
       && (environments.contains(where: \.isEmpty)
         || !environments[0].isDisjoint(with: environments[1]))
   }

@@ -24,8 +24,7 @@ enum CandidateFilter {
   static func fragmentRule(
     for documents: [Document], _ cluster: Cluster, hasCompleteCluster: Bool
   ) -> AssemblyRule? {
-    guard documents.allSatisfy({ $0.root != nil && $0.link != .declared && $0.link != .merge })
-    else { return nil }
+    guard areScanned(documents) else { return nil }
     if documents.areLoadBalancers { return .loadBalancerOnly }
     guard !hasStatedSize(cluster) else { return nil }
     let configs = documents.filter { !$0.isLoadBalancerOnly }
@@ -34,6 +33,19 @@ enum CandidateFilter {
     if configs.allSatisfy({ $0.part.authority == .template }) { return .template }
     if configs.allSatisfy({ $0.part.authority == .documentation }) { return .documentation }
     return hasCompleteCluster && configs.allSatisfy(\.isScript) ? .script : nil
+  }
+
+  /// Whether a scan found the documents, and the user has not said that they are a cluster.
+  static func areScanned(_ documents: [Document]) -> Bool {
+    documents.allSatisfy { $0.root != nil && $0.link != .declared && $0.link != .merge }
+  }
+
+  /// Returns a document without its machines.
+  static func withoutTopology(_ document: Document) -> Document {
+    document.changed { part in
+      (part.nodes, part.nodesStatedAt, part.members, part.memberList) = ([], nil, [], .partial)
+      (part.balancers, part.stated.balancersStatedAt) = ([], nil)
+    }
   }
 
   /// Whether a file or the user gives the number of control-plane nodes.

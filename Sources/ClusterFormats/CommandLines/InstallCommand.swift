@@ -8,12 +8,14 @@ struct InstallCommand {
   private let program: String
 
   private static let tasks = [
-    "sealos": ["run"], "kops": ["create"], "k3d": ["create"], "talosctl": ["apply-config", "gen"],
+    "sealos": ["run", "gen"], "kops": ["create"], "k3d": ["create"],
+    "talosctl": ["apply-config", "gen"],
   ]
 
   /// Returns whether the text may contain such a command.
   static func appears(in bytes: [UInt8]) -> Bool {
-    bytes.contains("sealos run") || bytes.contains("kops create") || bytes.contains("k3d cluster")
+    bytes.contains("sealos run") || bytes.contains("sealos gen") || bytes.contains("kops create")
+      || bytes.contains("k3d cluster")
       || bytes.contains("talosctl apply") || bytes.contains("talosctl gen config")
       || bytes.contains("--controlplane")
   }
@@ -107,6 +109,7 @@ struct InstallCommand {
     part.endpointPolicy = Located(.local, first.place)
     // A script may list a machine twice, which is not a duplicate host.
     part.stated.hosts = []
+    if commands.allSatisfy({ $0.program == "k3d" }) { part.stated.installer = .k3d }
     facts.moveMarksAndMissingFacts(to: &part)
     return part
   }

@@ -101,7 +101,8 @@ struct HAProxyRouting {
       return .fails(Located(.needsHTTP, fetch.span))
     }
     if name.hasPrefix("ssl_fc_sni") { return .fails(Located(.needsTermination, fetch.span)) }
-    return Self.clientHelloFetches.contains(name) && !waitsForHello
-      ? .fails(Located(.needsDelay, fetch.span)) : .possibly
+    guard Self.clientHelloFetches.contains(name) else { return .possibly }
+    if !waitsForHello { return .fails(Located(.needsDelay, fetch.span)) }
+    return name.hasSuffix("ssl_sni") ? .fails(Located(.needsName, fetch.span)) : .possibly
   }
 }

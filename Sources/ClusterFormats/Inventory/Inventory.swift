@@ -150,6 +150,7 @@ struct Inventory {
   /// Returns one inventory per cluster if the clusters have separate groups, such as `k3s_cluster`
   /// and `k3s_lab_cluster`. Otherwise returns just this inventory.
   func clusters(with masters: [String]) -> [(name: Located<String>?, inventory: Inventory)] {
+    let byOwner = clusters(byOwnerOf: masters)
     let masters = Set(masters.flatMap(hosts).map(\.value))
     let found = groups.filter { isClusterGroup($0.name) }
       .map { (Located($0.name, $0.span), Set(hosts(of: $0.name).map(\.value))) }
@@ -157,7 +158,7 @@ struct Inventory {
     let all = found.reduce(into: Set<String>()) { $0.formUnion($1.1) }
     guard found.count > 1, masters.isSubset(of: all),
       found.reduce(0, { $0 + $1.1.count }) == all.count
-    else { return [(nil, self)] }
+    else { return byOwner ?? [(nil, self)] }
     return found.map { name, hosts in
       var own = self
       for index in groups.indices {
@@ -167,15 +168,44 @@ struct Inventory {
     }
   }
 
+  /// Returns one inventory per owner if the control-plane groups are named like `core_cp` and
+  /// `lab_cp`. Groups that are named after locations, or that share hosts, are one cluster.
+  private func clusters(byOwnerOf masters: [String]) -> [(Located<String>?, Inventory)]? {
+    let used = masters.filter { !hosts(of: $0).isEmpty }
+    let owners = used.map { InventoryGroups.owner(ofControlPlane: $0) ?? [] }
+    let all = used.flatMap(hosts).map(\.value)
+    guard Set(owners).count > 1, !owners.contains([]), Set(all).count == all.count,
+      !owners.joined().contains(where: Self.isLocationWord)
+    else { return nil }
+    return zip(used, owners).uniqued(by: \.1).map { group, owner in
+      let named = groups.filter {
+        $0.name.lowercased().words(separatedBy: "-_").filter(owner.contains) == owner
+      }
+      let hosts = Set(named.flatMap { self.hosts(of: $0.name) }.map(\.value))
+      var own = self
+      own.groups = groups.filter {
+        $0.name == "all" || self.hosts(of: $0.name).contains { hosts.contains($0.value) }
+      }
+      for index in own.groups.indices {
+        own.groups[index].hosts.removeAll { !hosts.contains($0.value) }
+      }
+      own.indices = Dictionary(own.groups.enumerated().map { ($1.name, $0) }) { first, _ in first }
+      own.hostVariables = hostVariables.filter { hosts.contains($0.key) }
+      return (self[group].map { Located(owner.joined(separator: "-"), $0.span) }, own)
+    }
+  }
+
+  private static func isLocationWord(_ word: some StringProtocol) -> Bool {
+    ["zone", "az", "rack", "dc", "site"].contains { word.hasPrefix($0) }
+  }
+
   /// Whether a group may be one cluster: it is named so, or it is named after Kubernetes and has
   /// its own control-plane group, as `live_k8s` has `live_k8s_masters`. A zone's group is not one.
   private func isClusterGroup(_ name: String) -> Bool {
     if name.contains("cluster") { return true }
     let words = Set(name.lowercased().split { !$0.isLetter && !$0.isNumber })
     guard !words.isDisjoint(with: ["kube", "kubernetes", "k8s", "k3s", "rke2"]),
-      !words.contains(where: { word in
-        ["zone", "az", "rack", "dc", "site"].contains { word.hasPrefix($0) }
-      })
+      !words.contains(where: Self.isLocationWord)
     else { return false }
     return descendants(of: name).contains { child in
       child.name.hasPrefix(name)

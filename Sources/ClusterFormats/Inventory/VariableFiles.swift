@@ -12,7 +12,7 @@ final class VariableFiles {
   private let input: FormatInput
   /// The directories that Ansible reads variables from: the inventory's, and the playbook directory
   /// above an inventory directory.
-  private let searchDirectories: [String]
+  let searchDirectories: [String]
   private var documentCache: [String: [DataNode]] = [:]
   /// The files that were read.
   private(set) var texts: [FileID: SourceFile] = [:]

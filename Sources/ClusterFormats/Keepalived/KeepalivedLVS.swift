@@ -22,6 +22,8 @@ extension KeepalivedReader {
       fact.vip = vip
       fact.listenAddresses = [server.port.map { vip.withPort($0.text) } ?? vip]
     }
+    let method = (server.last("lb_kind") ?? server.last("lvs_method"))?.argument
+    fact.natSetting = method?.text == "NAT" ? method?.span : nil
     var backends: [BackendFact] = []
     for real in server.all("real_server") {
       guard let host = real.argument.flatMap({ known($0) }), IPAddress.parse(host.value) != nil

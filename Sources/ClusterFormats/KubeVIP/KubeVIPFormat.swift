@@ -80,6 +80,7 @@ struct KubeVIPReader {
       fact.listenAddresses = [vip.map { HostPort(host: $0, port: port).text }]
     }
     fact.kubeVIP = vip
+    fact.placement = isOneMachine ? nil : NodeSelection(podSpec: spec)
     var part = ClusterFragment(format: .kubeVIP, anchor: place.valueSpan, isWhole: false)
     part.balancers = holds ? [fact] : []
     if isOneMachine {

@@ -9,6 +9,7 @@ package enum AnsibleInventoryFormat: Format {
     let hasDistributionMarkers = hasDistributionMarkers(input)
     if hasDistributionMarkers || input.contains(oneOf: "[kube", "[etcd", "[k8s", "[k0s", "[cp")
       || input.contains(oneOf: "[master", "[Master", "[control", "[Control", "[all")
+      || input.contains(oneOf: "cp]", "plane]", "masters]", "master]") && isINI(input.file)
     {
       if input.looksLikeScript { return .none }
       return hasClusterSection(input.file) ? .certain : hasDistributionMarkers ? .possible : .none
@@ -20,7 +21,7 @@ package enum AnsibleInventoryFormat: Format {
     }
     let hasGroup = input.contains(
       oneOf: "masters:", "master:", "control_plane:", "controlplane:", "control-plane:",
-      "controller:", "controllers:")
+      "controller:", "controllers:", "_cp:", "-cp:", "_control:")
     return (isNamed(input) || hasGroup) && input.contains("hosts") ? .possible : .none
   }
 

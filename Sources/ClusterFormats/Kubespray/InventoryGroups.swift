@@ -64,7 +64,13 @@ struct InventoryGroups {
   }
 
   /// Returns the control-plane groups in `names`, excluding the Ansible control node's group.
-  private static func controlPlaneGroups(_ names: [String], _ inventory: Inventory) -> [String] {
+  private static func controlPlaneGroups(_ all: [String], _ inventory: Inventory) -> [String] {
+    // A group without an owner in its name already has all control-plane nodes.
+    let plain = all.filter { owner(ofControlPlane: $0)?.isEmpty != false }
+    let hasPlain = plain.contains {
+      !ansibleControlNodeNames.contains(baseGroupName($0)) && !inventory.hosts(of: $0).isEmpty
+    }
+    let names = hasPlain ? plain : all
     let others = names.filter { !ansibleControlNodeNames.contains(baseGroupName($0)) }
     let haveHosts = others.contains { !inventory.hosts(of: $0).isEmpty }
     return haveHosts
@@ -74,10 +80,36 @@ struct InventoryGroups {
   /// Whether `name` is a conventional name for a control-plane group.
   static func isControlPlane(_ name: String) -> Bool {
     controlPlane.contains(name) || customControlPlaneNames.contains(baseGroupName(name))
+      || owner(ofControlPlane: name) != nil
   }
 
   static func isWorkers(_ name: String) -> Bool {
     workers.contains(name) || customWorkerNames.contains(baseGroupName(name))
+      || name.contains("worker") && words(in: name).contains(where: kubernetesPrefixes.contains)
+        && customWorkerNames.contains(words(in: name).last ?? "")
+  }
+
+  private static func words(in name: String) -> [String] {
+    name.lowercased().words(separatedBy: "-_")
+  }
+
+  /// Returns the words before the role in a name such as `core_cp` or `lab_k8s_masters`, or `nil` for
+  /// any other name. Other products have masters too, so those need a word for Kubernetes.
+  static func owner(ofControlPlane name: String) -> [String]? {
+    let words = words(in: name)
+    let isOfKubernetes = words.contains(where: kubernetesPrefixes.contains)
+    for count in [3, 2, 1] where count < words.count {
+      let role = words.suffix(count).joined(separator: "_")
+      let isRole = customControlPlaneNames.contains(role) || role == "control"
+      guard isRole, isOfKubernetes || role.hasPrefix("cp") || role.contains("plane") else {
+        continue
+      }
+      return words.dropLast(count).filter { word in
+        !kubernetesPrefixes.contains(word) && !firstNodeWords.contains(word[...])
+          && !others.contains(word[...]) && word != "all"
+      }
+    }
+    return nil
   }
 
   /// Whether a group or variable name starts with `k3s` or `rke2`.
@@ -183,7 +215,9 @@ struct InventoryGroups {
       return
     }
     controlPlane = names.filter { name in
-      usual.contains(name) || name.hasPrefix("k") && Self.isControlPlane(name)
+      usual.contains(name)
+        || name.hasPrefix("k") && Self.isControlPlane(name)
+          && Self.owner(ofControlPlane: name)?.isEmpty != false
     }
     workers = known(Array(Self.workers.prefix(2)))
   }

@@ -8,10 +8,19 @@ extension KubesprayReader {
     guard let address else { return }
     part.endpoint = Located("\(address.value):6443", address.span)
     let isNode = part.hasNode(at: address) || part.nodes.contains { $0.name == address.value }
-    guard !isNode, IPAddress.parse(address.value) != nil,
-      clusterVariable("apiserver_endpoint") != nil
-    else { return }
-    part.addVIP(address, heldBy: .kubeVIP, at: address.span)
+    if clusterVariable("api_endpoint") != nil { part.stated.installer = .k3sAnsible }
+    if clusterVariable("rke2_api_ip") != nil { part.stated.installer = .rke2Ansible }
+    guard !isNode, IPAddress.parse(address.value) != nil, let kind = vipHolder() else { return }
+    part.addVIP(address, heldBy: kind, at: address.span)
+  }
+
+  /// Returns the program that the role runs on each server to hold the endpoint (lablabs.rke2,
+  /// defaults/main.yml).
+  private mutating func vipHolder() -> LoadBalancer.Kind? {
+    if clusterVariable("apiserver_endpoint") != nil { return .kubeVIP }
+    guard flag("rke2_ha_mode", default: false) else { return nil }
+    if flag("rke2_ha_mode_kubevip", default: false) { return .kubeVIP }
+    return flag("rke2_ha_mode_keepalived", default: true) ? .keepalived : nil
   }
 
   /// Reads how clients and workers reach the API servers.

@@ -51,6 +51,7 @@ struct KubesprayReader {
     if groups.tool == .kubespray {
       // The default depends on the kubespray release, which is unknown.
       part.kubernetesVersion = fact("kube_version")
+      part.stated.installer = .kubespray
       readAPIEndpoint()
       readFlags()
       for document in files.documents { facts.check(document, by: .kubespray) }
@@ -59,7 +60,8 @@ struct KubesprayReader {
       readServersEndpoint()
       readServerVariables()
     }
-    if [.k3s, .other].contains(groups.tool) { readBalancers() }
+    if [.k3s, .other].contains(groups.tool) { readPlaybooks() }
+    readDomainVariables()
     part.stated.anonymousAuthDisabledBy = distribution
     part.stated.levels = ["region", "zone"]
     facts.moveMarksAndMissingFacts(to: &part)
@@ -86,20 +88,49 @@ struct KubesprayReader {
     }.first ?? (groups.tool == .k3s ? Located("k3s", part.anchor) : nil)
   }
 
-  /// Adds the hosts of load balancer groups, which are detected by name.
-  private mutating func readBalancers() {
+  /// Adds the hosts of load balancer groups, which are detected by name. A single host is not
+  /// the API's load balancer if the API has another address.
+  mutating func readBalancers(apiAddress: String?) {
     let names = groups.balancers(of: inventory)
     let hosts = known(names)
     let workers = groups.workers.flatMap { inventory.hosts(of: $0).map(\.value) }
     guard controlPlane.count > 1, part.balancers.isEmpty, !hosts.isEmpty,
       !hosts.contains(where: { workers.contains($0.value) })
     else { return }
+    let own = addresses(of: hosts[0]).map(\.value).filter { IPAddress.parse($0) != nil }
+    if hosts.count == 1, let apiAddress, !own.isEmpty, !own.contains(apiAddress) { return }
     part.stated.balancersStatedAt = inventory[names[0]]?.span
     part.balancers = hosts.map { host in
       var fact = LoadBalancerFact(.haproxy, host.value, at: host.span)
       fact.node = controlPlaneNames.contains(host.value) ? host : nil
       fact.address = addresses(of: host).first
       return fact
+    }
+  }
+
+  /// The variables that are named after a failure-domain type.
+  private static let domainVariables = ["region", "zone", "datacenter", "site", "room", "rack"]
+
+  /// Adds the failure domains that variables such as `zone=a` name. One definition for all hosts
+  /// distinguishes nothing, and is more often a DNS zone or a default for new machines.
+  private mutating func readDomainVariables() {
+    for level in Self.domainVariables {
+      let values = (part.nodes + part.etcdHosts).map { node in
+        node.domains.contains { $0.level == level } ? nil : known(level, of: node.name)
+      }
+      let places = values.compactMap { $0?.span }.uniqued
+      guard places.count > 1 else { continue }
+      for (index, value) in values.enumerated() {
+        guard let value else { continue }
+        let domain = FailureDomain(level: level, names: [value.value], span: value.span)
+        if index < part.nodes.count {
+          part.nodes[index].domains.append(domain)
+        } else {
+          part.etcdHosts[index - part.nodes.count].domains.append(domain)
+        }
+      }
+      part.stated.guesses.append(
+        Located("the Ansible variable `\(level)` is each host's \(level)", places[0]))
     }
   }
 
@@ -179,7 +210,7 @@ struct KubesprayReader {
   }
 
   /// Returns a host's distinct addresses in order of preference. Its name may itself be an address.
-  private func addresses(of host: Located<String>) -> [Located<String>] {
+  func addresses(of host: Located<String>) -> [Located<String>] {
     var result: [Located<String>] = []
     for name in Self.addressVariables {
       guard let text = known(name, of: host.value), HostEntry.isSpecific(text.value),

@@ -8,12 +8,18 @@ extension KubesprayReader {
       name, of: host, groups: groups.added(isControlPlane: controlPlaneNames.contains(host)))
   }
 
-  /// Returns a variable's value unless it is a Jinja expression or a placeholder.
+  /// Returns a variable's value unless it needs more than plain variables, or is a placeholder.
   func known(_ name: String, of host: String) -> Located<String>? {
-    guard let text = variable(name, of: host)?.text,
-      !InventoryVariable.isExpression(text.value), !Placeholder.isUnknown(text.value)
+    guard let text = variable(name, of: host)?.text.flatMap({ substituted($0, for: host) }),
+      !Placeholder.isUnknown(text.value)
     else { return nil }
     return text
+  }
+
+  private func substituted(_ text: Located<String>, for host: String) -> Located<String>? {
+    guard InventoryVariable.isExpression(text.value) else { return text }
+    return PlainVariables(inventory: inventory, variable: variable)
+      .substituting(text.value, for: host).map { Located($0, text.span) }
   }
 
   /// Returns the value of a cluster-wide variable, and records a missing fact if it is unresolved.
@@ -27,9 +33,9 @@ extension KubesprayReader {
     (controlPlane.first ?? etcd.first).flatMap { variable(name, of: $0.value) }
   }
 
-  mutating func resolvedValue(_ text: Located<String>, _ name: String) -> Located<String>? {
-    if InventoryVariable.isExpression(text.value) {
-      facts.addMissingFact(name, "Ansible evaluates \(name) at run time", text.span)
+  mutating func resolvedValue(_ written: Located<String>, _ name: String) -> Located<String>? {
+    guard let text = substituted(written, for: controlPlane.first?.value ?? "") else {
+      facts.addMissingFact(name, "Ansible evaluates \(name) at run time", written.span)
       return nil
     }
     if facts.isUnknown(text) {

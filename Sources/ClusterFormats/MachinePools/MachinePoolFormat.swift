@@ -131,6 +131,11 @@ struct MachinePoolReader {
     part.spread(
       over: places?.kind == .sequence ? facts.zones(places) : place.map { [.zone($0)] } ?? [])
     part.stated.workers = nil
+    part.stated.installer = .hetznerK3s
+    let balancer = root.entry("create_load_balancer_for_the_kubernetes_api")
+    if let balancer, balancer.value.bool() == true {
+      part.addManagedBalancer("api-load-balancer", at: balancer.key.span)
+    }
   }
 
   // MARK: Omni
@@ -149,6 +154,9 @@ struct MachinePoolReader {
       entry.isEtcd = true
     }
     addNodesAndMembers(list, at: isComplete ? pool.key.span : nil)
+    // Omni provides the endpoint itself.
+    part.stated.installer = .omni
+    part.addManagedBalancer("omni", at: part.anchor)
     // A template describes a single cluster.
     let cluster = facts.input.documents.documents.map(\.root).first {
       $0["kind"]?.text == "Cluster"
@@ -222,8 +230,10 @@ struct CountedMachines {
     let isComplete = list.add(masters, named: "control-plane") { $0.isControlPlane = true }
     list.addNodes(to: &part, facts: facts, statedAt: isComplete ? count.span : nil)
     part.stated.workers = nil
+    readVIP(of: root, kind: tool.kind, into: &part, facts)
     // k3d nodes are containers on one host, and k3d uses etcd only with several servers.
     if tool.kind == "Simple" {
+      part.stated.installer = .k3d
       part.stated.profile = Located(.lab, count.span)
       part.stated.otherDatastore = masters?.value == 1 ? Located("SQLite", count.span) : nil
       if masters?.value == 1 { return part }
@@ -241,5 +251,27 @@ struct CountedMachines {
     part.memberList = .complete(number.span)
     part.endpointPolicy = Located(.all, number.span)
     return part
+  }
+
+  /// Reads the VIP of EKS Anywhere (kube-vip) or of the assisted installer (keepalived).
+  private static func readVIP(
+    of root: DataNode, kind: String, into part: inout ClusterFragment, _ facts: FactReader
+  ) {
+    let spec = root["spec"]
+    if kind == "AgentClusterInstall" {
+      part.stated.installer = .assistedInstaller
+      guard spec?["loadBalancer"]?["type"]?.text != "UserManaged",
+        let vip = facts.fact(spec?["apiVIPs"]?.item(0) ?? spec?["apiVIP"], "spec.apiVIPs")
+      else { return }
+      part.addHolders(of: vip, .keepalived, at: vip.span)
+    } else if let plane = spec?["controlPlaneConfiguration"] {
+      part.stated.installer = .eksAnywhere
+      part.endpoint = facts.fact(plane["endpoint"]?["host"], "endpoint.host")
+      // CloudStack's endpoint may be a port on a router, and kube-vip is optional there.
+      guard let vip = part.endpoint, plane["skipLoadBalancerDeployment"]?.bool() != true,
+        spec?["datacenterRef"]?["kind"]?.text != "CloudStackDatacenterConfig"
+      else { return }
+      part.addHolders(of: vip, .kubeVIP, at: vip.span)
+    }
   }
 }

@@ -56,7 +56,7 @@ struct InstallConfigReader {
   /// Platforms on which each control-plane machine runs keepalived and haproxy
   /// (machine-config-operator templates/common/on-prem).
   private static let onPremisesPlatforms: Set<String> = [
-    "baremetal", "vsphere", "openstack", "nutanix", "ovirt",
+    "baremetal", "vsphere", "openstack", "nutanix", "ovirt", "powervc",
   ]
 
   private let document: DataNode
@@ -132,19 +132,20 @@ struct InstallConfigReader {
         part.balancers = [LoadBalancerFact(.cloud, "api-load-balancer", at: platform.key.span)]
         part.stated.balancersStatedAt = platform.key.span
       } else if Self.onPremisesPlatforms.contains(kind) {
-        addVIP(of: platform.value)
+        addVIP(of: platform.value, kind: platform.key)
       }
     }
   }
 
-  private mutating func addVIP(of platform: DataNode) {
+  private mutating func addVIP(of platform: DataNode, kind: DataNode) {
     // The file does not describe a user-managed load balancer.
     if platform["loadBalancer"]?["type"]?.text == "UserManaged" { return }
     let list = platform["apiVIPs"]
     let first = list?.kind == .sequence ? list?.item(0) : list
-    guard let vip = facts.fact(first ?? platform["apiVIP"], "apiVIPs") else { return }
-    part.addVIP(vip, heldBy: .keepalived, at: vip.span)
-    part.stated.balancersStatedAt = vip.span
+    let vip = facts.fact(first ?? platform["apiVIP"], "apiVIPs")
+    // On OpenStack, the installer picks an address from the machine network.
+    guard vip != nil || ["openstack", "powervc"].contains(kind.text) else { return }
+    part.addHolders(of: vip, .keepalived, at: vip?.span ?? kind.span)
   }
 
   private mutating func readWorkers() {

@@ -66,6 +66,9 @@ package final class FormatInput {
     return PlaceholderWords.joined(FormatInput(file)) ?? file
   }
 
+  /// Returns the nearby file at `path` as it is written, without recording it as a companion.
+  func peek(_ path: String) -> SourceFile? { companions?.file(path) }
+
   /// Returns the files in a directory whose names end in `ending`, sorted by name.
   func companionsInDirectory(_ folder: String, _ ending: String) -> [SourceFile] {
     let folder = folder.isEmpty ? "." : folder.last == "/" ? String(folder.dropLast()) : folder

@@ -33,6 +33,7 @@ package enum Formats {
     (ProcessListFormat.self, .others), (ServiceLogFormat.self, .others),
     (InspectFormat.self, .others), (DqliteFormat.self, .others), (ComposeFormat.self, .others),
     (MachineListFormat.self, .others), (ShellListFormat.self, .others),
+    (KubeVIPCommandFormat.self, .others),
     (CertificateReportFormat.self, .all), (SnapshotFormat.self, .objects),
   ]
 

@@ -204,9 +204,10 @@ struct TalhelperReader {
     own.addresses = [fact.address].compactMap(\.self)
     part.stated.hosts.append(own)
     let interfaces = Self.nodeOrGroupValue("networkInterfaces", node, shared)
-    for (number, item) in (facts.items(interfaces, "networkInterfaces") ?? []).enumerated() {
-      let path = "networkInterfaces[\(number)].vip.ip"
-      guard let vip = facts.fact(item["vip"]?["ip"], path) else { continue }
+    let vips = (facts.items(interfaces, "networkInterfaces") ?? []).enumerated().compactMap {
+      facts.fact($1["vip"]?["ip"], "networkInterfaces[\($0)].vip.ip") ?? TalosSettings.vip(of: $1)
+    }
+    for vip in vips.isEmpty ? [settings.vip].compactMap(\.self) : vips {
       part.balancers.append(TalosEndpoint.virtualAddress(vip, node: name))
     }
     return name.value

@@ -107,7 +107,9 @@ struct TalosDocument {
       for (index, item) in interfaces.enumerated() {
         let name = "machine.network.interfaces[\(index)]"
         readAddress(item["addresses"]?.item(0), "\(name).addresses", into: &part)
-        addVIP(facts.fact(item["vip"]?["ip"], "\(name).vip.ip"), to: &part)
+        addVIP(
+          facts.fact(item["vip"]?["ip"], "\(name).vip.ip") ?? TalosSettings.vip(of: item), to: &part
+        )
       }
     default:
       // Link documents of every kind have `addresses`.

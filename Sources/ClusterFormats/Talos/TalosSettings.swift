@@ -10,6 +10,8 @@ struct TalosSettings {
   private(set) var hasKubePrism: Bool?
   /// The failure domains in the node's labels.
   var domains: [FailureDomain] = []
+  /// The shared VIP of the control-plane nodes.
+  private(set) var vip: Located<String>?
   private var isEnabled: [Component: Bool] = [:]
   private var hasAPIServerDocument = false
   /// The access that a KubeAuthenticationConfig grants.
@@ -48,10 +50,13 @@ struct TalosSettings {
       let machine = root["machine"]
       hasKubePrism = machine?["features"]?["kubePrism"]?["enabled"]?.bool() ?? hasKubePrism
       override(HostEntry.domains(machine?["nodeLabels"]))
+      let interfaces = machine?["network"]?["interfaces"]?.children ?? []
+      vip = interfaces.lazy.compactMap(Self.vip).first ?? vip
       for (_, key, component) in Self.leaderElectedComponents {
         guard let isOff = machine?["controlPlane"]?[key]?["disabled"]?.bool() else { continue }
         isEnabled[component] = !isOff
       }
+    case "Layer2VIPConfig", "HCloudVIPConfig": vip = isDeleted ? nil : root.known("name")
     case "KubePrismConfig": hasKubePrism = !isDeleted
     case "KubeNodeConfig": override(HostEntry.domains(root["labels"]))
     case "KubeAPIServerConfig": hasAPIServerDocument = !isDeleted
@@ -64,6 +69,12 @@ struct TalosSettings {
       else { return }
       isEnabled[elector.component] = isOn
     }
+  }
+
+  /// Returns the VIP of an interface or of one of its VLANs.
+  static func vip(of interface: DataNode) -> Located<String>? {
+    ([interface] + (interface["vlans"]?.children ?? [])).lazy.compactMap { $0["vip"]?.known("ip") }
+      .first
   }
 
   /// Applies one operation of a JSON patch (RFC 6902).
@@ -80,6 +91,7 @@ struct TalosSettings {
   func overridden(by later: TalosSettings) -> TalosSettings {
     var result = self
     result.hasKubePrism = later.hasKubePrism ?? hasKubePrism
+    result.vip = later.vip ?? vip
     result.override(later.domains)
     result.isEnabled.merge(later.isEnabled) { $1 }
     result.hasAPIServerDocument = hasAPIServerDocument || later.hasAPIServerDocument

@@ -18,7 +18,7 @@ extension Assessment {
       missingCountFacts
       + [missingEndpointFact, missingClientAccessFact, missingVersionFact].compactMap(\.self)
       + (unknownMachinesReason.map { [gap("machines", $0, at: cluster.etcd.anchor)] } ?? [])
-      + missingDomainFacts
+      + missingDomainFacts + guessFacts
     for gap in found where seen.insert("\(gap.about) \(gap.fact)").inserted {
       missingFacts.append(gap)
     }
@@ -29,6 +29,12 @@ extension Assessment {
     _ fact: String, _ message: String, about: String = "cluster", at span: Span? = nil
   ) -> MissingFact {
     MissingFact(about: about, fact: fact, message: message, span: span ?? cluster.anchor)
+  }
+
+  private var guessFacts: [MissingFact] {
+    cluster.stated.guesses.enumerated().map {
+      gap($0 == 0 ? "guess" : "guess \($0 + 1)", "assumed that \($1.value)", at: $1.span)
+    }
   }
 
   private var missingCountFacts: [MissingFact] {
@@ -74,7 +80,7 @@ extension Assessment {
 
   /// Whether the figures include the path from clients to the API servers.
   package var coversClientAccess: Bool {
-    if case .open = model.clientPath { false } else { true }
+    if case .open = model.clientPath { foundBalancersSuffice } else { true }
   }
 
   /// Returns the machines and load balancers that have no failure domain of this type.
@@ -87,6 +93,7 @@ extension Assessment {
     switch model.clientPath {
     case .server: return nil
     case .unknown(let reason): return gap("front-door", reason, at: cluster.endpoint?.span)
+    case .open where foundBalancersSuffice: return nil
     case .open(let known):
       return gap(
         "front-door",

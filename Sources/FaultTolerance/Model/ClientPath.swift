@@ -32,9 +32,10 @@ enum ClientPath {
     // A partial list of load balancers would understate the redundancy. Use it only if all the
     // known ones are broken.
     guard cluster.stated.balancersStatedAt != nil, !all.isEmpty else {
+      let certain = shared.filter { !cluster.balancers[$0].isGuessed }
       let routesToNoServer =
-        !shared.isEmpty && shared.allSatisfy { Self.routesToNoServer($0, cluster) }
-      self = routesToNoServer ? .balancers(shared) : .open(Self.known(shared, cluster))
+        !certain.isEmpty && shared.allSatisfy { Self.routesToNoServer($0, cluster) }
+      self = routesToNoServer ? .balancers(shared) : .open(Self.known(certain, cluster))
       return
     }
     self = Self.failoverGroup(shared.isEmpty ? all : shared, cluster)

@@ -54,7 +54,7 @@ extension SystemModel {
 
   /// Returns the condition that the path reaches no working API server, apart from a loss of
   /// quorum.
-  private func unreachableCondition(_ door: ClientPath) -> Formula {
+  func unreachableCondition(_ door: ClientPath) -> Formula {
     switch door {
     case .open(let servers): return formulas.all(of: servers.map { serversDown[$0] })
     case .server(let server): return serversDown[server]

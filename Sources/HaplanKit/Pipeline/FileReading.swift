@@ -32,6 +32,8 @@ struct FileReading: Sendable {
   /// The webhooks and related objects in the file. They count only once they are placed in a cluster.
   var objects = ClusterObjects()
   var objectProblems: [InputProblem] = []
+  /// The clients in the file. They count only once they are placed in a cluster.
+  var clients: [APIClient] = []
 
   /// Reads the inputs in parallel.
   static func read(
@@ -174,6 +176,8 @@ struct FileReading: Sendable {
     reading.readWith = formatInput.readWith
     let found = ObjectReader(formatInput)
     (reading.objects, reading.objectProblems) = (found.objects, found.problems)
+    reading.clients = ClientReader.clients(
+      in: formatInput, startsServer: result.parts.contains { $0.format == .k3s })
     reading.recordProblems(result, of: formatInput, isNamed: isNamed, isEncrypted: encrypted != nil)
     return reading
   }

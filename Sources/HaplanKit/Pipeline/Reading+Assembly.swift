@@ -73,6 +73,8 @@ extension Reading {
     fragments = assembly.fragments.filter { !MachineLimit.isExceeded(by: $0) }
     machines = assembly.machines
     record(assembly, readings)
+    placeClients(&readings, declared: declared)
+    recordUsedTemplates(&readings)
     noteFilesWithoutFacts(readings)
     readings.removeAll { reading in
       let disposition = dispositions[reading.file.id]

@@ -11,7 +11,8 @@ extension Reading {
   mutating func placeObjects(
     _ readings: inout [FileReading], declared: [DeclaredCluster], options: Options
   ) {
-    let usable = readings.indices.filter { readings[$0].hasUsableObjects }
+    Self.keepClientFiles(&readings)
+    let usable = readings.indices.filter { !readings[$0].objects.isEmpty && readings[$0].isInUse }
     var all = ClusterObjects()
     for index in usable { all.merge(readings[index].objects) }
     let sources = usable.filter { readings[$0].objects.areRelevant(among: all) }
@@ -129,9 +130,8 @@ extension Reading {
 }
 
 extension FileReading {
-  /// Whether the file has objects, and is not an example, a backup or a template.
-  fileprivate var hasUsableObjects: Bool {
-    !objects.isEmpty && skipReason == nil
-      && (!documents.isEmpty || limit > .sample && backup == nil)
+  /// Whether the file is not an example, a backup or a template.
+  var isInUse: Bool {
+    skipReason == nil && (!documents.isEmpty || limit > .sample && backup == nil)
   }
 }

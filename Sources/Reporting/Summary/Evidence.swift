@@ -35,6 +35,7 @@ struct Evidence {
     if let release = cluster.uncoveredRelease, cluster.flagSets.contains(where: { !$0.isBuiltIn }) {
       unknown.append("the flags that \(release.name) accepts (haplan covers \(release.covered))")
     }
+    assumed += cluster.stated.guesses.map(\.value)
     // The remaining facts qualify a claim of survival, so they matter only if there is one.
     let working = assessment.onceStarted ?? assessment
     guard cluster.isControlPlaneComplete, let tolerance = working.machineTolerance else {

@@ -22,6 +22,7 @@ enum ReviewFacts {
       facts.append(("Kubelets", "can connect to every API server"))
     default: break
     }
+    facts += ClientWords.facts(assessment)
     if let version = cluster.kubernetesVersion { facts.append(("Kubernetes", version.value)) }
     facts += assessment.maintenanceFacts
     if assessment.status(of: .apiWrite) == .works,

@@ -23,6 +23,10 @@ import Testing
     return "[kube_control_plane]\n\(hosts)[etcd:children]\nkube_control_plane\n"
   }
 
+  private static func plainInventory(_ net: Int) -> String {
+    "[k8s_masters]\n" + (1...3).map { "m\($0) ansible_host=10.\(net).0.\($0)\n" }.joined()
+  }
+
   private static func haproxy(_ nets: Int...) -> String {
     nets.map { net in
       "listen kube-apiserver-\(net)\n  bind 10.\(net).0.9:6443\n  mode tcp\n"
@@ -125,6 +129,13 @@ import Testing
     Case(
       rule: .specMachines, context: ["spec/cluster.yaml": spec],
       linked: ("lb/gate1/haproxy.cfg", haproxy(1)), unlinked: ("lb/door1/haproxy.cfg", haproxy(1))),
+    Case(
+      rule: .sameHosts,
+      context: [
+        "install.sh": "sealos run labring/kubernetes:v1.33.1 --masters 10.1.0.1,10.1.0.2,10.1.0.3\n"
+      ],
+      linked: ("prepare/hosts.ini", plainInventory(1)),
+      unlinked: ("prepare/hosts.ini", plainInventory(2))),
     Case(
       rule: .ansibleRole, context: ["a/inventory/hosts.ini": inventory(1)],
       linked: ("a/roles/init/files/kubeadm.yaml", kubeadm()),

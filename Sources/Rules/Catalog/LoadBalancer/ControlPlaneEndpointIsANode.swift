@@ -51,10 +51,13 @@ struct ControlPlaneEndpointIsANode: Rule {
     if let address = node.address, address.span != endpoint.span {
       violation.related = [.init("\(node.name)'s address", at: address.span)]
     }
-    if cluster.balancers.contains(where: { $0.kind != .nodeLocal }) {
+    let isBypassing = cluster.balancers.contains { $0.kind != .nodeLocal }
+    if isBypassing {
       violation.notes = ["clients that use this endpoint bypass the load balancers"]
     }
-    violation.help = "point the endpoint at a load balancer or VIP"
+    violation.help =
+      cluster.installer.flatMap { isBypassing ? nil : $0.sharedAddressStep }
+      ?? "point the endpoint at a load balancer or VIP"
     violation.subject = AddressRoles.key(endpoint.value)
     let own = cluster.formats.contains(.haplan) ? nil : Self.withoutSpecGrade
     violation.grade = isBesides ? Self.nodeLocal : own

@@ -59,9 +59,26 @@ struct EndpointNotInTLSSAN: Rule {
       case .shared, .balancerMachine, .unknown: return [endpoint]
       }
     }
-    return cluster.balancers.filter { $0.kind != .nodeLocal }.flatMap { balancer in
+    let held = cluster.balancers.filter { $0.kind != .nodeLocal }.flatMap { balancer in
       let own = balancer.node == nil && balancer.kind != .kubeVIP ? balancer.address : nil
       return [balancer.vip ?? own].compactMap(\.self) + balancer.vrrp.flatMap(\.addresses)
+    }
+    return held.isEmpty ? sharedClientAddresses(cluster) : held
+  }
+
+  /// Returns the addresses that clients use and that are known to be no server's own.
+  private func sharedClientAddresses(_ cluster: Cluster) -> [Located<String>] {
+    let roles = AddressRoles(cluster)
+    let listed = cluster.stated.servingNames.flatMap { $0.additionalNames ?? [] }.map(\.value)
+    let areNodesKnown =
+      cluster.controlPlaneBasis == .stated && cluster.nodes.allSatisfy { $0.address != nil }
+    return cluster.stated.clients.flatMap(\.servers).filter { server in
+      let host = AddressRoles.key(server.value)
+      switch roles[host] {
+      case .loopback, .node: return false
+      case .shared, .balancerMachine: return true
+      case .unknown: return areNodesKnown && listed.contains(host) && IPAddress.parse(host) != nil
+      }
     }
   }
 

@@ -24,7 +24,8 @@ struct KeepalivedScriptMissing: Rule {
     var seen: Set<Span> = []
     var found: [(name: String, instance: VRRPInstance)] = []
     for balancer in view.cluster.balancers {
-      for instance in balancer.vrrp where !balancer.isKernelBased && !instance.tracksService {
+      guard !balancer.isKernelBased || reachesOnlyItsOwnServer(balancer) else { continue }
+      for instance in balancer.vrrp where !instance.tracksService {
         guard !instance.isIncomplete, seen.insert(instance.name.span).inserted else { continue }
         found.append((balancer.name, instance))
       }
@@ -47,6 +48,21 @@ struct KeepalivedScriptMissing: Rule {
     violation.help =
       first.instance.ignoredScript == nil
       ? "add a track_script that probes the local proxy" : "remove `weight` from the script"
+    if let place = view.cluster.balancers.first(where: reachesOnlyItsOwnServer)?.natSetting {
+      violation.notes.append(
+        "with NAT, other API servers reply directly to clients in their subnet, so only the holder's "
+          + "own API server works unless SNAT is set up")
+      violation.related.append(.init("IPVS forwards by NAT", at: place))
+      violation.help = "add a track_script that probes the local API server"
+    }
     return [violation]
+  }
+
+  /// Whether IPVS on a control-plane node forwards by NAT within the VIP's subnet.
+  private func reachesOnlyItsOwnServer(_ balancer: LoadBalancer) -> Bool {
+    guard balancer.natSetting != nil, balancer.node != nil, let vip = balancer.vip else {
+      return false
+    }
+    return balancer.listedBackends.allSatisfy { HostName.areInSameSubnet($0.fact.host, vip.value) }
   }
 }

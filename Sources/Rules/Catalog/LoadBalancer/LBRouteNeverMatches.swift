@@ -3,7 +3,7 @@ import Syntax
 
 struct LBRouteNeverMatches: Rule {
   private static let raceConditionGrade = Grade.alwaysWarning.only(
-    "if the condition does not wait for the SNI")
+    "if the condition does not wait for the SNI, or some clients send none")
 
   static let about = RuleMetadata(
     name: "lb-route-never-matches", category: .loadBalancer,
@@ -41,6 +41,7 @@ struct LBRouteNeverMatches: Rule {
   func violations(in view: ClusterView) -> [Violation] {
     view.cluster.balancers.compactMap { balancer in
       guard let fault = balancer.routeFault else { return nil }
+      if fault.value == .needsName { return missingName(at: fault.span, of: balancer, view) }
       let isCertain = fault.value.isCertain
       var violation = Violation(
         "\(balancer.name) routes to the API servers on a condition that "
@@ -62,5 +63,33 @@ struct LBRouteNeverMatches: Rule {
       violation.cause = violation.label
       return violation
     }
+  }
+
+  /// Reports a route that needs a server name if a client sends none. Go omits it for an IP address,
+  /// and k3s and RKE2 agents dial their own proxy at 127.0.0.1 (k3s pkg/agent/loadbalancer).
+  private func missingName(at place: Span, of balancer: LoadBalancer, _ view: ClusterView)
+    -> Violation?
+  {
+    let cluster = view.cluster
+    let agent = cluster.stated.clients.first { client in
+      client.kind == .joiningAgent
+        && cluster.routes(of: client, roles: view.addressRoles).allSatisfy {
+          if case .apiServer = $0 { false } else { $0 != .local }
+        }
+    }
+    let endpoint = cluster.endpoint.flatMap { endpoint in
+      cluster.endpointNode == nil && IPAddress.parse(AddressRoles.key(endpoint.value)) != nil
+        ? endpoint : nil
+    }
+    guard let address = endpoint ?? agent?.servers.first else { return nil }
+    var violation = Violation(
+      "\(balancer.name) routes to the API servers only by server name (SNI), but "
+        + (endpoint == nil ? "k3s and RKE2 agents" : "clients of an IP address") + " send none",
+      at: place)
+    violation.related = [.init("clients connect here", at: address.span)]
+    violation.help = "make the API servers the `default_backend`, or give them their own port"
+    violation.grade = Self.raceConditionGrade
+    violation.cause = "no server name"
+    return violation
   }
 }

@@ -1,0 +1,73 @@
+internal import ClusterModel
+internal import Syntax
+
+/// Supersedes a list of hosts by a nearby description of the same control-plane nodes, such as the
+/// inventory that only prepares the machines for k0sctl. The list must add nothing of its own.
+enum SameHostsRule: LinkRule {
+  static let name = AssemblyRule.sameHosts
+  static let strength = LinkStrength.sharedHost
+  static let effect = LinkEffect.supersede
+
+  static func links(in index: CandidateIndex) -> [Link] {
+    let described = index.regular.filter {
+      index[$0][0].root != nil && !addresses(index[$0][0]).isEmpty
+    }
+    let groups = Dictionary(grouping: described) { addresses(index[$0][0]) }.values
+    return groups.filter { $0.count > 1 }.flatMap { group -> [Link] in
+      let sources = group.filter { index[$0].count == 1 && isPlainList(index[$0][0]) }
+      guard !sources.isEmpty else { return [] }
+      let neighborhood = Neighborhood(group.map { index[$0][0] })
+      return sources.compactMap { source in
+        let near = neighborhood.indices(near: index[source][0].folder).map { group[$0] }
+        let better = near.filter { other in
+          let (own, others) = (index[source][0], index[other][0])
+          return !isPlainList(others)
+            || (own.locatesEtcd ? 0 : 1, source) > (others.locatesEtcd ? 0 : 1, other)
+        }
+        return better.first.map { Link(source: source, targets: [$0]) }
+      }
+    }.sorted { $0.source < $1.source }
+  }
+
+  static func allows(_ source: [Document], joining target: [Document]) -> Bool {
+    func members(_ document: Document) -> Int {
+      document.part.members.isEmpty ? document.part.nodes.count : document.part.members.count
+    }
+    return source.count == 1
+      && (source[0].part.members.isEmpty || members(source[0]) == members(target[0]))
+  }
+
+  /// Returns the addresses of all control-plane nodes, or none if any is unknown.
+  private static func addresses(_ document: Document) -> Set<String> {
+    let nodes = document.part.nodes
+    guard document.part.isWhole, document.part.nodesStatedAt != nil else { return [] }
+    let addresses = Set(nodes.compactMap(\.address?.value).filter { !IPAddress.isLoopback($0) })
+    return addresses.count == nodes.count ? addresses : []
+  }
+
+  /// Whether the document only lists hosts, with no settings and no path to the API.
+  private static func isPlainList(_ document: Document) -> Bool {
+    let part = document.part
+    return [.ansibleInventory, .commandLine, .terraform].contains(part.format)
+      && part.endpoint == nil && part.balancers.isEmpty && part.stated.clients.isEmpty
+      && part.flagSets.allSatisfy { $0.style == .derived && $0.format != .ansibleInventory }
+      && part.nodes.allSatisfy(\.domains.isEmpty)
+  }
+}
+
+extension [Document] {
+  /// Returns whether these load balancers use only private networks in which another candidate has
+  /// no known address. Addresses are compared by their first two bytes.
+  func areInAnotherNetwork(than cluster: [Document]) -> Bool {
+    func networks(_ documents: [Document]) -> Set<[UInt8]> {
+      let hosts = documents.flatMap(\.statedHosts).filter { MemberLists.Network(of: $0) == .inner }
+      return Set(
+        hosts.compactMap(IPAddress.parse).filter { $0.bytes.count == 4 }.map {
+          [UInt8]($0.bytes.prefix(2))
+        })
+    }
+    guard areLoadBalancers else { return false }
+    let (own, others) = (networks(self), networks(cluster))
+    return !own.isEmpty && !others.isEmpty && own.isDisjoint(with: others)
+  }
+}

@@ -1,0 +1,70 @@
+internal import ClusterModel
+internal import Syntax
+
+/// The `kube-vip manifest` command, which prints the static pod or DaemonSet for a control-plane VIP.
+package enum KubeVIPCommandFormat: Format {
+  package static func detect(_ input: FormatInput) -> Detection {
+    let isScript = input.looksLikeScript || ["sh", "bash", "txt", ""].contains(input.ending)
+    return isScript && input.contains("--controlplane") && input.contains("kube-vip")
+      ? .possible : .none
+  }
+
+  package static func read(_ input: FormatInput) -> ReadResult {
+    let commands = ShellScript(MappedText(input.file)).commands
+    let balancers = commands.compactMap(balancer).uniqued(by: \.vip?.value)
+    guard let first = balancers.first else { return ReadResult() }
+    var part = ClusterFragment(format: .kubeVIP, anchor: first.span, isWhole: false)
+    part.balancers = balancers
+    return ReadResult(parts: [part])
+  }
+
+  private static func balancer(_ command: ShellCommand) -> LoadBalancerFact? {
+    let words = command.words.map { Located($0.text.string, $0.span) }
+    func has(_ flag: String) -> Bool {
+      words.contains { [flag, "\(flag)=true"].contains($0.value) }
+    }
+    guard let index = words.dropLast().firstIndex(where: { $0.value == "manifest" }),
+      ["pod", "daemonset"].contains(words[index + 1].value), has("--controlplane"),
+      let vip = words.value(of: "--address") ?? words.value(of: "--vip"), !vip.value.isEmpty,
+      !Placeholder.isUnknown(vip.value)
+    else { return nil }
+    let place = words[index + 1].span
+    var fact = LoadBalancerFact(.kubeVIP, "kube-vip", at: place)
+    fact.vip = vip
+    var settings = KubeVIPFact(span: place)
+    settings.electsLeader = .defaulted(has("--leaderElection"))
+    settings.isLoadBalancingEnabled = .defaulted(has("--enableLoadBalancer"))
+    settings.usesBGP = .defaulted(has("--bgp"))
+    fact.kubeVIP = settings
+    if words[index + 1].value == "daemonset" {
+      fact.placement =
+        has("--taint") ? .controlPlane(at: place) : NodeSelection(terms: [[]], span: place)
+    }
+    return fact
+  }
+}
+
+extension NodeSelection {
+  /// Reads the `nodeSelector` and the required node affinity of a pod's spec, which both apply.
+  init(podSpec spec: DataNode) {
+    let selector = spec.entry("nodeSelector")
+    let labels = selector?.value.entries.map {
+      Requirement(
+        key: $0.key.text, operation: Placeholder.isUnknown($0.value.text) ? "" : "In",
+        values: [$0.value.text])
+    }
+    let affinity = spec["affinity"]?["nodeAffinity"]?[
+      "requiredDuringSchedulingIgnoredDuringExecution"]
+    let alternatives = affinity?.entry("nodeSelectorTerms")
+    let terms = alternatives?.value.children.map { term in
+      (term["matchExpressions"]?.children ?? []).map {
+        Requirement(
+          key: $0["key"]?.text ?? "", operation: $0["operator"]?.text ?? "",
+          values: ($0["values"]?.children ?? []).map(\.text))
+      } + (term["matchFields"] == nil ? [] : [Requirement(key: "", operation: "")])
+    }
+    self.init(
+      terms: (terms ?? [[]]).map { $0 + (labels ?? []) },
+      span: (selector ?? alternatives ?? spec.entry("containers"))?.key.span ?? spec.span)
+  }
+}

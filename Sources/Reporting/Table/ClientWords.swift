@@ -1,0 +1,32 @@
+internal import ClusterModel
+package import FaultTolerance
+internal import Syntax
+
+/// Describes the clients that depend on one machine.
+package enum ClientWords {
+  /// Returns the names of the clients that lose the API after the elements fail.
+  package static func cutOff(_ assessment: Assessment, afterFailing elements: [Element]) -> [String]
+  {
+    assessment.clientsCutOff(afterFailing: elements).map(\.name)
+  }
+
+  /// Returns the sentence about the clients that are cut off, or `nil` if there are none.
+  package static func sentence(cutOff names: [String]) -> String? {
+    names.isEmpty ? nil : "Cut off from the API: \(Wording.few(names))."
+  }
+
+  /// Returns a topology line for each machine whose loss cuts off clients.
+  static func facts(_ assessment: Assessment) -> [ReviewFacts.Fact] {
+    let cluster = assessment.cluster
+    guard !cluster.stated.clients.isEmpty else { return [] }
+    let roles = AddressRoles(cluster)
+    let machines = Set(
+      cluster.stated.clients.compactMap { cluster.soleMachine(of: $0, roles: roles) })
+    let clauses = assessment.elements(of: .machine).filter { machines.contains($0.name) }
+      .compactMap { machine -> String? in
+        let names = cutOff(assessment, afterFailing: [machine])
+        return names.isEmpty ? nil : "losing \(machine.name) cuts off \(Wording.few(names))"
+      }
+    return clauses.isEmpty ? [] : [("Other clients", clauses.joined(separator: "; "))]
+  }
+}
