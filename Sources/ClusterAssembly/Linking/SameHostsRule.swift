@@ -48,7 +48,8 @@ enum SameHostsRule: LinkRule {
   /// Whether the document only lists hosts, with no settings and no path to the API.
   private static func isPlainList(_ document: Document) -> Bool {
     let part = document.part
-    return [.ansibleInventory, .commandLine, .terraform].contains(part.format)
+    return part.stated.installer == nil
+      && [.ansibleInventory, .commandLine, .terraform, .machinePools].contains(part.format)
       && part.endpoint == nil && part.balancers.isEmpty && part.stated.clients.isEmpty
       && part.flagSets.allSatisfy { $0.style == .derived && $0.format != .ansibleInventory }
       && part.nodes.allSatisfy(\.domains.isEmpty)

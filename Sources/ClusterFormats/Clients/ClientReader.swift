@@ -21,7 +21,9 @@ package enum ClientReader {
     for variable: StaticString in ["K3S_URL", "RKE2_URL"] {
       found += assigned(variable, in: input.file).map { joining(kind, "\(variable)", $0) }
     }
-    if input.hasObjects, input.contains(oneOf: "KUBERNETES_SERVICE_HOST", "clusters") {
+    if input.hasObjects,
+      input.contains(oneOf: "KUBERNETES_SERVICE_HOST", "clusters", "kubeconfigServers")
+    {
       let objects = input.documents.documents.flatMap(\.root.objects)
       found += objects.flatMap { clients(of: $0, in: input) }
     } else if K3sFormat.detect(input) != .none,
@@ -72,6 +74,15 @@ package enum ClientReader {
     let name = object["metadata"]?["name"]?.text ?? ""
     switch object["kind"]?.text {
     case "Config": return [kubeconfig(object, in: input)].compactMap(\.self)
+    case LiveQuery.kind:
+      let servers = (object["kubeconfigServers"]?.texts ?? []).compactMap(address).uniqued(
+        by: \.value)
+      return servers.isEmpty
+        ? []
+        : [
+          APIClient(
+            .kubeconfig, name: "the current kubeconfig", setting: "server", servers: servers)
+        ]
     case "ConfigMap" where name == "kubernetes-services-endpoint":
       return address(object["data"]?.located(serviceHost)).map {
         [APIClient(.networkAgent, name: "calico", setting: serviceHost, servers: [$0])]
@@ -122,11 +133,10 @@ package enum ClientReader {
     let all = (root["clusters"]?.children ?? []).compactMap {
       address($0["cluster"]?.located("server"))
     }
-    let isLive = PathName.liveContext(of: input.file.path) != nil
     let name = input.file.name
     return APIClient(
       .kubeconfig,
-      name: isLive ? "this kubeconfig" : name.contains("kubeconfig") ? name : "kubeconfig \(name)",
+      name: name.contains("kubeconfig") ? name : "kubeconfig \(name)",
       setting: "server", servers: ([current] + all).uniqued(by: \.value))
   }
 }

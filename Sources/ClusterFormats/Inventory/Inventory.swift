@@ -23,6 +23,8 @@ struct Inventory {
   private(set) var hostVariables: [String: [String: InventoryVariable]] = [:]
   /// The port of a host that is written `host:port`.
   private(set) var ports: [String: Int] = [:]
+  /// The variable behind each group that the inventory does not have itself.
+  private(set) var roleVariableByGroup: [String: String] = [:]
   private(set) var hostCount = 0
   /// The span of the first host beyond the limit.
   private(set) var firstHostOverLimit: Span?
@@ -130,6 +132,7 @@ struct Inventory {
         guard let text = variables.variable(name, of: host.value)?.text,
           values.contains(text.value.lowercased())
         else { continue }
+        if self[group] == nil { roleVariableByGroup[group] = name }
         add(host: host, to: declare(group, at: host.span), port: nil)
       }
     }

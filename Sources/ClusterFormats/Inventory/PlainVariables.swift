@@ -220,7 +220,9 @@ extension PlainVariables {
     else { return nil }
     let mark = bytes[start + 1]
     let close = mark == UInt8(ascii: "{") ? UInt8(ascii: "}") : mark
-    let limit = min(bytes.count - 1, start + 2 * maxLength)
+    // Stopping at the next tag of the same kind keeps the search linear.
+    let next = (start + 2..<bytes.count - 1).first { bytes[$0] == 0x7B && bytes[$0 + 1] == mark }
+    let limit = next ?? bytes.count - 1
     guard
       let end = (start + 2..<limit).first(where: { bytes[$0] == close && bytes[$0 + 1] == 0x7D })
     else { return nil }

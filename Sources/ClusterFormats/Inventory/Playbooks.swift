@@ -46,6 +46,8 @@ final class Playbooks {
   /// The hosts that are preferred if a play has too many.
   private let controlPlane: Set<String>
   private var remainingFiles = maxFiles
+  private var remainingTasks = 10_000
+  private var remainingBytes = 1 << 20
   /// The arguments of the `set_fact` tasks so far, which override all other variables.
   private var setFacts: [DataNode] = []
 
@@ -183,7 +185,8 @@ final class Playbooks {
 
   private func read(tasks: DataNode?, _ outer: Scope) {
     guard !outer.hosts.isEmpty, outer.depth < Self.maxDepth else { return }
-    for task in tasks?.children ?? [] where task.kind == .mapping {
+    for task in tasks?.children ?? [] where task.kind == .mapping && remainingTasks > 0 {
+      remainingTasks -= 1
       for (key, value) in task.entries {
         let module = key.text.split(separator: ".").last ?? ""
         lazy var scope = narrowing(outer, by: task)
@@ -231,9 +234,10 @@ final class Playbooks {
   }
 
   private func add(_ text: MappedText, of file: SourceFile, named name: String, _ scope: Scope) {
-    guard !scope.hosts.isEmpty, steps.count < Self.maxFiles, text.count <= Self.maxTemplateBytes,
+    guard !scope.hosts.isEmpty, steps.count < Self.maxFiles, text.count <= remainingBytes,
       Self.markers.contains(where: text.bytes.contains)
     else { return }
+    remainingBytes -= text.count
     steps.append(
       Step(
         name: name, text: text, file: file, hosts: scope.hosts, variables: variables(scope),

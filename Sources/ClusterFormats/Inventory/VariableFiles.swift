@@ -70,7 +70,9 @@ final class VariableFiles {
   init(_ input: FormatInput) {
     self.input = input
     let above = PathName.ancestorDirectories(from: PathName.folder(of: input.file.path) ?? ".")
-    let own = above.prefix(2).lastIndex { PathName.base($0).hasPrefix("inventor") }
+    let own = above.prefix(2).lastIndex {
+      PathName.base($0).hasPrefix("inventor") || PathName.base($0) == "hosts"
+    }
     searchDirectories = [above[0]] + (own.map { above[($0 + 1)...].prefix(1) } ?? [])
   }
 

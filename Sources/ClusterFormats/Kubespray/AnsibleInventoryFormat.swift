@@ -19,10 +19,20 @@ package enum AnsibleInventoryFormat: Format {
     guard groups.contains(where: outline.has(key:)) || input.contains("\n  children:") else {
       return .none
     }
-    let hasGroup = input.contains(
-      oneOf: "masters:", "master:", "control_plane:", "controlplane:", "control-plane:",
-      "controller:", "controllers:", "_cp:", "-cp:", "_control:")
-    return (isNamed(input) || hasGroup) && input.contains("hosts") ? .possible : .none
+    return input.contains("hosts") && (isNamed(input) || hasControlPlaneKey(input.file))
+      ? .possible : .none
+  }
+
+  /// Whether a YAML key at any depth is named like a control-plane group.
+  private static func hasControlPlaneKey(_ file: SourceFile) -> Bool {
+    file.lines.contains { line in
+      let text = file.bytes[line]
+      guard let colon = text.firstIndex(of: UInt8(ascii: ":")), colon - text.startIndex < 80 else {
+        return false
+      }
+      return InventoryGroups.isControlPlane(
+        String(decoding: text[..<colon].drop(while: \.isBlank), as: UTF8.self))
+    } || ["masters:", "master:", "control_plane:"].contains(where: file.bytes.contains)
   }
 
   /// Whether this is a dynamic inventory, which must be named after its plugin (`aws_ec2.yml`).

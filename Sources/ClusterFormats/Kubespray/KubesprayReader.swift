@@ -172,7 +172,10 @@ struct KubesprayReader {
     // Only kubespray, kubeasz, k0s-ansible and MicroK8s's role prescribe the group's name.
     if let place = part.nodesStatedAt, [.k3s, .other].contains(groups.tool), !groups.isDeclared {
       let names = groups.controlPlane.filter { !inventory.hosts(of: $0).isEmpty }
-      part.stated.countSource = .name("group \(names.joined(separator: " + "))", at: place)
+      let variable = names.lazy.compactMap { [inventory] in inventory.roleVariableByGroup[$0] }
+        .first
+      part.stated.countSource = .name(
+        variable.map { "variable \($0)" } ?? "group \(names.joined(separator: " + "))", at: place)
     }
     let hosts = controlPlane.prefix(ClusterSchema.maxListCount)
     part.nodes = hosts.map(node)

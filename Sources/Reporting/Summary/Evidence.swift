@@ -126,15 +126,19 @@ struct Evidence {
     } else {
       let count = Wording.counted(found.count, "load balancer")
       unknown.append("how clients reach the API (found \(count), but there may be more)")
-      steps.append("list every load balancer under `loadBalancers` in a haplan spec")
+      steps.append(
+        cluster.canDeclareInConfig
+          ? MissingFactHints.declare("`load-balancers`")
+          : "list every load balancer under `loadBalancers` in a haplan spec")
       return
     }
     addStep(for: gap)
   }
 
   private var clientAccessStep: String {
-    "add the load balancer's config, or "
-      + MissingFactHints.declare("`load-balancers`")
+    let own = cluster.endpoint == nil ? cluster.installer?.sharedAddressStep : nil
+    return "add the load balancer's config, or " + MissingFactHints.declare("`load-balancers`")
+      + (own.map { "; if there is none, \($0)" } ?? "")
   }
 
   /// A zone map places only the control-plane nodes, so other machines need a spec.

@@ -15,6 +15,15 @@ package enum ClientWords {
     names.isEmpty ? nil : "Cut off from the API: \(Wording.few(names))."
   }
 
+  /// Returns the note for a drain that cuts off clients, or `nil` if it cuts off none.
+  static func note(_ assessment: Assessment, draining machines: [String]) -> String? {
+    let elements = machines.flatMap { [Element(.node, $0), Element(.machine, $0)] }
+    let gone = Array(assessment.now?.gone ?? [])
+    let already = cutOff(assessment, afterFailing: gone)
+    let names = cutOff(assessment, afterFailing: gone + elements).filter { !already.contains($0) }
+    return names.isEmpty ? nil : "this cuts off \(Wording.few(names)) from the API"
+  }
+
   /// Returns a topology line for each machine whose loss cuts off clients.
   static func facts(_ assessment: Assessment) -> [ReviewFacts.Fact] {
     let cluster = assessment.cluster
