@@ -45,7 +45,7 @@ import Testing
         """,
       expected: [
         #"node arbiter-0 - 4:36 "1""#, #"node master-1 - 5:40 "2""#,
-        #"balancer keepalived-master-1 keepalived 10.0.0.5 7:34 "10.0.0.5""#,
+        #"balancer keepalived keepalived 10.0.0.5 7:34 "10.0.0.5""#,
         #"workers 0 3:36 "0""#,
       ], forbidden: ["problem", "balancer keepalived-arbiter"]),
     ReadingCase(

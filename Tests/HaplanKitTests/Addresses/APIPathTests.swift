@@ -50,11 +50,18 @@ import Testing
     "use_backend api if by_host or inside", "use_backend api if by_host\n  default_backend api",
     "use_backend api if by_host\n  use_backend api if inside",
     "acl by_host src 10.1.0.0/16\n  use_backend api if by_host",
-    inspect + "use_backend api if { req.ssl_sni -i api.lan }",
   ])
   func `a route that can match is not reported`(route: String) throws {
     let fixture = try Self.haproxy(route: route)
     #expect(fixture.rules == [] && fixture.machinesTolerated == 1)
+  }
+
+  @Test func `a route by server name is reported only if the endpoint is an IP address`() throws {
+    let route = Self.inspect + "use_backend api if { req.ssl_sni -i api.lan }"
+    #expect(try Self.haproxy(route: route).rules == ["lb-route-never-matches"])
+    let spec = AddressFixture.spec(endpoint: "api.lan:6443")
+    let named = try Self.haproxy(route: route, spec: spec)
+    #expect(named.rules == [] && named.machinesTolerated == 1)
   }
 
   @Test func `an unchecked backend keeps getting requests after it fails`() throws {
