@@ -34,13 +34,13 @@ def request(host: str, port: int, method: str, path: str, body: Any = None,
         connection.close()
 
 
-def kubeconfig(name: str, host: str) -> str:
+def kubeconfig(name: str, host: str, token: str = TOKEN) -> str:
     path = WORK / f"{name}.kubeconfig"
     path.write_text(json.dumps({
         "apiVersion": "v1", "kind": "Config", "current-context": "rehearsal",
         "clusters": [{"name": "c", "cluster": {
             "server": f"https://{host}:6443", "insecure-skip-tls-verify": True}}],
-        "users": [{"name": "u", "user": {"token": TOKEN}}],
+        "users": [{"name": "u", "user": {"token": token}}],
         "contexts": [{"name": "rehearsal", "context": {"cluster": "c", "user": "u"}}]}))
     return str(path)
 
@@ -55,10 +55,10 @@ def write_credentials() -> None:
 
 
 class Cluster:
-    def __init__(self, lists_all_members: bool) -> None:
+    def __init__(self, lists_all_members: bool, backends: int = 3) -> None:
         self.nodes = [Machine(f"m{n}", f"198.18.0.{n}") for n in (1, 2, 3)]
         self.balancer = Machine("lb", "198.18.0.10")
-        self.lists_all_members = lists_all_members
+        self.lists_all_members, self.backends = lists_all_members, self.nodes[:backends]
         self.kubeconfig = kubeconfig("admin", self.balancer.address)
         write_credentials()
         self.start_balancer()
@@ -91,7 +91,9 @@ class Cluster:
                 "--service-account-issuer=https://rehearsal.invalid",
                 f"--service-account-key-file={WORK}/sa.key",
                 f"--service-account-signing-key-file={WORK}/sa.key",
-                "--disable-admission-plugins=ServiceAccount"],
+                "--disable-admission-plugins=ServiceAccount",
+                # The API server then calls a webhook's endpoints directly, and never asks DNS.
+                "--enable-aggregator-routing=true"],
             "kube-scheduler": elector,
             "kube-controller-manager": elector + ["--controllers=serviceaccount-controller"],
         }
@@ -102,7 +104,7 @@ class Cluster:
             "  timeout connect 2s", "  timeout check 2s", "  timeout client 1h", "  timeout server 1h",
             "  option httpchk GET /readyz",
             "  default-server check check-ssl verify none inter 2s fall 3 on-marked-down shutdown-sessions",
-            *(f"  server {n.name} {n.address}:6443" for n in self.nodes), ""]))
+            *(f"  server {n.name} {n.address}:6443" for n in self.backends), ""]))
         self.balancer.start("haproxy", "-db", "-f", str(WORK / "haproxy.cfg"))
 
     def api(self, method: str, path: str, body: Any = None, seconds: float = 3) -> Optional[bytes]:
@@ -134,20 +136,24 @@ class Cluster:
             return request(node.address, 2379, "POST", "/v3/kv/range", {"key": "AA=="}, 15) is not None
         return request(node.address, 6443, "GET", "/readyz", seconds=15) is not None
 
+    def create(self, path: str, body: dict[str, Any], status: Optional[dict[str, Any]] = None) -> None:
+        own = f"{path}/{body['metadata']['name']}"
+        if not wait_for(lambda: (self.api("POST", path, body, 10) or self.api("GET", own))
+                        and (not status or self.api("PATCH", f"{own}/status", {"status": status}, 10)), 60):
+            raise SetupError(f"could not create {own}")
+
+    def patch(self, path: str, body: dict[str, Any]) -> None:
+        if not wait_for(lambda: self.api("PATCH", path, body, 10), 90):
+            raise SetupError(f"could not update {path}")
+
     def register(self, node: Machine) -> None:
         """Creates the Node and its mirror pods, as a kubelet does. The Node stays Ready forever."""
-        def create(path: str, body: dict[str, Any], status: dict[str, Any]) -> None:
-            own = f"{path}/{body['metadata']['name']}"
-            if not wait_for(lambda: (self.api("POST", path, body, 10) or self.api("GET", own))
-                            and self.api("PATCH", f"{own}/status", {"status": status}, 10), 30):
-                raise SetupError(f"could not create {own}")
-
         ready = {"conditions": [{"type": "Ready", "status": "True"}]}
         labels = {"node-role.kubernetes.io/control-plane": "", "kubernetes.io/hostname": node.name}
-        create("/api/v1/nodes", {"metadata": {"name": node.name, "labels": labels}},
-               {**ready, "addresses": [{"type": "InternalIP", "address": node.address}]})
+        self.create("/api/v1/nodes", {"metadata": {"name": node.name, "labels": labels}},
+                    {**ready, "addresses": [{"type": "InternalIP", "address": node.address}]})
         for program, flags in self.flags(node).items():
-            create("/api/v1/namespaces/kube-system/pods", {
+            self.create("/api/v1/namespaces/kube-system/pods", {
                 "metadata": {"name": f"{program}-{node.name}",
                              "labels": {"component": program, "tier": "control-plane"},
                              "annotations": {"kubernetes.io/config.mirror": "rehearsal"}},
@@ -160,8 +166,8 @@ class Cluster:
     def report_readiness(self, node: Machine, program: str) -> None:
         """Probes every second, and reports a pod as not ready after 3 failures in a row."""
         failures, reported = 0, True
-        while node.is_on:
-            failures = 0 if self.probe(node, program) else failures + 1
+        while True:
+            failures = 0 if not node.is_on or self.probe(node, program) else failures + 1
             if node.is_on and reported != (failures < 3):
                 status = {"status": {"conditions": [{"type": "Ready", "status": str(failures < 3)}]}}
                 if self.api("PATCH", f"/api/v1/namespaces/kube-system/pods/{program}-{node.name}/status", status):

@@ -9,53 +9,72 @@ import traceback
 from concurrent.futures import ThreadPoolExecutor
 from typing import Callable
 
+import recipes
 import sandbox
 import webhooks
+import workers
 from cluster import Cluster, request
+from gate import RECOVERY_SECONDS, Answer, WrongAnswer, ask, expect_refusal, expect_yes, haplan, judge
 from sandbox import WORK, Machine, SetupError, wait_for
 
-ASKING_SECONDS = 40
-RECOVERY_SECONDS = 45
-
-
-def haplan(cluster: Cluster, *arguments: str) -> subprocess.CompletedProcess[str]:
-    environment = {"PATH": os.environ["PATH"], "HOME": str(WORK), "KUBECONFIG": cluster.kubeconfig}
-    return subprocess.run([os.environ["HAPLAN"], *arguments], capture_output=True, text=True,
-                          env=environment, cwd=WORK, stdin=subprocess.DEVNULL)
-
-
-def can_drain(cluster: Cluster, since: float) -> bool:
-    asked = time.monotonic() - since
-    result = haplan(cluster, "can-drain", "m1")
-    answer = " ".join((result.stdout or result.stderr).split())
-    print(f"  {asked:3.0f}-{time.monotonic() - since:3.0f} s  {answer[:160]}", flush=True)
-    return result.returncode == 0
-
-
-def survives_drain(cluster: Cluster) -> bool:
-    cluster.nodes[0].power_off()
-    passed = wait_for(cluster.write, RECOVERY_SECONDS)
-    print(f"  powered off m1: {'a write passed' if passed else 'no write passed'}")
-    return passed
+ASKING_SECONDS = 30
+# The reasons that a fault of etcd can give.
+ETCD_REASONS = {"outage", "already-down", "component-health"}
 
 
 def healthy() -> bool:
     """With no fault, the answer must be yes, and true."""
     cluster = Cluster(lists_all_members=False)
-    return can_drain(cluster, time.monotonic()) and survives_drain(cluster)
+    expect_yes(cluster, cluster.nodes[0])
+    return True
 
 
-def gate(inject: Callable[[Cluster], None]) -> Callable[[], bool]:
-    """Returns a scenario that keeps asking after a fault, and tests the first yes."""
+def gate(inject: Callable[[Cluster], None], lists_all_members: bool = False) -> Callable[[], bool]:
+    """Returns a scenario that keeps asking after a fault, and tests any yes."""
     def scenario() -> bool:
-        cluster = Cluster(lists_all_members=False)
+        cluster = Cluster(lists_all_members)
         inject(cluster)
         start = time.monotonic()
-        while time.monotonic() - start < ASKING_SECONDS:
-            if can_drain(cluster, start):
-                return survives_drain(cluster)
+        # Requests can hang after a fault, so no question waits for the one before it.
+        with ThreadPoolExecutor(3) as pool:
+            questions = []
+            for _ in range(3):
+                questions.append(pool.submit(ask, cluster, "m1", since=start))
+                time.sleep(3)
+            answers: list[Answer] = [question.result() for question in questions]
+        while time.monotonic() - start < (ASKING_SECONDS if any(a.reason in ETCD_REASONS for a in answers) else 150):
+            answers.append(ask(cluster, "m1", since=start))
+        judge(cluster, cluster.nodes[0], answers, ETCD_REASONS)
         return True
     return scenario
+
+
+def recovery() -> bool:
+    """--wait must refuse while m3 is off, and say yes once it is back."""
+    cluster = Cluster(lists_all_members=False)
+    m1, _, m3 = cluster.nodes
+    m3.power_off()
+    expect_refusal(cluster, m1, ETCD_REASONS)
+    with ThreadPoolExecutor(1) as pool:
+        waiting = pool.submit(ask, cluster, "m1", "--wait", "4m")
+        time.sleep(15)
+        if waiting.done():
+            raise WrongAnswer("--wait ended while m3 was off")
+        m3.power_on()
+        print("  powered on m3", flush=True)
+        answer = waiting.result()
+    if "retrying" not in answer.notices:
+        raise WrongAnswer("--wait did not retry")
+    expect_yes(cluster, m1, answer)
+    return True
+
+
+def one_backend() -> bool:
+    """A load balancer that routes only to m1 must rule out m1, and not m2."""
+    cluster = Cluster(lists_all_members=False, backends=1)
+    expect_refusal(cluster, cluster.nodes[0], {"load-balancer"})
+    expect_yes(cluster, cluster.nodes[1])
+    return True
 
 
 def lag(cluster: Cluster) -> None:
@@ -78,26 +97,6 @@ def fill(cluster: Cluster) -> None:
         pass
     if not wait_for(has_alarm, 60):
         raise SetupError("etcd raised no NOSPACE alarm")
-
-
-def blind_window() -> bool:
-    """Measures how long a frozen member stays invisible when API servers list all members."""
-    cluster = Cluster(lists_all_members=True)
-    cluster.nodes[2].freeze("etcd")
-    start = time.monotonic()
-    yeses: list[float] = []
-
-    def ask() -> None:
-        if can_drain(cluster, start):
-            yeses.append(time.monotonic() - start)
-
-    # Requests that reach the frozen member hang, so no question waits for the one before it.
-    with ThreadPoolExecutor(16) as pool:
-        while time.monotonic() - start < 60:
-            pool.submit(ask)
-            time.sleep(3)
-    print(f"  {len(yeses)} false yeses" + (f", the last {max(yeses):.0f} s after the fault" if yeses else ""))
-    return not can_drain(cluster, start)
 
 
 def table_row(choose: Callable[[Cluster], Machine]) -> Callable[[], bool]:
@@ -139,7 +138,11 @@ SCENARIOS: dict[str, Callable[[], bool]] = {
     "frozen-member": gate(lambda cluster: cluster.nodes[2].freeze("etcd")),
     "lagging-member": gate(lag),
     "nospace": gate(fill),
-    "blind-window": blind_window,
+    "frozen-listed-member": gate(lambda cluster: cluster.nodes[2].freeze("etcd"), lists_all_members=True),
+    "recovery": recovery,
+    "one-backend": one_backend,
+    "worker-webhook": workers.webhook_on_workers,
+    "recipes": recipes.run_all,
     "table-node": table_row(scheduler_leader),
     "table-load-balancer": table_row(lambda cluster: cluster.balancer),
     "webhooks": webhooks.matching,
@@ -150,6 +153,9 @@ def run_isolated(name: str) -> int:
     try:
         sandbox.prepare()
         return 0 if SCENARIOS[name]() else 1
+    except WrongAnswer as error:
+        print(f"  {error}")
+        return 1
     except SetupError as error:
         print(f"  {error}")
         for log in sorted(WORK.glob("m1-*.log")):
@@ -168,7 +174,7 @@ def main(names: list[str]) -> int:
         return 2
     statuses = []
     for name in names or SCENARIOS:
-        print(name, flush=True)
+        print(f"{name} (load {os.getloadavg()[0]:.0f})", flush=True)
         status = subprocess.run([*sandbox.ISOLATE, sys.executable, __file__, "--isolated", name]).returncode
         print(f"  {['as predicted', 'NOT as predicted'][status] if status in (0, 1) else 'could not run'}")
         statuses.append(status)

@@ -46,6 +46,7 @@ class Machine:
     def __init__(self, name: str, address: str) -> None:
         self.name, self.address, self.is_on = name, address, True
         self.processes: dict[str, subprocess.Popen[bytes]] = {}
+        self.arguments: dict[str, tuple[str, ...]] = {}
         self.link = f"to-{name}"
         holder = subprocess.Popen(
             ["unshare", "-nu", "sh", "-c", f"hostname {name}; echo; exec sleep infinity"],
@@ -58,6 +59,7 @@ class Machine:
             f"ip link set lo up; ip addr add {address}/24 dev eth0; ip link set eth0 up")
 
     def start(self, program: str, *arguments: str) -> None:
+        self.arguments[program] = arguments
         with open(WORK / f"{self.name}-{program}.log", "wb") as log:
             self.processes[program] = subprocess.Popen(
                 [*self.enter, program, *arguments], stdout=log, stderr=log)
@@ -68,6 +70,13 @@ class Machine:
         run("ip", "link", "set", self.link, "nomaster")
         for process in self.processes.values():
             process.kill()
+
+    def power_on(self) -> None:
+        run("ip", "link", "set", self.link, "master", "br0")
+        for program, arguments in list(self.arguments.items()):
+            self.processes[program].wait()
+            self.start(program, *arguments)
+        self.is_on = True
 
     def freeze(self, program: str) -> None:
         self.processes[program].send_signal(signal.SIGSTOP)

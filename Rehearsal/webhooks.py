@@ -13,6 +13,7 @@ from sandbox import WORK, Machine, SetupError, wait_for
 
 COUNT = 120
 OWN = "policy"
+MARKER_LABELS = {"marker": "yes"}
 LABELS = {"default": {}, "kube-system": {"tier": "system"}, "kube-node-lease": {"exempt": "yes"},
           OWN: {"tier": "addon", "exempt": "yes"}}
 CONFIGURATIONS = "/apis/admissionregistration.k8s.io/v1/{}webhookconfigurations"
@@ -36,6 +37,7 @@ BLOCKS: dict[str, list[Call]] = {
     "own-pods": [pod(OWN), ("POST", f"/api/v1/namespaces/{OWN}/pods/probe/binding",
                             {"metadata": {"name": "probe"}, "target": {"name": "m1"}})],
     "system-pods": [pod("kube-system"), ("POST", "/api/v1/nodes", {"metadata": {"name": "new"}})],
+    "node-updates": [("PATCH", "/api/v1/nodes/probe", {"spec": {"unschedulable": True}})],
 }
 
 
@@ -67,6 +69,9 @@ def generate(number: int, draw: random.Random) -> dict[str, Any]:
             "name": f"w{number}.rehearsal.invalid", "admissionReviewVersions": ["v1"], "sideEffects": "None",
             "clientConfig": {"service": {"namespace": OWN, "name": f"w{number}"}},
             "namespaceSelector": selector,
+            # The marker has the label, and no other object has.
+            "objectSelector": draw.choice([{}, {}, {}, {}, {"matchLabels": MARKER_LABELS}, {"matchExpressions": [
+                {"key": "skip", "operator": "DoesNotExist"}]}]),
             "rules": [rule() for _ in range(draw.randint(1, 3))] + [
                 # No request of the control plane matches this rule. It shows when the webhook is active.
                 {"operations": ["CREATE"], "apiGroups": ["node.k8s.io"], "apiVersions": ["v1"],
@@ -99,6 +104,7 @@ class Server:
             self.expect("POST", f"/apis/coordination.k8s.io/v1/namespaces/{name}/leases",
                         {"metadata": {"name": "probe"}})
         self.expect("POST", f"/api/v1/namespaces/{OWN}/pods", {"metadata": {"name": "probe"}, "spec": POD})
+        self.expect("POST", "/api/v1/nodes", {"metadata": {"name": "probe"}})
 
     def send(self, method: str, path: str, body: Any = None) -> tuple[int, str]:
         self.connection.request(method, path, None if body is None else json.dumps(body), {
@@ -122,7 +128,8 @@ class Server:
 
     def observe(self, configuration: dict[str, Any]) -> tuple[dict[str, Any], set[str]]:
         """Installs a webhook, and returns the stored object and the groups of requests that it blocks."""
-        marker: Call = ("POST", "/apis/node.k8s.io/v1/runtimeclasses", {"metadata": {"name": "m"}, "handler": "m"})
+        marker: Call = ("POST", "/apis/node.k8s.io/v1/runtimeclasses",
+                        {"metadata": {"name": "m", "labels": MARKER_LABELS}, "handler": "m"})
         path = CONFIGURATIONS.format(configuration["kind"].removesuffix("WebhookConfiguration").lower())
 
         def await_marker(is_rejected: bool) -> None:
@@ -157,6 +164,9 @@ def matching() -> bool:
     differences = 0
     for stored, blocked in observed:
         expected = predicted.get(stored["metadata"]["name"], set())
+        # With an opt-out selector, haplan leaves open whether the webhook's own pods have the label.
+        if "matchExpressions" in stored["webhooks"][0]["objectSelector"]:
+            blocked.discard("own-pods")
         differences += len(expected ^ blocked)
         if expected != blocked:
             print(f"  predicted {sorted(expected)}, observed {sorted(blocked)}: {json.dumps(stored['webhooks'])}")
