@@ -66,11 +66,14 @@ extension ClusterBuilder {
   private func placesByHost(
     _ facts: [MemberFact], names: [String], topology: EtcdCluster.Topology?, hosts: HostTable
   ) -> [Int?] {
+    // A running cluster's kubeadm config also calls etcd external if it is a unit on the same nodes.
+    let isApart =
+      topology == .external && (!hasLiveOutput || documents.contains { $0.part.format == .haplan })
     // Iterating over indices avoids copying the large facts.
-    facts.indices.map { index -> Int? in
+    return facts.indices.map { index -> Int? in
       if let stated = facts[index].node { return hosts[stated.value] }
       let known = Self.hosts(of: facts[index]).lazy.compactMap { hosts[$0] }
-      if topology == .external { return known.first { [nodes] in !nodes[$0].isControlPlane } }
+      if isApart { return known.first { [nodes] in !nodes[$0].isControlPlane } }
       return known.first ?? (topology == .stacked ? hosts[names[index]] : nil)
     }
   }
