@@ -135,9 +135,11 @@ package struct DrainDecision {
   package let query: DrainQuery
   /// The cluster as it was evaluated.
   package let assessment: Assessment
+  /// The verdict of the check that decided.
   package fileprivate(set) var verdict: DrainVerdict
   /// The check that ruled out a yes.
   package fileprivate(set) var reason: DrainCheck?
+  /// The things that a yes does not cover.
   package fileprivate(set) var unchecked: [Unchecked] = []
   /// The remaining API servers that answered through the load balancer.
   package fileprivate(set) var reached: [String] = []

@@ -26,6 +26,7 @@ package enum DrainVerdict: Hashable, Sendable {
   package static let unfinishedWatch = DrainVerdict.unknown(
     .leases, "the lease check did not finish; with --wait, allow at least 20s")
 
+  /// Whether the verdict is a yes, a no or a doubt.
   package var answer: Answer {
     switch self {
     case .yes: .yes

@@ -12,7 +12,12 @@ extension Assessment {
       ["zones"] + cluster.levels.map { "\($0) tolerance" }
       + (withClientAccess ? [] : ["how clients reach"])
     return (
-      summary.assumed.filter { !stated.map(\.assumption).contains($0) },
+      summary.assumed.filter { assumption in
+        !stated.map(\.assumption).contains(assumption)
+          && !enclosingDomains.contains {
+            assumption.hasPrefix("\(Wording.nameWithType($0)) stays up")
+          }
+      },
       summary.unknown.filter { !unrelated.contains(where: $0.hasPrefix) }
     )
   }

@@ -24,6 +24,7 @@ package struct DrainReport {
     decision = nil
   }
 
+  /// The answer in one word.
   package var status: DrainVerdict.Answer { verdict.answer }
   /// The check that ruled out a yes.
   package var reason: DrainCheck? { decision?.reason ?? verdict.check }

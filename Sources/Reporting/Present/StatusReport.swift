@@ -107,6 +107,17 @@ extension Assessment {
     cluster.dependencies.filter { $0.kind == .webhook && $0.hasFailed }
   }
 
+  /// A clause for each webhook whose pods are all on one machine and would block their own replacement.
+  private var irreplaceablePodClauses: [String] {
+    cluster.dependencies.filter { $0.kind == .webhook && $0.recovery != nil }.compactMap {
+      webhook in
+      guard webhook.replicas.count == 1, let machine = webhook.replicas[0].machine else {
+        return nil
+      }
+      return "webhook \(webhook.name) runs only on \(machine), and cannot restart without it"
+    }
+  }
+
   /// The summary with the present state in it. If the cluster is at risk, that becomes the headline.
   fileprivate var statusSummary: Summary {
     let design = summaryWithoutFix
@@ -125,12 +136,15 @@ extension Assessment {
       now == nil
       ? "the input does not show what is running"
       : isProven ? Self.everythingIsUp : "nothing is known to be down"
+    let present =
+      [trouble ?? (failedWebhooks.isEmpty ? calm : nil)].compactMap(\.self)
+      + irreplaceablePodClauses
     let standing: VerdictLevel =
       isAtRisk ? .fatal : !isProven && design.standing == .sound ? .open : design.standing
     return Summary(
       standing: standing, headline: headline ?? design.headline, unmet: design.unmet,
       errors: design.errors, source: design.source,
-      now: headline == nil ? trouble ?? (failedWebhooks.isEmpty ? calm : nil) : nil,
+      now: headline == nil ? (present.isEmpty ? nil : present.joined(separator: "; ")) : nil,
       onceFixed: headline != nil && isSurvivable ? design.headline : design.onceFixed,
       hypothetical: design.hypothetical,
       assumed: design.assumed + [cluster.savedOutputNote].compactMap(\.self),

@@ -93,6 +93,49 @@ import Testing
     #expect(try run(objects, "check").stdout.contains("webhook policy may block leader lease"))
   }
 
+  @Test(arguments: [
+    ("objectSelector: {matchExpressions: [{key: a, operator: NotIn, values: [b]}]}", "no:"),
+    ("matchConditions: [{name: a, expression: 'request.dryRun'}]", "cannot tell:"),
+    ("namespaceSelector: {matchLabels: {team: a}}", "cannot tell:"),
+  ])
+  func `selectors decide about the last pod`(setting: String, answer: String) throws {
+    let objects = Self.configuration("policy", setting) + Self.slice("{nodeName: w1}")
+    #expect(try run(objects, "can-drain", "w1").stdout.hasPrefix(answer))
+  }
+
+  @Test func `an opt-in label matches nothing of the control plane`() throws {
+    let objects = Self.configuration("policy", "objectSelector: {matchLabels: {inject: a}}")
+    #expect(try run(objects, "table").stdout == run("a: b\n", "table").stdout)
+  }
+
+  @Test func `node updates and slow heartbeats are findings`() throws {
+    let updates = Self.configuration(resources: "nodes").replacing("CREATE, ", with: "")
+    #expect(try run(updates, "check").stdout.contains("its outage blocks node updates"))
+    let slow = Self.configuration("policy", "failurePolicy: Ignore", Self.exempting("kube-system"))
+    #expect(try run(slow, "check").stdout.contains("can delay node heartbeats by 10s"))
+    let unknown = Self.configuration(
+      "policy", "failurePolicy: Ignore", "namespaceSelector: {matchLabels: {team: a}}")
+    #expect(try run(unknown, "check").stdout.contains("webhook policy may delay leader lease"))
+  }
+
+  @Test func `status names a webhook that is down although every service is up`() throws {
+    let result = try run(Self.configuration(resources: "pods") + Self.slice(""), "status")
+    #expect(result.stdout.contains("webhook policy has no ready pod") && result.status == 1)
+    let single = Self.configuration(resources: "pods") + Self.slice("{nodeName: w1}")
+    #expect(try run(single, "status").stdout.contains("webhook policy runs only on w1"))
+  }
+
+  @Test func `names in suggested commands are quoted`() throws {
+    let objects = Self.configuration().replacing("{name: policy}", with: "{name: a b}")
+    let text = try run(objects, "check").stdout
+    #expect(text.contains("kubectl delete 'validatingwebhookconfiguration/a b'"), "\(text)")
+  }
+
+  @Test func `too many blocking webhooks are rejected by name`() throws {
+    let result = try run((0...64).map { Self.configuration("p\($0)") }.joined(), "check")
+    #expect((result.stdout + result.stderr).contains("webhook p64 exceeds the limit of 64"))
+  }
+
   @Test func `the webhooks of common add-ons produce no findings`() throws {
     let gatekeeper = [
       "failurePolicy: Ignore", "timeoutSeconds: 3", "timeoutSeconds: 1",

@@ -32,7 +32,7 @@ import Testing
     cluster.machines[2].stopped = ["etcd"]
     let result = try run(["can-drain", "m1"], cluster)
     #expect(result.stdout.hasPrefix("no: without m1, 1 of 3 "))
-    #expect(result.stdout.hasSuffix("etcd member m3 is not responding, so restore it first\n"))
+    #expect(result.stdout.contains("etcd member m3 is not responding, so restore it first\n"))
   }
 
   @Test func `an unready API server makes the state of its only etcd member unknown`() throws {
