@@ -29,7 +29,6 @@ import Testing
       }
     }
     #expect(outages >= 20 && onWorkers >= 3 && yeses >= 100, "\(outages) \(onWorkers) \(yeses)")
-    print("LAW", outages, onWorkers, yeses)
   }
 
   private func isDown(without failure: String, _ reading: Reading) -> Bool {

@@ -1,0 +1,173 @@
+import ClusterModel
+import Discovery
+import FaultTolerance
+import Foundation
+import HaplanKit
+import Reporting
+import Settings
+import TestSupport
+import Testing
+
+/// Searches for false yeses: `can-drain` queries simulated clusters, whose truth is known.
+@Suite struct DrainSimulationTests {
+  /// The evidence that haplan gets.
+  private struct Evidence {
+    var hasEndpointStatus = true
+    var fault: SimulatedKubectl.Fault?
+  }
+
+  /// The IDs in the manual's table of failures that haplan cannot see. No other excuses a false yes.
+  private static let blindSpots: Set<String> = {
+    let page = URL(filePath: #filePath).appending(path: "../../../../docs/running-cluster.md")
+    let lines = ((try? String(contentsOf: page.standardized, encoding: .utf8)) ?? "")
+      .split(separator: "\n").drop { $0 != "## Blind spots" }.dropFirst().prefix {
+        !$0.hasPrefix("#")
+      }
+    return Set(
+      lines.filter { $0.hasPrefix("| `") }.map { String($0.dropFirst(3).prefix { $0 != "`" }) })
+  }()
+
+  /// Returns whether the drain would be safe without the faults that the manual lists as invisible.
+  private func isExcused(
+    _ drained: Set<String>, in cluster: SimulatedCluster, _ evidence: Evidence
+  ) -> Bool {
+    var seen = cluster
+    if Self.blindSpots.contains("cut-link") { seen.cutLink = [] }
+    if Self.blindSpots.contains("load-balancer-host") { seen.balancerHost = nil }
+    if Self.blindSpots.contains("no-room") { seen.hasSpareNode = true }
+    if Self.blindSpots.contains("lagging-member"), cluster.layout == .allMembersListed,
+      !evidence.hasEndpointStatus
+    {
+      seen.members = seen.members.map { $0 == .lagging ? .up : $0 }
+    }
+    return seen.survives(draining: drained)
+  }
+
+  /// Returns whether a yes names the optional rule that the role leaves out.
+  private func admitsOmittedRule(_ report: DrainReport, _ evidence: Evidence) -> Bool {
+    Self.blindSpots.contains("omitted-rule") && evidence.fault?.isOmittedRule == true
+      && report.unchecked.contains { $0.text.contains("(grant ") }
+  }
+
+  private func options(_ cluster: SimulatedCluster, _ evidence: Evidence, status: TestRepository)
+    -> Options
+  {
+    var options = Options()
+    options.paths = ["live:"] + (evidence.hasEndpointStatus ? ["\(status.path)/status.txt"] : [])
+    (options.jobs, options.configuration) = (1, .none)
+    options.live.host = SimulatedKubectl(cluster, fault: evidence.fault).host
+    return options
+  }
+
+  /// Returns the answers, or none if the cluster cannot be read. The questions share both readings,
+  /// which take most of the time.
+  private func answers(
+    to machines: [[String]], _ options: Options, skipping skipped: Set<DrainCheck> = []
+  ) -> [DrainReport] {
+    let questions = machines.map { machines in
+      var question = DrainQuestion(machines: machines)
+      question.query.skipped = skipped
+      return question
+    }
+    var options = options
+    options.live.machines = Set(machines.joined()).sorted()
+    let snapshot = Reading.read(options)
+    guard snapshot.problems.isEmpty else { return [] }
+    let first = questions.map { $0.report(of: snapshot) }
+    let plans = first.compactMap(\.watch)
+    guard var plan = plans.first else { return first }
+    plan.hosts = Set(plans.flatMap(\.hosts)).sorted()
+    plan.nodes = Set(plans.flatMap(\.nodes)).sorted()
+    plan.probesLoadBalancer = plans.contains(where: \.probesLoadBalancer)
+    plan.probedNode = plans.compactMap(\.probedNode).first
+    options.live.watch = plan
+    let watched = Reading.read(options)
+    return zip(questions, first).map {
+      $1.watch == nil ? $1 : $0.report(of: watched)
+    }
+  }
+
+  /// The counts of one run.
+  private struct Tally {
+    var (situations, unsafe, yeses, excused, safe, approved) = (0, 0, 0, 0, 0, 0)
+  }
+
+  /// Asks about every machine and some pairs, first with complete evidence and then with less.
+  private func simulate(seed: UInt64, _ tally: inout Tally) throws {
+    var random = SeededRandom(seed)
+    let cluster = SimulatedCluster(&random)
+    let names = cluster.machines.map(\.name)
+    let pairs = [["m1", "m2"], ["m3", "w1"], ["w1", "w2"], ["m2", "w3"], ["w2", "w3"]]
+    let questions = names.map { [$0] } + pairs
+    var less = Evidence(hasEndpointStatus: random.oneIn(2))
+    if less.hasEndpointStatus || random.oneIn(4) { less.fault = SimulatedKubectl.Fault(&random) }
+    let status = try TestRepository([("status.txt", cluster.endpointStatus)])
+    // No output shows that etcd is external, so complete evidence includes the operator's word.
+    let complete = answers(
+      to: questions, options(cluster, Evidence(), status: status),
+      skipping: cluster.layout == .external ? [.memberLocation] : [])
+    let partial = answers(to: questions, options(cluster, less, status: status))
+    for (evidence, reports) in [(Evidence(), complete), (less, partial)] {
+      for (machines, report) in zip(questions, reports) {
+        let isSafe = cluster.survives(draining: Set(machines))
+        tally.situations += 1
+        if !isSafe { tally.unsafe += 1 }
+        guard report.status == .yes else { continue }
+        tally.yeses += 1
+        guard !isSafe else { continue }
+        tally.excused += 1
+        #expect(
+          isExcused(Set(machines), in: cluster, evidence) || admitsOmittedRule(report, evidence),
+          "seed \(seed), false yes: \(report.message)\n\(evidence)\n\(cluster)")
+      }
+    }
+    for (machines, report) in zip(questions, complete)
+    where cluster.survives(draining: Set(machines)) {
+      tally.safe += 1
+      if report.status == .yes { tally.approved += 1 }
+    }
+    // The lag of a member is the one fault that only etcdctl shows.
+    let hidesLag = !less.hasEndpointStatus && cluster.members.contains(.lagging)
+    for (full, report) in zip(complete, partial) where report.status == .yes && !hidesLag {
+      #expect(
+        full.status == .yes || admitsOmittedRule(report, less),
+        "seed \(seed), \(less) turns \(full.message) into \(report.message)")
+    }
+  }
+
+  @Test(.slow) func `every yes is true, and nearly every safe drain gets one`() throws {
+    let wanted = ProcessInfo.processInfo.environment["HAPLAN_LONG_TESTS"] == nil ? 5000 : 50000
+    var tally = Tally()
+    for seed in 0..<UInt64(wanted) where tally.situations < wanted {
+      try simulate(seed: seed, &tally)
+    }
+    print("drain simulation: \(tally)")
+    #expect(tally.situations >= wanted && tally.unsafe >= wanted / 5, "\(tally)")
+    #expect(tally.approved * 100 >= tally.safe * 95 && tally.safe >= wanted / 5, "\(tally)")
+  }
+
+  @Test func `a unit on the nodes is stacked although kubeadm calls it external`() throws {
+    var random = SeededRandom(0)
+    var cluster = SimulatedCluster(&random)
+    while cluster.layout != .unit || cluster.routes().isEmpty {
+      cluster = SimulatedCluster(&random)
+    }
+    let evidence = Evidence(hasEndpointStatus: false)
+    let reading = Reading.read(options(cluster, evidence, status: try TestRepository([])))
+    #expect(reading.clusters.first?.etcd.members.map(\.node) == cluster.nodes.indices.map { $0 })
+  }
+
+  /// The search above shares readings between questions. This asks as the command does.
+  @Test(.slow, arguments: 0..<12 as Range<UInt64>)
+  func `a question with its own watch gets no false yes`(seed: UInt64) throws {
+    var random = SeededRandom(seed + 1_000_000)
+    let cluster = SimulatedCluster(&random)
+    let machine = random.pick(["m1", "w1"])
+    let status = try TestRepository([("status.txt", cluster.endpointStatus)])
+    let options = options(cluster, Evidence(), status: status)
+    var inputs = RepeatedReading()
+    let report = DrainQuestion(machines: [machine]).ask(options, &inputs, settleSeconds: 10).report
+    #expect(report?.status != .yes || isExcused([machine], in: cluster, Evidence()), "\(cluster)")
+    #expect(report?.status == answers(to: [[machine]], options).first?.status)
+  }
+}
