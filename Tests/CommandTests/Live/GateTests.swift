@@ -1,13 +1,17 @@
 import Foundation
 import Testing
 
-/// Runs the drain gates in docs/running-cluster.md verbatim.
+/// Runs the drain gates in docs/running-cluster.md and examples/recipes verbatim.
 @Suite struct GateTests {
   private func blocks(_ language: String) throws -> [String] {
     let page = try String(
       contentsOf: Haplan.root.appending(path: "docs/running-cluster.md"), encoding: .utf8)
     let parts = page.components(separatedBy: "```\(language)\n").dropFirst()
     return parts.map { $0.components(separatedBy: "```")[0] }
+  }
+
+  private func recipe(_ name: String) throws -> String {
+    try String(contentsOf: Haplan.root.appending(path: "examples/recipes/\(name)"), encoding: .utf8)
   }
 
   /// Sets up a cluster with stub drain and reboot commands that log their calls.
@@ -60,7 +64,7 @@ import Testing
 
   @Test(arguments: Distribution.allCases)
   func `the documented roles allow every request`(_ distribution: Distribution) throws {
-    let roles = try #require(try blocks("yaml").first { $0.contains("kind: ClusterRole\n") })
+    let roles = try (recipe("rbac.yaml") + "---\n" + recipe("rbac-openshift.yaml"))
       .components(separatedBy: "---\n")
     let folder = try Folder()
     let environment = try RecordedCluster(3).installed(by: distribution).install(in: folder)
@@ -75,7 +79,9 @@ import Testing
         ? ["node"] : rest[0].split(separator: ",").map { $0.prefix { $0 != "." } }
       let verb = rest[0] == "--raw" || rest[1].hasPrefix("-") ? "list" : "get"
       let scope = words.firstIndex(of: "--namespace").map { "namespace: \(words[$0 + 1])}" }
-      let rules = roles.filter { $0.contains(scope ?? "kind: ClusterRole\n") }.joined()
+      let rules = roles.filter {
+        $0.contains("kind: ClusterRole\n") || scope.map($0.contains) == true
+      }.joined()
       let isAllowed = kinds.allSatisfy { kind in
         rules.split(separator: "\n").contains {
           $0.contains("resources: [\(kind)") && $0.contains(verb)
@@ -83,6 +89,25 @@ import Testing
       }
       #expect(isAllowed, "\(request)")
     }
+  }
+
+  /// kured splits the command as a shell would, but runs no shell.
+  @Test(arguments: [(true, true), (true, false), (false, true)])
+  func `kured's command succeeds only for a needed and safe reboot`(
+    isNeeded: Bool, isSafe: Bool
+  ) throws {
+    var cluster = RecordedCluster(3)
+    cluster.machines[2].isReady = isSafe
+    let (folder, variables) = try place(cluster)
+    let environment = variables.merging(["KURED_NODE_ID": "m1"]) { $1 }
+    if isNeeded { try folder.write("reboot-required", "") }
+    let command = try recipe("kured-patch.yaml").components(separatedBy: ">-\n")[1]
+      .split(whereSeparator: \.isWhitespace).joined(separator: " ")
+      .replacing("/var/run/", with: "").replacing("/usr/local/bin", with: folder.file("bin").path)
+    try folder.write("command", command)
+    let result = try Haplan.shell("xargs env <command", [], env: environment, cwd: folder.url)
+    #expect((result.status == 0) == (isNeeded && isSafe), "\(result)")
+    #expect(result.stdout.isEmpty != isNeeded, "\(result)")
   }
 
   private static let ansible = "/usr/bin/ansible-playbook"
@@ -93,10 +118,7 @@ import Testing
       "ansible-playbook is not on this machine"))
   func `Ansible accepts the tasks`() throws {
     let folder = try Folder()
-    let tasks = try #require(try blocks("yaml").first)
-    try folder.write("tasks.yaml", tasks)
-    try folder.write(
-      "play.yaml", "- hosts: all\n  serial: 1\n  tasks: [{import_tasks: tasks.yaml}]\n")
+    try folder.write("play.yaml", recipe("reboot.yaml"))
     let result = try Haplan.shell(
       "\(Self.ansible) -i m1, --syntax-check play.yaml", [],
       env: ["HOME": folder.url.path, "LC_ALL": "C.UTF-8"], cwd: folder.url)

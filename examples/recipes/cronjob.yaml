@@ -1,0 +1,17 @@
+# Fails when the cluster cannot survive another failure. Apply rbac.yaml first, and build the image from haplan's
+# Dockerfile with `--build-arg KUBECTL_VERSION=` set to your cluster's version.
+apiVersion: batch/v1
+kind: CronJob
+metadata: {name: haplan, namespace: kube-system}
+spec:
+  schedule: "*/10 * * * *"
+  concurrencyPolicy: Forbid
+  jobTemplate:
+    spec:
+      backoffLimit: 0
+      activeDeadlineSeconds: 300
+      template:
+        spec:
+          serviceAccountName: haplan
+          restartPolicy: Never
+          containers: [{name: haplan, image: registry.example.com/haplan, args: [status]}]
