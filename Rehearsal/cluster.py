@@ -72,6 +72,10 @@ class Cluster:
             raise SetupError("no scheduler became the leader")
         for node in self.nodes:
             self.register(node)
+        # API servers that start together can take another reconciliation to appear in the Service.
+        endpoints = "/apis/discovery.k8s.io/v1/namespaces/default/endpointslices/kubernetes"
+        if not wait_for(lambda: (self.api("GET", endpoints) or b"").count(b'"ready":true') >= len(self.nodes), 60):
+            raise SetupError("the kubernetes Service does not list every API server")
 
     def flags(self, node: Machine) -> dict[str, list[str]]:
         own, local = f"http://{node.address}", "http://127.0.0.1:2379"

@@ -30,7 +30,7 @@ def check_manifests(cluster: Cluster) -> None:
     # The play tests this yes.
     answer = ask(cluster, "m1", *account)
     if status.returncode or status.stderr or answer.reason != "safe" or answer.notices:
-        raise WrongAnswer(f"the roles are not enough: {status.stderr}{answer.notices}")
+        raise WrongAnswer(f"with the roles, status exited with {status.returncode}: {status.stderr}{answer.notices}")
     expect(cluster, "promtool", "check", "metrics", text=status.stdout)
     expect(cluster, "promtool", "check", "rules", "alerts.yaml")
     expect(cluster, "promtool", "test", "rules", str(Path(__file__).with_name("alerts-test.yaml")))
