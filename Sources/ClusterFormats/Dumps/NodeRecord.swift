@@ -16,6 +16,8 @@ struct NodeRecord {
   /// Whether the node's etcd member is a learner.
   var isLearner = false
   var domains: [FailureDomain] = []
+  /// The labels, if the output shows them.
+  var labels: [String: String] = [:]
   /// The node's addresses, in order of preference.
   var addresses: [Located<String>] = []
   /// The managed service that runs the control plane.
@@ -51,6 +53,7 @@ struct NodeRecord {
 
   /// Reads a label's role, failure domain or managed service.
   mutating func read(label key: String, _ value: Located<String>, at place: Span) {
+    labels[key] = value.value
     if key.hasPrefix(Self.rolePrefix), value.value != "false" {
       take(role: String(key.dropFirst(Self.rolePrefix.count)), at: place)
     }
@@ -164,6 +167,9 @@ extension ClusterFragment {
       part.nodesStatedAt = controlPlaneNodes.first?.name.span
       let workers = records.count - controlPlaneNodes.count
       if workers > 0 { part.stated.workers = Located(workers, first.name.span) }
+    }
+    for record in records where !record.labels.isEmpty {
+      part.stated.nodeLabels[record.name.value] = record.labels
     }
     part.addVersions(of: records)
     part.addEtcd(records, isComplete: isList)

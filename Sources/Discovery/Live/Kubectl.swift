@@ -22,6 +22,16 @@ struct Kubectl {
     configuration(["view", "--minify", "--output=jsonpath={.clusters[0].cluster.server}"])
   }
 
+  /// The URLs of all clusters in the kubeconfig, starting with `server`.
+  var allServers: [String] {
+    let all = configuration([
+      "view", "--output=jsonpath={range .clusters[*]}{.cluster.server},{end}",
+    ])
+    return ([server] + all.words(separatedBy: ",")).filter {
+      $0.hasPrefix("https://") && !$0.contains("@")
+    }
+  }
+
   private func configuration(_ arguments: [String]) -> String {
     let results = options.host.run([prefix + ["config"] + arguments], timeout(options.seconds))
     guard case .ended(let result)? = results.first, result.status == 0 else { return "" }

@@ -208,7 +208,7 @@ struct LiveCluster {
     }
     return [
       "kind": .text(LiveQuery.kind), "failures": .list(failed), "omissions": .list(omitted),
-      "watch": watched,
+      "watch": watched, "kubeconfigServers": .texts(kubectl.allServers),
     ]
   }
 }

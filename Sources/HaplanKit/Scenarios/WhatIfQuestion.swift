@@ -73,6 +73,7 @@ package struct WhatIfQuestion: Sendable {
         memberAliases: assessment.cluster.memberAliases)
       (entry.assumed, entry.unknown) = assessment.caveats(
         besides: supposed == nil ? [] : assessment.cluster.conditions)
+      if isOfServices { entry.cutOff = ClientWords.cutOff(assessment, afterFailing: all) }
       entries.append(entry)
     }
     return WhatIfReport(clusters: entries)

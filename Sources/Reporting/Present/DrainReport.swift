@@ -70,7 +70,8 @@ package struct DrainReport {
   private var notes: [String] {
     guard let cluster = decision?.assessment.cluster, status != .unknown else { return [] }
     let upkeep = status == .yes && controlPlane != nil ? cluster.maintenanceClauses : []
-    return upkeep + [cluster.savedOutputNote].compactMap(\.self)
+    let cutOff = decision.flatMap { ClientWords.note($0.assessment, draining: $0.query.machines) }
+    return upkeep + [cutOff, cluster.savedOutputNote].compactMap(\.self)
   }
 
   /// The lines that qualify the answer, each with its label.

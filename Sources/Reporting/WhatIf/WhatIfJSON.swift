@@ -32,6 +32,9 @@ package enum WhatIfJSON {
       $0.optional("doubt", .text, "Other elements that may have failed too, and the effect.") {
         $0.doubt?.sentence
       }
+      $0.optional("cutOff", .texts, "The clients with their own address that lose the API.") {
+        $0.cutOff.isEmpty ? nil : $0.cutOff
+      }
       $0.optional("leftToLose", .map(of: .count, keys: "class")) {
         guard case .services(_, let left) = $0.answer else { return nil }
         return left.map { ($0.failureClass.name, $0.count) }

@@ -24,6 +24,8 @@ package struct WhatIfReport {
     package var assumed: [String] = []
     /// The missing facts that could change the result.
     package var unknown: [String] = []
+    /// The clients with their own address that lose the API, although an API server is up.
+    package var cutOff: [String] = []
 
     package init(
       name: String, failed: [Element], maintained: [Element], answer: Answer,

@@ -20,6 +20,7 @@ package enum WhatIfText {
     case .services(let outcomes, let left):
       let doubt = entry.doubt.map { terminal.paragraph("\($0.sentence).", first: "? ", rest: "  ") }
       return strong(heading(entry)) + rows(outcomes, terminal) + (doubt ?? [])
+        + (ClientWords.sentence(cutOff: entry.cutOff).map { terminal.paragraph($0) } ?? [])
         + remainingTolerance(left, terminal)
     case .sides(let sides, let shared):
       let split = sides.map { $0.names.joined(separator: ", ") }.joined(separator: " | ")

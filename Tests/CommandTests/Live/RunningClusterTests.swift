@@ -173,7 +173,8 @@ import Testing
     _ = try Haplan.run(["status", "live:prod"], env: environment, cwd: folder.url)
     let asked = try folder.read("asked").split(separator: "\n")
     #expect(asked.count > 4)
-    for line in asked {
+    // `config view` reads only the local kubeconfig.
+    for line in asked where !line.contains(" config view ") {
       #expect(line.contains("--context=prod"), "\(line)")
       #expect(line.contains(" get "), "\(line)")
       #expect(
