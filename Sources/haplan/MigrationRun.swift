@@ -38,27 +38,13 @@ struct MigrationRun {
       if case .unknown = answer { throw ExitStatus.impossible }
       throw ExitStatus.found
     case .change(let improvement, let best, _):
-      let target = improvement.clusterOfNewMachines(best) ?? best.cluster
-      let steps = ImprovementWording(improvement, best).steps
-      var run = self
-      run.migrator.configChanges = steps.filter { Self.isManual($0.change) }.map(\.text)
-      var page = try run.report(from: source, to: ([target], parts: []))
-      page.changes = steps.map(\.text)
-      return page
-    }
-  }
-
-  /// Returns whether a change needs a step of its own, because it adds or removes nothing.
-  private static func isManual(_ change: TopologyChange) -> Bool {
-    switch change {
-    case .house, .seat, .listMembers, .promote, .forget: false
-    default: change.machine == nil
+      return try liveMigrator().report(from: source, applying: best, of: improvement)
     }
   }
 
   /// Returns the migration to a planned cluster; `nil` without a plan or a supported installer.
   func report(to plan: Plan) throws -> MigrationReport? {
-    guard let cluster = plan.cluster else { return nil }
+    guard plan.isFeasible, let cluster = plan.cluster else { return nil }
     let source = try read(from)
     if let installer = migrator.unsupportedInstaller(of: source.clusters) {
       Output.notice("no migration steps, because \(installer) manages etcd itself")
@@ -70,10 +56,16 @@ struct MigrationRun {
   private func report(
     from: MigrationSource, to: MigrationSource, isPlanned: Bool = false
   ) throws -> MigrationReport {
-    var migrator = migrator
+    var migrator = try liveMigrator()
     migrator.isPlanned = isPlanned
-    if !live.isEmpty { migrator.live = try read(live) }
     return try migrator.report(from: from, to: to)
+  }
+
+  /// Returns the migrator with the state that `--live` gives.
+  private func liveMigrator() throws -> Migrator {
+    var migrator = migrator
+    if !live.isEmpty { migrator.live = try read(live) }
+    return migrator
   }
 
   private func read(_ paths: [String]) throws -> MigrationSource {

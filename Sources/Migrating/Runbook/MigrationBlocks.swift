@@ -23,7 +23,7 @@ extension MigrationReport {
 
   /// The runbook's blocks in reading order.
   var blocks: [Block] {
-    var blocks: [Block] = [.title("\(name): from \(from) to \(to)"), .verdict(verdict)]
+    var blocks: [Block] = [.title(title), .verdict(verdict)]
     if let smallestChange { blocks.append(.text("To proceed: \(smallestChange).")) }
     if !steps.isEmpty { blocks += runbookBlocks }
     for (title, notes) in [("Notes", notices), ("Unknown", unknowns)]
@@ -40,12 +40,16 @@ extension MigrationReport {
     if let resumeAt { blocks.append(.resume(resumeAt, liveSummary ?? "")) }
     if !changes.isEmpty { blocks += [.section("Changes"), .items(changes, isChecklist: false)] }
     blocks += [
+      .section("Shell setup"),
+      .intro(
+        "Run this once, in the shell that you will use for every check and step. A failed command "
+          + "stops its step, and no other step runs until that one is finished."),
+      .code(environment),
       .section("Go or no-go: start only if every check passes"), .checks(goNoGo),
       .section("Freeze: disable these until the migration is done"),
       .items(freeze, isChecklist: true),
       .section("Stop rule"), .text(abortConditions), .section("Steps"), .table,
-      .section("Commands"), .intro("Run this once, in the shell that you will use for every step:"),
-      .code(environment),
+      .section("Commands"),
     ]
     for (index, step) in steps.enumerated() where !isDone(index) {
       blocks += Self.detail(step, index + 1)
@@ -58,7 +62,7 @@ extension MigrationReport {
     var blocks: [Block] = [.step(number, step.headline, note: step.duringNote)]
     if let stateSummary = step.stateSummary { blocks.append(.note(stateSummary)) }
     if !step.precheck.isEmpty { blocks += [.label("check first"), .checks(step.precheck)] }
-    if !step.run.isEmpty { blocks += [.label("run"), .code(step.run)] }
+    if !step.run.isEmpty { blocks += [.label("run"), .code(step.script(number: number))] }
     blocks.append(.note("wait until \(step.waitUntil) (timeout \(step.timeout)\(typicalDuration))"))
     if !step.verify.isEmpty { blocks += [.label("verify"), .checks(step.verify)] }
     blocks.append(.note("if it fails: \(step.ifItFails)"))

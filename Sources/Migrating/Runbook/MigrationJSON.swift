@@ -44,6 +44,9 @@ package enum MigrationJSON {
       $0.key("action", .word, "The type of step.") { $0.step.action }
       $0.key("target", .text, "The member or machine that the step changes.") { $0.step.target }
       $0.optional("place", .text, "The failure domains of the target machine.") { $0.step.place }
+      $0.optional("machine", .text, "The node that runs the target load balancer.") {
+        $0.step.machine
+      }
       $0.optional("includes", .list(of: .word), "Other actions that the step's command performs.") {
         $0.step.includes.isEmpty ? nil : $0.step.includes
       }
@@ -59,7 +62,10 @@ package enum MigrationJSON {
       ) { $0.step }
       $0.key("after", figures) { $0.step.after }
       $0.key("precheck", checks, "Checks to run before the step.") { $0.step.precheck }
-      $0.key("run", .texts, "The shell commands to run.") { $0.step.run }
+      $0.key("run", .texts, "The shell commands to run, chained so that a failure stops the rest.")
+      {
+        joined($0.step.script(number: $0.number))
+      }
       $0.key(
         "wait",
         .object("The condition that completes the step.") {
@@ -78,6 +84,11 @@ package enum MigrationJSON {
         $0.step.isHighestRisk
       }
     }
+  }
+
+  /// Returns a script as one command, so that its parts cannot be run without their checks.
+  private static func joined(_ script: [String]) -> [String] {
+    script.isEmpty ? [] : [script.joined(separator: "\n")]
   }
 
   private static var figures: JSONForm<MigrationReport.Figures> {

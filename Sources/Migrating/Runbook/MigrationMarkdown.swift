@@ -51,6 +51,11 @@ package enum MigrationMarkdown {
 
   private static func sentence(_ text: String) -> String {
     guard let first = text.first else { return "" }
+    // Names of programs and machines keep their case.
+    let word = text.prefix { $0 != " " }
+    if ["kube", "etcd"].contains(where: word.hasPrefix) || word.contains(where: \.isNumber) {
+      return text + "."
+    }
     return first.uppercased() + text.dropFirst() + "."
   }
 

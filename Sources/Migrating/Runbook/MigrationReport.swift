@@ -64,13 +64,15 @@ package struct MigrationReport: Sendable {
     package let after: Figures
     /// The failure domains of the target, as in `rack r2`, if the step depends on them.
     package var place: String?
+    /// The node that runs the target, if that is a load balancer without a machine of its own.
+    package var machine: String?
     /// The other actions that the step's command performs besides `action`.
     package var includes: [Action] = []
     /// The number of voting members that can fail at the worst moment of the step.
     package var toleratesDuringStep = 0
     package var duringNote = ""
     package var precheck: [Check] = []
-    /// The shell commands, in order.
+    /// The shell commands, in order. Output formats show them as a `script`.
     package var run: [String] = []
     package var waitUntil = ""
     /// The maximum wait, such as `10m`.
@@ -85,6 +87,13 @@ package struct MigrationReport: Sendable {
     package var intermediateStates: [Figures] = []
     /// Whether the step ends in or passes through one of the migration's riskiest states.
     package var isHighestRisk = false
+
+    /// Returns the lines to paste for the step with this number. A command runs only if those
+    /// before it succeeded, and no other step is unfinished.
+    package func script(number: Int) -> [String] {
+      if run.allSatisfy(Shell.isComment) { return run }
+      return Shell.chained(["begin_step \(number)"] + run + ["end_step || step_failed"])
+    }
 
     package init(_ action: Action, _ target: String, before: Figures, after: Figures) {
       self.action = action
@@ -103,7 +112,7 @@ package struct MigrationReport: Sendable {
   package var changes: [String] = []
   /// The tool that manages the cluster, such as `kubeadm`, or `nil` if it is managed manually.
   package var tool: String?
-  /// The shell commands to run once before the first step.
+  /// The shell commands to run once before the first check.
   package var environment: [String] = []
   package var goNoGo: [Check] = []
   package var freeze: [String] = []

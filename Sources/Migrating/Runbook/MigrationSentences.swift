@@ -2,11 +2,15 @@ internal import Reporting
 
 /// The runbook text that all output formats share.
 extension MigrationReport {
+  var title: String {
+    from == to ? "\(name): keeps \(from)" : "\(name): from \(from) to \(to)"
+  }
+
   /// The first line under the title.
   var verdict: String {
     if let reason { return "Not possible: \(reason)." }
     if steps.isEmpty {
-      return "Nothing to do: etcd and the API servers are the same in FROM and TO."
+      return "Nothing to do: no etcd member, API server or load balancer changes."
     }
     let lowest = steps.map(\.toleratesDuringStep).min() ?? 0
     let changes = steps.filter { $0.before != $0.after }.count
@@ -99,9 +103,11 @@ extension MigrationReport.Figures {
 extension MigrationReport.Step {
   /// A title such as `add-learner etcd-4`. It also mentions etcd members that change implicitly.
   var headline: String {
+    if action == .updateInventory { return "update \(target)" }
     let touchesMembers = includes.contains { [.startMember, .removeMember].contains($0) }
     let isServer = [.addAPIServer, .removeAPIServer].contains(action)
     return "\(action.rawValue) \(target)" + (place.map { " in \($0)" } ?? "")
+      + (machine.map { $0 == target ? "" : " on \($0)" } ?? "")
       + (touchesMembers && isServer
         ? target.contains(", ") ? " with their etcd members" : " with its etcd member" : "")
   }

@@ -18,8 +18,8 @@ package enum MigrationText {
       case .verdict(let text): prose(text.replacing("**", with: ""), 0)
       case .text(let text): prose(text, lines.contains("") ? 2 : 0)
       case .intro(let text):
-        lines.append("")
         prose(text, 2)
+        lines.append("")
       case .warning(let text): prose(text, 0, .warning)
       case .resume(let number, let remark):
         lines += ["", theme.paint("Resume at step \(number)", .strong)]

@@ -14,7 +14,12 @@ enum WrappedCommand {
       return comment(command[remark.upperBound...], width)
         + lines(String(command[..<remark.lowerBound]), width: width)
     }
-    guard let words = words(command) else { return [command] }
+    guard var words = words(command) else { return [command] }
+    // Keep a final `&&` with the word before it.
+    if words.count > 1, words.last == "&&" {
+      words.removeLast()
+      words[words.count - 1] += " &&"
+    }
     var lines: [String] = []
     var line: [String] = []
     for word in words {

@@ -13,7 +13,7 @@ extension MigrationContext {
     if member.peerURL.hasPrefix("https") {
       let host = EndpointURL.parse(member.peerURL)?.host ?? member.peerURL
       step.run = [
-        "# issue a server and peer certificate for \(host), signed by the etcd CA, "
+        "# first issue a server and peer certificate for \(host), signed by the etcd CA, "
           + "and install it at the paths below",
         on(member.host, "sudo ls -l \"$ETCD_CA\" \"$ETCD_CERT\" \"$ETCD_KEY\""),
       ]
@@ -72,7 +72,7 @@ extension MigrationContext {
     step.duringNote = "the learner copies the database and does not count toward quorum"
     if isReplaced(index) {
       step.run = [
-        on(member.host, "sudo systemctl disable --now etcd"),
+        requireMembers(state), on(member.host, "sudo systemctl disable --now etcd"),
         on(member.host, "'test ! -e /var/lib/etcd || \(Self.moveDataCommand)'"),
       ]
     }
@@ -199,7 +199,8 @@ extension MigrationContext {
     var step = step(.removeMember, member.name, before, after)
     step.duringNote = MigrationWords.quorumPhrase(step.after)
     step.precheck = [health(before)]
-    step.run = ["again etcdctl member remove \(oldID(index))"]
+    step.run = [requireMembers(before)] + (isAlive ? ["require_follower \(key(index))"] : [])
+    step.run.append("again etcdctl member remove \(oldID(index))")
     step.waitUntil = MigrationWords.listed(step.after)
     step.timeout = "1m"
     step.verify = [health(after), memberList(after)]
@@ -225,6 +226,7 @@ extension MigrationContext {
     let isPod = isStackedByKubeadm(index)
     let manifest = "/etc/kubernetes/manifests/etcd.yaml"
     step.run = [
+      requireMembers(state),
       on(
         member.host,
         isPod

@@ -16,7 +16,7 @@ extension MigrationContext {
       + "kubeadm-config -o jsonpath={.data.ClusterConfiguration} > cluster.yaml && \(upload) "
       + "--config cluster.yaml'"
     return [
-      "KEY=$(\(on(host, isExternal ? told : upload)) | tail -n 1)",
+      "KEY=$(\(on(host, isExternal ? told : upload)) | tail -n 1)", "[ -n \"$KEY\" ]",
       "JOIN=$("
         + on(
           host, "sudo kubeadm token create --certificate-key \"$KEY\" --print-join-command") + ")",
@@ -77,7 +77,7 @@ extension MigrationContext {
           expect: "only the directory names"))
     } else {
       // Clear the state left from before the machine failed.
-      step.run = [on(server.host, "sudo kubeadm reset -f")]
+      step.run = [requireMembers(before), on(server.host, "sudo kubeadm reset -f")]
     }
     step.run += joinCommands(server)
     step.waitUntil = "\(server.name) is Ready and \(MigrationWords.listed(step.after))"
@@ -120,12 +120,12 @@ extension MigrationContext {
     step.duringNote =
       "kubeadm removes the etcd member first, then the other components; \(MigrationWords.quorumPhrase(step.after))"
     step.precheck = [health(before), memberList(before)]
-    if let successor = migration.liveVoters(after).first {
+    let voters = migration.liveVoters(after)
+    let successor = voters.first { sides.problem.members[$0].after == .voter } ?? voters.first
+    step.run = (successor.map(switchEtcdctl) ?? []) + [requireMembers(before)]
+    if let successor {
       step.includes = [.moveLeader] + step.includes
-      step.run += [
-        moveLeader(member, to: successor),
-        "[ \"$(leads \(key(member)))\" = no ] && echo 'continue'  # otherwise stop: this member may still be the leader",
-      ]
+      step.run += [moveLeader(member, to: successor), "require_follower \(key(member))"]
     }
     step.run += leaveCommands(server)
     step.waitUntil = "\(MigrationWords.listed(step.after)), none on \(server.name)"
@@ -159,7 +159,7 @@ extension MigrationContext {
     step.duringNote = "\(server.name) is already down; \(MigrationWords.quorumPhrase(step.after))"
     step.precheck = [health(before)]
     step.run = [
-      "again etcdctl member remove \(oldID(member))",
+      requireMembers(before), "again etcdctl member remove \(oldID(member))",
       "kubectl delete node \(ShellWord.quoted(server.name)) --ignore-not-found",
     ]
     step.waitUntil = MigrationWords.listed(step.after)

@@ -2,21 +2,19 @@ internal import ClusterModel
 internal import Reporting
 internal import Syntax
 
-/// The steps before etcd changes: new machines, load balancers and settings.
+/// The steps before etcd changes: new machines and settings.
 extension MigrationContext {
-  private var balancerChanges: BalancerChanges { BalancerChanges(from: from, to: to) }
-
   /// Whether the migration has any step.
   var hasWork: Bool {
-    !migration.steps.isEmpty || !balancerChanges.isEmpty || !configChanges.isEmpty
+    !migration.steps.isEmpty || !balancers.isEmpty || !configChanges.isEmpty
   }
 
   // MARK: Provisioning
 
   /// One step for each machine that later steps use and that does not exist yet.
   var provisioning: [Step] {
-    let balancers = balancerChanges.added.map {
-      provision(Visible.text($0.name), address: $0.address?.value, in: $0.domains)
+    let balancers = balancers.added.filter { $0.node == nil }.map {
+      provision($0.name, address: $0.address, in: $0.balancer.domains)
     }
     // Cluster API and kOps create their machines themselves.
     guard tool != .clusterAPI, tool != .kops else { return balancers }
@@ -73,7 +71,7 @@ extension MigrationContext {
   }
 
   /// Returns `zone b and rack r2`, or `nil` without failure domains.
-  private static func describe(_ domains: [FailureDomain]) -> String? {
+  static func describe(_ domains: [FailureDomain]) -> String? {
     let phrases = domains.map { place in
       // `improve` gives a new machine its own rack or host, under a name such as "rack of cp2".
       place.names.allSatisfy { $0.hasPrefix("\(place.level) of ") }
@@ -82,50 +80,55 @@ extension MigrationContext {
     return phrases.isEmpty ? nil : Visible.text(Wording.listed(phrases))
   }
 
-  // MARK: Load balancers and settings
-
-  /// Adds the new load balancers, then removes the old ones, so that one is always serving.
-  var balancerSteps: [Step] {
-    let changes = balancerChanges
-    return changes.added.map { balancer in
-      let name = Visible.text(balancer.name)
-      let join = balancer.vip.map { "let it hold VIP \(Visible.text($0.value)) as a backup" }
-      var step = manualStep(
-        .addLoadBalancer, name,
-        "on the new \(name), configure the current API servers as backends, then "
-          + (join ?? "add it to the endpoint's DNS record or VIP"))
-      step.place = Self.describe(balancer.domains)
-      step.duringNote = "the other load balancers keep serving"
-      step.ifItFails = "take the new load balancer out of service, and fix its config"
-      return step
-    }
-      + changes.removed.map { balancer in
-        let name = Visible.text(balancer.name)
-        var step = manualStep(
-          .removeLoadBalancer, name,
-          "move the VIP or DNS record off the old \(name), then shut it down")
-        step.place = Self.describe(balancer.domains)
-        step.duringNote = "its clients reconnect through another load balancer"
-        step.ifItFails = "put the old load balancer back in service"
-        return step
-      }
-  }
+  // MARK: Settings and dependencies
 
   /// One step for each setting that has to change.
   var configSteps: [Step] {
     configChanges.map { change in
-      var step = manualStep(.changeConfig, "the cluster", Visible.text(change))
+      var step = manualStep(.changeConfig, "the cluster", migration.figures(migration.start))
+      step.run = Shell.manual(change, until: "the config is changed")
       step.duringNote = "change one machine at a time, so that the others keep serving"
       step.ifItFails = "restore the previous config"
       return step
     }
   }
 
-  private func manualStep(
-    _ action: MigrationReport.Action, _ target: String, _ instruction: String
+  /// Returns `moves` with a step that moves each dependency off a node before that node is retired.
+  func addingDependencySteps(to moves: [Step]) -> [Step] {
+    var steps = moves
+    for dependency in from.dependencies where [.external, .webhook].contains(dependency.kind) {
+      let old = dependency.replicas.compactMap(\.machine)
+      let final = to.dependencies.first { $0.kind == dependency.kind && $0.name == dependency.name }
+      var new = (final?.replicas ?? []).compactMap(\.machine).map { name in
+        to.nodes.firstIndex { $0.name == name }.flatMap { sides.finalMachines[$0]?.name } ?? name
+      }
+      let stays = old.filter(new.contains)
+      new.removeAll(where: old.contains)
+      for node in old where sides.retiredMachines.contains(node) && !stays.contains(node) {
+        let index = steps.firstIndex { $0.retires(node) } ?? steps.count
+        let title = "\(dependency.kind.noun) \(Visible.text(dependency.name))"
+        let target = new.isEmpty ? "another machine" : new.removeFirst()
+        var step = manualStep(.changeConfig, title, figures(before: index, of: steps))
+        step.run = Shell.manual(
+          "move \(title) from \(node) to \(target)", until: "\(title) has moved")
+        step.duringNote = "the control plane needs it, so start the new replica first"
+        step.ifItFails = "keep \(node) in service until the new replica is up"
+        steps.insert(step, at: index)
+      }
+    }
+    return steps
+  }
+
+  /// Returns the state before the step at `index`, which may be the end of `steps`.
+  func figures(before index: Int, of steps: [Step]) -> MigrationReport.Figures {
+    index > 0 ? steps[index - 1].after : migration.figures(migration.start)
+  }
+
+  /// Returns a step that changes neither etcd members nor API servers, without its commands.
+  func manualStep(
+    _ action: MigrationReport.Action, _ target: String, _ figures: MigrationReport.Figures
   ) -> Step {
-    var step = step(action, target, migration.start, migration.start)
-    step.run = ["# \(instruction)"]
+    var step = Step(action, target, before: figures, after: figures)
     step.waitUntil = "new connections succeed"
     step.timeout = "10m"
     step.verify = [
@@ -133,6 +136,20 @@ extension MigrationContext {
     ]
     step.typicalDuration = "minutes"
     return step
+  }
+}
+
+extension Step {
+  /// Returns whether the step starts the control-plane components of a machine.
+  func joins(_ machine: String?) -> Bool { action == .addAPIServer && isAbout(machine) }
+
+  /// Returns whether the step takes a machine out of the cluster.
+  func retires(_ machine: String?) -> Bool {
+    [.removeBackend, .removeAPIServer, .removeMember].contains(action) && isAbout(machine)
+  }
+
+  private func isAbout(_ machine: String?) -> Bool {
+    target.split(separator: ", ").contains { $0 == machine ?? "" }
   }
 }
 

@@ -7,8 +7,8 @@ extension MigrationMatching {
   private typealias Part = (name: String, place: String?)
 
   /// The changes as imperatives without a final period.
-  var changes: [String] {
-    let (old, new) = parts
+  func changes(with balancers: BalancerChanges) -> [String] {
+    let (old, new) = parts(balancers)
     let moved = old.filter { part in new.contains { $0.name == part.name } }.map(\.name)
     return old.filter { moved.contains($0.name) }.map { part in
       let target = new.first { $0.name == part.name }?.place
@@ -24,14 +24,15 @@ extension MigrationMatching {
   }
 
   /// The machines and members that exist on only one side.
-  private var parts: (old: [Part], new: [Part]) {
+  private func parts(_ balancers: BalancerChanges) -> (old: [Part], new: [Part]) {
     let (nodes, members) = (nodes(), members())
-    let balancers = BalancerChanges(from: from, to: to)
+    func dedicated(_ sites: [BalancerSite], _ cluster: Cluster) -> [Part] {
+      sites.filter { $0.node == nil }.map { ($0.name, Self.place($0.balancer.domains, cluster)) }
+    }
     return (
       parts(of: from, besides: Set(nodes.values), Set(members.values))
-        + balancers.removed.map { ($0.name, Self.place($0.domains, from)) },
-      parts(of: to, besides: Set(nodes.keys), Set(members.keys))
-        + balancers.added.map { ($0.name, Self.place($0.domains, to)) }
+        + dedicated(balancers.removed, from),
+      parts(of: to, besides: Set(nodes.keys), Set(members.keys)) + dedicated(balancers.added, to)
     )
   }
 
@@ -60,5 +61,13 @@ extension MigrationMatching {
     return domains.first { $0.level == level }.map {
       "\($0.level) \($0.names.joined(separator: "+"))"
     }
+  }
+}
+
+extension BalancerChanges {
+  /// The changes to the load balancers that share a node, as imperatives.
+  var hostedChanges: [String] {
+    added.filter { $0.node != nil }.map { "add load balancer \($0.title)" }
+      + removed.filter { $0.node != nil }.map { "remove load balancer \($0.title)" }
   }
 }

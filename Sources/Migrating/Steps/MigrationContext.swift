@@ -9,6 +9,7 @@ typealias Check = MigrationReport.Check
 struct MigrationContext {
   let migration: Migration
   let sides: MigrationSides
+  let balancers: BalancerChanges
   let tool: MigrationTool
   let from: Cluster
   let to: Cluster
@@ -87,6 +88,12 @@ struct MigrationContext {
       expect: left.isEmpty
         ? "every member is healthy"
         : "every member except \(left.joined(separator: ", ")) is healthy")
+  }
+
+  /// Returns a command that fails unless etcd has the voting members of a state, and the live ones
+  /// are healthy.
+  func requireMembers(_ state: MigrationState) -> String {
+    "require_etcd \(state.voterCount) \(migration.liveVoters(state).count)"
   }
 
   /// Returns the check of `etcdctl member list`.

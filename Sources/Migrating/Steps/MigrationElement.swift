@@ -50,6 +50,12 @@ extension MigrationElement {
     domains = (member.domains + (node?.domains ?? [])).firstOfEach(by: \.level)
   }
 
+  /// Switches default URLs to plain HTTP if another member uses it.
+  mutating func adoptSchemes(of other: MigrationElement) {
+    if other.peerURL.hasPrefix("http:") { peerURL.replace("https:", with: "http:") }
+    if other.clientURL.hasPrefix("http:") { clientURL.replace("https:", with: "http:") }
+  }
+
   /// Renames a member. A dedicated machine that has the same name and no address is renamed too.
   mutating func rename(to other: String) {
     if !hasAddress, !isStacked, node == name { renameMachine(to: other) }

@@ -33,10 +33,36 @@ extension MigrationContext {
       isStated: ca != nil && client != nil && clientKey != nil && server != nil)
   }
 
-  /// The shell commands to run once before the first step.
+  /// The shell commands to run once before the first check.
   var environment: [String] {
-    if case .described = etcdAccess { return etcdctlSetup }
-    return etcdctlSetup + Self.lookupFunctions
+    [Shell.allowComments] + etcdctlSetup + Shell.functions(for: tool)
+  }
+
+  /// If no old member stays, returns the commands that run etcdctl on a new member from now on.
+  func switchEtcdctl(to index: Int) -> [String] {
+    let new = member(index)
+    guard retained.isEmpty, let node = new.node else { return [] }
+    let functions =
+      switch etcdAccess {
+      case .pod: Self.podFunctions("kubectl", ShellWord.quoted("etcd-\(node)"))
+      case .ssh: sshFunctions(new.host, node)
+      default: [String]()
+      }
+    return functions.isEmpty ? [] : ["# from here on, etcdctl runs on \(node)"] + functions
+  }
+
+  /// Returns shell functions that run etcdctl and etcdutl on a kubespray host.
+  private func sshFunctions(_ host: String, _ name: String) -> [String] {
+    let (files, quoted) = ("/etc/ssl/etcd/ssl", ShellWord.quoted)
+    // Quote twice: once for the remote shell and once for the local one.
+    return [
+      "etcdctl() { " + on(host, "sudo ")
+        + "ETCDCTL_ENDPOINTS=https://127.0.0.1:2379 ETCDCTL_CACERT=\(files)/ca.pem "
+        + "ETCDCTL_CERT=\(quoted(quoted("\(files)/admin-\(name).pem"))) "
+        + "ETCDCTL_KEY=\(quoted(quoted("\(files)/admin-\(name)-key.pem"))) "
+        + "/usr/local/bin/etcdctl \"$@\"; }",
+      "etcdutl() { " + on(host, "sudo /usr/local/bin/etcdutl \"$@\"; }"),
+    ]
   }
 
   private var etcdctlSetup: [String] {
@@ -63,19 +89,10 @@ extension MigrationContext {
       ] + Self.podFunctions("kubectl", pod) + [snapshot]
         + (addsMembersManually ? newMachineVariables : [])
     case .ssh(let host, let name):
-      let files = "/etc/ssl/etcd/ssl"
-      // Quote twice: once for the remote shell and once for the local one.
       return [
         "# run from the kubespray directory; you need ssh and sudo on the machines",
         "INVENTORY=inventory/mycluster/hosts.yaml  # replace: your inventory",
-        "etcdctl() { " + on(host, "sudo ")
-          + "ETCDCTL_ENDPOINTS=https://127.0.0.1:2379 ETCDCTL_CACERT=\(files)/ca.pem "
-          + "ETCDCTL_CERT=\(quoted(quoted("\(files)/admin-\(name).pem"))) "
-          + "ETCDCTL_KEY=\(quoted(quoted("\(files)/admin-\(name)-key.pem"))) "
-          + "/usr/local/bin/etcdctl \"$@\"; }",
-        "etcdutl() { " + on(host, "sudo /usr/local/bin/etcdutl \"$@\"; }"),
-        "SNAPSHOT=/var/backups/before-migration.db",
-      ]
+      ] + sshFunctions(host, name) + ["SNAPSHOT=/var/backups/before-migration.db"]
     case .directAccess:
       return directAccess
     }
@@ -135,26 +152,6 @@ extension MigrationContext {
     if addsMembersManually { lines += newMachineVariables }
     return lines + ["SNAPSHOT=\"$PWD/before-migration.db\""]
   }
-
-  /// Shell functions that look up a member's ID by name or peer URL, and find the leader. They
-  /// retry because a member list can lag, and because etcd rejects a change within five seconds of
-  /// the last one (server/etcdserver, HealthInterval) and the promotion of a lagging learner. The
-  /// columns before `IS LEADER` vary by version, so it is found as the first that is `true` or
-  /// `false`.
-  private static let lookupFunctions = [
-    "again() { for try in $(seq 60); do \"$@\" && return; sleep 2; done; return 1; }",
-    "member_id() { for try in 1 2 3 4 5; do id=$(etcdctl member list -w simple | awk -F', ' "
-      + "-v key=\"$1\" '{ n = split($4, urls, \",\"); hit = $3 == key; "
-      + "for (i = 1; i <= n; i++) if (urls[i] == key) hit = 1; if (hit) print $1 }'); "
-      + "[ -n \"$id\" ] && echo \"$id\" && return; sleep 1; done; "
-      + "echo \"no member $1\" >&2; return 1; }",
-    "leader_id() { for try in 1 2 3 4 5; do id=$(etcdctl endpoint status --cluster -w simple | "
-      + "awk -F', ' '{ for (i = 3; i <= NF; i++) if ($i == \"true\" || $i == \"false\") "
-      + "{ if ($i == \"true\") print $2; next } }'); case \"$id\" in '' | *[!0-9a-f]*) sleep 1 ;; "
-      + "*) echo \"$id\"; return ;; esac; done; echo 'no leader found' >&2; return 1; }",
-    "leads() { leader=$(leader_id) && member=$(member_id \"$1\") || return; "
-      + "[ \"$leader\" = \"$member\" ] && echo yes || echo no; }",
-  ]
 
   /// How etcdctl reaches etcd.
   enum EtcdAccess {

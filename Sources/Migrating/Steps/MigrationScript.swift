@@ -5,7 +5,9 @@ internal import Syntax
 extension MigrationContext {
   var steps: [Step] {
     let end = migration.steps.last?.after ?? migration.start
-    var steps = provisioning + openingSteps + balancerSteps + configSteps + moves + closing(end)
+    var steps =
+      provisioning + openingSteps + balancerSteps + configSteps
+      + addingDependencySteps(to: addingLateBalancerSteps(to: moves)) + closing(end)
     markHighestRisk(&steps)
     return steps
   }
@@ -82,18 +84,31 @@ extension MigrationContext {
       switch kind {
       case .join:
         found.append(join(names, states))
+        found += kubesprayBackends(.addBackend, states)
         // Before any removal, point the API servers at the new members, and the workers at the new
         // control-plane nodes.
         let isLast = rest.first.map { Self.kind(of: $0.move) != .join } ?? true
         if tool == .kubespray, isLast, let last = run.last { found.append(listMembers(last.after)) }
       case .leave:
         let isAlive = migration.liveVoters(first.before).count == first.before.voterCount
+        found += kubesprayBackends(.removeBackend, states)
         found.append(leave(names, states, isAlive: isAlive))
       // This arises only for members outside the tool's machines, and it has no command for them.
       case .set: break
       }
     }
     return found
+  }
+
+  /// Returns the backend steps for the API servers that join or leave between `states`. kOps and
+  /// Cluster API update their load balancers themselves.
+  private func kubesprayBackends(
+    _ action: MigrationReport.Action, _ states: [MigrationState]
+  ) -> [Step] {
+    guard tool == .kubespray, let first = states.first, let last = states.last else { return [] }
+    return (first.servers ^ last.servers).bits.flatMap {
+      backend(action, $0, action == .addBackend ? last : first)
+    }
   }
 
   private enum Kind { case join, leave, set }

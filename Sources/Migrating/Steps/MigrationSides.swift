@@ -8,6 +8,12 @@ struct MigrationSides {
   private(set) var servers: [MigrationElement] = []
   private(set) var notices: [String] = []
   private(set) var unknowns: [String] = []
+  /// The machine behind each node of TO, by index, under the name that the runbook uses.
+  private(set) var finalMachines: [Int: MigrationElement] = [:]
+  /// The names of the machines of FROM that leave the cluster.
+  private(set) var retiredMachines: [String] = []
+  /// The machines that replace one of the same name, with the names that they get instead.
+  private(set) var replacements: [(old: String, new: String)] = []
   private var problemMembers: [MigrationProblem.Member] = []
   private var problemServers: [MigrationProblem.Server] = []
   private var oldMembers: [Int: Int] = [:]
@@ -46,7 +52,25 @@ struct MigrationSides {
         "FROM and TO together have more than \(MigrationProblem.maxElements) etcd members or API "
           + "servers; split the migration into parts")
     }
+    recordMachines()
     recordUnknowns()
+  }
+
+  /// Completes `finalMachines` with the dedicated etcd machines, and finds the retired machines.
+  private mutating func recordMachines() {
+    for (index, member) in to.etcd.members.enumerated() {
+      guard let node = member.node, finalMachines[node] == nil, let place = newMembers[index]
+      else { continue }
+      var machine = members[place]
+      machine.name = machine.node ?? machine.name
+      finalMachines[node] = machine
+    }
+    let machines =
+      zip(servers.map(\.name), problemServers.map { $0.after != nil }).map { ($0, $1) }
+      + zip(members, problemMembers).map { ($0.node ?? $0.name, $1.after != nil) }
+    retiredMachines = machines.map(\.0).firstOfEach(by: \.self).filter { name in
+      !machines.contains { $0 == (name, true) }
+    }
   }
 
   // MARK: Members
@@ -76,7 +100,15 @@ struct MigrationSides {
     for (index, member) in to.etcd.members.enumerated() where pairs[index] == nil {
       var element = MigrationElement(member, in: to)
       let name = unusedName(element.name, besides: members.map(\.name), isMember: true)
+      // A stacked member is known by its node, unless the input names it.
+      if name != element.name, !element.isStacked || member.isNameStated {
+        replacements.append((element.name, name))
+      }
       if name != element.name { element.rename(to: name) }
+      // An API server cannot mix http and https endpoints.
+      if (member.clientURLs + member.peerURLs).isEmpty, let old = members.first {
+        element.adoptSchemes(of: old)
+      }
       newMembers[index] = members.count
       problemMembers.append(
         .init(
@@ -101,7 +133,7 @@ struct MigrationSides {
   }
 
   /// Returns `name`, or the next free numbered name if it is taken, since both exist for a while.
-  private mutating func unusedName(
+  private func unusedName(
     _ name: String, besides taken: [String], isMember: Bool
   ) -> String {
     guard taken.contains(name) else { return name }
@@ -111,11 +143,7 @@ struct MigrationSides {
     let others = taken + (isMember ? to.etcd.members.map(\.name) : to.nodes.map(\.name))
     var number = (Int(name.suffix(digits)) ?? 1) + 1
     while others.contains("\(base)\(number)") { number += 1 }
-    let fresh = "\(base)\(number)"
-    notices.append(
-      "\(name) in TO is not the same \(isMember ? "member" : "machine") as \(name) in FROM. Both exist for a while, so the new one is called "
-        + "\(fresh) here; you can choose another name.")
-    return fresh
+    return "\(base)\(number)"
   }
 
   // MARK: API servers
@@ -142,6 +170,7 @@ struct MigrationSides {
       let other = back[index].flatMap { self.server(on: new[$0], of: to) }
       let before = list(of: server, in: from, oldMembers)
       let after = isKept ? before : other.map { list(of: $0, in: to, newMembers) }
+      if let kept = back[index] { record(new[kept], as: MigrationElement(node)) }
       add(MigrationElement(node), server, other, before, after, runsMachines)
     }
     for (index, node) in new.enumerated() where pairs[index] == nil {
@@ -149,8 +178,19 @@ struct MigrationSides {
       var element = MigrationElement(node)
       element.name = unusedName(node.name, besides: servers.map(\.name), isMember: false)
       if !element.hasAddress { element.host = element.name }
+      element.node = element.name
+      if element.name != node.name, !replacements.contains(where: { $0.old == node.name }) {
+        replacements.append((node.name, element.name))
+      }
       rename(node, to: element.name)
+      record(node, as: element)
       add(element, nil, server, nil, list(of: server, in: to, newMembers), runsMachines)
+    }
+  }
+
+  private mutating func record(_ node: Node, as machine: MigrationElement) {
+    if let index = to.nodes.firstIndex(where: { $0.name == node.name }) {
+      finalMachines[index] = machine
     }
   }
 
@@ -209,7 +249,7 @@ struct MigrationSides {
   }
 
   private mutating func recordUnknowns() {
-    let unplaced = members.filter { !$0.hasAddress }.map(\.name)
+    let unplaced = members.filter { !$0.hasAddress }.map { $0.node ?? $0.name }
     if !unplaced.isEmpty {
       unknowns.append(
         "the addresses of \(unplaced.joined(separator: ", ")); the commands use their names with etcd's "

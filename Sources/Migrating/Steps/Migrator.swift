@@ -1,5 +1,7 @@
 package import ClusterModel
+package import FaultTolerance
 package import Reporting
+internal import Syntax
 
 /// The clusters and per-file fragments read from FROM, TO or the live etcd output.
 package typealias MigrationSource = (clusters: [Cluster], parts: [ClusterFragment])
@@ -16,9 +18,8 @@ package struct Migrator {
   package var live: MigrationSource?
   /// Whether the planner generated the names in TO.
   package var isPlanned = false
-
-  /// Changes to settings that the runbook must include, as imperatives.
-  package var configChanges: [String] = []
+  /// The changes that lead to TO, if `improve` derived it from FROM.
+  private var advice: [(change: TopologyChange, text: String)]?
 
   package init() {}
 
@@ -37,6 +38,66 @@ package struct Migrator {
       counted.contains { $0.name == node.name }
     }
     return try report(matching, source: from)
+  }
+
+  /// Returns the runbook that applies an improvement to the one cluster of `from`.
+  package func report(
+    from: MigrationSource, applying option: Improvement.Option, of improvement: Improvement
+  ) throws(Refusal) -> MigrationReport {
+    var migrator = self
+    migrator.advice = ImprovementWording(improvement, option).steps.map { ($0.change, $0.text) }
+    let target = improvement.clusterOfNewMachines(option) ?? option.cluster
+    return try migrator.report(from: from, to: ([target], parts: []))
+  }
+
+  /// Returns the changes to settings that no other step makes, as imperatives.
+  private func configChanges(from: Cluster, to: Cluster) -> [String] {
+    let advised = (advice ?? []).filter { step in
+      switch step.change {
+      case .house, .seat, .listMembers, .promote, .forget: false
+      default: step.change.machine == nil
+      }
+    }
+    return advised.map(\.text) + (isPlanned ? backendChanges(from) : []) + endpointChanges(from, to)
+  }
+
+  /// A plan assumes that every load balancer routes to every API server.
+  private func backendChanges(_ from: Cluster) -> [String] {
+    let names = from.balancers.filter {
+      $0.kind != .nodeLocal && from.apiServers(behind: $0).count < from.apiServers.count
+    }.map(\.name)
+    return names.isEmpty
+      ? [] : ["make \(Wording.listed(names)) route to every API server; `haplan check` shows how"]
+  }
+
+  private func endpointChanges(_ from: Cluster, _ to: Cluster) -> [String] {
+    guard let old = from.endpoint?.value else { return [] }
+    let stated = to.endpoint?.value
+    // A plan omits an endpoint that is the address of one machine.
+    let isOmitted = isPlanned && (from.endpointNode != nil || !from.endpointBalancers.isEmpty)
+    guard let new = stated ?? (isOmitted ? "a VIP or DNS name for all API servers" : nil),
+      HostPort.parse(old)?.host != stated.flatMap(HostPort.parse)?.host
+    else { return [] }
+    return [
+      "add \(new) to the API server certificates (certSANs), then change controlPlaneEndpoint and "
+        + "every kubeconfig from \(old) to that address"
+    ]
+  }
+
+  /// Returns the notes on machines that are replaced under another name.
+  private func replacementNotices(_ sides: MigrationSides) -> [String] {
+    let notices = sides.replacements.map { old, new in
+      "\(new) replaces \(old), and needs its own name because both exist for a while. You can "
+        + "choose another name."
+    }
+    let moved = (advice ?? []).compactMap { step -> String? in
+      if case .move(let machine, _, _) = step.change { machine.name } else { nil }
+    }
+    guard !moved.isEmpty else { return notices }
+    return notices + [
+      "These steps replace \(Wording.listed(moved)). A virtual machine that can keep its address "
+        + "needs no replacement: move it, one at a time, and update its failure domain in the config."
+    ]
   }
 
   private static func cluster(
@@ -76,19 +137,20 @@ package struct Migrator {
       matching, dead: Set(dead + live.unresponsiveNames + from.membersDown), tool: tool)
     let migration = Migration(sides.problem)
     let context = MigrationContext(
-      migration: migration, sides: sides, tool: tool, from: from, to: to,
-      configChanges: configChanges)
-    return baseReport(context, matching.changes)
+      migration: migration, sides: sides, balancers: BalancerChanges(matching, sides),
+      tool: tool, from: from, to: to, configChanges: configChanges(from: from, to: to))
+    return baseReport(context, advice?.map(\.text) ?? matching.changes(with: context.balancers))
   }
 
   private func baseReport(_ context: MigrationContext, _ changes: [String]) -> MigrationReport {
     var report = MigrationReport()
-    report.changes = changes
+    report.changes = changes + context.balancers.hostedChanges
     report.name = context.to.name
     report.from = Self.summary(context.from)
     report.to = Self.summary(context.to)
     report.tool = context.tool == .none ? nil : context.tool.title
-    report.notices = context.sides.notices
+    report.notices =
+      context.sides.notices + replacementNotices(context.sides) + context.balancerNotices
     report.unknowns = context.sides.unknowns
     report.isProven = context.migration.isProven
     if let refusal = context.refusal {

@@ -24,7 +24,10 @@ extension MigrationContext {
     step.includes = [.removeMember, .resetNode]
     step.isPointOfNoReturn = true
     switch tool {
-    case .kubespray: kubespray(&step, leaving: names, isAlive: isAlive)
+    case .kubespray:
+      kubespray(&step, leaving: names, isAlive: isAlive)
+      let final = migration.liveVoters(states[0]).first { sides.problem.members[$0].after != nil }
+      step.run = (final.map(switchEtcdctl) ?? []) + [requireMembers(states[0])] + step.run
     case .kops: kops(&step, leaving: names)
     case .clusterAPI: scale(&step, states)
     case .kubeadm, .none: break
@@ -72,8 +75,10 @@ extension MigrationContext {
         "ansible -i \"$INVENTORY\" \(names.map(ShellWord.quoted).joined(separator: ":")) -b -m ping",
         expect: "SUCCESS for \(listed)"),
     ]
-    step.run = [
-      "# add \(listed) to \"$INVENTORY\", after the existing hosts",
+    step.run = Shell.manual(
+      "add \(listed) to \"$INVENTORY\", after the existing hosts", until: "the inventory is changed"
+    )
+    step.run += [
       "ansible-playbook -i \"$INVENTORY\" -b playbooks/facts.yml",
       "ansible-playbook -i \"$INVENTORY\" -b cluster.yml --limit=etcd,kube_control_plane "
         + "-e ignore_assert_errors=yes -e etcd_retries=10",
@@ -97,8 +102,11 @@ extension MigrationContext {
           "\(listed) is not listed first, because kubespray cannot remove the first host of a group. If it is, move "
           + "it down in etcd and kube_control_plane, and run cluster.yml before this step")
     ]
-    step.run = [
-      removal(names, isAlive: isAlive), "# remove \(listed) from \"$INVENTORY\"",
+    step.run = names.map { "require_not_first \(ShellWord.quoted($0))" }
+    step.run.append(removal(names, isAlive: isAlive))
+    step.run += Shell.manual(
+      "remove \(listed) from \"$INVENTORY\"", until: "the inventory is changed")
+    step.run += [
       "ansible-playbook -i \"$INVENTORY\" -b cluster.yml -e ignore_assert_errors=yes",
       Self.restartProxiesCommand,
     ]
@@ -171,11 +179,10 @@ extension MigrationContext {
       "etcd-manager adds each voting member and then starts it; the API may be down for a few seconds"
     step.precheck = [Check("kops validate cluster", expect: "ready")]
     step.run =
-      [
-        "kops get cluster \"$NAME\" -o yaml > cluster.yaml",
-        "# in cluster.yaml, add a member to every etcd cluster (main and events) for each of "
-          + "\(names.joined(separator: ", ")), with its new instance group",
-        "kops replace -f cluster.yaml",
+      Self.kopsEdit(
+        "add a member to every etcd cluster (main and events) for each of "
+          + "\(names.joined(separator: ", ")), with its new instance group")
+      + [
         "# create a one-machine instance group for each new member, in its subnet:",
         "kops create instancegroup NEW --name \"$NAME\" --role control-plane --subnet SUBNET "
           + "--edit=false  # replace: NEW and SUBNET",
@@ -183,25 +190,30 @@ extension MigrationContext {
     step.verify = [Check("kops validate cluster --wait 15m", expect: "ready")]
     step.ifItFails =
       "read the etcd-manager-main log on the first machine; do not change members with etcdctl"
-    step.undo =
-      [
-        "# revert cluster.yaml, apply it with `kops replace`, delete the new instance groups, then run:"
-      ]
-      + Self.kopsUpdateCommands
+    step.undo = Shell.chained(
+      Shell.manual(
+        "revert cluster.yaml, apply it with `kops replace`, and delete the new instance groups",
+        until: "the change is reverted") + Self.kopsUpdateCommands)
   }
 
   private func kops(_ step: inout Step, leaving names: [String]) {
     kops(&step, joining: names)
     step.duringNote = MigrationWords.quorumPhrase(step.after)
     step.run =
-      [
-        "kops get cluster \"$NAME\" -o yaml > cluster.yaml",
-        "# in cluster.yaml, remove the members on \(names.joined(separator: ", ")) from every etcd cluster",
-        "kops replace -f cluster.yaml",
+      Self.kopsEdit(
+        "remove the members on \(names.joined(separator: ", ")) from every etcd cluster")
+      + [
         "# delete their instance groups; kOps rejects a control-plane group without etcd members:",
         "kops delete instancegroup OLD --name \"$NAME\" --yes  # replace: OLD",
       ] + Self.kopsUpdateCommands
     step.undo = ["# no direct undo: add the machines again as new ones"]
+  }
+
+  /// Returns the commands that change the spec of a valid cluster.
+  private static func kopsEdit(_ change: String) -> [String] {
+    ["kops validate cluster", "kops get cluster \"$NAME\" -o yaml > cluster.yaml"]
+      + Shell.manual("in cluster.yaml, \(change)", until: "cluster.yaml is changed")
+      + ["kops replace -f cluster.yaml"]
   }
 
   private static let kopsUpdateCommands = [
@@ -218,18 +230,17 @@ extension MigrationContext {
     let passed = states.map { String($0.voterCount) }.joined(separator: ", ")
     step.duringNote =
       "Cluster API adds or removes one machine at a time with kubeadm; the number of voting members goes through \(passed)"
-    // kubectl's table columns vary by version, but the fields do not.
     func ready(_ count: Int) -> Check {
       Check(
-        "kubectl get kubeadmcontrolplane \"$KCP\" "
-          + "-o jsonpath='{.spec.replicas} {.status.replicas} {.status.readyReplicas}'",
+        Shell.replicaCounts,
         expect: "\(count) \(count) \(count) (desired, current and ready replicas)")
     }
     let present = states.first?.servers.nonzeroBitCount ?? 1
     step.precheck = [ready(present)]
     step.run = [
+      "require_replicas \(present)",
       "kubectl patch kubeadmcontrolplane \"$KCP\" --type merge "
-        + "-p '{\"spec\":{\"replicas\":\(replicas)}}'"
+        + "-p '{\"spec\":{\"replicas\":\(replicas)}}'",
     ]
     step.verify = [ready(replicas)]
     step.ifItFails =

@@ -1,8 +1,7 @@
-internal import ClusterModel
 internal import Reporting
 internal import Syntax
 
-/// Steps for manually managed API servers and their load balancers.
+/// Steps for manually managed API servers.
 extension MigrationContext {
   private var isStaticPod: Bool { tool == .kubeadm }
 
@@ -19,7 +18,7 @@ extension MigrationContext {
       ? "the only API server restarts, so the API is down for a few seconds"
       : "this API server restarts while \(left) other\(left == 1 ? " keeps" : "s keep") serving"
     step.precheck = [readyz(server)]
-    step.run = [editCommand(server, urls)]
+    step.run = [editCommand(server, urls), "again " + requireReady(server)]
     step.waitUntil = "the API server on \(server.name) is ready"
     step.timeout = "5m"
     step.verify = [
@@ -63,6 +62,11 @@ extension MigrationContext {
     Check(on(server.host, "curl -sk https://127.0.0.1:6443/readyz"), expect: "ok")
   }
 
+  /// Returns a command that fails unless an API server is ready.
+  private func requireReady(_ server: MigrationElement) -> String {
+    on(server.host, "curl -fsSk https://127.0.0.1:6443/readyz")
+  }
+
   // MARK: Machines
 
   func addServer(_ index: Int, _ before: MigrationState, _ after: MigrationState) -> [Step] {
@@ -73,11 +77,11 @@ extension MigrationContext {
     step.run =
       isStaticPod
       ? joinCommands(server)
-      : [
-        "# on \(server.name), install certificates, kubeconfigs and units as on the other control-plane nodes, "
+      : Shell.manual(
+        "on \(server.name), install certificates, kubeconfigs and units as on the other control-plane nodes, "
           + "with --etcd-servers=\(urls(of: sides.problem.servers[index].after))",
-        on(server.host, "sudo systemctl enable --now \(components)"),
-      ]
+        until: "the units are installed")
+        + [on(server.host, "sudo systemctl enable --now \(components)")]
     step.waitUntil = "the API server on \(server.name) is ready"
     step.timeout = "10m"
     step.verify = [readyz(server)]
@@ -96,7 +100,8 @@ extension MigrationContext {
     let left = migration.serving(after).count
     step.duringNote = "\(left) API server\(left == 1 ? " keeps" : "s keep") serving"
     let components = "kube-apiserver kube-controller-manager kube-scheduler"
-    step.run =
+    step.run = migration.serving(after).map { requireReady(self.server($0)) }
+    step.run +=
       isStaticPod
       ? leaveCommands(server)
       : [on(server.host, "sudo systemctl disable --now \(components)")]
@@ -113,54 +118,5 @@ extension MigrationContext {
     step.undo = isStaticPod ? [] : [on(server.host, "sudo systemctl enable --now \(components)")]
     step.typicalDuration = "seconds; its leases fail over within 24s"
     return backend(.removeBackend, index, before) + [step]
-  }
-
-  // MARK: Load balancers
-
-  /// Returns one step for all load balancers that need manual updates, or none if all of them
-  /// discover their backends.
-  func backend(
-    _ action: MigrationReport.Action, _ index: Int, _ state: MigrationState
-  ) -> [Step] {
-    let server = server(index)
-    let balancers = (to.balancers.isEmpty ? from : to).balancers.filter {
-      [.haproxy, .nginx, .envoy, .cloud, .other].contains($0.kind)
-    }
-    guard !balancers.isEmpty else { return [] }
-    var step = step(action, server.name, state, state)
-    let verb = action == .addBackend ? "add" : "remove"
-    step.run = balancers.flatMap { commands(for: $0, "\(verb) backend \(server.host):6443") }
-    step.duringNote =
-      action == .addBackend
-      ? "clients start using this API server" : "clients stop using this API server"
-    step.waitUntil = "new connections succeed"
-    step.timeout = "1m"
-    step.verify = [
-      Check(
-        "kubectl get --raw=/readyz",
-        expect: "ok, ten times in a row, through the load balancer")
-    ]
-    step.ifItFails = "restore the load balancer's config and reload it"
-    step.typicalDuration = "a minute"
-    return [step]
-  }
-
-  private func commands(for balancer: LoadBalancer, _ change: String) -> [String] {
-    let host = balancer.address?.value ?? balancer.name
-    let note = "# on \(balancer.name), \(change)"
-    switch balancer.kind {
-    case .haproxy:
-      return [
-        note + " in /etc/haproxy/haproxy.cfg",
-        on(host, "sudo haproxy -c -f /etc/haproxy/haproxy.cfg"),
-        on(host, "sudo systemctl reload haproxy"),
-      ]
-    case .nginx:
-      return [
-        note + " in the stream upstream", on(host, "sudo nginx -t"),
-        on(host, "sudo systemctl reload nginx"),
-      ]
-    default: return [note]
-    }
   }
 }

@@ -1,3 +1,4 @@
+internal import ClusterModel
 internal import Reporting
 internal import Syntax
 
@@ -69,11 +70,12 @@ extension MigrationContext {
     case .directAccess:
       let first = migration.liveVoters(state).first.map { member($0).clientURL }
       step.run = [
-        "ETCDCTL_ENDPOINTS=\(ShellWord.quoted(first ?? "")) etcdctl snapshot save \"$SNAPSHOT\""
+        "ETCDCTL_ENDPOINTS=\(ShellWord.quoted(first ?? "")) etcdctl snapshot save \"$SNAPSHOT\"",
+        "{ \(status); }",
       ]
       step.verify = [Check(status, expect: expected)]
     case .pod, .ssh, .managed:
-      step.run = ["etcdctl snapshot save \"$SNAPSHOT\""]
+      step.run = ["etcdctl snapshot save \"$SNAPSHOT\"", "{ \(status); }"]
       step.verify = [Check(status, expect: expected)]
       if let host = snapshotHost {
         step.run.append(on(host, "sudo cat \"$SNAPSHOT\"") + " > before-migration.db")
@@ -111,7 +113,7 @@ extension MigrationContext {
       let hosts = reachableHosts.map(ShellWord.quoted).joined(separator: " ")
       let units = "unattended-upgrades.service apt-daily-upgrade.timer"
       func each(_ verb: String) -> String {
-        "for host in \(hosts); do ssh -n -- \"$host\" sudo systemctl \(verb) \(units); done"
+        "for host in \(hosts); do ssh -n -- \"$host\" sudo systemctl \(verb) \(units) || true; done"
       }
       // A machine without these units prints an error, and the loop continues.
       step.run = [each("stop")]
@@ -136,7 +138,7 @@ extension MigrationContext {
   // MARK: After
 
   func closing(_ state: MigrationState) -> [Step] {
-    var update = step(.updateInventory, "the descriptions", state, state)
+    var update = step(.updateInventory, "the config files", state, state)
     update.duringNote = "nothing restarts"
     update.waitUntil = "every config matches the running cluster"
     update.timeout = "1h"
@@ -173,9 +175,7 @@ extension MigrationContext {
             + "and remove etcd.local; otherwise the next `kubeadm upgrade` brings the old etcd back"
         )
       }
-      list.append(
-        "run `kubectl -n kube-system edit configmap kubeadm-config` and update etcd, certSANs and "
-          + "controlPlaneEndpoint")
+      list.append("update your inventory or cluster spec with the new list of machines")
     case .kubespray: list.append("commit the inventory, keeping the first host of each group first")
     case .kops, .clusterAPI:
       list.append("update the manifest in your repository to match the cluster")
@@ -188,7 +188,9 @@ extension MigrationContext {
         at: 0)
     }
     return list + [
-      "update monitoring targets, and the member count that alerts expect",
+      from.etcd.members.count == to.etcd.members.count
+        ? "update monitoring targets"
+        : "update monitoring targets, and the member count that alerts expect",
       "update the backup job's endpoints, and test a restore",
       "run `haplan check` on the new config",
     ]

@@ -30,7 +30,7 @@ import Testing
         "provision e2", "provision e3", "snapshot etcd", "freeze the cluster",
         "issue-certificates e2", "issue-certificates e3",
         "add-learner e2", "start-member e2", "promote e2", "add-learner e3", "start-member e3",
-        "promote e3", "update-inventory the descriptions", "unfreeze the cluster",
+        "promote e3", "update-inventory the config files", "unfreeze the cluster",
       ])
     let all = Array(try steps(result).dropFirst(2))
     func figures(_ index: Int, _ side: String) throws -> [Int?] {
@@ -66,7 +66,7 @@ import Testing
         "snapshot etcd", "freeze the cluster", "set-etcd-servers master-1",
         "set-etcd-servers master-2", "move-leader etcd-2", "remove-member etcd-2",
         "reset-node etcd-2", "move-leader etcd-4", "remove-member etcd-4", "reset-node etcd-4",
-        "update-inventory the descriptions", "unfreeze the cluster",
+        "update-inventory the config files", "unfreeze the cluster",
       ])
     let environment = try #require(try result.json()["environment"] as? [String])
     #expect(
@@ -104,11 +104,11 @@ import Testing
       try actions(result) == [
         "provision m4", "provision m5", "snapshot etcd", "freeze the cluster",
         "add-api-server m4", "add-api-server m5",
-        "remove-api-server m2", "remove-api-server m3", "update-inventory the descriptions",
+        "remove-api-server m2", "remove-api-server m3", "update-inventory the config files",
         "unfreeze the cluster",
       ])
     let notices = try #require(try result.json()["remarks"] as? [String])
-    #expect(notices.contains { $0.hasPrefix("m2 in TO is not the same machine") })
+    #expect(notices.contains { $0.hasPrefix("m4 replaces m2") })
   }
 
   @Test func `a migration with no steps succeeds`() throws {
@@ -190,7 +190,7 @@ import Testing
     #expect(try resume(before, before).json()["resumeAt"] as? Int == 1)
     // Removal by member ID cannot affect any other member.
     let removal = try #require(steps.first { $0["action"] as? String == "remove-member" })
-    #expect((removal["run"] as? [String]) == ["again etcdctl member remove bb9"])
+    #expect((removal["run"] as? [String])?.first?.contains("member remove bb9 &&") == true)
     let open = try resume(to, after)
     #expect(open.status == 1)
     #expect(open.stdout.contains("cannot determine whether e3 was already replaced"))

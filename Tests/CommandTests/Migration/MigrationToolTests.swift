@@ -55,7 +55,9 @@ import Testing
     let shell = try Haplan.shell("bash -n all.sh", ["sh"], cwd: folder.url)
     #expect(shell.status == 0, "\(shell.stderr)")
     // No part of a name may be executed, either locally or through ssh.
-    try folder.write("play.sh", Self.stage + "set +e\n. ./all.sh\n")
+    // The checks would stop each block early, so the commands are unchained.
+    try folder.write("each.sh", lines.joined(separator: "\n").replacing(" &&\n", with: "\n") + "\n")
+    try folder.write("play.sh", Self.stage + "set +e\n. ./each.sh </dev/null\n")
     let played = try Haplan.shell("exec timeout 20 bash play.sh", ["sh"], cwd: folder.url)
     #expect(played.status != 124)
     #expect(!FileManager.default.fileExists(atPath: folder.file("obeyed").path))
@@ -218,7 +220,7 @@ import Testing
       ["--tool", "kubespray", "-o", "json"], Self.sides[2].from,
       MigrationCase.stacked([(4, "a"), (5, "b"), (6, "c")]))
     let steps = try #require(try result.json()["steps"] as? [[String: Any]])
-    let lines = steps.flatMap { $0["run"] as? [String] ?? [] }
+    let lines = steps.flatMap { $0["run"] as? [String] ?? [] }.flatMap { $0.split(separator: "\n") }
     let told = try #require(lines.firstIndex { $0.contains("--name nginx-proxy") })
     let first = try #require(lines.firstIndex { $0.contains("remove-node.yml") })
     #expect(told < first)

@@ -125,8 +125,7 @@ import Testing
         lines += checking(check, isDegraded: isDegraded(check))
       }
       for run in try #require(step["run"] as? [String]) {
-        // A here-document's terminator must be alone on its line.
-        lines.append(run.contains("\n") ? run : "\(run) || fail 'run: \(target)'")
+        lines += [run, "[ -z \"${STEP:-}\" ] || fail 'run: \(target)'"]
       }
       let after = try #require(step["after"] as? [String: Any])
       let (voters, learners) = (after["voters"] as? Int ?? 0, after["learners"] as? Int ?? 0)

@@ -1,0 +1,180 @@
+internal import ClusterModel
+internal import Reporting
+internal import Syntax
+
+/// Steps that add and remove load balancers, and that change their backends.
+extension MigrationContext {
+  /// Adds the new load balancers, then removes the old ones, so that one is always serving.
+  var balancerSteps: [Step] {
+    let figures = migration.figures(migration.start)
+    return balancers.added.filter { !needsJoinedNode($0) }.map { addBalancer($0, figures) }
+      + (removesLate ? [] : balancers.removed.map { removeBalancer($0, figures) })
+  }
+
+  /// Returns `moves` with the steps for the load balancers that can start only on a joined node.
+  func addingLateBalancerSteps(to moves: [Step]) -> [Step] {
+    var steps = moves
+    for site in balancers.added where needsJoinedNode(site) {
+      let index = steps.lastIndex { $0.joins(site.node?.name) }.map { $0 + 1 } ?? 0
+      steps.insert(addBalancer(site, figures(before: index, of: steps)), at: index)
+    }
+    for site in balancers.removed where removesLate {
+      let index = steps.firstIndex { $0.retires(site.node?.name) } ?? steps.count
+      steps.insert(removeBalancer(site, figures(before: index, of: steps)), at: index)
+    }
+    return steps
+  }
+
+  /// kube-vip runs as a pod, and Cluster API and kOps create a machine only when it joins.
+  private func needsJoinedNode(_ site: BalancerSite) -> Bool {
+    site.node != nil && (site.balancer.kind == .kubeVIP || tool == .clusterAPI || tool == .kops)
+  }
+
+  /// Whether the old load balancers have to wait for a replacement on a node that joins later.
+  private var removesLate: Bool { balancers.added.contains(where: needsJoinedNode) }
+
+  // MARK: Adding and removing
+
+  private func addBalancer(_ site: BalancerSite, _ figures: MigrationReport.Figures) -> Step {
+    let kind = site.balancer.kind == .other ? "the load balancer" : site.balancer.kind.rawValue
+    let join =
+      site.balancer.vip.map { "let it hold VIP \(Visible.text($0.value)) as a backup" }
+      ?? "add it to the endpoint's DNS record"
+    let machine = site.node?.name ?? "the new \(site.name)"
+    var step = balancerStep(.addLoadBalancer, site, figures)
+    step.run = Shell.manual(
+      "on \(machine), set up \(kind) for the current API servers, and \(join)",
+      until: "\(site.title) is set up")
+    if let (host, units) = units(of: site) {
+      step.run += validation(of: site.balancer.kind, on: host)
+      step.run += ["enable", "restart"].map { on(host, "sudo systemctl \($0) \(units)") }
+      step.undo = [on(host, "sudo systemctl disable --now \(units)")]
+    }
+    step.duringNote = "the other load balancers keep serving"
+    step.ifItFails = "take the new load balancer out of service, and fix its config"
+    return step
+  }
+
+  private func removeBalancer(_ site: BalancerSite, _ figures: MigrationReport.Figures) -> Step {
+    let old = site.node == nil ? "the old \(site.name)" : site.title
+    let vip = site.balancer.vip.map { "VIP \(Visible.text($0.value))" }
+    var step = balancerStep(.removeLoadBalancer, site, figures)
+    if let (host, units) = units(of: site), let vip {
+      // Stop keepalived first, so that the VIP never points at a stopped proxy.
+      step.run = balancers.added.compactMap(units(of:)).flatMap { host, units in
+        units.split(separator: " ").map { on(host, "systemctl is-active \($0)") }
+      }
+      step.run += [
+        "# move \(vip) off \(site.node?.name ?? host)",
+        on(host, "sudo systemctl disable --now keepalived"), Self.endpointIsReady,
+      ]
+      if units != "keepalived" {
+        step.run.append(on(host, "sudo systemctl disable --now \(units)"))
+      }
+      step.undo = [on(host, "sudo systemctl enable --now \(units)")]
+    } else {
+      step.run = Shell.manual(
+        "move \(vip ?? "the DNS record") off \(old), then shut that load balancer down",
+        until: "\(old) is out of service")
+    }
+    step.run.append(Self.endpointIsReady)
+    step.duringNote = "its clients reconnect through another load balancer"
+    step.ifItFails = "put the old load balancer back in service"
+    return step
+  }
+
+  private static let endpointIsReady = "again kubectl get --raw=/readyz"
+
+  private func balancerStep(
+    _ action: MigrationReport.Action, _ site: BalancerSite, _ figures: MigrationReport.Figures
+  ) -> Step {
+    var step = manualStep(action, site.name, figures)
+    step.machine = site.node?.name
+    if site.node == nil { step.place = Self.describe(site.balancer.domains) }
+    return step
+  }
+
+  /// Returns the systemd units of a load balancer on a reachable node; `nil` if they are unknown.
+  private func units(of site: BalancerSite) -> (host: String, units: String)? {
+    let kind = site.balancer.kind
+    guard let node = site.node, !needsJoinedNode(site), !isDown(node.name, in: migration.start),
+      [.haproxy, .nginx, .keepalived].contains(kind)
+    else { return nil }
+    let hasVIP = site.balancer.vip != nil && kind != .keepalived
+    return (node.host, kind.rawValue + (hasVIP ? " keepalived" : ""))
+  }
+
+  /// The notes on what the load balancer steps assume.
+  var balancerNotices: [String] {
+    let isGuessed = balancers.removed.contains { site in
+      site.balancer.kind != .keepalived && site.balancer.vrrp.isEmpty
+        && units(of: site)?.units.hasSuffix("keepalived") == true
+    }
+    return balancers.notices
+      + (isGuessed
+        ? ["Assumed that keepalived manages the VIP. If not, adapt the load balancer steps."] : [])
+  }
+
+  // MARK: Backends
+
+  /// Returns one step for all load balancers that need manual updates, or none if all of them
+  /// discover their backends.
+  func backend(
+    _ action: MigrationReport.Action, _ index: Int, _ state: MigrationState
+  ) -> [Step] {
+    let server = server(index)
+    let sites = balancers.remaining.filter {
+      [.haproxy, .nginx, .envoy, .cloud, .other].contains($0.balancer.kind)
+    }
+    guard !sites.isEmpty else { return [] }
+    var step = step(action, server.name, state, state)
+    let change =
+      action == .addBackend
+      ? "add backend \(server.host):6443 to" : "remove backend \(server.host):6443 from"
+    step.run = Shell.manual(
+      "\(change) the config of \(Wording.listed(sites.map(\.title)))",
+      until: "every config is changed")
+    step.run += sites.flatMap { reload($0, state) }
+    step.duringNote =
+      action == .addBackend
+      ? "clients start using this API server" : "clients stop using this API server"
+    step.waitUntil = "new connections succeed"
+    step.timeout = "1m"
+    step.verify = [
+      Check(
+        "kubectl get --raw=/readyz",
+        expect: "ok, ten times in a row, through the load balancer")
+    ]
+    step.ifItFails = "restore the load balancer's config and reload it"
+    step.typicalDuration = "a minute"
+    return [step]
+  }
+
+  private func reload(_ site: BalancerSite, _ state: MigrationState) -> [String] {
+    let kind = site.balancer.kind
+    guard kind == .haproxy || kind == .nginx else { return [] }
+    if let node = site.node, isDown(node.name, in: state) {
+      return ["# \(node.name) is down, so change \(site.title) when it is back"]
+    }
+    guard let host = site.host else {
+      return Shell.manual("reload \(kind.rawValue)", until: "\(kind.rawValue) is reloaded")
+    }
+    return validation(of: kind, on: host) + [on(host, "sudo systemctl reload \(kind.rawValue)")]
+  }
+
+  private func validation(of kind: LoadBalancer.Kind, on host: String) -> [String] {
+    switch kind {
+    case .haproxy: [on(host, "sudo haproxy -c -f /etc/haproxy/haproxy.cfg")]
+    case .nginx: [on(host, "sudo nginx -t")]
+    default: []
+    }
+  }
+
+  /// Returns whether a machine's etcd member is dead and has not been replaced yet.
+  private func isDown(_ machine: String, in state: MigrationState) -> Bool {
+    sides.members.indices.contains { index in
+      member(index).node == machine && !isAlive(index)
+        && !migration.liveVoters(state).contains(index)
+    }
+  }
+}

@@ -1,0 +1,89 @@
+import Foundation
+import Testing
+
+/// Whatever shares a node with the control plane moves before that node is retired.
+@Suite struct HostedBalancerTests {
+  private static func spec(_ nodes: [Int], _ lines: String...) -> String {
+    let list = nodes.map { "{name: n\($0), address: 10.5.0.\($0), domains: {rack: r\($0)}}" }
+    return Specs.spec(
+      named: "dc", "controlPlane: {nodes: [\(list.joined(separator: ", "))]}", "etcd: stacked")
+      + lines.map { "  \($0)\n" }.joined()
+  }
+
+  private static func proxies(_ kind: String, on nodes: [Int]) -> String {
+    let list = zip(["east", "west"], nodes).map {
+      "{name: \($0), kind: \(kind), node: n\($1), vip: 10.5.0.99}"
+    }
+    return "loadBalancers: [\(list.joined(separator: ", "))]"
+  }
+
+  private func steps(_ from: String, _ to: String, _ words: [String] = ["--tool", "kubeadm"]) throws
+    -> [(title: String, run: String)]
+  {
+    let folder = try Folder()
+    try folder.write("from.yaml", from)
+    try folder.write("to.yaml", to)
+    let result = try Haplan.run(
+      ["migrate", "from.yaml", "to.yaml", "-o", "json"] + words, cwd: folder.url)
+    return try #require(try result.json()["steps"] as? [[String: Any]]).map { step in
+      (
+        ["action", "target", "machine"].compactMap { step[$0] as? String }.joined(separator: " "),
+        (step["run"] as? [String] ?? []).joined()
+      )
+    }
+  }
+
+  private func expectOrder(_ steps: [(title: String, run: String)], _ titles: String...) {
+    #expect(steps.map(\.title).filter(titles.contains) == titles, "\(steps.map(\.title))")
+  }
+
+  @Test(arguments: ["kubeadm", "kubespray", "none"], [true, false])
+  func `a proxy and its VIP move first`(_ tool: String, _ isListed: Bool) throws {
+    let to =
+      isListed ? Self.spec([1, 2, 4], Self.proxies("nginx", on: [1, 4])) : Self.spec([1, 2, 4])
+    let steps = try steps(
+      Self.spec([1, 2, 3], Self.proxies("nginx", on: [1, 3])), to, ["--tool", tool])
+    expectOrder(
+      steps, "provision n4", "add-load-balancer west n4", "remove-load-balancer west n3",
+      "add-backend n4", "remove-backend n3", "remove-api-server n3")
+    let commands = steps.map(\.run).joined(separator: "\n")
+    let hosts = commands.matches(of: /ssh ([^-\s]\S*) --/).map { String($0.1) }
+    #expect(!hosts.isEmpty && hosts.allSatisfy { $0.hasPrefix("10.5.0.") }, "\(hosts)")
+    #expect(commands.contains("ssh 10.5.0.4 -- sudo systemctl reload nginx"))
+    #expect(!commands.contains("ssh 10.5.0.3 -- sudo systemctl reload"))
+  }
+
+  @Test func `kube-vip starts after its node has joined`() throws {
+    let line = "loadBalancers: [{name: vip, kind: kube-vip, vip: 10.5.0.99}]"
+    expectOrder(
+      try steps(Self.spec([1, 2, 3], line), Self.spec([1, 2, 4], line)), "add-api-server n4",
+      "add-load-balancer vip-n4 n4", "remove-load-balancer vip-n3 n3", "remove-api-server n3")
+  }
+
+  @Test func `no command goes to a dead node`() throws {
+    let steps = try steps(
+      Self.spec([1, 2, 3], Self.proxies("haproxy", on: [1, 3])),
+      Self.spec([1, 2, 4], Self.proxies("haproxy", on: [1, 4])),
+      ["--tool", "kubeadm", "--dead", "etcd-3"])
+    expectOrder(steps, "add-load-balancer west n4", "remove-load-balancer west n3")
+    #expect(!steps.contains { $0.run.contains("ssh 10.5.0.3") })
+  }
+
+  @Test func `a dependency moves first`() throws {
+    let steps = try steps(
+      Self.spec([1, 2, 3], "dependencies: [{name: keys, nodes: [n1, n3]}]"),
+      Self.spec([1, 2, 4], "dependencies: [{name: keys, nodes: [n1, n4]}]"))
+    expectOrder(steps, "add-api-server n4", "change-config dependency keys", "remove-api-server n3")
+    #expect(steps.contains { $0.run.contains("move dependency keys from n3 to n4") })
+  }
+
+  @Test func `etcdctl leaves a pod before its node is reset`() throws {
+    let steps = try steps(Self.spec([1, 2, 3]), Self.spec([4, 5, 6]))
+    let resets = steps.filter { $0.title.hasPrefix("remove-api-server") }
+    #expect(resets.count == 3)
+    #expect(
+      resets.allSatisfy {
+        $0.run.contains(/etcdctl\(\) \{ kubectl -n kube-system exec etcd-n[456]/)
+      })
+  }
+}
