@@ -32,6 +32,7 @@ enum PlanInput {
       let names = reading.clusters.map(\.name).joined(separator: ", ")
       throw Refusal("\(name) contains several clusters (\(names)), but plan takes only one")
     }
-    return ClusterPlanRequest.request(for: cluster)
+    return ClusterPlanRequest.request(
+      for: cluster, document: Converting.document(of: cluster, in: reading.files))
   }
 }

@@ -70,18 +70,14 @@ struct KubeadmArtifacts {
     let servers = serverArguments
     if !servers.isEmpty { lines += ["apiServer:"] + servers }
     lines += ["controllerManager:"]
-    lines += arguments(RecommendedTimings.election + RecommendedTimings.nodeMonitor, indent: "  ")
-    lines += ["scheduler:"] + arguments(RecommendedTimings.election, indent: "  ")
+    lines += arguments(cluster.request.timings(of: .controllerManager), indent: "  ")
+    lines += ["scheduler:"] + arguments(cluster.request.timings(of: .scheduler), indent: "  ")
     return lines + ["etcd:"] + (cluster.isStacked ? localEtcd : externalEtcd)
   }
 
   private var localEtcd: [String] {
     ["  local:", "    dataDir: /var/lib/etcd"]
-      + arguments(
-        [
-          ("heartbeat-interval", "\(RecommendedTimings.heartbeatMilliseconds)"),
-          ("election-timeout", "\(RecommendedTimings.electionMilliseconds)"),
-        ], indent: "    ")
+      + arguments(cluster.request.timings(of: .etcd), indent: "    ")
   }
 
   /// By default kubeadm lists only the local etcd member, so listing all of them takes an argument.

@@ -59,19 +59,14 @@ extension EmittedCluster {
         lines += ["apiserver_loadbalancer_domain_name: \(YAMLText.scalar(name))"]
       }
     }
-    for (prefix, name) in [
-      ("kube_controller_manager", "lease_duration"), ("kube_controller_manager", "renew_deadline"),
-      ("kube_scheduler", "lease_duration"), ("kube_scheduler", "renew_deadline"),
+    for (prefix, component) in [
+      ("kube_controller_manager", Component.controllerManager), ("kube_scheduler", .scheduler),
     ] {
-      let flag = "leader-elect-" + name.replacing("_", with: "-")
-      guard let value = RecommendedTimings.election.first(where: { $0.0 == flag })?.1 else {
-        continue
+      lines += variables(prefix, component) {
+        $0.hasSuffix("-duration") || $0.hasSuffix("-deadline")
       }
-      lines.append("\(prefix)_leader_elect_\(name): \(value)")
     }
-    for (flag, value) in RecommendedTimings.nodeMonitor {
-      lines.append("kube_controller_\(flag.replacing("-", with: "_")): \(value)")
-    }
+    lines += variables("kube_controller", .controllerManager) { $0.hasPrefix("node-monitor") }
     return lines
   }
 
@@ -80,12 +75,20 @@ extension EmittedCluster {
   private var etcd: [String] {
     let isKubeadm = isStacked && policy == .local
     var lines = ["etcd_deployment_type: \(isKubeadm ? "kubeadm" : "host")"]
-    lines += ["etcd_heartbeat_interval: \"\(RecommendedTimings.heartbeatMilliseconds)\""]
-    lines += ["etcd_election_timeout: \"\(RecommendedTimings.electionMilliseconds)\""]
+    lines += request.timings(of: .etcd).map { "etcd_\($0.replacing("-", with: "_")): \"\($1)\"" }
     if !isKubeadm, policy == .local {
       lines += ["kube_kubeadm_apiserver_extra_args:"]
       lines += ["  etcd-servers: https://127.0.0.1:\(StandardPort.etcd)"]
     }
     return lines
+  }
+
+  /// Returns the variables that set some of a component's timing flags.
+  private func variables(
+    _ prefix: String, _ component: Component, where isWanted: (String) -> Bool
+  ) -> [String] {
+    request.timings(of: component).filter { isWanted($0.0) }.map {
+      "\(prefix)_\($0.replacing("-", with: "_")): \($1)"
+    }
   }
 }

@@ -11,7 +11,8 @@ package enum PlanArtifacts {
     let cluster = try EmittedCluster(best, plan.request, tools)
     if cluster.balancers.isEmpty, let tool = tools.first(where: { $0.kind != .controlPlane }) {
       throw Refusal(
-        "the plan has no load balancers to run \(tool.rawValue) on; add some with --load-balancers 2"
+        "the plan has no load balancers \(plan.request.kept.isEmpty ? "" : "with a machine of their own ")"
+          + "to run \(tool.rawValue) on; add some with --load-balancers 2"
       )
     }
     var files: [Artifact] = []

@@ -1,3 +1,5 @@
+internal import ClusterModel
+
 /// The timings in generated files, which match the recommendations of haplan's rules.
 enum RecommendedTimings {
   /// The leader election defaults of kube-controller-manager and kube-scheduler (component-base
@@ -13,8 +15,7 @@ enum RecommendedTimings {
   ]
   /// etcd's defaults (server/embed/config.go). The election timeout is a tenth of the renew
   /// deadline.
-  static let heartbeatMilliseconds = 100
-  static let electionMilliseconds = 1000
+  static let etcd = [("heartbeat-interval", "100"), ("election-timeout", "1000")]
 
   /// A load balancer probes each API server every second with a two-second timeout, and marks it
   /// down after three failures. That takes at most nine seconds, less than the renew deadline.
@@ -29,4 +30,21 @@ enum RecommendedTimings {
   /// How long a terminating API server keeps serving after `/readyz` starts to fail. It exceeds the
   /// time that load balancers need to notice.
   static let shutdownDelaySeconds = 10
+}
+
+extension PlanRequest {
+  /// Returns a component's timing flags. An existing cluster keeps its own values.
+  func timings(of component: Component) -> [(String, String)] {
+    let recommended =
+      switch component {
+      case .apiServer: [("shutdown-delay-duration", "\(RecommendedTimings.shutdownDelaySeconds)s")]
+      case .controllerManager: RecommendedTimings.election + RecommendedTimings.nodeMonitor
+      case .scheduler: RecommendedTimings.election
+      case .etcd: RecommendedTimings.etcd
+      }
+    // Only a number or a duration is safe in every generated format.
+    return zip(settings.overriding(recommended, of: component), recommended).map { own, usual in
+      own.1.allSatisfy { $0.isASCII && ($0.isLetter || $0.isNumber || $0 == ".") } ? own : usual
+    }
+  }
 }

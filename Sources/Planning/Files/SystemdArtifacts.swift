@@ -1,3 +1,4 @@
+internal import ClusterModel
 internal import Syntax
 
 /// Generates systemd units for etcd and the three control-plane components.
@@ -19,6 +20,7 @@ extension EmittedCluster {
   // MARK: etcd
 
   private func etcd(_ member: Member) -> Artifact {
+    let timings = request.timings(of: .etcd)
     let host = member.machine.address
     let all = members.map(\.machine.address)
     let initial = members.map { "\($0.name)=\($0.peerURL)" }.joined(separator: ",")
@@ -33,8 +35,7 @@ extension EmittedCluster {
         ("initial-advertise-peer-urls", member.peerURL, [host]),
         ("initial-cluster", initial, all),
         ("initial-cluster-state", "new", []),
-        ("heartbeat-interval", "\(RecommendedTimings.heartbeatMilliseconds)", []),
-        ("election-timeout", "\(RecommendedTimings.electionMilliseconds)", []),
+        (timings[0].0, timings[0].1, []), (timings[1].0, timings[1].1, []),
         ("listen-metrics-urls", "http://127.0.0.1:2381", []),
       ]
       + [
@@ -59,8 +60,7 @@ extension EmittedCluster {
       ("etcd-servers", servers.urls.joined(separator: ","), servers.addresses),
     ]
     if !balancers.isEmpty {
-      flags.append(
-        ("shutdown-delay-duration", "\(RecommendedTimings.shutdownDelaySeconds)s", []))
+      flags += request.timings(of: .apiServer).map { ($0, $1, []) }
     }
     flags += Self.apiServerFiles.map { ($0, $1, []) }
     let own = member(on: master) == nil ? [] : ["After=etcd.service"]
@@ -99,13 +99,13 @@ extension EmittedCluster {
     [
       ("kubeconfig", file), ("authentication-kubeconfig", file), ("authorization-kubeconfig", file),
       ("bind-address", "127.0.0.1"),
-    ] + RecommendedTimings.election
+    ]
   }
 
   private func controllerManager(_ master: Machine) -> Artifact {
     let file = "/etc/kubernetes/controller-manager.conf"
     let flags =
-      Self.leaderFlags(file) + RecommendedTimings.nodeMonitor
+      Self.leaderFlags(file) + request.timings(of: .controllerManager)
       + [
         ("controllers", "*,bootstrapsigner,tokencleaner"),
         ("use-service-account-credentials", "true"), ("root-ca-file", "\(Self.pki)/ca.crt"),
@@ -123,7 +123,7 @@ extension EmittedCluster {
 
   private func scheduler(_ master: Machine) -> Artifact {
     let file = "/etc/kubernetes/scheduler.conf"
-    let flags = Self.leaderFlags(file)
+    let flags = Self.leaderFlags(file) + request.timings(of: .scheduler)
     return unit(
       "kube-scheduler", on: master, flags.map { ($0, $1, []) }, about: "Kubernetes scheduler",
       notes: ["\(file) must point to the API server on this machine."])

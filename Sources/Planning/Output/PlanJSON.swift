@@ -1,3 +1,4 @@
+internal import ClusterModel
 package import Reporting
 internal import Syntax
 
@@ -32,7 +33,16 @@ package enum PlanJSON {
           ($0.name, $1)
         }
       }
-      $0.key("reason", .text, "The reason why there is no placement.") { $0.plan.reason }
+      $0.key("reason", .text, "The reason why no placement meets the requirements.") {
+        $0.plan.reason
+      }
+      $0.key("dependencies", .texts, "The dependencies and webhooks that the plan keeps.") {
+        $0.plan.request.keptDependencies.map(\.name)
+      }
+      $0.key("remainingFindings", .texts, "Faults that the plan does not fix.") {
+        $0.plan.remainingFindings
+      }
+      $0.key("notes", .texts, "Limits of the plan.") { $0.plan.notes }
       $0.optional("migration", way) { $0.way }
     }
   }

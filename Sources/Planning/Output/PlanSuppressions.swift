@@ -1,5 +1,4 @@
 internal import ClusterModel
-internal import FaultTolerance
 internal import Rules
 
 /// Writes suppression comments for findings that follow from the request, such as a single zone
@@ -19,13 +18,12 @@ package enum PlanSuppressions {
     "etcd-too-many-members": "as planned: the requirements call for this many members",
   ]
 
+  /// Returns whether a rule's findings are suppressed in a planned spec.
+  static func covers(_ rule: String) -> Bool { reasons[rule] != nil }
+
   /// Returns the rules that report a warning or error for the planned cluster.
-  static func weaknesses(_ assessment: Assessment) -> Set<String> {
-    let view = ClusterView(
-      cluster: assessment.cluster, assessment: assessment, profile: .prod, files: [],
-      namedFiles: [])
-    return Set(
-      RuleEngine.findings(in: view) { _ in [] }.filter { $0.severity >= .warning }.map(\.rule))
+  static func weaknesses(_ evaluation: PlanEvaluation) -> Set<String> {
+    Set(evaluation.findings(in: .prod).filter { $0.severity >= .warning }.map(\.rule))
   }
 
   /// Returns the file-level suppression comments for the given rules.

@@ -14,8 +14,16 @@ package enum PlanText {
     guard let best = plan.best else { return text(lines) }
     lines += [""] + diagram(best, plan.request, terminal)
     lines += [""] + guarantees(plan, best)
+    for (title, items) in [
+      ("Not fixed by this plan:", plan.remainingFindings), ("Notes:", plan.notes),
+    ]
+    where !items.isEmpty {
+      lines += ["", title] + items.map { "  \($0)" }
+    }
     // Alternatives are compared by cost, which is not the objective of these requests.
-    guard !plan.request.minimizesChanges, plan.request.assumed.isEmpty else { return text(lines) }
+    guard plan.isFeasible, !plan.request.minimizesChanges, plan.request.assumed.isEmpty else {
+      return text(lines)
+    }
     let comparison = PlanComparison(plan, progress: progress)
     let prices = comparison.prices.map { line($0, best) }
     if !prices.isEmpty { lines += ["", "Cost of each requirement:"] + prices }
@@ -43,7 +51,7 @@ package enum PlanText {
     ]
     if request.layout != .external, request.layout != .any || request.endpoints != .all {
       lines.append(
-        "  a mix of control-plane nodes with and without an etcd member (allow it with "
+        "  control-plane nodes without an etcd member next to stacked ones (allow them with "
           + "--topology any --etcd-endpoints all)")
     }
     return lines
@@ -54,9 +62,14 @@ package enum PlanText {
   private static func title(_ plan: Plan) -> [String] {
     let name = plan.request.name
     guard let best = plan.best else {
+      return ["\(name): \(plan.refusal)", plan.reason ?? ""]
+        + [assumption(plan.request)].compactMap(\.self)
+    }
+    if let reason = plan.reason {
       return [
-        "\(name): \(plan.isProven ? "not possible" : "no placement found")", plan.reason ?? "",
-      ] + [assumption(plan.request)].compactMap(\.self)
+        "\(name): \(plan.refusal)", "\(reason).", "",
+        "Best placement apart from that: \(contents(best.placement))",
+      ]
     }
     return [
       "\(name): \(contents(best.placement)), cost \(best.cost.description) (\(unit(of: plan.request)))",
@@ -142,7 +155,8 @@ package enum PlanText {
   private static func guarantees(_ plan: Plan, _ best: Candidate) -> [String] {
     var lines: [String] = []
     if let verdict = plan.cluster.map({ Assessment($0).verdict }) {
-      lines.append("Result: \(verdict).")
+      let condition = plan.remainingFindings.isEmpty ? "" : ", apart from the findings below"
+      lines.append("Result\(condition): \(verdict).")
     }
     let quorum = EtcdCluster.quorum(of: best.placement.members)
     lines.append(
@@ -161,12 +175,16 @@ package enum PlanText {
         "API writes are down about \(SignificantDigits.two(minutes)) minutes per year, given your "
           + "assumptions and independent failures.")
     }
-    let kept = plan.request.kept
+    let dependencies = plan.request.keptDependencies
+    if !dependencies.isEmpty {
+      lines.append("Kept: \(PlanEvaluation.names(dependencies)).")
+    }
+    let kept = plan.request.kept.all(in: PlannedCluster(best.placement, plan.request))
     if !kept.isEmpty {
-      let names =
-        kept.managed.map { "\($0.name) (\($0.kind.rawValue))" }
-        + (kept.onNodes.map { ["\($0.kind.rawValue) on every control-plane node"] } ?? [])
-      lines.append("Load balancers kept: \(Wording.listed(names)).")
+      let names = kept.map { balancer in
+        "\(balancer.name) (\(balancer.kind.rawValue)\(balancer.node.map { " on \($0)" } ?? ""))"
+      }
+      lines.append("Load balancers without a machine of their own: \(Wording.listed(names)).")
     } else if best.placement.balancers == 0 {
       lines.append("No load balancers were requested, so client access to the API is not covered.")
     }

@@ -1,5 +1,5 @@
 internal import ClusterModel
-internal import FaultTolerance
+internal import Reporting
 internal import Syntax
 
 /// Renders a plan as a haplan `Cluster` spec that `check` and `table` can read.
@@ -15,18 +15,29 @@ package struct PlanYAML {
   /// Returns the spec with suppressions for findings that follow from the request, or nothing if
   /// there is no placement.
   package static func render(_ plan: Plan) -> [UInt8] {
-    let accepted = plan.cluster.map { PlanSuppressions.weaknesses(Assessment($0)) } ?? []
+    guard let placement = plan.best?.placement else { return [] }
+    // The weaknesses of a plan that misses a goal are not as planned.
+    let accepted =
+      plan.isFeasible ? PlanSuppressions.weaknesses(PlanEvaluation(placement, plan.request)) : []
     return Array((PlanSuppressions.comments(on: accepted) + text(plan)).utf8)
   }
 
   /// Returns the spec. With `emitted`, it also lists the generated files and uses their addresses.
   static func text(_ plan: Plan, _ emitted: Emitted? = nil) -> String {
     guard let placement = plan.best?.placement else { return "" }
-    let spec = PlanYAML(
-      request: plan.request, placement: placement, cluster: PlannedCluster(placement, plan.request),
-      emitted: emitted)
-    return spec.lines.joined(separator: "\n") + "\n"
+    let faults = [plan.reason].compactMap(\.self) + plan.remainingFindings
+    return faults.map { "# Not fixed by this plan: \(Visible.text($0))\n" }.joined()
+      + PlanYAML(placement, plan.request, emitted).text
   }
+
+  init(_ placement: Placement, _ request: PlanRequest, _ emitted: Emitted? = nil) {
+    self.request = request
+    self.placement = placement
+    self.emitted = emitted
+    cluster = PlannedCluster(placement, request)
+  }
+
+  var text: String { lines.joined(separator: "\n") + "\n" }
 
   private var lines: [String] {
     var lines: [String] = []
@@ -43,13 +54,45 @@ package struct PlanYAML {
     if let version = request.kubernetesVersion {
       lines.append("  kubernetesVersion: \(YAMLText.scalar(version))")
     }
-    return lines + controlPlane + etcd + balancers + sources + requirements + assumptions
+    if let levels = request.existing?.levels, levels.count > 1, levels.contains(request.level) {
+      lines.append("  failureDomains: \(JSONValue.texts(levels).flowYAML)")
+    }
+    return lines + controlPlane + etcd + balancers
+      + block(request.settings.sections(replica: replica), indent: "  ") + sources + requirements
+      + assumptions
   }
 
-  /// Appends a machine's failure domain to the keys of its entry, which end with a comma and a space.
-  private func entry(_ keys: String, in zone: String) -> String {
+  /// Returns a line for each key, and for each item of a list.
+  private func block(_ entries: KeptSettings.Entries, indent: String) -> [String] {
+    entries.flatMap { key, value in
+      value.listItems.isEmpty
+        ? ["\(indent)\(key): \(value.flowYAML)"]
+        : ["\(indent)\(key):"] + value.listItems.map { "\(indent)  - \($0.flowYAML)" }
+    }
+  }
+
+  /// Returns where a dependency's replica runs. If its node is not in the plan, it moves to the
+  /// node's replacement, or else the machine stays in its failure domains as a worker.
+  private func replica(_ replica: JSONValue) -> JSONValue {
+    guard let name = replica.string ?? replica.value(for: "name").string,
+      let node = request.existing?.nodes.first(where: { $0.name == name }),
+      !(cluster.nodes + cluster.members).contains(where: { $0.name == name })
+    else { return replica }
+    if let new = cluster.replacements[name] { return .text(new) }
+    if node.domains.isEmpty { return replica }
+    return .object([("name", .text(name)), ("domains", .object(node.domains.map(Self.entry)))])
+  }
+
+  private static func entry(_ domain: FailureDomain) -> (key: String, value: JSONValue) {
+    (domain.level, domain.names.count == 1 ? .text(domain.names[0]) : .texts(domain.names))
+  }
+
+  /// Appends a machine's failure domains to the keys of its entry, which end with a comma and a space.
+  private func entry(_ keys: String, of machine: PlannedCluster.Machine) -> String {
     guard request.hasDomains else { return "{\(keys.dropLast(2))}" }
-    return "{\(keys)domains: {\(YAMLText.scalar(request.level)): \(YAMLText.scalar(zone))}}"
+    let others = request.existing?.otherDomains(of: machine, besides: request.level) ?? []
+    let domains = [(request.level, JSONValue.text(machine.zone))] + others.map(Self.entry)
+    return "{\(keys)domains: \(JSONValue.object(domains).flowYAML)}"
   }
 
   /// Returns a key such as `address: 10.0.0.10, `, or an empty string.
@@ -72,17 +115,28 @@ package struct PlanYAML {
       emitted.map(\.cluster.endpoint) ?? request.endpoint.map { (text: $0, mark: "") }
     return ["  controlPlane:"]
       + (endpoint.map { ["    endpoint: \(YAMLText.scalar($0.text))\($0.mark)"] } ?? [])
-      + ["    etcdEndpoints: \(placement.endpoints(in: request).rawValue)", "    nodes:"]
+      + ["    etcdEndpoints: \(placement.endpoints(in: request).rawValue)"]
+      + block(request.settings.controlPlane, indent: "    ") + ["    nodes:"]
       + cluster.nodes.map { node in
         let address = address(of: node)
-        let keys = "name: \(YAMLText.scalar(node.name)), \(text(address))"
-        return "      - \(entry(keys, in: node.zone))\(EmittedAddress.mark(address))"
+        // Generated files give every node the same flags.
+        let own = request.settings.node(node.name, includesFlags: emitted == nil)
+        let keys =
+          "name: \(YAMLText.scalar(node.name)), \(text(address))"
+          + own.map { "\($0.key): \($0.value.flowYAML), " }.joined()
+        return "      - \(entry(keys, of: node))\(EmittedAddress.mark(address))"
       }
   }
 
   private var etcd: [String] {
-    if placement.isFullyStacked { return ["  etcd: stacked"] }
-    var lines = ["  etcd:", "    topology: external", "    members:"]
+    let settings = block(request.settings.etcd, indent: "    ")
+    if placement.isFullyStacked {
+      return settings.isEmpty
+        ? ["  etcd: stacked"] : ["  etcd:", "    topology: stacked"] + settings
+    }
+    let remark =
+      placement.stacked > 0 ? "  # except for the members with a node, which are stacked" : ""
+    var lines = ["  etcd:", "    topology: external\(remark)"] + settings + ["    members:"]
     for node in cluster.nodes {
       if let member = node.member {
         lines.append("      - {name: \(member), node: \(YAMLText.scalar(node.name))}")
@@ -93,7 +147,7 @@ package struct PlanYAML {
       let keys =
         "name: \(YAMLText.scalar(member.name)), "
         + (address.map { "clientURL: \"\(EmittedAddress.clientURL($0.text))\", " } ?? "")
-      lines.append("      - \(entry(keys, in: member.zone))\(EmittedAddress.mark(address))")
+      lines.append("      - \(entry(keys, of: member))\(EmittedAddress.mark(address))")
     }
     return lines
   }
@@ -111,7 +165,7 @@ package struct PlanYAML {
         let own = address(of: balancer)
         let vip = shared.map { "vip: \(YAMLText.scalar($0.text)), " } ?? ""
         let keys = "name: \(YAMLText.scalar(balancer.name)), kind: \(kind), \(text(own))\(vip)"
-        return "    - \(entry(keys, in: balancer.zone))\(EmittedAddress.mark(own, shared))"
+        return "    - \(entry(keys, of: balancer))\(EmittedAddress.mark(own, shared))"
       }
   }
 
@@ -154,23 +208,39 @@ package struct PlanYAML {
     if let limit = request.unavailability {
       lines.append("    availability: {minutesPerYear: \(limit * Requirements.minutesPerYear)}")
     }
+    let stated = request.existing?.stated.requirements
+    let others = [
+      ("controllerTakeover", stated?.controllerTakeover.map { GoDuration.format($0.value) }),
+      ("certificatesValidFor", stated?.certificatesValidFor.map { Self.duration($0.value) }),
+      ("dataLoss", stated?.dataLoss.map { Self.duration($0.value) }),
+    ]
+    lines += others.compactMap { key, value in value.map { "    \(key): \($0)" } }
     return lines.isEmpty ? [] : ["  requirements:"] + lines
   }
 
-  private var assumptions: [String] {
-    guard let assumptions = request.assumptions, !assumptions.classes.isEmpty else { return [] }
-    return ["  assumptions:"]
-      + assumptions.classes.sorted { $0.key < $1.key }.map { name, failing in
-        "    \(YAMLText.scalar(name)): {\(text(failing))\(events(assumptions.elements[name] ?? [:]))}"
-      }
+  /// Returns a duration in the largest unit that keeps it exact.
+  private static func duration(_ seconds: Int) -> String {
+    let (size, unit) =
+      [(86400, "d"), (3600, "h"), (60, "m")].first { seconds % $0.0 == 0 } ?? (1, "s")
+    return "\(seconds / size)\(unit)"
   }
 
-  private func events(_ elements: [String: Assumptions.FailureRate]) -> String {
-    guard !elements.isEmpty else { return "" }
+  private var assumptions: [String] {
+    guard let assumptions = request.assumptions else { return [] }
+    let names = Set(assumptions.classes.keys).union(assumptions.elements.keys).sorted()
+    let lines = names.map { name in
+      let keys = [assumptions.classes[name].map(text), events(assumptions.elements[name] ?? [:])]
+      return "    \(YAMLText.scalar(name)): {\(keys.compactMap(\.self).joined(separator: ", "))}"
+    }
+    return lines.isEmpty ? [] : ["  assumptions:"] + lines
+  }
+
+  private func events(_ elements: [String: Assumptions.FailureRate]) -> String? {
+    guard !elements.isEmpty else { return nil }
     let words = elements.sorted { $0.key < $1.key }.map {
       "\(YAMLText.scalar($0.key)): {\(text($0.value))}"
     }
-    return ", events: {\(words.joined(separator: ", "))}"
+    return "events: {\(words.joined(separator: ", "))}"
   }
 
   private func text(_ failing: Assumptions.FailureRate) -> String {

@@ -1,5 +1,6 @@
 package import ClusterModel
 internal import FaultTolerance
+package import Reporting
 internal import Syntax
 
 /// Derives a plan request from an existing cluster: the same zones, topology and requirements.
@@ -16,7 +17,15 @@ package enum ClusterPlanRequest {
     package init() {}
   }
 
-  /// Returns the request. A cluster without requirements gets the default goals and does not shrink.
+  /// Returns the request for a cluster. `document` is its spec, whose dependencies and settings the
+  /// plan keeps.
+  package static func request(for cluster: Cluster, document: JSONValue) -> PlanRequest {
+    var request = request(for: cluster)
+    request.settings = KeptSettings(cluster, document: document)
+    return request
+  }
+
+  /// Returns the request for the machines alone. A cluster without requirements gets the default goals and does not shrink.
   package static func request(for cluster: Cluster, goals: Goals = Goals()) -> PlanRequest {
     var request = PlanRequest(name: cluster.name)
     request.existing = cluster
@@ -89,7 +98,8 @@ package enum ClusterPlanRequest {
     }
     request.keepBalancers(of: cluster)
     guard let own = cluster.balancers.first(where: cluster.hasOwnMachine) else { return }
-    request.balancers = PlanRequest.Balancers(atLeast: 1)
+    // A redundant load balancer stays redundant, even if no requirement covers it.
+    request.balancers = PlanRequest.Balancers(atLeast: max(1, min(2, whole.balancers)))
     request.balancerKind = own.kind
   }
 

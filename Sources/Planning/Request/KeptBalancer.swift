@@ -25,27 +25,51 @@ struct KeptBalancer: Sendable {
 struct KeptBalancers: Sendable {
   /// Cloud, DNS and node-local load balancers.
   var managed: [LoadBalancer] = []
-  /// A load balancer that runs on the control-plane nodes, such as kube-vip. Every planned node gets one.
-  var onNodes: LoadBalancer?
+  /// The load balancers that share a node, such as kube-vip, each with the name of that node.
+  var hosted: [(balancer: LoadBalancer, node: String?)] = []
+  /// Whether every planned control-plane node gets one of `hosted`.
+  var isOnEveryNode = false
 
-  var isEmpty: Bool { managed.isEmpty && onNodes == nil }
+  var isEmpty: Bool { managed.isEmpty && hosted.isEmpty }
 
-  /// Returns them as they appear in the planned cluster.
+  /// Returns them as they appear in the planned cluster. One whose node is not part of it moves to
+  /// the node's replacement, or else to any node without a load balancer.
   func all(in cluster: PlannedCluster) -> [KeptBalancer] {
-    let hosted = onNodes.map { like in
-      cluster.nodes.map {
-        KeptBalancer(like, name: "\(like.kind.rawValue)-\($0.name)", node: $0.name)
-      }
+    let machines = (cluster.nodes + cluster.members).map(\.name)
+    let homes = hosted.map { _, node in
+      node.flatMap { machines.contains($0) ? $0 : cluster.replacements[$0] }
     }
-    return managed.map { KeptBalancer($0) } + (hosted ?? [])
+    var free = cluster.nodes.map(\.name).filter { !homes.contains($0) }[...]
+    var all = managed.map { KeptBalancer($0) }
+    func add(_ like: LoadBalancer, named name: String?, on node: String) {
+      var name = name ?? "\(like.kind.rawValue)-\(node)"
+      while all.contains(where: { $0.name == name }) { name += "-2" }
+      all.append(KeptBalancer(like, name: name, node: node))
+    }
+    for ((balancer, old), home) in zip(hosted, homes) {
+      guard let node = home ?? free.popFirst() else { continue }
+      let isOutdated = node != old && old.map(balancer.name.contains) ?? true
+      add(balancer, named: isOutdated ? nil : balancer.name, on: node)
+    }
+    if isOnEveryNode, let like = hosted.first?.balancer {
+      for node in free { add(like, named: nil, on: node) }
+    }
+    return all
   }
 }
 
 extension KeptBalancers {
   init(of cluster: Cluster) {
     managed = cluster.balancers.filter { !$0.kind.isSelfHosted }
-    guard !cluster.balancers.contains(where: cluster.hasOwnMachine) else { return }
-    onNodes = cluster.balancers.first(where: \.kind.isSelfHosted)
+    hosted = cluster.balancers.filter { $0.kind.isSelfHosted && !cluster.hasOwnMachine($0) }
+      .map { ($0, $0.node.map { cluster.nodes[$0].name }) }
+    // A partial list shows only some of the nodes that run one.
+    isOnEveryNode =
+      !hosted.isEmpty
+      && (cluster.stated.balancersStatedAt == nil || hosted.contains { $0.node == nil }
+        || hosted.count > 1
+          && cluster.controlPlaneNodes.allSatisfy { node in hosted.contains { $0.node == node.name }
+          })
   }
 }
 

@@ -92,12 +92,27 @@ package struct PlanRequest: Sendable {
   /// An even number of members that is searched too, because the cluster already has it.
   var existingEvenMemberCount: Int?
   var kept = KeptBalancers()
+  var settings = KeptSettings()
+  /// The endpoint of the existing cluster, if the plan has to replace it with a shared address.
+  var replacedEndpoint: String?
   /// The kind of the load balancers that the plan places.
   var balancerKind = LoadBalancer.Kind.haproxy
 
   /// Whether the zones are real failure domains, rather than the placeholder for a cluster without any.
   var hasDomains: Bool {
     existing?.levels.isEmpty != true || zones.map(\.name) != [Self.placeholderZone]
+  }
+
+  /// The external services and webhooks that the existing cluster needs.
+  var keptDependencies: [Dependency] {
+    existing?.dependencies.filter { $0.kind == .external || $0.kind == .webhook } ?? []
+  }
+
+  /// Whether counting machines would miss part of the downtime of an existing cluster.
+  var needsExactDowntime: Bool {
+    guard let existing, let assumptions else { return false }
+    return !keptDependencies.isEmpty || !kept.isEmpty || existing.levels.count > 1
+      || assumptions.elements.keys.contains { $0 != level }
   }
 
   /// The name of the only zone of a cluster that has no failure domains.
@@ -144,10 +159,18 @@ package struct PlanRequest: Sendable {
   }
 
   /// Sets the existing cluster, for a request that was written separately.
-  package mutating func start(from cluster: Cluster) {
-    present = ClusterPlanRequest.request(for: cluster).present
-    existing = cluster
+  package mutating func start(from other: PlanRequest) {
+    guard let cluster = other.existing else { return }
+    (present, existing, settings) = (other.present, cluster, other.settings)
     keepBalancers(of: cluster)
+  }
+
+  /// Returns the request with other goals, if it was derived from a cluster.
+  package func with(_ goals: ClusterPlanRequest.Goals) -> PlanRequest {
+    guard let existing else { return self }
+    var request = ClusterPlanRequest.request(for: existing, goals: goals)
+    request.settings = settings
+    return request
   }
 
   /// Treats the zones as the failure-domain type that `survive` names, unless that looks like a typo.

@@ -53,6 +53,11 @@ struct Infeasibility {
     if request.unavailability != nil {
       var relaxed = request
       relaxed.unavailability = nil
+      if request.needsExactDowntime, best(relaxed) != nil {
+        let dependencies = request.keptDependencies
+        return "the required availability is out of reach"
+          + (dependencies.isEmpty ? "" : " with \(PlanEvaluation.names(dependencies))")
+      }
       if let best = lowestUnavailability(relaxed) {
         return
           "the required availability is out of reach: the limits allow at most \(percentage(best))"

@@ -1,18 +1,32 @@
+package import ClusterModel
+internal import FaultTolerance
+internal import Rules
+internal import Syntax
+
 /// The best topology for a request, or the reason that there is none.
 package struct Plan: Sendable {
   package let request: PlanRequest
-  /// The best placement, or `nil` if none exists or none was found.
+  /// The best placement, or `nil` if none exists or none was found. With a `shortfall`, it is the
+  /// best apart from that.
   package let best: Candidate?
   /// Whether the search finished, which proves the result.
   package let isProven: Bool
   /// The number of complete placements evaluated.
   package let considered: Int
-  /// If there is no placement, the binding requirement and the smallest change that would help.
+  /// If the plan is not feasible, the binding requirement and the smallest change that would help.
   package let reason: String?
   /// The step limit of the search.
   package let steps: Int
   /// A lower bound on the cost of any feasible placement, set only if `best` is not proven optimal.
   package let costLowerBound: PlanCost?
+
+  /// A goal that `best` misses because of something that the existing cluster keeps.
+  let shortfall: PlanEvaluation.Shortfall?
+  /// The errors and unconfirmed requirements that `check` still reports for the planned version of
+  /// an existing cluster, apart from `shortfall`.
+  package private(set) var remainingFindings: [String] = []
+  /// Whether one of `remainingFindings` is a requirement that is not met.
+  package private(set) var missesOtherRequirement = false
 
   /// The default step limit, which takes up to about ten seconds. A step is one partial or complete
   /// placement, or a fixed amount of availability arithmetic. Limiting steps instead of time makes
@@ -24,20 +38,81 @@ package struct Plan: Sendable {
     _ request: PlanRequest, steps: Int = defaultStepLimit,
     progress: ((PlanProgress) -> Void)? = nil
   ) {
-    let search = PlacementSearch(request, budget: SearchBudget(steps, progress: progress))
-    self.request = request
+    let budget = SearchBudget(steps, progress: progress)
+    let search = PlacementSearch(Self.reachable(request, budget), budget: budget)
+    let evaluation = search.best.flatMap {
+      request.existing == nil ? nil : PlanEvaluation.best($0.placement, request)
+    }
+    self.request = evaluation?.request ?? request
     self.steps = steps
-    best = search.best
+    var best = search.best
+    if let exact = evaluation?.unavailability { best?.unavailability = exact }
+    self.best = best
     isProven = search.isComplete
     considered = search.considered
+    shortfall = evaluation?.shortfall
     reason =
       search.best == nil
-      ? Infeasibility(request, isProven: search.isComplete, steps, progress: progress).reason : nil
+      ? Infeasibility(request, isProven: search.isComplete, steps, progress: progress).reason
+      : shortfall?.reason
     costLowerBound = search.isComplete || search.best == nil ? nil : CostBound.least(request, steps)
+    if let evaluation { recordFindings(of: evaluation) }
+  }
+
+  /// Returns the request to search for. It has no availability if the dependencies alone rule it out.
+  private static func reachable(_ request: PlanRequest, _ budget: SearchBudget) -> PlanRequest {
+    guard request.unavailability != nil, !request.keptDependencies.isEmpty else {
+      return request
+    }
+    var relaxed = request
+    relaxed.unavailability = nil
+    guard let best = PlacementSearch(relaxed, budget: budget.part(of: budget.all / 10)).best else {
+      return request
+    }
+    let isRuledOut = PlanEvaluation(best.placement, request).dependencyDowntimeShortfall != nil
+    return isRuledOut ? relaxed : request
+  }
+
+  private mutating func recordFindings(of evaluation: PlanEvaluation) {
+    let stated = evaluation.assessment.cluster.stated
+    let requirements = stated.requirements
+    let searched = (requirements?.survive ?? []).map(\.span) + [requirements?.unavailability?.span]
+    for finding in evaluation.findings(in: stated.profile?.value ?? .standard)
+    where finding.severity == .error || finding.category == .requirements {
+      let isUnmet = finding.rule == "requirement-unmet"
+      if PlanSuppressions.covers(finding.rule)
+        || isUnmet && shortfall != nil && searched.contains(finding.span)
+      {
+        continue
+      }
+      remainingFindings.append("\(finding.message) [\(finding.rule)]")
+      missesOtherRequirement = missesOtherRequirement || isUnmet
+    }
   }
 
   /// Whether a placement satisfies the request.
-  package var isFeasible: Bool { best != nil }
+  package var isFeasible: Bool { best != nil && shortfall == nil }
+
+  /// The outcome in a few words, if the plan is not feasible.
+  package var refusal: String {
+    if let shortfall { return shortfall.isCertain ? "not possible" : "no placement found" }
+    return isProven ? "not possible" : "no placement found"
+  }
+
+  /// The planned cluster in the form that `check` evaluates, or `nil` if there is no placement.
+  package var cluster: Cluster? {
+    best.map { PlanEvaluation($0.placement, request).assessment.cluster }
+  }
+
+  /// Whether the existing cluster misses a goal that its machines could meet, so that its config is at fault.
+  package var needsConfigChange: Bool {
+    guard isFeasible, request.minimizesChanges, best?.changes == 0, let existing = request.existing
+    else { return false }
+    let assessment = Assessment(existing)
+    return request.survive.contains {
+      if case .fails = assessment.survives($0.failures, service: $0.service) { true } else { false }
+    }
+  }
 
   /// Whether an availability is required but no failure rates were given.
   package var lacksFailureRates: Bool {

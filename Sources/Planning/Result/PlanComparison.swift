@@ -1,5 +1,6 @@
 internal import ClusterModel
 internal import Reporting
+internal import Syntax
 
 /// The best placements of other sizes, topologies and load balancer counts, and the cost of each
 /// requirement. Each entry is a separate search, and all share one step budget.
@@ -18,6 +19,8 @@ struct PlanComparison {
   private static let maxMembers = 7
   /// Each search gets at most 1/`searchBudgetDivisor` of the budget, so that it cannot starve the others.
   private static let searchBudgetDivisor = 10
+  /// The number of feasible alternatives to list, and of infeasible ones.
+  private static let maxAlternatives = 3
   private static let undecidedReason = "undecided when the search reached its limit"
 
   private let budget: SearchBudget
@@ -46,7 +49,10 @@ struct PlanComparison {
       guard let one = left.candidate, let two = right.candidate else { return false }
       return one.isBetter(than: two)
     }
-    return kept + found.filter { $0.candidate == nil }
+    let failed = found.filter { $0.candidate == nil }.uniqued(by: {
+      "\($0.kind.prefix { $0 != "(" })"
+    })
+    return Array(kept.prefix(Self.maxAlternatives) + failed.suffix(Self.maxAlternatives))
   }
 
   /// Returns variants of the request that fix the member count and topology, or the load balancer
@@ -58,7 +64,8 @@ struct PlanComparison {
       request.layout == .any ? [.stacked, .external] : [request.layout]
     let sizes = stride(from: 1, through: min(maxMembers, request.maxMembers), by: 2)
     let balancers = [best.placement.balancers - 1, best.placement.balancers + 1].filter {
-      $0 >= request.balancers.atLeast && $0 <= request.balancers.atMost
+      best.placement.balancers > 0 && $0 >= request.balancers.atLeast
+        && $0 <= request.balancers.atMost
     }
     return sizes.flatMap { size in
       topologies.map { topology in

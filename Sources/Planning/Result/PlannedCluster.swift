@@ -1,3 +1,5 @@
+internal import ClusterModel
+
 /// A placement with named machines, in zone order. Names and addresses come from the request where
 /// it provides them.
 package struct PlannedCluster: Sendable {
@@ -15,6 +17,8 @@ package struct PlannedCluster: Sendable {
   /// The etcd members on dedicated machines.
   package private(set) var members: [Machine] = []
   package private(set) var balancers: [Machine] = []
+  /// The new control-plane node that takes over from each existing one that is not in the plan.
+  private(set) var replacements: [String: String] = [:]
 
   package init(_ placement: Placement, _ request: PlanRequest) {
     var names = Names(request)
@@ -31,6 +35,11 @@ package struct PlannedCluster: Sendable {
       for _ in 0..<load.dedicatedMembers { members.append(next(.etcd)) }
       for _ in 0..<load.balancers { balancers.append(next(.loadBalancer)) }
     }
+    let old = request.existing?.controlPlaneNodes.map(\.name) ?? []
+    let planned = (nodes + members).map(\.name)
+    let pairs = zip(
+      old.filter { !planned.contains($0) }, nodes.map(\.name).filter { !old.contains($0) })
+    replacements = Dictionary(pairs) { first, _ in first }
   }
 
   /// Assigns the names that the request lists for a zone, then generates unused ones.
@@ -41,6 +50,7 @@ package struct PlannedCluster: Sendable {
 
     init(_ request: PlanRequest) {
       reservedNames = Set(request.zones.flatMap(\.machines).map(\.name))
+        .union(request.existing?.stated.workerNames ?? [])
     }
 
     mutating func next(
@@ -68,6 +78,39 @@ package struct PlannedCluster: Sendable {
         let name = "\(prefix)-\(counts[prefix, default: 0])"
         if !reservedNames.contains(name) { return name }
       }
+    }
+  }
+}
+
+extension Cluster {
+  /// Returns a planned machine's failure domains of the types other than `level`. An existing machine
+  /// keeps its own. A new one shares those that span several domains of `level`, such as a region,
+  /// with its neighbors, and gets the others, such as a rack, to itself.
+  func otherDomains(of machine: PlannedCluster.Machine, besides level: String) -> [FailureDomain] {
+    guard levels.count > 1 else { return [] }
+    let machines: [(name: String, domains: [FailureDomain])] =
+      etcd.members.map { member in
+        let node = member.node.map { nodes[$0] }
+        return (name: node?.name ?? member.name, domains: (node?.domains ?? []) + member.domains)
+      } + nodes.map { ($0.name, $0.domains) } + balancers.map { ($0.name, $0.domains) }
+    func domain(_ level: String, _ domains: [FailureDomain]) -> FailureDomain? {
+      domains.first { $0.level == level }
+    }
+    let neighbors = machines.filter { domain(level, $0.domains)?.names.first == machine.zone }
+    return levels.filter { $0 != level }.compactMap { other in
+      if let same = neighbors.first(where: { $0.name == machine.name }) {
+        return domain(other, same.domains)
+      }
+      let shared = neighbors.lazy.compactMap { domain(other, $0.domains) }.first { candidate in
+        machines.contains {
+          domain(other, $0.domains)?.names == candidate.names
+            && domain(level, $0.domains)?.names.first != machine.zone
+        }
+      }
+      let isWider = stated.levels.prefix { $0 != level }.contains(other)
+      let inherited = (neighbors + machines).lazy.compactMap { domain(other, $0.domains) }.first
+      return shared ?? (isWider ? inherited : nil)
+        ?? FailureDomain(level: other, names: ["\(other) of \(machine.name)"], span: anchor)
     }
   }
 }

@@ -3,7 +3,7 @@ package struct Candidate: Sendable, Hashable {
   package let placement: Placement
   package let cost: PlanCost
   /// The unavailability of `api-write` as a fraction of time, or 0 without assumptions.
-  package let unavailability: Double
+  package var unavailability: Double
   /// The number of machines moved, added or removed, if the request minimizes changes.
   package var changes = 0
 

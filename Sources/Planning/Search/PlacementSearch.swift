@@ -8,6 +8,9 @@ struct PlacementSearch {
   /// The number of multiplications that count as one step.
   private static let multiplicationsPerStep = 256
 
+  /// The number of steps that a `PlanEvaluation` counts as.
+  private static let stepsPerEvaluation = 2000
+
   let request: PlanRequest
   let groups: [Int]
   private let survivalTest: SurvivalTest
@@ -178,9 +181,16 @@ struct PlacementSearch {
     let unavailability = request.assumptions == nil ? 0 : table.unavailability(loads)
     if let limit = request.unavailability, unavailability > limit { return }
     let placement = Placement(zones: sorted(loads))
-    let candidate = Candidate(
+    var candidate = Candidate(
       placement: placement, cost: placement.cost(in: request), unavailability: unavailability,
       changes: changes.map { $0(placement.zones) } ?? 0)
+    if request.needsExactDowntime, best.map(candidate.isBetter) ?? true {
+      // The table omits what the cluster keeps, so its figure is only a lower bound.
+      _ = budget.take(Self.stepsPerEvaluation, considered: considered, best: best)
+      let exact = PlanEvaluation.best(placement, request).unavailability ?? unavailability
+      if let limit = request.unavailability, exact > limit { return }
+      candidate.unavailability = exact
+    }
     if best.map(candidate.isBetter) ?? true { best = candidate }
   }
 

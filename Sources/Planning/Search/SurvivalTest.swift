@@ -73,7 +73,7 @@ struct SurvivalTest {
       return total > 0 && left >= EtcdCluster.quorum(of: total)
     case .balancers:
       if kept.managed.contains(where: { $0.kind != .nodeLocal }) { return true }
-      if kept.onNodes != nil {
+      if !kept.hosted.isEmpty {
         return remaining(zones.map(\.controlPlane), failures.zones) > failures.balancers + machines
       }
       let total = zones.reduce(0) { $0 + $1.balancers }

@@ -150,7 +150,11 @@ struct PlanCommand: ParsableCommand {
     let way = try from.flatMap { try MigrationRun(from: [$0]).report(to: plan) }
     let folder = try emission.folder(for: plan)
     // Without -o, the list of generated files is the only output.
-    if let folder, output == nil { return try emission.write(folder, list: .results) }
+    if let folder, output == nil {
+      try emission.write(folder, list: .results)
+      if plan.missesOtherRequirement { throw ExitStatus.found }
+      return
+    }
     let bytes =
       switch format {
       case .yaml: PlanYAML.render(plan)
@@ -161,19 +165,20 @@ struct PlanCommand: ParsableCommand {
         PlanJSON.form(MigrationJSON.form).render((plan, way))
       }
     line.end()
-    if plan.isFeasible || format != .yaml { try Output.deliver(bytes, to: outputFile) }
+    if plan.best != nil || format != .yaml { try Output.deliver(bytes, to: outputFile) }
     guard plan.isFeasible else { throw refusal(plan, format) }
     if let folder { try emission.write(folder, list: .notices) }
     if let way, !way.isFeasible {
       if format == .yaml { Output.notice("no safe migration path: \(way.reason ?? "")") }
       throw ExitStatus.found
     }
+    if plan.missesOtherRequirement { throw ExitStatus.found }
   }
 
   /// Returns the exit status when no plan was found, and prints the reason if the output lacks it.
   private func refusal(_ plan: Plan, _ output: PlanFormat) -> ExitStatus {
     if output == .yaml {
-      let answer = plan.isProven ? "not possible" : "no plan found"
+      let answer = plan.isProven ? plan.refusal : "no plan found"
       Output.notice("\(answer): \(plan.reason ?? "")")
     }
     // A search that was cut short does not prove that no plan exists.
@@ -187,6 +192,8 @@ struct PlanCommand: ParsableCommand {
     if let best = plan.best, !plan.isProven || plan.needsConfigChange {
       Output.notice(PlanText.proof(plan, best))
     }
+    for finding in plan.remainingFindings { Output.notice("not fixed by this plan: \(finding)") }
+    for note in plan.notes { Output.notice(note) }
   }
 
   /// Returns the request from the file, with the flags applied on top.
@@ -223,16 +230,14 @@ struct PlanCommand: ParsableCommand {
   /// Returns the request of FILE or --from, before the other flags are applied.
   private func baseRequest() throws -> PlanRequest {
     var request = try (file ?? from).map(PlanInput.request) ?? PlanRequest(name: "cluster")
-    if let cluster = request.existing {
-      var goals = ClusterPlanRequest.Goals()
-      goals.survive = survive
-      goals.hasAvailability = availability != nil
-      goals.isFewestChanges = fewestChanges
-      request = ClusterPlanRequest.request(for: cluster, goals: goals)
-    }
+    var goals = ClusterPlanRequest.Goals()
+    goals.survive = survive
+    goals.hasAvailability = availability != nil
+    goals.isFewestChanges = fewestChanges
+    request = request.with(goals)
     // Standard input can be read only once, and the migration needs it.
     guard file != nil, let from, from != "-" || fewestChanges else { return request }
-    if let cluster = try PlanInput.request(from).existing { request.start(from: cluster) }
+    request.start(from: try PlanInput.request(from))
     return request
   }
 

@@ -20,7 +20,11 @@ import Testing
 
   @Test func `every emitted file is listed`() throws {
     for plan in try EmittedPlan.all.get() {
-      #expect(plan.result.status == 0 && plan.result.stderr.isEmpty, "\(plan)")
+      // A plan with a witness has notes on distance.
+      let notices = plan.result.stderr.split(separator: "\n").filter {
+        !$0.contains("Latency is not modeled") && !$0.contains("VRRP moves a VIP")
+      }
+      #expect(plan.result.status == 0 && notices.isEmpty, "\(plan)")
       let listed = plan.result.stdout.split(separator: "\n").map(String.init).sorted()
       #expect(try listed == plan.files.map { plan.folder.path + "/" + $0 }.sorted(), "\(plan)")
     }

@@ -11,7 +11,7 @@ spec:
       - {name: master-1, address: 192.0.2.1, domains: {zone: north}}  # replace: address of master-1
       - {name: master-2, address: 192.0.2.2, domains: {zone: south}}  # replace: address of master-2
   etcd:
-    topology: external
+    topology: external  # except for the members with a node, which are stacked
     members:
       - {name: etcd-1, node: master-1}
       - {name: etcd-2, node: master-2}
