@@ -26,6 +26,8 @@ package struct Document: Sendable {
   private var content: Content
   /// The machine that the document configures.
   package var machine: String?
+  /// The machine from which `--ssh` read the file.
+  package var host: String?
   /// Whether `machine` is only a guess based on the path.
   var isMachineGuessed = false
   /// The fragment's missing facts, and those found during assembly.

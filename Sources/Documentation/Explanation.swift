@@ -6,7 +6,7 @@ internal import Syntax
 package enum Explanation {
   /// The names of all rules, topics, manual pages and spec sections.
   package static var names: [String] {
-    Catalog.rules.map { $0.about.name } + Topics.all.map(\.name) + Manual.names
+    Catalog.rules.map { $0.about.name } + Topics.all.map(\.name) + Manual.names + ["ssh"]
       + specKeys.sections.map { Reference.dottedPath($0.path) }.filter { !$0.isEmpty }.uniqued
   }
 
@@ -19,6 +19,7 @@ package enum Explanation {
     if let topic = Topics.all.first(where: { $0.name == name || $0.name == name + "s" }) {
       return "\(topic.name): \(topic.title)\n\n\(topic.text)\n"
     }
+    if name == "ssh" { return HostScript.text }
     if Manual.names.contains(name) { return Manual.markdown(of: name) }
     return Catalog.rule(named: name).map { page($0.about) } ?? specKeys.text(of: name)
   }

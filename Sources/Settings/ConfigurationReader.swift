@@ -1,4 +1,5 @@
 internal import ClusterFormats
+internal import ClusterModel
 internal import Rules
 package import Syntax
 
@@ -41,6 +42,14 @@ package struct ConfigurationReader {
     configuration.selected = names(root["select"])
     configuration.ignored = names(root["ignore"])
     configuration.excluded = root["exclude"].map { $0.items.map(\.text) } ?? []
+    for (level, key) in root.children("domains") {
+      if FailureClass(level.text) != .domain(level.text) {
+        problems.append(
+          InputProblem("`\(level.text)` is a component type, not a failure-domain type", level.span)
+        )
+      }
+      configuration.domains[level.text] = key.text
+    }
     configuration.policy = Policy(root, problems: &problems)
     for entry in root["overrides"].map({ Array($0.items) }) ?? [] {
       configuration.overrides.append(PolicyOverride(entry, problems: &problems))

@@ -28,6 +28,10 @@ package enum ConfigurationShape {
       .init(
         "baseline", .text(example: "haplan-baseline.json"),
         "Baseline file, relative to this directory. Create it with `check --write-baseline`."),
+      .init(
+        "domains", .map(of: .text(example: "example.org/host"), keys: "failure-domain type"),
+        "The node label or inventory variable that gives each further type of failure domain.",
+        example: "{hypervisor: example.org/host}"),
     ] + Policy.keys + [
       .init(
         "overrides", .list(of: override),

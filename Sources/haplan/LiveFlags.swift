@@ -29,10 +29,35 @@ struct LiveFlags: ParsableArguments {
       valueName: "command"))
   var commands: [String] = []
 
+  @Option(
+    name: .customLong("ssh"),
+    help: ArgumentHelp(
+      """
+      Read config, certificates and etcd's status from these machines with your own ssh. \
+      `haplan explain ssh` prints the read-only script.
+      """, valueName: "host,..."))
+  var hostLists: [String] = []
+
+  private var hosts: [String] {
+    hostLists.flatMap { $0.split(separator: ",", omittingEmptySubsequences: false) }.map(
+      String.init)
+  }
+
+  func validate() throws {
+    if let host = hosts.first(where: { SSHHost($0) == nil }) {
+      throw ValidationError("--ssh requires HOST or USER@HOST, not `\(host)`")
+    }
+    if hosts.count > SSHHost.maxCount {
+      throw ValidationError("--ssh accepts at most \(SSHHost.maxCount) hosts")
+    }
+  }
+
   /// The programs to run for further inputs.
   var collectors: Collectors {
     var collectors = Collectors()
     collectors.commands = commands
+    collectors.hosts = hosts.compactMap(SSHHost.init).uniqued(by: \.name)
+    collectors.progress = LeaseProgress.show
     return collectors
   }
 
@@ -64,8 +89,10 @@ struct LiveFlags: ParsableArguments {
   }
 
   /// Returns the inputs of a command that is about the present, where `--context` always adds its cluster.
-  func presentPaths(_ paths: [String]) throws(ValidationError) -> [String] {
+  /// The default is the current context, unless the command can do without the API and `--ssh` is given.
+  func presentPaths(_ paths: [String], needsAPI: Bool = true) throws(ValidationError) -> [String] {
     let paths = self.paths(paths)
+    if paths.isEmpty, !needsAPI, !hosts.isEmpty { return [] }
     let contexts = paths.compactMap(PathName.liveContext)
     guard let context else { return paths.isEmpty ? [PathName.live(context: "")] : paths }
     if contexts.isEmpty { return [PathName.live(context: context)] + paths }

@@ -5,12 +5,13 @@ extension ClusterBuilder {
   /// Returns the upkeep facts of all documents, under the cluster's own machine and member names.
   mutating func buildUpkeep(etcd: EtcdCluster) -> Upkeep {
     var merged = Upkeep()
-    var places: [String: Int] = [:]
+    var places: [[String?]: Int] = [:]
+    var anonymous: [EtcdDatabase] = []
     // A report or a PEM file takes precedence over a date in a spec.
     for document in documents.filter(\.part.isWhole) + documents.filter({ !$0.part.isWhole }) {
       let upkeep = document.part.stated.upkeep
       for certificate in certificates(of: document) {
-        let key = certificate.name + (certificate.machine == nil ? document.path : "")
+        let key = [Self.slot(of: certificate, in: document.path), certificate.authority]
         guard let index = places[key] else {
           places[key] = merged.certificates.count
           merged.certificates.append(certificate)
@@ -24,7 +25,8 @@ extension ClusterBuilder {
         }
         merged.certificates[index].names = certificate.names ?? known.names
       }
-      for var database in upkeep.databases {
+      anonymous += upkeep.databases.filter(\.member.isEmpty).filter { $0.id == nil }
+      for var database in upkeep.databases where !database.member.isEmpty || database.id != nil {
         let byID = etcd.members.first { $0.id != nil && $0.id == database.id }
         guard let member = byID ?? member(database.member, of: etcd) else { continue }
         database.member = member.name
@@ -34,18 +36,52 @@ extension ClusterBuilder {
       merged.serverBackups += upkeep.serverBackups
       merged.declaredBackup = merged.declaredBackup ?? upkeep.declaredBackup
       merged.snapshots += upkeep.snapshots
+      merged.pressures += upkeep.pressures
+      merged.showsWebhooks = merged.showsWebhooks || !document.part.stated.objects.webhooks.isEmpty
+      if let host = document.host { merged.collectedHosts.insert(machineNames[host] ?? host) }
     }
+    if merged.databases.isEmpty { merged.databases = anonymous.suffix(1) }
+    merged.certificates = Self.firstToExpire(merged.certificates)
     return merged
   }
 
+  /// Returns the key under which a machine has one certificate. Reports of unknown machines stay apart.
+  private static func slot(of certificate: Certificate, in path: String) -> String {
+    certificate.name + (certificate.machine == nil ? path : "")
+  }
+
+  /// Keeps the first to expire of a machine's CAs with the same role, because it needs all of them. A date without a
+  /// subject, as in a spec or kubeadm's report, yields to the certificates themselves.
+  private static func firstToExpire(_ certificates: [Certificate]) -> [Certificate] {
+    func slot(_ certificate: Certificate) -> String {
+      Self.slot(of: certificate, in: "\(certificate.span.file)")
+    }
+    let named = Dictionary(grouping: certificates.filter { $0.authority != nil }, by: slot)
+    guard !named.isEmpty else { return certificates }
+    return certificates.uniqued(by: slot).map { certificate in
+      named[slot(certificate)]?.min { $0.expires < $1.expires } ?? certificate
+    }
+  }
+
   private mutating func certificates(of document: Document) -> [Certificate] {
-    let certificates = document.part.stated.upkeep.certificates
+    let certificates = document.part.stated.upkeep.certificates.flatMap { certificate in
+      guard certificate.isOnEveryNode else { return [certificate] }
+      return nodes.filter(\.isControlPlane).map { node in
+        var copy = certificate
+        copy.machine = node.name
+        return copy
+      }
+    }
     guard !certificates.isEmpty else { return [] }
     let own = node(of: document) ?? machine(ofReport: document)
     let hosts = hosts()
-    return certificates.map { certificate in
+    return certificates.compactMap { certificate in
       var certificate = certificate
       let name = certificate.machine ?? own
+      // Workers report their copies of the CAs too.
+      if document.part.isLive, let name, hosts[name] == nil, certificate.role.isAuthority {
+        return nil
+      }
       certificate.machine = name.map { name in hosts[name].map { nodes[$0].name } ?? name }
       return certificate
     }

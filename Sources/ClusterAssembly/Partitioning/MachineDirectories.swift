@@ -58,6 +58,7 @@ struct MachineDirectories {
 
   /// Returns whether a directory holds a whole cluster rather than a single machine.
   private static func isClusterDirectory(_ folder: String, containing members: [Document]) -> Bool {
+    if members.contains(where: { $0.host != nil }) { return false }
     let isRoot = folder == "." || members.contains { $0.root == folder }
     // A directory such as `1.33.2` is a version of the setup, not a machine.
     let isVersion =
@@ -93,7 +94,8 @@ struct MachineDirectories {
       document.part.format == .talos || document.part.provenance.medium == .terraform
     let name = (namesItself ? document.machineHintName : nil)
       .flatMap { IPAddress.parse($0) == nil ? $0 : nil }
-    document.machine = document.part.explicitMachine?.value ?? name ?? PathName.base(folder)
+    document.machine =
+      document.part.explicitMachine?.value ?? document.host ?? name ?? PathName.base(folder)
     return document
   }
 

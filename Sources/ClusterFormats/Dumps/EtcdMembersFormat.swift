@@ -10,15 +10,32 @@ package enum EtcdMembersFormat: Format {
     }
     guard !input.outline.hasObjects, !input.looksLikeScript,
       isOfTalos(input) || EtcdV2MembersText.appears(in: input)
-        || EtcdMembersText.hasDistinctiveContent(input.file)
+        || EtcdMembersText.hasDistinctiveContent(input.file) || hasFailuresAboveJSON(input)
     else { return .none }
     return .certain
+  }
+
+  private static func hasFailuresAboveJSON(_ input: FormatInput) -> Bool {
+    input.contains("Failed to get the status of endpoint") && input.contains("[{\"Endpoint\"")
   }
 
   private static func isOfTalos(_ input: FormatInput) -> Bool {
     input.contains("PEER URLS") && input.contains("HOSTNAME")
       || input.contains("RAFT APPLIED INDEX") && !input.contains("ENDPOINT")
       || input.contains("PEER ADDRESS") && input.contains("JOINED")
+      || input.contains("ALARM") && input.contains("MEMBER") && talosAlarms(input.file) != nil
+  }
+
+  /// Reads `talosctl etcd alarm list`.
+  private static func talosAlarms(_ file: SourceFile) -> ClusterFragment? {
+    let rows = TextTable.tables(in: file) { $0.contains("ALARM") }.flatMap(\.rows)
+    let alarm = rows.lazy.compactMap { $0["ALARM"]?.map { "alarm:\($0)" } }
+      .compactMap(EtcdWriteOutage.alarm).first
+    guard let alarm else { return nil }
+    var part = ClusterFragment(format: .etcdctl, anchor: alarm.span, isWhole: false)
+    part.isLive = true
+    part.stated.outages = EtcdWriteOutage.outages(alarm: alarm, leaderless: [], isAll: true)
+    return part
   }
 
   /// Reads `talosctl etcd status`, which prints one line per queried node.
@@ -95,7 +112,8 @@ package enum EtcdMembersFormat: Format {
         EtcdMembersReader(queriedAllMembers: queriedAllMembers).read($0.root)
       }
     } else if isOfTalos(input) {
-      result.parts = [talosMembers(input.file), talosStatus(input.file)].compactMap(\.self)
+      result.parts = [talosMembers(input.file), talosStatus(input.file), talosAlarms(input.file)]
+        .compactMap(\.self)
     } else if EtcdV2MembersText.appears(in: input) {
       result.parts = EtcdV2MembersText(input.file).part.map { [$0] } ?? []
     } else {

@@ -34,7 +34,9 @@ package enum NodeDumpFormat: Format {
     let isNodeList = root["kind"]?.text == "NodeList"
     let nodes = (list ?? [root]).filter { isNode($0, isInNodeList: isNodeList) }
     let records = nodes.compactMap { node in
-      facts.fact(node["metadata"]?["name"], "metadata.name").map { NodeRecord(node, name: $0) }
+      facts.fact(node["metadata"]?["name"], "metadata.name").map {
+        NodeRecord(node, name: $0, domainKeys: facts.input.domainKeys)
+      }
     }
     // A hand-written Node, such as an edge device or a test fixture, does not describe a cluster.
     let isTold =

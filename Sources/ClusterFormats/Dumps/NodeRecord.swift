@@ -37,6 +37,8 @@ struct NodeRecord {
   /// The node has the etcd role, and etcd does not list it.
   var hasLeftEtcd = false
 
+  var pressures: [NodePressure] = []
+
   init(name: Located<String>) { self.name = name }
 
   /// The control-plane role names in labels and taints (k8s.io/kubernetes
@@ -80,13 +82,14 @@ struct NodeRecord {
   }
 
   /// The well-known topology labels, widest domain first, each followed by its deprecated name
-  /// (k8s.io/api/core/v1 well_known_labels.go).
-  static let levels = ["region", "zone"].map { level in
-    (
-      level: level,
-      labels: ["topology", "failure-domain.beta"].map { "\($0).kubernetes.io/\(level)" }
-    )
-  }
+  /// (k8s.io/api/core/v1 well_known_labels.go), and the physical host of the Sovereign Cloud Stack.
+  static let levels: [(level: String, labels: [String])] =
+    ["region", "zone"].map { level in
+      (
+        level: level,
+        labels: ["topology", "failure-domain.beta"].map { "\($0).kubernetes.io/\(level)" }
+      )
+    } + [("hypervisor", ["topology.scs.community/host-id"])]
 
   /// The label prefixes of managed Kubernetes services.
   private static let managedServiceLabelPrefixes = [
@@ -172,6 +175,8 @@ extension ClusterFragment {
       part.stated.nodeLabels[record.name.value] = record.labels
     }
     part.addVersions(of: records)
+    part.stated.upkeep.pressures =
+      records.filter { $0.isControlPlane || $0.etcdRole != nil }.flatMap(\.pressures)
     part.addEtcd(records, isComplete: isList)
     let isOfOpenShift = controlPlaneNodes.count > 2 && controlPlaneNodes.allSatisfy(\.isOfOpenShift)
     part.inferDatastore(of: controlPlaneNodes, isList: isList, isOfOpenShift: isOfOpenShift)
@@ -291,13 +296,14 @@ extension ClusterFragment {
 }
 
 extension NodeRecord {
-  /// Reads a Node object.
-  init(_ object: DataNode, name: Located<String>) {
+  /// Reads a Node object. `domainKeys` are the labels that the user has declared as failure domains.
+  init(_ object: DataNode, name: Located<String>, domainKeys: [String: String] = [:]) {
     self.init(name: name)
     if let labels = object["metadata"]?["labels"] {
       for (key, value) in labels.entries where value.kind == .scalar {
         read(label: key.text, Located(value.text, value.valueSpan), at: key.span)
       }
+      domains = domains.overridden(by: domainKeys) { labels.located($0) }
     }
     for taint in object["spec"]?["taints"]?.children ?? [] {
       let key = taint["key"]?.text ?? ""
@@ -320,6 +326,10 @@ extension NodeRecord {
     for condition in object["status"]?["conditions"]?.children ?? [] {
       guard condition["status"]?.text != "True" else {
         read(passed: condition["type"]?.text)
+        let pressure = condition.located("type").flatMap {
+          NodePressure(machine: name.value, condition: $0)
+        }
+        if let pressure { pressures.append(pressure) }
         continue
       }
       read(

@@ -84,6 +84,13 @@ struct KopsClusterReader {
     part.endpointPolicy = Located(.local, place)
     addDefaults(at: place)
     readSettings(of: cluster, path)
+    if let text = cluster["manager"]?.located("backupInterval") {
+      var backup = Backup(at: text.span)
+      let seconds = (try? GoDuration.parse(text.value).get()).map { Int($0 / 1_000_000_000) }
+      backup.interval = seconds.flatMap { $0 > 0 ? $0 : nil }
+      (backup.schedule, backup.storage) = (text.value, .elsewhere)
+      part.stated.upkeep.serverBackups = [backup]
+    }
     guard let (members, isComplete) = members(entry, path) else { return }
     part.members = members
     for group in members.lazy.compactMap(\.node) {

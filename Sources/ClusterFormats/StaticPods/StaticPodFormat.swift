@@ -72,7 +72,9 @@ enum StaticPodReader {
   /// Returns the fragment for the pod's node, or `nil` if the pod runs no component. `kind` and
   /// `apiVersion` are optional because some tools omit them.
   static func read(_ pod: DataNode, _ facts: FactReader) -> [ClusterFragment]? {
-    guard isAbsentOrEqual(pod["apiVersion"], "v1"), isAbsentOrEqual(pod["kind"], "Pod") else {
+    guard isAbsentOrEqual(pod["apiVersion"], "v1"), isAbsentOrEqual(pod["kind"], "Pod"),
+      !HostedControlPlane.isWorkload(pod)
+    else {
       return nil
     }
     var part: ClusterFragment?

@@ -12,7 +12,7 @@ struct CertificateFiles {
     ],
     .etcd: [
       ("cert-file", "key-file", .etcdServer), ("peer-cert-file", "peer-key-file", .etcdPeer),
-      ("trusted-ca-file", "", .etcdCA),
+      ("trusted-ca-file", "", .etcdCA), ("peer-trusted-ca-file", "", .etcdCA),
     ],
   ]
 
@@ -37,12 +37,14 @@ struct CertificateFiles {
       for use in Self.certificateFlags[set.component] ?? [] {
         // A file that also holds the private key is not opened.
         guard let flag = set.flag(use.flag), let path = flag.text,
-          path != set.flag(use.keyFlag)?.text, let file = find(path)
+          path != set.flag(use.keyFlag)?.text
         else { continue }
+        let own = find(path)
+        guard let file = own ?? findShared(path) else { continue }
         add(
           use.role, from: file, at: flag.valueSpan,
           issuer: path.hasPrefix("/etc/kubernetes/pki/") ? .kubeadm : .unknown,
-          isServed: use.role == .apiServer && set.flag("tls-sni-cert-key") == nil)
+          isServed: own != nil && use.role == .apiServer && set.flag("tls-sni-cert-key") == nil)
       }
     }
   }
@@ -92,11 +94,12 @@ struct CertificateFiles {
       problems.report("certificate \(index + 1) in \(file.path) is malformed or truncated", span)
       return
     }
-    // During a CA rotation, a bundle holds both the old and the new CA.
+    // A CA file may hold a chain, which needs every link, and the old and new certificates of a renewed CA.
     let all = blocks.compactMap(\.self)
-    guard let found = role.isAuthority ? all.max(by: { $0.expires < $1.expires }) : all.first
-    else { return }
-    var certificate = Certificate(role, expires: found.expires, at: span)
+    let ends = Dictionary(all.map { ($0.subject, $0.expires) }, uniquingKeysWith: max)
+    guard let found = all.first, let end = ends.values.min() else { return }
+    var certificate = Certificate(role, expires: role.isAuthority ? end : found.expires, at: span)
+    if role.isAuthority { certificate.authority = file.name }
     certificate.issuer = issuer
     certificate.names = isServed ? found.names : nil
     certificates.append(certificate)
@@ -121,5 +124,19 @@ struct CertificateFiles {
       if let file = input.companion(candidate) { return file }
     }
     return nil
+  }
+
+  /// Returns the file with the same name in a directory of certificates that is in, or next to, the machine's own.
+  private func findShared(_ path: String) -> SourceFile? {
+    let name = PathName.base(path)
+    // Every kubeadm node has its own files under the same names.
+    guard !path.hasPrefix("/etc/kubernetes/pki/"), !name.hasSuffix(".key") else { return nil }
+    let depth = input.folder.split(separator: "/").reversed().prefix {
+      ["etc", "kubernetes", "manifests", "systemd", "system", "units"].contains($0)
+    }.count
+    let candidates = input.ancestorDirectories.prefix(depth + 2).flatMap { folder in
+      ["certs", "certificates", "pki", "ssl", "tls"].map { "\(folder)\($0)/\(name)" }
+    }
+    return candidates.lazy.compactMap(input.companion).first
   }
 }

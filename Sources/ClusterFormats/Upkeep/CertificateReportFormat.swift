@@ -1,20 +1,28 @@
 internal import ClusterModel
 internal import Syntax
 
-/// The output of `kubeadm certs check-expiration`, and of `k3s` or `rke2 certificate check --output table`.
+/// The output of `kubeadm certs check-expiration`, and of `k3s` or `rke2 certificate check` in any format.
 package enum CertificateReportFormat: Format {
   private static let kind = "CertificateExpirationInfo"
 
   package static func detect(_ input: FormatInput) -> Detection {
     if input.hasObjects { return input.outline.has(kind: kind) ? .certain : .none }
-    return input.contains("RESIDUAL TIME") && !input.looksLikeScript ? .possible : .none
+    let isTable = input.contains("EXPIRES") && input.contains(oneOf: "RESIDUAL", ".crt")
+    let isReport = isTable || isK3sData(input) || input.contains(".crt: certificate ")
+    return isReport && !input.looksLikeScript ? .possible : .none
+  }
+
+  private static func isK3sData(_ input: FormatInput) -> Bool {
+    input.contains(oneOf: "\"ExpiryTime\"", " expirytime: ")
   }
 
   package static func read(_ input: FormatInput) -> ReadResult {
     var result = ReadResult()
     let certificates =
       input.hasObjects
-      ? objects(in: input, &result.problems) : rows(in: input.file, &result.problems)
+      ? objects(in: input, &result.problems)
+      : isK3sData(input)
+        ? k3sEntries(in: input, &result.problems) : rows(in: input.file, &result.problems)
     if let first = certificates.first {
       var part = ClusterFragment(format: .certificateReport, anchor: first.span, isWhole: false)
       part.stated.upkeep.certificates = certificates
@@ -52,35 +60,64 @@ package enum CertificateReportFormat: Format {
     }
   }
 
-  private static func rows(in file: SourceFile, _ problems: inout [InputProblem]) -> [Certificate] {
-    var certificates: [Certificate] = []
-    var host: String?
-    for line in file.lines {
-      let words = RunningCommand.words(line, file).map(file.located)
-      host = promptHost(words) ?? host
-      guard words.count > 4, var (role, issuer) = identify(words.map(\.value)) else { continue }
-      let end = words.indices.first { $0 > 4 && words[$0].value == "UTC" }
-      guard let end, let expires = seconds(words[end - 4..<end].map(\.value)) else {
-        problems.report(
-          "this row has no valid expiry date, such as `Mar 04, 2027 08:15 UTC`", words[0].span)
-        continue
-      }
-      if words.last?.value == "yes" { issuer = .unknown }
-      if words.contains(where: { $0.value.contains("CertSign") }) {
-        role = [.etcdClient, .etcdPeer, .etcdServer, .etcdCA].contains(role) ? .etcdCA : .ca
-      }
-      var certificate = Certificate(
-        role, expires: expires, at: words[0].span.union(words[end].span), machine: host)
-      certificate.issuer = issuer
-      certificates.append(certificate)
+  /// Reads `--output json`, or `--output yaml`, whose keys are in lowercase.
+  private static func k3sEntries(in input: FormatInput, _ problems: inout [InputProblem])
+    -> [Certificate]
+  {
+    func value(_ key: String, in node: DataNode) -> DataNode? {
+      node[key] ?? node[key.lowercased()]
     }
-    return certificates
+    problems += input.documents.problems
+    var list = K3sCertificateList()
+    for entry in input.documents.documents.flatMap({
+      value("Certificates", in: $0.root)?.children ?? []
+    }) {
+      guard let date = value("ExpiryTime", in: entry) else { continue }
+      let words =
+        ["Filename", "Subject"].map { value($0, in: entry)?.text ?? "" }
+        + (value("Usages", in: entry)?.children ?? []).map(\.text) + [date.text]
+      if !list.add(words, at: date.valueSpan, machine: nil) {
+        problems.report("the expiry must be a time such as 2027-03-04T08:15:00Z", date.valueSpan)
+      }
+    }
+    return list.certificates
   }
 
-  private static func identify(_ words: [String]) -> (Certificate.Role, Certificate.Issuer)? {
-    if let role = role(ofKubeadm: words[0]) { return (role, .kubeadm) }
-    let file = CertificateFiles.k3sFiles.first { PathName.base($0.key) == words[0] }
-    return file.map { ($0.value, .k3s) }
+  /// Reads table rows and log lines.
+  private static func rows(in file: SourceFile, _ problems: inout [InputProblem]) -> [Certificate] {
+    var certificates: [Certificate] = []
+    var list = K3sCertificateList()
+    var host: String?
+    for line in file.lines {
+      let words = words(line, file)
+      host = promptHost(words) ?? host
+      guard words.count > 3 else { continue }
+      let texts = words.map(\.value)
+      let end = texts.indices.first { $0 > 4 && texts[$0] == "UTC" }
+      let expires = end.flatMap { seconds(Array(texts[$0 - 4..<$0])) }
+      let span = words[0].span.union(words[end ?? words.count - 1].span)
+      let role = words.count > 4 ? role(ofKubeadm: texts[0]) : nil
+      if let role, let expires {
+        var certificate = Certificate(role, expires: expires, at: span, machine: host)
+        certificate.issuer = texts.last == "yes" ? .unknown : .kubeadm
+        certificates.append(certificate)
+      } else if role != nil || !list.add(texts, expires: expires, at: span, machine: host) {
+        problems.report(
+          "this row has no valid expiry date, such as `Mar 04, 2027 08:15 UTC`", words[0].span)
+      }
+    }
+    return certificates + list.certificates
+  }
+
+  /// Splits a line at blanks, at the quotes of a log message, and at the no-break spaces of a web page.
+  private static func words(_ line: Range<Int>, _ file: SourceFile) -> [Located<String>] {
+    line.split { place in
+      switch file.bytes[place] {
+      case 0xC2: file.bytes[safe: place + 1] == 0xA0
+      case 0xA0: file.bytes[safe: place - 1] == 0xC2
+      case let byte: byte.isWhitespace || byte == UInt8(ascii: "\"")
+      }
+    }.map(file.located)
   }
 
   /// Returns the host in a prompt such as `root@m2:~# kubeadm …`, or in a heading of `ansible`.

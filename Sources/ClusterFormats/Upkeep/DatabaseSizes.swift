@@ -53,10 +53,14 @@ enum DatabaseSizes {
     var database = EtcdDatabase(
       member: endpoint ?? "", id: id.map(EtcdMembersReader.hexadecimal), size: size, at: span)
     database.sizeInUse = numbers[1].flatMap { $0 > 0 ? $0 : nil }
-    // Early 3.6 releases report the default quota as 0, which JSON omits.
-    let quota = numbers[2] ?? (version?.hasPrefix("3.6.") == true ? 0 : nil)
-    database.quota = quota.map { $0 == 0 ? EtcdDatabase.defaultQuota : $0 }
+    database.quota = numbers[2] ?? 0 == 0 ? unreportedQuota(version: version) : numbers[2]
     return database
+  }
+
+  /// Returns the meaning of a quota of 0, which JSON omits. Early 3.6 releases report the default in this way, but
+  /// etcdctl also prints 0 for an older server, which reports no quota at all.
+  private static func unreportedQuota(version: String?) -> Int? {
+    version?.hasPrefix("3.6.") == true ? EtcdDatabase.defaultQuota : nil
   }
 
   /// Reads a row that starts with an endpoint and a member ID. Its sizes are those of the file, the part
@@ -72,8 +76,8 @@ enum DatabaseSizes {
     var database = EtcdDatabase(
       member: words[0].value, id: words[1].value, size: size.value.lowerBound, at: size.span)
     database.sizeInUse = sizes.dropFirst().first?.value.upperBound
-    database.quota = sizes.dropFirst(2).first.map { quota in
-      if quota.value.lowerBound == 0 { return EtcdDatabase.defaultQuota }
+    database.quota = sizes.dropFirst(2).first.flatMap { quota in
+      if quota.value.lowerBound == 0 { return unreportedQuota(version: words[2].value) }
       // Quotas are usually whole GiB, and 2 GiB is printed as `2.1 GB`.
       let whole = (quota.value.upperBound >> 30) << 30
       return quota.value.contains(whole) ? whole : quota.value.upperBound

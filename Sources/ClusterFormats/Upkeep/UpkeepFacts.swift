@@ -15,10 +15,21 @@ enum UpkeepFacts {
     if let index = result.parts.lastIndex(where: { $0.format == .etcdctl }) {
       result.parts[index].stated.upkeep.databases = DatabaseSizes.read(input)
     }
-    if input.hasObjects, input.contains("startedAt") {
-      let objects = input.documents.documents.flatMap(\.root.objects)
-      result.parts[result.parts.count - 1].stated.upkeep.certificates += loopbackCertificates(
-        in: objects)
+    if input.hasObjects { addObjects(of: input, to: &result.parts[result.parts.count - 1]) }
+  }
+
+  private static func addObjects(of input: FormatInput, to part: inout ClusterFragment) {
+    lazy var objects = input.documents.documents.flatMap(\.root.objects)
+    if input.contains("startedAt") {
+      part.stated.upkeep.certificates += loopbackCertificates(in: objects)
+    }
+    if UpkeepObjects.appear(in: input) {
+      part.stated.upkeep.certificates +=
+        UpkeepObjects.authorities(in: objects) + UpkeepObjects.certificates(inEvents: objects)
+      part.stated.upkeep.databases += UpkeepObjects.databases(in: objects)
+    }
+    if input.contains("ownerReferences"), let hosted = HostedControlPlane.missingFact(in: objects) {
+      part.missingFacts.append(hosted)
     }
   }
 

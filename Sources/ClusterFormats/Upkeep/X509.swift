@@ -1,10 +1,12 @@
 internal import SwiftASN1
 internal import Syntax
 
-/// The two fields of an X.509 certificate (RFC 5280) that haplan uses.
+/// The fields of an X.509 certificate (RFC 5280) that haplan uses.
 struct X509 {
   /// `notAfter`, in seconds since 1970.
   let expires: Int
+  /// The encoded subject, which a renewed certificate keeps.
+  let subject: [UInt8]
   /// The DNS names and IP addresses among the subject alternative names.
   let names: [String]
 
@@ -55,6 +57,7 @@ struct X509 {
       let names = try? Self.names(in: body.children.first { $0.hasTag(3) })
     else { return nil }
     self.expires = expires
+    subject = Array(fields[4].encodedBytes)
     self.names = names
   }
 

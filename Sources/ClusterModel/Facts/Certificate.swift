@@ -41,6 +41,10 @@ public struct Certificate: Sendable {
   /// The machine that holds it; `nil` if the input does not name one.
   public var machine: String?
   public var issuer = Issuer.unknown
+  /// The name that distinguishes a CA from the others with its role, which it does not renew.
+  public var authority: String?
+  /// Whether it is a CA that the cluster publishes for all of its control-plane nodes.
+  public var isOnEveryNode = false
   /// The subject alternative names; `nil` unless this is the only certificate that clients are served.
   public var names: [String]?
   /// The time at which its validity is checked. A reader sets this if only the time of its dump makes sense.
@@ -58,6 +62,9 @@ public struct Certificate: Sendable {
 
   /// The day of expiry in UTC, such as `2027-03-04`.
   public var date: String { Timestamp.date(expires) }
+
+  /// Whether it is one of a machine's own certificate files, rather than a CA or a certificate in memory.
+  public var isOnDisk: Bool { !role.isAuthority && role != .loopback }
 
   /// Whether restarting its machine replaces it once it has expired.
   public var isRenewedByRestart: Bool { role == .loopback || issuer == .k3s && !role.isAuthority }

@@ -4,13 +4,45 @@ public import Syntax
 public struct Upkeep: Sendable {
   public var certificates: [Certificate] = []
   public var databases: [EtcdDatabase] = []
-  /// The snapshot settings of each k3s or RKE2 server.
+  /// The snapshot settings of each k3s or RKE2 server, or those of kOps.
   public var serverBackups: [Backup] = []
   /// The backup that a spec declares, which overrides `serverBackups`.
   @Boxed public var declaredBackup: Backup?
   public var snapshots: [SnapshotAttempt] = []
+  public var pressures: [NodePressure] = []
+  /// Whether the input has any webhook configuration, even a harmless one.
+  public var showsWebhooks = false
+  /// The machines that `--ssh` has read.
+  public var collectedHosts: Set<String> = []
 
   public init() {}
+}
+
+/// A shortage that the kubelet of a control-plane node reports.
+public struct NodePressure: Sendable {
+  /// The resource that is running out.
+  public enum Resource: String, Sendable { case disk = "disk space", memory }
+
+  public let machine: String
+  public let resource: Resource
+  public let span: Span
+
+  /// Returns `nil` unless the node condition is `DiskPressure` or `MemoryPressure`.
+  public init?(machine: String, condition: Located<String>) {
+    let resources: [String: Resource] = ["DiskPressure": .disk, "MemoryPressure": .memory]
+    guard let resource = resources[condition.value] else { return nil }
+    self.machine = machine
+    self.resource = resource
+    span = condition.span
+  }
+
+  /// A clause such as "m2 is low on disk space".
+  public var clause: String { "\(machine) is low on \(resource.rawValue)" }
+}
+
+extension MissingFact {
+  /// The fact that is missing if another cluster's control plane runs as pods in this one.
+  public static let hostedControlPlane = "hosted-control-plane"
 }
 
 /// The size of one etcd member's database file.
@@ -18,7 +50,8 @@ public struct EtcdDatabase: Sendable {
   /// etcd's default quota of 2 GiB.
   public static let defaultQuota = 2 << 30
 
-  /// The name of the member. Until the cluster is built, this is the endpoint that responded.
+  /// The name of the member. Until the cluster is built, this is the endpoint that responded. It is empty for the size
+  /// in an API server's metrics, which do not name the member.
   public var member: String
   /// The member's hexadecimal ID.
   public var id: String?
@@ -47,13 +80,16 @@ public struct EtcdDatabase: Sendable {
   /// Whether writes are about to stop.
   public var isCritical: Bool { percent >= 95 }
 
+  /// The member as the subject of a sentence.
+  public var subject: String { member.isEmpty ? "an etcd member" : "etcd member \(member)" }
+
   /// A clause such as "etcd member m2 is at 97% of its 2 GiB quota".
   public var clause: String {
     let bytes = Double(quota ?? 0)
     let (unit, scale) = bytes < Double(1 << 30) ? ("MiB", 1 << 20) : ("GiB", 1 << 30)
     let tenths = Int((bytes * 10 / Double(scale)).rounded())
     let figure = "\(tenths / 10)" + (tenths % 10 == 0 ? "" : ".\(tenths % 10)")
-    return "etcd member \(member) is at \(percent)% of its \(figure) \(unit) quota"
+    return "\(subject) is at \(percent)% of its \(figure) \(unit) quota"
   }
 
   /// The imperative that frees space.
@@ -63,6 +99,7 @@ public struct EtcdDatabase: Sendable {
         + "\(member) at \(used)%"
     }
     let raise = (quota ?? 0) < 8 << 30 ? ", or raise --quota-backend-bytes (up to 8 GiB)" : ""
+    if member.isEmpty { return "run `etcdctl defrag` on one member at a time\(raise)" }
     return "delete unused objects, then compact and defragment etcd\(raise)"
   }
 }

@@ -37,6 +37,7 @@ extension Cluster {
     if let declared = stated.upkeep.declaredBackup { return declared }
     guard stated.otherDatastore == nil, !etcd.members.isEmpty else { return nil }
     if formats.contains(.kops) {
+      if let stated = stated.upkeep.serverBackups.first { return stated }
       var backup = Backup(at: anchor)
       (backup.interval, backup.storage, backup.isDefault) = (15 * 60, .elsewhere, true)
       return backup
@@ -66,7 +67,10 @@ extension Cluster {
     }
     stated.upkeep.databases = stated.upkeep.databases.map { database in
       var database = database
-      database.quota = database.quota ?? configuredQuota(ofMember: database.member)
+      // A size from any one member is compared with the largest quota.
+      let members = database.member.isEmpty ? etcd.members.map(\.name) : [database.member]
+      let quotas = members.compactMap(configuredQuota)
+      database.quota = database.quota ?? (quotas.count == members.count ? quotas.max() : nil)
       return database
     }
     stated.dependencies += with(stated: stated).upkeepDependencies
@@ -88,10 +92,11 @@ extension Cluster {
     }
     return all
       + nearlyFullDatabases.map { database in
-        var dependency = Dependency(.etcdSpace, name: database.member, at: database.span)
+        var dependency = Dependency(
+          .etcdSpace, name: database.member.isEmpty ? "etcd" : database.member, at: database.span)
         dependency.dependents = [Service.apiWrite, .nodeHeartbeats, .scheduling, .reconciliation]
           .map { .service($0) }
-        dependency.failure = "etcd member \(database.member) is full, so etcd rejects all writes"
+        dependency.failure = "\(database.subject) is full, so etcd rejects all writes"
         dependency.recovery = "free space and run `etcdctl alarm disarm`"
         dependency.remedy = database.remedy
         return dependency

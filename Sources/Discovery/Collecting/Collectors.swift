@@ -2,9 +2,13 @@
 package struct Collectors: Sendable {
   /// The shell commands of `--from-command`.
   package var commands: [String] = []
+  /// The hosts of `--ssh`.
+  package var hosts: [SSHHost] = []
+  /// Receives a status line while hosts are being read, and `nil` at the end.
+  package var progress: (@Sendable (String?) -> Void)?
 
   package init() {}
 
   /// Whether there is nothing to run.
-  package var isEmpty: Bool { commands.isEmpty }
+  package var isEmpty: Bool { commands.isEmpty && hosts.isEmpty }
 }

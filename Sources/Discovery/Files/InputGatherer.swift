@@ -68,7 +68,51 @@ package struct InputGatherer {
       case .success(let bytes) where bytes.allSatisfy { $0 <= 0x20 }:
         list.notices.append("\(output.path) printed nothing")
       case .success(let bytes):
-        addFile(output.path, .named, InputText(bytes: bytes), freshness: .queried)
+        let reports = HostReport.all(in: bytes)
+        if reports.isEmpty {
+          addFile(output.path, .named, InputText(bytes: bytes), freshness: .queried)
+        } else if reports.count > SSHHost.maxCount {
+          list.unreadable.append((output.path, "has more than \(SSHHost.maxCount) hosts"))
+        } else {
+          for report in reports {
+            add(report, from: SSHHost(report.inventoryName ?? report.hostName)?.name ?? "unnamed")
+          }
+        }
+      }
+    }
+    let reports = SSHHost.read(collectors.hosts, seconds: seconds, progress: collectors.progress)
+    for (host, result) in zip(collectors.hosts, reports) {
+      switch result {
+      case .failure(let failure): list.unreadable.append((host.name + ":", failure.message))
+      case .success(let report): add(report, from: host.name)
+      }
+    }
+  }
+
+  /// Adds a host's files as if a copy of its file system had been scanned.
+  private mutating func add(_ report: HostReport, from name: String) {
+    let host = InputList.Host(name: name, hostName: report.hostName)
+    let isRepeated = list.hosts.contains { $0.name == name }
+    if let fault = report.fault ?? (isRepeated ? "was collected twice" : nil) {
+      return list.unreadable.append((host.root, fault))
+    }
+    list.hosts.append(host)
+    if let url = report.silentEndpoint {
+      list.notices.append(
+        "could not query etcd at \(url) from \(name): the member is down, or no etcdctl or curl works there"
+      )
+    }
+    for (folder, files) in Dictionary(grouping: report.files, by: { PathName.folder(of: $0.path) })
+    {
+      let names = files.map { PathName.base($0.path) }
+      let backups = BackupDetector(
+        folder: folder ?? "/", names: names, kinds: names.map { _ in .file })
+      for (name, file) in zip(names, files) {
+        let path = host.root + file.path
+        addFile(
+          path, .scanned(folder: host.root), InputText(bytes: file.bytes),
+          copy: backups.marker(for: name, at: path, isFolder: false, inherited: nil),
+          freshness: .queried)
       }
     }
   }
@@ -201,7 +245,8 @@ package struct InputGatherer {
     for (index, item) in found.enumerated() {
       let file = SourceFile(
         id: FileID(UInt32(index)), path: item.path, bytes: item.bytes, sourceMap: item.sourceMap)
-      let configuration = finder.configuration(inFolder: PathName.folder(of: item.path) ?? ".")
+      let folder = item.freshness == .queried ? nil : PathName.folder(of: item.path)
+      let configuration = finder.configuration(inFolder: folder ?? ".")
       list.inputs.append(
         .init(
           file: file, origin: item.origin, copy: item.copy, configuration: configuration,

@@ -47,7 +47,19 @@ package struct InputList: Sendable {
     }
   }
 
+  /// A machine whose files were collected.
+  package struct Host: Sendable {
+    /// The name that the user gave.
+    package let name: String
+    /// The name that the machine gave.
+    package let hostName: String
+
+    /// The start of its files' paths, as in `cp1:/etc/hosts`.
+    package var root: String { name + ":" }
+  }
+
   package var inputs: [Input] = []
+  package var hosts: [Host] = []
   /// The inputs that could not be read, with the reason.
   package var unreadable: [(path: String, message: String)] = []
 

@@ -42,8 +42,9 @@ struct Kubectl {
   func get(_ requests: [LiveRequest], seconds: Int = .max) -> [Response] {
     let limit = min(seconds, options.seconds)
     let seconds = timeout(limit)
-    return options.host.run(requests.map { prefix + $0.kubectlArguments }, seconds).map {
-      Self.response($0, seconds: seconds, isAtDeadline: seconds < limit)
+    let results = options.host.run(requests.map { prefix + $0.kubectlArguments }, seconds)
+    return zip(results, requests).map {
+      Self.response($0, to: $1, seconds: seconds, isAtDeadline: seconds < limit)
     }
   }
 
@@ -59,13 +60,15 @@ struct Kubectl {
       ?? seconds
   }
 
-  private static func response(_ result: System.TimedResult, seconds: Int, isAtDeadline: Bool)
+  private static func response(
+    _ result: System.TimedResult, to request: LiveRequest, seconds: Int, isAtDeadline: Bool
+  )
     -> Response
   {
     func failure(_ message: String) -> Response { .failure(System.Failure(message: message)) }
     switch result {
     case .ended(let result) where result.status == 0:
-      return LiveObject.split(result.output).map { .success($0) }
+      return request.objects(in: result.output).map { .success($0) }
         ?? failure("kubectl's output is truncated")
     case .ended(let result):
       let lines = String(decoding: result.errors, as: UTF8.self).split(separator: "\n")

@@ -29,6 +29,8 @@ struct LiveRequest: Sendable {
   var arguments: [String] = []
   var role: Role
   var condition = Condition.always
+  /// Whether the request is about certificates or etcd's size. If it fails, the summary lists them as not checked.
+  var isUpkeep = false
 
   /// The arguments for kubectl.
   var kubectlArguments: [String] {
@@ -38,7 +40,13 @@ struct LiveRequest: Sendable {
 
   /// A short command that tries the same resource.
   var command: String {
-    "kubectl get \(plural)" + (namespace.map { " -n \($0)" } ?? "")
+    if let path = nonResourcePath { return "kubectl get --raw \(path)" }
+    return "kubectl get \(plural)" + (namespace.map { " -n \($0)" } ?? "")
+  }
+
+  /// The path of a request that is not for a resource, such as `/metrics`.
+  private var nonResourcePath: String? {
+    resource == "--raw" ? arguments.first { !$0.hasPrefix("/api/") } : nil
   }
 
   private var plural: String {
@@ -48,6 +56,7 @@ struct LiveRequest: Sendable {
 
   /// The RBAC permission that the request needs, as in "grant `list` on pods in kube-system".
   var permission: String {
+    if let path = nonResourcePath { return "`get` on the URL \(path)" }
     let isNamed = resource != "--raw" && arguments.first.map { !$0.hasPrefix("-") } == true
     return "`\(isNamed ? "get" : "list")` on \(plural)" + (namespace.map { " in \($0)" } ?? "")
   }

@@ -16,7 +16,14 @@ struct KeptObjects {
     case "EndpointSlice": return Self.endpointSlice
     case "Endpoints": return name.matches("kubernetes") ? Self.controlPlaneFields : .drop
     case "ConfigMap":
-      return name.matches("kubeadm-config", "etcd-endpoints") ? Self.controlPlaneFields : .drop
+      let isAuthority =
+        name.matches("kube-root-ca.crt", "extension-apiserver-authentication")
+        && metadata["namespace"]?.matches("kube-system") == true
+      return isAuthority || name.matches("kubeadm-config", "etcd-endpoints")
+        ? Self.controlPlaneFields : .drop
+    case "Event":
+      return object["reason"]?.contains(anyOf: ["CertificateExpiration"]) == true
+        ? Self.controlPlaneFields : .drop
     case "Lease":
       // k0s keeps its controllers' leases with those of the nodes.
       return metadata["namespace"]?.matches("kube-system") == false

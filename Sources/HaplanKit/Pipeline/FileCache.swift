@@ -30,10 +30,18 @@ final class FileCache: @unchecked Sendable {
   private let texts: [String: [UInt8]]
   /// Whether `texts` holds all files, so that the disk is never read.
   private let isClosed: Bool
+  /// The paths of the files from each SSH host, by the host's root.
+  private let hostFiles: [String: [String]]
   /// The Terraform modules of the inputs. They span files, so they are read first and only once.
   fileprivate private(set) var terraform: TerraformWorkspace?
 
-  init(_ inputs: [SourceFile], texts: [String: [UInt8]] = [:], isClosed: Bool = false) {
+  init(
+    _ inputs: [SourceFile], texts: [String: [UInt8]] = [:], isClosed: Bool = false,
+    hosts: [InputList.Host] = []
+  ) {
+    hostFiles = Dictionary(
+      hosts.map { host in (host.root, inputs.map(\.path).filter { $0.hasPrefix(host.root + "/") }) }
+    ) { first, _ in first }
     self.isClosed = isClosed
     files = inputs
     isRead = Array(repeating: false, count: inputs.count)
@@ -54,7 +62,13 @@ final class FileCache: @unchecked Sendable {
   /// Calls `read` with access to the companions of an input. `input` is `nil` for a file that is
   /// read after all inputs.
   func withCompanions<Result>(of input: Int?, _ read: (any Companions) -> Result) -> Result {
-    let result = read(CompanionFiles(cache: self, input: input ?? isRead.count))
+    var own: [String]?
+    if let input, !hostFiles.isEmpty {
+      pthread_mutex_lock(lock)
+      own = PathName.sshHost(of: files[input].path).flatMap { hostFiles[$0 + ":"] }
+      pthread_mutex_unlock(lock)
+    }
+    let result = read(CompanionFiles(cache: self, input: input ?? isRead.count, hostFiles: own))
     guard let input else { return result }
     pthread_mutex_lock(lock)
     isRead[input] = true
@@ -98,7 +112,7 @@ final class FileCache: @unchecked Sendable {
   }
 
   fileprivate func names(inFolder folder: String) -> (files: [String], folders: [String]) {
-    if isClosed { return namesOfTexts(inFolder: folder) }
+    if isClosed { return Self.names(of: Array(texts.keys), inFolder: folder) }
     guard System.kind(of: folder) == .folder, let entries = try? System.list(folder) else {
       return ([], [])
     }
@@ -106,11 +120,13 @@ final class FileCache: @unchecked Sendable {
     return (names[.file] ?? [], names[.folder] ?? [])
   }
 
-  private func namesOfTexts(inFolder folder: String) -> (files: [String], folders: [String]) {
+  fileprivate static func names(of paths: [String], inFolder folder: String) -> (
+    files: [String], folders: [String]
+  ) {
     let prefix = folder == "." ? "" : "\(folder)/"
     var files: [String] = []
     var folders: Set<String> = []
-    for path in texts.keys where path.hasPrefix(prefix) {
+    for path in paths where path.hasPrefix(prefix) {
       let rest = path.dropFirst(prefix.count)
       if let slash = rest.firstIndex(of: "/") {
         folders.insert(String(rest[..<slash]))
@@ -126,18 +142,23 @@ final class FileCache: @unchecked Sendable {
 private final class CompanionFiles: Companions {
   private let cache: FileCache
   private let input: Int
+  /// For an input from an SSH host, that host's files. Nothing that it refers to is looked up on the local disk.
+  private let hostFiles: [String]?
 
-  init(cache: FileCache, input: Int) {
+  init(cache: FileCache, input: Int, hostFiles: [String]? = nil) {
+    self.hostFiles = hostFiles
     self.cache = cache
     self.input = input
   }
 
   var terraform: TerraformWorkspace? { cache.terraform }
 
-  func file(_ path: String) -> SourceFile? { cache.file(path, for: input) }
+  func file(_ path: String) -> SourceFile? {
+    hostFiles?.contains(path) == false ? nil : cache.file(path, for: input)
+  }
 
   func names(inFolder folder: String) -> (files: [String], folders: [String]) {
-    cache.names(inFolder: folder)
+    hostFiles.map { FileCache.names(of: $0, inFolder: folder) } ?? cache.names(inFolder: folder)
   }
 
   func files(inFolder folder: String, ending: String) -> [SourceFile] {

@@ -24,7 +24,7 @@ package struct Options: Sendable {
   package var controlPlanes: AssumedMachines?
   /// The options for querying running clusters.
   package var live = LiveOptions()
-  /// The commands that are run for further inputs.
+  /// The commands and SSH hosts that are read for further inputs.
   package var collectors = Collectors()
   /// The time at which certificates are checked, in seconds since 1970; `nil` means now.
   package var asOf: Int?

@@ -105,7 +105,7 @@ extension Reading {
         reading.configurations[input.file.id] = configuration
       }
     }
-    let cache = FileCache(list.files, texts: texts, isClosed: isClosed)
+    let cache = FileCache(list.files, texts: texts, isClosed: isClosed, hosts: list.hosts)
     reading.namedFiles = Set(list.inputs.filter { $0.origin == .named }.map(\.file.id))
     let declared = Declarations(
       options.merges ? InputList() : list, cache: cache, isClosed: isClosed)
@@ -114,16 +114,18 @@ extension Reading {
     reading.configurations.merge(declared.configurations) { $1 }
     var readings = FileReading.read(
       list.inputs, uses: declared.uses, options: options, cache: cache)
-    reading.select(&readings, declared: declared.clusters, testData: list.testData)
+    let clusters =
+      declared.clusters + reading.joinHosts(list.hosts, &readings, claimed: Set(declared.uses.keys))
+    reading.select(&readings, declared: clusters, testData: list.testData)
     FileReading.readSources(&readings, cache: cache)
     reading.files = cache.files
-    reading.placeObjects(&readings, declared: declared.clusters, options: options)
+    reading.placeObjects(&readings, declared: clusters, options: options)
     reading.ignoreUnrelatedFiles(&readings, isStrict: options.isStrict)
     // A companion of another input need not have a supported format itself.
     var companions: Set<FileID> = []
     for reading in readings where !reading.isUnsupported { companions.formUnion(reading.readWith) }
     readings.removeAll { $0.isUnsupported && companions.contains($0.file.id) }
-    reading.assemble(&readings, declared: declared.clusters, options: options)
+    reading.assemble(&readings, declared: clusters, options: options)
     reading.gather(readings, isStrict: options.isStrict)
     reading.inputs = readings
     reading.reportUnused(declared)

@@ -25,13 +25,13 @@ extension Assessment {
 }
 
 extension Cluster {
-  /// The certificates and etcd members that need attention now, as clauses.
+  /// The certificates, etcd members and nodes that need attention now, as clauses.
   var maintenanceClauses: [String] {
     let expiring = certificates.filter { $0.expiresSoon && !$0.hasExpired }
     return [
       certificates.filter(\.hasExpired).expiryClause, nearlyFullDatabases.first?.clause,
       expiring.expiryClause,
-    ].compactMap(\.self)
+    ].compactMap(\.self) + stated.upkeep.pressures.map(\.clause)
   }
 
   /// Whether a certificate has expired, or etcd is about to reject writes.

@@ -30,6 +30,8 @@ package struct Summary: Hashable, Sendable {
   package var assumed: [String] = []
   /// The missing facts that limit the headline.
   package var unknown: [String] = []
+  /// The checks that a running cluster's inputs had no evidence for.
+  package var notChecked: String?
   /// The smallest change that removes the fault named in the headline.
   package var fix: String?
   /// The steps that would confirm an assumption or provide a missing fact.
@@ -51,6 +53,7 @@ package struct Summary: Hashable, Sendable {
     lines += labelled("Source", [source]) + labelled("Now", [now])
     lines += labelled("Once fixed", [onceFixed]) + [hypothetical].compactMap(\.self)
     lines += labelled("Assumed", assumed) + labelled("Unknown", unknown)
+    lines += labelled("Not checked", [notChecked])
     return lines + labelled("Fix", [fix]) + labelled("Next", next)
   }
 
@@ -88,7 +91,7 @@ extension Assessment {
         ? "the unedited starter spec from `haplan init`, which describes no real cluster"
         : cluster.stated.countSource?.text, now: presentSentence,
       onceFixed: claim.onceFixed, hypothetical: claim.hypothetical, assumed: evidence.assumed,
-      unknown: evidence.unknown,
+      unknown: evidence.unknown, notChecked: cluster.uncheckedEvidence,
       next: MissingFactHints.creatingEntry(
         for: standing == .fatal ? [cluster.confirmationStep].compactMap(\.self) : evidence.next,
         of: cluster))

@@ -21,6 +21,12 @@ extension ClusterView {
     if first.hasExpired, first.role != .loopback {
       violation.notes.append("open connections outlive expiry, so a Ready pod proves nothing")
     }
+    let checked = Set(cluster.certificates.filter(\.isOnDisk).map(\.machine))
+    if sorted.contains(where: { $0.role == .loopback && !checked.contains($0.machine) }) {
+      violation.notes.append(
+        "the certificate files on disk probably expire too, and a restart does not renew them; "
+          + "check them first with --ssh")
+    }
     if sorted.contains(where: { $0.machine == nil }) {
       violation.notes.append(
         "to see the effect on the cluster, put each report in a directory named after its node")

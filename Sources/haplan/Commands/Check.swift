@@ -1,5 +1,6 @@
 import ArgumentParser
 import ClusterModel
+import Discovery
 import Fixing
 import HaplanKit
 import Planning
@@ -119,6 +120,9 @@ struct Check: ParsableCommand {
       throw ValidationError(
         "--watch cannot be used with standard input, --fix, --diff, --add-ignore or --write-baseline"
       )
+    }
+    if watch, !live.collectors.isEmpty {
+      throw ValidationError("--watch cannot be used with --ssh or --from-command")
     }
     if reason != nil, !addIgnore { throw ValidationError("--reason requires --add-ignore") }
     if reason?.unicodeScalars.contains(where: { $0.value < 0x20 }) == true {

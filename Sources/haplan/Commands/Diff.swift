@@ -1,4 +1,5 @@
 import ArgumentParser
+import Discovery
 import HaplanKit
 import Reporting
 import Settings
@@ -37,7 +38,12 @@ struct Diff: ParsableCommand {
   @OptionGroup(title: "Running clusters") var live: LiveFlags
 
   func validate() throws {
-    if rev == nil, input.paths.count != 2 {
+    let isCollected = !live.collectors.isEmpty
+    if isCollected, rev?.contains("..") == true {
+      throw ValidationError(
+        "--ssh and --from-command show the present; pass a single revision to --rev")
+    }
+    if rev == nil, !(isCollected ? 1...2 : 2...2).contains(input.paths.count) {
       throw ValidationError("diff requires two paths, BASE and HEAD, or --rev A..B")
     }
     if input.paths.contains("-") {
@@ -72,14 +78,17 @@ struct Diff: ParsableCommand {
   private func sides(
     _ request: InputRequest
   ) throws -> (base: Comparison.Side, head: Comparison.Side) {
-    func side(_ path: String, isHead: Bool) throws -> Comparison.Side {
-      var request = request
-      request.options.paths = [path]
-      let options = isHead ? try withBaseline(request.options) : request.options
-      return Comparison.Side(try request.read(), options: options, root: path)
-    }
     let paths = request.options.paths
-    return (try side(paths[0], isHead: false), try side(paths[1], isHead: true))
+    let isBaseLive = paths.map { PathName.liveContext(of: $0) != nil } == [true, false]
+    func side(_ path: String?, isHead: Bool) throws -> Comparison.Side {
+      var request = request
+      request.options.paths = path.map { [$0] } ?? []
+      // Collected evidence belongs to the running cluster, or else to the newer side.
+      if isHead == isBaseLive { request.options.collectors = Collectors() }
+      let options = isHead ? try withBaseline(request.options) : request.options
+      return Comparison.Side(try request.read(), options: options, root: path ?? ".")
+    }
+    return (try side(paths.first, isHead: false), try side(paths.dropFirst().first, isHead: true))
   }
 
   private func sides(

@@ -51,7 +51,7 @@ struct Status: ParsableCommand {
   func run() throws {
     let earlier = try since.map(savedStatus)
     var request = input.request(live)
-    request.options.paths = try live.presentPaths(input.paths)
+    request.options.paths = try live.presentPaths(input.paths, needsAPI: false)
     let reading = read(request.options)
     try request.requireInputs(reading)
     let report = StatusReport(

@@ -1,7 +1,7 @@
 import Foundation
 
-/// A directory of programs that take the place of those on the PATH. Unless a test replaces them, the programs that
-/// open connections only fail.
+/// The only directory on the PATH of a test: some text tools, and stand-ins for the programs that open connections.
+/// Those only fail, unless the test replaces them.
 struct StandIns {
   let folder: Folder
 
@@ -9,6 +9,12 @@ struct StandIns {
     folder = try Folder()
     for name in ["kubectl", "ssh", "sudo", "etcdctl", "crictl", "curl"] {
       try add(name, "echo '\(name): not available in this test' >&2; exit 1")
+    }
+    for name in "sh id uname awk sed tr cat head grep tee sleep setpriv yes".split(separator: " ") {
+      let paths = ["/usr/bin/\(name)", "/bin/\(name)"]
+      guard let path = paths.first(where: FileManager.default.fileExists) else { continue }
+      try FileManager.default.createSymbolicLink(
+        atPath: folder.file("\(name)").path, withDestinationPath: path)
     }
   }
 
@@ -20,7 +26,7 @@ struct StandIns {
 
   /// The environment in which the stand-ins come first.
   var environment: [String: String] {
-    ["PATH": "\(folder.url.path):/usr/bin:/bin", "COLUMNS": "400"]
+    ["PATH": folder.url.path, "COLUMNS": "400"]
   }
 
   /// Runs haplan with the stand-ins.

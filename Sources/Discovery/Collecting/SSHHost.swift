@@ -1,0 +1,58 @@
+internal import ClusterFormats
+internal import Syntax
+internal import SystemCalls
+
+/// A machine on which the user's own `ssh` runs `HostScript`.
+package struct SSHHost: Sendable {
+  /// The maximum number of hosts in one run.
+  package static let maxCount = 64
+  private static let maxBytes = 8 << 20
+
+  /// The outer `sh` makes the command independent of the login shell. The script arrives on standard input.
+  private static let remoteCommand =
+    #"sh -c 'if [ "$(id -u)" -ne 0 ] && sudo -n true </dev/null 2>/dev/null; "#
+    + #"then exec sudo -n sh -s; else exec sh -s; fi'"#
+
+  /// The argument for ssh: `HOST` or `USER@HOST`.
+  private let destination: String
+  /// The host without the user.
+  package let name: String
+
+  /// Returns `nil` for a text that ssh could take for an option, or that would make locations ambiguous.
+  package init?(_ destination: String) {
+    let name = String(destination.split(separator: "@").last ?? "")
+    guard !name.isEmpty, !destination.hasPrefix("-"), !name.hasPrefix("-"),
+      PathName.liveContext(of: name + ":") == nil,
+      destination.allSatisfy({ $0.isLetter || $0.isNumber || "-_.:@".contains($0) })
+    else { return nil }
+    self.destination = destination
+    self.name = name
+  }
+
+  /// Runs the script on all hosts in parallel, and returns the results in the same order.
+  static func read(
+    _ hosts: [SSHHost], seconds: Int, progress: ((String?) -> Void)?
+  ) -> [Result<HostReport, System.Failure>] {
+    guard !hosts.isEmpty else { return [] }
+    defer { progress?(nil) }
+    // ssh gives up a second earlier, because its error is more specific.
+    let options = ["BatchMode=yes", "ForwardAgent=no", "ConnectTimeout=\(max(1, seconds - 1))"]
+    let prefix = ["ssh", "-T"] + options.flatMap { ["-o", $0] }
+    let results = System.run(
+      bounded: hosts.map { prefix + [$0.destination, remoteCommand] },
+      input: Array(HostScript.text.utf8), seconds: seconds, maxBytes: maxBytes
+    ) { running in
+      progress?("reading \(running.map { hosts[$0].name }.joined(separator: ", ")) over SSH")
+    }
+    return results.map { result in
+      result.flatMap(report).mapError { System.Failure(message: "ssh \($0.message)") }
+    }
+  }
+
+  private static func report(in result: System.ProcessResult) -> Result<HostReport, System.Failure>
+  {
+    guard result.status == 0 else { return .failure(result.failure) }
+    return HostReport.all(in: result.output).first.map { .success($0) }
+      ?? .failure(System.Failure(message: "did not run the script; the login must give a shell"))
+  }
+}

@@ -1,0 +1,44 @@
+internal import ClusterFormats
+internal import Syntax
+
+extension LiveRequest {
+  /// The pods of more control-plane nodes than this are not listed.
+  private static let maxNodes = 16
+  private static let metricsPath = "/metrics"
+
+  /// Returns the optional requests that depend on the control plane's own objects: its other pods, etcd's size and
+  /// the certificates that the API shows.
+  static func evidence(besides objects: [LiveObject]) -> [LiveRequest] {
+    let nodes = objects.filter { $0.fields.kind == "Node" }
+    guard !nodes.isEmpty else { return [] }
+    // Static pods such as kube-vip's have no labels to select them by.
+    let pods = nodes.compactMap(\.fields.hosts.first).prefix(maxNodes).map { name in
+      LiveRequest(
+        subject: "the pods on the control-plane nodes", resource: "pods", namespace: "kube-system",
+        arguments: ["--field-selector", "spec.nodeName=\(name)"], role: .optional)
+    }
+    let metrics = LiveRequest(
+      subject: "etcd's size", resource: "--raw", arguments: [metricsPath], role: .optional,
+      isUpkeep: true)
+    let authorities = UpkeepObjects.authorityConfigMaps.map { name, _ in
+      LiveRequest(
+        subject: "the CA certificates", resource: "configmap", namespace: "kube-system",
+        arguments: [name, "--ignore-not-found"], role: .optional, isUpkeep: true)
+    }
+    let reportsExpiry = nodes.contains {
+      ByteSearch.contains("+k3s", in: $0.bytes) || ByteSearch.contains("+rke2", in: $0.bytes)
+    }
+    let events = UpkeepObjects.eventReasons.map { reason in
+      LiveRequest(
+        subject: "the certificate events", resource: "events", namespace: "default",
+        arguments: ["--field-selector", "reason=\(reason)"], role: .optional, isUpkeep: true)
+    }
+    return pods + [metrics] + authorities + (reportsExpiry ? events : [])
+  }
+
+  /// Returns the objects in kubectl's output, or `nil` if it is truncated. Of the metrics, only etcd's size is kept.
+  func objects(in output: [UInt8]) -> [LiveObject]? {
+    guard arguments == [Self.metricsPath] else { return LiveObject.split(output) }
+    return UpkeepObjects.storageSizeObject(inMetrics: output).map { [LiveObject(bytes: $0)] } ?? []
+  }
+}

@@ -1,0 +1,58 @@
+internal import ClusterModel
+internal import FaultTolerance
+internal import Syntax
+
+extension Cluster {
+  /// The checks that a running cluster's inputs had no evidence for, with the arguments that would collect it; `nil` if
+  /// there are none. Without this line, a passed check would read as if it had covered them.
+  var uncheckedEvidence: String? {
+    guard formats.contains(.nodeDump) || !stated.upkeep.collectedHosts.isEmpty else { return nil }
+    let gaps = upkeepGaps
+    let hosted = missingFacts.filter { $0.fact == MissingFact.hostedControlPlane }
+    let showsWebhooks = stated.upkeep.showsWebhooks || stated.presence.query?.showsWebhooks == true
+    let clauses =
+      (gaps.isEmpty ? [] : ["\(gaps.joined(separator: ", ")) (\(upkeepRemedy))"])
+      + (showsWebhooks ? [] : ["webhooks" + (stated.presence.query == nil ? " (pass live:)" : "")])
+      + hosted.map { String($0.message.trimmingPrefix("not checked: ")) }
+    return clauses.isEmpty ? nil : clauses.joined(separator: "; ")
+  }
+
+  /// The distribution, if it is known from the nodes.
+  private var distribution: String? {
+    stated.presence.learnerPromoter ?? stated.anonymousAuthDisabledBy?.value
+  }
+
+  private var upkeepGaps: [String] {
+    let servers = nodes.filter(\.isControlPlane)
+    guard stated.managedProvider == nil, !servers.isEmpty else { return [] }
+    var gaps: [String] = []
+    let covered = Set(certificates.filter(\.isOnDisk).map(\.machine))
+    let missing = servers.map(\.name).filter { !covered.contains($0) }
+    // Talos and OpenShift renew their certificates by themselves.
+    if !missing.isEmpty, !["Talos", "OpenShift"].contains(distribution) {
+      let isPartial = missing.count < servers.count
+      gaps.append(isPartial ? "certificates on \(Words.listed(missing))" : "certificates")
+    }
+    if stated.otherDatastore == nil, !stated.upkeep.databases.contains(where: { $0.quota != nil }) {
+      gaps.append("etcd space")
+    }
+    return gaps
+  }
+
+  private var upkeepRemedy: String {
+    if distribution == "Talos" { return "pass --from-command 'talosctl etcd status'" }
+    if stated.upkeep.collectedHosts.isSuperset(of: nodes.map(\.name))
+      || ["OpenShift", "k0s"].contains(distribution)
+    {
+      return "see `haplan explain ssh`"
+    }
+    let hosts = nodes.map(\.name).joined(separator: ",")
+    return "pass --ssh \(hosts.count > 30 ? "HOST,..." : ShellWord.quoted(hosts))"
+  }
+}
+
+extension LiveQuery {
+  fileprivate var showsWebhooks: Bool {
+    !(failures + omissions).contains(where: \.concernsWebhooks)
+  }
+}
