@@ -22,6 +22,7 @@ package enum Catalog {
     ControlPlaneEndpointIsANode.self,
     ControlPlaneEndpointIsOneLB.self,
     ControlPlaneEndpointMissing.self,
+    ControlPlaneNodePressure.self,
     ControllersOnOneAPIServer.self,
     DependsOnItself.self,
     DuplicateHostIdentity.self,
