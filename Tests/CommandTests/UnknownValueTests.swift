@@ -134,6 +134,7 @@ import Testing
   }
 
   @Test(arguments: [
+    ("config.yaml", "cluster-init: true\ntls-san: [a.lan]\nextra: *\(marker)\n"),
     ("hosts.ini", "[kube_control_plane]\nm1 ansible_password=two \(marker)\n[etcd]\nm1\n"),
     ("haproxy.cfg", "listen api\n  bind :6443\n  mode tcp \(marker)\n  server a 10.0.0.1:6443\n"),
     (

@@ -222,7 +222,7 @@ struct TreeBuilder {
   private mutating func resolve(_ name: String, _ span: Span) -> Int? {
     guard let anchor = anchors[name] else {
       report(
-        InputProblem("undefined alias *\(name); no anchor &\(name) precedes it", span))
+        InputProblem("undefined alias; define its anchor first, or quote the value", span))
       return nil
     }
     guard let size = anchor.size else {

@@ -15,7 +15,7 @@ import Testing
   }
 
   @Test(arguments: [
-    ("a: *x\n", "undefined alias *x; no anchor &x precedes it"),
+    ("a: *x\n", "undefined alias; define its anchor first, or quote the value"),
     ("a: &x [*x]\n", "the alias *x is used inside its own anchor"),
     ("&x a: 1\nb: &y {c: {d: *y}}\n", "the alias *y is used inside its own anchor"),
   ])
