@@ -220,7 +220,8 @@ import Testing
       ["--tool", "kubespray", "-o", "json"], Self.sides[2].from,
       MigrationCase.stacked([(4, "a"), (5, "b"), (6, "c")]))
     let steps = try #require(try result.json()["steps"] as? [[String: Any]])
-    let lines = steps.flatMap { $0["run"] as? [String] ?? [] }.flatMap { $0.split(separator: "\n") }
+    let scripts: [String] = steps.flatMap { $0["run"] as? [String] ?? [] }
+    let lines = scripts.joined(separator: "\n").components(separatedBy: "\n")
     let told = try #require(lines.firstIndex { $0.contains("--name nginx-proxy") })
     let first = try #require(lines.firstIndex { $0.contains("remove-node.yml") })
     #expect(told < first)

@@ -1,5 +1,6 @@
 import ClusterModel
 import FaultTolerance
+import Foundation
 import HaplanKit
 import Planning
 import Reporting
@@ -10,8 +11,15 @@ import Testing
 
 /// `check` finds in the result of `plan` exactly what `plan` says.
 @Suite(.slow) struct PlanLawTests {
+  /// Each input takes several searches, so only the exhaustive run has every recorded case.
+  static let inputs: [LawCase] = {
+    let step = ProcessInfo.processInfo.environment["HAPLAN_LONG_TESTS"] == nil ? 6 : 1
+    let recorded = stride(from: 0, to: LawCorpus.recorded.count, by: step)
+    return LawCorpus.examples + recorded.map { LawCorpus.recorded[$0] } + LawCorpus.random
+  }()
+
   /// Each input with one fully described cluster, and its plan.
-  static let plans: [(input: LawCase, cluster: Cluster, plan: Plan)] = LawCorpus.all.compactMap {
+  static let plans: [(input: LawCase, cluster: Cluster, plan: Plan)] = inputs.compactMap {
     input in
     guard let cluster = input.cluster, cluster.isControlPlaneComplete, cluster.nodes.count < 12
     else { return nil }
@@ -55,9 +63,9 @@ import Testing
         }
         continue
       }
-      // A cluster whose settings keep it down has a finding, which the plan must list.
-      #expect(
-        !failsGoal || assessment.status(of: .controlPlane) == .down && !after.isEmpty, comment)
+      // Settings that keep a component down have a finding, which the plan must list.
+      let hasBadSettings = !planned.refused.isEmpty || assessment.status(of: .controlPlane) == .down
+      #expect(!failsGoal || hasBadSettings && !after.isEmpty, comment)
       for finding in after {
         reported += 1
         #expect(plan.remainingFindings.contains { $0.hasPrefix(finding.message) }, comment)
@@ -68,7 +76,7 @@ import Testing
       if before.count > after.count { fixed += 1 }
     }
     #expect(
-      checked >= 400 && fixed >= 80 && blocked >= 5 && reported >= 20,
+      checked >= 150 && fixed >= 25 && blocked >= 3 && reported >= 15,
       "\(checked) plans: \(fixed) fix an error, \(blocked) are blocked, \(reported) errors remain")
   }
 

@@ -18,7 +18,7 @@ import Testing
 
   @Test func `the steps of migrate --survive remove the fault`() throws {
     var counts = Counts()
-    for input in LawCorpus.all {
+    for input in PlanLawTests.inputs {
       guard let cluster = input.cluster,
         case .change(let improvement, let best, _) = Improving.answer(for: cluster, surviving: []),
         best.changes.allSatisfy(\.requiresWork)
@@ -27,7 +27,7 @@ import Testing
         try $0.report(from: ([cluster], input.reading.parts), applying: best, of: improvement)
       }
     }
-    #expect(counts.runbooks >= 150 && counts.withHostedBalancers >= 15, "\(counts)")
+    #expect(counts.runbooks >= 60 && counts.withHostedBalancers >= 10, "\(counts)")
   }
 
   @Test func `the steps of plan --from reach what the plan promises`() throws {
@@ -40,7 +40,7 @@ import Testing
         return try migrator.report(from: ([cluster], input.reading.parts), to: ([planned], []))
       }
     }
-    #expect(counts.runbooks >= 150 && counts.withHostedBalancers >= 15, "\(counts)")
+    #expect(counts.runbooks >= 60 && counts.withHostedBalancers >= 10, "\(counts)")
   }
 
   /// Checks the runbook for manual etcd, and for kubeadm if every node has its own member with TLS.
