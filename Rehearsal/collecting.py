@@ -44,7 +44,7 @@ class UnitCluster(Cluster):
         for name, days in {"ca": 3650, "etcd": 365, "m1": 365, "m2": 5, "m3": 365}.items():
             issue(name, days)
         self.is_registering = False
-        super().__init__(lists_all_members=True)
+        super().__init__(lists_all_members=True, backends=2)
 
     def flags(self, node: Machine) -> dict[str, list[str]]:
         flags = {program: [flag.replace("http://", "https://") for flag in own]
@@ -60,10 +60,7 @@ class UnitCluster(Cluster):
         return flags
 
     def start_balancer(self) -> None:
-        """Leaves m3 out of the backends."""
-        nodes, self.nodes = self.nodes, self.nodes[:2]
         super().start_balancer()
-        self.nodes = nodes
         write(self.balancer, "haproxy/haproxy.cfg", (WORK / "haproxy.cfg").read_text())
 
     def probe(self, node: Machine, program: str) -> bool:
